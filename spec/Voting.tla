@@ -121,7 +121,7 @@ Lapse(s, ps) ==
     [p \in Proposals |->
         IF p \in ps /\ s[p].status = "open" THEN Blank("lapsed") ELSE s[p]]
 
-\* Governance.closeDueProposals
+\* Governance.approveOrRejectDueProposals
 Decide(s, u) ==
     IF s[u].status # "open" \/ s[u].age # ActivationAge[u] THEN s
     ELSE IF Passes(u, s[u].yes, s[u].ready, next)
@@ -145,7 +145,7 @@ RotationIsDue(s) ==
 Schedule(s, c) ==
     Lapse([s EXCEPT ![c] = Blank("scheduled")], Proposals \ {"rotation"})
 
-\* ChangeSchedule.advance
+\* ChangeSchedule.decideAndApplyDueChanges
 DecideChanges(s) ==
     LET removal  == s["removal"]
         reviewed == IF removal.status = "open" /\ removal.age > VotingPeriod

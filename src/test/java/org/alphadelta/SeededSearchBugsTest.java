@@ -41,7 +41,7 @@ class SeededSearchBugsTest {
   private static final String MEMBER =
       SEARCH + "aNewMemberAwaitsTheUpgradeAndInheritsTheTrueAccounts";
   private static final String TRUST = "genesis.Trust";
-  private static final String CHECK = "History whole = claim.with(header);";
+  private static final String CHECK = "History whole = claim.withHeaderIfCommitteeChanges(header);";
 
   private static final Set<String> PASSED_UNEDITED = new HashSet<>();
 
@@ -115,7 +115,7 @@ class SeededSearchBugsTest {
             edit(
                 "swap.SwapFiles",
                 "directory(upgrade.target()).createIfAbsent(pair);",
-                "advanceChainPointer(upgrade.target()); directory(upgrade.target()).createIfAbsent(pair);")));
+                "writeCurrentPairIfNewer(upgrade.target()); directory(upgrade.target()).createIfAbsent(pair);")));
   }
 
   private static List<Bug> forTheTrustSearch() {
@@ -161,7 +161,10 @@ class SeededSearchBugsTest {
         bug(
             "SEARCH_RETIRED_IN_SAME_FILE",
             SEARCH + "proofVerifyAcceptsOnlyTheTruth",
-            edit("forensics.SavedHistory", "client.addHistory(signers, Optional.of(last));", "")),
+            edit(
+                "forensics.SavedHistory",
+                "client.addCommitteeHistory(signers, Optional.of(last));",
+                "")),
         bug(
             "SEARCH_FIRST_INHERITANCE_WINS",
             MEMBER,
@@ -176,7 +179,7 @@ class SeededSearchBugsTest {
         bug(
             "SEARCH_NO_POLL_AFTER_ABSENCE",
             JOINER,
-            edit("chain.BlockFetcher", "trust.isPollPending(head.chain())", "false")));
+            edit("chain.BlockFetcher", "trust.isCommitteePollPending(head.chain())", "false")));
   }
 
   private static List<Bug> ofTerms() {

@@ -29,11 +29,11 @@ public final class Upgrades {
     return List.of();
   }
 
-  public static List<Supplier<SemanticCheck>> rules() {
+  public static List<Supplier<SemanticCheck>> journalChecks() {
     return List.of();
   }
 
-  public static List<Journaled<?, ?>> actors() {
+  public static List<Journaled<?, ?>> initialActorStates() {
     return List.of();
   }
 
@@ -41,12 +41,12 @@ public final class Upgrades {
     return List.of();
   }
 
-  public static UpgradeProtocol.Upgrades succession(
+  public static UpgradeProtocol.Upgrades upgradeActorFactory(
       Journaling journaling, Predicate<NetworkId> runs) {
     return (node, machine) -> Optional.empty();
   }
 
-  static UpgradeProtocol.Upgrades following(
+  static UpgradeProtocol.Upgrades standbyUpgradeActorFactory(
       UpgradeProtocol.Holder holder, Predicate<NetworkId> runs) {
     return (node, environment) -> Optional.empty();
   }

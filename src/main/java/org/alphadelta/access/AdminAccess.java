@@ -35,7 +35,7 @@ public final class AdminAccess {
   private AdminAccess() {}
 
   /** Returns whether this user has a token, but may not read the home's {@code run/admin.json}. */
-  public static boolean isGuest(Path home, OperatorShell shell) {
+  public static boolean hasOnlyTokenAccess(Path home, OperatorShell shell) {
     Path admin = new HomeLayout(home).adminFile();
     return (shell.environment().containsKey(TOKEN) || shell.environment().containsKey(TOKEN_FILE))
         && !Files.isReadable(admin)
@@ -47,7 +47,7 @@ public final class AdminAccess {
    */
   public static NodeHttpClient adminClient(Path home, OperatorShell shell) throws IOException {
     Optional<String> token = findToken(shell);
-    if (isGuest(home, shell)) {
+    if (hasOnlyTokenAccess(home, shell)) {
       return findClientInEnvironment(shell)
           .orElseThrow(
               () ->

@@ -177,7 +177,7 @@ public final class HomeFiles {
         .map(id -> new SigningOrigin(new FileDisk(), home, id));
   }
 
-  private static void requireNoHold(NodeConfig config) {
+  private static void requireSigningNotBlocked(NodeConfig config) {
     SigningHold.of(config.home()).requireNone();
   }
 
@@ -185,15 +185,18 @@ public final class HomeFiles {
    * Reads the validator's keys, oldest first, and writes nothing. Fails with exit code 10 in a
    * retired home.
    */
-  public static ValidatorKeys readKeys(NodeConfig config) throws KeyFileException {
-    requireNoHold(config);
+  public static ValidatorKeys readValidatorKeys(NodeConfig config) throws KeyFileException {
+    requireSigningNotBlocked(config);
     return new ValidatorKeys(
         config.home().validatorKeyFiles().read(Passphrase.read(config.passphraseFile())));
   }
 
-  /** Loads the keys of a node that starts, which can rotate them. Fails like {@link #readKeys}. */
+  /**
+   * Loads the keys of a node that starts, which can rotate them. Fails like {@link
+   * #readValidatorKeys}.
+   */
   public static ValidatorKeys loadRotatableKeys(NodeConfig config) throws KeyFileException {
-    requireNoHold(config);
+    requireSigningNotBlocked(config);
     return config
         .home()
         .validatorKeyFiles()
@@ -207,8 +210,9 @@ public final class HomeFiles {
    * Returns the public keys that a validator has at its remote signer, oldest first. Fails with
    * exit code 10 in a retired home, and with 2 if the home also has a private key.
    */
-  public static List<PublicKey> readRemotePublicKeys(NodeConfig config) throws KeyFileException {
-    requireNoHold(config);
+  public static List<PublicKey> readRemoteSignerPublicKeys(NodeConfig config)
+      throws KeyFileException {
+    requireSigningNotBlocked(config);
     List<Path> present = config.home().validatorKeyFiles().listExistingFiles();
     if (!present.isEmpty()) {
       throw OperatorError.usage(
@@ -236,8 +240,8 @@ public final class HomeFiles {
   /** Returns the validator's identity, wherever its private key is. Fails like the above. */
   public static ValidatorId readValidatorId(NodeConfig config) throws KeyFileException {
     return config.hasRemoteSigner()
-        ? new ValidatorId(readRemotePublicKeys(config).getFirst())
-        : readKeys(config).identity();
+        ? new ValidatorId(readRemoteSignerPublicKeys(config).getFirst())
+        : readValidatorKeys(config).identity();
   }
 
   /** Creates a file and syncs it to disk. If {@code secret} is set, only its owner can read it. */

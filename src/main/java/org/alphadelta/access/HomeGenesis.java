@@ -30,7 +30,7 @@ public final class HomeGenesis {
   public static GenesisPair read(HomeLayout home, CommandContext context)
       throws IOException, ConfigException {
     Pins pins = HomeFiles.readPins(HomeFiles.loadConfig(home, context));
-    return find(home, pins)
+    return findCurrentOrCached(home, pins)
         .orElseThrow(
             () ->
                 OperatorError.no(
@@ -44,7 +44,8 @@ public final class HomeGenesis {
    * returns the blocks in its genesis cache. A damaged cache file is moved to the quarantine
    * directory.
    */
-  private static Optional<GenesisPair> find(HomeLayout layout, Pins pins) throws IOException {
+  private static Optional<GenesisPair> findCurrentOrCached(HomeLayout layout, Pins pins)
+      throws IOException {
     Disk disk = new FileDisk();
     Optional<GenesisPairId> current = new ChainPointer(disk, layout).read();
     if (current.isPresent()) {

@@ -42,7 +42,7 @@ public final class NameLookup {
    * decoding its stores, unless that port needs TLS or is flooded. A starting node knows no names,
    * and after a key rotation, only the stores tell which keys belong together.
    */
-  public static ValidatorNames readFromRunningHome(HomeLayout home) {
+  public static ValidatorNames askNodeOrReadHome(HomeLayout home) {
     try {
       Optional<NodeHttpClient> node =
           AdminFile.readIfPresent(home)

@@ -31,7 +31,7 @@ public final class ProcessText {
    * damage.
    */
   public static String[] repairArguments(String[] decoded) {
-    if (!LOCALE.equals(US_ASCII) || !isDamaged(String.join(" ", decoded))) {
+    if (!LOCALE.equals(US_ASCII) || !hasEncodingLoss(String.join(" ", decoded))) {
       return decoded;
     }
     try {
@@ -60,7 +60,7 @@ public final class ProcessText {
   }
 
   /** Returns whether bytes were lost in decoding, or would be lost in encoding as UTF-8. */
-  public static boolean isDamaged(String text) {
+  public static boolean hasEncodingLoss(String text) {
     return text.indexOf(REPLACEMENT) >= 0 || !UTF_8.newEncoder().canEncode(text);
   }
 
@@ -70,7 +70,7 @@ public final class ProcessText {
   }
 
   static Optional<String> findEncodingProblem(String text, Charset locale) {
-    if (isDamaged(text)) {
+    if (hasEncodingLoss(text)) {
       return Optional.of(
           "it has bytes that cannot be decoded, or the replacement character U+FFFD. Give it in UTF-8, with LC_ALL=C.UTF-8");
     }

@@ -20,7 +20,7 @@ public final class SignerNames {
   private SignerNames() {}
 
   /** Ignores damage, because the whole addresses are shown in any case. */
-  public static ValidatorNames of(SignerHome home) {
+  public static ValidatorNames readValidatorNames(SignerHome home) {
     List<Committee> committees = new ArrayList<>();
     try {
       List<ChainId> served = home.readChains().chains();

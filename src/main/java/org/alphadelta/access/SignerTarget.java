@@ -13,7 +13,7 @@ public final class SignerTarget {
   private SignerTarget() {}
 
   /** Returns the machine's value for {@code adn signer serve --node}, if it has a remote signer. */
-  public static Optional<String> of(NodeConfig config) {
+  public static Optional<String> findDialAddress(NodeConfig config) {
     Settings settings = config.settings();
     String host = settings.get(RemoteSignerKeys.HOST);
     ListenAddress address =
@@ -25,7 +25,7 @@ public final class SignerTarget {
         .map(key -> key.hex() + "@" + address);
   }
 
-  public static String advice(String target) {
+  public static String formatDialAdvice(String target) {
     return "The signer must dial every machine. Start 'adn signer serve' with this one too: --node "
         + target;
   }

@@ -43,10 +43,11 @@ public final class AdminServer {
   public AdminServer(NodePort node, Optional<HolderPort> holder, AccessRoutes access) {
     this.node = node;
     this.transfers = new ForwardedTransfers(node);
-    AdminRoutes routes = new AdminRoutes(node, holder.map(transfers::withLocalMempool), access);
+    AdminRoutes routes =
+        new AdminRoutes(node, holder.map(transfers::copyingTransfersToMempool), access);
     this.gateway = new HttpGateway(new RouteTable(routes.endpoints()), access.tokens());
     this.ofValidator = new RouteTable(routes.holderEndpoints());
-    access.tokens().journalRevocations(events -> node.appendAudit(events, false));
+    access.tokens().journalOfflineRevocations(events -> node.appendAudit(events, false));
   }
 
   /** Adds requests that have come through a cluster's database to the validator's journal. */
@@ -59,7 +60,8 @@ public final class AdminServer {
    * again.
    */
   public HolderPort.AdminResponse handleForwarded(AdminRequest request, RequestDeadline deadline) {
-    return transfers.attachTransfer(request, Forwarding.receive(ofValidator, request, deadline));
+    return transfers.withPendingTransfer(
+        request, Forwarding.serveForwarded(ofValidator, request, deadline));
   }
 
   /** Starts serving on 127.0.0.1. Port 0 picks any free port. */

@@ -25,7 +25,7 @@ record ForwardedTransfers(NodePort node) {
   private static final List<String> PATH = List.of("v1", "admin", "transfers");
 
   /** Adds an accepted transfer to the holder's response, unless a block already has it. */
-  AdminResponse attachTransfer(AdminRequest request, AdminResponse response) {
+  AdminResponse withPendingTransfer(AdminRequest request, AdminResponse response) {
     if (!request.segments().equals(PATH) || response.status() != Status.ACCEPTED.code()) {
       return response;
     }
@@ -39,7 +39,7 @@ record ForwardedTransfers(NodePort node) {
     return new AdminResponse(response.status(), response.contentType(), response.body(), transfer);
   }
 
-  HolderPort withLocalMempool(HolderPort holder) {
+  HolderPort copyingTransfersToMempool(HolderPort holder) {
     return (request, deadline) -> {
       HolderPort.Outcome outcome = holder.forward(request, deadline);
       if (outcome instanceof AdminResponse response && response.transfer().isPresent()) {

@@ -52,7 +52,7 @@ public final class RestServer {
     this(
         endpoints(node, codecs, checks),
         Optional.of(node.metrics().http()),
-        node.demand(),
+        node.processorDemand(),
         settings);
   }
 
@@ -63,7 +63,7 @@ public final class RestServer {
       RestSettings settings) {
     List<HttpOperation> all = new ArrayList<>(routes);
     if (settings.hasConsole()) {
-      all.replaceAll(VerifierFiles::openToSavedPage);
+      all.replaceAll(VerifierFiles::withFileOriginIfNeeded);
       all.addAll(new ConsoleFiles(ConsoleFiles.Mode.NODE).endpoints());
     }
     this.gateway =
@@ -81,7 +81,7 @@ public final class RestServer {
     return new RestServer(
         FullDiskRoutes.endpoints(freeBytes),
         Optional.empty(),
-        ProcessorDemand.constant(),
+        ProcessorDemand.alwaysBusy(),
         settings);
   }
 

@@ -89,7 +89,8 @@ final class ClusteredNode implements ClusterLine {
     KeyPair clusterKey = ClusterKey.read(config);
     Database database = new Database(settings, () -> clusterKey);
     this.journal =
-        new JournalTail(database, validator.identity(), context.codecs(), context.actors());
+        new JournalTail(
+            database, validator.identity(), context.codecs(), context.initialActorStates());
     this.copier = new JournalCopier(journal, database.machine());
     MembershipSettings finding = ClusterSettings.membershipSettings(config.settings());
     PortCheck.requireFree(config, LogCode.NODE_WAITING::log);
@@ -98,7 +99,7 @@ final class ClusteredNode implements ClusterLine {
         new MachinePoller.Identity(keys.node().publicKey(), validator, clusterKey.publicKey());
     database.requireUsable(home, identity);
     // The poller writes to the home and the database, and a refused start must change neither.
-    this.recovered = checkHome();
+    this.recovered = prepareAndRepairMachineHome();
     journal.onFirstValidMac(new OldRecords(database, home)::writeTrustMarker);
     this.machines =
         new MachinePoller(
@@ -141,7 +142,7 @@ final class ClusteredNode implements ClusterLine {
 
   private int run(NodeProcess.Keys keys, NodeWiring wiring) throws IOException {
     if (!definition.config().hasRemoteSigner()) {
-      Thread.ofPlatform().daemon().name("rotated-keys").start(this::loadRotatedKeys);
+      Thread.ofPlatform().daemon().name("rotated-keys").start(this::pollRotatedKeysUntilStopped);
     }
     journal.start();
     copier.start();
@@ -155,24 +156,24 @@ final class ClusteredNode implements ClusterLine {
               machines::status,
               this,
               machines.heights(),
-              copier::copyFromRunningNode,
+              copier::useRunningNodeAsSource,
               others.holderPort(),
               node -> new SeatLoop(node, candidate, machines, others, journal).start(signal));
       UpgradeProtocol.Upgrades following =
-          Upgrades.following(
+          Upgrades.standbyUpgradeActorFactory(
               new UpgradeProtocol.Holder(journal::states, machines::setUpgradeObstacle),
               definition.context()::canRun);
       Stop why =
           new NodeProcess(definition, keys, Optional.of(links), wiring, journaling -> following)
               .runToEnd(recovered);
-      copier.copyFromFiles(home.machineLayout().journal());
+      copier.useFilesAsSource(home.machineLayout().journal());
       return NodeProcess.exitCodeOrThrow(why);
     } finally {
       ended.complete(true);
     }
   }
 
-  private List<PublicText> checkHome() {
+  private List<PublicText> prepareAndRepairMachineHome() {
     HomeLayout own = home.machineLayout();
     if (disk.list(own.journal()).isEmpty() && !disk.exists(own.journalAnchor())) {
       JournalAnchorFile.create(disk, own, JournalAnchor.EMPTY.canonical()).close();
@@ -191,11 +192,11 @@ final class ClusteredNode implements ClusterLine {
    * The operator does not restart the holder for a rotation. If it loses the seat just before the
    * request, another machine rotates to a key whose file this one has not read.
    */
-  private void loadRotatedKeys() {
+  private void pollRotatedKeysUntilStopped() {
     while (!ended.isDone()) {
       try {
         home.validatorKeyFiles()
-            .loadCommitteeKeys(
+            .loadOwnKeysNamedByCommittees(
                 validator, machines.committees(), definition.config().passphraseFile());
         Uninterruptibles.sleepUninterruptibly(KEY_POLL_INTERVAL);
       } catch (KeyFileException | UncheckedIOException unreadable) {
@@ -215,7 +216,7 @@ final class ClusteredNode implements ClusterLine {
 
   @Override
   public boolean isReplaced() {
-    return machines.heights().isReplaced();
+    return machines.heights().isValidatorKeyReplaced();
   }
 
   @Override

@@ -41,7 +41,7 @@ final class EarlyCollection {
   }
 
   /** Runs a full collection if one is due. That pauses every thread. */
-  void poll() {
+  void runFullGcIfDue() {
     long used = oldBytes.getAsLong();
     // The JVM may have collected by itself. The lower bound spares a small node any collection.
     liveBytes = Math.max(MIN_GROWTH_BYTES, Math.min(liveBytes, used));

@@ -47,7 +47,7 @@ final class FreeSpaceMonitor {
             interval,
             () -> {
               if (!isHurried) {
-                poll(system, stop);
+                measureAndStopIfFull(system, stop);
               }
             },
             system.executionContext());
@@ -61,13 +61,15 @@ final class FreeSpaceMonitor {
 
   private void schedulePoll(Duration pause, ActorSystem<?> system, Consumer<String> stop) {
     try {
-      system.scheduler().scheduleOnce(pause, () -> poll(system, stop), system.executionContext());
+      system
+          .scheduler()
+          .scheduleOnce(pause, () -> measureAndStopIfFull(system, stop), system.executionContext());
     } catch (IllegalStateException terminated) {
       // The node has stopped.
     }
   }
 
-  private void poll(ActorSystem<?> system, Consumer<String> stop) {
+  private void measureAndStopIfFull(ActorSystem<?> system, Consumer<String> stop) {
     volumes = MachineGauges.measureVolumes(home, freeSpace);
     long freeMib = volumes.stream().mapToLong(HealthSnapshot.Volume::freeMib).min().orElse(0);
     if (freeMib < FreeSpaceCheck.FLOOR_MIB) {

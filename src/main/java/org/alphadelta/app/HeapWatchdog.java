@@ -64,7 +64,7 @@ final class HeapWatchdog implements AutoCloseable {
       Optional<EarlyCollection> early = EarlyCollection.ofThisProcess(clock);
       int samples = 0;
       while (samples < SAMPLES) {
-        early.ifPresent(EarlyCollection::poll);
+        early.ifPresent(EarlyCollection::runFullGcIfDue);
         long begin = clock.millis();
         long collected = totalGcMillis();
         Thread.sleep(POLL_INTERVAL);

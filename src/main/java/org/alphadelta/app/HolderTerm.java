@@ -41,13 +41,13 @@ final class HolderTerm {
     NodeEnvironment machine = node.setup().environment();
     HomeLayout home = new HomeLayout(machine.home().root());
     try (Underway checking = Underway.beginLongWork("the check of the home")) {
-      journal.requireReadable(seat);
-      StartCheck.runForTerm(taken.shared().disk(), home, new SharedJournal(seat))
+      journal.replayOrReleaseSeat(seat);
+      StartCheck.runForSeatTakeover(taken.shared().disk(), home, new SharedJournal(seat))
           .forEach(line -> LogCode.STORAGE_RECOVERED.log(line.detailed()));
     }
     Disk disk =
         new TimedDisk(taken.shared().disk(), machine.metrics().disk(), MonotonicClock.system());
-    this.anchor = JournalAnchorWriter.open(disk, home, e -> fail(Stop.of("anchor", e)));
+    this.anchor = JournalAnchorWriter.open(disk, home, e -> recordFailure(Stop.of("anchor", e)));
     this.rows = SeatJournal.bind(node.system(), seat);
     Journaling own = node.setup().firstTerm().journaling();
     Journaling shared =
@@ -60,9 +60,9 @@ final class HolderTerm {
         new Term(
             machine.withHome(disk, home),
             shared,
-            Upgrades.succession(shared, node.setup().follow().runs()),
+            Upgrades.upgradeActorFactory(shared, node.setup().follow().runs()),
             Optional.of(new Term.Tenure(event, taken.shared().blocks(), seat::isHeld)),
-            this::fail);
+            this::recordFailure);
   }
 
   Term term() {
@@ -74,7 +74,7 @@ final class HolderTerm {
   }
 
   /** Records a failure, on any thread. Only the first is kept. */
-  void fail(Stop why) {
+  void recordFailure(Stop why) {
     failure.complete(Optional.of(why));
   }
 

@@ -25,7 +25,7 @@ final class HomeEngine {
    *     one
    * @throws OperatorError if the native library cannot be loaded, or a mainnet validator has none
    */
-  static void loadAndRecord(Disk disk, NodeConfig config, NetworkId network) {
+  static void loadAndRecordLevelDbEngine(Disk disk, NodeConfig config, NetworkId network) {
     LevelEngine engine = LevelEngine.current();
     if (engine == LevelEngine.JAVA
         && network == NetworkId.MAINNET
@@ -47,10 +47,10 @@ final class HomeEngine {
           .map(full -> new OperatorError(ExitCode.NO_ROOM, full))
           .orElse(failure);
     }
-    recordEngine(disk, home, engine);
+    writeOrDeleteJavaMarker(disk, home, engine);
   }
 
-  private static void recordEngine(Disk disk, HomeLayout home, LevelEngine engine) {
+  private static void writeOrDeleteJavaMarker(Disk disk, HomeLayout home, LevelEngine engine) {
     AtomicFile record = new AtomicFile(disk, home.javaEngineMarker());
     if (engine == LevelEngine.JAVA) {
       if (!disk.exists(home.javaEngineMarker())) {

@@ -38,15 +38,15 @@ record KeySource(Optional<ValidatorKeys> keys, Optional<SignerLink> link) implem
     Settings settings = config.settings();
     String host = settings.get(RemoteSignerKeys.HOST);
     int port = settings.get(RemoteSignerKeys.PORT);
-    PortCheck.require(
+    PortCheck.requireBindable(
         RemoteSignerKeys.PORT, host, port, new StartupWait(LogCode.NODE_WAITING::log));
     SignerLink link =
         new SignerLink(
             config.home(),
-            HomeFiles.readRemotePublicKeys(config),
+            HomeFiles.readRemoteSignerPublicKeys(config),
             NodeTls.of(nodeKey),
             settings.get(RemoteSignerKeys.LINK_KEY).orElseThrow());
-    link.open(new InetSocketAddress(host, port));
+    link.listen(new InetSocketAddress(host, port));
     return new KeySource(Optional.of(link.keys()), Optional.of(link));
   }
 

@@ -91,7 +91,7 @@ final class LateFiles {
    * Fails if {@code chains/} is an empty directory although the validator has signed. The node
    * would otherwise fill the mount point and then make a safety stop.
    */
-  static void requireChains(HomeLayout home) throws IOException {
+  static void requireChainsVolumeMounted(HomeLayout home) throws IOException {
     if (isEmptyDirectory(home.chains())
         && Files.notExists(home.upgradeInfo())
         && new SigningFolder(home)
@@ -133,7 +133,8 @@ final class LateFiles {
               + " is converting this archive. Try again when it has started.");
     }
     new StartupWait(say)
-        .until(() -> HomeLock.findHolder(home).isEmpty(), "another process uses this home");
+        .awaitOrTimeOut(
+            () -> HomeLock.findHolder(home).isEmpty(), "another process uses this home");
   }
 
   private static Optional<Long> findLockHolder(HomeLayout home) {

@@ -31,12 +31,13 @@ public final class Main {
       CapturedOutput.captureJdkLogging();
       Dial.disableNameCache();
     } else if (args.length > 1 && args[0].equals("signer") && args[1].equals("serve")) {
-      ProcessLog.watchSignals(LogCode.SIGNER_STOPPING);
+      ProcessLog.installSignalHandlers(LogCode.SIGNER_STOPPING);
       Dial.disableNameCache();
     }
     Shell shell = Shell.ofProcess();
 
-    int code = isNode ? start(context(shell), NodeWiring.standard(), args) : run(shell, args);
+    int code =
+        isNode ? runStartCommand(context(shell), NodeWiring.standard(), args) : run(shell, args);
     // System.exit opens every jar to look for a logger, which takes a tenth of a short command's
     // time. The last user thread can end the process by returning.
     if (code != ExitCode.DONE || hasOtherUserThreads()) {
@@ -51,7 +52,7 @@ public final class Main {
 
   /** Runs one command and returns its exit code. */
   public static int run(Shell shell, String... typed) {
-    String[] args = OldNames.replaceOld(List.of(typed), shell).toArray(new String[0]);
+    String[] args = OldNames.toCurrentNameWithNote(List.of(typed), shell).toArray(new String[0]);
     // Build only the named command, because building all of them takes longer than most commands
     // run.
     String name = args.length == 0 ? "" : args[0];
@@ -66,7 +67,7 @@ public final class Main {
           Stream.concat(Stream.of("version"), Stream.of(args).skip(1)).toArray(String[]::new));
     }
     if (name.equals("version") && args.length == 1) {
-      return VersionCommand.printTitle(shell, readBuildInfo());
+      return VersionCommand.printVersionLine(shell, readBuildInfo());
     }
     CliContext context = context(shell);
     Optional<CommandLine> named =
@@ -94,8 +95,9 @@ public final class Main {
   private static CliContext.JournalTypes journalTypes() {
     return new CliContext.JournalTypes(
         NodeEvents.codecs().withCodecs(Upgrades.codecs()),
-        Upgrades.rules(),
-        Stream.concat(JournaledActors.initialStates().stream(), Upgrades.actors().stream())
+        Upgrades.journalChecks(),
+        Stream.concat(
+                JournaledActors.initialStates().stream(), Upgrades.initialActorStates().stream())
             .toList());
   }
 
@@ -104,8 +106,8 @@ public final class Main {
    *
    * @param args the command line, which begins with "start"
    */
-  public static int start(CliContext context, NodeWiring wiring, String... args) {
-    return ProcessLog.run(node(context, wiring), args);
+  public static int runStartCommand(CliContext context, NodeWiring wiring, String... args) {
+    return ProcessLog.executeWithOutputLogged(node(context, wiring), args);
   }
 
   /** Returns a command-line parser whose only command is {@code adn start}. */

@@ -110,7 +110,7 @@ final class NodeProcess {
   private final SignatureVerifier verifier;
   private final NodeWiring wiring;
   private final InstantSource clock;
-  private final NodeShutdown shutdown = new NodeShutdown(this::attributeToFullDisk);
+  private final NodeShutdown shutdown = new NodeShutdown(this::withFullDiskCauseIfAny);
   private final JournalAnchorWriter anchor;
   private final Function<Journaling, UpgradeProtocol.Upgrades> upgrades;
   private final StreamStates states;
@@ -235,13 +235,13 @@ final class NodeProcess {
     try {
       new HomeConversion(disk, home).run(indexesAccounts());
     } catch (StoreDamage damage) {
-      throw new LeftChains(disk, home).withAdvice(damage);
+      throw new LeftChains(disk, home).withDropAdvice(damage);
     }
     if (indexesAccounts()) {
-      new HomeConversion(disk, home.archive()).runForReader();
+      new HomeConversion(disk, home.archive()).convertArchiveIfUnlocked();
     }
     disk.mkdirs(AtomicFile.parentOf(home.recentLog()));
-    LogAppender.copyTo(home.recentLog());
+    LogAppender.mirrorToFile(home.recentLog());
     ProcessReport.saveSettings(config);
     ProcessLog.logStarting(
         context.build(),
@@ -258,7 +258,7 @@ final class NodeProcess {
     System.setProperty("java.io.tmpdir", home.temporary().toString());
     CompletableFuture<Void> signatures =
         CompletableFuture.runAsync(
-            NodeProcess::loadNativeSignatures,
+            NodeProcess::loadNativeEd25519,
             Thread.ofPlatform().daemon().name("native-load")::start);
     NodeTls tls = NodeTls.of(nodeKey);
     PeerSettings peers = settings.peerSettings(reservePeerPort(), tls, wiring);
@@ -310,7 +310,7 @@ final class NodeProcess {
   }
 
   /** Takes some tenths of a second, so it runs while the actor system starts. */
-  private static void loadNativeSignatures() {
+  private static void loadNativeEd25519() {
     if (!NativeLibrary.unpack(Ed25519::loadNative)) {
       LogCode.NODE_JAVA_SIGNATURES.log(
           "using the Java implementation of Ed25519, which takes twice the CPU time. The native "
@@ -336,7 +336,7 @@ final class NodeProcess {
    * case returns a stop with {@link ExitCode#NO_ROOM}, which shows that the node can be restarted
    * once space is freed.
    */
-  private Stop attributeToFullDisk(Stop why) {
+  private Stop withFullDiskCauseIfAny(Stop why) {
     // With UNREACHABLE, the full disk is that of a clustered validator's database.
     if (why.exitCode() == ExitCode.DONE || why.exitCode() == ExitCode.UNREACHABLE) {
       return why;
@@ -493,7 +493,7 @@ final class NodeProcess {
                     () -> network,
                     names::get,
                     cluster.isPresent()
-                        ? JournalLog.oncePerFact(context.codecs())
+                        ? JournalLog.createDuplicateFilter(context.codecs())
                         : record -> true));
     return new NodeSetup(
         environment,

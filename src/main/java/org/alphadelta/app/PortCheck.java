@@ -29,26 +29,28 @@ final class PortCheck {
    */
   static void requireFree(NodeConfig config, Consumer<String> say) {
     StartupWait wait = new StartupWait(say);
-    require(ConfigKeys.P2P_PORT, config.p2p().host(), config.p2p().port(), wait);
-    require(ConfigKeys.REST_PORT, config.rest().host(), config.rest().port(), wait);
-    require(ConfigKeys.ADMIN_PORT, LOOPBACK, config.settings().get(ConfigKeys.ADMIN_PORT), wait);
+    requireBindable(ConfigKeys.P2P_PORT, config.p2p().host(), config.p2p().port(), wait);
+    requireBindable(ConfigKeys.REST_PORT, config.rest().host(), config.rest().port(), wait);
+    requireBindable(
+        ConfigKeys.ADMIN_PORT, LOOPBACK, config.settings().get(ConfigKeys.ADMIN_PORT), wait);
     if (config.isClustered()) {
       String host = config.settings().get(ClusterKeys.HOST);
-      require(ClusterKeys.PORT, host, config.settings().get(ClusterKeys.PORT), wait);
+      requireBindable(ClusterKeys.PORT, host, config.settings().get(ClusterKeys.PORT), wait);
     }
   }
 
-  static void require(Setting<Integer> key, String host, int port, StartupWait wait) {
-    wait.until(
-        () -> tryBind(host, ANY_PORT).isEmpty(), host + " is not an address of this machine");
-    Optional<BindFailure> failure = tryBind(host, port);
+  static void requireBindable(Setting<Integer> key, String host, int port, StartupWait wait) {
+    wait.awaitOrTimeOut(
+        () -> findBindFailure(host, ANY_PORT).isEmpty(),
+        host + " is not an address of this machine");
+    Optional<BindFailure> failure = findBindFailure(host, port);
     if (failure.isPresent()) {
       throw new OperatorError(
           failure.get().exitCode(), key.key() + ": " + failure.get().getMessage());
     }
   }
 
-  private static Optional<BindFailure> tryBind(String host, int port) {
+  private static Optional<BindFailure> findBindFailure(String host, int port) {
     try (ServerSocket socket = new ServerSocket()) {
       socket.setReuseAddress(true); // connections of the previous process may still linger
       InetSocketAddress address = new InetSocketAddress(host, port);

@@ -23,15 +23,15 @@ final class ProcessLog {
    * Runs {@code adn start} as the only command of this process, and returns its exit code. All
    * output becomes log lines, including the reason why a start is refused.
    */
-  static int run(CommandLine start, String... args) {
+  static int executeWithOutputLogged(CommandLine start, String... args) {
     start.setExecutionExceptionHandler((failure, failed, parsed) -> logFailure(failure));
     CapturedOutput.install();
-    watchSignals(LogCode.NODE_STOPPING);
+    installSignalHandlers(LogCode.NODE_STOPPING);
     return start.execute(args);
   }
 
   /** Lets only a {@link StopSignal} stop this process, and logs that signal with this code. */
-  static void watchSignals(LogCode stopping) {
+  static void installSignalHandlers(LogCode stopping) {
     StopSignal.installHandlers();
     Runnable hook = () -> StopSignal.received().ifPresent(signal -> logSignal(stopping, signal));
     Runtime.getRuntime().addShutdownHook(new Thread(hook, "log-signal"));

@@ -36,7 +36,7 @@ final class ProcessReport {
     return config.settings().entries().stream()
         .map(
             entry ->
-                Printable.line(entry.key() + " = " + entry.shown() + "  # " + entry.origin())
+                Printable.escapeLine(entry.key() + " = " + entry.shown() + "  # " + entry.origin())
                     + "\n")
         .collect(Collectors.joining());
   }

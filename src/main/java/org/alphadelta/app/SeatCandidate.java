@@ -91,7 +91,7 @@ final class SeatCandidate {
   Taken awaitAndTakeSeat() throws InterruptedException {
     String said = "";
     while (true) {
-      SeatWatch.Call call = machines.awaitCall(); // its failures are final
+      SeatWatch.Call call = machines.awaitNextAction(); // its failures are final
       try {
         switch (call) {
           case SeatWatch.Free free -> {
@@ -101,7 +101,8 @@ final class SeatCandidate {
                   database.takeSeat(validator.identity(), free), free.reason());
             }
           }
-          case SeatWatch.Paused paused when database.hasRemoteSigner() -> resumeWithSigner(paused);
+          case SeatWatch.Paused paused when database.hasRemoteSigner() ->
+              resumeRemoteSigningIfDue(paused);
           case SeatWatch.Remind remind -> {
             try (HeldSeat seat = database.takeSeat(validator.identity(), remind.look())) {
               sharedHome(seat).restoreLostSignatures();
@@ -130,7 +131,7 @@ final class SeatCandidate {
    * A machine with newer signing states than the database goes first, or it would pause signing
    * again. So does the last holder, whose log may have the only copy of a locked block.
    */
-  private void resumeWithSigner(SeatWatch.Paused paused)
+  private void resumeRemoteSigningIfDue(SeatWatch.Paused paused)
       throws SQLException, IOException, InterruptedException {
     int turn =
         (paused instanceof SeatWatch.Remind ? 0 : 1)
@@ -142,7 +143,7 @@ final class SeatCandidate {
     Map<ChainId, PolkaCertificate> needed = fetchSoleValidatorLocks();
     Optional<ChainId> lacking;
     try (HeldSeat seat = database.takeSeat(validator.identity(), paused.look())) {
-      lacking = sharedHome(seat).resumeWithSigner(needed);
+      lacking = sharedHome(seat).resumeUnlessLockedBlockMissing(needed);
     }
     if (lacking.isPresent()) {
       retryAtMillis = clock.millis() + ALL_TURNS.toMillis();
@@ -207,8 +208,8 @@ final class SeatCandidate {
             PublicText.of("a machine that has the source chains must finish the upgrade"));
       }
       for (int poll = 1;
-          !shared.hasGenesis(validator.identity())
-              || !shared.hasBlocks(machines.heights().storedHeights());
+          !shared.hasGenesisToTakeOver(validator.identity())
+              || !shared.hasBlocksToTakeOver(machines.heights().storedHeights());
           poll++) {
         seat.pollMoveRequest();
         Thread.sleep(CATCH_UP);

@@ -107,7 +107,8 @@ final class SeatLoop {
     }
   }
 
-  private synchronized void setCandidate(boolean waits) throws InterruptedException {
+  private synchronized void setInterruptibleOrThrowIfStopping(boolean waits)
+      throws InterruptedException {
     isCandidate = waits;
     if (stopping || shutdown.hasBegun()) {
       throw new InterruptedException();
@@ -117,12 +118,12 @@ final class SeatLoop {
   private void run() {
     try {
       while (true) {
-        setCandidate(true);
+        setInterruptibleOrThrowIfStopping(true);
         SeatCandidate.Taken taken = candidate.awaitAndTakeSeat();
         try (HeldSeat seat = taken.seat()) {
-          setCandidate(false);
+          setInterruptibleOrThrowIfStopping(false);
           seat.whenLost().thenAccept(this::logLoss);
-          prepareHolderTerm(taken).ifPresent(this::holdSeat);
+          prepareHolderTerm(taken).ifPresent(this::runAsHolderThenStandby);
         }
       }
     } catch (InterruptedException e) {
@@ -145,7 +146,7 @@ final class SeatLoop {
   }
 
   /** Replaces the standby's term with the holder's, and in the end with a standby's again. */
-  private void holdSeat(HolderTerm holder) {
+  private void runAsHolderThenStandby(HolderTerm holder) {
     HeldSeat seat = holder.seat();
     String successor = SeatHandoff.ANY;
     try {
@@ -153,7 +154,7 @@ final class SeatLoop {
         successor = runTermUntilHandover(holder);
       }
     } catch (RuntimeException failure) {
-      holder.fail(reasonOf(failure));
+      holder.recordFailure(reasonOf(failure));
     }
     holder.failure().ifPresent(why -> stopUnlessSeatLost(seat, why));
     Optional<PublicText> lost = seat.whyLost();
@@ -187,7 +188,7 @@ final class SeatLoop {
       SeatRequests.moveToJournal(seat, node.admin()::auditAsHolder);
       SeatHandoff handoff = new SeatHandoff(MonotonicClock.system());
       while (holder.failure().isEmpty() && !shutdown.hasBegun()) {
-        Optional<String> successor = pollForSuccessor(holder, handoff);
+        Optional<String> successor = chooseSuccessorIfHandoverDue(holder, handoff);
         if (successor.isPresent()) {
           return successor.get();
         }
@@ -206,7 +207,7 @@ final class SeatLoop {
    * Returns the next holder if it is time to hand the seat over, because of a move, a signal or a
    * key that cannot sign. Throws {@link SeatLost} if it is too late for that.
    */
-  private Optional<String> pollForSuccessor(HolderTerm holder, SeatHandoff handoff) {
+  private Optional<String> chooseSuccessorIfHandoverDue(HolderTerm holder, SeatHandoff handoff) {
     HeldSeat seat = holder.seat();
     machines.rethrowPollFailure();
     Optional<PublicText> second = machines.describeSecondPrimary();
@@ -219,7 +220,7 @@ final class SeatLoop {
     Optional<String> obstacle = machines.whyKeysCannotSign();
     List<SeatHandoff.Standby> standbys =
         leaving || obstacle.isPresent() ? seat.readStandbys(machines::isRunning) : List.of();
-    Optional<String> able = handoff.chooseRescuer(obstacle.isPresent(), standbys);
+    Optional<String> able = handoff.chooseStandbyIfCannotSign(obstacle.isPresent(), standbys);
     if (able.isPresent()) {
       LogCode.SEAT_MOVED.log(
           "moving the seat to machine {}, because {}", able.get(), obstacle.orElseThrow());
@@ -288,7 +289,7 @@ final class SeatLoop {
   }
 
   private boolean continueOrStopIfHung() {
-    Optional<Hang> fatal = node.setup().watchdog().hang().filter(Hang::isDead);
+    Optional<Hang> fatal = node.setup().watchdog().worstHang().filter(Hang::needsRestart);
     if (fatal.isPresent()) {
       shutdown.begin(
           new Stop(

@@ -127,27 +127,28 @@ final class StartCommand extends AdnCommand {
     HomeLayout existing = home.requireHome();
     NodeConfig config = HomeFiles.loadConfig(existing, context());
     Optional<GenesisPairId> handedOver = MainnetHandover.findMainnetPair(disk, existing);
-    requireBuild(config, handedOver);
+    requireBuildSupportsNetwork(config, handedOver);
     if (config.role() == NodeRole.VALIDATOR) {
       SigningHold.of(existing).requireNone(); // before the keys, which a retired home may have lost
     }
     LateFiles.requireSecrets(config);
-    awaitSpace(config, existing);
-    if (config.isClustered() && handedOver.filter(mainnetHandover(existing)::isDue).isPresent()) {
+    awaitDiskSpaceIfRequested(config, existing);
+    if (config.isClustered()
+        && handedOver.filter(mainnetHandover(existing)::hasChainsToArchive).isPresent()) {
       try (HomeLock lock = HomeFiles.lock(existing)) {
-        requireEngine(config, handedOver);
+        loadLevelDbEngine(config, handedOver);
       }
       leaveCluster(config);
     }
     return runNode(HomeFiles.loadConfig(existing, context()), handedOver);
   }
 
-  private void requireEngine(NodeConfig config, Optional<GenesisPairId> handedOver) {
-    HomeEngine.loadAndRecord(
+  private void loadLevelDbEngine(NodeConfig config, Optional<GenesisPairId> handedOver) {
+    HomeEngine.loadAndRecordLevelDbEngine(
         disk, config, handedOver.map(GenesisPairId::network).orElse(config.network()));
   }
 
-  private void awaitSpace(NodeConfig config, HomeLayout layout) {
+  private void awaitDiskSpaceIfRequested(NodeConfig config, HomeLayout layout) {
     if (waitForSpace) {
       FreeSpaceWait.await(
           config, FreeSpaceCheck.of(layout, config.settings().get(ConfigKeys.DISK_WARN)));
@@ -159,20 +160,20 @@ final class StartCommand extends AdnCommand {
     HomeLayout existing = config.home();
     Pins pinned = HomeFiles.readPins(config);
     try (HomeLock lock = HomeFiles.lock(existing)) {
-      requireEngine(config, handedOver);
+      loadLevelDbEngine(config, handedOver);
       if (config.isClustered()) {
 
-        return startClustered(
+        return runClusteredNode(
             config,
             handedOver
                 .map(pair -> mainnetHandover(existing).derivePins(pinned, pair))
                 .orElse(pinned));
       }
       requireUnclusteredHome(existing);
-      LateFiles.requireChains(existing);
+      LateFiles.requireChainsVolumeMounted(existing);
       List<PublicText> recovered = checkAndRepairHome(existing);
       context()
-          .requireBuildRuns(
+          .requireBuildSupports(
               handedOver
                   .map(GenesisPairId::network)
                   .orElseGet(() -> HomeFiles.readCurrentNetwork(config)));
@@ -180,8 +181,8 @@ final class StartCommand extends AdnCommand {
       KeyPair nodeKey = HomeFiles.readNodeKey(config);
       try (KeySource source = KeySource.open(config, nodeKey)) {
 
-        HomeFiles.findSigningOrigin(config).ifPresent(SigningOrigin::requireKnown);
-        if (handedOver.filter(mainnetHandover(existing)::isDue).isPresent()) {
+        HomeFiles.findSigningOrigin(config).ifPresent(SigningOrigin::requireAllSignaturesKnown);
+        if (handedOver.filter(mainnetHandover(existing)::hasChainsToArchive).isPresent()) {
           new HomeConversion(disk, existing).run(false); // The handover opens the stores.
         }
         Retention retention = StartSettings.retention(config.settings());
@@ -193,14 +194,15 @@ final class StartCommand extends AdnCommand {
                         KeySource.retryUntilSigned(
                             () ->
                                 mainnetHandover(existing)
-                                    .run(pinned, pair, source.keys(), retention, now)))
+                                    .verifyAndArchiveOldChains(
+                                        pinned, pair, source.keys(), retention, now)))
                 .orElse(pinned);
         return new NodeProcess(
                 new NodeProcess.Definition(context(), config, pins),
                 new NodeProcess.Keys(nodeKey, source.keys()),
                 Optional.empty(),
                 wiring,
-                journaling -> Upgrades.succession(journaling, context()::canRun))
+                journaling -> Upgrades.upgradeActorFactory(journaling, context()::canRun))
             .run(recovered);
       }
     }
@@ -257,7 +259,7 @@ final class StartCommand extends AdnCommand {
     }
   }
 
-  private int startClustered(NodeConfig config, Pins pins)
+  private int runClusteredNode(NodeConfig config, Pins pins)
       throws IOException, ConfigException, KeyFileException {
     KeyPair nodeKey = HomeFiles.readNodeKey(config);
     try (KeySource source = KeySource.open(config, nodeKey)) {
@@ -271,7 +273,7 @@ final class StartCommand extends AdnCommand {
    * upgraded to mainnet, so that the operator must start the mainnet build instead. Otherwise fails
    * with exit code 11 if this build cannot run the node's network.
    */
-  private void requireBuild(NodeConfig config, Optional<GenesisPairId> handedOver) {
+  private void requireBuildSupportsNetwork(NodeConfig config, Optional<GenesisPairId> handedOver) {
     BuildInfo build = context().build();
     if (handedOver.filter(pair -> !build.kind().canRun(pair.network())).isPresent()
         && build.kind().canRun(config.network())) {
@@ -281,7 +283,7 @@ final class StartCommand extends AdnCommand {
               + handedOver.get()
               + ": start the mainnet build");
     }
-    context().requireBuildRuns(handedOver.map(GenesisPairId::network).orElse(config.network()));
+    context().requireBuildSupports(handedOver.map(GenesisPairId::network).orElse(config.network()));
   }
 
   /**
@@ -299,14 +301,14 @@ final class StartCommand extends AdnCommand {
                 ConfigKeys.GENESIS_FOLLOW.key(),
                 NodeConfig.Follow.CHAIN.label()),
             context());
-    context().requireBuildRuns(config.network());
+    context().requireBuildSupports(config.network());
     Pins pinned = HomeFiles.readPins(config);
-    awaitSpace(config, existing);
+    awaitDiskSpaceIfRequested(config, existing);
     try (HomeLock lock = HomeFiles.lock(existing)) {
-      requireEngine(config, Optional.empty());
+      loadLevelDbEngine(config, Optional.empty());
       MainnetHandover handover = mainnetHandover(existing);
-      Optional<GenesisPairId> served = handover.findArchivePair();
-      served.ifPresent(pair -> context().requireBuildRuns(pair.network()));
+      Optional<GenesisPairId> served = handover.findPairForArchiveMode();
+      served.ifPresent(pair -> context().requireBuildSupports(pair.network()));
       if (served.filter(pair -> disk.exists(existing.droppedMarker(pair))).isPresent()) {
         throw OperatorError.usage(
             "The chains of this archive were dropped, so it has nothing to serve. Disable its service.");

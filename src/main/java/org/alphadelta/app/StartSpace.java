@@ -27,12 +27,14 @@ final class StartSpace {
     }
     return space.folders().stream()
         .flatMap(
-            volume -> new FreeSpaceCheck(volume, 0).findShortage(mergesMib(home, volume)).stream())
+            volume ->
+                new FreeSpaceCheck(volume, 0)
+                    .findShortage(measureCompactionReserveMib(home, volume)).stream())
         .reduce((one, other) -> one + "; " + other);
   }
 
   /** A merge writes no more than it reads, so a small volume for signing/ needs nothing extra. */
-  private static long mergesMib(HomeLayout home, Path volume) {
+  private static long measureCompactionReserveMib(HomeLayout home, Path volume) {
     long bytes =
         Stream.concat(
                 new HomeView(home).databases().stream(),

@@ -26,7 +26,7 @@ record StartupWait(MonotonicClock clock, Consumer<String> say) {
    *
    * @param obstacle a clause that says why the node waits
    */
-  void until(BooleanSupplier ready, String obstacle) {
+  void awaitOrTimeOut(BooleanSupplier ready, String obstacle) {
     if (ready.getAsBoolean()) {
       return;
     }

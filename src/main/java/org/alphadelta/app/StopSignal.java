@@ -24,9 +24,9 @@ public enum StopSignal {
    * the exit codes stay those of any JVM. Does nothing if the JVM runs with {@code -Xrs}.
    */
   public static void installHandlers() {
-    handleSignal("HUP", () -> {});
-    handleSignal("INT", () -> SIGINT.exitProcess(130));
-    handleSignal("TERM", () -> SIGTERM.exitProcess(143));
+    installHandler("HUP", () -> {});
+    installHandler("INT", () -> SIGINT.exitProcess(130));
+    installHandler("TERM", () -> SIGTERM.exitProcess(143));
   }
 
   /** Returns the first signal that has told this process to stop. */
@@ -52,7 +52,7 @@ public enum StopSignal {
    * Java's only API for signals is in the module jdk.unsupported (JEP 260). It is called by
    * reflection, because javac's warning about it cannot be suppressed.
    */
-  private static void handleSignal(String name, Runnable action) {
+  private static void installHandler(String name, Runnable action) {
     InvocationHandler call =
         (proxy, method, arguments) -> {
           action.run();

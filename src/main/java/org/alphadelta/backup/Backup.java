@@ -67,8 +67,8 @@ public record Backup(Disk disk, HomeLayout home, BackupManifest.Origin origin, H
       throw OperatorError.usage(
           "A node with a remote signer needs no ticket. Leave out --move-to, and restore the backup on the new machine.");
     }
-    hold.requireNoTicket();
-    signingOrigin().requireKnown();
+    hold.requireNoPendingMove();
+    signingHistoryCompleteMarker().requireAllSignaturesKnown();
     if (!hold.retiredMarker().readLines().equals(origin.moveTo().stream().toList())) {
       hold.requireNotRetired();
     }
@@ -102,7 +102,7 @@ public record Backup(Disk disk, HomeLayout home, BackupManifest.Origin origin, H
     if (!verifies && origin.moveTo().isEmpty()) {
       earlier.ifPresent(reuse::trustChecksumsOf);
     }
-    Room room = new Room().planWrite(directory, estimateNewBytes(reuse));
+    Room room = new Room().addRequiredSpace(directory, estimateNewBytes(reuse));
     room.requireFreeSpace();
     try {
       copyUntilConsistent(new OnlineCopy(home, copy, origin, reuse));
@@ -127,11 +127,11 @@ public record Backup(Disk disk, HomeLayout home, BackupManifest.Origin origin, H
       // No node starts in the backup, or in a copy of it that is made by hand.
       SigningHold.of(copy).restoringMarker().set(List.of());
       syncRecursively(unfinished);
-      origin.moveTo().ifPresent(this::retireHome);
+      origin.moveTo().ifPresent(this::markHomeRetired);
       new AtomicFile(disk, unfinished.resolve(BackupManifest.NAME)).replace(json);
       Files.move(unfinished, directory);
       disk.syncDirectory(directory.toAbsolutePath().resolveSibling(".").normalize());
-      return new Made(manifest, earlier, reused, List.copyOf(reuse.suspects()));
+      return new Made(manifest, earlier, reused, List.copyOf(reuse.possiblyDamagedEarlierFiles()));
     } catch (IOException | DiskFailure failure) {
       room.throwIfDiskFull(failure);
       throw failure;
@@ -171,11 +171,11 @@ public record Backup(Disk disk, HomeLayout home, BackupManifest.Origin origin, H
     SyncedFiles.sync(path);
   }
 
-  private SigningOrigin signingOrigin() {
+  private SigningOrigin signingHistoryCompleteMarker() {
     return new SigningOrigin(new FileDisk(), home, origin.validator().orElseThrow());
   }
 
-  private void retireHome(String ticket) {
+  private void markHomeRetired(String ticket) {
     new SigningHold(disk, home).retiredMarker().set(List.of(ticket));
   }
 
@@ -183,15 +183,18 @@ public record Backup(Disk disk, HomeLayout home, BackupManifest.Origin origin, H
   private void copyUntilConsistent(OnlineCopy cut) throws IOException {
     HomeLayout copy = cut.to();
     if (origin.moveTo().isPresent()) {
-      signingOrigin().copySuspendedTo(copy); // suspended, until a restore finds the ticket
+      signingHistoryCompleteMarker()
+          .copySuspendedTo(copy); // suspended, until a restore finds the ticket
     }
     List<Finding> findings = copyAndCheck(cut);
     List<Finding> before = List.of();
     for (int made = 1; made < ATTEMPTS && !isRetryPointless(findings, before); made++) {
       Uninterruptibles.sleepUninterruptibly(PAUSE);
       before = findings;
-      if (findings.stream().flatMap(one -> one.file().stream()).anyMatch(cut.reuse()::isUnread)) {
-        cut.reuse().deleteUnreadLinks();
+      if (findings.stream()
+          .flatMap(one -> one.file().stream())
+          .anyMatch(cut.reuse()::wasLinkedByDigestOnly)) {
+        cut.reuse().deleteDigestOnlyHardLinks();
       }
       findings = copyAndCheck(cut);
     }
@@ -218,8 +221,8 @@ public record Backup(Disk disk, HomeLayout home, BackupManifest.Origin origin, H
   private List<Finding> copyAndCheck(OnlineCopy cut) throws IOException {
     try {
       cut.copyBulkData();
-      cut.update();
-      return check.repairAndCheck(cut.to(), origin, cut.reuse()::isUnread);
+      cut.syncCopyWithHome();
+      return check.repairAndCheck(cut.to(), origin, cut.reuse()::wasLinkedByDigestOnly);
     } catch (StoreDamage damage) {
       return List.of(Finding.of(damage));
     }

@@ -46,7 +46,7 @@ public record BackupManifest(int format, Origin origin, List<Chain> chains, int 
     }
 
     /** Returns whether the home's own files decide what a validator key may sign. */
-    boolean signsAlone() {
+    boolean hasLocalSigningState() {
       return validator.isPresent() && !clustered && !remoteSigner;
     }
   }

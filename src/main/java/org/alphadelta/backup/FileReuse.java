@@ -96,7 +96,7 @@ final class FileReuse {
    * Removes the unread links, so that the next copy compares every byte. Otherwise damage to the
    * earlier backup would pass for damage to the home.
    */
-  void deleteUnreadLinks() throws IOException {
+  void deleteDigestOnlyHardLinks() throws IOException {
     trusted.clear();
     for (Path link : List.copyOf(unread.keySet())) {
       delete(link);
@@ -128,14 +128,14 @@ final class FileReuse {
       if (listed != null && linkIfSameDigest(candidate, to, file)) {
         unread.put(to, listed);
       }
-      if (isUnread(to) || linkIfSameBytes(candidate, to, file)) {
+      if (wasLinkedByDigestOnly(to) || linkIfSameBytes(candidate, to, file)) {
         if (!candidate.startsWith(copy.root())) {
           reused.add(to);
         }
         return;
       }
     }
-    new Room().planWrite(to, size).requireFreeSpace();
+    new Room().addRequiredSpace(to, size).requireFreeSpace();
     try (InputStream in = Files.newInputStream(file)) {
       Files.copy(in, to);
     }
@@ -208,7 +208,7 @@ final class FileReuse {
   }
 
   /** Returns whether a file of the new backup was linked for its digest alone. */
-  boolean isUnread(Path file) {
+  boolean wasLinkedByDigestOnly(Path file) {
     return unread.containsKey(file);
   }
 
@@ -220,7 +220,7 @@ final class FileReuse {
   /**
    * Returns the earlier backup's files that have the path and size of the home's, but other bytes.
    */
-  SortedSet<Path> suspects() {
+  SortedSet<Path> possiblyDamagedEarlierFiles() {
     return suspects;
   }
 }

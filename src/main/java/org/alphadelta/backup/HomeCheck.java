@@ -60,7 +60,7 @@ public record HomeCheck(JournalVerifier verifier) {
    * Fails with exit code 11, like a start, if a newer version has written to the journal of a sound
    * copy. The message names {@code backup}.
    */
-  void requireReplayable(HomeLayout copy, BackupManifest.Origin origin, Path backup) {
+  void requireKnownJournalEventTypes(HomeLayout copy, BackupManifest.Origin origin, Path backup) {
     FileCheck files = new FileCheck(origin.clustered() ? copy.machineLayout() : copy, damage -> {});
     HomeFormat.requireKnownEventTypes(
         new HomeLayout(backup), files.checkJournalForStart(), verifier.codecs());
@@ -82,7 +82,7 @@ public record HomeCheck(JournalVerifier verifier) {
   /** Runs the start check, which needs the validator's key file to miss a signing state. */
   static void runStartCheck(Disk disk, HomeLayout home, BackupManifest.Origin origin) {
     StartCheck.run(disk, origin.clustered() ? home.machineLayout() : home);
-    if (!origin.signsAlone()) {
+    if (!origin.hasLocalSigningState()) {
       return;
     }
     for (GenesisSummary pair : GenesisFiles.read(disk, home).pairs()) {
@@ -100,7 +100,7 @@ public record HomeCheck(JournalVerifier verifier) {
       HomeLayout follower, Predicate<Path> isVouchedFor) {
     List<Finding> found = new ArrayList<>(FileCheck.checkStoppedHome(follower, isVouchedFor));
     if (StoppedJournal.read(follower) instanceof StoppedJournal.Read(StoppedJournal journal)) {
-      found.addAll(journal.findings(follower));
+      found.addAll(journal.findFileAndAnchorProblems(follower));
     }
     return found;
   }
@@ -110,7 +110,7 @@ public record HomeCheck(JournalVerifier verifier) {
     if (!(StoppedJournal.read(home) instanceof StoppedJournal.Read(StoppedJournal journal))) {
       return found;
     }
-    found.addAll(journal.findings(home));
+    found.addAll(journal.findFileAndAnchorProblems(home));
     return verifier.verify(journal.source(), found, home, readPins(home)).findings();
   }
 

@@ -38,8 +38,8 @@ public record MoveTicket(String text) {
   }
 
   /** Returns the home's unused ticket, or stores a new one. The caller must hold the lock. */
-  public static MoveTicket issue(HomeLayout home, SecureRandom random) {
-    SigningHold.Marker stored = SigningHold.of(home).ticketMarker();
+  public static MoveTicket readOrCreate(HomeLayout home, SecureRandom random) {
+    SigningHold.Marker stored = SigningHold.of(home).pendingMoveMarker();
     if (stored.readLines().isEmpty()) {
       byte[] name = new byte[BYTES];
       random.nextBytes(name);

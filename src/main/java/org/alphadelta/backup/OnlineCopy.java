@@ -31,48 +31,51 @@ import org.alphadelta.store.signing.FileSignState;
  * <p>A node writes a fact after the facts that it refers to, so the copy goes the other way: the
  * journal's anchor, the journal, the signing states, the other small files, Delta's blocks, and
  * Alpha's blocks last. Every reference then finds its target. The few rules that lead the other way
- * can still be broken, so the caller must check the copy and call {@link #update} again.
+ * can still be broken, so the caller must check the copy and call {@link #syncCopyWithHome} again.
  */
 record OnlineCopy(HomeLayout from, HomeLayout to, BackupManifest.Origin origin, FileReuse reuse) {
   /** Large folders whose files rarely change. */
   private static final List<String> UNCHANGING = List.of("params", "state", "archive");
 
-  /** Copies the bulk of the data ahead, so that the next {@link #update} takes little time. */
+  /**
+   * Copies the bulk of the data ahead, so that the next {@link #syncCopyWithHome} takes little
+   * time.
+   */
   void copyBulkData() throws IOException {
     copyBlocks(from, to);
     for (String folder : UNCHANGING) {
-      copyFiles(folder);
+      mirrorFiles(folder);
     }
   }
 
   /** Brings the copy up to date. */
-  void update() throws IOException {
+  void syncCopyWithHome() throws IOException {
     if (origin.clustered()) {
       new FileDisk().mkdirs(to.machineLayout().records());
       copyJournal(from.machineLayout(), to.machineLayout());
-      copyFiles("follower/signing/certificates");
-      copyFiles("follower/genesis.cache");
-      copyFiles("signing/certificates");
+      mirrorFiles("follower/signing/certificates");
+      mirrorFiles("follower/genesis.cache");
+      mirrorFiles("signing/certificates");
     } else {
       copyJournal(from, to);
-      copyFiles("signing");
+      mirrorFiles("signing");
     }
     for (String entry : List.of("upgrade-info.json", "chains", "genesis.cache", "config")) {
-      copyFiles(entry);
+      mirrorFiles(entry);
     }
     copyBulkData();
     copyJournal(from.archive(), to.archive());
     copyBlocks(from.archive(), to.archive());
-    copyFiles("format"); // last, because a node raises it before it writes data of a new format
+    mirrorFiles("format"); // last, because a node raises it before it writes data of a new format
     if (origin.moveTo().isPresent()) {
-      copyFiles("mempool");
+      mirrorFiles("mempool");
     } else {
       raiseWatermarksToBlocks();
     }
   }
 
   private void copyJournal(HomeLayout source, HomeLayout target) throws IOException {
-    copy(source.journalAnchor(), target.journalAnchor());
+    mirrorFile(source.journalAnchor(), target.journalAnchor());
     copyDatabase(StoppedJournal.directory(source), target.journal());
   }
 
@@ -106,7 +109,7 @@ record OnlineCopy(HomeLayout from, HomeLayout to, BackupManifest.Origin origin, 
   }
 
   /** Makes the plain files at or below a path equal to the home's. */
-  private void copyFiles(String path) throws IOException {
+  private void mirrorFiles(String path) throws IOException {
     Set<String> files = new LinkedHashSet<>(Contents.listFilesBelow(to.root(), path));
     files.addAll(Contents.listFilesBelow(from.root(), path));
     for (String file : files) {
@@ -117,8 +120,8 @@ record OnlineCopy(HomeLayout from, HomeLayout to, BackupManifest.Origin origin, 
               && Files.exists(source)
               && Files.exists(target)
               && source.toFile().length() == target.toFile().length();
-      if (isPlainFile(file) && !copied && !isForeignSettings(file)) {
-        copy(source, target);
+      if (needsNoSpecialCopyStep(file) && !copied && !isUnusedConfigFile(file)) {
+        mirrorFile(source, target);
       }
     }
   }
@@ -127,21 +130,21 @@ record OnlineCopy(HomeLayout from, HomeLayout to, BackupManifest.Origin origin, 
    * Leaves out what other steps write. A machine's consensus logs are left out too, because they
    * are outdated copies of its database.
    */
-  private boolean isPlainFile(String file) {
+  private boolean needsNoSpecialCopyStep(String file) {
     return !file.matches("(archive/)?(journal/.*|chains/.*/blocks/.*|signing/journal\\.anchor)")
         && !file.equals("signing/origin")
         && !(origin.clustered() && file.endsWith("/consensus.log"));
   }
 
   /** A file that the node's configuration does not include may hold another program's secrets. */
-  private boolean isForeignSettings(String file) {
+  private boolean isUnusedConfigFile(String file) {
     Path path = from.root().resolve(file);
     return file.matches("config/.*\\.conf")
         && !file.equals(Contents.CONFIGURATION)
         && !ConfigLoader.listIncludes(from).contains(path);
   }
 
-  private void copy(Path source, Path target) throws IOException {
+  private void mirrorFile(Path source, Path target) throws IOException {
     try (InputStream in = Files.newInputStream(source)) {
       Files.createDirectories(target.resolveSibling(".").normalize());
       if (Contents.isImmutable(to.root().relativize(target).toString())) {

@@ -98,7 +98,7 @@ public final class Restore {
       throw backup.invalidBackupError(damage.what());
     }
     to.requireMatchingBackup(backup.manifest(), saved);
-    restore.planSigningStates(SignStates.readAll(saved));
+    restore.mergeSignStatesAndCheckMove(SignStates.readAll(saved));
     if (restore.outcome() != Outcome.MOVED) {
       restore.hold.requireNotRetired();
     }
@@ -110,7 +110,7 @@ public final class Restore {
     return path.startsWith("signing/") && path.endsWith(".state");
   }
 
-  private void planSigningStates(Map<Path, SignRecord> saved) {
+  private void mergeSignStatesAndCheckMove(Map<Path, SignRecord> saved) {
     Map<Path, SignRecord> merged = new TreeMap<>(SignStates.readAll(home));
     saved.forEach((path, record) -> merged.merge(path, record, SignStates::merge));
     states.addAll(merged.values());
@@ -119,7 +119,7 @@ public final class Restore {
       return;
     }
     Duration age = Duration.between(Instant.parse(origin.created()), now).abs();
-    if (!hold.ticketMarker().readLines().equals(List.of(origin.moveTo().get()))) {
+    if (!hold.pendingMoveMarker().readLines().equals(List.of(origin.moveTo().get()))) {
       notAMove = Optional.of("its ticket is for another home, or has been used");
     } else if (age.compareTo(MoveTicket.LIFETIME) > 0) {
       notAMove = Optional.of("it was not made within 24 hours of this machine's time");
@@ -129,18 +129,19 @@ public final class Restore {
   }
 
   private void requireDiskSpace() throws IOException {
-    boolean repeated = isWriting();
+    boolean repeated = hasAlreadyQuarantinedOldData();
     backup.forEach(
         entry -> {
           Path path = home.root().resolve(entry.path());
           long size = Files.size(backup.file(entry));
-          if (!isKept(entry.path()) && findOrRegisterDuplicate(entry).isEmpty()) {
-            room.planWrite(path, Math.max(0, size - (repeated ? path.toFile().length() : 0)), size);
+          if (!keepsExistingFile(entry.path()) && findOrRegisterDuplicate(entry).isEmpty()) {
+            room.addRequiredSpace(
+                path, Math.max(0, size - (repeated ? path.toFile().length() : 0)), size);
           }
         });
     Path quarantined = home.quarantine().resolve("data");
     for (Path old : pathsToQuarantine()) {
-      room.planWrite(quarantined, new FileTree(disk, old).bytesNeededAt(quarantined));
+      room.addRequiredSpace(quarantined, new FileTree(disk, old).bytesNeededToMoveTo(quarantined));
     }
     room.requireFreeSpace();
   }
@@ -157,7 +158,7 @@ public final class Restore {
 
   public Outcome outcome() {
     BackupManifest.Origin origin = backup.manifest().origin();
-    if (!origin.signsAlone()) {
+    if (!origin.hasLocalSigningState()) {
       return Outcome.READY;
     }
     return origin.moveTo().isPresent() && notAMove.isEmpty() ? Outcome.MOVED : Outcome.HELD;
@@ -170,10 +171,10 @@ public final class Restore {
 
   /** Returns the files and folders that the restore will move to the home's quarantine. */
   public List<Path> pathsToQuarantine() {
-    return isWriting() ? List.of() : listExistingData();
+    return hasAlreadyQuarantinedOldData() ? List.of() : listExistingData();
   }
 
-  private boolean isWriting() {
+  private boolean hasAlreadyQuarantinedOldData() {
     return hold.restoringMarker().readLines().contains(WRITING);
   }
 
@@ -192,11 +193,11 @@ public final class Restore {
   }
 
   /** Returns whether the home has its own version of a file, which the backup does not replace. */
-  private boolean isKept(String path) {
-    return isPermanent(path) && disk.exists(home.root().resolve(path));
+  private boolean keepsExistingFile(String path) {
+    return isNeverOverwritten(path) && disk.exists(home.root().resolve(path));
   }
 
-  private static boolean isPermanent(String path) {
+  private static boolean isNeverOverwritten(String path) {
     return path.equals("format")
         || path.startsWith("config/")
         || (path.startsWith("signing/") && !path.equals("signing/journal.anchor"));
@@ -210,18 +211,19 @@ public final class Restore {
               .orElseGet(
                   () ->
                       new RestoreNote(
-                          now.toEpochMilli(), isWriting() ? List.of() : readJournalEnds()));
-      markAndClearOldData(note);
+                          now.toEpochMilli(),
+                          hasAlreadyQuarantinedOldData() ? List.of() : readJournalEnds()));
+      markRestoringAndQuarantineData(note);
       writeFiles();
       HomeCheck.runStartCheck(disk, home, backup.manifest().origin());
-      queueJournalEvent(note);
+      writePendingRestoreEvent(note);
       if (outcome() == Outcome.MOVED) {
         hold.retiredMarker().clear();
         new SigningOrigin(disk, home, backup.manifest().origin().validator().orElseThrow())
-            .resume();
+            .clearSuspended();
       }
       if (outcome() != Outcome.HELD) {
-        hold.ticketMarker().clear();
+        hold.pendingMoveMarker().clear();
       }
       hold.restoringMarker().clear();
     } catch (DiskFailure failure) {
@@ -231,23 +233,23 @@ public final class Restore {
   }
 
   /** The backup of a cluster's machine has only that machine's own journal. */
-  private HomeLayout journalOwner() {
+  private HomeLayout layoutOfJournal() {
     return backup.manifest().origin().clustered() ? home.machineLayout() : home;
   }
 
   private List<HashChain> readJournalEnds() {
     try {
-      return new JournalRepair(disk, journalOwner())
-          .readKnownEnds().stream().filter(end -> Streams.isKnown(end.stream())).toList();
+      return new JournalRepair(disk, layoutOfJournal())
+          .readKnownStreamEnds().stream().filter(end -> Streams.isKnown(end.stream())).toList();
     } catch (DiskFailure | StoreDamage unreadable) {
       return List.of(); // that may be the reason for the restore
     }
   }
 
-  private void queueJournalEvent(RestoreNote note) {
+  private void writePendingRestoreEvent(RestoreNote note) {
     long millis = Math.max(note.beganMillis(), now.toEpochMilli());
     long made = Instant.parse(backup.manifest().origin().created()).toEpochMilli();
-    new PendingEvents(disk, journalOwner())
+    new PendingEvents(disk, layoutOfJournal())
         .add(
             outcome() == Outcome.MOVED
                 ? new HomeEvent.Moved(millis, HomeEvent.Moved.HOME, "")
@@ -256,15 +258,15 @@ public final class Restore {
             last -> last instanceof Dated dated && dated.occurredMillis() >= note.beganMillis());
   }
 
-  private void markAndClearOldData(RestoreNote note) {
-    boolean repeated = isWriting();
+  private void markRestoringAndQuarantineData(RestoreNote note) {
+    boolean repeated = hasAlreadyQuarantinedOldData();
     if (!repeated) {
       hold.restoringMarker().set(note.toLines());
     }
     if (backup.manifest().origin().clustered()) {
       disk.mkdirs(home.machineLayout().records());
     }
-    new FileTree(disk, home.signingOrigin()).delete();
+    new FileTree(disk, home.signingOriginFile()).delete();
     for (Path old : listExistingData()) {
       if (repeated) {
         new FileTree(disk, old).delete();
@@ -285,7 +287,8 @@ public final class Restore {
     for (boolean last : List.of(false, true)) {
       backup.forEach(
           entry -> {
-            if (entry.path().equals(Contents.CONFIGURATION) == last && !isKept(entry.path())) {
+            if (entry.path().equals(Contents.CONFIGURATION) == last
+                && !keepsExistingFile(entry.path())) {
               Path path = home.root().resolve(entry.path());
               write(entry, path);
               folders.add(path.resolveSibling(".").normalize());
@@ -297,7 +300,7 @@ public final class Restore {
 
   /** A repeated restore keeps a permanent file, so such a file must appear whole or not at all. */
   private void write(Checksums.Entry entry, Path path) throws IOException {
-    if (isPermanent(entry.path())) {
+    if (isNeverOverwritten(entry.path())) {
       new AtomicFile(disk, path).replaceBy(file -> backup.readVerified(entry, file::append));
     } else if (findOrRegisterDuplicate(entry).filter(first -> tryHardLink(path, first)).isEmpty()) {
       backup.extract(entry, disk, path);

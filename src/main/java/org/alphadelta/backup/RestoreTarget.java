@@ -103,7 +103,7 @@ public record RestoreTarget(HomeLayout home, Optional<NetworkId> network, boolea
     if (isMachine && !origin.clustered()) {
       throw mismatchError("belongs to a clustered validator, but the backup to a single machine");
     }
-    requireSameChains(manifest, saved);
+    requireBackupCoversLocalChains(manifest, saved);
   }
 
   /** A pin file of another generation may belong to the same network. */
@@ -112,7 +112,7 @@ public record RestoreTarget(HomeLayout home, Optional<NetworkId> network, boolea
         || (one.generation() == other.generation() && !one.equals(other));
   }
 
-  private void requireSameChains(BackupManifest manifest, HomeLayout saved) {
+  private void requireBackupCoversLocalChains(BackupManifest manifest, HomeLayout saved) {
     Set<Hash> known = new HashSet<>();
     manifest.chains().forEach(chain -> known.add(chain.genesis()));
     SignStates.readAll(saved).values().forEach(state -> known.add(state.chain().genesis()));

@@ -22,16 +22,16 @@ final class Room {
   private final Map<Object, Need> volumes = new LinkedHashMap<>();
 
   /** Plans to write {@code bytes} at a path, which need not exist yet. */
-  Room planWrite(Path path, long bytes) {
-    return planWrite(path, bytes, 0);
+  Room addRequiredSpace(Path path, long bytes) {
+    return addRequiredSpace(path, bytes, 0);
   }
 
   /**
-   * Like {@link #planWrite(Path, long)}, for a home that must have room to start afterwards.
+   * Like {@link #addRequiredSpace(Path, long)}, for a home that must have room to start afterwards.
    *
    * @param homeBytes the file's final size. It counts as a database, to be safe.
    */
-  Room planWrite(Path path, long bytes, long homeBytes) {
+  Room addRequiredSpace(Path path, long bytes, long homeBytes) {
     Path folder = Volumes.nearestExisting(path.toAbsolutePath().resolve("..").normalize());
     if (!Files.isDirectory(folder) || !Files.isWritable(folder)) {
       throw OperatorError.usage(
@@ -49,7 +49,7 @@ final class Room {
   /** Fails with exit code 12 if a volume is too full. */
   void requireFreeSpace() {
     for (Need need : volumes.values()) {
-      long neededMib = (need.bytes() >> 20) + spareMib(need);
+      long neededMib = (need.bytes() >> 20) + requiredHeadroomMib(need);
       long freeMib = Volumes.freeBytes(need.folder()) >> 20;
       if (freeMib < neededMib) {
         throw new OperatorError(
@@ -63,7 +63,7 @@ final class Room {
   }
 
   /** A small volume for a few files, such as {@code signing/}, need only satisfy the node. */
-  private static long spareMib(Need need) {
+  private static long requiredHeadroomMib(Need need) {
     long forStart =
         FreeSpaceCheck.FLOOR_MIB + 1 + FreeSpaceCheck.compactionReserveMib(need.homeBytes());
     return need.bytes() >> 20 == 0 ? forStart : Math.max(forStart, FreeSpaceCheck.SPARE_MIB);

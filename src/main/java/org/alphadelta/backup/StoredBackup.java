@@ -56,7 +56,7 @@ public final class StoredBackup {
    * @throws OperatorError with exit code 3 if it is damaged, incomplete or not a backup, or 11 if
    *     another version has written it
    */
-  public static StoredBackup open(Path directory) throws IOException {
+  public static StoredBackup openAndVerify(Path directory) throws IOException {
     StoredBackup backup = new StoredBackup(directory, readManifest(directory));
     backup.forEach(entry -> backup.readVerified(entry, piece -> {}));
     return backup;
@@ -76,7 +76,7 @@ public final class StoredBackup {
     return String.valueOf(directory.toAbsolutePath().normalize().getFileName());
   }
 
-  /** Reads and verifies only the manifest. It fails like {@link #open}. */
+  /** Reads and verifies only the manifest. It fails like {@link #openAndVerify}. */
   static BackupManifest readManifest(Path directory) throws IOException {
     if (!Files.exists(directory)) {
       throw new NoSuchFileException(directory.toString());
@@ -177,8 +177,8 @@ public final class StoredBackup {
     if (!findings.stream().allMatch(HomeCheck::isInconclusive)) {
       throw invalidBackupError(HomeCheck.describeFinding(findings.getFirst(), copy));
     }
-    check.requireReplayable(copy, manifest.origin(), directory);
-    requireCertified(copy);
+    check.requireKnownJournalEventTypes(copy, manifest.origin(), directory);
+    requireValidCommitSignatures(copy);
     return findings.stream().map(finding -> HomeCheck.describeFinding(finding, copy)).toList();
   }
 
@@ -189,16 +189,18 @@ public final class StoredBackup {
    * @param scratch an empty directory
    * @throws OperatorError with exit code 3 if they do not, or 12 if the directory is full
    */
-  public void requireCertified(Path scratch) throws IOException {
-    requireCertified(createScratchCopy(path -> path.matches("(archive/)?chains/.*"), scratch));
+  public void requireValidCommitSignatures(Path scratch) throws IOException {
+    requireValidCommitSignatures(
+        createScratchCopy(path -> path.matches("(archive/)?chains/.*"), scratch));
   }
 
-  private void requireCertified(HomeLayout copy) {
+  private void requireValidCommitSignatures(HomeLayout copy) {
     try {
       for (HomeView view : List.of(new HomeView(copy), new HomeView(copy.archive()))) {
         for (GenesisPair pair : view.readPairs()) {
           for (ChainKind kind : ChainKind.values()) {
-            Optional<Rejection> forged = view.checkCertified(pair, kind, Ed25519.verifier());
+            Optional<Rejection> forged =
+                view.checkHeadCertifiedFromGenesis(pair, kind, Ed25519.verifier());
             if (forged.isPresent()) {
               throw invalidBackupError(
                   "its " + pair.id().chain(kind) + " is forged (" + forged.get().sentence() + ")");
@@ -224,7 +226,7 @@ public final class StoredBackup {
             Files.createDirectories(path.resolveSibling(".").normalize());
             Files.createSymbolicLink(path, file(entry).toAbsolutePath());
           } else {
-            new Room().planWrite(path, Files.size(file(entry))).requireFreeSpace();
+            new Room().addRequiredSpace(path, Files.size(file(entry))).requireFreeSpace();
             extract(entry, new FileDisk(), path);
           }
         });

@@ -112,7 +112,7 @@ final class AccountsDownload implements StateDownload.Admission {
     long count = wanted.named().count();
     // A peer can lie about the size of a part, but the part's hash shows whether it is empty.
     if (outline.parts().stream().filter(part -> part.entries() > 0).count() > maxEntries()) {
-      invalid = check.rejectTooMany();
+      invalid = check.tooManyAccountsRejection();
       return false;
     }
     admitted.clear();
@@ -125,15 +125,19 @@ final class AccountsDownload implements StateDownload.Admission {
     admitted.put(part, ofChunk);
     invalid =
         invalid
-            .or(() -> ofChunk.add(chunk))
-            .or(() -> treeBytes > allowedBytes() ? check.rejectTooMany() : Optional.empty());
+            .or(() -> ofChunk.checkAndCount(chunk))
+            .or(
+                () ->
+                    treeBytes > allowedBytes()
+                        ? check.tooManyAccountsRejection()
+                        : Optional.empty());
     return invalid.isEmpty();
   }
 
   /** Advances time by one tick of {@link StateDownload}, and requests missing data. */
   void tick() {
     // Peers can divide a tree in many ways, and each way leaves chunks behind.
-    if (download.progressBytes() - tidiedAt > allowedBytes() && files.removeUnlistedChunks()) {
+    if (download.progressBytes() - tidiedAt > allowedBytes() && files.tryDeleteOrphanChunks()) {
       tidiedAt = download.progressBytes();
     }
     AccountsRoot named = wanted.named();
@@ -160,7 +164,7 @@ final class AccountsDownload implements StateDownload.Admission {
     }
     AccountsCheck known = admitted.get(parts.getFirst());
     if (known != null && download.isProven(parts.getFirst())) {
-      invalid = check.add(known);
+      invalid = check.addTotals(known);
       unchecked = Optional.of(parts.subList(1, parts.size()));
       return;
     }
@@ -172,7 +176,7 @@ final class AccountsDownload implements StateDownload.Admission {
       invalid =
           download
               .verifyChunkPosition(parts.getFirst(), chunk.get())
-              .or(() -> check.add(chunk.get()));
+              .or(() -> check.checkAndCount(chunk.get()));
       unchecked = Optional.of(parts.subList(1, parts.size()));
     }
   }

@@ -83,7 +83,7 @@ final class AttestationPool {
   boolean isNew(SignedAttestation attestation) {
     Attestation attested = attestation.attestation();
     return (pairs.containsKey(attested.pair()) || !contradictions.hasEvidenceAgainst(attested))
-        && findAffectedPair(attested).stream()
+        && findPairOfSameGeneration(attested).stream()
             .anyMatch(
                 held ->
                     held.attestationsBy(attested.governor())
@@ -93,7 +93,7 @@ final class AttestationPool {
   /**
    * Returns the held pair of an attestation's generation, if that lists its signer as a governor.
    */
-  private Optional<Held> findAffectedPair(Attestation attested) {
+  private Optional<Held> findPairOfSameGeneration(Attestation attested) {
     return pairs.entrySet().stream()
         .filter(one -> DoubleAttestation.isSameGeneration(one.getKey(), attested.pair()))
         .map(Map.Entry::getValue)
@@ -134,10 +134,11 @@ final class AttestationPool {
    * Returns the evidence if this attestation conflicts with an earlier attestation by the same
    * governor. Returns empty if there is already evidence against that governor.
    */
-  Optional<DoubleAttestation> detectDoubleAttestation(SignedAttestation attestation) {
+  Optional<DoubleAttestation> recordAndFindDoubleAttestation(SignedAttestation attestation) {
     Attestation attested = attestation.attestation();
     Optional<Held> held =
-        findAffectedPair(attested).filter(any -> !contradictions.hasEvidenceAgainst(attested));
+        findPairOfSameGeneration(attested)
+            .filter(any -> !contradictions.hasEvidenceAgainst(attested));
     if (held.isEmpty() || !attestation.verify(environment.verifier())) {
       return Optional.empty();
     }
@@ -152,7 +153,7 @@ final class AttestationPool {
   }
 
   /** Replaces the double attestations that are served to peers, and returns the new ones. */
-  List<DoubleAttestation> updateDoubleAttestations(DoubleAttestations now) {
+  List<DoubleAttestation> replaceEvidenceAndReturnNew(DoubleAttestations now) {
     List<DoubleAttestation> fresh =
         now.all().stream().filter(found -> !contradictions.all().contains(found)).toList();
     contradictions = now;

@@ -54,7 +54,7 @@ final class AttestedFiles {
   }
 
   /** Says why the pair cannot be used, if it is complete. */
-  Optional<String> obstacle() {
+  Optional<String> unusableReason() {
     return obstacle;
   }
 
@@ -84,12 +84,12 @@ final class AttestedFiles {
           files.put(response.cid().digest(), content);
           requests.removeIf(response.cid()::equals);
           if (hasHeaders() && requests.missingFiles().isEmpty()) {
-            assemblePair();
+            assembleAndValidatePair();
           }
         });
   }
 
-  private void assemblePair() {
+  private void assembleAndValidatePair() {
     Optional<GenesisPair> whole =
         decodeGenesis(ChainKind.ALPHA)
             .flatMap(

@@ -54,7 +54,7 @@ final class AwaitedState {
   List<StateFetcher.Command> planDownloads(GenesisPair pair, GenesisSource source) {
     boolean begun =
         new InheritedStores(environment.disk(), environment.home())
-            .isReady(pair.id(), ChainKind.ALPHA);
+            .hasFinishedStore(pair.id(), ChainKind.ALPHA);
     if (begun
         || new ChainDirectory(environment.disk(), environment.home(), pair.id()).isDropped()) {
       return List.of();
@@ -102,7 +102,8 @@ final class AwaitedState {
       case QUICKEST ->
           polled.equals(Optional.of(pair.id()))
               || (joiner.configured() > 0
-                  && (isSnapshotWorthwhileByPins(pair) || !startsWithChain(pair, source)));
+                  && (isSnapshotWorthwhileByPins(pair)
+                      || !isFounderOrImportingValidator(pair, source)));
     };
   }
 
@@ -110,7 +111,7 @@ final class AwaitedState {
    * A founder and a validator that has imported its genesis usually start with the chain, which may
    * need their votes.
    */
-  private boolean startsWithChain(GenesisPair pair, GenesisSource source) {
+  private boolean isFounderOrImportingValidator(GenesisPair pair, GenesisSource source) {
     return joiner.rule().isValidatorIn(pair.committee())
         || (source == GenesisSource.IMPORT && joiner.rule().validator().isPresent());
   }

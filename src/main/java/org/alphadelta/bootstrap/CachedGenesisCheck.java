@@ -54,7 +54,7 @@ final class CachedGenesisCheck {
         yield new Damaged(reason);
       }
       case GenesisCache.Valid(CachedGenesis cached) when isRetired(cached.pair().id()) ->
-          recacheForNewPins(journal);
+          recacheFromUpgradedChains(journal);
       case GenesisCache.Valid(CachedGenesis cached)
           when succession.isJoinedGeneration(cached.pair()) ->
           toUsable(cached, journal);
@@ -75,7 +75,7 @@ final class CachedGenesisCheck {
 
   private Optional<Rejection> checkAttestations(CachedGenesis cached, Pins pins) {
     List<SignedAttestation> stored = cached.attestations();
-    AttestationTally tally = AttestationTally.of(pins).withAll(stored, environment.verifier());
+    AttestationTally tally = AttestationTally.of(pins).withAllValid(stored, environment.verifier());
     return stored.isEmpty()
             || (tally.result() instanceof AttestationTally.Result.Agreed agreed
                 && agreed.pair().equals(cached.pair().id())
@@ -89,7 +89,7 @@ final class CachedGenesisCheck {
   }
 
   private boolean isRetired(GenesisPairId pair) {
-    return environment.pins().retires(pair);
+    return environment.pins().isBeforePinnedGeneration(pair);
   }
 
   private static Usable toUsable(CachedGenesis cached, GenesisState journal) {
@@ -105,7 +105,7 @@ final class CachedGenesisCheck {
    * Handles a pin file that the operator replaced after an upgrade. If this node took part in the
    * upgrade, it built the pinned genesis itself, and needs no peer to go on.
    */
-  private Result recacheForNewPins(GenesisState journal) {
+  private Result recacheFromUpgradedChains(GenesisState journal) {
     Disk disk = environment.disk();
     HomeLayout home = environment.home();
     boolean upgraded = new ChainPointer(disk, home).read().filter(id -> !isRetired(id)).isPresent();

@@ -53,12 +53,12 @@ final class CertificateIntake {
 
   void tick(Set<PeerConnection> connections) {
     imported = imported.filter(search -> search.tick(connections));
-    writeCertificates();
+    writePendingAndReportConflict();
   }
 
   void onPeerCertificates(PeerConnection.Received message, GenesisMessage.Certificates found) {
     PeerConnection from = message.connection();
-    imported.ifPresent(search -> checkImportedUpgradeOffer(search, from, found));
+    imported.ifPresent(search -> tallyImportedUpgradeOffer(search, from, found));
     List<Trust.Verdict> verdicts = new ArrayList<>();
     if (!verifyAndStore(found.certificates(), verdicts::add)) {
       from.close(GoodbyeReason.MISBEHAVED, "an upgrade certificate is invalid");
@@ -89,7 +89,7 @@ final class CertificateIntake {
       Trust.Verdict verdict = certificates.verifyAndAdd(certificate);
       judged.accept(verdict);
       switch (verdict) {
-        case Trust.Verdict.New kept -> writeCertificates();
+        case Trust.Verdict.New kept -> writePendingAndReportConflict();
         case Trust.Verdict.RuledOut rival ->
             certificates.contestedReason().ifPresent(why -> node.tell(new Contested(why)));
         case Trust.Verdict.Invalid(Rejection why) -> {
@@ -107,7 +107,7 @@ final class CertificateIntake {
     return true;
   }
 
-  private void checkImportedUpgradeOffer(
+  private void tallyImportedUpgradeOffer(
       ImportedUpgrade search, PeerConnection from, GenesisMessage.Certificates found) {
     search
         .onCertificates(from, found.certificates())
@@ -122,12 +122,12 @@ final class CertificateIntake {
     if (search.vouchedCertificate().isPresent()) {
       imported = Optional.empty();
       certificates.addConfirmed(search.vouchedCertificate().get());
-      writeCertificates();
+      writePendingAndReportConflict();
     }
   }
 
   /** Also runs on each tick, because other actors can rule a certificate out or dispute it. */
-  void writeCertificates() {
+  void writePendingAndReportConflict() {
     if (certificates.isWriteFailureFatal()) {
       certificates.writePending();
     } else {

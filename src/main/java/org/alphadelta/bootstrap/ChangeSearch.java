@@ -56,7 +56,7 @@ final class ChangeSearch {
    * the pin, in bytes.
    */
   private static final long MAX_BYTES =
-      HistoryBudget.maxVerifiedBytes(Runtime.getRuntime().maxMemory());
+      HistoryBudget.maxProofBytesForHeap(Runtime.getRuntime().maxMemory());
 
   /** Verified changes, oldest first, and their encoded size in bytes. */
   record Proofs(ChainTrust trust, PVector<CommitteeChange> changes, long bytes) {}
@@ -86,7 +86,7 @@ final class ChangeSearch {
     this.longest = own;
     this.poll =
         new Poll(
-            peer -> new StateMessage.ChangesRequest(chain, nextPage(peer)),
+            peer -> new StateMessage.ChangesRequest(chain, nextPageIndex(peer)),
             PollClock.MIN_TICKS,
             PollClock.PAGE_TICKS);
   }
@@ -96,7 +96,7 @@ final class ChangeSearch {
     List<CommitteeChange> stored =
         new ChangeFiles(environment.disk(), environment.home()).read(chain);
     List<CommitteeChange> executed =
-        environment.trust().get().isOwn(History.of(chain, stored, Optional.empty()))
+        environment.trust().get().isPartOfOwnHistory(History.of(chain, stored, Optional.empty()))
             ? stored
             : List.of();
     ChainTrust verified = new ChainTrust(chain, founders, environment.verifier());
@@ -107,12 +107,12 @@ final class ChangeSearch {
   }
 
   /** Returns the proofs of as much of the trusted history as any peer has shown. */
-  Proofs longest() {
+  Proofs longestProofs() {
     return longest;
   }
 
   /** Asks a peer for what it has not shown yet, unless it owes a page. */
-  void ask(PeerConnection peer) {
+  void requestNextPageIfIdle(PeerConnection peer) {
     if (!poll.isWaitingFor(peer)) {
       poll.sendRequest(peer);
     }
@@ -122,7 +122,7 @@ final class ChangeSearch {
     return proofsByPeer.getOrDefault(peer, own);
   }
 
-  private int nextPage(PeerConnection peer) {
+  private int nextPageIndex(PeerConnection peer) {
     return provenBy(peer).changes().size() / ChangePage.SIZE;
   }
 
@@ -132,7 +132,7 @@ final class ChangeSearch {
   }
 
   /** Returns whether a peer owes a page. */
-  boolean awaits(PeerConnection peer) {
+  boolean isWaitingFor(PeerConnection peer) {
     return poll.isWaitingFor(peer);
   }
 
@@ -141,13 +141,13 @@ final class ChangeSearch {
 
     return switch (ChangePage.CODEC.decode(content)) {
       case Decoded.Malformed<ChangePage>(var malformed) -> Optional.of(malformed);
-      case Decoded.Ok<ChangePage>(ChangePage page) -> verifyPage(from, page);
+      case Decoded.Ok<ChangePage>(ChangePage page) -> verifyAndRecordPage(from, page);
     };
   }
 
-  private Optional<Rejection> verifyPage(PeerConnection from, ChangePage page) {
+  private Optional<Rejection> verifyAndRecordPage(PeerConnection from, ChangePage page) {
     Proofs before = provenBy(from);
-    if (isOtherPage(page, nextPage(from))) {
+    if (isOtherPage(page, nextPageIndex(from))) {
       return Optional.empty();
     }
     poll.tryAcceptAnswer(from);
@@ -175,7 +175,7 @@ final class ChangeSearch {
                 return wrongSplit;
               }
               Proofs proofs = new Proofs(longer, before.changes().plusAll(added), bytes);
-              return submitToTrust(from, proofs, page);
+              return recordHistoryAndRequestMore(from, proofs, page);
             });
   }
 
@@ -201,15 +201,16 @@ final class ChangeSearch {
    * Handles a peer's verified history, which ends with {@code page}. Returns the reason to drop the
    * peer.
    */
-  private Optional<Rejection> submitToTrust(PeerConnection from, Proofs proofs, ChangePage page) {
+  private Optional<Rejection> recordHistoryAndRequestMore(
+      PeerConnection from, Proofs proofs, ChangePage page) {
     History shown = proofs.trust().history(page.split());
-    Trust now = trust.update(known -> known.withShownHistory(shown));
+    Trust now = trust.updateAndSave(known -> known.withPeerHistory(shown));
     Optional<History> trusted = now.longestHistory(chain);
     if (shown.contradicts(longest.trust().history(split))) {
       saveForkProof(proofs, page.split());
     }
     if (trusted.filter(shown::contradicts).isPresent()) {
-      return now.findExclusion(shown);
+      return now.checkAgainstPinsAndOwnHistory(shown);
     }
     proofsByPeer.put(from, proofs);
     if (trusted.isPresent()) {
@@ -219,7 +220,7 @@ final class ChangeSearch {
     }
     boolean wasEvicted = !proofsByPeer.containsKey(from);
     if (!page.isLast() && now.findDispute(chain).isEmpty() && !wasEvicted) {
-      ask(from);
+      requestNextPageIfIdle(from);
     }
     return Optional.empty();
   }
@@ -271,7 +272,7 @@ final class ChangeSearch {
     poll.tryAcceptAnswer(evicted);
   }
 
-  void closed(PeerConnection connection) {
+  void onPeerDisconnected(PeerConnection connection) {
     proofsByPeer.remove(connection);
     poll.onPeerDisconnected(connection);
   }

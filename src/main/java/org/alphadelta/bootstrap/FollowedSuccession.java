@@ -37,16 +37,17 @@ final class FollowedSuccession {
    * Returns whether this node should now join another generation. That is an earlier one if a
    * certificate has been ruled out or disputed.
    */
-  boolean updateJoinedGeneration(GenesisState now) {
+  boolean reselectGenerationToJoin(GenesisState now) {
     journal = now;
-    proven = truncateToStored(environment.trust().get().succession());
+    proven = truncateToStored(environment.trust().get().upgradesFromPinnedGeneration());
     Optional<GenesisPairId> before = joined.newestPair();
     Optional<GenesisPairId> current =
         new ChainPointer(environment.disk(), environment.home()).read();
     Succession next =
         environment
             .followPolicy(rule, current)
-            .upgradesToJoin(proven, pair -> performsUpgradeOf(pair) && !hasBegunAfter(pair));
+            .upgradesToJoin(
+                proven, pair -> performsUpgradeOf(pair) && !isBeforeHomesFirstPair(pair));
     // A cluster's machine gives up its search if it has carried out the upgrade meanwhile.
     if (rule.cluster().isPresent()
         || next.certificates().size() >= joined.certificates().size()
@@ -60,7 +61,7 @@ final class FollowedSuccession {
    * Returns whether this home's first chains are later than a pair, and its validator has moved to
    * them. A cluster's machine that was added after an upgrade needs no earlier genesis.
    */
-  private boolean hasBegunAfter(GenesisPairId pair) {
+  private boolean isBeforeHomesFirstPair(GenesisPairId pair) {
     return provenPairs()
         .filter(this::isInHome)
         .findFirst()
@@ -97,7 +98,7 @@ final class FollowedSuccession {
     for (UpgradeCertificate followed :
         new CertificateStore(environment.disk(), environment.home()).readAll()) {
       GenesisPairId target = UpgradeCertificates.successor(followed.terms());
-      Optional<Rejection> why = environment.trust().get().findRevocation(followed);
+      Optional<Rejection> why = environment.trust().get().findConflictWithPins(followed);
       if (why.isPresent() && journal.hasAccepted(target)) {
         return Optional.of(
             "this node has joined "
@@ -117,11 +118,13 @@ final class FollowedSuccession {
   private boolean performsUpgradeOf(GenesisPairId pair) {
     return rule.cluster().isEmpty()
         ? hasSignState(pair)
-        : (isInHome(pair) || isFetched(pair))
-            && provenPairs().filter(one -> one.isLaterThan(pair)).noneMatch(this::isFetched);
+        : (isInHome(pair) || isJoinedByFetchingGenesis(pair))
+            && provenPairs()
+                .filter(one -> one.isLaterThan(pair))
+                .noneMatch(this::isJoinedByFetchingGenesis);
   }
 
-  private boolean isFetched(GenesisPairId pair) {
+  private boolean isJoinedByFetchingGenesis(GenesisPairId pair) {
     return journal.hasAccepted(pair)
         || (!isInHome(pair) && rule.cluster().orElseThrow().hasMovedTo(pair));
   }

@@ -174,8 +174,11 @@ final class GenesisBootstrap {
     journal
         .findAcceptance(environment.pins().network(), environment.pins().generation())
         .ifPresent(
-            event -> environment.trust().update(known -> known.withAcceptedGenesis(event.pair())));
-    succession.updateJoinedGeneration(journal);
+            event ->
+                environment
+                    .trust()
+                    .updateAndSave(known -> known.withAcceptedGenesis(event.pair())));
+    succession.reselectGenerationToJoin(journal);
     search.startSearch(succession.joinedSuccession());
     publishEvidence(journal);
     return switch (new CachedGenesisCheck(environment, succession).readAndVerify(journal)) {
@@ -223,7 +226,7 @@ final class GenesisBootstrap {
     }
     if (phase instanceof Unaccepted) {
       search.tick();
-      pollIfFound();
+      pollHistoryIfGenesisFound();
     }
     return Step.NONE;
   }
@@ -240,7 +243,7 @@ final class GenesisBootstrap {
     if (phase instanceof Unaccepted
         && received.message() instanceof GenesisMessage.Attestations offer) {
       List<SignedAttestation> news =
-          search.admitNewAttestations(received.connection(), offer.attestations());
+          search.admitForVerification(received.connection(), offer.attestations());
       if (!news.isEmpty()) {
         CheckedAttestations.verifyInBackground(
             environment.checks(), received, news, context.getSelf(), GenesisFetcher.Checked::new);
@@ -258,7 +261,8 @@ final class GenesisBootstrap {
               checked.sender(), checked.validAndForged(), environment.verifier());
       search
           .attestedPairs()
-          .forEach(pair -> environment.trust().update(known -> known.withAttestedGenesis(pair)));
+          .forEach(
+              pair -> environment.trust().updateAndSave(known -> known.withAttestedGenesis(pair)));
     }
     passToSearch(checked.message());
     return journalEvidence(journal, evidence);
@@ -273,7 +277,7 @@ final class GenesisBootstrap {
         search.onParametersResponse(received.connection(), file);
       }
       reportProgress();
-      pollIfFound();
+      pollHistoryIfGenesisFound();
     }
     received.acknowledge();
   }
@@ -284,11 +288,11 @@ final class GenesisBootstrap {
   }
 
   private void publishEvidence(GenesisState journal) {
-    links.node().tell(new GenesisFetcher.AttestedTwice(journal.contradictions()));
-    links.genesisStore().tell(new GenesisStore.Contradicted(journal.contradictions()));
+    links.node().tell(new GenesisFetcher.AttestedTwice(journal.doubleAttestations()));
+    links.genesisStore().tell(new GenesisStore.Contradicted(journal.doubleAttestations()));
   }
 
-  private void pollIfFound() {
+  private void pollHistoryIfGenesisFound() {
     if (phase instanceof Searching || phase instanceof AwaitingUpgrade) {
       search.verifiedGenesis().ifPresent(this::startHistoryPoll);
     }
@@ -301,7 +305,7 @@ final class GenesisBootstrap {
 
   private Step onHistoryPolled(GenesisState journal, Verified genesis) {
     phase = new Searching();
-    if (succession.updateJoinedGeneration(journal)) {
+    if (succession.reselectGenerationToJoin(journal)) {
       return Step.run(this::switchGeneration);
     }
     return environment.trust().get().findDispute(genesis.pair().id()).isEmpty()
@@ -326,15 +330,15 @@ final class GenesisBootstrap {
   private void onGenesisAccepted(Verified genesis) {
     search.stopFileRequests();
     if (genesis.source() == GenesisSource.IMPORT) {
-      environment.trust().update(known -> known.withAcceptedGenesis(genesis.pair().id()));
+      environment.trust().updateAndSave(known -> known.withAcceptedGenesis(genesis.pair().id()));
     }
-    fetchMissingState(new FetchingState(genesis, genesis));
+    fetchMissingStateOrFinish(new FetchingState(genesis, genesis));
   }
 
   private void onFindState(GenesisPair upgraded) {
     if (phase instanceof Done) {
       Verified genesis = new Verified(upgraded, List.of(), GenesisSource.CACHE);
-      fetchMissingState(new FetchingState(genesis, new GenesisFetcher.Searched()));
+      fetchMissingStateOrFinish(new FetchingState(genesis, new GenesisFetcher.Searched()));
     }
   }
 
@@ -342,16 +346,16 @@ final class GenesisBootstrap {
     if (fetched.unusable().isPresent()) {
       stopNode("the accounts of the genesis are invalid: " + fetched.unusable().get().sentence());
     } else if (phase instanceof FetchingState fetching) {
-      fetchMissingState(fetching);
+      fetchMissingStateOrFinish(fetching);
     }
   }
 
-  private void fetchMissingState(FetchingState next) {
+  private void fetchMissingStateOrFinish(FetchingState next) {
     List<StateFetcher.Command> missing =
         state.planDownloads(next.genesis().pair(), next.genesis().source());
     if (missing.isEmpty()) {
       running = Optional.of(next.genesis().pair().id());
-      finish(next.reply());
+      finishAndNotifyNode(next.reply());
     } else if (!(phase instanceof FetchingState)) {
       enterPhaseAndDial(next, "the initial state is missing");
     }
@@ -361,14 +365,14 @@ final class GenesisBootstrap {
   private Step reselectGeneration(GenesisState journal) {
     if (phase instanceof Starting
         || phase instanceof Stopped
-        || !succession.updateJoinedGeneration(journal)) {
+        || !succession.reselectGenerationToJoin(journal)) {
       return Step.NONE;
     }
     // A search for a later genesis may have begun in place of the cached one.
     return running.isEmpty()
             && phase instanceof Searching
             && journal
-                .newest()
+                .newestAcceptedPair()
                 .filter(succession.joinedSuccession().newestPins()::matchesGeneration)
                 .isPresent()
         ? startFromCache(journal)
@@ -379,8 +383,8 @@ final class GenesisBootstrap {
     Succession line = succession.joinedSuccession();
     search.startSearch(line);
     state.resetSearch();
-    if (running.filter(pair -> !line.newestPins().retires(pair)).isPresent()) {
-      finish(new GenesisFetcher.Searched());
+    if (running.filter(pair -> !line.newestPins().isBeforePinnedGeneration(pair)).isPresent()) {
+      finishAndNotifyNode(new GenesisFetcher.Searched());
     } else {
       sendToStateFetcher(new StateFetcher.EndSearch());
       enterPhaseAndDial(
@@ -400,7 +404,7 @@ final class GenesisBootstrap {
     timers.startTimerWithFixedDelay(new GenesisFetcher.TickDue(), TICK);
   }
 
-  private void finish(Notification reply) {
+  private void finishAndNotifyNode(Notification reply) {
     phase = new Done();
     timers.cancel(new GenesisFetcher.TickDue());
     sendToStateFetcher(new StateFetcher.EndSearch());

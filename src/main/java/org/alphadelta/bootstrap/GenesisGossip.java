@@ -40,7 +40,7 @@ final class GenesisGossip {
   void onPeerConnected(PeerConnection connection) {
 
     pool.pairIds().forEach(id -> requestAttestations(connection, id));
-    requestCertificates(connection);
+    requestCertificatesIfTrusted(connection);
   }
 
   /**
@@ -62,7 +62,7 @@ final class GenesisGossip {
 
   /** Gossips both halves of each double attestation that is new. */
   void gossipNewEvidence(DoubleAttestations evidence) {
-    for (DoubleAttestation found : pool.updateDoubleAttestations(evidence)) {
+    for (DoubleAttestation found : pool.replaceEvidenceAndReturnNew(evidence)) {
       gossipAttestation(found.first(), Optional.empty());
       gossipAttestation(found.second(), Optional.empty());
     }
@@ -109,7 +109,7 @@ final class GenesisGossip {
    * connection is for. Only members and peers that this node dialed are asked. Otherwise anyone
    * could connect and make this node verify certificates at will.
    */
-  private void requestCertificates(PeerConnection of) {
+  private void requestCertificatesIfTrusted(PeerConnection of) {
     of.pair()
         .filter(pair -> !of.inbound() || findCommittee(pair).flatMap(of::keyIn).isPresent())
         .map(pair -> new GenesisMessage.CertificatesRequest(pair.network(), pair.generation()))

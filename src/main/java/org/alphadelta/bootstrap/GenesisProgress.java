@@ -26,7 +26,8 @@ final class GenesisProgress {
           new GenesisFetcher.Progress(
               few.have(),
               few.needed(),
-              few.answers().stream().anyMatch(one -> !pins.admits(one.pair()))
+              few.answers().stream()
+                          .anyMatch(one -> !pins.isCompatibleWithPinnedGenesis(one.pair()))
                       || few.answers().size() > 1
                   ? describeDisagreement(few, pins)
                   : few.describe(),
@@ -46,7 +47,7 @@ final class GenesisProgress {
   private static List<PublicKey> missingGovernors(AttestationTally.Result.Short few, Pins pins) {
     List<PublicKey> attested =
         few.answers().stream()
-            .filter(one -> pins.admits(one.pair()))
+            .filter(one -> pins.isCompatibleWithPinnedGenesis(one.pair()))
             .findFirst()
             .map(AttestationTally.Answer::governors)
             .orElse(List.of());
@@ -66,7 +67,9 @@ final class GenesisProgress {
               + answer.pair().delta().brief()
               + " by "
               + answer.governors().stream().map(PublicKey::brief).toList()
-              + (pins.admits(answer.pair()) ? "" : ", which is not the trusted genesis"));
+              + (pins.isCompatibleWithPinnedGenesis(answer.pair())
+                  ? ""
+                  : ", which is not the trusted genesis"));
     }
     return few.describe()
         + (sides.size() > 1 ? ", governors disagree: " : ", attested: ")

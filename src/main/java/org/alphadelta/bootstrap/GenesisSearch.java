@@ -57,7 +57,7 @@ final class GenesisSearch {
     wanted = line.certificates().isEmpty() ? pinned : new OfferedAttestations(line.newestPins());
     files = Optional.empty();
     unpinned.clear();
-    peers.all().forEach(this::sendRequests);
+    peers.all().forEach(this::requestCertificatesAndAttestations);
   }
 
   /** Without a pinned genesis, the certificates may start at a false one, so its rivals matter. */
@@ -73,7 +73,7 @@ final class GenesisSearch {
       connection.close(GoodbyeReason.MISBEHAVED, lie.get().sentence());
       return;
     }
-    sendRequests(connection);
+    requestCertificatesAndAttestations(connection);
     files.ifPresent(some -> some.requests().onPeerConnected());
   }
 
@@ -81,7 +81,7 @@ final class GenesisSearch {
    * Certificates come first, so that this node learns of an upgrade before it fetches an outdated
    * genesis. Those of known upgrades are requested too, in order to detect conflicting ones.
    */
-  private void sendRequests(PeerConnection connection) {
+  private void requestCertificatesAndAttestations(PeerConnection connection) {
     for (int upgrades = 0; upgrades <= line.certificates().size(); upgrades++) {
       Pins pins = line.prefix(upgrades).newestPins();
       connection.send(new GenesisMessage.CertificatesRequest(pins.network(), pins.generation()));
@@ -103,11 +103,12 @@ final class GenesisSearch {
   }
 
   /** Returns the attestations that are new and worth verifying. */
-  List<SignedAttestation> admitNewAttestations(
+  List<SignedAttestation> admitForVerification(
       PeerConnection from, List<SignedAttestation> attestations) {
     List<SignedAttestation> news = new ArrayList<>();
     for (SignedAttestation offered : attestations) {
-      if (activeTallies().stream().anyMatch(tally -> tally.tryAdmitNew(from, offered))) {
+      if (activeTallies().stream()
+          .anyMatch(tally -> tally.tryAdmitForVerification(from, offered))) {
         news.add(offered);
       }
       PublicKey governor = offered.attestation().governor();
@@ -185,7 +186,7 @@ final class GenesisSearch {
 
   GenesisFetcher.Progress progress() {
     return files
-        .flatMap(AttestedFiles::obstacle)
+        .flatMap(AttestedFiles::unusableReason)
         .map(why -> GenesisProgress.ofObstacle(wanted.pins(), why))
         .orElseGet(() -> GenesisProgress.of(wanted.result(), wanted.pins(), List.copyOf(unpinned)));
   }

@@ -136,10 +136,10 @@ final class GenesisServer extends AbstractOnMessageBehavior<GenesisServer.Comman
               offer.certificates().stream().filter(ask::matches).toList());
       case StateMessage.OutlineRequest(Hash tree) ->
           new StateMessage.OutlineResponse(
-              tree, requestAndReadTreeFile(tree, () -> state.readEncodedOutline(tree)));
+              tree, triggerExportAndReadFile(tree, () -> state.readEncodedOutline(tree)));
       case StateMessage.ChunkRequest(Hash tree, Hash part) ->
           new StateMessage.ChunkResponse(
-              tree, part, requestAndReadTreeFile(tree, () -> state.readEncodedChunk(part)));
+              tree, part, triggerExportAndReadFile(tree, () -> state.readEncodedChunk(part)));
       case StateMessage.SnapshotRequest(GenesisPairId pair) ->
           new StateMessage.SnapshotResponse(readOrEmpty(() -> snapshots.offered(pair)));
       case StateMessage.ChangesRequest(ChainId chain, int page) ->
@@ -185,7 +185,7 @@ final class GenesisServer extends AbstractOnMessageBehavior<GenesisServer.Comman
   }
 
   /** The first request for inherited accounts has their files written. The peer asks again. */
-  private Bytes requestAndReadTreeFile(Hash root, Supplier<Optional<Bytes>> file) {
+  private Bytes triggerExportAndReadFile(Hash root, Supplier<Optional<Bytes>> file) {
     stores.onTreeRequested(root);
     return readOrEmpty(file);
   }

@@ -283,7 +283,7 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
                 self.tell(new Refused(found));
               }
             }));
-    intake.writeCertificates();
+    intake.writePendingAndReportConflict();
     publishChanges();
   }
 
@@ -307,12 +307,12 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
     switch (command) {
       case Event event -> onEvent(event.event());
       case Hold hold -> {
-        trust.update(known -> known.withAcceptedGenesis(hold.pair().id()));
+        trust.updateAndSave(known -> known.withAcceptedGenesis(hold.pair().id()));
         gossip.storeAndGossip(hold.pair(), hold.attestations());
         hold.attestations().forEach(this::reportIfDoubleAttestation);
         publishChanges();
         intake.onGenesisAccepted();
-        updateFiles(() -> files.keepPermanently(hold.pair()));
+        runAndReconcileFiles(() -> files.keepPermanently(hold.pair()));
       }
       case Certified certified -> {
         intake.verifyAndStore(certified.certificates());
@@ -340,10 +340,10 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
         gossip.gossipNewEvidence(known.evidence());
         publishChanges();
       }
-      case Track track -> updateFiles(() -> files.trackProposals(track));
+      case Track track -> runAndReconcileFiles(() -> files.replaceTrackedProposals(track));
       case Fetch fetch -> {
         watch(fetch.replyTo());
-        updateFiles(() -> files.markRequired(fetch.cid(), fetch.replyTo()));
+        runAndReconcileFiles(() -> files.markRequired(fetch.cid(), fetch.replyTo()));
       }
       case Gone(ActorRef<?> gone) -> {
         certificateFollowers.remove(gone);
@@ -352,7 +352,7 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
       case Keep keep -> files.registerStoredFiles(keep.pinned());
       case FetchState(StateFetcher.Command wanted) -> fetcher.tell(wanted);
       case AccountsChecked(StateFetcher.Checked result) ->
-          updateFiles(() -> files.onAccountsChecked(result));
+          runAndReconcileFiles(() -> files.onAccountsChecked(result));
       case FollowCertificates follow -> {
         watch(follow.replyTo());
         certificateFollowers.add(follow.replyTo());
@@ -376,7 +376,7 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
         gossip.tick();
         intake.tick(connections);
         publishChanges();
-        updateFiles(files::tick);
+        runAndReconcileFiles(files::tick);
         gateways.tick(requests.missingFiles(), files::isUrgent);
       }
       case FromGateways(GatewayRequests.Report report) ->
@@ -460,7 +460,7 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
             from,
             answer,
             file ->
-                updateFiles(
+                runAndReconcileFiles(
                     () -> files.storeFetchedFile(answer.cid(), file, "peer " + from.address())))
         .ifPresent(
             why -> {
@@ -471,7 +471,7 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
 
   private void onGatewayFile(Gateways.Fetched file) {
     if (requests.contains(file.cid())) {
-      updateFiles(
+      runAndReconcileFiles(
           () ->
               files.storeFetchedFile(
                   file.cid(), file.content(), "the IPFS gateway " + file.gateway()));
@@ -479,7 +479,7 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
   }
 
   /** Records a change that concerns the files of proposals, and acts on it. */
-  private void updateFiles(Runnable change) {
+  private void runAndReconcileFiles(Runnable change) {
     runToleratingDiskFailure(change);
     runToleratingDiskFailure(files::reconcileFiles);
   }
@@ -527,7 +527,7 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
   }
 
   private void reportIfDoubleAttestation(SignedAttestation attestation) {
-    pool.detectDoubleAttestation(attestation)
+    pool.recordAndFindDoubleAttestation(attestation)
         .ifPresent(found -> subscriber.ifPresent(to -> to.tell(new GenesisFetcher.Accuse(found))));
   }
 }

@@ -52,7 +52,7 @@ final class HeldCertificates {
    * journals its own copy, and peers verify every certificate that they receive.
    */
   List<UpgradeCertificate> trustedCertificates() {
-    return trust.get().certificates();
+    return trust.get().undisputedCertificates();
   }
 
   /** Judges a certificate. A new one is queued for {@link #writePending}. */
@@ -60,7 +60,7 @@ final class HeldCertificates {
     Trust.Verdict verdict = trust.get().evaluateCertificate(certificate, environment.verifier());
     if (verdict instanceof Trust.Verdict.New) {
       unwritten.add(certificate);
-      trust.update(known -> known.withVerifiedCertificate(certificate));
+      trust.updateAndSave(known -> known.withVerifiedCertificate(certificate));
     }
     return verdict instanceof Trust.Verdict.RuledOut out
         ? verifyAndRecordRival(certificate, out)
@@ -70,7 +70,7 @@ final class HeldCertificates {
   /** Keeps a verified certificate of an upgrade that is known to have taken place. */
   void addConfirmed(UpgradeCertificate certificate) {
     unwritten.add(certificate);
-    trust.update(known -> known.withConfirmedUpgrade(certificate));
+    trust.updateAndSave(known -> known.withConfirmedUpgrade(certificate));
   }
 
   /** Spends signature checks only while they can add something. */
@@ -83,7 +83,7 @@ final class HeldCertificates {
     boolean contests =
         contested.isEmpty()
             && verdict.why() instanceof Trust.OwnContradicted
-            && !trust.pins().retires(rival.source().chain())
+            && !trust.pins().isBeforePinnedGeneration(rival.source().chain())
             && !disk.exists(environment.home().genesis(UpgradeCertificates.source(rival)));
     if (!wanted && !contests) {
       return verdict;
@@ -130,7 +130,7 @@ final class HeldCertificates {
   boolean isWriteFailureFatal() {
     return !unwritten.isEmpty()
         && (!environment.disk().exists(environment.home().currentPairFile())
-            || trust.get().findContradiction().isPresent());
+            || trust.get().findConflictingCertificates().isPresent());
   }
 
   /**
@@ -141,7 +141,7 @@ final class HeldCertificates {
   void writePending() {
     unwritten.forEach(files::save);
     unwritten.clear();
-    trust.update(UnaryOperator.identity());
+    trust.updateAndSave(UnaryOperator.identity());
   }
 
   /**
@@ -150,7 +150,7 @@ final class HeldCertificates {
   Optional<String> describeContradiction() {
     return trust
         .get()
-        .findContradiction()
+        .findConflictingCertificates()
         .map(
             both ->
                 lenientFormat(

@@ -64,7 +64,7 @@ final class HistorySearch {
     if (poll.filter(present -> present.pair().id().equals(next.pair().id())).isEmpty()) {
       poll = Optional.of(new PollClock(next, PollClock.MIN_TICKS));
       supplies.clear();
-      updateSearches();
+      reconcileChangeSearches();
       peers.forEach(this::onPeerConnected);
     }
   }
@@ -74,13 +74,13 @@ final class HistorySearch {
    * while it was away.
    */
   void startCatchUpPoll(Subject next) {
-    if (environment.pins().retires(next.pair().id())) {
+    if (environment.pins().isBeforePinnedGeneration(next.pair().id())) {
       // No answer would count, and a false own history would make honest peers look like liars.
-      environment.trust().markPolled(next.pair().id());
+      environment.trust().markCommitteePollDone(next.pair().id());
       return;
     }
     catchUps.add(new PollClock(next, 0));
-    updateSearches();
+    reconcileChangeSearches();
     peers.forEach(this::onPeerConnected);
   }
 
@@ -96,11 +96,11 @@ final class HistorySearch {
   void endJoinPoll() {
     poll = Optional.empty();
 
-    updateSearches();
+    reconcileChangeSearches();
   }
 
   /** Starts and ends the searches of single chains, after the certificates have changed. */
-  void updateSearches() {
+  void reconcileChangeSearches() {
     Map<ChainId, Committee> wanted = new LinkedHashMap<>();
     environment
         .trust()
@@ -118,7 +118,7 @@ final class HistorySearch {
         (chain, founders) -> {
           ChangeSearch search = new ChangeSearch(environment, chain, founders);
           chains.put(chain, search);
-          peers.forEach(search::ask);
+          peers.forEach(search::requestNextPageIfIdle);
         });
   }
 
@@ -132,23 +132,24 @@ final class HistorySearch {
 
   /** Asks a peer for any changes that it has not shown yet. */
   void requestChanges(PeerConnection peer) {
-    chains.values().forEach(search -> search.ask(peer));
+    chains.values().forEach(search -> search.requestNextPageIfIdle(peer));
   }
 
   boolean isWaitingFor(PeerConnection peer) {
-    return chains.values().stream().anyMatch(search -> search.awaits(peer));
+    return chains.values().stream().anyMatch(search -> search.isWaitingFor(peer));
   }
 
   /** Handles a page. Returns the reason if the peer should be dropped. */
   Optional<Rejection> onChangesResponse(PeerConnection from, StateMessage.ChangesResponse page) {
     ChangeSearch search = chains.get(page.chain());
-    if (search == null || !search.awaits(from)) {
+    if (search == null || !search.isWaitingFor(from)) {
       return Optional.empty();
     }
-    int before = search.longest().changes().size();
+    int before = search.longestProofs().changes().size();
     Optional<Rejection> wrong = search.onPage(from, page.content());
     activePolls()
-        .forEach(clock -> clock.onPageReceived(from, search.longest().changes().size() > before));
+        .forEach(
+            clock -> clock.onPageReceived(from, search.longestProofs().changes().size() > before));
     poll.map(PollClock::pair)
         .filter(
             pair -> wrong.isEmpty() && pair.id().chain(page.chain().kind()).equals(page.chain()))
@@ -166,7 +167,7 @@ final class HistorySearch {
   }
 
   /** Returns whether the claims about either chain of the polled pair pass this test. */
-  boolean anySupplyMatches(Predicate<BlockSupply> test) {
+  boolean anyBlockSupplyMatches(Predicate<BlockSupply> test) {
     return supplies.values().stream().anyMatch(test);
   }
 
@@ -178,7 +179,7 @@ final class HistorySearch {
 
   /** Returns whether a configured peer that has not answered yet may have the pruned blocks. */
   boolean isWaitingForArchivePeer() {
-    return anySupplyMatches(
+    return anyBlockSupplyMatches(
         supply ->
             supply.isPruned()
                 && poll.filter(
@@ -188,7 +189,7 @@ final class HistorySearch {
 
   /** Returns the proofs for a chain of the polled pair. */
   ChangeSearch.Proofs proofs(ChainId chain) {
-    return Objects.requireNonNull(chains.get(chain)).longest();
+    return Objects.requireNonNull(chains.get(chain)).longestProofs();
   }
 
   /**
@@ -211,9 +212,9 @@ final class HistorySearch {
     for (PollClock clock : List.copyOf(catchUps)) {
       clock.tick(peers, this::isWaitingFor);
       if (clock.isOver()) {
-        environment.trust().markPolled(clock.pair().id());
+        environment.trust().markCommitteePollDone(clock.pair().id());
         catchUps.remove(clock);
-        updateSearches();
+        reconcileChangeSearches();
       }
     }
   }
@@ -246,6 +247,6 @@ final class HistorySearch {
 
   void onPeerDisconnected(PeerConnection peer) {
 
-    chains.values().forEach(search -> search.closed(peer));
+    chains.values().forEach(search -> search.onPeerDisconnected(peer));
   }
 }

@@ -82,18 +82,18 @@ public final class HolderGenesis
     CertificateStore files = new CertificateStore(environment.disk(), environment.home());
     GenesisStore.runToleratingDiskFailure(
         () -> {
-          environment.trust().get().certificates().forEach(files::save);
+          environment.trust().get().undisputedCertificates().forEach(files::save);
           timers.cancel(CERTIFICATES);
         });
     if (accepted.equals(Optional.of(offer.genesis().pair().id()))) {
       return Effect().none();
     }
     FollowedSuccession succession = new FollowedSuccession(environment, rule);
-    succession.updateJoinedGeneration(journal.state());
+    succession.reselectGenerationToJoin(journal.state());
     if (succession.isJoinedGeneration(offer.genesis().pair())) {
       return acceptGenesis(journal, markForCachingIfNeeded(offer.genesis()), offer);
     }
-    Optional<GenesisPairId> newest = journal.state().newest();
+    Optional<GenesisPairId> newest = journal.state().newestAcceptedPair();
     if (newest.isPresent()) {
       node.tell(new Accepted(newest.get(), Optional.empty()));
       return Effect().none();

@@ -88,8 +88,8 @@ final class InheritanceDownloads {
     for (Hash root : roots) {
       StateDownload download = downloads.computeIfAbsent(root, this::startDownload);
       download.tick();
-      if (download.advanceVerification()) {
-        List.copyOf(wanted.values()).forEach(one -> finishIfProven(one, root));
+      if (download.verifyNextChunksIfDownloaded()) {
+        List.copyOf(wanted.values()).forEach(one -> saveAndReportIfProven(one, root));
       }
     }
   }
@@ -115,7 +115,7 @@ final class InheritanceDownloads {
     return new StateDownload(files.trees(), root, peers, StateDownload.Admission.ALL);
   }
 
-  private void finishIfProven(Wanted one, Hash storedRoot) {
+  private void saveAndReportIfProven(Wanted one, Hash storedRoot) {
     GenesisPairId pair = one.request().pair().id();
     ChainId chain = pair.chain(one.request().kind());
     Optional<Inheritance> proof =
@@ -125,7 +125,7 @@ final class InheritanceDownloads {
             .filter(
                 chosen ->
                     chosen instanceof Inheritance.FromSource
-                        || !environment.trust().isPollPending(chain));
+                        || !environment.trust().isCommitteePollPending(chain));
     if (proof.isEmpty()) {
       return;
     }

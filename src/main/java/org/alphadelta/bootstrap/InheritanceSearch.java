@@ -168,7 +168,7 @@ final class InheritanceSearch {
           new Offer(
               digest, proof.root(), Optional.of(proof).filter(FromFirstBlock.class::isInstance)));
       members.add(from, proof.root());
-      if (proof instanceof FromSource && isSupported(proof)) {
+      if (proof instanceof FromSource && isCorroborated(proof)) {
         vouched = Optional.of(proof);
       }
       warnIfDisputed();
@@ -189,13 +189,13 @@ final class InheritanceSearch {
     return switch (proof) {
       case FromSource source ->
           checkAgainstCertificate(source)
-              .or(() -> environment.trust().get().findExclusion(source.history()));
+              .or(() -> environment.trust().get().checkAgainstPinsAndOwnHistory(source.history()));
       case FromFirstBlock first ->
           firstTrustCheckpoint()
               .flatMap(
                   known ->
                       ancestors
-                          .findOrRequestHash(1, known)
+                          .findHashOrSetGoal(1, known)
                           .filter(hash -> !hash.equals(first.header().hash()))
                           .map(hash -> AncestorProof.notAncestor(first.header(), known)));
     };
@@ -206,7 +206,7 @@ final class InheritanceSearch {
   }
 
   private Optional<Rejection> checkAgainstCertificate(FromSource source) {
-    return environment.trust().get().certificates().stream()
+    return environment.trust().get().undisputedCertificates().stream()
         .filter(upgrade -> UpgradeCertificates.successor(upgrade.terms()).equals(pair.id()))
         .findFirst()
         .filter(upgrade -> !source.activation().header().equals(upgrade.activation()))
@@ -235,15 +235,15 @@ final class InheritanceSearch {
                     offers.values().stream().flatMap(offer -> offer.firstBlock().stream()))
                 .flatMap(proofs -> proofs)
                 .sorted(Comparator.comparing(FromSource.class::isInstance))
-                .filter(proof -> isSupported(proof) && checkAgainstTrust(proof).isEmpty())
+                .filter(proof -> isCorroborated(proof) && checkAgainstTrust(proof).isEmpty())
                 .findFirst();
   }
 
-  private boolean isSupported(Inheritance proof) {
+  private boolean isCorroborated(Inheritance proof) {
     return switch (proof) {
       case FromFirstBlock first ->
           firstTrustCheckpoint()
-              .map(known -> ancestors.findOrRequestHash(1, known).isPresent())
+              .map(known -> ancestors.findHashOrSetGoal(1, known).isPresent())
               .orElse(true);
       case FromSource source ->
           own.equals(Optional.of(proof))

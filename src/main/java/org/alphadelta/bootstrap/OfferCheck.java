@@ -57,7 +57,8 @@ final class OfferCheck {
   /** Returns whether a snapshot claims validator changes that no peer has proven yet. */
   boolean claimsUnprovenChanges(PairSnapshot snapshot) {
     return Stream.of(ChainKind.values())
-        .anyMatch(kind -> snapshot.changesNeeded(kind) > proofs(kind).changes().size());
+        .anyMatch(
+            kind -> snapshot.validatorChangesNeededToVerify(kind) > proofs(kind).changes().size());
   }
 
   /** Runs every check that needs no ancestor proof. Returns the reason if the snapshot is false. */
@@ -71,19 +72,19 @@ final class OfferCheck {
   private Optional<Rejection> recordAndCheckHistory(StateSnapshot snapshot) {
     History claim = claimedHistory(snapshot);
     return trust
-        .update(known -> known.withShownHistory(claim))
+        .updateAndSave(known -> known.withPeerHistory(claim))
         .check(claim, snapshot.header())
         .filter(why -> !(why instanceof Trust.BeforeCheckpoint) && !(why instanceof Dispute));
   }
 
   /** Judges a verified snapshot by all that is known now. */
-  Verdict evaluate(PairSnapshot snapshot) {
-    Verdict alpha = evaluate(snapshot.alpha());
-    Verdict delta = evaluate(snapshot.delta());
+  Verdict checkAgainstCheckpoints(PairSnapshot snapshot) {
+    Verdict alpha = checkAgainstCheckpoints(snapshot.alpha());
+    Verdict delta = checkAgainstCheckpoints(snapshot.delta());
     return alpha instanceof Proven || delta instanceof Refuted ? delta : alpha;
   }
 
-  private Verdict evaluate(StateSnapshot snapshot) {
+  private Verdict checkAgainstCheckpoints(StateSnapshot snapshot) {
     Header header = snapshot.header();
     Trust now = trust.get();
     Optional<Rejection> doubt = now.check(claimedHistory(snapshot), header);
@@ -96,7 +97,7 @@ final class OfferCheck {
     BlockId checkpoint = now.findTrustedBlockFrom(header.chain(), header.height()).orElseThrow();
     return searches
         .computeIfAbsent(header.chain(), AncestorSearch::new)
-        .findOrRequestHash(header.height(), checkpoint)
+        .findHashOrSetGoal(header.height(), checkpoint)
         .<Verdict>map(
             hash ->
                 hash.equals(header.hash())
@@ -117,7 +118,9 @@ final class OfferCheck {
 
   /** Returns the validator changes that lead to a verified snapshot. */
   List<CommitteeChange> changesUpTo(StateSnapshot snapshot) {
-    return proofs(snapshot.header().chain().kind()).changes().subList(0, snapshot.countChanges());
+    return proofs(snapshot.header().chain().kind())
+        .changes()
+        .subList(0, snapshot.countValidatorChanges());
   }
 
   private ChangeSearch.Proofs proofs(ChainKind kind) {

@@ -83,7 +83,7 @@ final class OfferedAttestations {
 
   /** Returns whether a peer has relayed an attestation of a pair, and so probably has its files. */
   boolean hasOffered(PeerConnection peer, GenesisPairId pair) {
-    return quotaOf(peer).values().stream().anyMatch(one -> one.pair().equals(pair));
+    return attestationsChargedTo(peer).values().stream().anyMatch(one -> one.pair().equals(pair));
   }
 
   void requestAttestations(PeerConnection peer) {
@@ -106,17 +106,18 @@ final class OfferedAttestations {
   }
 
   /** Notes an offer, and returns whether it is new, within the quota and so worth verifying. */
-  boolean tryAdmitNew(PeerConnection from, SignedAttestation signed) {
-    return tryChargeQuota(quotaOf(from), signed.attestation()) && tally.isWorthVerifying(signed);
+  boolean tryAdmitForVerification(PeerConnection from, SignedAttestation signed) {
+    return tryChargeQuota(attestationsChargedTo(from), signed.attestation())
+        && tally.isWorthVerifying(signed);
   }
 
   /** Verifies and counts an attestation. Returns empty if it is irrelevant or beyond the quota. */
   Optional<AttestationTally.Added> verifyAndTally(
       PeerConnection from, SignedAttestation signed, SignatureVerifier verifier) {
-    if (!tryChargeQuota(quotaOf(from), signed.attestation())) {
+    if (!tryChargeQuota(attestationsChargedTo(from), signed.attestation())) {
       return Optional.empty();
     }
-    AttestationTally.Added added = tally.with(signed, verifier);
+    AttestationTally.Added added = tally.verifyAndAdd(signed, verifier);
     if (added.rejection().isEmpty()) {
       tally = added.tally();
       tryChargeQuota(lasting, signed.attestation());
@@ -134,7 +135,8 @@ final class OfferedAttestations {
     if (!pins.matchesGeneration(offered.pair()) || !pins.governors().contains(offered.governor())) {
       return false;
     }
-    Set<Attestation> known = share.get(new Slot(offered.governor(), pins.admits(offered.pair())));
+    Set<Attestation> known =
+        share.get(new Slot(offered.governor(), pins.isCompatibleWithPinnedGenesis(offered.pair())));
     return known.contains(offered) || (known.size() < PER_GOVERNOR && known.add(offered));
   }
 
@@ -142,7 +144,7 @@ final class OfferedAttestations {
    * Returns the quota to charge. For a closed connection it is a copy, which a forgery cannot use
    * up.
    */
-  private SetMultimap<Slot, Attestation> quotaOf(PeerConnection from) {
+  private SetMultimap<Slot, Attestation> attestationsChargedTo(PeerConnection from) {
     return Objects.requireNonNullElseGet(open.get(from), () -> LinkedHashMultimap.create(lasting));
   }
 }

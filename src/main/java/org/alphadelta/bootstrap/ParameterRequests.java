@@ -88,7 +88,7 @@ final class ParameterRequests {
       return Optional.empty(); // the response is late
     }
     if (response.content().isEmpty()) {
-      if (file.requests().expects(from, cid)) {
+      if (file.requests().hasUnansweredRequest(from, cid)) {
         file.requests().onChunkUnavailable(from, cid);
         requestFile(file);
       }
@@ -107,13 +107,13 @@ final class ParameterRequests {
     for (Missing file : missing.values()) {
       int steps = ticks - file.since() <= eagerTicks ? TICK_MILLIS / ChunkRequests.TICK_MILLIS : 1;
       for (int step = 0; step < steps; step++) {
-        send(file.requests().tick(List.copyOf(peers)));
+        send(file.requests().tickTimeoutsAndAssignChunks(List.copyOf(peers)));
       }
     }
   }
 
   private void requestFile(Missing file) {
-    send(file.requests().scheduleRequests(List.copyOf(peers)));
+    send(file.requests().assignChunksToPeers(List.copyOf(peers)));
   }
 
   private static void send(List<ChunkRequests.Request<PeerConnection, Cid>> requests) {

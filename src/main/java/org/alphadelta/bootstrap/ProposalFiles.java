@@ -93,7 +93,7 @@ final class ProposalFiles {
     this.self = self;
   }
 
-  void trackProposals(GenesisStore.Track list) {
+  void replaceTrackedProposals(GenesisStore.Track list) {
     GenesisStore.Track next = tracked.map(list::mergeWithEarlier).orElse(list);
     if (tracked.filter(last -> last.replyTo().equals(next.replyTo())).isEmpty()) {
       obstacles = Map.of(); // a new governor knows of none
@@ -173,7 +173,7 @@ final class ProposalFiles {
    */
   void storeFetchedFile(Cid cid, Bytes content, String source) {
     if (neededFiles().contains(cid) && !permanent.contains(cid)) {
-      files.markFetched(cid);
+      files.markProposalOnly(cid);
     }
     registerFile(files.write(content), content);
     LogCode.GOVERNANCE_PARAMETERS_FETCHED
@@ -212,7 +212,7 @@ final class ProposalFiles {
       }
     }
     checked.keySet().retainAll(accountsNamedBy(needed.stream()));
-    updateAccountDownloads();
+    sendWantedAccountsIfChanged();
     notifyWaitingActors();
     if (sweepDue && tracked.isPresent()) {
       deleteUnneededFiles(needed);
@@ -259,7 +259,7 @@ final class ProposalFiles {
   }
 
   /** Tells the fetcher which accounts to download and which to keep, if that has changed. */
-  private void updateAccountDownloads() {
+  private void sendWantedAccountsIfChanged() {
     Map<AccountsRoot, Boolean> budgeted = new LinkedHashMap<>();
     accountsNamedBy(required.keySet().stream()).forEach(named -> budgeted.put(named, false));
     for (OpenProposal proposal : openProposals()) {
@@ -299,7 +299,9 @@ final class ProposalFiles {
             .flatMap(named -> checked.getOrDefault(named, Optional.empty()).stream())
             .findFirst()
             .map(
-                why -> GovernanceRejections.unusable("Its accounts are invalid: " + why.message()));
+                why ->
+                    GovernanceRejections.proposalYieldsNoGenesis(
+                        "Its accounts are invalid: " + why.message()));
     if (invalid.isPresent() || proposal.supported()) {
       return invalid;
     }
@@ -313,7 +315,7 @@ final class ProposalFiles {
   }
 
   /** Returns the reason why the accounts of a proposal are not stored, if its files are. */
-  private Optional<Rejection> findObstacle(OpenProposal proposal) {
+  private Optional<Rejection> findWhyAccountsAreMissing(OpenProposal proposal) {
     if (!stored.keySet().containsAll(proposal.files())) {
       return Optional.empty();
     }
@@ -345,7 +347,7 @@ final class ProposalFiles {
   private void reportToGovernor(ActorRef<GenesisStore.Report> governor) {
     Map<Hash, Rejection> now = new HashMap<>();
     for (OpenProposal proposal : openProposals()) {
-      findObstacle(proposal).ifPresent(why -> now.put(proposal.id(), why));
+      findWhyAccountsAreMissing(proposal).ifPresent(why -> now.put(proposal.id(), why));
     }
     if (!now.equals(obstacles)) {
       obstacles = now;
@@ -361,22 +363,22 @@ final class ProposalFiles {
   /** Returns the report for a file if both the file and its accounts are stored. */
   private Optional<GenesisStore.Stored> findCompleteFile(Cid cid) {
     return Optional.ofNullable(stored.get(cid))
-        .filter(file -> file.accounts().map(this::isValid).orElse(true))
+        .filter(file -> file.accounts().map(this::hasPassedValidation).orElse(true))
         .map(file -> new GenesisStore.Stored(cid, file.size()));
   }
 
-  private boolean isValid(AccountsRoot named) {
+  private boolean hasPassedValidation(AccountsRoot named) {
     return Optional.empty().equals(checked.get(named));
   }
 
   private void deleteUnneededFiles(Set<Cid> needed) {
-    for (Cid cid : files.listFetched()) {
+    for (Cid cid : files.listProposalOnlyFiles()) {
       if (permanent.contains(cid)) {
         files.markPermanent(cid);
       } else if (!needed.contains(cid)) {
         kept.untrack(cid);
         requests.removeIf(cid::equals);
-        files.deleteFetched(cid);
+        files.deleteProposalOnlyFile(cid);
       }
     }
   }

@@ -188,8 +188,8 @@ final class SnapshotSearch {
       return snapshot.alpha().header().height();
     }
 
-    boolean outdates(Offer other) {
-      return snapshot.countSkippedBlocks() - other.snapshot.countSkippedBlocks() > OUTDATED_BLOCKS;
+    boolean isMuchNewerThan(Offer other) {
+      return snapshot.sumOfHeights() - other.snapshot.sumOfHeights() > OUTDATED_BLOCKS;
     }
   }
 
@@ -214,14 +214,14 @@ final class SnapshotSearch {
     this.check = new OfferCheck(environment.trust(), pair.id(), history);
   }
 
-  void ask(PeerConnection peer) {
-    if (!(state instanceof New) && isHeard(peer)) {
+  void requestOfferIfEligible(PeerConnection peer) {
+    if (!(state instanceof New) && isBelowFailureLimit(peer)) {
       openedAfter.putIfAbsent(peer, abandoned);
       poll.sendRequest(peer);
     }
   }
 
-  private boolean isHeard(PeerConnection peer) {
+  private boolean isBelowFailureLimit(PeerConnection peer) {
     boolean known =
         openedAfter.containsKey(peer)
             || (!peer.inbound() && peer.peerClass() != PeerClass.UNTRUSTED);
@@ -241,13 +241,14 @@ final class SnapshotSearch {
     }
     return switch (PairSnapshot.CODEC.decode(response.content())) {
       case Decoded.Malformed<PairSnapshot>(var malformed) -> Optional.of(malformed);
-      case Decoded.Ok<PairSnapshot>(PairSnapshot snapshot) -> considerOffer(asking, from, snapshot);
+      case Decoded.Ok<PairSnapshot>(PairSnapshot snapshot) ->
+          verifyOfferAndKeepBest(asking, from, snapshot);
     };
   }
 
-  private Optional<Rejection> considerOffer(
+  private Optional<Rejection> verifyOfferAndKeepBest(
       Asking asking, PeerConnection from, PairSnapshot snapshot) {
-    if ((snapshot.countSkippedBlocks() < minBlocks && !isNeeded())
+    if ((snapshot.sumOfHeights() < minBlocks && !havePeersPrunedFirstBlocks())
         || history.isNextBlockPruned(snapshot.alpha().header())
         || history.isNextBlockPruned(snapshot.delta().header())) {
       return Optional.empty();
@@ -261,7 +262,7 @@ final class SnapshotSearch {
     if (wrong.isPresent()) {
       return wrong;
     }
-    if (hasLeft(snapshot.delta()) && !isNeeded()) {
+    if (hasValidatorLeftBefore(snapshot.delta()) && !havePeersPrunedFirstBlocks()) {
       return Optional.empty();
     }
     Offer offer =
@@ -276,15 +277,15 @@ final class SnapshotSearch {
     return Optional.empty();
   }
 
-  private boolean isNeeded() {
-    return history.anySupplyMatches(BlockSupply::isPruned);
+  private boolean havePeersPrunedFirstBlocks() {
+    return history.anyBlockSupplyMatches(BlockSupply::isPruned);
   }
 
   /**
    * Returns whether this validator had left the chain before a verified snapshot. Only the stayers
    * vouch for such a snapshot, so it is a last resort. Delta's snapshot is the later one of a pair.
    */
-  private boolean hasLeft(StateSnapshot snapshot) {
+  private boolean hasValidatorLeftBefore(StateSnapshot snapshot) {
     CommitteeHistory committees = history.proofs(snapshot.header().chain()).trust().committees();
     return snapshot
         .split()
@@ -318,14 +319,14 @@ final class SnapshotSearch {
   }
 
   private String describeMissingOffer() {
-    return history.anySupplyMatches(BlockSupply::isPrunedEverywhere)
+    return history.anyBlockSupplyMatches(BlockSupply::isPrunedEverywhere)
         ? "a snapshot, because its peers have pruned the first blocks; add a peer that keeps all blocks, or that sets adn.state.snapshot-heights above 0"
         : "a peer's offer of a snapshot";
   }
 
   private static boolean isBetter(Offer one, Offer other) {
-    if (one.outdates(other) || other.outdates(one)) {
-      return one.outdates(other);
+    if (one.isMuchNewerThan(other) || other.isMuchNewerThan(one)) {
+      return one.isMuchNewerThan(other);
     }
     return Comparator.comparingInt((Offer offer) -> -offer.distrust())
             .thenComparingLong(Offer::height)
@@ -340,34 +341,38 @@ final class SnapshotSearch {
     waitedTicks++;
     switch (state) {
       case New unstarted -> beginSearch();
-      case Asking asking -> collectOffers(asking);
-      case Attempting attempting -> advanceAttempt(attempting.attempt());
+      case Asking asking -> repeatRequestsOrChooseOffer(asking);
+      case Attempting attempting -> tickDownloadAndInstallIfComplete(attempting.attempt());
       case Ended ended -> {}
     }
     return state instanceof Ended;
   }
 
   private void beginSearch() {
-    if (minBlocks == NEVER && !isNeeded()) {
+    if (minBlocks == NEVER && !havePeersPrunedFirstBlocks()) {
       state = new Ended();
       return;
     }
     Asking asking = new Asking(Optional.empty(), false);
     state = asking;
-    peers.all().forEach(this::ask);
-    collectOffers(asking);
+    peers.all().forEach(this::requestOfferIfEligible);
+    repeatRequestsOrChooseOffer(asking);
   }
 
-  private void collectOffers(Asking asking) {
+  private void repeatRequestsOrChooseOffer(Asking asking) {
     if (waitedTicks % ASK_AGAIN_TICKS == 0) {
       List<PeerConnection> ready =
           ahead.stream().filter(peer -> !history.isWaitingFor(peer)).toList();
       ready.forEach(ahead::remove);
-      ready.forEach(this::ask);
+      ready.forEach(this::requestOfferIfEligible);
     }
     if (waitedTicks == OFFER_TIMEOUT_TICKS - ASK_AGAIN_TICKS) {
       // While a silent peer was awaited, the offered snapshot may have been replaced.
-      asking.best().map(Offer::from).filter(peers.all()::contains).ifPresent(this::ask);
+      asking
+          .best()
+          .map(Offer::from)
+          .filter(peers.all()::contains)
+          .ifPresent(this::requestOfferIfEligible);
     }
     if (isTimeToChoose(asking)) {
       state =
@@ -382,7 +387,7 @@ final class SnapshotSearch {
     if (asking.best().isPresent()) {
       return haveAllAnswered || waitedTicks >= OFFER_TIMEOUT_TICKS;
     }
-    boolean waitsForMorePeers = minBlocks == 0 || isNeeded() || abandoned > 0;
+    boolean waitsForMorePeers = minBlocks == 0 || havePeersPrunedFirstBlocks() || abandoned > 0;
     int timeoutTicks =
         asking.isBehindChunks() && poll.isWaitingForAny()
             ? BEHIND_CHUNKS_TICKS
@@ -403,12 +408,12 @@ final class SnapshotSearch {
             () -> new StateDownload(files.trees(), tree, peers.all(), StateDownload.Admission.ALL));
   }
 
-  private void advanceAttempt(Attempt attempt) {
+  private void tickDownloadAndInstallIfComplete(Attempt attempt) {
     Offer offer = attempt.offer;
-    switch (check.evaluate(offer.snapshot())) {
+    switch (check.checkAgainstCheckpoints(offer.snapshot())) {
       case OfferCheck.Refuted(Rejection why) -> {
         peers.ban(offer.from(), why);
-        closed(offer.from());
+        onPeerDisconnected(offer.from());
         abandonAttempt(attempt, /* broughtData= */ false);
         return;
       }
@@ -473,7 +478,7 @@ final class SnapshotSearch {
     failures.add(from.address(), broughtData ? 1 : PARTIAL_PER_EMPTY);
     state = new Asking(Optional.empty(), broughtData);
     waitedTicks = 0;
-    peers.all().forEach(this::ask);
+    peers.all().forEach(this::requestOfferIfEligible);
   }
 
   /** Chunks from an earlier download were only checked by file name, so this reads them all. */
@@ -514,7 +519,7 @@ final class SnapshotSearch {
     return check.onAncestorResponse(from, response);
   }
 
-  void closed(PeerConnection connection) {
+  void onPeerDisconnected(PeerConnection connection) {
     poll.onPeerDisconnected(connection);
     openedAfter.remove(connection);
     ahead.remove(connection);

@@ -140,11 +140,11 @@ final class StateDownload {
     this.files = files;
     this.tree = tree;
     this.outline = files.readOutline(tree).filter(admission::tryAdmitOutline);
-    this.requests = resetToRoot();
+    this.requests = restartFromRootOutline();
   }
 
   /** Returns the requests for the tree's outline if that is unknown, and else for its parts. */
-  private ChunkRequests<PeerConnection, Hash> resetToRoot() {
+  private ChunkRequests<PeerConnection, Hash> restartFromRootOutline() {
     sections.clear();
     outline.ifPresent(
         all -> all.parts().stream().filter(StatePart::isSection).forEach(sections::add));
@@ -162,7 +162,7 @@ final class StateDownload {
         files.findMissingParts(next).stream()
             .collect(
                 Collectors.toMap(
-                    StatePart::fileHash, part -> part, (one, same) -> one, HashMap::new));
+                    StatePart::storageHash, part -> part, (one, same) -> one, HashMap::new));
     return new ChunkRequests<>(parts.keySet(), peer -> false);
   }
 
@@ -178,7 +178,7 @@ final class StateDownload {
           files
               .readSection(sections.remove())
               .map(this::switchToOutline)
-              .orElseGet(this::resetToRoot);
+              .orElseGet(this::restartFromRootOutline);
     }
     if (++ticks % PERIOD_TICKS == 0) {
       if (outline.isPresent()
@@ -188,7 +188,7 @@ final class StateDownload {
       }
       arrivedBefore = arrived;
     }
-    sendRequests(requests.tick(peers));
+    sendRequests(requests.tickTimeoutsAndAssignChunks(peers));
   }
 
   private List<PeerConnection> usablePeers() {
@@ -306,7 +306,7 @@ final class StateDownload {
    * Verifies a few chunks that an earlier download has left, once no chunk is missing. Returns
    * whether the whole tree is stored and verified.
    */
-  boolean advanceVerification() {
+  boolean verifyNextChunksIfDownloaded() {
     return partsIfComplete().isPresent() && verifyNextChunks();
   }
 
@@ -338,7 +338,10 @@ final class StateDownload {
   Optional<StatePart> findUrgentRequestedPart(PeerConnection from, Hash part) {
     return Optional.ofNullable(parts.get(part))
         .filter(
-            known -> admission.isUrgent() && !known.isSection() && requests.expects(from, part));
+            known ->
+                admission.isUrgent()
+                    && !known.isSection()
+                    && requests.hasUnansweredRequest(from, part));
   }
 
   /**
@@ -364,13 +367,13 @@ final class StateDownload {
                   : Optional.empty();
         };
     if (!refused && wrong.isEmpty()) {
-      sendRequests(requests.scheduleRequests(usablePeers()));
+      sendRequests(requests.assignChunksToPeers(usablePeers()));
     }
     return wrong;
   }
 
   private boolean tryAcceptResponse(PeerConnection from, Hash piece, Bytes content) {
-    if (!requests.expects(from, piece)) {
+    if (!requests.hasUnansweredRequest(from, piece)) {
       return false;
     }
     if (content.isEmpty()) {
@@ -405,7 +408,7 @@ final class StateDownload {
     agreeing.clear();
     agreeing.add(from.nodeKey());
     ticks = 0;
-    requests = resetToRoot();
+    requests = restartFromRootOutline();
     return Optional.empty();
   }
 
@@ -414,8 +417,8 @@ final class StateDownload {
     if (part.isSection()) {
       // A misfit proves nothing against its sender, because the outline's author chose the name.
       if (part.decodeOutline(response.content()).isEmpty()) {
-        requests.onChunkUnavailable(from, part.fileHash());
-      } else if (requests.recordDelivery(from, part.fileHash())) {
+        requests.onChunkUnavailable(from, part.storageHash());
+      } else if (requests.recordDelivery(from, part.storageHash())) {
         files.writeEncoded(part, response.content());
         arrived += response.content().length();
       }

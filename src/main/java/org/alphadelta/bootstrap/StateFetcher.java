@@ -174,14 +174,14 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
           || snapshot.isPresent()) {
         throw failure;
       }
-      retryLater(failure);
+      resetDownloadsAndRetryLater(failure);
     }
-    updateTimer();
-    reportMissing();
+    startOrStopTickTimer();
+    reportMissingDataIfChanged();
     return this;
   }
 
-  private void reportMissing() {
+  private void reportMissingDataIfChanged() {
     Optional<String> now =
         joining
             .flatMap(any -> history.describeMissing())
@@ -210,12 +210,12 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
         history.endJoinPoll();
       }
       case Inherit(GenesisFetcher.FindInheritance request) -> inheritances.startSearch(request);
-      case Certified changed -> history.updateSearches();
+      case Certified changed -> history.reconcileChangeSearches();
       case Opened(PeerConnection connection) -> {
         if (peers.addUnlessBanned(connection).isEmpty()) {
-          history.updateSearches();
+          history.reconcileChangeSearches();
           history.onPeerConnected(connection);
-          snapshot.ifPresent(search -> search.ask(connection));
+          snapshot.ifPresent(search -> search.requestOfferIfEligible(connection));
         }
       }
       case Closed(PeerConnection connection) -> onPeerDisconnected(connection);
@@ -227,18 +227,18 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
 
   /** Ends the finished downloads, starts the wanted ones and deletes unneeded trees. */
   private void reconcileDownloads() {
-    accounts.reportFinished();
+    accounts.removeAndReportFinished();
     if (timers.isTimerActive(new RetryDue())) {
       return;
     }
     accounts
-        .scheduleDownloadsAndChecks()
+        .reconcileAndTakeTreesToValidate()
         .forEach(tree -> getContext().getSelf().tell(new CheckDue(tree)));
-    sweepDue = sweepDue.filter(needed -> !snapshots.discardFetchedExcept(needed));
+    sweepDue = sweepDue.filter(needed -> !snapshots.tryDeleteProposalTreesExcept(needed));
   }
 
   /** Drops the downloads, whose state may no longer match the disk. They resume after a pause. */
-  private void retryLater(DiskFailure failure) {
+  private void resetDownloadsAndRetryLater(DiskFailure failure) {
     accounts.resetDownloads();
     inheritances.resetDownloads();
     timers.startSingleTimer(new RetryDue(), RETRY_DELAY);
@@ -277,7 +277,7 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
   private void finishOrRepeatSearch(Search search) {
     GenesisPairId pair = search.poll().pair().id();
     if (snapshot.isPresent()
-        && history.anySupplyMatches(BlockSupply::isPrunedEverywhere)
+        && history.anyBlockSupplyMatches(BlockSupply::isPrunedEverywhere)
         && snapshots.readDownloaded(pair).isEmpty()) {
       startSearch(search);
       return;
@@ -287,7 +287,7 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
     snapshot = Optional.empty();
   }
 
-  private void updateTimer() {
+  private void startOrStopTickTimer() {
     if (accounts.isIdle()
         && joining.isEmpty()
         && !history.isCatchingUp()
@@ -302,7 +302,7 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
   private void onPeerDisconnected(PeerConnection connection) {
     peers.remove(connection);
     history.onPeerDisconnected(connection);
-    snapshot.ifPresent(search -> search.closed(connection));
+    snapshot.ifPresent(search -> search.onPeerDisconnected(connection));
     inheritances.searches().forEach(search -> search.onPeerDisconnected(connection));
     downloads().forEach(download -> download.onPeerDisconnected(connection));
   }
@@ -324,17 +324,17 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
       case StateMessage.OutlineResponse outline ->
           passToDownloads(message, outline.tree(), new StateAnswer.Outline(outline.content()));
       case StateMessage.ChunkResponse chunk ->
-          verifyChunk(
+          verifyChunkAndPassToDownloads(
               message,
               chunk.tree(),
               new StateAnswer.Chunk(chunk.part(), chunk.content(), Optional.empty()));
       case StateMessage.SnapshotResponse offer ->
-          processAndAcknowledge(
+          runHandlerAndBanIfRejected(
               message, () -> snapshot.flatMap(search -> search.onOffer(from, offer)));
       case StateMessage.ChangesResponse page ->
-          processAndAcknowledge(message, () -> history.onChangesResponse(from, page));
+          runHandlerAndBanIfRejected(message, () -> history.onChangesResponse(from, page));
       case StateMessage.AncestorResponse proof ->
-          processAndAcknowledge(
+          runHandlerAndBanIfRejected(
               message,
               () ->
                   snapshot
@@ -345,7 +345,7 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
                                   .findSearch(proof.query().chain())
                                   .flatMap(search -> search.onAncestorResponse(from, proof))));
       case StateMessage.InheritanceResponse offer ->
-          processAndAcknowledge(
+          runHandlerAndBanIfRejected(
               message,
               () ->
                   inheritances
@@ -356,7 +356,8 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
   }
 
   /** Verifies a requested chunk on another thread, if it is urgent and a core is free. */
-  private void verifyChunk(PeerConnection.Received message, Hash tree, StateAnswer.Chunk chunk) {
+  private void verifyChunkAndPassToDownloads(
+      PeerConnection.Received message, Hash tree, StateAnswer.Chunk chunk) {
     Optional<StatePart> part =
         downloads()
             .filter(download -> download.hasRoot(tree))
@@ -390,14 +391,14 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
     verifying--;
     if (verified.chunk().verdict().orElse(null) instanceof StateAnswer.Verdict.Forged forged) {
       // The download has forgotten its request if the sender has closed the connection meanwhile.
-      processAndAcknowledge(verified.message(), () -> Optional.of(forged.why()));
+      runHandlerAndBanIfRejected(verified.message(), () -> Optional.of(forged.why()));
     } else {
       passToDownloads(verified.message(), verified.tree(), verified.chunk());
     }
   }
 
   private void passToDownloads(PeerConnection.Received message, Hash tree, StateAnswer answer) {
-    processAndAcknowledge(
+    runHandlerAndBanIfRejected(
         message,
         () ->
             downloads()
@@ -407,7 +408,7 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
   }
 
   /** Runs {@code use}, drops the sender if that returns a reason, and acknowledges the message. */
-  private void processAndAcknowledge(
+  private void runHandlerAndBanIfRejected(
       PeerConnection.Received message, Supplier<Optional<Rejection>> use) {
     try {
       Optional<Rejection> wrong = use.get();

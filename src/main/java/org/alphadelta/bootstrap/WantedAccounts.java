@@ -96,17 +96,17 @@ final class WantedAccounts {
     downloads.values().forEach(AccountsDownload::tick);
   }
 
-  /** Drops all downloads. {@link #scheduleDownloadsAndChecks} begins them again. */
+  /** Drops all downloads. {@link #reconcileAndTakeTreesToValidate} begins them again. */
   void resetDownloads() {
     downloads.clear();
     scheduleDue = true;
   }
 
   /** Removes the downloads that are over, and replies to the actors that wait for them. */
-  void reportFinished() {
+  void removeAndReportFinished() {
     for (AccountsDownload download : List.copyOf(downloads.values())) {
       if (download.isFinished()) {
-        finishDownload(download.wanted().named(), download.invalidReason());
+        removeDownloadAndReply(download.wanted().named(), download.invalidReason());
       }
     }
   }
@@ -115,7 +115,7 @@ final class WantedAccounts {
    * Starts and cancels downloads. Returns the trees that now need a call of {@link
    * #validateNextChunk}.
    */
-  List<Hash> scheduleDownloadsAndChecks() {
+  List<Hash> reconcileAndTakeTreesToValidate() {
     while (scheduleDue) {
       scheduleDue = false;
       reconcileDownloads();
@@ -151,11 +151,11 @@ final class WantedAccounts {
   private void startDownload(AccountsDownload.Wanted wanted) {
     AccountsRoot named = wanted.named();
     if (files.hasValidatedAccounts(named)) {
-      finishDownload(named, Optional.empty());
+      removeDownloadAndReply(named, Optional.empty());
       return;
     }
     if (!permanent.contains(named.root())) {
-      files.markFetched(named.root());
+      files.markProposalOnlyIfNew(named.root());
     }
     AccountsDownload download =
         new AccountsDownload(files, wanted, environment.budget(), connections);
@@ -163,7 +163,7 @@ final class WantedAccounts {
     download.tick();
   }
 
-  private void finishDownload(AccountsRoot named, Optional<Rejection> invalid) {
+  private void removeDownloadAndReply(AccountsRoot named, Optional<Rejection> invalid) {
     downloads.remove(named.root());
     scheduleDue = true;
     Optional.ofNullable(forGenesis.remove(named))

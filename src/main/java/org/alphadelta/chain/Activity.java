@@ -38,7 +38,7 @@ public enum Activity implements Labeled {
   ARCHIVED;
 
   /** Returns {@code STALLED} or {@code SYNCING} if a running chain is so, and otherwise this. */
-  public Activity adjustForProgress(boolean stalled, boolean behind) {
+  public Activity orStalledOrSyncing(boolean stalled, boolean behind) {
     if (this != VALIDATING && this != FOLLOWING && this != CLOSING) {
       return this;
     }

@@ -152,7 +152,7 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
         new BlockSync<>(
             own,
             peer -> peer.peerClass() == PeerClass.UNTRUSTED,
-            BlockFetcher::ownerOf,
+            BlockFetcher::memberKeyOrConnection,
             clock.millis());
     sync.setEndsAtSplit(true);
     this.announcer =
@@ -164,7 +164,7 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
         new EarlyVerification(verifier, SpareCores::execute, () -> self.tell(new VerifiedEarly()));
     this.lag = environment.node().metrics().chains().syncLag(head.kind());
     this.heights = environment.settings().heights();
-    reportHead();
+    recordHeadInMemberHeights();
   }
 
   @Override
@@ -172,21 +172,21 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
     switch (command) {
       case Event event -> onEvent(event.event());
       case Advanced(ChainHead newer) -> {
-        updateHead(newer);
+        setHeadIfNewer(newer);
         announceHead(newer);
       }
       case Keep keep -> {
         sync.bufferDecidedBlock(keep.decided());
         startPolling();
-        applyNextBatch();
+        submitNextBatchIfIdle();
       }
-      case AlphaAdvanced alpha -> applyNextBatch();
+      case AlphaAdvanced alpha -> submitNextBatchIfIdle();
       case EndAtSplit(boolean ends) -> sync.setEndsAtSplit(ends);
       case Taken(ChainLedger.Taken result) -> onLedgerReply(result.head());
       case VerifiedEarly verified -> early.onTaskFinished();
       case Due due -> {
         announcer.announceIfDue(announcedHead);
-        applyNextBatch();
+        submitNextBatchIfIdle();
         requestBlocksIfDue();
         reportLag();
         if (sync.peers().isEmpty() && sync.nextBatch(head).isEmpty()) {
@@ -231,7 +231,7 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
     }
   }
 
-  private static Object ownerOf(PeerConnection peer) {
+  private static Object memberKeyOrConnection(PeerConnection peer) {
     return peer.quotaKey()
         .filter(key -> peer.peerClass() == PeerClass.MEMBER)
         .<Object>map(key -> key)
@@ -285,7 +285,7 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
       ancestors
           .onResponse(connection, response.query(), response.proof())
           .ifPresent(why -> disconnectPeer(connection, why));
-      applyNextBatch();
+      submitNextBatchIfIdle();
       requestBlocksIfDue();
     }
   }
@@ -307,7 +307,7 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
           early.start(head, buffered);
         }
         useful = !buffered.isEmpty();
-        applyNextBatch();
+        submitNextBatchIfIdle();
       }
     }
     requestBlocksIfDue();
@@ -330,7 +330,8 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
 
   private void requestBlocksIfDue() {
     boolean wasAway = Math.abs(wallClock.millis() - head.timeMillis()) > AWAY_MILLIS;
-    if ((wasAway && trust.isPollPending(head.chain())) || !trust.get().maySync(head.chain())) {
+    if ((wasAway && trust.isCommitteePollPending(head.chain()))
+        || !trust.get().maySync(head.chain())) {
       return;
     }
     sync.takeDueRequest(head, clock.millis())
@@ -341,7 +342,8 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
   }
 
   private void reportLag() {
-    ChainTrouble.Lag now = new ChainTrouble.Lag(sync.lagBlocks(head), sync.pruningGap(head));
+    ChainTrouble.Lag now =
+        new ChainTrouble.Lag(sync.lagBlocks(head), sync.countPeersLackingNextBlock(head));
     lag.set(now.blocks());
     if (!now.equals(reportedLag)) {
       reportedLag = now;
@@ -349,15 +351,15 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
     }
   }
 
-  private void reportHead() {
+  private void recordHeadInMemberHeights() {
     heights.recordStoredBlock(head.chain(), head.committee(), head.height());
     heights.setBlockInterval(head.chain(), head.parameters().blockIntervalMillis());
   }
 
-  private void updateHead(ChainHead newer) {
+  private void setHeadIfNewer(ChainHead newer) {
     if (newer.height() > head.height()) {
       head = newer;
-      reportHead();
+      recordHeadInMemberHeights();
       sync.onHeadAdvanced(head, clock.millis());
     }
   }
@@ -377,21 +379,21 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
     // Do not compare with head. The message Advanced may have overtaken the reply.
     boolean applied = newest.height() >= applyingHeight;
     applyingHeight = 0;
-    updateHead(newest);
+    setHeadIfNewer(newest);
     if (applied) {
-      applyNextBatch();
+      submitNextBatchIfIdle();
       requestBlocksIfDue();
     }
   }
 
   /** Passes the next batch to the ledger if it fits the checkpoints and is certified. */
-  private void applyNextBatch() {
+  private void submitNextBatchIfIdle() {
     if (applyingHeight == 0) {
-      sync.nextBatch(head).ifPresent(this::verifyAndApply);
+      sync.nextBatch(head).ifPresent(this::verifyAndSendToLedger);
     }
   }
 
-  private void verifyAndApply(BlockBatch batch) {
+  private void verifyAndSendToLedger(BlockBatch batch) {
     CheckpointGuard.Verdict verdict =
         CheckpointGuard.checkBatch(trust.get(), ancestors, head, batch);
     reportHoldReason(
@@ -401,12 +403,13 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
     switch (verdict) {
       case CheckpointGuard.Passed passed ->
           SyncRule.check(head, batch, verifier)
-              .ifPresentOrElse(why -> rejectBatch(batch, why), () -> sendToLedger(batch));
+              .ifPresentOrElse(
+                  why -> rejectBatchAndDisconnectSender(batch, why), () -> sendToLedger(batch));
       case CheckpointGuard.Held waiting ->
           ancestors
               .takeDueRequests(sync.peers(), clock.millis())
               .forEach(ask -> ask.peer().send(new StateMessage.AncestorRequest(ask.query())));
-      case CheckpointGuard.Forged(Rejection why) -> rejectBatch(batch, why);
+      case CheckpointGuard.Forged(Rejection why) -> rejectBatchAndDisconnectSender(batch, why);
       case CheckpointGuard.AgainstPin(Rejection why) ->
           ledger.tell(new ChainLedger.PinContradicted(why));
     }
@@ -430,7 +433,7 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
     peer.close(GoodbyeReason.MISBEHAVED, why.sentence());
   }
 
-  private void rejectBatch(BlockBatch batch, Rejection why) {
+  private void rejectBatchAndDisconnectSender(BlockBatch batch, Rejection why) {
     SyncRule.findDepartedSignatures(head, batch.last().certificate(), verifier)
         .forEach(found -> evidence.tell(new Consensus.EvidenceFound(head.kind(), found)));
     sync.onBatchRejected(clock.millis())

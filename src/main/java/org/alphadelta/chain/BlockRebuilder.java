@@ -114,7 +114,7 @@ final class BlockRebuilder {
     offers.removeIf(
         old -> old.height() == named && !Collections.disjoint(old.senderKeys(), senderKeys));
     offers.add(new Offer(value, compact, senderKeys));
-    Optional.ofNullable(needs.get(value)).ifPresent(need -> startMatchingIfOffered(value, need));
+    Optional.ofNullable(needs.get(value)).ifPresent(need -> searchMempoolIfOffered(value, need));
     offers.removeIf(offer -> offer.compact().count() > MAX_UNDUE_IDS && !isFromDueProposer(offer));
     offers.replaceAll(
         offer ->
@@ -128,17 +128,17 @@ final class BlockRebuilder {
   }
 
   /** The engine asks a holder for a body. */
-  void requestBody(Hash value, PublicKey holder) {
+  void rebuildOrRequestBody(Hash value, PublicKey holder) {
     needs.keySet().removeIf(old -> !output.lacksBody(old));
     Need need = needs.computeIfAbsent(value, key -> new Need(holder));
     need.holder = holder;
-    startMatchingIfOffered(value, need);
+    searchMempoolIfOffered(value, need);
     if (need.phase != Phase.MATCHING) {
       requestFromHolder(value, need);
     }
   }
 
-  private void startMatchingIfOffered(Hash value, Need need) {
+  private void searchMempoolIfOffered(Hash value, Need need) {
     for (Offer offer : offers) {
       if (need.phase == Phase.UNOFFERED
           && offer.value().equals(value)
@@ -165,7 +165,7 @@ final class BlockRebuilder {
       return;
     }
     if (partial.missingPositions().isEmpty()) {
-      finishRebuild(need, partial, Rebuild.MEMPOOL);
+      assembleOrRequestFullBlock(need, partial, Rebuild.MEMPOOL);
     } else {
       need.phase = Phase.LACKING;
       need.partial = Optional.of(partial);
@@ -178,7 +178,7 @@ final class BlockRebuilder {
       List<PublicKey> senderKeys, Hash value, List<SignedTransaction> transactions) {
     Need need = needs.get(value);
     if (need != null && need.partial.isPresent() && !Collections.disjoint(need.asked, senderKeys)) {
-      finishRebuild(need, need.partial.get().with(transactions), Rebuild.FETCHED);
+      assembleOrRequestFullBlock(need, need.partial.get().with(transactions), Rebuild.FETCHED);
     }
   }
 
@@ -188,7 +188,7 @@ final class BlockRebuilder {
   }
 
   /** Short ids can collide by chance, so a wrong result proves nothing against anybody. */
-  private void finishRebuild(Need need, PartialBlock partial, Rebuild success) {
+  private void assembleOrRequestFullBlock(Need need, PartialBlock partial, Rebuild success) {
     need.phase = Phase.OVER;
     need.partial = Optional.empty();
     Optional<Block> block = partial.tryAssemble();

@@ -97,7 +97,7 @@ public final class BlockServer extends AbstractOnMessageBehavior<BlockServer.Com
     this.store = store;
     this.clock = clock;
     this.timers = timers;
-    this.queue = new FairQueue<>(PERCENT, ProcessorDemand.constant(), clock.nanos());
+    this.queue = new FairQueue<>(PERCENT, ProcessorDemand.alwaysBusy(), clock.nanos());
   }
 
   @Override
@@ -106,7 +106,7 @@ public final class BlockServer extends AbstractOnMessageBehavior<BlockServer.Com
       case Event event -> onEvent(event.event());
       case Sent sent -> onResponseWritten(sent.to());
       case Announce announce -> last = Optional.of(announce.last());
-      case AnnounceDue due -> announceFinalHeight(requests.keySet());
+      case AnnounceDue due -> broadcastStatusIfChainEnded(requests.keySet());
       case ServeDue due -> {
         working = false;
         queue.poll(clock.nanos()).ifPresent(this::serveRequest);
@@ -121,7 +121,7 @@ public final class BlockServer extends AbstractOnMessageBehavior<BlockServer.Com
     switch (event) {
       case PeerConnection.Opened opened -> {
         requests.put(connection, new ArrayDeque<>());
-        announceFinalHeight(List.of(connection));
+        broadcastStatusIfChainEnded(List.of(connection));
       }
       case PeerConnection.Closed closed -> {
         Deque<PeerConnection.Received> dropped = requests.remove(connection);
@@ -134,7 +134,7 @@ public final class BlockServer extends AbstractOnMessageBehavior<BlockServer.Com
     }
   }
 
-  private void announceFinalHeight(Collection<PeerConnection> to) {
+  private void broadcastStatusIfChainEnded(Collection<PeerConnection> to) {
     if (last.isPresent() && !to.isEmpty()) {
       PeerConnection.broadcast(to, last.get());
       if (!timers.isTimerActive(new AnnounceDue())) {

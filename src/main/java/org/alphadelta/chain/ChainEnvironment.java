@@ -36,7 +36,7 @@ public record ChainEnvironment(NodeEnvironment node, ChainSettings settings) {
    * Returns whether consensus may run at the next height. It may at a checkpoint's own height,
    * because a Byzantine validator can show that header and withhold its block.
    */
-  boolean mayVote(ChainHead head) {
+  boolean isVotingAllowedByTrust(ChainHead head) {
     Trust trust = node.trust().get();
     return trust.findDispute(head.chain()).isEmpty()
         && trust.findTrustedBlockFrom(head.chain(), head.nextHeight() + 1).isEmpty();
@@ -45,7 +45,7 @@ public record ChainEnvironment(NodeEnvironment node, ChainSettings settings) {
   /**
    * Returns whether a chain is disputed or below a checkpoint, so that its committee may have left.
    */
-  boolean isUnproven(ChainHead head) {
+  boolean isDisputedOrBelowCheckpoint(ChainHead head) {
     Trust trust = node.trust().get();
     return trust.findDispute(head.chain()).isPresent()
         || trust.findTrustedBlockFrom(head.chain(), head.nextHeight()).isPresent();

@@ -244,7 +244,7 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
       ActorRef<Notification> pair) {
     super(context);
     this.timers = timers;
-    this.demand = environment.node().demand();
+    this.demand = environment.node().processorDemand();
     this.verifier = environment.node().verifier();
     this.clock = environment.clock();
     this.monotonic = environment.monotonicClock();
@@ -258,7 +258,7 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
     this.pin = environment.node().pins().pinnedBlock(head.chain());
     this.trust = environment.node().trust();
     this.stores = environment.node().stores();
-    this.isUnproven = environment::isUnproven;
+    this.isUnproven = environment::isDisputedOrBelowCheckpoint;
     this.executor = new BlockExecutor(alpha, verifier);
     this.own = new OwnSignatures(environment::holdsKey);
     if (stopIfPinContradicted(pin.flatMap(pinned -> pinned.checkStore(head.chain(), store)))
@@ -272,7 +272,7 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
 
   @Override
   public Behavior<Command> onMessage(Command command) {
-    demand.runWork(() -> handle(command));
+    demand.runConsensusWork(() -> handle(command));
     return this;
   }
 
@@ -280,17 +280,17 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
     switch (command) {
       case Validate judge -> {
         consensus = Optional.of(judge.replyTo());
-        executor.admit(judge.candidate().id());
-        continueValidation(new ProposedBlock(judge.candidate(), judge.decoded()));
+        executor.reserveSlotEvictingOldest(judge.candidate().id());
+        verifyNextSignaturesOrValidate(new ProposedBlock(judge.candidate(), judge.decoded()));
       }
-      case CheckDue(ProposedBlock block) -> continueValidation(block);
+      case CheckDue(ProposedBlock block) -> verifyNextSignaturesOrValidate(block);
       case Build build -> buildBlock(build);
       case Decided decided -> onDecided(decided);
       case Take(BlockBatch batch, ActorRef<Taken> replyTo) -> {
-        applyBatch(batch);
+        executeAndCommitBatch(batch);
         replyTo.tell(new Taken(head));
       }
-      case CatchUp(SharedBlocks blocks) -> applySharedBlocks(blocks);
+      case CatchUp(SharedBlocks blocks) -> catchUpAndStartSharing(blocks);
       case StopSharing(Runnable then) -> {
         shared = SharedBlocks.NONE;
         then.run();
@@ -308,9 +308,9 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
    * Verifies the next few transaction signatures of a proposed block. The rest follow in later
    * actor messages, so that other work can run in between.
    */
-  private void continueValidation(ProposedBlock block) {
+  private void verifyNextSignaturesOrValidate(ProposedBlock block) {
     if (block.candidate().height() != head.nextHeight()
-        || !executor.isAdmitted(block.candidate().id())) {
+        || !executor.hasSlot(block.candidate().id())) {
       return;
     }
     if (block.extendsHead(head) && block.verifyNextSignatures(verifier)) {
@@ -383,7 +383,7 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
       case Decoded.Ok<Block> ok -> {
         CertifiedBlock block = new CertifiedBlock(ok.value(), decided.certificate());
         if (trusted) {
-          applyBatch(BlockBatch.of(block));
+          executeAndCommitBatch(BlockBatch.of(block));
         }
         if (head.height() < block.block().height()) {
           pair.tell(new Postponed(kind(), block));
@@ -392,7 +392,7 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
     }
   }
 
-  private void applyBatch(BlockBatch batch) {
+  private void executeAndCommitBatch(BlockBatch batch) {
     CommitCertificate certificate = batch.last().certificate();
     if (batch.first().height() != head.nextHeight()
         || invalid.filter(certificate.value()::equals).isPresent()) {
@@ -427,7 +427,7 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
   }
 
   /** Shared blocks are validated like those of a peer. */
-  private void applySharedBlocks(SharedBlocks blocks) {
+  private void catchUpAndStartSharing(SharedBlocks blocks) {
     for (long before = -1; head.height() > before; ) {
       before = head.height();
       if (stopIfRulesUnknown()) {
@@ -476,7 +476,7 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
     shareWithCluster(batch);
     storeBatch(applied);
     batch.blocks().forEach(block -> stores.recordBlockTime(head.chain(), block.header()));
-    if (batch.last().block().header().endsEpoch() || batch.height() == 1) {
+    if (batch.last().block().header().changesCommittee() || batch.height() == 1) {
       recordHistoryInTrust();
     }
     executor.onHeadAdvanced(head);
@@ -503,9 +503,9 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
   /** Lets this chain rule out rival histories, of itself and of the upgrades that led to it. */
   private void recordHistoryInTrust() {
     History executed = History.of(head.chain(), store);
-    trust.update(
+    trust.updateAndSave(
         known ->
-            (head.height() > 0 ? known.withRunningChain(head.chain()) : known)
+            (head.height() > 0 ? known.withUpgradesConfirmedUpTo(head.chain()) : known)
                 .withOwnHistory(executed));
   }
 

@@ -81,7 +81,7 @@ final class ChainMonitor {
     livenessTracker.recordSigners(members, at, millis);
   }
 
-  Liveness updateLiveness(Sample sample) {
+  Liveness recordSampleAndAssessLiveness(Sample sample) {
     Set<PublicKey> members = Set.copyOf(sample.committee().keys());
     Stream.of(joined, heard, arrived, excused).forEach(times -> times.keySet().retainAll(members));
     if (members.isEmpty()) {

@@ -53,7 +53,7 @@ import org.alphadelta.runtime.WithTimers;
  * <p>A validator that voted for an approved upgrade leaves these chains. It stops signing on Alpha
  * at the upgrade's activation height, and on Delta after the Delta block that refers to that Alpha
  * height. {@link PairLifecycle} lists these transitions. Any other node that follows the upgrade
- * ends the chains at the same two splits ({@link FollowPolicy#endsAtSplit}).
+ * ends the chains at the same two splits ({@link FollowPolicy#stopsChainsAtUpgrade}).
  *
  * <p>Once the node runs later chains, a pair that has ended comes to rest. Only its block servers
  * remain, and its stores are open only while somebody reads them. {@link PairState} lists these
@@ -294,7 +294,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
     timers.startTimerAtFixedRate(new PollDue(), POLL_INTERVAL);
     timers.startTimerWithFixedDelay(new ReleaseDue(), RELEASE_AFTER);
     // This comes last, because an actor whose constructor fails gets no PostStop.
-    this.unsubscribe = environment.node().onKeyChange(() -> self.tell(new KeysChanged()));
+    this.unsubscribe = environment.node().addKeyChangeListener(() -> self.tell(new KeysChanged()));
   }
 
   @Override
@@ -321,8 +321,8 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
       case LeaveAlpha(long height) -> leaveAlpha(height);
       case Moved moved -> {
         followPolicy = moved.followPolicy();
-        updateSyncLimits();
-        closeIfOver();
+        sendEndAtSplitToFetchers();
+        closeIfBothChainsEnded();
       }
       case Submit submit -> chains.submitDraft(submit, state.isResting());
       case Broadcast broadcast -> chains.submitSigned(broadcast);
@@ -332,7 +332,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
       case FromConsensus from -> onConsensus(from.notification());
       case KeysChanged changed -> {
         updateCurrentKey();
-        updateSyncLimits();
+        sendEndAtSplitToFetchers();
         chains.runningChains().keySet().forEach(this::driveConsensus);
       }
       case PollDue due -> onPollDue();
@@ -363,15 +363,15 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
         attachedTerm()
             .filter(same -> same.term().equals(attach.term()))
             .orElseThrow(() -> new UnsafeState("two terms overlap on " + id));
-    if ((attach.withDelta() && now.grantDelta()) || isNew) {
+    if ((attach.withDelta() && now.tryAttachToDelta()) || isNew) {
       resumeTerm();
     }
   }
 
   private void resumeTerm() {
-    term.orElseThrow().advancePhases(state);
+    term.orElseThrow().prepareChainsForSigning(state);
     requestTerminalMarks();
-    chains.runningChains().keySet().forEach(this::resumeChain);
+    chains.runningChains().keySet().forEach(this::driveConsensusAndReport);
   }
 
   private void detachTerm(ActorRef<Done> replyTo) {
@@ -379,7 +379,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
       ActorRef<Command> self = getContext().getSelf();
       for (OpenChain chain : chains.runningChains().values()) {
         release.expectReleaseBy(chain);
-        chain.releaseTerm(actor -> self.tell(new Released(actor)));
+        chain.askActorsToReleaseTerm(actor -> self.tell(new Released(actor)));
       }
     }
     state = state.withTermDetached();
@@ -392,8 +392,8 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
     return state.isAttached() ? term : Optional.empty();
   }
 
-  private Optional<PairTerm> termIfGranted(ChainKind kind) {
-    return attachedTerm().filter(now -> now.isGranted(kind));
+  private Optional<PairTerm> termIfAttachedTo(ChainKind kind) {
+    return attachedTerm().filter(now -> now.isAttachedTo(kind));
   }
 
   private Optional<PairTerm> termIfReady(ChainKind kind) {
@@ -401,13 +401,13 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
   }
 
   /** Goes on from a chain's head, which is new or new to the term. */
-  private void resumeChain(ChainKind kind) {
+  private void driveConsensusAndReport(ChainKind kind) {
     driveConsensus(kind);
     if (kind == ChainKind.ALPHA) {
       termIfReady(kind)
           .ifPresent(now -> views.get(kind).ifPresent(now.reports()::reportGovernanceState));
     }
-    reportProgress(kind);
+    reportStatusAndHead(kind);
   }
 
   private void onStoreLoaded(ChainKind kind) {
@@ -420,7 +420,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
 
   private void startChain(ChainKind kind) {
     chains.startActors(kind);
-    attachedTerm().ifPresent(now -> now.advancePhases(state));
+    attachedTerm().ifPresent(now -> now.prepareChainsForSigning(state));
     requestTerminalMarks();
     links.registerChains(pair, chains.runningChains(), state.isClosed());
   }
@@ -428,13 +428,13 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
   private void leaveAlpha(long height) {
     state = state.withLastAlphaHeight(height);
     requestTerminalMarks();
-    updateSyncLimits();
+    sendEndAtSplitToFetchers();
     if (state.isResting() || rules().hasSplit(ChainKind.DELTA)) { // no further block may come
-      resumeChain(ChainKind.DELTA);
+      driveConsensusAndReport(ChainKind.DELTA);
     }
   }
 
-  private void updateSyncLimits() {
+  private void sendEndAtSplitToFetchers() {
     if (rules().hasSplit(ChainKind.ALPHA)) {
       BlockFetcher.Command end = new BlockFetcher.EndAtSplit(rules().endsAtSplit());
       chains.runningChains().values().forEach(chain -> chain.peerSide().fetcher().tell(end));
@@ -456,15 +456,15 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
   private void onLedger(ChainLedger.Notification notification) {
     switch (notification) {
       case ChainLedger.Advanced advanced ->
-          links.relays().publishViewAfter(advanced.view(), () -> onChainAdvanced(advanced));
+          links.relays().runThenPublishView(advanced.view(), () -> onChainAdvanced(advanced));
       case ChainLedger.ClockCompared(long aheadMillis) -> {
         monitor.onClockCompared(aheadMillis);
         attachedTerm().ifPresent(now -> now.reports().reportClockOffset(aheadMillis));
       }
       case ChainLedger.CaughtUp(ChainKind kind) -> {
         attachedTerm().ifPresent(now -> now.onCaughtUp(kind));
-        attachedTerm().ifPresent(now -> now.advancePhases(state));
-        resumeChain(kind);
+        attachedTerm().ifPresent(now -> now.prepareChainsForSigning(state));
+        driveConsensusAndReport(kind);
       }
       case ChainLedger.SharingFailed(Stop why) -> term.ifPresent(now -> now.fail(why));
       case ChainLedger.Reported reported -> monitor.onTroubleReport(reported);
@@ -472,15 +472,16 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
       case ChainLedger.Postponed(ChainKind kind, CertifiedBlock decided) ->
           chains.get(kind).peerSide().fetcher().tell(new BlockFetcher.Keep(decided));
       case ChainLedger.Contradicted contradicted ->
-          stopUnlessHarmless(contradicted.reason(), !rules().isFatal(contradicted), Unsafe::new);
+          stopNodeUnlessHarmless(
+              contradicted.reason(), !rules().isFatal(contradicted), Unsafe::new);
       case ChainLedger.RulesUnknown(String reason) ->
-          stopUnlessHarmless(reason, rules().isReplaced(), RulesUnknown::new);
+          stopNodeUnlessHarmless(reason, rules().isReplaced(), RulesUnknown::new);
       case ChainLedger.Damaged(String reason) ->
-          stopUnlessHarmless(reason, rules().isObsolete(), Unsafe::new);
+          stopNodeUnlessHarmless(reason, rules().isReplacedAndDoneSigning(), Unsafe::new);
     }
   }
 
-  private void stopUnlessHarmless(
+  private void stopNodeUnlessHarmless(
       String reason, boolean isHarmless, BiFunction<GenesisPairId, String, Notification> stop) {
     if (isHarmless) {
       PairMonitor.logIgnoredFault(id, reason);
@@ -516,11 +517,11 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
   /** Only an upgrade waits for terminal marks. A removed validator goes on as a follower. */
   private void onTerminalMarkWritten(ChainKind kind) {
     if (state.hasLeft() || state.isLeaving(rules().facts())) {
-      state = state.withTerminalMark(kind);
+      state = state.withTerminalMarkWritten(kind);
       if (kind == ChainKind.ALPHA) {
         links.node().tell(new AlphaMarked(id));
       }
-      closeIfOver();
+      closeIfBothChainsEnded();
     }
   }
 
@@ -529,11 +530,11 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
     if (views.get(kind).isPresent()) {
       advancedMillis = environment.monotonicClock().millis();
     }
-    views.update(kind, advanced.view(), getContext().getSelf());
+    views.storeAndRetryWaitingRequests(kind, advanced.view(), getContext().getSelf());
     if (kind == ChainKind.ALPHA) {
       updateCurrentKey();
     }
-    updateSyncLimits();
+    sendEndAtSplitToFetchers();
     chains.get(kind).notifyNewHead(advanced);
     boolean isRoutine =
         routine.recordAndCheckRoutine(advanced.view().head()) && termIfReady(kind).isPresent();
@@ -542,7 +543,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
         views.get(each).ifPresent(view -> snapshots.tell(new SnapshotWriter.Advanced(each, view)));
       }
     }
-    attachedTerm().ifPresent(now -> now.advancePhases(state));
+    attachedTerm().ifPresent(now -> now.prepareChainsForSigning(state));
     monitor.onChainAdvanced(advanced);
     if (kind == ChainKind.ALPHA) {
       chains.find(ChainKind.DELTA).ifPresent(OpenChain::notifyAlphaAdvanced);
@@ -550,16 +551,16 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
         driveConsensus(ChainKind.DELTA);
       }
       if (views.get(ChainKind.DELTA).filter(view -> view.height() == 0).isPresent()) {
-        reportProgress(ChainKind.DELTA); // this block may have made Delta's first block due
+        reportStatusAndHead(ChainKind.DELTA); // this block may have made Delta's first block due
       }
     }
     if (isRoutine) {
       driveConsensus(kind);
       reportStatus(kind, advanced.view());
     } else {
-      resumeChain(kind);
+      driveConsensusAndReport(kind);
     }
-    closeIfOver();
+    closeIfBothChainsEnded();
   }
 
   private void updateCurrentKey() {
@@ -570,7 +571,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
   }
 
   private void driveConsensus(ChainKind kind) {
-    if (views.head(kind).filter(head -> !environment.mayVote(head)).isPresent()) {
+    if (views.head(kind).filter(head -> !environment.isVotingAllowedByTrust(head)).isPresent()) {
       unproven.add(kind);
     } else {
       unproven.remove(kind);
@@ -600,11 +601,11 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
     return unproven.contains(kind) ? Committee.EMPTY : rules().expectedCommittee(kind);
   }
 
-  private void closeIfOver() {
-    applyClosingTransition(state.closeIfOver(rules().facts()));
+  private void closeIfBothChainsEnded() {
+    setStateAndReportClosed(state.closedIfBothChainsEnded(rules().facts()));
   }
 
-  private void applyClosingTransition(PairState next) {
+  private void setStateAndReportClosed(PairState next) {
     PairState before = state;
     state = next;
     if (!next.equals(before)) {
@@ -612,8 +613,8 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
         links.registerChains(pair, chains.runningChains(), true);
       }
       links.node().tell(new Closed(id));
-      reportProgress(ChainKind.ALPHA);
-      reportProgress(ChainKind.DELTA);
+      reportStatusAndHead(ChainKind.ALPHA);
+      reportStatusAndHead(ChainKind.DELTA);
     }
   }
 
@@ -634,7 +635,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
 
   private void onPollDue() {
     Duration quiet = Duration.ofMillis(environment.monotonicClock().millis() - advancedMillis);
-    applyClosingTransition(state.restIfQuiet(rules().facts(), quiet));
+    setStateAndReportClosed(state.restingIfReplacedAndIdle(rules().facts(), quiet));
     if (state.isResting()) {
       stopAllButBlockServers();
       return;
@@ -653,23 +654,25 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
 
   private void onConsensusProgress(Polled polled, ChainLedger.View view) {
     ChainKind kind = polled.kind();
-    boolean signs = termIfGranted(kind).flatMap(now -> now.term().keys()).isPresent();
+    boolean signs = termIfAttachedTo(kind).flatMap(now -> now.term().keys()).isPresent();
     monitor.onConsensusProgress(polled.standing(), view, expectedCommittee(kind), signs);
     if (kind == ChainKind.ALPHA) {
       termIfReady(kind).ifPresent(now -> now.reports().repeatGovernanceIfDue(view));
     }
-    reportProgress(kind);
+    reportStatusAndHead(kind);
   }
 
   private void reportStatus(ChainKind kind, ChainLedger.View view) {
-    monitor.reportStatus(view, rules(termIfGranted(kind)), expectedCommittee(kind), attachedTerm());
+    monitor.reportStatus(
+        view, rules(termIfAttachedTo(kind)), expectedCommittee(kind), attachedTerm());
   }
 
-  private void reportProgress(ChainKind kind) {
+  private void reportStatusAndHead(ChainKind kind) {
     if (views.get(kind).isPresent()) {
       ChainLedger.View view = views.get(kind).get();
       reportStatus(kind, view);
-      termIfReady(kind).ifPresent(now -> now.reports().reportHead(kind, view, state.hasLeft()));
+      termIfReady(kind)
+          .ifPresent(now -> now.reports().reportHeadToUpgradeActor(kind, view, state.hasLeft()));
     }
   }
 }

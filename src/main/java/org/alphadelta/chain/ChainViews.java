@@ -25,7 +25,8 @@ final class ChainViews {
    * Stores the newest snapshot of a chain. Requests that were waiting for a first snapshot are sent
    * to the {@link ChainPair} actor again, so that it can now answer them.
    */
-  void update(ChainKind kind, ChainLedger.View view, ActorRef<ChainPair.Command> pair) {
+  void storeAndRetryWaitingRequests(
+      ChainKind kind, ChainLedger.View view, ActorRef<ChainPair.Command> pair) {
     views.put(kind, view);
     waitingRequests.forEach(pair::tell);
     waitingRequests.clear();

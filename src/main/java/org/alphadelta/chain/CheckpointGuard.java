@@ -58,7 +58,7 @@ final class CheckpointGuard {
       Optional<Hash> proven =
           block.height() == known.height()
               ? Optional.of(known.hash())
-              : ancestors.findOrRequestHash(block.height(), known);
+              : ancestors.findHashOrSetGoal(block.height(), known);
       if (proven.isEmpty()) {
         return new Held(Freshness.State.AWAITS_PROOF);
       }

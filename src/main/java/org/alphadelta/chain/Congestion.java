@@ -71,7 +71,7 @@ final class Congestion {
         Mempool.isFromHttpPort(batch.source())
             && pool.hasTransfersOfClients()
             && clock.millis() - waitingSinceMillis > CONGESTED_AFTER.toMillis();
-    int waiting = overdue ? pool.credibleSize() - passedOver : 0;
+    int waiting = overdue ? pool.sizeWithoutLargestValidatorShares() - passedOver : 0;
     if (waiting < CONGESTED) {
       return checks;
     }

@@ -194,7 +194,7 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
 
   @Override
   public Behavior<Command> onMessage(Command command) {
-    demand.runWork(() -> handle(command));
+    demand.runConsensusWork(() -> handle(command));
     return this;
   }
 

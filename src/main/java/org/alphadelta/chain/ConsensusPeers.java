@@ -60,7 +60,7 @@ final class ConsensusPeers {
 
   void onPeerConnected(PeerConnection connection) {
     connections.put(connection.name(), connection);
-    markIfAwaited(connection);
+    setWhetherBlockIsAwaited(connection);
   }
 
   /** Reserves memory for the block of a round's proposer. */
@@ -76,7 +76,7 @@ final class ConsensusPeers {
    * Returns the connections on which to ask a member for a block, and reserves memory for its
    * answer.
    */
-  List<PeerConnection> reserveMemoryForHolder(PublicKey holder) {
+  List<PeerConnection> reserveMemoryAndFindConnections(PublicKey holder) {
     setAwaitedSenders(Stream.concat(awaited.stream().limit(1), Stream.of(holder)).toList());
     return connectionsOf(holder);
   }
@@ -88,10 +88,10 @@ final class ConsensusPeers {
 
   private void setAwaitedSenders(List<PublicKey> senders) {
     awaited = senders;
-    connections.values().forEach(this::markIfAwaited);
+    connections.values().forEach(this::setWhetherBlockIsAwaited);
   }
 
-  private void markIfAwaited(PeerConnection peer) {
+  private void setWhetherBlockIsAwaited(PeerConnection peer) {
     peer.standing().setBlockAwaited(kind, !Collections.disjoint(awaited, peer.memberKeys()));
   }
 

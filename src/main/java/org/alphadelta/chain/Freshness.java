@@ -49,7 +49,7 @@ public record Freshness(State state, long ageMillis, long checkpointHeight) {
   }
 
   /** Returns whether the chain is disputed or below a checkpoint. */
-  public boolean isUnproven() {
+  public boolean isDisputedOrBelowCheckpoint() {
     return checkpointHeight > 0 || state == State.DISPUTED;
   }
 
@@ -64,7 +64,9 @@ public record Freshness(State state, long ageMillis, long checkpointHeight) {
    */
   public boolean isBehind(long clockAheadMillis) {
     boolean fastClock = clockAheadMillis > FreshnessCheck.DELAY_MILLIS;
-    return isUnproven() || state == State.CATCHING_UP || (state == State.OLD && !fastClock);
+    return isDisputedOrBelowCheckpoint()
+        || state == State.CATCHING_UP
+        || (state == State.OLD && !fastClock);
   }
 
   /** Returns the freshness of the same chain on a node that does not follow upgrades. */

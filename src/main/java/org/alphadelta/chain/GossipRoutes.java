@@ -63,7 +63,7 @@ final class GossipRoutes {
   }
 
   /** Returns the recipients of each new transaction from this source, for the current peers. */
-  Function<SignedTransaction, List<PeerConnection>> routeNew(Source source) {
+  Function<SignedTransaction, List<PeerConnection>> recipientsOfNewTransactions(Source source) {
     if (isSeenAsMember()) {
       List<PeerConnection> all = recipientsAsMember(source);
       return signed -> all;
@@ -77,7 +77,7 @@ final class GossipRoutes {
         connectionsByProposer(isSentry ? peersExceptSource(source, GossipRoutes::isMember) : all);
     return signed ->
         signed.isTransfer() && !ways.isEmpty()
-            ? List.of(selectEntryPeer(signed.transaction().sender(), ways))
+            ? List.of(selectPeerBySenderHash(signed.transaction().sender(), ways))
             : all;
   }
 
@@ -85,7 +85,8 @@ final class GossipRoutes {
    * Returns the recipients of one sender's overdue transactions, and moves the sender to its next
    * entry. Configured observers get them too, because they may know better members.
    */
-  List<PeerConnection> rerouteOverdue(Source source, List<SignedTransaction> transactions) {
+  List<PeerConnection> rotateRecipientsOfOverdue(
+      Source source, List<SignedTransaction> transactions) {
     if (isSeenAsMember()) {
       return recipientsAsMember(source);
     }
@@ -97,7 +98,7 @@ final class GossipRoutes {
     }
     PublicKey sender = transactions.getFirst().transaction().sender();
     moves.put(sender, moves.get(sender).orElse(0) + 1);
-    PeerConnection entry = selectEntryPeer(sender, ways);
+    PeerConnection entry = selectPeerBySenderHash(sender, ways);
     return all.stream()
         .filter(peer -> peer.equals(entry) || (!isMember(peer) && peer.guardedMembers().isEmpty()))
         .toList();
@@ -155,7 +156,7 @@ final class GossipRoutes {
     Map<PublicKey, List<PeerConnection>> ways = new HashMap<>();
     Map<PublicKey, List<PeerConnection>> direct = new HashMap<>();
     for (PeerConnection peer : candidates) {
-      if (!peer.isLost()) {
+      if (!peer.isProbablyDead()) {
         peer.guardedMembers()
             .forEach(key -> ways.computeIfAbsent(key, first -> new ArrayList<>()).add(peer));
         peer.memberKeys().forEach(key -> direct.put(key, List.of(peer)));
@@ -170,7 +171,7 @@ final class GossipRoutes {
    * Ranks the members by rendezvous hashing. All observers then agree on a sender's entry, which
    * keeps its transfers in order, and a member that comes or goes moves only its own senders.
    */
-  private PeerConnection selectEntryPeer(
+  private PeerConnection selectPeerBySenderHash(
       PublicKey sender, Map<PublicKey, List<PeerConnection>> ways) {
     Map<Hash, List<PeerConnection>> ranked = new TreeMap<>();
     ways.forEach((member, through) -> ranked.put(rendezvousHash(sender, member), through));

@@ -94,7 +94,9 @@ final class GossipSender {
     Map<Source, Function<SignedTransaction, List<PeerConnection>>> bySource = new HashMap<>();
     List<SignedTransaction> missed = new ArrayList<>();
     for (TransactionTracker.Offer offer : offers) {
-      var route = bySource.computeIfAbsent(offer.from().orElse(Mempool.PORT), routes::routeNew);
+      var route =
+          bySource.computeIfAbsent(
+              offer.from().orElse(Mempool.PORT), routes::recipientsOfNewTransactions);
       offer.transactions().stream()
           .filter(signed -> route.apply(signed).contains(peer))
           .forEach(missed::add);
@@ -113,7 +115,7 @@ final class GossipSender {
     Map<PeerConnection, List<SignedTransaction>> byPeer = new LinkedHashMap<>();
     for (TransactionTracker.Offer offer : offers) {
       Source source = offer.from().orElse(Mempool.PORT);
-      List<PeerConnection> peers = routes.rerouteOverdue(source, offer.transactions());
+      List<PeerConnection> peers = routes.rotateRecipientsOfOverdue(source, offer.transactions());
       if (peers.isEmpty() && !routes.isFinalHopFor(source)) {
         peers = lastResort.filter(peer -> !peer.name().equals(source.name())).stream().toList();
       }
@@ -142,7 +144,7 @@ final class GossipSender {
   }
 
   private void enqueueNew(Mempool.Fresh news) {
-    var route = routes.routeNew(news.source());
+    var route = routes.recipientsOfNewTransactions(news.source());
     boolean full = false;
     for (SignedTransaction signed : news.transactions()) {
       for (PeerConnection peer : route.apply(signed)) {

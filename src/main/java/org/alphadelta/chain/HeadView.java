@@ -50,7 +50,7 @@ public interface HeadView extends LedgerView {
 
   @Override
   default Optional<SplitProof> splitProof() {
-    return head().split().isPresent() ? store().split() : Optional.empty();
+    return head().split().isPresent() ? store().splitProof() : Optional.empty();
   }
 
   @Override
@@ -64,7 +64,7 @@ public interface HeadView extends LedgerView {
   }
 
   @Override
-  default int changeCount(long height) {
+  default int countValidatorChangesUpTo(long height) {
     long beforeSplit = head().split().orElse(Long.MAX_VALUE) - 1;
     return committees().successors().headMap(Math.min(height, beforeSplit), true).size();
   }

@@ -65,7 +65,7 @@ final class HeightAnnouncer {
 
   void announceIfDue(ChainHead head) {
     boolean repeats = clock.millis() - announcedMillis >= REPEAT_MILLIS;
-    if ((repeats || withheld) && !canWaitForNextBlock(head)) {
+    if ((repeats || withheld) && !canDeferStatusUntilNextBlock(head)) {
       announceToAll();
     } else if (unannounced) {
       announceTo(sync.peers().stream().filter(HeightAnnouncer::isMember).toList());
@@ -75,10 +75,12 @@ final class HeightAnnouncer {
     }
   }
 
-  private boolean canWaitForNextBlock(ChainHead head) {
+  private boolean canDeferStatusUntilNextBlock(ChainHead head) {
     long interval = ChainSettings.emptyBlockInterval(head.kind(), head.parameters()).toMillis();
     return advancedMillis
-        .filter(at -> StatusPace.canWaitForNextBlock(head.kind(), interval, clock.millis() - at))
+        .filter(
+            at ->
+                StatusPace.canDeferStatusUntilNextBlock(head.kind(), interval, clock.millis() - at))
         .isPresent();
   }
 

@@ -70,7 +70,7 @@ final class InheritedTrees {
 
   private static Optional<Tree> readInheritedTree(ChainHead head, LevelBlockStore store) {
     Optional<Inheritance> best =
-        store.firstBlockProof().map(Inheritance.class::cast).or(store::inheritance);
+        store.firstBlockInheritanceProof().map(Inheritance.class::cast).or(store::inheritance);
     return best.flatMap(
         proof ->
             store.inheritedAccounts().map(accounts -> new Tree(head.chain(), proof, accounts)));
@@ -83,7 +83,7 @@ final class InheritedTrees {
         Optional.ofNullable(views.get(ChainKind.DELTA)).map(ChainLedger.View::store);
     Optional<ProposalTerms> upgrade =
         alpha.state().governance().approvedProposal().map(Proposal::terms);
-    if (upgrade.isEmpty() || !upgrade.get().alphaHeader().inherits()) {
+    if (upgrade.isEmpty() || !upgrade.get().alphaHeader().inheritsAccounts()) {
       return Optional.empty();
     }
     ChainId heir = UpgradeCertificates.successor(upgrade.get()).chain(kind);

@@ -77,7 +77,7 @@ public interface LedgerView {
   }
 
   /** Returns the number of validator changes in the blocks up to a height. */
-  default int changeCount(long height) {
+  default int countValidatorChangesUpTo(long height) {
     return 0;
   }
 
@@ -109,7 +109,7 @@ public interface LedgerView {
    * in the mempool a moment ago. An incomplete index does not make this fail, because a client that
    * gets an error for an accepted transfer may pay again.
    */
-  default boolean missedSplit(Hash transaction) {
+  default boolean wasNotIncludedBySplit(Hash transaction) {
     try {
       return splitHeight().isPresent() && isAfterSplit(heightOf(transaction).orElse(height() + 1));
     } catch (IndexUnavailable olderBlocks) {

@@ -109,7 +109,7 @@ public final class MemberHeights {
     }
 
     /** Returns whether the next round would fail without this proposer, instead of waiting. */
-    private boolean wouldMissProposalOf(ValidatorKeys validator) {
+    private boolean wouldSkipNextProposerIfAbsent(ValidatorKeys validator) {
       return hasMember(validator)
           && Quorum.isConsensusQuorum(committee.size() - 1, committee.size())
           && isKeyOf(validator, Proposers.ROTATING.proposer(stored + 1, 0, committee));
@@ -123,7 +123,7 @@ public final class MemberHeights {
       return validator.keyIn(committee).equals(Optional.of(key));
     }
 
-    private Optional<Silence> findSilence(ValidatorKeys validator, long nowMillis) {
+    private Optional<Silence> findSilenceThatBreaksQuorum(ValidatorKeys validator, long nowMillis) {
       List<PublicKey> silent = new ArrayList<>();
       long shortest = Long.MAX_VALUE;
       for (PublicKey key : committee.keys()) {
@@ -250,7 +250,7 @@ public final class MemberHeights {
   }
 
   /** Returns this node's duties on the newest chains. Only the holder of a seat has any. */
-  public synchronized Map<ChainId, Duty> duties() {
+  public synchronized Map<ChainId, Duty> votingDuties() {
     Map<ChainId, Duty> duties = new LinkedHashMap<>();
     newestChains()
         .forEach(
@@ -272,7 +272,7 @@ public final class MemberHeights {
   }
 
   /** Returns the heights of the newest chains whose committees include {@code validator}. */
-  public synchronized Map<ChainId, Long> heightsAsMember(ValidatorKeys validator) {
+  public synchronized Map<ChainId, Long> storedHeightsWhereMember(ValidatorKeys validator) {
     return ImmutableMap.copyOf(
         Maps.transformValues(
             Maps.filterValues(newestChains(), chain -> chain.hasMember(validator)),
@@ -280,7 +280,7 @@ public final class MemberHeights {
   }
 
   /** Returns whether this node has sent a new vote since the last call. */
-  public synchronized boolean pollNewVote() {
+  public synchronized boolean takeNewOwnVoteFlag() {
     boolean found = hasNewVote;
     hasNewVote = false;
     return found;
@@ -319,7 +319,7 @@ public final class MemberHeights {
    *
    * @param signing the heights that the signing machine had a moment ago, by genesis hash
    */
-  public synchronized Optional<String> whyNotReady(
+  public synchronized Optional<String> whyNotReadyToVote(
       ValidatorKeys validator, Map<Hash, Long> signing) {
     if (chains.isEmpty()) {
       return Optional.of("it has not opened its chains");
@@ -358,12 +358,12 @@ public final class MemberHeights {
    * Returns the silence on the newest Alpha that leaves this validator without a quorum. Returns
    * empty if none of the silent validators was ever heard there, as just after a start.
    */
-  public synchronized Optional<Silence> findSilence(ValidatorKeys validator) {
+  public synchronized Optional<Silence> findSilenceThatBreaksQuorum(ValidatorKeys validator) {
     return newestChains().entrySet().stream()
         .filter(
             one -> one.getKey().kind() == ChainKind.ALPHA && one.getValue().hasMember(validator))
         .findFirst()
-        .flatMap(alpha -> alpha.getValue().findSilence(validator, clock.millis()));
+        .flatMap(alpha -> alpha.getValue().findSilenceThatBreaksQuorum(validator, clock.millis()));
   }
 
   synchronized void setClockWrong(boolean isWrong) {
@@ -376,11 +376,11 @@ public final class MemberHeights {
   }
 
   /** Records that the governors have given this validator's place to a key that it lacks. */
-  public synchronized void setReplaced() {
+  public synchronized void markValidatorKeyReplaced() {
     isReplaced = true;
   }
 
-  public synchronized boolean isReplaced() {
+  public synchronized boolean isValidatorKeyReplaced() {
     return isReplaced;
   }
 
@@ -426,7 +426,7 @@ public final class MemberHeights {
       ChainKind kind, ChainHeights chain, ChainHeights last, ValidatorKeys validator) {
     return last.storedMillis - chain.storedMillis
             <= Objects.requireNonNull(MAX_OF_INTERVAL.get(kind)) * last.intervalMillis
-        && !chain.wouldMissProposalOf(validator);
+        && !chain.wouldSkipNextProposerIfAbsent(validator);
   }
 
   /** Replaces the action that runs when any chain has stored a block. It must not block. */

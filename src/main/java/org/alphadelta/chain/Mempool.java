@@ -292,21 +292,21 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
         then.run();
       }
       case Submit submit -> submitDraft(submit);
-      case Gather gather -> scheduleCandidates(gather);
+      case Gather gather -> sendProposalTransactionsWhenDue(gather);
       case Match match -> matchCompactBlock(match);
       case Advanced advanced -> onBlockCommitted(advanced);
       case Listen listen -> {
         listener = Optional.of(listen.listener());
         next.ifPresent(block -> listen.listener().tell(new Proposers(block.committee())));
-        keys().ifPresent(any -> announceRole());
+        keys().ifPresent(any -> sendSigningRoleToRelay());
       }
       case SetEmptyBlockInterval(Duration duration) -> {
         timing.setEmptyBlockInterval(duration);
-        gathering.ifPresent(this::scheduleCandidates);
+        gathering.ifPresent(this::sendProposalTransactionsWhenDue);
       }
-      case AlphaAdvanced alpha -> alignWithAlphaBlock();
+      case AlphaAdvanced alpha -> proposeEarlyToMatchAlpha();
       case SignerDue due -> signQueuedDrafts();
-      case GatherDue due -> sendCandidates();
+      case GatherDue due -> sendProposalTransactionsIfRequested();
       case Lookup(Hash id, ActorRef<Optional<TransactionFate>> replyTo) ->
           replyTo.tell(pool.flatMap(held -> held.fate(id)));
       case AskAvailable(PublicKey sender, ActorRef<Optional<Account>> replyTo) ->
@@ -314,14 +314,15 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
       case Watch(TransactionWatch watch) ->
           pool.ifPresentOrElse(held -> held.watch(watch), watch::endWait);
       case Unwatch(TransactionWatch watch) -> pool.ifPresent(held -> held.unwatch(watch));
-      case AskBacklog(Source peer) -> pool.ifPresent(held -> sendBacklog(held, peer));
+      case AskBacklog(Source peer) -> pool.ifPresent(held -> sendBacklogToRelay(held, peer));
       case Leave leave -> {
         over = true;
         pool.ifPresent(this::expireAndRegossip);
       }
       case SweepDue due -> pool.ifPresent(this::expireAndRegossip);
       case Retire(ChainId chain, OpenRelays relays) -> {
-        relays.retireMempool(chain, pool.map(PendingTransactions::localDrops).orElse(List.of()));
+        relays.unregisterMempoolKeepingDrops(
+            chain, pool.map(PendingTransactions::localDrops).orElse(List.of()));
         return Behaviors.stopped();
       }
     }
@@ -350,18 +351,18 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
   private void setSigningTerm(Optional<Term> now) {
     boolean signed = keys().isPresent();
     term = now;
-    pool.ifPresent(PendingTransactions::endTerm);
+    pool.ifPresent(PendingTransactions::closeOutbox);
     pool.ifPresent(held -> held.setProposes(signsForCommitteeMember()));
     if (keys().isPresent()) {
-      pool.orElseThrow().beginTerm(now.orElseThrow(), state.orElseThrow());
-      gathering.ifPresent(this::scheduleCandidates);
+      pool.orElseThrow().openOutboxAndRestorePending(now.orElseThrow(), state.orElseThrow());
+      gathering.ifPresent(this::sendProposalTransactionsWhenDue);
     }
     if (signed != keys().isPresent()) {
-      announceRole();
+      sendSigningRoleToRelay();
     }
   }
 
-  private void announceRole() {
+  private void sendSigningRoleToRelay() {
     var offers = pool.map(Mempool::backlogOffers).orElse(List.of());
     listener.ifPresent(to -> to.tell(new RoleChanged(keys().isPresent(), offers)));
   }
@@ -370,7 +371,7 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
     return held.selectBlockCandidates().stream().limit(MAX_BACKLOG).map(held::asOffer).toList();
   }
 
-  private void sendBacklog(PendingTransactions held, Source peer) {
+  private void sendBacklogToRelay(PendingTransactions held, Source peer) {
     if (peer.share().validator().filter(key -> !backlogged.add(key)).isPresent()) {
       return;
     }
@@ -385,14 +386,15 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
       held.dropAll(DropReasons.CHAIN_LEFT);
     }
     held.dropExpired();
-    held.updateStuckTransfers(hasSpareBlockCapacity(), minBlockInterval());
-    congestion.onExpiredDropped(held.credibleSize());
+    held.recomputeStuckTransfers(hasSpareBlockCapacity(), minBlockInterval());
+    congestion.onExpiredDropped(held.sizeWithoutLargestValidatorShares());
     backlogged.clear();
     reports.tell(
         new ChainLedger.Reported(
             next.orElseThrow().chain().kind(),
-            new ChainTrouble.PoolSwept(held.fullness().filter(this::isIgnoredByProposers))));
-    List<TransactionTracker.Offer> offers = held.takeDueOffers();
+            new ChainTrouble.PoolSwept(
+                held.occupancyIfNearlyFull().filter(this::isIgnoredByProposers))));
+    List<TransactionTracker.Offer> offers = held.takeDueRegossipAndSyncFile();
     if (!offers.isEmpty()) {
       listener.ifPresent(to -> to.tell(new Overdue(offers)));
     }
@@ -523,7 +525,7 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
           held.selectForImmediateGossip(fresh, batch.source()),
           batch.source(),
           held.size() == fresh.size());
-      gathering.ifPresent(this::scheduleCandidates);
+      gathering.ifPresent(this::sendProposalTransactionsWhenDue);
     }
   }
 
@@ -550,11 +552,11 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
         ChainSettings.minBlockIntervalMillis(block.chain().kind(), block.parameters()));
   }
 
-  private void scheduleCandidates(Gather gather) {
+  private void sendProposalTransactionsWhenDue(Gather gather) {
     gathering = Optional.of(gather);
     Duration delay = timing.remainingWait(pool.map(PendingTransactions::size).orElse(0));
     if (delay.isZero() || !gather.mayWait()) {
-      sendCandidates();
+      sendProposalTransactionsIfRequested();
     } else {
       timers.startSingleTimer(new GatherDue(), delay);
     }
@@ -566,14 +568,14 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
    * pause of nearly a whole interval, in which another machine can take over without missing a
    * vote.
    */
-  private void alignWithAlphaBlock() {
+  private void proposeEarlyToMatchAlpha() {
     if (term.flatMap(Term::tenure).isPresent()
         && next.filter(timing::isOutOfStepWithAlpha).isPresent()) {
-      sendCandidates();
+      sendProposalTransactionsIfRequested();
     }
   }
 
-  private void sendCandidates() {
+  private void sendProposalTransactionsIfRequested() {
     gathering.ifPresent(
         g ->
             g.replyTo()
@@ -625,7 +627,8 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
     }
     pool.orElseThrow().setProposes(signsForCommitteeMember());
     int left = pool.orElseThrow().size();
-    congestion.onBlockCommitted(included, pool.orElseThrow().credibleSize(), minBlockInterval());
+    congestion.onBlockCommitted(
+        included, pool.orElseThrow().sizeWithoutLargestValidatorShares(), minBlockInterval());
     timing.observeLoad(included, left);
   }
 }

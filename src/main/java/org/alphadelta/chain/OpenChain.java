@@ -99,8 +99,9 @@ record OpenChain(
     }
 
     /** Returns whether the accounts with which a chain starts are on disk. */
-    boolean hasAccounts(ChainKind kind) {
-      return !pair.of(kind).header().inherits() || inheritedStores().canOpen(pair.id(), kind);
+    boolean hasInitialAccountsOnDisk(ChainKind kind) {
+      return !pair.of(kind).header().inheritsAccounts()
+          || inheritedStores().hasStoreOrSnapshot(pair.id(), kind);
     }
 
     private InheritedStores inheritedStores() {
@@ -125,7 +126,7 @@ record OpenChain(
     }
 
     private Loaded openStore(ChainKind kind, Optional<OpenChain> above) {
-      inheritedStores().prepareDirectory(pair, kind, above.map(OpenChain::store));
+      inheritedStores().clearUnfinishedAndShareAccounts(pair, kind, above.map(OpenChain::store));
       LevelBlockStore store =
           LevelBlockStore.open(
               environment.node().disk(),
@@ -159,7 +160,7 @@ record OpenChain(
     OpenChain startActors(Loaded loaded) {
       ChainHead head = loaded.head();
       Genesis genesis = pair.of(head.kind());
-      pruneBacklog(loaded.store(), head.chain());
+      startPruningOldBlocks(loaded.store(), head.chain());
       loaded.store().startIndexing();
       Consensus.Blocks blocks =
           spawnLedgerAndMempool(new StoredChain(genesis, head, loaded.store(), loaded.alpha()));
@@ -169,7 +170,8 @@ record OpenChain(
               head.origin(),
               spawn(
                   Consensus.Command.class,
-                  Consensus.create(head.kind(), environment.node().demand(), consensusListener),
+                  Consensus.create(
+                      head.kind(), environment.node().processorDemand(), consensusListener),
                   "consensus",
                   head.kind(),
                   "adn-agreement-dispatcher"),
@@ -179,9 +181,9 @@ record OpenChain(
       return chain;
     }
 
-    private void pruneBacklog(LevelBlockStore store, ChainId chain) {
+    private void startPruningOldBlocks(LevelBlockStore store, ChainId chain) {
 
-      store.startPruning(
+      store.startPruningIfDue(
           () ->
               LogCode.STORAGE_PRUNED.log(
                   "{} has deleted its old blocks and freed their disk space", chain),
@@ -286,7 +288,7 @@ record OpenChain(
       try {
         if (term.keys().isPresent() && state.exists()) {
           var signer = openSignerChannel(open, term.environment()).map(SignerChannel.class::cast);
-          SigningOwner.of(chain, term.keys().get(), state, signer).stopAfter(height);
+          SigningOwner.of(chain, term.keys().get(), state, signer).forbidSigningAbove(height);
         }
       } finally {
         state.close();
@@ -307,7 +309,7 @@ record OpenChain(
                   .settings()
                   .timeouts(chain.kind(), committee.parametersOr(genesis.parameters().chain())),
           Proposers.ROTATING,
-          genesis.header().quickBlocks(),
+          genesis.header().initialBlocksWithoutInterval(),
           environment.settings().timeouts());
     }
 
@@ -375,7 +377,7 @@ record OpenChain(
   /**
    * Makes each of the {@link #actorsUsingTerm} let go of the term, and then call {@code released}.
    */
-  void releaseTerm(Consumer<ActorRef<?>> released) {
+  void askActorsToReleaseTerm(Consumer<ActorRef<?>> released) {
     consensus.tell(new Consensus.End(() -> released.accept(consensus)));
     ledger().tell(new ChainLedger.StopSharing(() -> released.accept(ledger())));
     mempool().tell(new Mempool.StopSigning(() -> released.accept(mempool())));

@@ -71,20 +71,20 @@ public final class OpenRelays {
    * Publishes a view after {@code telling} the node's actors of it. Meanwhile there is none,
    * because a client must be neither ahead of an actor nor behind what an actor has announced.
    */
-  void publishViewAfter(LedgerView view, Runnable telling) {
+  void runThenPublishView(LedgerView view, Runnable telling) {
     views.remove(view.chain());
     telling.run();
     views.put(view.chain(), view);
   }
 
   /** Returns why a mempool that has stopped since dropped a client's transaction. */
-  public Optional<TransactionFate> findRetiredDrop(ChainKind kind, Hash transaction) {
+  public Optional<TransactionFate> findDropByStoppedMempool(ChainKind kind, Hash transaction) {
     return Optional.ofNullable(retired.get(kind))
         .flatMap(last -> Optional.ofNullable(last.drops().get(transaction)));
   }
 
   /** Replaces a stopping mempool by its drops. Only those of the latest generation are kept. */
-  void retireMempool(ChainId chain, List<TransactionFate> drops) {
+  void unregisterMempoolKeepingDrops(ChainId chain, List<TransactionFate> drops) {
     retired.merge(
         chain.kind(),
         new Retired(chain, Maps.uniqueIndex(drops, TransactionFate::id)),

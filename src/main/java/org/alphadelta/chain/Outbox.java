@@ -85,7 +85,7 @@ final class Outbox implements AutoCloseable {
   }
 
   /** Ends the records of the validator's transactions among these changes of the mempool. */
-  void recordFinalFates(List<TransactionFate> changes) {
+  void writeIncludedAndDropped(List<TransactionFate> changes) {
     List<TransactionFate> ended =
         changes.stream()
             .filter(fate -> !(fate instanceof TransactionFate.Pending) && ids.contains(fate.id()))

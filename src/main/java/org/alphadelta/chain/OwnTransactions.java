@@ -123,7 +123,7 @@ final class OwnTransactions {
   /** Signs what it can. Returns whether transactions still wait, and another call is needed. */
   boolean signQueuedDrafts() {
     while (!waiting.isEmpty()) {
-      if (!tryToFinish(waiting.getFirst())) {
+      if (!trySignAndSubmit(waiting.getFirst())) {
         return true;
       }
       sent = Optional.empty();
@@ -133,7 +133,7 @@ final class OwnTransactions {
   }
 
   /** Signs and submits the first draft, or refuses it. Returns false while the signer is busy. */
-  private boolean tryToFinish(Waiting first) {
+  private boolean trySignAndSubmit(Waiting first) {
     Mempool.Submit submit = first.submit();
     if (submit.deadline().hasPassed()) {
       reply(submit, CommandResult.TOO_LATE);
@@ -149,7 +149,7 @@ final class OwnTransactions {
     } catch (SignerRefused refused) {
       reply(
           submit,
-          refused.awaitsToken()
+          refused.isHardwareTokenAbsent()
               ? CommandResult.notReady(refused.rejection().message())
               : new CommandResult.Refused(refused.rejection()));
     }

@@ -30,7 +30,7 @@ final class PairChains {
   PairChains(OpenChain.Opener opener, Consumer<ChainKind> loaded) {
     this.opener = opener;
     this.loaded = loaded;
-    if (!opener.pair().alpha().header().inherits()) {
+    if (!opener.pair().alpha().header().inheritsAccounts()) {
       open.put(ChainKind.ALPHA, opener.openAlpha());
     }
     startLoadingNext();
@@ -93,7 +93,9 @@ final class PairChains {
   void startLoadingNext() {
     Optional<OpenChain> alpha = find(ChainKind.ALPHA);
     ChainKind kind = alpha.isEmpty() ? ChainKind.ALPHA : ChainKind.DELTA;
-    if (wanted.contains(kind) && !loading.containsKey(kind) && opener.hasAccounts(kind)) {
+    if (wanted.contains(kind)
+        && !loading.containsKey(kind)
+        && opener.hasInitialAccountsOnDisk(kind)) {
       LoadingChain chain = opener.loadInBackground(kind, alpha);
       loading.put(kind, chain);
       chain.whenDone(() -> loaded.accept(kind));

@@ -76,7 +76,7 @@ record PairLifecycle(
     }
     PublicKey newest = all.getLast();
     return alpha
-        .flatMap(chain -> chain.state().governance().changes().findExitChange(newest))
+        .flatMap(chain -> chain.state().governance().changes().findChangeThatRemoved(newest))
         .filter(end -> !(end.change() instanceof ValidatorChange.Rotate))
         .map(end -> head.committees().lastHeightOf(newest).orElseThrow());
   }
@@ -91,7 +91,7 @@ record PairLifecycle(
         .state()
         .governance()
         .changes()
-        .findExitChange(keys.get().current().publicKey())
+        .findChangeThatRemoved(keys.get().current().publicKey())
         .map(ChangeProposal::change)
         .filter(ValidatorChange.Rotate.class::isInstance)
         .flatMap(ValidatorChange::incomingApplication)
@@ -103,7 +103,7 @@ record PairLifecycle(
    * Returns the keys that have left a chain and those that are about to join it, or empty if its
    * committee has never changed and no change is scheduled.
    */
-  Optional<EngineInput.Membership> membership(ChainKind kind) {
+  Optional<EngineInput.Membership> departedAndJoiningKeys(ChainKind kind) {
     if (alpha.isEmpty() || head(kind).isEmpty()) {
       return Optional.empty();
     }

@@ -77,7 +77,7 @@ final class PairMonitor {
     ChainKind kind = head.kind();
     RaisedWatermarks watermarks = term.map(PairTerm::watermarks).orElse(RaisedWatermarks.NONE);
     Activity activity = rules.activity(head, watermarks);
-    publishPosition(
+    publishStatusAndMemberChanges(
         new ChainPair.Advanced(
             rules.pair(),
             kind,
@@ -85,7 +85,7 @@ final class PairMonitor {
             round(kind),
             activity,
             votedHeights.getOrDefault(kind, 0L),
-            watermarks.withheldHeight(head.chain()),
+            watermarks.lastHeightWithheldFromVoting(head.chain()),
             watermarks.findSigningBar(head.chain()),
             rules.state().isClosed() ? Liveness.IDLE : liveness.getOrDefault(kind, Liveness.IDLE),
             freshness(view, awaited, rules.hasEnded(kind)),
@@ -94,7 +94,7 @@ final class PairMonitor {
             term.filter(now -> now.isReady(kind)).isPresent()),
         environment.monotonicClock().millis());
     if (term.flatMap(now -> now.term().tenure()).isPresent()) {
-      reportDuty(head, activity, awaited);
+      recordVotingDuty(head, activity, awaited);
     }
   }
 
@@ -102,7 +102,7 @@ final class PairMonitor {
    * Sends a chain's position to the node and changed members to the peers, and logs the chain's
    * summary if it is due.
    */
-  private void publishPosition(ChainPair.Advanced now, long nowMillis) {
+  private void publishStatusAndMemberChanges(ChainPair.Advanced now, long nowMillis) {
     links.node().tell(now);
     ChainHead head = now.view().head();
     members
@@ -126,7 +126,7 @@ final class PairMonitor {
    */
   private Freshness freshness(ChainLedger.View view, Committee awaited, boolean hasEnded) {
     ChainHead head = view.head();
-    if (environment.isUnproven(head)) {
+    if (environment.isDisputedOrBelowCheckpoint(head)) {
       return unprovenFreshness(head);
     }
     if (head.hasEnded()) {
@@ -145,7 +145,7 @@ final class PairMonitor {
     long ageMillis = head.height() == 0 ? 0 : environment.clock().millis() - head.timeMillis();
     Trust trust = environment.node().trust().get();
     boolean isReplaced =
-        trust.succession().certificates().stream()
+        trust.upgradesFromPinnedGeneration().certificates().stream()
             .anyMatch(
                 one -> UpgradeCertificates.source(one).chain(head.kind()).equals(head.chain()));
     Freshness.State state =
@@ -161,12 +161,12 @@ final class PairMonitor {
   /**
    * Publishes which votes the holder of a cluster's seat owes, so that its standbys can judge it.
    */
-  private void reportDuty(ChainHead head, Activity activity, Committee awaited) {
+  private void recordVotingDuty(ChainHead head, Activity activity, Committee awaited) {
     MemberHeights heights = environment.settings().heights();
     boolean votes = activity == Activity.VALIDATING || activity == Activity.CLOSING;
     if (votes && environment.findOwnKeyIn(awaited).isPresent()) {
       Timeouts timeouts = environment.settings().timeouts(head.kind(), head.parameters());
-      long silence = timeouts.betweenVotesMillis(Math.max(0, round(head.kind())));
+      long silence = timeouts.maxWaitBetweenVotesMillis(Math.max(0, round(head.kind())));
       long interval = ChainSettings.emptyBlockInterval(head.kind(), head.parameters()).toMillis();
       heights.setVotingDuty(head.chain(), 0, Math.max(DUE_INTERVALS * interval, silence));
     } else {
@@ -230,7 +230,7 @@ final class PairMonitor {
     environment.findOwnKeyIn(awaited).filter(self -> signs).ifPresent(heard::add);
     Liveness now =
         monitorFor(view)
-            .updateLiveness(
+            .recordSampleAndAssessLiveness(
                 new ChainMonitor.Sample(
                     environment.monotonicClock().millis(),
                     view.height(),

@@ -64,7 +64,7 @@ final class PairReports {
    * upgrade ({@code closed}), the report for Delta also names the last Delta block that this
    * validator had to vote on.
    */
-  void reportHead(ChainKind kind, ChainLedger.View view, boolean closed) {
+  void reportHeadToUpgradeActor(ChainKind kind, ChainLedger.View view, boolean closed) {
     sendToUpgradeActor(
         new UpgradeProtocol.ChainAdvanced(pair, kind, view.height(), view.headHash()));
     if (closed && kind == ChainKind.DELTA) {
@@ -100,7 +100,7 @@ final class PairReports {
   }
 
   /** Asks for an upgrade that this validator carries out without a Yes. */
-  void followUpgrade(UpgradeCertificate upgrade) {
+  void requestUpgradeWithoutYesVote(UpgradeCertificate upgrade) {
     sendToUpgradeActor(new UpgradeProtocol.Activate(pair, upgrade, true));
   }
 

@@ -39,13 +39,16 @@ record PairRules(
   }
 
   /** Returns whether the node runs later chains, and its validator owes these nothing. */
-  boolean isObsolete() {
+  boolean isReplacedAndDoneSigning() {
     return isReplaced() && !state.isLeaving(facts());
   }
 
   boolean endsAtSplit() {
     return state.alphaTerminalMark().isPresent()
-        || lifecycle.alpha().filter(alpha -> followPolicy.endsAtSplit(pair, alpha)).isPresent();
+        || lifecycle
+            .alpha()
+            .filter(alpha -> followPolicy.stopsChainsAtUpgrade(pair, alpha))
+            .isPresent();
   }
 
   boolean hasSplit(ChainKind kind) {
@@ -61,7 +64,7 @@ record PairRules(
     return lifecycle
         .head(fault.kind())
         .filter(head -> !fault.isAgainstPin())
-        .map(head -> followPolicy.stopsAtInvalidBlock(pair, head))
+        .map(head -> followPolicy.shouldInvalidBlockStopNode(pair, head))
         .orElse(!isReplaced());
   }
 
@@ -72,10 +75,10 @@ record PairRules(
   }
 
   /** Returns the terminal mark that an upgrade demands, even if the chain has not reached it. */
-  Optional<Consensus.StopAfter> earlyTerminalMark(ChainKind kind) {
+  Optional<Consensus.StopAfter> terminalMarkKnownInAdvance(ChainKind kind) {
     return kind == ChainKind.ALPHA
         ? state.alphaTerminalMark()
-        : lifecycle.delta().flatMap(state::deltaTerminalMark);
+        : lifecycle.delta().flatMap(state::deltaTerminalMarkIfClosedElsewhere);
   }
 
   /** Returns the terminal mark that a chain's signing state must have by now. */
@@ -83,13 +86,15 @@ record PairRules(
     return nextConsensusCommand(kind)
         .filter(Consensus.StopAfter.class::isInstance)
         .map(Consensus.StopAfter.class::cast)
-        .or(() -> earlyTerminalMark(kind));
+        .or(() -> terminalMarkKnownInAdvance(kind));
   }
 
   /** Chains that a certificate proves to be further on are not stalled, even if this node is. */
   Committee expectedCommittee(ChainKind kind) {
     long height = lifecycle.alpha().map(ChainHead::height).orElse(0L);
-    return state.lastAlphaHeight().orElse(0L) > height || hasEnded(kind) || isObsolete()
+    return state.lastAlphaHeight().orElse(0L) > height
+            || hasEnded(kind)
+            || isReplacedAndDoneSigning()
         ? Committee.EMPTY
         : lifecycle.expectedCommittee(kind);
   }
@@ -99,6 +104,8 @@ record PairRules(
       return Activity.ARCHIVED;
     }
     Activity activity = hasEnded(head.kind()) ? Activity.STOPPED : lifecycle.activity(head.kind());
-    return lifecycle.isMember(head) ? watermarks.adjustActivity(activity, head) : activity;
+    return lifecycle.isMember(head)
+        ? watermarks.overrideActivityIfCannotSign(activity, head)
+        : activity;
   }
 }

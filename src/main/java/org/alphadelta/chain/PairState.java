@@ -88,7 +88,7 @@ record PairState(Life life, Duty duty, Optional<Long> lastAlphaHeight, boolean i
   }
 
   /** Records that an upgrade's terminal mark is in a chain's signing state. */
-  PairState withTerminalMark(ChainKind kind) {
+  PairState withTerminalMarkWritten(ChainKind kind) {
     return switch (duty) {
       case Detached detached -> this;
       case Attached attached -> with(life, new Leaving(Set.of(kind)));
@@ -98,7 +98,7 @@ record PairState(Life life, Duty duty, Optional<Long> lastAlphaHeight, boolean i
     };
   }
 
-  PairState closeIfOver(Set<Fact> facts) {
+  PairState closedIfBothChainsEnded(Set<Fact> facts) {
     Life closed = isResting() ? life : Life.CLOSED;
     if (duty instanceof Leaving(var marked)
         && marked.size() == ChainKind.values().length
@@ -109,7 +109,7 @@ record PairState(Life life, Duty duty, Optional<Long> lastAlphaHeight, boolean i
   }
 
   /** Rests if that is due. {@code quiet} is the time since the last block. */
-  PairState restIfQuiet(Set<Fact> facts, Duration quiet) {
+  PairState restingIfReplacedAndIdle(Set<Fact> facts, Duration quiet) {
     boolean isDue =
         switch (life) {
           // A standby that gave up could not sign the closing block after a takeover.
@@ -158,7 +158,7 @@ record PairState(Life life, Duty duty, Optional<Long> lastAlphaHeight, boolean i
   }
 
   /** Returns the limit for a validator that need not wait for the closing block, if it is one. */
-  Optional<Consensus.StopAfter> deltaTerminalMark(ChainHead delta) {
+  Optional<Consensus.StopAfter> deltaTerminalMarkIfClosedElsewhere(ChainHead delta) {
     return isClosedElsewhere && !hasLeft() && lastAlphaHeight.isPresent()
         ? Optional.of(new Consensus.StopAfter(delta.split().orElse(delta.nextHeight())))
         : Optional.empty();

@@ -83,11 +83,11 @@ final class PairTerm {
   }
 
   /** Lets the term work on Delta too. Returns false if it already may. */
-  boolean grantDelta() {
+  boolean tryAttachToDelta() {
     return granted.add(ChainKind.DELTA);
   }
 
-  boolean isGranted(ChainKind kind) {
+  boolean isAttachedTo(ChainKind kind) {
     return granted.contains(kind);
   }
 
@@ -102,7 +102,7 @@ final class PairTerm {
   }
 
   void onSafetyStop(Consensus.SafetyStop stop, PairRules rules) {
-    if (rules.isObsolete()) {
+    if (rules.isReplacedAndDoneSigning()) {
       halted.add(stop.kind());
       PairMonitor.logIgnoredFault(rules.pair(), stop.reason());
     } else {
@@ -115,12 +115,13 @@ final class PairTerm {
   }
 
   /** Takes each chain as far through its phases as it can go now. */
-  void advancePhases(PairState state) {
+  void prepareChainsForSigning(PairState state) {
     quietPolls = 0;
-    granted.forEach(kind -> chains.find(kind).ifPresent(chain -> advancePhase(kind, chain, state)));
+    granted.forEach(
+        kind -> chains.find(kind).ifPresent(chain -> prepareChainForSigning(kind, chain, state)));
   }
 
-  private void advancePhase(ChainKind kind, OpenChain chain, PairState state) {
+  private void prepareChainForSigning(ChainKind kind, OpenChain chain, PairState state) {
     if (state.isResting()) {
       phases.put(kind, Phase.READY);
     } else if (phases.putIfAbsent(kind, Phase.BEGUN) == null) {
@@ -161,7 +162,9 @@ final class PairTerm {
           .map(Mempool.SetEmptyBlockInterval::new)
           .ifPresent(chain.mempool()::tell);
     }
-    now.membership(kind).map(Consensus.Membership::new).ifPresent(chain.consensus()::tell);
+    now.departedAndJoiningKeys(kind)
+        .map(Consensus.Membership::new)
+        .ifPresent(chain.consensus()::tell);
     if (mayVote) {
       rules.nextConsensusCommand(kind).ifPresent(chain.consensus()::tell);
     }
@@ -171,11 +174,12 @@ final class PairTerm {
   void requestTerminalMarks(PairRules rules) {
     for (ChainKind kind : granted) {
       if (rules.state().isResting() || halted.contains(kind)) {
-        writeMarkWithoutEngine(kind, rules);
+        writeTerminalMarkWithoutEngine(kind, rules);
       } else if (kind == ChainKind.ALPHA || isReady(kind)) {
         chains
             .find(kind)
-            .ifPresent(chain -> rules.earlyTerminalMark(kind).ifPresent(chain.consensus()::tell));
+            .ifPresent(
+                chain -> rules.terminalMarkKnownInAdvance(kind).ifPresent(chain.consensus()::tell));
       }
     }
   }
@@ -183,7 +187,7 @@ final class PairTerm {
   /**
    * A pair that has given up below Delta's split writes no mark there: the next start tries again.
    */
-  private void writeMarkWithoutEngine(ChainKind kind, PairRules rules) {
+  private void writeTerminalMarkWithoutEngine(ChainKind kind, PairRules rules) {
     Optional<Consensus.StopAfter> limit = rules.requiredTerminalMark(kind);
     try {
       if (limit.isPresent()) {
@@ -216,15 +220,15 @@ final class PairTerm {
 
     if (isReady(ChainKind.DELTA)) {
       rules
-          .earlyTerminalMark(ChainKind.DELTA)
+          .terminalMarkKnownInAdvance(ChainKind.DELTA)
           .ifPresent(chains.get(ChainKind.DELTA).consensus()::tell);
     }
     quietPolls++;
     PairState next = rules.state();
     Trust trust = chains.opener().environment().node().trust().get();
-    for (UpgradeCertificate upgrade : trust.succession().certificates()) {
+    for (UpgradeCertificate upgrade : trust.upgradesFromPinnedGeneration().certificates()) {
       if (UpgradeCertificates.source(upgrade).equals(rules.pair())) {
-        next = applyFollowPolicy(upgrade, rules, next);
+        next = followUpgradeIfPolicyRequires(upgrade, rules, next);
       }
     }
     return next;
@@ -233,7 +237,7 @@ final class PairTerm {
   /**
    * Carries out the policy's decisions about an upgrade of this pair, and returns the next state.
    */
-  private PairState applyFollowPolicy(
+  private PairState followUpgradeIfPolicyRequires(
       UpgradeCertificate upgrade, PairRules rules, PairState state) {
     FollowPolicy policy = rules.followPolicy();
     var source =
@@ -245,13 +249,13 @@ final class PairTerm {
             quietPolls >= BARRED_PATIENCE_POLLS);
     boolean skipsClosingBlock = policy.skipsClosingBlock(upgrade, source);
     if (policy.followsAfterRecovery(upgrade, source)) {
-      reports.followUpgrade(upgrade);
+      reports.requestUpgradeWithoutYesVote(upgrade);
     }
     if (skipsClosingBlock && views.get(ChainKind.DELTA).isEmpty()) {
       reports.reportDeltaSkipped(); // it may never get its accounts
     }
     if (policy.followsByEarlierChoice(upgrade, source)) {
-      reports.followUpgrade(upgrade);
+      reports.requestUpgradeWithoutYesVote(upgrade);
     }
     return skipsClosingBlock ? state.withClosedElsewhere() : state;
   }

@@ -59,10 +59,12 @@ final class PendingTransactions implements AutoCloseable {
    */
   private boolean wasEvictedInTime;
 
-  /** Whether blocks had room at the last {@link #updateStuckTransfers}. */
+  /** Whether blocks had room at the last {@link #recomputeStuckTransfers}. */
   private boolean chainHasRoom;
 
-  /** At the last {@link #updateStuckTransfers}, transfers that were due by this time were late. */
+  /**
+   * At the last {@link #recomputeStuckTransfers}, transfers that were due by this time were late.
+   */
   private long overdueAtMillis = Long.MIN_VALUE;
 
   private final MempoolFile file;
@@ -105,14 +107,14 @@ final class PendingTransactions implements AutoCloseable {
    *
    * @param state the state after the newest block
    */
-  void beginTerm(Term term, ChainState state) {
+  void openOutboxAndRestorePending(Term term, ChainState state) {
     outbox =
         Optional.of(new Outbox(term, chain, wallClock, () -> tracker.localFates(clock.millis())));
     restore(outbox.get().read(), state, sender -> true);
   }
 
   /** Closes the term's outbox. Its transactions stay pending here, and are still offered. */
-  void endTerm() {
+  void closeOutbox() {
     outbox.ifPresent(Outbox::close);
     outbox = Optional.empty();
   }
@@ -185,16 +187,16 @@ final class PendingTransactions implements AutoCloseable {
     return pool.size();
   }
 
-  int credibleSize() {
-    return pool.credibleSize();
+  int sizeWithoutLargestValidatorShares() {
+    return pool.sizeWithoutLargestValidatorShares();
   }
 
   boolean hasTransfersOfClients() {
     return pool.hasTransfersOfClients();
   }
 
-  Optional<FullPool> fullness() {
-    return pool.fullness();
+  Optional<FullPool> occupancyIfNearlyFull() {
+    return pool.usageIfNearlyFull();
   }
 
   /** Returns those of a source's new transactions that may be gossiped at once. */
@@ -210,7 +212,8 @@ final class PendingTransactions implements AutoCloseable {
     return unpaid.hasDebts(now)
         && signed.isTransfer()
         && tracker.shareOf(signed).filter(share -> unpaid.isInDebt(share, now)).isPresent()
-        && !unpaid.hasCredit(signed.transaction().sender(), tracker.countPredecessors(signed), now);
+        && !unpaid.isSenderExpectedToPay(
+            signed.transaction().sender(), tracker.countPredecessors(signed), now);
   }
 
   /** See {@link TransactionPool#setProposes}. */
@@ -224,16 +227,16 @@ final class PendingTransactions implements AutoCloseable {
    *
    * @param minBlockInterval the time that any transfer may have to wait for the next block
    */
-  void updateStuckTransfers(boolean hasRoom, Duration minBlockInterval) {
+  void recomputeStuckTransfers(boolean hasRoom, Duration minBlockInterval) {
     chainHasRoom = hasRoom;
     overdueAtMillis = clock.millis() - minBlockInterval.toMillis();
-    pool.setStuck(hasRoom ? tracker.stuckSenders(overdueAtMillis) : List.of());
+    pool.markSendersEvictable(hasRoom ? tracker.stuckSenders(overdueAtMillis) : List.of());
     tracker.allPending().forEach(this::addStuckIfUnlikelyToPay);
   }
 
   private void addStuckIfUnlikelyToPay(SignedTransaction signed) {
     if (chainHasRoom && isUnlikelyToPay(signed)) {
-      pool.addStuck(signed);
+      pool.markEvictable(signed);
     }
   }
 
@@ -249,7 +252,10 @@ final class PendingTransactions implements AutoCloseable {
   List<Check> runCheapChecks(Mempool.Batch batch) {
     List<Check> checks = new ArrayList<>(pool.check(batch.transactions(), batch.source()));
     for (int i = 0; i < checks.size(); i++) {
-      checks.set(i, pool.claimIfKnown(batch.transactions().get(i), batch.source(), checks.get(i)));
+      checks.set(
+          i,
+          pool.moveToClientQuotaIfPending(
+              batch.transactions().get(i), batch.source(), checks.get(i)));
       if (recordRejectionMetric(checks.get(i), batch.source()) instanceof Check.Known
           && batch.source().isClient()) {
         tracker.onSubmitted(batch.transactions().get(i), true, clock.millis());
@@ -268,10 +274,10 @@ final class PendingTransactions implements AutoCloseable {
   }
 
   private Check add(SignedTransaction signed, Source source) {
-    if (!source.isClient() && tracker.hasJustExpired(signed, clock.millis())) {
+    if (!source.isClient() && tracker.isRecentlyExpiredLocal(signed, clock.millis())) {
       return recordRejectionMetric(new Check.Refused(DropReasons.EXPIRED), source);
     }
-    return track(signed, source, pool.addVerified(signed, source));
+    return recordAdmissionResult(signed, source, pool.addVerified(signed, source));
   }
 
   /**
@@ -288,12 +294,12 @@ final class PendingTransactions implements AutoCloseable {
       }
       return Optional.empty();
     }
-    track(signed, Mempool.OWN, check);
+    recordAdmissionResult(signed, Mempool.OWN, check);
     persistChanges();
     return Optional.of(check);
   }
 
-  private Check track(SignedTransaction signed, Source source, Check check) {
+  private Check recordAdmissionResult(SignedTransaction signed, Source source, Check check) {
     long now = clock.millis();
     if (check instanceof Check.Applies) {
       tracker.onAdded(signed, source, now);
@@ -310,7 +316,7 @@ final class PendingTransactions implements AutoCloseable {
   }
 
   List<SignedTransaction> selectBlockCandidates() {
-    List<SignedTransaction> candidates = pool.selectCandidates();
+    List<SignedTransaction> candidates = pool.selectForNextBlock();
     persistChanges();
     return candidates;
   }
@@ -323,7 +329,7 @@ final class PendingTransactions implements AutoCloseable {
     watches.reportBlocks(next.height() - 1, included);
     included.forEach(tracker::onIncluded);
     tracker.setHeight(next.height() - 1);
-    pool.advance(state, next, included);
+    pool.recheckAfterBlock(state, next, included);
     persistChanges();
   }
 
@@ -342,8 +348,8 @@ final class PendingTransactions implements AutoCloseable {
    * Returns the transactions that are due to be offered again. If there are any, it syncs the file.
    * A sync for every transaction would cost much of the throughput, and most are in a block sooner.
    */
-  List<TransactionTracker.Offer> takeDueOffers() {
-    List<TransactionTracker.Offer> offers = tracker.takeDueOffers(clock.millis());
+  List<TransactionTracker.Offer> takeDueRegossipAndSyncFile() {
+    List<TransactionTracker.Offer> offers = tracker.takeDueRebroadcasts(clock.millis());
     if (!offers.isEmpty()) {
       file.sync();
     }
@@ -378,7 +384,7 @@ final class PendingTransactions implements AutoCloseable {
     if (unsaved.isEmpty()) {
       return;
     }
-    outbox.ifPresent(own -> own.recordFinalFates(unsaved));
+    outbox.ifPresent(own -> own.writeIncludedAndDropped(unsaved));
     if (file.needsCompaction()) {
       file.replace(tracker.localFates(clock.millis()));
     } else {
@@ -392,7 +398,7 @@ final class PendingTransactions implements AutoCloseable {
   public void close() {
     watches.endAll();
     size.set(0);
-    endTerm();
+    closeOutbox();
     file.close();
   }
 }

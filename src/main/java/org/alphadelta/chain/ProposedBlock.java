@@ -76,6 +76,6 @@ final class ProposedBlock {
   /** Returns whether all transactions have valid signatures. Uses all CPU cores. */
   static boolean verifyAllSignatures(
       List<SignedTransaction> transactions, SignatureVerifier verifier) {
-    return SpareCores.allMatch(transactions, one -> one.verify(verifier));
+    return SpareCores.allMatchInParallel(transactions, one -> one.verify(verifier));
   }
 }

@@ -50,12 +50,12 @@ public record RaisedWatermarks(List<SignRecord> stored, Optional<SignerChannels>
   /** Returns why the validator never signs on a chain again. A home with a signer can stop too. */
   public Optional<Bar> findSigningBar(ChainId chain) {
     return signer
-        .flatMap(remote -> remote.bar(chain))
+        .flatMap(remote -> remote.permanentRefusalReason(chain))
         .or(
             () ->
                 stored.stream()
                     .filter(one -> one.chain().equals(chain))
-                    .flatMap(one -> one.bar().stream())
+                    .flatMap(one -> one.permanentBarReason().stream())
                     .findFirst());
   }
 
@@ -63,9 +63,10 @@ public record RaisedWatermarks(List<SignRecord> stored, Optional<SignerChannels>
    * Returns the last height at which the validator may not vote in the first round. It is 0 if
    * there is none, as on a chain with a {@link #findSigningBar}.
    */
-  public long withheldHeight(ChainId chain) {
+  public long lastHeightWithheldFromVoting(ChainId chain) {
     return signingStates().stream()
-        .filter(record -> record.isRaised() && record.bar().isEmpty())
+        .filter(
+            record -> record.isWatermarkRaisedByOperator() && record.permanentBarReason().isEmpty())
         .filter(record -> record.chain().equals(chain))
         .map(SignRecord::watermark)
         .mapToLong(
@@ -80,12 +81,12 @@ public record RaisedWatermarks(List<SignRecord> stored, Optional<SignerChannels>
   /**
    * Corrects the activity of a validator that would sign the next height but for its signing state.
    */
-  Activity adjustActivity(Activity otherwise, ChainHead head) {
+  Activity overrideActivityIfCannotSign(Activity otherwise, ChainHead head) {
     boolean signs = otherwise == Activity.VALIDATING || otherwise == Activity.WAITING;
     if ((signs || otherwise == Activity.CLOSING) && findSigningBar(head.chain()).isPresent()) {
       return Activity.BARRED;
     }
-    return signs && head.nextHeight() <= withheldHeight(head.chain())
+    return signs && head.nextHeight() <= lastHeightWithheldFromVoting(head.chain())
         ? Activity.BELOW_WATERMARK
         : otherwise;
   }

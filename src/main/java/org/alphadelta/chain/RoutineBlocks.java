@@ -29,7 +29,7 @@ public final class RoutineBlocks {
    */
   public boolean recordAndCheckRoutine(ChainHead head) {
     Seen last = chains.get(head.chain());
-    if (last == null || hasRelevantChange(last.head(), head)) {
+    if (last == null || concernsGovernanceOrUpgrade(last.head(), head)) {
       chains.put(head.chain(), new Seen(head, head.height()));
       return false;
     }
@@ -37,14 +37,14 @@ public final class RoutineBlocks {
     return head.height() > Math.max(last.head().height(), last.newsHeight() + AFTERMATH_BLOCKS);
   }
 
-  private static boolean hasRelevantChange(ChainHead before, ChainHead head) {
+  private static boolean concernsGovernanceOrUpgrade(ChainHead before, ChainHead head) {
     return head.split().isPresent()
         || !head.committees().equals(before.committees())
-        || (head.kind() == ChainKind.ALPHA && hasRelevantAlphaChange(before, head));
+        || (head.kind() == ChainKind.ALPHA && concernsGovernanceOrDeltaStart(before, head));
   }
 
   /** The height itself is news while a vote is open, and when it lets a swap start Delta. */
-  private static boolean hasRelevantAlphaChange(ChainHead before, ChainHead head) {
+  private static boolean concernsGovernanceOrDeltaStart(ChainHead before, ChainHead head) {
     GovernanceState state = head.state().governance();
     long gate = head.origin().genesis().deltaMinAlphaBlocks();
     return (before.height() < gate && gate <= head.height())

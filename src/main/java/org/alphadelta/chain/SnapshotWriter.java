@@ -87,7 +87,7 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
   /** A head whose state the store keeps until it is released. */
   private record Held(ChainLedger.View view, BlockStore.Hold hold) {
     static Optional<Held> of(ChainLedger.View view) {
-      return view.store().holdState(view.height()).map(hold -> new Held(view, hold));
+      return view.store().protectStateFromPruning(view.height()).map(hold -> new Held(view, hold));
     }
 
     long height() {
@@ -238,7 +238,7 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
   }
 
   private Behavior<Command> onChainAdvanced(Advanced now) {
-    inherited.collectNewTrees(now.kind(), now.view()).forEach(this::offerInheritedTree);
+    inherited.collectNewTrees(now.kind(), now.view()).forEach(this::saveProofAndExportOnRequest);
     ChainHead head = now.view().head();
     writeValidatorChanges(now.view());
     boolean possible = every > 0 && head.height() > 0 && !head.hasEnded();
@@ -316,7 +316,7 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
       return;
     }
     try {
-      files.changes().write(head.chain(), view.store().changes(), view.store().split());
+      files.changes().write(head.chain(), view.store().changes(), view.store().splitProof());
       offeredChanges.put(head.kind(), last);
       unoffered.remove(head.kind());
     } catch (IllegalArgumentException | StoreDamage | DiskFailure unfinished) {
@@ -326,7 +326,7 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
     }
   }
 
-  private void offerInheritedTree(InheritedTrees.Tree tree) {
+  private void saveProofAndExportOnRequest(InheritedTrees.Tree tree) {
     ActorRef<Command> self = getContext().getSelf();
     stores.addTreeRequestListener(
         tree.proof().root(), () -> self.tell(new InheritanceDue(tree, true)));
@@ -345,7 +345,7 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
         synchronized (ONE_AT_A_TIME) {
           trees.markInherited(tree.proof().root());
           if (!trees.hasCompleteTree(tree.proof().root())) {
-            StateFiles.runWithoutCleanup(
+            StateFiles.runWithCleanupBlocked(
                 () -> trees.write(tree.accounts(), this::requireRunningAndFreeSpace));
             LogCode.STORAGE_INHERITANCE_WRITTEN.log(
                 "wrote the accounts that {} inherits", tree.heir());
@@ -378,7 +378,7 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
       PairSnapshot snapshot =
           new PairSnapshot(buildSnapshot(alpha.view()), buildSnapshot(delta.view()));
       files.markUnfinished(pair, snapshot);
-      StateFiles.runWithoutCleanup(
+      StateFiles.runWithCleanupBlocked(
           () -> {
             writeStateTrees(alpha.view().state());
             writeStateTrees(delta.view().state());
@@ -422,7 +422,7 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
     CertifiedBlock block =
         view.certifiedBlock(view.height()).orElseThrow(() -> new Abandoned(PublicText.of(PRUNED)));
     Optional<SplitProof> split =
-        view.head().split().isEmpty() ? Optional.empty() : view.store().split();
+        view.head().split().isEmpty() ? Optional.empty() : view.store().splitProof();
     if (split.isPresent() != view.head().split().isPresent()) {
       throw new Abandoned(PublicText.of("the store has no proof of the committee split"));
     }

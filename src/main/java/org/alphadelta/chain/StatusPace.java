@@ -21,7 +21,7 @@ final class StatusPace {
    * @param intervalMillis the time between empty blocks
    * @param ageMillis the time since this node stored the newest block
    */
-  static boolean canWaitForNextBlock(ChainKind kind, long intervalMillis, long ageMillis) {
+  static boolean canDeferStatusUntilNextBlock(ChainKind kind, long intervalMillis, long ageMillis) {
     return intervalMillis <= MAX_INTERVAL_MILLIS
         && ageMillis < intervalMillis + GRACE_MILLIS
         && (kind == ChainKind.DELTA || ageMillis >= intervalMillis);

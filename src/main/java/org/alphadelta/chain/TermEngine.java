@@ -108,7 +108,7 @@ final class TermEngine {
     this.answers = context.messageAdapter(ChainLedger.Answer.class, Answered::new);
     ActorRef<Command> self = context.getSelf();
     signer.ifPresent(channel -> channel.setReplyListener(() -> self.tell(new SignerDue())));
-    engine.sendOwnThrough(this::perform);
+    engine.setOwnMessageSender(this::perform);
   }
 
   void handle(Consensus.Input input) {
@@ -234,7 +234,7 @@ final class TermEngine {
 
     @Override
     public List<PublicKey> dueProposers(long height) {
-      return engine.dueProposers(height);
+      return engine.upcomingProposers(height);
     }
 
     @Override
@@ -250,13 +250,15 @@ final class TermEngine {
     @Override
     public void requestMissingTransactions(PublicKey holder, PartialBlock block) {
       PeerConnection.broadcast(
-          peers.reserveMemoryForHolder(holder), CompactMessage.MissingRequest.of(kind, block));
+          peers.reserveMemoryAndFindConnections(holder),
+          CompactMessage.MissingRequest.of(kind, block));
     }
 
     @Override
     public void requestFullBlock(PublicKey holder, Hash value) {
       peers.send(
-          peers.reserveMemoryForHolder(holder), new ConsensusMessage.ValueRequest(working, value));
+          peers.reserveMemoryAndFindConnections(holder),
+          new ConsensusMessage.ValueRequest(working, value));
     }
 
     @Override
@@ -273,7 +275,7 @@ final class TermEngine {
 
     @Override
     public void recordRebuildMetric(ChainMetrics.Rebuild result) {
-      bodies.metrics().recordRebuild(kind, result);
+      bodies.metrics().recordCompactBlockRebuild(kind, result);
     }
   }
 
@@ -312,7 +314,7 @@ final class TermEngine {
           .with("height", view.height())
           .log("this machine can vote on Alpha from height {}", view.height());
     }
-    rounds.update(view);
+    rounds.recordDurationIfRoundEnded(view);
     peers.reserveMemoryForProposer(view.height(), view.round().orElse(0), committee);
   }
 
@@ -328,7 +330,7 @@ final class TermEngine {
       case Effect.Send send ->
           peers.find(send.to()).ifPresent(to -> peers.send(List.of(to), send.message()));
       case Effect.RequestBody request ->
-          rebuilder.requestBody(request.message().value(), request.holder());
+          rebuilder.rebuildOrRequestBody(request.message().value(), request.holder());
       case Effect.Schedule schedule ->
           timers.startSingleTimer(
               schedule.timeout(),
@@ -341,7 +343,7 @@ final class TermEngine {
       case Effect.ValidateBlock judge -> requestValidation(judge);
       case Effect.Decided decided -> {
         timers.cancelAll();
-        signer.ifPresent(channel -> channel.onDecided(decided.certificate()));
+        signer.ifPresent(channel -> channel.cacheCommitCertificate(decided.certificate()));
         blocks.ledger().tell(new ChainLedger.Decided(decided.body(), decided.certificate()));
         signatures.onDecided(decided.certificate());
         engine.voteGaps().ifPresent(gaps -> gaps.onDecided(working));

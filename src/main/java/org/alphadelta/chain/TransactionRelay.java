@@ -146,7 +146,7 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
           enqueueBatch(new TransactionBatch.Submitted(transactions, isLocal, replyTo::tell));
       case Event event -> onEvent(event.event());
       case Screened(Mempool.Screened result) -> onScreened(result.checks());
-      case Handled(TransactionBatch batch) -> finishBatch(batch);
+      case Handled(TransactionBatch batch) -> acknowledgeAndStartNextBatch(batch);
       case News(Mempool.GossipNews news) -> sender.onMempoolUpdate(news);
       case News(Mempool.Incomplete(PartialBlock block, var replyTo)) ->
           replyTo.tell(new Mempool.Matched(block.with(queuedFromMembers())));
@@ -282,7 +282,7 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
     BatchVerification verification = new BatchVerification(batch, results);
     if (verification.steps().isEmpty()) {
       batch.sendResults(() -> verification.results(0, List.of()));
-      finishBatch(batch);
+      acknowledgeAndStartNextBatch(batch);
       return;
     }
     ActorRef<Command> self = getContext().getSelf();
@@ -317,7 +317,7 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
   }
 
   /** Finishes a batch of transactions and starts the next queued batch from the same sender. */
-  private void finishBatch(TransactionBatch batch) {
+  private void acknowledgeAndStartNextBatch(TransactionBatch batch) {
     batch.acknowledge();
     Deque<TransactionBatch> queue = queues.get(batch.queueName());
     if (queue != null) {

@@ -55,16 +55,17 @@ final class UnpaidGossip {
     TokenBucket bucket =
         buckets.get(share).orElseGet(() -> new TokenBucket(BURST * TRANSFER_NANOS, nowNanos));
     bucket.charge(
-        Math.min(TRANSFER_NANOS, MAX_DEBT.toNanos() - bucket.owedNanos(nowNanos)), nowNanos);
+        Math.min(TRANSFER_NANOS, MAX_DEBT.toNanos() - bucket.requiredWaitNanos(nowNanos)),
+        nowNanos);
     buckets.put(share, bucket);
-    long end = nowNanos + bucket.owedNanos(nowNanos);
+    long end = nowNanos + bucket.requiredWaitNanos(nowNanos);
     if (end > nowNanos) {
       lastDebtEndsNanos = Math.max(lastDebtEndsNanos, end);
     }
   }
 
   /** Returns whether a transfer behind this many pending ones has credit. */
-  boolean hasCredit(PublicKey sender, long predecessors, long nowNanos) {
+  boolean isSenderExpectedToPay(PublicKey sender, long predecessors, long nowNanos) {
     Long last = defaulters.get(sender);
     if (last == null && defaulters.size() == MAX_DEFAULTERS) {
       last = defaulters.firstEntry().getValue();
@@ -78,6 +79,6 @@ final class UnpaidGossip {
   }
 
   boolean isInDebt(Share share, long nowNanos) {
-    return buckets.get(share).filter(bucket -> bucket.owedNanos(nowNanos) > 0).isPresent();
+    return buckets.get(share).filter(bucket -> bucket.requiredWaitNanos(nowNanos) > 0).isPresent();
   }
 }

@@ -26,7 +26,7 @@ public abstract class AdnCommand extends HelpOptions implements Callable<Integer
   private OutputFormat format = OutputFormat.TEXT;
 
   @Spec private CommandSpec spec = CommandSpec.create();
-  private Supplier<ValidatorNames> nameSource = () -> KnownNames.of(spec);
+  private Supplier<ValidatorNames> nameSource = () -> KnownNames.readFromHomeOrNode(spec);
   private Optional<ValidatorNames> names = Optional.empty();
 
   private Optional<ProgressLine> progress = Optional.empty();
@@ -63,7 +63,7 @@ public abstract class AdnCommand extends HelpOptions implements Callable<Integer
   }
 
   /** Returns the names from the command's {@code --home}, or else from its {@code --node}. */
-  protected ValidatorNames names() {
+  protected ValidatorNames validatorNames() {
     if (names.isEmpty()) {
       names = Optional.of(nameSource.get());
     }
@@ -75,12 +75,12 @@ public abstract class AdnCommand extends HelpOptions implements Callable<Integer
     nameSource = source;
   }
 
-  private String formatForOutput(String line) {
+  private String nameAddressesAndEscape(String line) {
     boolean isNamed =
         format == OutputFormat.TEXT
             && !getClass().isAnnotationPresent(ShowsAddresses.class)
-            && ValidatorNames.hasAddress(line);
-    return Printable.line(isNamed ? names().nameAddressesIn(line) : line);
+            && ValidatorNames.textContainsAddress(line);
+    return Printable.escapeLine(isNamed ? validatorNames().nameAddressesIn(line) : line);
   }
 
   /** Writes a note or a warning to standard error. */
@@ -104,7 +104,7 @@ public abstract class AdnCommand extends HelpOptions implements Callable<Integer
    */
   protected final boolean printLine(String line) {
     progress().eraseBeforeOutput();
-    shell().out().println(formatForOutput(line));
+    shell().out().println(nameAddressesAndEscape(line));
     return !shell().out().checkError();
   }
 
@@ -125,7 +125,7 @@ public abstract class AdnCommand extends HelpOptions implements Callable<Integer
                   .lines()
                   .toList();
         };
-    shown.forEach(line -> shell().out().println(formatForOutput(line)));
+    shown.forEach(line -> shell().out().println(nameAddressesAndEscape(line)));
     shell().out().flush();
   }
 }

@@ -48,7 +48,7 @@ public record CliContext(
     return journal.get().checks();
   }
 
-  public List<Journaled<?, ?>> actors() {
+  public List<Journaled<?, ?>> initialActorStates() {
     return journal.get().actors();
   }
 
@@ -58,7 +58,7 @@ public record CliContext(
   }
 
   /** Fails with exit code 11 if this build cannot run the network. */
-  public void requireBuildRuns(NetworkId network) {
+  public void requireBuildSupports(NetworkId network) {
     if (!build.kind().canRun(network)) {
       throw new OperatorError(
           ExitCode.WRONG_BUILD,

@@ -17,7 +17,7 @@ public final class ConfirmOption {
    * Prints a warning, and asks the user to confirm unless {@code --yes} was given. Fails with exit
    * code 6 if the user declines or there is no terminal.
    */
-  public void require(Shell shell, String whatWillHappen) {
+  public void warnAndConfirm(Shell shell, String whatWillHappen) {
     shell.requireConfirmation(whatWillHappen, yes);
   }
 }

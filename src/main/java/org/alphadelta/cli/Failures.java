@@ -50,7 +50,7 @@ public final class Failures implements IParameterExceptionHandler, IExecutionExc
       ErrorJson error =
           new ErrorJson(
               problem.exitCode(),
-              String.join("\n", problem.lines().stream().map(Printable::line).toList()));
+              String.join("\n", problem.lines().stream().map(Printable::escapeLine).toList()));
       command.getOut().println(Json.write(Map.of("error", error)).utf8());
       command.getOut().flush();
     }
@@ -60,7 +60,7 @@ public final class Failures implements IParameterExceptionHandler, IExecutionExc
   /** Prints the failure, with a stack trace if it is unexpected, and returns its exit code. */
   public static int report(Throwable failure, PrintWriter err) {
     OperatorError problem = OperatorErrors.of(failure);
-    problem.lines().forEach(line -> err.println(PREFIX + Printable.line(line)));
+    problem.lines().forEach(line -> err.println(PREFIX + Printable.escapeLine(line)));
     if (problem.exitCode() == ExitCode.FAILURE && !(failure instanceof OperatorError)) {
       printStackTrace(failure, err);
     }
@@ -72,7 +72,7 @@ public final class Failures implements IParameterExceptionHandler, IExecutionExc
   private static void printStackTrace(Throwable failure, PrintWriter err) {
     String begin = "";
     for (Throwable at = failure; at != null; at = at.getCause()) {
-      err.println(begin + Printable.line(at.toString()));
+      err.println(begin + Printable.escapeLine(at.toString()));
       for (StackTraceElement frame : at.getStackTrace()) {
         err.println("\tat " + frame);
       }

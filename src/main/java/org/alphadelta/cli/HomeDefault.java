@@ -24,12 +24,12 @@ public record HomeDefault(Map<String, String> environment) implements IDefaultVa
         !home.isEmpty()
             && argument instanceof OptionSpec option
             && option.longestName().equals("--home")
-            && !isAlternativeGiven(option);
+            && !isOtherSourceOptionGiven(option);
     return applies ? home : null;
   }
 
   /** A command that requires a home may take {@code --node} as well, to compare the two. */
-  private static boolean isAlternativeGiven(OptionSpec home) {
+  private static boolean isOtherSourceOptionGiven(OptionSpec home) {
     return (home.type().equals(Optional.class) || home.isMultiValue())
         && ALTERNATIVES.stream()
             .map(name -> home.command().findOption(name))

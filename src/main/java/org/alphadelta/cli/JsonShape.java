@@ -14,7 +14,7 @@ public final class JsonShape {
    * Returns an object with all keys of the record {@code shape}. The values come from {@code
    * parts}, which may add keys; a later part wins. The other values are null.
    */
-  public static ObjectNode of(Class<? extends Record> shape, Object... parts) {
+  public static ObjectNode mergeWithNullDefaults(Class<? extends Record> shape, Object... parts) {
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     Json.keys(shape).forEach(json::putNull);
     for (Object part : parts) {

@@ -15,10 +15,10 @@ public final class KnownNames {
   /** A picocli mixin that selects a node. */
   public interface Node {
     /** Returns the names that the node reports, or none if it cannot be asked. */
-    ValidatorNames names();
+    ValidatorNames fetchValidatorNames();
   }
 
-  static ValidatorNames of(CommandSpec command) {
+  static ValidatorNames readFromHomeOrNode(CommandSpec command) {
     Optional<HomeLayout> home = findPathOption(command, "--home").map(HomeLayout::new);
     if (home.isPresent()) {
       return NameLookup.readFromHome(home.get());
@@ -41,7 +41,7 @@ public final class KnownNames {
         .map(CommandSpec::userObject)
         .filter(Node.class::isInstance)
         .findFirst()
-        .map(node -> ((Node) node).names())
+        .map(node -> ((Node) node).fetchValidatorNames())
         .orElse(ValidatorNames.NONE);
   }
 }

@@ -45,7 +45,7 @@ public final class NodeOption implements KnownNames.Node {
 
   /** Returns the home, unless this user reaches its node only with a token. */
   public Optional<Path> readableHome(Shell shell) {
-    return home().filter(path -> !AdminAccess.isGuest(path, shell));
+    return home().filter(path -> !AdminAccess.hasOnlyTokenAccess(path, shell));
   }
 
   /** Returns a client for the public port of the selected node. */
@@ -66,7 +66,7 @@ public final class NodeOption implements KnownNames.Node {
    */
   public static NodeHttpClient publicClient(Path home, CliContext context)
       throws ConfigException, IOException {
-    if (AdminAccess.isGuest(home, context.shell())) {
+    if (AdminAccess.hasOnlyTokenAccess(home, context.shell())) {
       return AdminAccess.discoverPublicClient(home, context.shell());
     }
     HomeLayout existing = HomeFiles.requireHome(home);
@@ -103,7 +103,7 @@ public final class NodeOption implements KnownNames.Node {
   }
 
   @Override
-  public ValidatorNames names() {
+  public ValidatorNames fetchValidatorNames() {
     return node.map(NodeHttpClient::at).map(NameLookup::fetchFromNode).orElse(ValidatorNames.NONE);
   }
 

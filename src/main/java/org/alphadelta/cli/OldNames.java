@@ -28,7 +28,7 @@ public final class OldNames {
   private OldNames() {}
 
   /** Returns a command line with its command's current name, and tells the user if that differs. */
-  public static List<String> replaceOld(List<String> words, Shell shell) {
+  public static List<String> toCurrentNameWithNote(List<String> words, Shell shell) {
     for (Renaming one : ALL) {
       if (startsWith(words, one.old())) {
         shell.printNote(
@@ -44,7 +44,7 @@ public final class OldNames {
   }
 
   /** Returns a command line that both 0.3.0 and this release understand. */
-  public static List<String> restoreOld(List<String> words) {
+  public static List<String> toOldName(List<String> words) {
     for (Renaming one : ALL) {
       if (startsWith(words, one.current())) {
         return replaceStart(words, one.current(), one.old());

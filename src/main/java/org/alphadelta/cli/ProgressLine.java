@@ -30,7 +30,7 @@ public final class ProgressLine implements ProgressDisplay, AutoCloseable {
         !shell.isDumb() && (shell.terminal().isPresent() || Boolean.getBoolean(WATCHED));
   }
 
-  public boolean isWatched() {
+  public boolean hasCapableTerminal() {
     return isWatched;
   }
 

@@ -64,7 +64,7 @@ public record Shell(
   /** Prints a message to stderr as one line, with control characters escaped. */
   @Override
   public void printNote(String line) {
-    err.println(Printable.line(line));
+    err.println(Printable.escapeLine(line));
     err.flush();
   }
 

@@ -48,7 +48,7 @@ public final class StandardOutput {
    * Returns whether the value of {@code --out} means standard output. A file of that name is {@code
    * ./-}.
    */
-  public static boolean isNamedBy(Path out) {
+  public static boolean isDash(Path out) {
     return out.toString().equals("-");
   }
 

@@ -37,13 +37,13 @@ final class Suggestions {
     return explainSynonym(prefix + typed)
         .or(
             () ->
-                findNear(typed, known)
+                findSimilarName(typed, known)
                     .filter(name -> !mayBeIrreversible(group, name))
                     .map(name -> "The nearest command is '" + prefix + name + "'"));
   }
 
   /** Finds a name that begins with what was typed, or else one that differs by a slip. */
-  static Optional<String> findNear(String typed, List<String> known) {
+  static Optional<String> findSimilarName(String typed, List<String> known) {
     List<String> longer =
         known.stream()
             .filter(name -> typed.length() >= MIN_PREFIX && name.startsWith(typed))

@@ -59,7 +59,7 @@ final class UsageErrors {
     return "Unknown option '"
         + typed
         + "'"
-        + Suggestions.findNear(typed, known)
+        + Suggestions.findSimilarName(typed, known)
             .map(name -> ". The nearest option is " + name)
             .orElse("");
   }

@@ -39,7 +39,7 @@ public record ChainReader(NodeHttpClient node, ChainId id) {
   }
 
   /** Returns the node's word on an account after its transactions in the mempool. */
-  public AccountJson fetchPendingAccount(PublicKey owner) {
+  public AccountJson fetchAccountIncludingMempool(PublicKey owner) {
     return node.get(
         path("/" + id.kind() + "/mempool/account/" + new Address(id.network(), owner)),
         AccountJson.class);
@@ -47,7 +47,7 @@ public record ChainReader(NodeHttpClient node, ChainId id) {
 
   /** Returns the node's word on a transaction, or empty if it has no record. */
   public Optional<TransactionStatusJson> fetchStatus(Hash transaction) {
-    return node.find(
+    return node.getIfFound(
         path("/" + id.kind() + "/transaction/" + transaction), TransactionStatusJson.class);
   }
 
@@ -77,7 +77,7 @@ public record ChainReader(NodeHttpClient node, ChainId id) {
 
   /** Like {@link #fetchBlock}, but returns empty if the node lacks it. */
   public Optional<CommittedBlock> findBlock(long height) {
-    return node.findBytes(path("/" + id.kind() + "/block/" + height) + "&canonical=true")
+    return node.getBytesIfFound(path("/" + id.kind() + "/block/" + height) + "&canonical=true")
         .map(bytes -> decodeAndCheckBlock(bytes, height));
   }
 
@@ -92,7 +92,7 @@ public record ChainReader(NodeHttpClient node, ChainId id) {
   }
 
   /** Returns the header that {@code child} names as its parent. Fails like {@link #fetchBlock}. */
-  public Header fetchParent(Header child) {
+  public Header fetchVerifiedParent(Header child) {
     Header parent = fetchBlock(child.height() - 1).block().header();
     if (!parent.hash().equals(child.previous())) {
       throw falseAnswerError(AncestorProof.notAncestor(parent, BlockId.of(child)));
@@ -106,7 +106,7 @@ public record ChainReader(NodeHttpClient node, ChainId id) {
     if (header.height() < known.height()) {
       String route = "/" + id.kind() + "/block/" + header.height() + "/proof";
       JsonNode json =
-          node.find(path(route) + "&under=" + known.height())
+          node.getIfFound(path(route) + "&under=" + known.height())
               .orElseThrow(() -> missingDataError("a proof of block " + header.height()));
       AncestorProof proof = ProvenEntry.decodeCanonicalField(json, AncestorProof.CODEC, node);
       Optional<Rejection> wrong = proof.check(known);
@@ -131,7 +131,7 @@ public record ChainReader(NodeHttpClient node, ChainId id) {
   /** A node proves the state of its genesis only while that is the latest. */
   Optional<Bytes> fetchProvenValue(StateKey at, long height, Hash stateRoot) {
     JsonNode entry =
-        node.find(path(at) + "&proof=true" + (height > 0 ? "&height=" + height : ""))
+        node.getIfFound(path(at) + "&proof=true" + (height > 0 ? "&height=" + height : ""))
             .filter(found -> height > 0 || found.path("height").asLong() == 0)
             .orElseThrow(() -> missingDataError("the state at height " + height));
     StateProof proof =

@@ -67,7 +67,7 @@ public final class Deadline {
   }
 
   /** Fails with exit code 4 if a walk that has read so many blocks may not read another. */
-  public void requireTimeLeft(long blocksRead) {
+  public void requireTimeForAnotherBlock(long blocksRead) {
     if (blocksRead >= FREE_BLOCKS && hasPassed()) {
       throw OperatorError.cannotTell(
           "The proof needs more than the "

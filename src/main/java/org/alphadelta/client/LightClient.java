@@ -48,7 +48,7 @@ public final class LightClient {
   /** The rejection code for a block whose chain lacks a change that the other chain has made. */
   public static final String BEHIND = "chain-behind";
 
-  /** Bounds {@link #repeatUntilStable} for a node that reveals its changes one by one. */
+  /** Bounds {@link #repeatUntilNoNewHistory} for a node that reveals its changes one by one. */
   private static final int MAX_ROUNDS = 5;
 
   private final GenesisPair pair;
@@ -65,7 +65,7 @@ public final class LightClient {
     this.pair = pair;
     this.verifier = verifier;
     this.trust = trust.withAttestedGenesis(pair.id());
-    trust.certificates().forEach(this::recordEpochEnds);
+    trust.undisputedCertificates().forEach(this::recordEpochEndsIfLonger);
   }
 
   /** Trusts a genesis, and the blocks in {@code pins}, which must be of its generation. */
@@ -78,7 +78,7 @@ public final class LightClient {
 
   /** Returns a client for the chains that an upgrade replaced by this client's chains. */
   public LightClient forPredecessor(GenesisPair predecessor) {
-    return trust.pins().retires(predecessor.id())
+    return trust.pins().isBeforePinnedGeneration(predecessor.id())
         ? of(predecessor, Optional.empty())
         : new LightClient(predecessor, trust, verifier);
   }
@@ -88,7 +88,7 @@ public final class LightClient {
    */
   public List<UpgradeCertificate> upgrades() {
     return trust
-        .succession()
+        .upgradesFromPinnedGeneration()
         .findPrefixTo(pair.id())
         .map(Succession::certificates)
         .orElse(List.of());
@@ -98,7 +98,7 @@ public final class LightClient {
    * Returns the verified certificate of the upgrade that has split {@link #pair}, if one was shown.
    */
   public Optional<UpgradeCertificate> findOutgoingUpgrade() {
-    return trust.succession().certificates().stream()
+    return trust.upgradesFromPinnedGeneration().certificates().stream()
         .filter(certificate -> UpgradeCertificates.source(certificate).equals(pair.id()))
         .findFirst();
   }
@@ -108,7 +108,7 @@ public final class LightClient {
     boolean follows =
         GenesisPairId.BY_SUCCESSION.compare(pair.id(), successor.id()) < 0
             && trust
-                .succession()
+                .upgradesFromPinnedGeneration()
                 .findPrefixTo(successor.id())
                 .flatMap(Succession::newestPair)
                 .equals(Optional.of(successor.id()));
@@ -120,7 +120,7 @@ public final class LightClient {
    * that height. A later one could be the work of keys that have left, or of the validators that
    * remained after the split.
    */
-  public Optional<BlockId> findTrustedBlockFrom(ChainId chain, long height) {
+  public Optional<BlockId> findTrustedBlockAtOrAbove(ChainId chain, long height) {
     return trust.findTrustedBlockFrom(chain, height);
   }
 
@@ -129,14 +129,14 @@ public final class LightClient {
   }
 
   /** Returns the verifier of signatures for a chain before its first validator change. */
-  public ChainTrust trustAtGenesis(ChainKind kind) {
+  public ChainTrust createGenesisChainTrust(ChainKind kind) {
     return new ChainTrust(pair.id().chain(kind), pair.committee(), verifier);
   }
 
   /** Verifies upgrade certificates in any order, and adds the valid ones. */
   public void addCertificates(List<UpgradeCertificate> certificates) {
     trust = trust.withCertificates(certificates, verifier);
-    trust.certificates().forEach(this::recordEpochEnds);
+    trust.undisputedCertificates().forEach(this::recordEpochEndsIfLonger);
   }
 
   /**
@@ -144,24 +144,24 @@ public final class LightClient {
    *
    * @param last a certified header, which counts if it ends the newest epoch of {@code claim}
    */
-  public void addHistory(ChainTrust claim, Optional<Header> last) {
+  public void addCommitteeHistory(ChainTrust claim, Optional<Header> last) {
     History followed = claim.history(Optional.empty());
-    History whole = last.map(followed::with).orElse(followed);
-    trust = trust.withShownHistory(whole);
-    recordEpochEnds(whole, claim.committees().successors().values().stream(), last);
+    History whole = last.map(followed::withHeaderIfCommitteeChanges).orElse(followed);
+    trust = trust.withPeerHistory(whole);
+    recordEpochEndsIfLonger(whole, claim.committees().successors().values().stream(), last);
   }
 
-  private void recordEpochEnds(UpgradeCertificate certificate) {
-    recordEpochEnds(
+  private void recordEpochEndsIfLonger(UpgradeCertificate certificate) {
+    recordEpochEndsIfLonger(
         certificate.history(),
         certificate.changes().stream().map(CommitteeChange::next),
         Optional.of(certificate.activation()));
   }
 
-  private void recordEpochEnds(
+  private void recordEpochEndsIfLonger(
       History history, Stream<Committee> successors, Optional<Header> last) {
     if (history.epoch() > epochEnds(history.chain()).size()
-        && trust.findExclusion(history).isEmpty()) {
+        && trust.checkAgainstPinsAndOwnHistory(history).isEmpty()) {
       Stream<CommitteeEpochEnd> all =
           Stream.concat(
               successors.map(next -> new CommitteeEpochEnd(next.hash(), false)),
@@ -178,7 +178,7 @@ public final class LightClient {
   }
 
   /** Checks that nothing that was shown contradicts anything else. Returns empty on success. */
-  public Optional<Rejection> checkUndisputed() {
+  public Optional<Rejection> checkNoConflictingHistories() {
     List<CommitteeEpochEnd> alpha = epochEnds(pair.id().chain(ChainKind.ALPHA));
     List<CommitteeEpochEnd> delta = epochEnds(pair.id().chain(ChainKind.DELTA));
     return trust
@@ -201,21 +201,22 @@ public final class LightClient {
   }
 
   /** Asks {@link Trust#check} about a header that was verified against {@code claim}, and shown. */
-  public Optional<Rejection> check(History claim, Header header) {
-    return checkUndisputed().or(() -> trust.check(claim, header));
+  public Optional<Rejection> checkAgainstKnownHistory(History claim, Header header) {
+    return checkNoConflictingHistories().or(() -> trust.check(claim, header));
   }
 
   /**
-   * Like {@link #check}, for a caller that proves the header under its {@link
-   * #findTrustedBlockFrom}.
+   * Like {@link #checkAgainstKnownHistory}, for a caller that proves the header under its {@link
+   * #findTrustedBlockAtOrAbove}.
    */
-  public Optional<Rejection> checkAncestor(History claim, Header header) {
-    return check(claim, header).filter(why -> !(why instanceof Trust.BeforeCheckpoint));
+  public Optional<Rejection> checkHistoryAllowingOldBlock(History claim, Header header) {
+    return checkAgainstKnownHistory(claim, header)
+        .filter(why -> !(why instanceof Trust.BeforeCheckpoint));
   }
 
   /** Checks that the state in a chain's genesis is not known to be out of date. */
-  public Optional<Rejection> checkGenesis(ChainId chain) {
-    return checkUndisputed()
+  public Optional<Rejection> checkGenesisNotOutdated(ChainId chain) {
+    return checkNoConflictingHistories()
         .or(
             () ->
                 trust
@@ -226,13 +227,13 @@ public final class LightClient {
                                 lenientFormat(
                                     "The genesis of %s comes before block %s, which is pinned or changes the committee.",
                                     chain, block.height()))))
-        .or(() -> trust.findExclusion(History.of(chain)));
+        .or(() -> trust.checkAgainstPinsAndOwnHistory(History.of(chain)));
   }
 
   /**
    * Checks that a chain has made every change of the committee that is known of the other chain.
    */
-  public Optional<Rejection> checkCaughtUp(ChainKind kind) {
+  public Optional<Rejection> checkNotBehindOtherChain(ChainKind kind) {
     ChainKind other = kind == ChainKind.ALPHA ? ChainKind.DELTA : ChainKind.ALPHA;
     int made = epochEnds(pair.id().chain(kind)).size();
     int known = epochEnds(pair.id().chain(other)).size();
@@ -255,7 +256,7 @@ public final class LightClient {
    *
    * @throws OperatorError with exit code 4 if the history keeps growing
    */
-  public <T> T repeatUntilStable(Supplier<T> requests) {
+  public <T> T repeatUntilNoNewHistory(Supplier<T> requests) {
     for (int round = 0; round < MAX_ROUNDS; round++) {
       KnownHistories before = trust.known();
       T result = requests.get();

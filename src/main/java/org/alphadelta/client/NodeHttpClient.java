@@ -120,15 +120,15 @@ public final class NodeHttpClient {
   }
 
   /** Sends a GET request like {@link #get}, but returns empty for status 404. */
-  public Optional<JsonNode> find(String path) {
+  public Optional<JsonNode> getIfFound(String path) {
     Response response = send(newRequest(path).GET().build());
     return response.status() == 404
         ? Optional.empty()
         : Optional.of(parseJson(requireSuccess(response)));
   }
 
-  /** Like {@link #find(String)}, for a response that is not JSON. */
-  public Optional<Bytes> findBytes(String path) {
+  /** Like {@link #getIfFound(String)}, for a response that is not JSON. */
+  public Optional<Bytes> getBytesIfFound(String path) {
     Response response = send(newRequest(path).setHeader("Accept", "*/*").GET().build());
     return response.status() == 404
         ? Optional.empty()
@@ -149,14 +149,14 @@ public final class NodeHttpClient {
   }
 
   /** Like {@link #get(String, Class)}, but returns empty for status 404. */
-  public <T> Optional<T> find(String path, Class<T> type) {
-    return find(path).map(json -> decodeJson(json, type));
+  public <T> Optional<T> getIfFound(String path, Class<T> type) {
+    return getIfFound(path).map(json -> decodeJson(json, type));
   }
 
   /**
    * Posts a request to the node and returns the id of the transaction or proposal that it accepted.
    */
-  public Hash submit(String path, Object request) {
+  public Hash postAndReturnId(String path, Object request) {
     return decodeJson(post(path, request), AcceptedJson.class).id();
   }
 
@@ -182,7 +182,7 @@ public final class NodeHttpClient {
    * Posts a body, and asks the node to hold its response until the outcome is known, for at most so
    * many seconds. A node may decline, as those up to 0.3.0 always do.
    */
-  public void postAndWait(String path, String contentType, Bytes body, long seconds) {
+  public void postWithLongPoll(String path, String contentType, Bytes body, long seconds) {
     sendExpectingSuccess(
         buildPost(path, contentType, body).header("Prefer", "wait=" + seconds).build());
   }

@@ -30,7 +30,7 @@ public record ProvenChain(
   }
 
   /** Returns the parameters of the block after the newest one. */
-  public ChainParameters nextParameters() {
+  public ChainParameters nextBlockParameters() {
     return parametersAt(head.height() + 1);
   }
 
@@ -43,7 +43,7 @@ public record ProvenChain(
   }
 
   /** Returns the last block that counts after an upgrade, if the chain has reached it. */
-  public Optional<Header> split() {
+  public Optional<Header> splitHeader() {
     return head.split()
         .map(SplitProof::header)
         .or(head::header)
@@ -51,31 +51,34 @@ public record ProvenChain(
   }
 
   public boolean isAfterSplit(long height) {
-    return split().filter(last -> last.height() < height).isPresent();
+    return splitHeader().filter(last -> last.height() < height).isPresent();
   }
 
   /** Returns the height of the newest block that counts. */
-  public long height() {
-    return split().map(Header::height).orElse(head.height());
+  public long heightCappedAtSplit() {
+    return splitHeader().map(Header::height).orElse(head.height());
   }
 
-  /** Returns the owner's account at {@link #height}. */
-  public Account proveAccount() {
+  /** Returns the owner's account at {@link #heightCappedAtSplit}. */
+  public Account fetchProvenAccount() {
     Optional<Bytes> value =
-        height() == head.height()
+        heightCappedAtSplit() == head.height()
             ? head.proof().value()
-            : reader.fetchProvenValue(head.proof().at(), split().orElseThrow());
+            : reader.fetchProvenValue(head.proof().at(), splitHeader().orElseThrow());
     return value.map(bytes -> RemoteGenesis.decode(bytes, Account.CODEC)).orElse(Account.EMPTY);
   }
 
-  /** Returns a sender's receipt at {@link #height}. Only the genesis of a relaunch has any. */
-  public Optional<Receipt> proveReceipt(PublicKey sender, Bytes nonce) {
+  /**
+   * Returns a sender's receipt at {@link #heightCappedAtSplit}. Only the genesis of a relaunch has
+   * any.
+   */
+  public Optional<Receipt> fetchProvenReceipt(PublicKey sender, Bytes nonce) {
     StateKey at = Mappings.receiptStateKey(id().network(), id().kind(), sender, nonce);
     Genesis genesis = client.pair().of(id().kind());
     Optional<Bytes> value =
-        head.header().isEmpty() && genesis.parameters().relaunch().isPresent()
+        head.header().isEmpty() && genesis.parameters().relaunchSourceBlock().isPresent()
             ? reader.fetchProvenValue(at, 0, genesis.header().stateRoot())
-            : split().or(head::header).flatMap(last -> reader.fetchProvenValue(at, last));
+            : splitHeader().or(head::header).flatMap(last -> reader.fetchProvenValue(at, last));
     return value.map(bytes -> RemoteGenesis.decode(bytes, Receipt.CODEC));
   }
 
@@ -84,7 +87,7 @@ public record ProvenChain(
    * change or the split, this needs one {@link AncestorProof} (rule 6 of docs/background/trust.md).
    * So does a block without a certificate, which is proven under the head.
    */
-  public CommittedBlock proveBlock(long height) {
+  public CommittedBlock fetchProvenBlock(long height) {
     if (height > head.height()) {
       throw reader.missingDataError("block " + height);
     }
@@ -94,11 +97,12 @@ public record ProvenChain(
     LightClient.throwIfRejected(
         certificate.isPresent()
             ? head.trust().checkHeader(header, certificate.get(), head.split())
-            : head.trust().checkFits(header, head.split()),
+            : head.trust().checkConsistentWithHistory(header, head.split()),
         reader.node());
-    LightClient.throwIfRejected(client.checkAncestor(head.history(), header), reader.node());
+    LightClient.throwIfRejected(
+        client.checkHistoryAllowingOldBlock(head.committeeHistory(), header), reader.node());
     client
-        .findTrustedBlockFrom(id(), height)
+        .findTrustedBlockAtOrAbove(id(), height)
         .or(() -> head.header().map(BlockId::of).filter(newest -> certificate.isEmpty()))
         .ifPresent(known -> reader.requireAncestor(header, known));
     return committed;

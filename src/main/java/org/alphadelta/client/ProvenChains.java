@@ -46,11 +46,11 @@ public final class ProvenChains {
     return link.client();
   }
 
-  public boolean isPinned() {
+  public boolean hasPinFile() {
     return pins.isPresent();
   }
 
-  /** Returns the pair that the node ran at the last {@link #refresh}. */
+  /** Returns the pair that the node ran at the last {@link #reconnectAndFollowUpgrade}. */
   public GenesisPair pair() {
     return running.client().pair();
   }
@@ -71,7 +71,7 @@ public final class ProvenChains {
    * Follows a restart or an upgrade. Fails with exit code 3 if no certificate leads to the new
    * pair.
    */
-  public void refresh() {
+  public void reconnectAndFollowUpgrade() {
     PairJson now = link.sendRequest(node -> node.get("/network/genesis/hash", PairJson.class));
     if (!running.node().equals(node())) {
       running = new RemoteProofs(node(), running.client());
@@ -100,25 +100,26 @@ public final class ProvenChains {
 
   /**
    * Proves the newest block of the running chain or of an earlier one. Fails like {@link
-   * RemoteProofs#prove}.
+   * RemoteProofs#fetchProvenEntry}.
    */
-  public ProvenChain prove(ChainId chain) {
-    return prove(chain, ANYBODY);
+  public ProvenChain fetchProvenHead(ChainId chain) {
+    return fetchProvenHead(chain, ANYBODY);
   }
 
-  /** Like {@link #prove(ChainId)}, and proves an account too. */
-  public ProvenChain prove(ChainId chain, PublicKey owner) {
+  /** Like {@link #fetchProvenHead(ChainId)}, and proves an account too. */
+  public ProvenChain fetchProvenHead(ChainId chain, PublicKey owner) {
     RemoteProofs proofs =
         isRunning(chain)
             ? running
             : earlier.computeIfAbsent(
                 chain.genesis(), hash -> running.forPredecessor(fetchEarlierPair(chain)));
     ChainReader reader = reader(chain);
-    return new ProvenChain(reader, proofs.client(), owner, proofs.prove(reader.accountKey(owner)));
+    return new ProvenChain(
+        reader, proofs.client(), owner, proofs.fetchProvenEntry(reader.accountKey(owner)));
   }
 
   private GenesisPair fetchEarlierPair(ChainId chain) {
-    if (pins.filter(known -> known.retires(chain)).isPresent()) {
+    if (pins.filter(known -> known.isBeforePinnedGeneration(chain)).isPresent()) {
       throw OperatorError.cannotTell(
           "The pin file is newer than "
               + chain
@@ -126,7 +127,7 @@ public final class ProvenChains {
     }
     return RemoteGenesis.fetchEarlierPair(node(), chain.network(), chain.generation())
         .filter(pair -> pair.id().chain(chain.kind()).equals(chain))
-        .filter(pair -> fetchLineage().contains(pair.alpha().header()))
+        .filter(pair -> fetchGenesisLineage().contains(pair.alpha().header()))
         .orElseThrow(() -> reader(chain).missingDataError("the blocks"));
   }
 
@@ -134,7 +135,7 @@ public final class ProvenChains {
    * Returns the running Alpha's genesis and then its predecessors, as far as the node shows them.
    * Hashes link them.
    */
-  public List<GenesisHeader> fetchLineage() {
+  public List<GenesisHeader> fetchGenesisLineage() {
     List<GenesisHeader> line = new ArrayList<>(List.of(pair().alpha().header()));
     for (UpgradeCertificate upgrade :
         Succession.oldestFirst(RemoteGenesis.fetchUpgradeCertificates(node())).reversed()) {
@@ -149,7 +150,7 @@ public final class ProvenChains {
   public boolean isSuccessorOf(ChainId chain) {
     return chain.network() == pair().id().network()
         ? chain.generation() < pair().id().generation()
-        : fetchLineage().stream().anyMatch(genesis -> isSameGeneration(genesis, chain));
+        : fetchGenesisLineage().stream().anyMatch(genesis -> isSameGeneration(genesis, chain));
   }
 
   /**
@@ -157,8 +158,8 @@ public final class ProvenChains {
    * accounts.
    */
   public boolean inheritsAccountsFrom(ChainId chain) {
-    return fetchLineage().stream()
-        .filter(genesis -> isSameGeneration(genesis, chain) || !genesis.inherits())
+    return fetchGenesisLineage().stream()
+        .filter(genesis -> isSameGeneration(genesis, chain) || !genesis.inheritsAccounts())
         .limit(1)
         .anyMatch(genesis -> isInPair(chain, genesis));
   }

@@ -63,19 +63,19 @@ public record ProvenEntry(
   }
 
   /** Returns how many validator changes a node says that an entry's proof needs. */
-  public static int claimedChangeCount(JsonNode entry) {
+  public static int claimedCommitteeChangeCount(JsonNode entry) {
     return entry.path("proof").path("changes").asInt(0);
   }
 
   /** Decodes a page of validator changes. Fails with exit code 3 if it is malformed. */
-  public static List<CommitteeChange> decodeChanges(JsonNode page, Object source) {
+  public static List<CommitteeChange> decodeCommitteeChanges(JsonNode page, Object source) {
     return Streams.stream(page.path("changes"))
         .map(hex -> decodeHex(hex, CommitteeChange.CODEC, source))
         .toList();
   }
 
   /** Follows further validator changes. Fails with exit code 3 if one is not proven. */
-  public static ChainTrust verifyChanges(
+  public static ChainTrust verifyCommitteeChanges(
       ChainTrust trust, List<CommitteeChange> next, Object source) {
     return trust.verifyChanges(next).orThrow(why -> LightClient.toError(why, source));
   }
@@ -96,11 +96,14 @@ public record ProvenEntry(
       Optional<JsonNode> block,
       Object source) {
     ProvenEntry signed = verifySignaturesAndHashes(client, trust, entry, block, source);
-    LightClient.throwIfRejected(signed.checkCurrent(client), source);
+    LightClient.throwIfRejected(signed.checkHistoryAndNotBehind(client), source);
     return signed;
   }
 
-  /** Verifies signatures and hashes only. The caller must {@link #check} who the signers are. */
+  /**
+   * Verifies signatures and hashes only. The caller must {@link #checkAgainstKnownHistory} who the
+   * signers are.
+   */
   static ProvenEntry verifySignaturesAndHashes(
       LightClient client,
       ChainTrust trust,
@@ -114,9 +117,10 @@ public record ProvenEntry(
         block.map(one -> verifyCertifiedHeader(one, trust, proof, split, source));
     header.ifPresent(
         one ->
-            client.addHistory(
-                trustAtHeader(trust, one, split), split.map(SplitProof::header).or(() -> header)));
-    if (header.isEmpty() && genesis.inherits()) {
+            client.addCommitteeHistory(
+                truncateChangesToHeaderEpoch(trust, one, split),
+                split.map(SplitProof::header).or(() -> header)));
+    if (header.isEmpty() && genesis.inheritsAccounts()) {
       throw OperatorError.cannotTell(
           lenientFormat(
               "%s: %s inherits its accounts, so nothing can be proven before its first block. Ask again later.",
@@ -152,7 +156,7 @@ public record ProvenEntry(
     Header header = decodeCanonicalField(block.path("header"), Header.CODEC, source);
     var certificate =
         decodeCanonicalField(block.path("certificate"), CommitCertificate.CODEC, source);
-    ChainTrust signers = trustAtHeader(trust, header, split);
+    ChainTrust signers = truncateChangesToHeaderEpoch(trust, header, split);
     LightClient.throwIfRejected(
         signers.checkState(header, certificate, proof.mappings(), split), source);
     return header;
@@ -161,27 +165,35 @@ public record ProvenEntry(
   /**
    * Leaves out the changes that a block does not claim to follow, so that a rival is recognized.
    */
-  private static ChainTrust trustAtHeader(
+  private static ChainTrust truncateChangesToHeaderEpoch(
       ChainTrust trust, Header header, Optional<SplitProof> split) {
     return trust.withFirstChanges(split.map(SplitProof::header).orElse(header).epoch());
   }
 
-  History history() {
+  History committeeHistory() {
     return header
-        .map(one -> trustAtHeader(trust, one, split).history(split).with(one))
+        .map(
+            one ->
+                truncateChangesToHeaderEpoch(trust, one, split)
+                    .history(split)
+                    .withHeaderIfCommitteeChanges(one))
         .orElseGet(() -> History.of(trust.chain()));
   }
 
   /** Checks this entry's block against everything that is known of its chain. */
-  Optional<Rejection> check(LightClient client) {
+  Optional<Rejection> checkAgainstKnownHistory(LightClient client) {
     return header.isPresent()
-        ? client.check(history(), header.get())
-        : client.checkGenesis(trust.chain());
+        ? client.checkAgainstKnownHistory(committeeHistory(), header.get())
+        : client.checkGenesisNotOutdated(trust.chain());
   }
 
-  /** Like {@link #check}, and also that the chain is not behind the other chain of its pair. */
-  Optional<Rejection> checkCurrent(LightClient client) {
-    return check(client).or(() -> client.checkCaughtUp(trust.chain().kind()));
+  /**
+   * Like {@link #checkAgainstKnownHistory}, and also that the chain is not behind the other chain
+   * of its pair.
+   */
+  Optional<Rejection> checkHistoryAndNotBehind(LightClient client) {
+    return checkAgainstKnownHistory(client)
+        .or(() -> client.checkNotBehindOtherChain(trust.chain().kind()));
   }
 
   /** Returns the height after which the entry holds; 0 is the genesis. */
@@ -200,7 +212,7 @@ public record ProvenEntry(
   /** Returns a pin of this entry's block. */
   public BlockPin toBlockPin() {
     return BlockPin.of(
-        history(), height(), header.map(Header::hash).orElse(trust.chain().genesis()));
+        committeeHistory(), height(), header.map(Header::hash).orElse(trust.chain().genesis()));
   }
 
   /**

@@ -68,7 +68,7 @@ public final class RemoteGenesis {
     GenesisPairJson json = node.get("/network/genesis", GenesisPairJson.class);
     if (json.alpha().canonical().isEmpty() || json.delta().canonical().isEmpty()) {
       // The JSON leaves out the bytes of a genesis that lists many accounts.
-      return decodeValidPair(node, node.findBytes(CANONICAL_PATH).orElse(Bytes.EMPTY));
+      return decodeValidPair(node, node.getBytesIfFound(CANONICAL_PATH).orElse(Bytes.EMPTY));
     }
     GenesisPair pair =
         new GenesisPair(
@@ -81,7 +81,8 @@ public final class RemoteGenesis {
   /** Fetches the genesis blocks of chains from before an upgrade, if the node stores them. */
   public static Optional<GenesisPair> fetchEarlierPair(
       NodeHttpClient node, NetworkId network, int generation) {
-    return node.findBytes(CANONICAL_PATH + "&network=" + network + "&generation=" + generation)
+    return node.getBytesIfFound(
+            CANONICAL_PATH + "&network=" + network + "&generation=" + generation)
         .map(bytes -> decodeValidPair(node, bytes));
   }
 
@@ -156,13 +157,13 @@ public final class RemoteGenesis {
       Supplier<List<SignedAttestation>> attestations) {
     LightClient.throwIfRejected(trust.findDispute(), node);
     WrongPins.requireNoRelaunch(node, pair, trust.pins(), pins);
-    Pins governors = derivePins(node, pair.id(), trust);
+    Pins governors = derivePinsThroughUpgrades(node, pair.id(), trust);
     WrongPins.requireMatch(node, pair, governors, pins);
     if (needsAttestations.test(governors)) {
       requireAttested(node, pair, governors, attestations.get());
     }
     LightClient client = new LightClient(pair, trust, new VerifiedSignatures(Ed25519.verifier()));
-    LightClient.throwIfRejected(client.checkUndisputed(), node);
+    LightClient.throwIfRejected(client.checkNoConflictingHistories(), node);
     return client;
   }
 
@@ -176,7 +177,7 @@ public final class RemoteGenesis {
   }
 
   /** Returns a client that trusts a genesis and knows the node's upgrade certificates. */
-  public static LightClient createTrustingClient(NodeHttpClient node, GenesisPair pair) {
+  public static LightClient createClientTrustingGenesis(NodeHttpClient node, GenesisPair pair) {
     LightClient client = LightClient.of(pair, Optional.empty());
     client.addCertificates(fetchUpgradeCertificates(node));
     return client;
@@ -184,7 +185,7 @@ public final class RemoteGenesis {
 
   /** Fetches the node's upgrade certificates, without verifying them. */
   public static List<UpgradeCertificate> fetchUpgradeCertificates(NodeHttpClient node) {
-    return node.find(CERTIFICATE_PATH, GenesisCertificateJson.class).stream()
+    return node.getIfFound(CERTIFICATE_PATH, GenesisCertificateJson.class).stream()
         .flatMap(json -> json.upgrades().stream())
         .limit(2L * Succession.MAX_UPGRADES)
         .map(json -> decode(json.canonical(), UpgradeCertificate.CODEC))
@@ -195,9 +196,9 @@ public final class RemoteGenesis {
    * Follows the node's upgrade certificates to the pins, with genesis hashes, of a pair's
    * generation.
    */
-  private static Pins derivePins(Object node, GenesisPairId pair, Trust trust) {
+  private static Pins derivePinsThroughUpgrades(Object node, GenesisPairId pair, Trust trust) {
     return trust
-        .succession()
+        .upgradesFromPinnedGeneration()
         .findPrefixTo(pair)
         .map(Succession::newestPins)
         .orElseThrow(
@@ -212,7 +213,8 @@ public final class RemoteGenesis {
 
   private static void requireAttested(
       Object node, GenesisPair pair, Pins pins, List<SignedAttestation> attestations) {
-    AttestationTally tally = AttestationTally.of(pins).withAll(attestations, Ed25519.verifier());
+    AttestationTally tally =
+        AttestationTally.of(pins).withAllValid(attestations, Ed25519.verifier());
     String found =
         switch (tally.result()) {
           case AttestationTally.Result.Agreed agreed when agreed.pair().equals(pair.id()) -> "";

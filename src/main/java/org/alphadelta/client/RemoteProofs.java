@@ -66,7 +66,7 @@ public final class RemoteProofs {
         node,
         pins.isPresent()
             ? RemoteGenesis.verifyByHashOrAttestations(node, pins.get(), RemoteGenesis.Own.NONE)
-            : RemoteGenesis.createTrustingClient(node, RemoteGenesis.fetchPair(node)));
+            : RemoteGenesis.createClientTrustingGenesis(node, RemoteGenesis.fetchPair(node)));
   }
 
   /** Asks about the chains that the node ran before an upgrade. */
@@ -88,24 +88,25 @@ public final class RemoteProofs {
    * Requests an entry at the node's latest height. Fails like {@link ProvenEntry#verify}, and with
    * exit code 3 if the node proves another key. Blocks for up to ten seconds during a change.
    */
-  public ProvenEntry prove(StateKey at) {
-    return fetchUntilAccepted(at, entry -> entry.checkCurrent(client));
+  public ProvenEntry fetchProvenEntry(StateKey at) {
+    return fetchAndCheckWithRetry(at, entry -> entry.checkHistoryAndNotBehind(client));
   }
 
   /**
    * Proves the newest header and the changes that lead to it, which come with the proof of any
    * account.
    */
-  public ProvenEntry proveHead(ChainKind kind) {
-    return prove(accountKey(kind, client.pair().committee().keys().getFirst()));
+  public ProvenEntry fetchProvenHead(ChainKind kind) {
+    return fetchProvenEntry(accountKey(kind, client.pair().committee().keys().getFirst()));
   }
 
   /**
-   * Like {@link #prove}, for an account, but accepts a chain that has stalled before a change of
-   * the other chain.
+   * Like {@link #fetchProvenEntry}, for an account, but accepts a chain that has stalled before a
+   * change of the other chain.
    */
-  public ProvenEntry proveEvenIfBehind(ChainKind kind, PublicKey owner) {
-    return fetchUntilAccepted(accountKey(kind, owner), entry -> entry.check(client));
+  public ProvenEntry fetchProvenAccountAllowingLag(ChainKind kind, PublicKey owner) {
+    return fetchAndCheckWithRetry(
+        accountKey(kind, owner), entry -> entry.checkAgainstKnownHistory(client));
   }
 
   public StateKey accountKey(ChainKind kind, PublicKey owner) {
@@ -115,7 +116,7 @@ public final class RemoteProofs {
   /**
    * Returns the newest validator change or split that was verified for one of this node's entries.
    */
-  public Optional<CommitteeChange> lastChange(ProvenEntry entry) {
+  public Optional<CommitteeChange> findLastCommitteeChange(ProvenEntry entry) {
     return entry
         .split()
         .map(SplitProof::asChange)
@@ -126,25 +127,26 @@ public final class RemoteProofs {
    * Returns whether the node says that a chain which inherits its accounts has no block yet, so
    * that nothing can be proven. Fails with exit code 3 if a later block is known.
    */
-  public boolean awaitsFirstBlock(ChainKind kind) {
+  public boolean isInheritingChainWithoutBlocks(ChainKind kind) {
     boolean awaits =
-        client.pair().of(kind).header().inherits()
+        client.pair().of(kind).header().inheritsAccounts()
             && get(kind.label() + "/height/latest").path("height").asLong() == 0;
     if (awaits) {
-      LightClient.throwIfRejected(client.checkGenesis(client.pair().id().chain(kind)), node);
+      LightClient.throwIfRejected(
+          client.checkGenesisNotOutdated(client.pair().id().chain(kind)), node);
     }
     return awaits;
   }
 
-  private ProvenEntry fetchUntilAccepted(
+  private ProvenEntry fetchAndCheckWithRetry(
       StateKey at, Function<ProvenEntry, Optional<Rejection>> check) {
-    ProvenEntry entry = fetchSignedEntry(at);
+    ProvenEntry entry = fetchEntryAndVerifySignatures(at);
     MonotonicClock clock = MonotonicClock.system();
     long began = clock.millis();
     while (clock.millis() - began
         < check.apply(entry).map(RemoteProofs::retryWindowMillis).orElse(0L)) {
       Uninterruptibles.sleepUninterruptibly(PAUSE);
-      entry = fetchSignedEntry(at);
+      entry = fetchEntryAndVerifySignatures(at);
     }
     LightClient.throwIfRejected(check.apply(entry), node);
     return entry;
@@ -158,7 +160,7 @@ public final class RemoteProofs {
     };
   }
 
-  private ProvenEntry fetchSignedEntry(StateKey at) {
+  private ProvenEntry fetchEntryAndVerifySignatures(StateKey at) {
     record Stated(long height) {}
     ChainKind kind = ProvenEntry.chainKindOf(at);
     JsonNode entry =
@@ -173,7 +175,7 @@ public final class RemoteProofs {
     long height = node.decodeJson(entry, Stated.class).height();
     Optional<JsonNode> block =
         height == 0 ? Optional.empty() : Optional.of(get(kind.label() + "/block/" + height));
-    ChainTrust claim = fetchAndVerifyChanges(kind, ProvenEntry.claimedChangeCount(entry));
+    ChainTrust claim = fetchAndVerifyChanges(kind, ProvenEntry.claimedCommitteeChangeCount(entry));
     ProvenEntry signed = ProvenEntry.verifySignaturesAndHashes(client, claim, entry, block, node);
     signed.requireKey(at, node);
     return signed;
@@ -181,16 +183,16 @@ public final class RemoteProofs {
 
   /** The last page may hold more changes than were asked for. They count too. */
   private ChainTrust fetchAndVerifyChanges(ChainKind kind, int wanted) {
-    ChainTrust claim = followed.computeIfAbsent(kind, client::trustAtGenesis);
+    ChainTrust claim = followed.computeIfAbsent(kind, client::createGenesisChainTrust);
     while (claim.changes().size() < Math.min(wanted, History.MAX_CHANGES)) {
       List<CommitteeChange> page =
-          ProvenEntry.decodeChanges(
+          ProvenEntry.decodeCommitteeChanges(
               get(kind.label() + "/committee-changes?from=" + claim.changes().size()), node);
       if (page.isEmpty()) {
         throw OperatorError.no(node + " withholds validator changes. Try another node.");
       }
-      claim = ProvenEntry.verifyChanges(claim, page, node);
-      client.addHistory(claim, Optional.empty());
+      claim = ProvenEntry.verifyCommitteeChanges(claim, page, node);
+      client.addCommitteeHistory(claim, Optional.empty());
       followed.put(kind, claim);
       page.forEach(change -> changes.put(change.header().hash(), change));
     }

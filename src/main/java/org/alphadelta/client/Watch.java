@@ -25,7 +25,7 @@ public final class Watch {
    * Polls a node until a response satisfies {@code last}. A response is printed only if it differs
    * from the previous one in the part that {@code watched} extracts.
    */
-  public static <T> void pollUntil(
+  public static <T> void pollAndPrintChanges(
       Predicate<T> last, Request<T> request, Function<T, List<?>> watched, Consumer<T> print)
       throws IOException, InterruptedException {
     List<?> shown = List.of();

@@ -36,7 +36,7 @@ public final class WrongPins {
   public static void requireMatch(Object subject, GenesisPair pair, Pins pins, Path file) {
     OperatorError.requireValid(subject, GenesisGenerator.check(pair));
     requireNoRelaunch(subject, pair, pins, file);
-    Optional<String> why = explain(pair.id(), pair.committee(), pins, file);
+    Optional<String> why = describeMismatch(pair.id(), pair.committee(), pins, file);
     if (why.isPresent()) {
       throw OperatorError.no(subject + ": " + why.get());
     }
@@ -46,7 +46,7 @@ public final class WrongPins {
   public static void requireNoRelaunch(Object subject, GenesisPair pair, Pins pins, Path file) {
     Optional<String> relaunch =
         explainRelaunch(pair, pins)
-            .filter(any -> explain(pair.id(), pair.committee(), pins, file).isPresent());
+            .filter(any -> describeMismatch(pair.id(), pair.committee(), pins, file).isPresent());
     if (relaunch.isPresent()) {
       throw OperatorError.no(subject + ": " + relaunch.get());
     }
@@ -58,8 +58,11 @@ public final class WrongPins {
   public static Optional<String> explainRelaunch(GenesisPair pair, Pins pins) {
     return pair.alpha()
         .parameters()
-        .relaunch()
-        .filter(old -> pins.admits(old.chain()) && !pins.retires(old.chain()))
+        .relaunchSourceBlock()
+        .filter(
+            old ->
+                pins.isCompatibleWithPinnedGenesis(old.chain())
+                    && !pins.isBeforePinnedGeneration(old.chain()))
         .map(
             old ->
                 lenientFormat(
@@ -68,16 +71,17 @@ public final class WrongPins {
   }
 
   /** Returns the first difference between the pins and either chain of a pair. */
-  public static Optional<String> explain(
+  public static Optional<String> describeMismatch(
       GenesisPairId pair, Committee committee, Pins pins, Path file) {
-    return explain(pair.chain(ChainKind.ALPHA), committee, pins, file)
-        .or(() -> explain(pair.chain(ChainKind.DELTA), committee, pins, file));
+    return describeMismatch(pair.chain(ChainKind.ALPHA), committee, pins, file)
+        .or(() -> describeMismatch(pair.chain(ChainKind.DELTA), committee, pins, file));
   }
 
   /**
    * Returns a code, the difference and the next step, or empty if the pins are those of the chain.
    */
-  public static Optional<String> explain(ChainId chain, Committee committee, Pins pins, Path file) {
+  public static Optional<String> describeMismatch(
+      ChainId chain, Committee committee, Pins pins, Path file) {
     if (chain.network() != pins.network() || chain.generation() != pins.generation()) {
       return Optional.of(
           lenientFormat(
@@ -87,7 +91,7 @@ public final class WrongPins {
     Set<PublicKey> governors = committee.keys(Role.GOVERNOR);
     if (governors.equals(pins.governors())) {
       return pins.genesis()
-          .filter(pinned -> !pins.admits(chain))
+          .filter(pinned -> !pins.isCompatibleWithPinnedGenesis(chain))
           .map(
               pinned ->
                   lenientFormat(

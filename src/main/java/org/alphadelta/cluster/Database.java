@@ -135,7 +135,7 @@ public final class Database {
       requireActiveValidator(seen, keys.validator().hex());
       ClusterKey.requireRegistered(seen, home, keys.cluster());
       for (String twin : SeatPoll.read(connection).othersWithNodeKey(machine(), keys.node())) {
-        if (watchForSilence(connection, twin).isEmpty()) {
+        if (watchAndFindIfDown(connection, twin).isEmpty()) {
           throw sameNodeKeyError(home, twin);
         }
       }
@@ -155,11 +155,11 @@ public final class Database {
   }
 
   /** Watches a machine for up to three seconds, and returns its row if it does not run. */
-  private static Optional<MachineRow> watchForSilence(Connection connection, String name)
+  private static Optional<MachineRow> watchAndFindIfDown(Connection connection, String name)
       throws SQLException {
     Heartbeats heartbeats = new Heartbeats(MonotonicClock.system());
     return heartbeats
-        .pollUntilKnown(connection, name::equals)
+        .pollUntilLivenessKnown(connection, name::equals)
         .findMachine(name)
         .filter(any -> !heartbeats.mayBeRunning(name));
   }
@@ -206,12 +206,12 @@ public final class Database {
   private Connection warmUpSession(Connection session) throws SQLException {
     try {
       Sessions.findMissingPrivilege(session);
-      endSessions(session, -1);
+      terminateHolderSessions(session, -1);
       Sql.queryStrings(session, "EXPLAIN " + CLAIM, "", "", "", -1, -1, "{}", "");
       Sql.queryStrings(session, "SELECT server_id() || server_timeline() FROM decided LIMIT 1");
       HeldSeat reader = new HeldSeat(session, SeatPoll.read(session).seat(), macs());
-      new SharedStore(reader).readDiffering(Map.of());
-      new SharedJournal(reader).readEnds();
+      new SharedStore(reader).readDifferingFiles(Map.of());
+      new SharedJournal(reader).readStreamEnds();
       return session;
     } catch (SQLException | RuntimeException e) {
       closeQuietly(session);
@@ -291,7 +291,7 @@ public final class Database {
       if (missing.isPresent()) {
         throw DatabaseFailures.unsuitableError(missing.get());
       }
-      endSessions(connection, epoch);
+      terminateHolderSessions(connection, epoch);
       return bindSessionToSeat(
           connection, assignSeat(connection, epoch, validator.hex(), machine(), claim));
     } catch (SQLException | RuntimeException e) {
@@ -324,7 +324,7 @@ public final class Database {
    */
   void endAbandonedSession(Connection connection, SeatPoll poll) throws SQLException {
     if (poll.connected() && poll.seat().fencingToken().equals(abandoned)) {
-      endSessions(connection, poll.seat().epoch());
+      terminateHolderSessions(connection, poll.seat().epoch());
     }
   }
 
@@ -347,7 +347,7 @@ public final class Database {
       }
       // A killed process has kept the machine's name, so report in its place.
       Optional<String> killed =
-          watchForSilence(connection, machine())
+          watchAndFindIfDown(connection, machine())
               .map(MachineRow::process)
               .filter(id -> !id.isEmpty());
       return killed.isPresent() ? detectRollbackAndReport(connection, home, killed.get()) : look;
@@ -380,7 +380,7 @@ public final class Database {
    */
   public SeatPoll pollAndPauseIfUnchecked(HomeLayout home) throws SQLException {
     SeatPoll look = pollAndDetectRollback(home);
-    return look.isChecked() || look.seat().doubt().exists()
+    return look.isServerCheckedForRollback() || look.seat().doubt().exists()
         ? look
         : pauseSigning(home, SeatWatch.UNWITNESSED);
   }
@@ -423,7 +423,7 @@ public final class Database {
    * @throws SQLException if the seat has changed hands since that read
    */
   public void offerSeat(long epoch, String machine) throws SQLException {
-    changeSeat(OFFER, machine, epoch);
+    updateSeatOrThrow(OFFER, machine, epoch);
   }
 
   /**
@@ -531,12 +531,12 @@ public final class Database {
    * signed nothing newer than what is known.
    */
   public void waiveMissingReports(Seat seen) throws SQLException {
-    changeSeat(
+    updateSeatOrThrow(
         "UPDATE seat SET epoch = epoch + 1, complete = true, server = server_id() WHERE epoch = ?",
         seen.epoch());
   }
 
-  private void changeSeat(String update, Object... values) throws SQLException {
+  private void updateSeatOrThrow(String update, Object... values) throws SQLException {
     try (Connection connection = openSession()) {
       if (Sql.execute(connection, update, values) == 0) {
         throw new SQLException("another machine has taken the seat in the meantime");
@@ -558,7 +558,8 @@ public final class Database {
    * epoch}. If that machine was paused in the middle of a write, its locks would block the machine
    * that takes over.
    */
-  private static void endSessions(Connection connection, long epoch) throws SQLException {
+  private static void terminateHolderSessions(Connection connection, long epoch)
+      throws SQLException {
     Sql.execute(connection, "SELECT end_sessions(?)", epoch);
   }
 

@@ -48,7 +48,7 @@ public final class DatabaseRecords {
   public static void copySigningFiles(NodeConfig config, HomeLayout to) {
     try (HeldSeat reader = openReader(config)) {
       new SharedStore(reader)
-          .readDiffering(Map.of())
+          .readDifferingFiles(Map.of())
           .forEach(
               (file, content) -> {
                 if (!(file instanceof FileKey.ConsensusLog)) {

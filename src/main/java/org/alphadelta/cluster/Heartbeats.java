@@ -72,7 +72,7 @@ public final class Heartbeats {
    * For commands: polls until each wanted machine is known to run or to be down, for up to three
    * seconds.
    */
-  SeatPoll pollUntilKnown(Connection open, Predicate<String> wanted) throws SQLException {
+  SeatPoll pollUntilLivenessKnown(Connection open, Predicate<String> wanted) throws SQLException {
     while (true) {
       SeatPoll poll = SeatPoll.read(open);
       observe(poll);
@@ -107,7 +107,7 @@ public final class Heartbeats {
   }
 
   /** Returns whether the last takeover is over, so that other work no longer delays it. */
-  boolean isTakeoverFinished() {
+  boolean hasSeatBeenStableBriefly() {
     return watchedMillis - claimAt >= MAX_STEP_MILLIS;
   }
 
@@ -119,7 +119,7 @@ public final class Heartbeats {
   }
 
   /** Observes a poll, and returns why the seat is vacant for machine {@code name}, if it is. */
-  Optional<String> observeAndFindVacancy(SeatPoll poll, String name) {
+  Optional<String> observeAndDescribeVacancy(SeatPoll poll, String name) {
     observe(poll);
     String holder = poll.seat().holder();
     if (hasPendingRollbackChecks(poll)) {
@@ -137,7 +137,7 @@ public final class Heartbeats {
       return Optional.of(poll.offered() + " did not take it");
     } else if (!poll.connected()) {
       return Optional.of(
-          poll.isChecked()
+          poll.isServerCheckedForRollback()
               ? "the session of " + holder + " had ended"
               : "the database had restarted or failed over");
     } else if (!mayBeRunning(holder)) {
@@ -151,7 +151,7 @@ public final class Heartbeats {
 
   /** A machine that knows of lost writes gets time to say so. It does that before its heartbeat. */
   private boolean hasPendingRollbackChecks(SeatPoll poll) {
-    return !poll.isChecked()
+    return !poll.isServerCheckedForRollback()
         && watchedMillis - serverAt < SILENCE_MILLIS
         && poll.machines().stream()
             .anyMatch(row -> row.beat() == 0 || !row.server().equals(server));

@@ -124,7 +124,7 @@ public final class HeldSeat implements AutoCloseable {
     String query =
         "SELECT epoch || ':' || token = current_setting('adn.seat'), epoch, holder,"
             + " EXISTS (SELECT FROM machine WHERE follows = epoch) FROM seat";
-    return run(session -> Sql.queryRow(session, query, HeldSeat::readMoveRequest));
+    return run(session -> Sql.queryRow(session, query, HeldSeat::requireHeldAndReadMoveRequest));
   }
 
   /** Asks the database like {@link #pollMoveRequest}, but does not throw. */
@@ -137,7 +137,7 @@ public final class HeldSeat implements AutoCloseable {
     }
   }
 
-  private static boolean readMoveRequest(ResultSet row) throws SQLException {
+  private static boolean requireHeldAndReadMoveRequest(ResultSet row) throws SQLException {
     if (!row.getBoolean(1)) {
       throw new SQLException(
           "the seat is at epoch "
@@ -193,7 +193,7 @@ public final class HeldSeat implements AutoCloseable {
    * Ends a rollback recovery, so that signing can resume, and releases the seat (the right to
    * sign). Call this once the database has all signatures again.
    */
-  void finishRecovery() {
+  void markRecoveredAndRelease() {
     execute(
         "UPDATE seat SET epoch = epoch + 1, holder = '', doubt = '', complete = false,"
             + " trusted = epoch + 1 WHERE epoch = ?",

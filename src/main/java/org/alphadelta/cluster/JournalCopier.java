@@ -66,7 +66,7 @@ public final class JournalCopier implements AutoCloseable {
   }
 
   /** Copies from the running node. Returns the journal for that node to show. */
-  public JournalView copyFromRunningNode(JournalView own) {
+  public JournalView useRunningNodeAsSource(JournalView own) {
     original =
         () ->
             new Original(
@@ -80,11 +80,11 @@ public final class JournalCopier implements AutoCloseable {
   }
 
   /** Copies the stopped node's last records from the files in this directory. */
-  public void copyFromFiles(Path journal) {
-    original = Suppliers.memoize(() -> readOriginal(JournalFiles.open(journal)));
+  public void useFilesAsSource(Path journal) {
+    original = Suppliers.memoize(() -> readSourceFromFiles(JournalFiles.open(journal)));
   }
 
-  private static Original readOriginal(RecordSource files) {
+  private static Original readSourceFromFiles(RecordSource files) {
     List<HashChain> ends = new ArrayList<>();
     for (String stream : files.streams()) {
       long last = files.readLastSequence(stream);
@@ -130,7 +130,7 @@ public final class JournalCopier implements AutoCloseable {
     // The audit comes last, so that trouble with it cannot keep an incident from being copied.
     List<HashChain> ends =
         own.ends().stream()
-            .filter(end -> Streams.isKeptByMachines(end.stream()))
+            .filter(end -> Streams.existsPerMachine(end.stream()))
             .sorted(Comparator.comparing(end -> Streams.isAudit(end.stream())))
             .toList();
     ends.forEach(end -> copyNextPage(own, end));
@@ -160,7 +160,7 @@ public final class JournalCopier implements AutoCloseable {
     }
     mismatches.remove(name);
     if (!page.isEmpty()) {
-      shared.append(copied, page);
+      shared.appendToMachineStream(copied, page);
     }
   }
 

@@ -97,7 +97,7 @@ public final class JournalTail implements JournalView, AutoCloseable {
   public Optional<String> whyUnreadable() {
     return isRefused
         ? Optional.of("the database refuses to read the journal; see the database's log")
-        : replay.findObstacle().or(files::forged);
+        : replay.findReplayFailure().or(files::forged);
   }
 
   /**
@@ -118,7 +118,7 @@ public final class JournalTail implements JournalView, AutoCloseable {
    *
    * @throws SeatLost after giving up the seat, if this machine cannot replay them
    */
-  public void requireReadable(HeldSeat seat) {
+  public void replayOrReleaseSeat(HeldSeat seat) {
     // The term reads old records again, and may find one that has changed since this view read it.
     seat.whenLost()
         .thenAccept(
@@ -128,7 +128,7 @@ public final class JournalTail implements JournalView, AutoCloseable {
               }
             });
     SharedJournal journal = new SharedJournal(seat);
-    List<SharedJournal.End> ends = journal.readEnds();
+    List<SharedJournal.End> ends = journal.readStreamEnds();
     Optional<String> obstacle = replayNewRecords(journal, ends);
     if (obstacle.isPresent()) {
       seat.release();
@@ -212,8 +212,8 @@ public final class JournalTail implements JournalView, AutoCloseable {
   private List<SharedJournal.End> refreshEnds() {
     inUse.lock();
     try {
-      List<SharedJournal.End> ends = new ArrayList<>(tables.readEnds());
-      ends.addAll(tables.readMachineEnds());
+      List<SharedJournal.End> ends = new ArrayList<>(tables.readStreamEnds());
+      ends.addAll(tables.readMachineStreamEnds());
       newest =
           Maps.toMap(
               ends,
@@ -233,7 +233,7 @@ public final class JournalTail implements JournalView, AutoCloseable {
    * Adds records to the copy of a machine's stream, unless that copy no longer ends at {@code
    * seen}. Record 1 begins a new history.
    */
-  void append(HashChain seen, List<JournalRecord> records) {
+  void appendToMachineStream(HashChain seen, List<JournalRecord> records) {
     String stream = seen.stream();
     inUse.lock();
     try {
@@ -259,7 +259,7 @@ public final class JournalTail implements JournalView, AutoCloseable {
         () ->
             Stream.concat(
                     refreshEnds().stream().map(SharedJournal.End::stream),
-                    replay.writtenStreams().stream())
+                    replay.streamsThisBuildWrites().stream())
                 .distinct()
                 .sorted()
                 .toList(),

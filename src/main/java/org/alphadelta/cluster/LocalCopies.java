@@ -45,7 +45,7 @@ record LocalCopies(Disk disk, HomeLayout home) {
    * and step) of its last signature.
    */
   List<String> readSignedPositions() {
-    return readAllPositions().stream()
+    return readAllSignPositions().stream()
         .filter(line -> !line.endsWith(PositionText.of(Position.NONE)))
         .toList();
   }
@@ -54,9 +54,9 @@ record LocalCopies(Disk disk, HomeLayout home) {
    * Like {@link #readSignedPositions}, and includes new chains on which nothing has been signed
    * yet.
    */
-  List<String> readAllPositions() {
+  List<String> readAllSignPositions() {
     return listSignStates().stream()
-        .map(copy -> databaseNameOf(copy) + " " + readPosition(copy).orElseThrow())
+        .map(copy -> databaseNameOf(copy) + " " + readSignPosition(copy).orElseThrow())
         .toList();
   }
 
@@ -74,13 +74,14 @@ record LocalCopies(Disk disk, HomeLayout home) {
   boolean isBarredLog(String name) {
     return listSignStates().stream()
         .map(this::readSignRecord)
-        .anyMatch(signed -> signed.bar().isPresent() && isLogOf(name, signed.chain()));
+        .anyMatch(
+            signed -> signed.permanentBarReason().isPresent() && isLogOf(name, signed.chain()));
   }
 
   /**
    * Returns whether a file is the consensus log of a chain for which this machine has no directory.
    */
-  boolean isOfUnseenPair(FileKey file) {
+  boolean lacksPairDirectory(FileKey file) {
     return file instanceof FileKey.ConsensusLog log
         && !disk.exists(home.chains().resolve(log.pair()));
   }
@@ -89,7 +90,7 @@ record LocalCopies(Disk disk, HomeLayout home) {
    * Returns whether a consensus log belongs to a chain pair that the validator has left through an
    * upgrade, or to a barred chain.
    */
-  boolean isOfLeftPair(String log) {
+  boolean isLogOfEndedChain(String log) {
     return isBarredLog(log)
         || listSignStates().stream()
             .map(this::readSignRecord)
@@ -120,7 +121,7 @@ record LocalCopies(Disk disk, HomeLayout home) {
     }
   }
 
-  Optional<String> readPosition(Path file) {
+  Optional<String> readSignPosition(Path file) {
     try (DiskFile open = disk.open(file)) {
       return SharedDisk.readSignedPosition(file, open);
     }

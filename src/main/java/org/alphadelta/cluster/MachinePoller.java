@@ -261,7 +261,7 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
 
   /** Returns the committees of the next blocks, unless this validator has been replaced. */
   public List<Committee> committees() {
-    return heights.isReplaced() ? List.of() : heights.committees();
+    return heights.isValidatorKeyReplaced() ? List.of() : heights.committees();
   }
 
   /** Returns why this machine cannot sign or, as a standby, should not be handed the seat. */
@@ -274,14 +274,14 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
           .or(this::whyKeysCannotSign);
     }
     Optional<String> why =
-        whyUnfit()
+        whyProcessUnfit()
             .or(() -> diskFailure)
             .or(() -> upgradeObstacle)
             .or(
                 () ->
                     lack.filter(last -> last.heights().equals(heights.storedHeights()))
                         .map(Lack::reason))
-            .or(() -> heights.whyNotReady(identity.keys(), olderHolderHeights));
+            .or(() -> heights.whyNotReadyToVote(identity.keys(), olderHolderHeights));
     return whyKeysCannotSign().or(() -> why.map(reason -> NOT_READY + reason));
   }
 
@@ -293,7 +293,7 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
         .map(why -> name + " cannot take the seat: " + why);
   }
 
-  private Optional<String> whyUnfit() {
+  private Optional<String> whyProcessUnfit() {
     return leaving
         ? Optional.of("it is stopping")
         : fitness.vitals().whyStuck().or(fitness.unreadable());
@@ -305,7 +305,7 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
    *
    * @throws OperatorError if this machine must not take part in the cluster
    */
-  public synchronized SeatWatch.Call awaitCall() throws InterruptedException {
+  public synchronized SeatWatch.Call awaitNextAction() throws InterruptedException {
     call = Optional.empty();
     while (call.isEmpty()) {
       rethrowPollFailure();
@@ -330,22 +330,23 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
    */
   public boolean recordSeatLoss(String reason) {
     status = status.withSeatLost(); // The next poll may be waiting for a disk.
-    boolean again = unresolvedLoss().filter(last -> last.reason().equals(reason)).isPresent();
+    boolean again =
+        seatLossSinceLastSignature().filter(last -> last.reason().equals(reason)).isPresent();
     loss =
         Optional.of(
             new Loss(reason, signed, clock.millis() + (again ? RETRY_PAUSE.toMillis() : 0)));
     return !again;
   }
 
-  private Optional<Loss> unresolvedLoss() {
+  private Optional<Loss> seatLossSinceLastSignature() {
     return loss.filter(last -> last.signed().equals(signed));
   }
 
-  private MachineSession.Outlook buildOutlook() {
+  private MachineSession.Outlook buildSigningOutlook() {
     MemberHeights now = heights;
     Optional<Integer> hears = now.countActiveValidators(identity.keys());
     String obstacle = "";
-    Optional<Loss> last = unresolvedLoss();
+    Optional<Loss> last = seatLossSinceLastSignature();
     Optional<String> unreadable = fitness.unreadable().get().filter(any -> !status.isHeldHere());
     if (unreadable.isPresent()) {
       obstacle = "cannot take the seat: " + unreadable.get();
@@ -383,14 +384,14 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
         try (Connection open = database.openSession()) {
           runPollLoop(new MachineSession(open, name, process));
         } catch (SQLException e) {
-          reportOutage(database.describeOutage(e));
+          publishOutageStatus(database.describeOutage(e));
         }
         Thread.sleep(POLL_INTERVAL);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (RuntimeException e) {
-      publishCall(Optional.empty(), Optional.of(e));
+      publishNextAction(Optional.empty(), Optional.of(e));
     }
   }
 
@@ -411,34 +412,36 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
           watch.pollAndDecide(
               session,
               database.failsOverSynchronously(),
-              poll -> heartbeats.observeAndFindVacancy(poll, name));
+              poll -> heartbeats.observeAndDescribeVacancy(poll, name));
       database.requireActiveValidator(seen.look().seat(), identity.validator().hex());
       ClusterKey.requireRegistered(seen.look().seat(), home, identity.cluster());
       database.endAbandonedSession(session.open(), seen.look());
-      updateServer(seen.look().server());
+      recordDatabaseServer(seen.look().server());
       polls = count;
       boolean contradicted = describeSecondPrimary().isPresent();
       agreed = contradicted ? agreed : asked;
       Optional<PublicText> second =
           asked - agreed > SETTLING.toMillis() ? describeSecondPrimary() : Optional.empty();
       long answerMillis = clock.millis() - asked;
-      if (database.hasRemoteSigner() && heights.pollNewVote()) {
-        session.reportSignature();
+      if (database.hasRemoteSigner() && heights.takeNewOwnVoteFlag()) {
+        session.writeLastSignatureTime();
       }
       signed = seen.look().now().signed() + " " + seen.look().highestPerChain(MachineRow::votes);
-      restoreReplacedFlag(seen.look());
+      learnKeyReplacementFromHeartbeats(seen.look());
       Optional<String> trouble =
           second.map(PublicText::toString).or(() -> whyNotReady(seen.look()));
       Optional<SeatWatch.Call> next =
-          nextCall(seen, trouble.isEmpty()).filter(any -> !contradicted);
+          decideNextAction(seen, trouble.isEmpty()).filter(any -> !contradicted);
       // A seat that was moved here need not wait for the writes below.
       boolean isUrgent =
-          published.isPresent() && seen.look().isChecked() && seen.look().offered().equals(name);
+          published.isPresent()
+              && seen.look().isServerCheckedForRollback()
+              && seen.look().offered().equals(name);
       if (isUrgent) {
-        publishCall(next, Optional.empty());
+        publishNextAction(next, Optional.empty());
         // The claim writes this machine's row too, so the heartbeat waits until it is due.
         if (next.isPresent() && asked - beatAt.orElseThrow() < POLL_INTERVAL.toMillis()) {
-          session.awaitChange(POLL_INTERVAL);
+          session.awaitSeatChange(POLL_INTERVAL);
           continue;
         }
       }
@@ -448,16 +451,16 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
           checkNodeKeyUnique(seen.look())
               && tryWriteHeartbeat(session, seen.look(), trouble.orElse(""));
       updateStatusFromPoll(seen, answerMillis, second);
-      MachineSession.Outlook outlook = buildOutlook();
+      MachineSession.Outlook outlook = buildSigningOutlook();
       if (own && !published.equals(Optional.of(outlook))) {
-        session.publish(outlook);
+        session.writeSigningOutlook(outlook);
         published = Optional.of(outlook);
       }
       if (own && count % POLLS_PER_HOUSEKEEPING == 0) {
-        doHousekeeping(session, seen.look());
+        refreshRosterAndPruneBlocks(session, seen.look());
       }
       if (!isUrgent) {
-        publishCall(own ? next : Optional.empty(), Optional.empty());
+        publishNextAction(own ? next : Optional.empty(), Optional.empty());
       }
       awaitNextPoll(session, seen.look());
     }
@@ -465,7 +468,7 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
     session.releaseMachineName();
   }
 
-  private void updateServer(String now) {
+  private void recordDatabaseServer(String now) {
     if (!server.equals(Optional.of(now))) {
       database.dropSpare();
     }
@@ -475,9 +478,9 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
   private void awaitNextPoll(MachineSession session, SeatPoll poll) throws SQLException {
     long due = clock.millis() + POLL_INTERVAL.toMillis();
     if (isHeldByOther(poll)) {
-      session.awaitChangeOrEnd(poll.seat().epoch(), POLL_INTERVAL);
+      session.awaitSeatChangeOrHolderDisconnect(poll.seat().epoch(), POLL_INTERVAL);
     } else {
-      session.awaitChange(POLL_INTERVAL);
+      session.awaitSeatChange(POLL_INTERVAL);
     }
     // A takeover is faster if the machines that have no part in it leave the database alone.
     long rest = due - clock.millis();
@@ -492,7 +495,7 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
     return poll.connected() && !poll.seat().holder().equals(name);
   }
 
-  private Optional<SeatWatch.Call> nextCall(SeatWatch.Seen seen, boolean ready) {
+  private Optional<SeatWatch.Call> decideNextAction(SeatWatch.Seen seen, boolean ready) {
     Seat seat = seen.look().seat();
     boolean othersReady =
         members(seen.look()).stream()
@@ -501,7 +504,7 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
                     one.ready() && !one.name().equals(name) && !one.name().equals(seat.holder()));
     var own =
         new TakeoverRule.Standby(
-            readiness(ready), othersReady, heights.heightsAsMember(identity.keys()));
+            readiness(ready), othersReady, heights.storedHeightsWhereMember(identity.keys()));
     Optional<SeatWatch.Free> claim = rule.decideClaim(seen, own, heartbeats.watchedMillis());
     // A recovery needs this machine's files, but neither its keys nor the journal.
     return seen.call()
@@ -511,7 +514,7 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
   }
 
   private TakeoverRule.Readiness readiness(boolean ready) {
-    if (whyUnfit().isPresent()) {
+    if (whyProcessUnfit().isPresent()) {
       return TakeoverRule.Readiness.UNFIT;
     } else if (whyKeysCannotSign().isPresent()) {
       return TakeoverRule.Readiness.KEYLESS;
@@ -519,14 +522,14 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
     return ready ? TakeoverRule.Readiness.READY : TakeoverRule.Readiness.UNREADY;
   }
 
-  private synchronized void publishCall(
+  private synchronized void publishNextAction(
       Optional<SeatWatch.Call> next, Optional<RuntimeException> failed) {
     call = next;
     failure = failed;
     notifyAll();
   }
 
-  private void reportOutage(PublicText reason) {
+  private void publishOutageStatus(PublicText reason) {
     SeatStatus last = status;
     roster = SeatStatus.Roster.UNKNOWN;
     server = Optional.empty();
@@ -608,8 +611,8 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
             self,
             heights.storedHeights(),
             trouble,
-            reportVotes(session),
-            progress());
+            reportFirstVoteAndListLast(session),
+            buildProgressReport());
     if (session.tryWriteHeartbeat(heartbeat, elapsed, silentAt)) {
       if (beatAt.isEmpty() && poll.seat().holder().equals(name)) {
         database.markAbandoned(poll.seat()); // an earlier process of this machine took it
@@ -629,11 +632,11 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
   }
 
   /** The chains after an upgrade do not show a replacement, so the heartbeats remember it. */
-  private void restoreReplacedFlag(SeatPoll poll) {
+  private void learnKeyReplacementFromHeartbeats(SeatPoll poll) {
     if (poll.machines().stream()
         .map(row -> row.progress().replacedKey())
         .anyMatch(newestKey()::equals)) {
-      heights.setReplaced();
+      heights.markValidatorKeyReplaced();
     }
   }
 
@@ -641,24 +644,25 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
     return identity.keys().all().getLast().publicKey().hex();
   }
 
-  private MachineRow.Progress progress() {
+  private MachineRow.Progress buildProgressReport() {
     return new MachineRow.Progress(
         fitness.vitals().whyStuck().orElse(""),
-        fitness.vitals().isBusy(),
+        fitness.vitals().isDoingLongWork(),
         heights.describeIsolation(identity.keys()).isPresent(),
         heights.countActiveValidators(identity.keys()).orElse(0),
         heights.isClockWrong(),
-        heights.isReplaced() ? newestKey() : "",
-        MachineSession.keyByGenesisHash(heights.duties()));
+        heights.isValidatorKeyReplaced() ? newestKey() : "",
+        MachineSession.keyByGenesisHash(heights.votingDuties()));
   }
 
   /** Records the first Alpha vote after a takeover, and returns the heights of the last votes. */
-  private Map<ChainId, Long> reportVotes(MachineSession session) throws SQLException {
+  private Map<ChainId, Long> reportFirstVoteAndListLast(MachineSession session)
+      throws SQLException {
     Map<ChainId, Long> last = new HashMap<>(formerVotes);
     for (var chain : heights.votedHeightRanges().entrySet()) {
       if (!firstVoteReported && chain.getKey().kind() == ChainKind.ALPHA) {
         firstVoteReported = true;
-        session.reportFirstVote(chain.getKey(), chain.getValue().first());
+        session.writeHeightsMissedInTakeover(chain.getKey(), chain.getValue().first());
       }
       last.put(chain.getKey(), chain.getValue().last());
     }
@@ -693,7 +697,8 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
         .toList();
   }
 
-  private void doHousekeeping(MachineSession session, SeatPoll poll) throws SQLException {
+  private void refreshRosterAndPruneBlocks(MachineSession session, SeatPoll poll)
+      throws SQLException {
     addresses = poll.machines().stream().flatMap(row -> row.address().stream()).toList();
     listed =
         poll.machines().stream()
@@ -711,7 +716,7 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
     }
     if (status.isHeldHere()) {
       session.pruneSharedBlocks(heartbeats.machinesSilentFor(ABSENCE));
-    } else if (isHeldByOther(poll) && heartbeats.isTakeoverFinished()) {
+    } else if (isHeldByOther(poll) && heartbeats.hasSeatBeenStableBriefly()) {
       database.prepareSpareSession();
     }
   }

@@ -92,7 +92,7 @@ public record MachineSession(Connection open, String name, String process) {
    * @param machines the validator's machines that this machine knows of; recovery waits for their
    *     reports too
    */
-  boolean tryReportPositions(long doubt, List<String> signed, List<String> machines)
+  boolean tryReportSignPositions(long doubt, List<String> signed, List<String> machines)
       throws SQLException {
     SigningRecovery.registerMachines(open, machines);
     String update =
@@ -148,7 +148,7 @@ public record MachineSession(Connection open, String name, String process) {
   record Outlook(long blockIntervalMillis, String obstacle) {}
 
   /** Records that this machine has just sent a new vote, which its remote signer has signed. */
-  void reportSignature() throws SQLException {
+  void writeLastSignatureTime() throws SQLException {
     Sql.execute(open, "UPDATE machine SET signed_at = wall_clock() WHERE process = ?", process);
   }
 
@@ -156,11 +156,11 @@ public record MachineSession(Connection open, String name, String process) {
    * Records what this machine's last takeover has cost. Call it before a heartbeat reports the
    * vote.
    */
-  void reportFirstVote(ChainId alpha, long height) throws SQLException {
+  void writeHeightsMissedInTakeover(ChainId alpha, long height) throws SQLException {
     Sql.execute(open, FIRST_VOTE, height, alpha.genesis().hex(), name);
   }
 
-  void publish(Outlook outlook) throws SQLException {
+  void writeSigningOutlook(Outlook outlook) throws SQLException {
     Sql.execute(
         open,
         "UPDATE machine SET block_interval_millis = ?, obstacle = ? WHERE process = ?",
@@ -215,13 +215,13 @@ public record MachineSession(Connection open, String name, String process) {
         open, "SELECT forget_stored_blocks(?)", open.createArrayOf("text", absent.toArray()));
   }
 
-  /** Subscribes to changes of the seat (the right to sign), for {@link #awaitChange}. */
+  /** Subscribes to changes of the seat (the right to sign), for {@link #awaitSeatChange}. */
   public void subscribeToSeatChanges() throws SQLException {
     Sql.execute(open, "LISTEN seat");
   }
 
   /** Waits for a change of the seat (the right to sign). Returns false on timeout. */
-  public boolean awaitChange(Duration atMost) throws SQLException {
+  public boolean awaitSeatChange(Duration atMost) throws SQLException {
     return open.unwrap(PGConnection.class).getNotifications((int) atMost.toMillis()).length > 0;
   }
 
@@ -232,13 +232,13 @@ public record MachineSession(Connection open, String name, String process) {
   }
 
   /**
-   * Like {@link #awaitChange}, but also ends with the session of an epoch's holder, which
+   * Like {@link #awaitSeatChange}, but also ends with the session of an epoch's holder, which
    * PostgreSQL does not announce.
    */
-  public void awaitChangeOrEnd(long epoch, Duration atMost) throws SQLException {
+  public void awaitSeatChangeOrHolderDisconnect(long epoch, Duration atMost) throws SQLException {
     long end = System.nanoTime() + atMost.minus(PROBE_INTERVAL.dividedBy(2)).toNanos();
     boolean connected = true;
-    while (connected && !awaitChange(PROBE_INTERVAL) && System.nanoTime() - end < 0) {
+    while (connected && !awaitSeatChange(PROBE_INTERVAL) && System.nanoTime() - end < 0) {
       connected = Sql.queryRow(open, "SELECT seat_connected(?)", row -> row.getBoolean(1), epoch);
     }
   }
@@ -264,7 +264,7 @@ public record MachineSession(Connection open, String name, String process) {
   }
 
   /** Returns whether the seat still has this epoch, and its holder does not run its chains yet. */
-  public boolean isTakingOver(long epoch) throws SQLException {
+  public boolean isHolderStillStarting(long epoch) throws SQLException {
     SeatPoll poll = pollSeat();
     return poll.seat().epoch() == epoch
         && poll.holder().filter(row -> row.progress().duties().isEmpty()).isPresent();
@@ -283,7 +283,7 @@ public record MachineSession(Connection open, String name, String process) {
   }
 
   /** Withdraws the request of {@link #askForSeat}. */
-  public void withdrawRequest() throws SQLException {
+  public void withdrawSeatRequest() throws SQLException {
     Sql.execute(open, "UPDATE machine SET follows = NULL WHERE name = ?", name);
   }
 }

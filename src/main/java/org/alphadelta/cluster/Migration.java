@@ -59,7 +59,7 @@ public final class Migration {
               + " holds no signing states. Run 'adn genesis import' or start the node once first.");
     }
     if (!home.validatorKeyFiles().listExistingFiles().isEmpty()) {
-      new SigningOrigin(disk, home, validator).requireKnown();
+      new SigningOrigin(disk, home, validator).requireAllSignaturesKnown();
     }
   }
 
@@ -68,11 +68,11 @@ public final class Migration {
    * it must not fill an empty database. Only this machine's own unfinished migration may be
    * repeated.
    */
-  public void requireOnlyMachine() {
+  public void requireNotYetClustered() {
     try {
       database.requireEmpty();
       if (disk.exists(RollbackDetector.file(disk, home).path())
-          || disk.exists(home.clusterKey()) && !hasBegun()) {
+          || disk.exists(home.clusterKey()) && !hasRegisteredInDatabase()) {
         throw OperatorError.safetyStop(
             "The database is empty, but "
                 + home.root()
@@ -84,7 +84,7 @@ public final class Migration {
     }
   }
 
-  private boolean hasBegun() throws SQLException {
+  private boolean hasRegisteredInDatabase() throws SQLException {
     SeatPoll look = database.pollSeat();
     return look.now().machines().contains(database.machine())
         && KeyFile.readPublicKey(home.clusterKey())
@@ -99,7 +99,7 @@ public final class Migration {
   public void registerMachine(String machine) {
     try {
       if (database.registerMachine(machine)) {
-        saveFirstObservation();
+        saveRollbackBaseline();
       }
     } catch (SQLException e) {
       throw database.toOperatorError(e);
@@ -107,7 +107,7 @@ public final class Migration {
   }
 
   /** Stores the home's first observation of the database, which lets it report in a recovery. */
-  private void saveFirstObservation() throws SQLException {
+  private void saveRollbackBaseline() throws SQLException {
     new OldRecords(database, home).writeTrustMarker();
     AtomicFile memory = RollbackDetector.file(disk, home);
     if (!disk.exists(memory.path())) {
@@ -156,7 +156,7 @@ public final class Migration {
             shared.recordMoveIntoCluster(database.machine());
             SharedJournal.copyIntoDatabase(journal, seat);
           });
-      saveFirstObservation();
+      saveRollbackBaseline();
     } catch (SQLException e) {
       throw database.toOperatorError(e);
     } catch (SeatLost e) {
@@ -179,7 +179,7 @@ public final class Migration {
       Seat seen = database.pollSeat().seat();
       if (!seen.halted().equals(moved) || !isHaltedByThisHome(seen)) {
         database.requireActiveValidator(seen, validator.hex());
-        fetchAndHaltSeat(moved);
+        copyIntoHomeAndHaltSeat(moved);
       }
       // Without the cluster key and the follower directory, this home starts on its own again.
       if (disk.exists(home.clusterKey())) {
@@ -203,14 +203,14 @@ public final class Migration {
   }
 
   /** Takes the seat, copies the validator's data into the home, and halts the seat. */
-  private void fetchAndHaltSeat(String moved) throws IOException, SQLException {
+  private void copyIntoHomeAndHaltSeat(String moved) throws IOException, SQLException {
     SeatPoll look = database.pollAndPauseIfUnchecked(home);
     if (look.seat().doubt().exists()
         && (database.hasRemoteSigner() || database.readRecovery().hasWorkFor(database.machine()))) {
       try (HeldSeat seat = database.takeSeat(validator, look)) {
         SharedHome shared = new SharedHome(disk, home, seat);
         if (database.hasRemoteSigner()) {
-          shared.resumeWithSigner(Map.of()); // a command has no link to the signer
+          shared.resumeUnlessLockedBlockMissing(Map.of()); // a command has no link to the signer
         } else {
           shared.restoreLostSignatures();
         }
@@ -225,7 +225,7 @@ public final class Migration {
     }
     try (HeldSeat seat = database.takeSeat(validator, look)) {
       copyIntoHome(seat);
-      receiptFile().replace(Bytes.utf8(seat.seat().token()));
+      haltedSeatTokenFile().replace(Bytes.utf8(seat.seat().token()));
       seat.haltPermanently(moved);
     }
   }
@@ -234,13 +234,13 @@ public final class Migration {
    * Returns the file with the token under which this home fetched the validator's data. A machine
    * name is not enough, because a backup or a replacement of the home has the same name.
    */
-  private AtomicFile receiptFile() {
+  private AtomicFile haltedSeatTokenFile() {
     return new AtomicFile(disk, home.machineLayout().records().resolve("left"));
   }
 
   /** Returns whether it was this home that halted the seat. */
   private boolean isHaltedByThisHome(Seat halted) {
-    return receiptFile().read(RECEIPT_BYTES).equals(Optional.of(Bytes.utf8(halted.token())))
+    return haltedSeatTokenFile().read(RECEIPT_BYTES).equals(Optional.of(Bytes.utf8(halted.token())))
         || !disk.exists(home.machineLayout().records()) && !disk.exists(home.clusterKey());
   }
 
@@ -248,13 +248,13 @@ public final class Migration {
     SharedJournal.requireValidMacs(seat);
     SharedHome shared = new SharedHome(disk, home, seat);
     shared.syncFromDatabase();
-    if (!shared.hasBlocks(Map.of(), false)) {
+    if (!shared.hasBlocksToTakeOver(Map.of(), false)) {
       seat.release();
       throw OperatorError.no(
           home.root()
               + " lacks blocks that the validator has decided. Run this machine until it has caught up.");
     }
-    shared.quarantineUnsignedPairs(validator);
+    shared.quarantinePairsWithoutSignState(validator);
     JournalCopy.replaceJournal(disk, home, new SharedJournal(seat));
     StartCheck.run(disk, home);
   }

@@ -56,7 +56,7 @@ public record OldRecords(Database database, HomeLayout home) {
    * @throws OperatorError with exit code 10 if its journal already has MACs, so that no earlier
    *     release can have left those rows
    */
-  public boolean exist() throws SQLException {
+  public boolean hasRowsWithoutMacs() throws SQLException {
     try (Connection open = database.openSession()) {
       boolean exist =
           hasEvent(open, "mac IS NULL")
@@ -76,13 +76,13 @@ public record OldRecords(Database database, HomeLayout home) {
   }
 
   /** Returns whether this home has seen its cluster's records with MACs. */
-  public boolean wereTrusted() {
+  public boolean hasTrustMarker() {
     return new FileDisk().exists(trustMarkerFile().path());
   }
 
   /** Records durably that the cluster's records have MACs. */
   public void writeTrustMarker() {
-    if (!wereTrusted()) {
+    if (!hasTrustMarker()) {
       trustMarkerFile().replace(Bytes.utf8("The records in this cluster's database have MACs.\n"));
     }
   }

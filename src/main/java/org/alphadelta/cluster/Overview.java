@@ -97,7 +97,7 @@ public record Overview(
       warnings.add(String.valueOf(next.getMessage()));
     }
     Replication replication = Replication.read(open);
-    SeatPoll poll = heartbeats.pollUntilKnown(open, any -> true);
+    SeatPoll poll = heartbeats.pollUntilLivenessKnown(open, any -> true);
     List<Machine> machines = Sql.queryRows(open, MACHINES, row -> parseMachine(row, heartbeats));
     var settings =
         Sql.queryRows(open, SETTINGS, row -> Map.entry(row.getString(1), row.getString(2)));

@@ -34,7 +34,7 @@ public record PausedDatabase(Database database, SeatPoll seen) {
    *
    * @param scratch a directory for copies of the database's files
    */
-  public void resume(SigningOrigin scratch, Recovery recovery) {
+  public void applyRecoveryAndWaiveReports(SigningOrigin scratch, Recovery recovery) {
     try (HeldSeat seat = database.takeSeat(scratch.validator(), seen)) {
       new SharedHome(scratch.disk(), scratch.home(), seat)
           .applyRecovery(scratch.validator(), recovery);

@@ -49,7 +49,7 @@ record ReachableJournal(
 
   @Override
   public CompletionStage<List<JournalRecord>> readRecords(String stream, long from, int limit) {
-    return readsDisk() && ownEnds().containsKey(stream)
+    return servesOwnStreamsFromDisk() && ownEnds().containsKey(stream)
         ? own.readRecords(Streams.withoutMachine(stream), from, limit)
         : whole.readRecords(stream, from, limit);
   }
@@ -60,20 +60,20 @@ record ReachableJournal(
       return ownEnds();
     }
     SortedMap<String, HashChain> ends = new TreeMap<>(whole.ends());
-    if (readsDisk()) {
+    if (servesOwnStreamsFromDisk()) {
       ends.putAll(ownEnds());
     }
     return ends;
   }
 
-  private boolean readsDisk() {
+  private boolean servesOwnStreamsFromDisk() {
     return !isAvailable() || !isCopied.getAsBoolean();
   }
 
   private SortedMap<String, HashChain> ownEnds() {
     SortedMap<String, HashChain> ends = new TreeMap<>();
     for (HashChain end : own.ends().values()) {
-      if (Streams.isKeptByMachines(end.stream()) && end.sequence() > 0) {
+      if (Streams.existsPerMachine(end.stream()) && end.sequence() > 0) {
         String name = Streams.ofMachine(end.stream(), machine);
         ends.put(name, new HashChain(name, end.sequence(), end.link()));
       }

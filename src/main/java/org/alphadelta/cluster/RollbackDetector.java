@@ -113,7 +113,7 @@ public record RollbackDetector(
   }
 
   /** Returns this observation with other positions of the signing states. */
-  RollbackDetector withSigned(List<String> lines) {
+  RollbackDetector withSignPositions(List<String> lines) {
     return new RollbackDetector(system, timeline, epoch, log, lines, machines);
   }
 
@@ -143,10 +143,10 @@ public record RollbackDetector(
 
   /** Returns those lines of a text from the database that give the position of a signing state. */
   static List<String> parsePositionLines(String text) {
-    return text.lines().filter(RollbackDetector::isPositionOfState).toList();
+    return text.lines().filter(RollbackDetector::isValidPositionLine).toList();
   }
 
-  static boolean isPositionOfState(String line) {
+  static boolean isValidPositionLine(String line) {
     String[] parts = line.split(" ", 2);
     return parts.length == 2
         && parts[0].endsWith(SharedDisk.SIGN_STATE)

@@ -44,7 +44,7 @@ final class RowMacs {
 
   private byte[] compute(Stream<Object> header, List<Bytes> content) {
     Stream<Bytes> texts = header.map(field -> Bytes.utf8(field.toString()));
-    return key.authenticate(Stream.concat(texts, content.stream()).toList()).toArray();
+    return key.computeMac(Stream.concat(texts, content.stream()).toList()).toArray();
   }
 
   /** Returns whether a seat was lost for {@link #FORGERY}, whatever the details. */

@@ -48,7 +48,7 @@ public final class SeatHandoff {
   }
 
   /** Returns the machine that should get the seat because it can sign, unlike this one. */
-  public Optional<String> chooseRescuer(boolean cannotSign, List<Standby> standbys) {
+  public Optional<String> chooseStandbyIfCannotSign(boolean cannotSign, List<Standby> standbys) {
     Optional<String> ready =
         standbys.stream()
             .filter(standby -> cannotSign && standby.ready())

@@ -77,7 +77,9 @@ public final class SeatJournal extends AsyncWriteJournal {
 
     private Map<String, Long> ends() {
       if (ends.isEmpty()) {
-        new SharedJournal(seat).readEnds().forEach(end -> ends.put(end.stream(), end.sequence()));
+        new SharedJournal(seat)
+            .readStreamEnds()
+            .forEach(end -> ends.put(end.stream(), end.sequence()));
       }
       return ends;
     }

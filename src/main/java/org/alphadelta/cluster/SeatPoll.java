@@ -105,7 +105,7 @@ public record SeatPoll(
   }
 
   /** Returns whether the server has passed a check for lost writes since it started. */
-  public boolean isChecked() {
+  public boolean isServerCheckedForRollback() {
     return checked.server().equals(server);
   }
 

@@ -167,21 +167,23 @@ public final class SeatWatch {
       throws SQLException {
     SeatPoll look = pollAndPauseOnRollback(database, synchronousFailover);
     Optional<String> free = vacancy.apply(look);
-    boolean vouched = witness.observeAndVouch(look, database.process());
+    boolean vouched = witness.observeAndVouchForServer(look, database.process());
     if (look.seat().doubt().exists()) {
       doubtedAt = free.isPresent() ? doubtedAt : clock.millis();
       Call call = reportAndPlanRecovery(database, look);
       return new Seen(look, free.map(any -> call));
     }
     if (!vouched) {
-      return new Seen(pauseIfWitnessOverdue(database, look, free.isPresent()), Optional.empty());
+      return new Seen(
+          pauseIfServerStaysUnchecked(database, look, free.isPresent()), Optional.empty());
     }
     if (remembered.filter(last -> !last.timeline().equals(look.now().timeline())).isPresent()) {
       log.accept("the database is now on timeline " + look.now().timeline());
     }
     sawAsynchronous = !look.synchronous();
     compared = look.server();
-    saveObservation(look.now().withSigned(genuinePositions(look)), !look.offered().isEmpty());
+    saveObservation(
+        look.now().withSignPositions(authenticatedSignPositions(look)), !look.offered().isEmpty());
     return new Seen(look, free.map(reason -> new Free(look, reason, look.strikes())));
   }
 
@@ -193,7 +195,7 @@ public final class SeatWatch {
       throws SQLException {
     SeatPoll look = pollAndPauseOnRollback(database, synchronousFailover);
     if (look.seat().doubt().exists()) {
-      reportPositions(database, look);
+      reportSignPositionsOnce(database, look);
     }
     return look;
   }
@@ -233,7 +235,7 @@ public final class SeatWatch {
   }
 
   /** Leaves the seat of an unchecked server to a witness, and pauses signing if none takes it. */
-  private SeatPoll pauseIfWitnessOverdue(MachineSession database, SeatPoll look, boolean free)
+  private SeatPoll pauseIfServerStaysUnchecked(MachineSession database, SeatPoll look, boolean free)
       throws SQLException {
     if (!free || !unwitnessed.equals(look.server())) {
       unwitnessed = free ? look.server() : "";
@@ -247,7 +249,7 @@ public final class SeatWatch {
   private Optional<String> detectRollback(
       MachineSession database, SeatPoll look, boolean synchronousFailover) throws SQLException {
     Optional<String> since =
-        rememberedSinceRecovery(look)
+        observationSinceLastRecovery(look)
             .flatMap(
                 last -> last.detectRollback(look.now(), synchronousFailover && !sawAsynchronous));
     if (since.isPresent() || compared.equals(look.server())) {
@@ -259,7 +261,7 @@ public final class SeatWatch {
     return database.pollSeat().now().describeLostSignatures(signed);
   }
 
-  private Optional<RollbackDetector> rememberedSinceRecovery(SeatPoll look) {
+  private Optional<RollbackDetector> observationSinceLastRecovery(SeatPoll look) {
     return remembered.filter(last -> last.epoch() >= look.seat().doubt().trusted());
   }
 
@@ -267,10 +269,10 @@ public final class SeatWatch {
    * Returns the positions to remember. A recovery raises the watermark to them, so each needs a
    * valid MAC. For a row without one, the position that was remembered before stays.
    */
-  private List<String> genuinePositions(SeatPoll look) {
+  private List<String> authenticatedSignPositions(SeatPoll look) {
     Map<String, String> before =
         RollbackDetector.latestPositions(
-            rememberedSinceRecovery(look).map(RollbackDetector::signed).stream().toList());
+            observationSinceLastRecovery(look).map(RollbackDetector::signed).stream().toList());
     List<String> lines = new ArrayList<>();
     for (StoredPosition row : look.stored()) {
       String file = row.file().name();
@@ -283,7 +285,7 @@ public final class SeatWatch {
     return lines;
   }
 
-  private void reportPositions(MachineSession database, SeatPoll look) throws SQLException {
+  private void reportSignPositionsOnce(MachineSession database, SeatPoll look) throws SQLException {
     Seat seat = look.seat();
     // Include the server, because a second rollback can reach the same epoch again.
     String which = seat.doubt().since() + " of " + look.server();
@@ -296,8 +298,8 @@ public final class SeatWatch {
     // replaces.
     if (!reported && (remembered.isPresent() || !copies.readSignedPositions().isEmpty())) {
       reported =
-          database.tryReportPositions(
-              seat.doubt().since(), copies.readAllPositions(), knownMachines());
+          database.tryReportSignPositions(
+              seat.doubt().since(), copies.readAllSignPositions(), knownMachines());
     }
   }
 
@@ -306,7 +308,7 @@ public final class SeatWatch {
     remembered
         .filter(last -> hasForgedEpoch(last, look))
         .ifPresent(last -> saveObservation(last.withEpoch(look.seat().doubt().since()), false));
-    reportPositions(database, look);
+    reportSignPositionsOnce(database, look);
     return database.readRecovery().hasWorkFor(name)
         ? new Remind(look, look.seat().doubt().reason(), doubtedAt)
         : new Doubted(look, doubtedAt);

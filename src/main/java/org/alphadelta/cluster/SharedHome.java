@@ -98,7 +98,7 @@ public final class SharedHome {
    *     paused until recovery
    */
   void syncFromDatabase() {
-    syncKnownChains().forEach(this::download);
+    syncFilesAndReturnSkipped().forEach(this::download);
   }
 
   /**
@@ -108,7 +108,7 @@ public final class SharedHome {
    * blocks this machine lacks.
    */
   public boolean trySyncFromDatabase() {
-    Map<FileKey, Bytes> unseen = syncKnownChains();
+    Map<FileKey, Bytes> unseen = syncFilesAndReturnSkipped();
     boolean tooLate =
         new ChainPointer(local, home)
             .read()
@@ -131,7 +131,7 @@ public final class SharedHome {
    * @return the skipped logs that may still be needed, which excludes those of chains that the
    *     validator has left in an upgrade
    */
-  private Map<FileKey, Bytes> syncKnownChains() {
+  private Map<FileKey, Bytes> syncFilesAndReturnSkipped() {
     SortedMap<String, SharedStore.Entry> entries = store.loadEntries();
     for (Path copy : copies.listSignStates()) {
       if (isAheadOfDatabase(copy, entries)) {
@@ -154,12 +154,12 @@ public final class SharedHome {
       }
     }
     Map<FileKey, Bytes> unseen = new LinkedHashMap<>(differing);
-    unseen.keySet().removeIf(file -> !copies.isOfUnseenPair(file));
+    unseen.keySet().removeIf(file -> !copies.lacksPairDirectory(file));
     differing.keySet().removeAll(unseen.keySet());
     differing.forEach(this::download);
     // A machine that was added after an upgrade does not need the chains that the validator has
     // left.
-    unseen.keySet().removeIf(log -> copies.isOfLeftPair(log.name()));
+    unseen.keySet().removeIf(log -> copies.isLogOfEndedChain(log.name()));
     // Nor does it need those that the validator has only followed, which get no terminal mark.
     unseen.values().removeIf(log -> readSharedLogHeight(log) == 0);
     return unseen;
@@ -177,7 +177,7 @@ public final class SharedHome {
         // The download replaces it.
       }
     }
-    return store.readDiffering(hashes);
+    return store.readDifferingFiles(hashes);
   }
 
   /**
@@ -205,7 +205,7 @@ public final class SharedHome {
         Optional.ofNullable(entries.get(copies.databaseNameOf(signState)))
             .flatMap(SharedStore.Entry::position)
             .orElse(PositionText.of(Position.NONE));
-    return copies.readPosition(signState).orElseThrow().compareTo(known) > 0;
+    return copies.readSignPosition(signState).orElseThrow().compareTo(known) > 0;
   }
 
   /**
@@ -220,7 +220,7 @@ public final class SharedHome {
       if (!all.silent().isEmpty()) {
         raiseWatermarksToSeen();
       }
-      finishRecovery();
+      recordRecoveryAndReleaseSeat();
     } else {
       store.releaseSeat();
     }
@@ -236,13 +236,13 @@ public final class SharedHome {
    * @return the chain whose log lacks such a block. Signing then stays paused, because a term would
    *     replace the log that the last holder may still bring.
    */
-  public Optional<ChainId> resumeWithSigner(Map<ChainId, PolkaCertificate> needed)
+  public Optional<ChainId> resumeUnlessLockedBlockMissing(Map<ChainId, PolkaCertificate> needed)
       throws IOException {
     store.loadEntries();
     Map<FileKey, Bytes> differing = readDifferingFiles();
-    for (Path log : undecidedLogs(copies)) {
+    for (Path log : findLogsAheadOfBlocks(copies)) {
       Bytes shared = differing.get(copies.keyOf(log));
-      if (shared != null && isNewer(log, shared)) {
+      if (shared != null && isLocalLogNewer(log, shared)) {
         upload(log);
       }
     }
@@ -254,7 +254,7 @@ public final class SharedHome {
         return Optional.of(lock.getKey());
       }
     }
-    finishRecovery();
+    recordRecoveryAndReleaseSeat();
     return Optional.empty();
   }
 
@@ -277,7 +277,7 @@ public final class SharedHome {
   }
 
   /** Ends the pause. No term can journal its event before that has succeeded. */
-  private void finishRecovery() {
+  private void recordRecoveryAndReleaseSeat() {
     Seat.Doubt doubt = taken.doubt();
     new PendingEvents(disk, home)
         .add(
@@ -287,18 +287,18 @@ public final class SharedHome {
                 doubt.since(),
                 doubt.reason()),
             last -> last instanceof HomeEvent.Recovered same && same.epoch() == doubt.since());
-    store.finishRecovery();
+    store.markRecoveredAndReleaseSeat();
   }
 
   /** Returns whether this machine has held the seat in a height whose block it has not stored. */
   public static boolean hasUndecidedHeight(Disk local, HomeLayout home) {
-    return !undecidedLogs(new LocalCopies(local, home)).isEmpty();
+    return !findLogsAheadOfBlocks(new LocalCopies(local, home)).isEmpty();
   }
 
-  private static List<Path> undecidedLogs(LocalCopies copies) {
+  private static List<Path> findLogsAheadOfBlocks(LocalCopies copies) {
     return copies.listSignStates().stream()
         .map(copies::readSignRecord)
-        .filter(state -> state.lastHeight().isEmpty() && state.bar().isEmpty())
+        .filter(state -> state.lastHeight().isEmpty() && state.permanentBarReason().isEmpty())
         .flatMap(state -> copies.findConsensusLog(state.chain()).stream())
         .filter(
             log ->
@@ -322,7 +322,7 @@ public final class SharedHome {
     return found;
   }
 
-  private boolean isNewer(Path log, Bytes shared) {
+  private boolean isLocalLogNewer(Path log, Bytes shared) {
     long ahead = repairLogAndReadHeight(local, log) - readSharedLogHeight(shared);
     return ahead > 0
         || (ahead == 0 && local.read(log, LIMIT).orElseThrow().length() > shared.length());
@@ -398,11 +398,11 @@ public final class SharedHome {
    *
    * @param open the heights of the chains that the node has open
    */
-  public boolean hasBlocks(Map<ChainId, Long> open) {
-    return hasBlocks(open, true);
+  public boolean hasBlocksToTakeOver(Map<ChainId, Long> open) {
+    return hasBlocksToTakeOver(open, true);
   }
 
-  boolean hasBlocks(Map<ChainId, Long> open, boolean withShared) {
+  boolean hasBlocksToTakeOver(Map<ChainId, Long> open, boolean withShared) {
     for (Path copy : copies.listSignStates()) {
       SignRecord signed = copies.readSignRecord(copy);
       Optional<Path> log = copies.findConsensusLog(signed.chain());
@@ -451,7 +451,7 @@ public final class SharedHome {
       return here >= needed
           || (withShared && store.hasBlocks(signed.chain(), here, needed))
           || (signed.lastHeight().isPresent()
-              && SigningCheck.needsNoMoreBlocks(List.of(signed), blocks));
+              && SigningCheck.hasAllBlocksOfLeftChain(List.of(signed), blocks));
     } catch (DiskFailure failure) {
       if (failure.getCause() instanceof NoSuchFileException) {
         return false; // the node has just deleted a file; the next poll reads again
@@ -466,7 +466,7 @@ public final class SharedHome {
    * would find blocks without a signing state, conclude that the signing state was lost, and refuse
    * to start. Call this only while no node is running on this machine.
    */
-  public void quarantineUnsignedPairs(ValidatorId validator) {
+  public void quarantinePairsWithoutSignState(ValidatorId validator) {
     for (GenesisSummary known : GenesisFiles.read(new ReadOnlyDisk(), home).pairs()) {
       boolean signs =
           Stream.of(ChainKind.values())
@@ -493,7 +493,9 @@ public final class SharedHome {
                 key ->
                     !local.exists(
                         home.attestation(pair.network().number(), pair.generation(), key)))
-        && copies.readSignRecord(home.signState(pair.chain(ChainKind.ALPHA), validator)).isRaised();
+        && copies
+            .readSignRecord(home.signState(pair.chain(ChainKind.ALPHA), validator))
+            .isWatermarkRaisedByOperator();
   }
 
   /**
@@ -501,7 +503,7 @@ public final class SharedHome {
    * genesis of each chain pair that the validator has upgraded to and not left since. A genesis
    * that can be rebuilt from stored parameter files counts as present.
    */
-  public boolean hasGenesis(ValidatorId validator) {
+  public boolean hasGenesisToTakeOver(ValidatorId validator) {
     for (UpgradeCertificate upgrade : new CertificateStore(local, home).readAll()) {
       GenesisPairId pair = UpgradeCertificates.successor(upgrade.terms());
       Path signState = home.signState(pair.chain(ChainKind.ALPHA), validator);
@@ -546,7 +548,8 @@ public final class SharedHome {
     if (file.endsWith(SharedDisk.LOG)) {
       repairLogAndReadHeight(local, file);
     }
-    disk.replaceInDatabase(file, local.read(file, LIMIT).orElseThrow(), copies.readPosition(file));
+    disk.replaceInDatabase(
+        file, local.read(file, LIMIT).orElseThrow(), copies.readSignPosition(file));
   }
 
   /**

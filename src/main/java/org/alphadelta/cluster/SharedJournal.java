@@ -69,12 +69,12 @@ public final class SharedJournal implements RecordSource {
 
   @Override
   public List<String> streams() {
-    return readEnds().stream().map(End::stream).toList();
+    return readStreamEnds().stream().map(End::stream).toList();
   }
 
   @Override
   public List<String> allStreams() {
-    return Stream.concat(readEnds().stream(), readMachineEnds().stream())
+    return Stream.concat(readStreamEnds().stream(), readMachineStreamEnds().stream())
         .map(End::stream)
         .sorted()
         .toList();
@@ -82,7 +82,7 @@ public final class SharedJournal implements RecordSource {
 
   @Override
   public long readLastSequence(String stream) {
-    return (Streams.isOfMachine(stream) ? readMachineEnds() : readEnds())
+    return (Streams.isOfMachine(stream) ? readMachineStreamEnds() : readStreamEnds())
         .stream()
             .filter(end -> end.stream().equals(stream))
             .mapToLong(End::sequence)
@@ -90,11 +90,11 @@ public final class SharedJournal implements RecordSource {
             .orElse(0);
   }
 
-  List<End> readEnds() {
+  List<End> readStreamEnds() {
     return queryEnds("SELECT persistence_id, 0, sequence_number, xmin FROM event_journal", false);
   }
 
-  List<End> readMachineEnds() {
+  List<End> readMachineStreamEnds() {
     return queryEnds("SELECT stream, history, sequence, xmin FROM machine_journal", true);
   }
 

@@ -153,7 +153,7 @@ final class SharedStore implements SharedBlocks {
    * @param copies the SHA-256 of each copy, by name
    * @throws SeatLost if a file has no valid MAC
    */
-  Map<FileKey, Bytes> readDiffering(Map<String, Hash> copies) {
+  Map<FileKey, Bytes> readDifferingFiles(Map<String, Hash> copies) {
     Map<FileKey, Bytes> files = new TreeMap<>(Comparator.comparing(FileKey::name));
     for (Row row : readDifferingRows(copies)) {
       FileKey.parse(row.name())
@@ -177,7 +177,7 @@ final class SharedStore implements SharedBlocks {
   }
 
   /**
-   * Looks for the rows that {@link #readDiffering} would refuse or skip, so that the operator
+   * Looks for the rows that {@link #readDifferingFiles} would refuse or skip, so that the operator
    * learns of them before a takeover. It believes the server's hashes, so it only warns.
    */
   static Survey checkFileMacs(SharedJournal.Session session, RowMacs macs) {
@@ -230,7 +230,7 @@ final class SharedStore implements SharedBlocks {
   }
 
   /** Returns the MAC that a file has after a change. No byte of it comes from the database. */
-  private byte[] updateMac(FileKey key, Change change, Supplier<Bytes> before) {
+  private byte[] rehashPiecesAndComputeMac(FileKey key, Change change, Supplier<Bytes> before) {
     if (change.whole()) {
       pieceHashes.put(key, new ArrayList<>(hashPieces(Bytes.EMPTY)));
     }
@@ -250,7 +250,7 @@ final class SharedStore implements SharedBlocks {
    */
   synchronized void write(FileKey key, Change change, Supplier<Bytes> before) {
     String name = key.name();
-    byte[] mac = updateMac(key, change, before);
+    byte[] mac = rehashPiecesAndComputeMac(key, change, before);
     long seen = versions.getOrDefault(name, 0L);
     int last = lastPieceIndex(change.size());
     SortedMap<Integer, Bytes> others = change.blocks().headMap(last);
@@ -354,7 +354,7 @@ final class SharedStore implements SharedBlocks {
    * Records that recovery from a database rollback is complete, and releases the seat (the right to
    * sign).
    */
-  void finishRecovery() {
-    seat.finishRecovery();
+  void markRecoveredAndReleaseSeat() {
+    seat.markRecoveredAndRelease();
   }
 }

@@ -19,7 +19,8 @@ record StoredPosition(FileKey file, String position, Bytes mac, Bytes pieceHashe
   /** Parses "name position mac hashes". Returns empty unless that describes a signing state. */
   static Optional<StoredPosition> parse(String text) {
     Matcher row = FORM.matcher(text);
-    if (!row.matches() || !RollbackDetector.isPositionOfState(row.group(1) + " " + row.group(2))) {
+    if (!row.matches()
+        || !RollbackDetector.isValidPositionLine(row.group(1) + " " + row.group(2))) {
       return Optional.empty();
     }
     return FileKey.parse(row.group(1))

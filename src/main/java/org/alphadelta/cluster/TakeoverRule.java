@@ -94,14 +94,17 @@ final class TakeoverRule {
    */
   Optional<SeatWatch.Free> decideClaim(SeatWatch.Seen seen, Standby own, long watchedMillis) {
     SeatPoll poll = seen.look();
-    beginPoll(poll, own, watchedMillis);
+    rollTimersForNewPoll(poll, own, watchedMillis);
     int strikes = forgiven ? 0 : poll.strikes();
     if (own.readiness() == Readiness.UNFIT) {
       return Optional.empty();
     }
     if (seen.call().isPresent() && seen.call().get() instanceof SeatWatch.Free free) {
       // On an unchecked server, this machine may be the only witness.
-      boolean first = !poll.isChecked() || poll.offered().equals(name) || checkClaimPriority(own);
+      boolean first =
+          !poll.isServerCheckedForRollback()
+              || poll.offered().equals(name)
+              || decideWhetherToClaimFirst(own);
       return first
           ? Optional.of(new SeatWatch.Free(poll, free.reason(), strikes))
           : Optional.empty();
@@ -109,15 +112,17 @@ final class TakeoverRule {
     return poll.holder()
         .filter(
             holder ->
-                poll.isChecked() && !poll.seat().doubt().exists() && !holder.name().equals(name))
+                poll.isServerCheckedForRollback()
+                    && !poll.seat().doubt().exists()
+                    && !holder.name().equals(name))
         .flatMap(
             holder ->
-                checkHolderStuck(holder, own)
+                detectStuckHolder(holder, own)
                     .map(why -> new SeatWatch.Free(poll, why, strikes))
-                    .or(() -> claimIfHolderIdle(poll, holder, own, strikes)));
+                    .or(() -> decideClaimFromComplaints(poll, holder, own, strikes)));
   }
 
-  private void beginPoll(SeatPoll poll, Standby own, long watchedMillis) {
+  private void rollTimersForNewPoll(SeatPoll poll, Standby own, long watchedMillis) {
     nowMillis = watchedMillis;
     earlier = timers;
     timers = new HashMap<>();
@@ -137,32 +142,32 @@ final class TakeoverRule {
   }
 
   /** Returns for how long every poll has read this timer with an equal state. */
-  private long trackDurationMillis(String timer, Object state) {
+  private long measureUnchangedMillis(String timer, Object state) {
     Timer last = earlier.get(timer);
     long since = last != null && last.state().equals(state) ? last.sinceMillis() : nowMillis;
     timers.put(timer, new Timer(state, since));
     return nowMillis - since;
   }
 
-  private boolean checkClaimPriority(Standby own) {
+  private boolean decideWhetherToClaimFirst(Standby own) {
     return own.readiness() == Readiness.READY
         || !own.othersReady()
         || (own.readiness() == Readiness.UNREADY
-            && trackDurationMillis("turn", "") >= Heartbeats.SILENCE_MILLIS);
+            && measureUnchangedMillis("turn", "") >= Heartbeats.SILENCE_MILLIS);
   }
 
   /** A standby need not be ready: it may lack only the blocks that the holder cannot send. */
-  private Optional<String> checkHolderStuck(MachineRow holder, Standby own) {
+  private Optional<String> detectStuckHolder(MachineRow holder, Standby own) {
     String stuck = holder.progress().stuck();
     return !stuck.isEmpty()
             && own.readiness() != Readiness.KEYLESS
-            && trackDurationMillis("stuck", "") >= Heartbeats.SILENCE_MILLIS
-            && checkClaimPriority(own)
+            && measureUnchangedMillis("stuck", "") >= Heartbeats.SILENCE_MILLIS
+            && decideWhetherToClaimFirst(own)
         ? Optional.of(holder.name() + " was stuck: " + stuck)
         : Optional.empty();
   }
 
-  private Optional<SeatWatch.Free> claimIfHolderIdle(
+  private Optional<SeatWatch.Free> decideClaimFromComplaints(
       SeatPoll poll, MachineRow holder, Standby own, int strikes) {
     List<Complaint> complaints =
         poll.findMachine(name)
@@ -172,15 +177,15 @@ final class TakeoverRule {
             .filter(row -> row.heights().keySet().containsAll(holder.progress().duties().keySet()))
             .map(row -> collectComplaints(holder.progress(), own, row))
             .orElse(List.of());
-    if (complaints.stream().anyMatch(one -> isDue(one, 0))) {
+    if (complaints.stream().anyMatch(one -> hasLastedLongEnough(one, 0))) {
       calmSinceMillis = nowMillis;
     }
     wasConnected |=
         !holder.progress().isolated()
             && holder.progress().duties().values().stream().anyMatch(duty -> duty.votes() > 0);
-    int counted = hasLostItsNetwork(poll, holder.progress(), own) ? 0 : strikes;
+    int counted = hasHolderLostNetwork(poll, holder.progress(), own) ? 0 : strikes;
     return complaints.stream()
-        .filter(one -> isDue(one, counted))
+        .filter(one -> hasLastedLongEnough(one, counted))
         .findFirst()
         .map(
             one ->
@@ -203,7 +208,7 @@ final class TakeoverRule {
    * Neither one validator nor a third of them can cause it. A fault that moves with the seat cannot
    * repeat it, because the next holder is never connected.
    */
-  private boolean hasLostItsNetwork(SeatPoll poll, MachineRow.Progress holder, Standby own) {
+  private boolean hasHolderLostNetwork(SeatPoll poll, MachineRow.Progress holder, Standby own) {
     int hears = poll.findMachine(name).map(row -> row.progress().hears()).orElse(0);
     return wasConnected
         && holder.isolated()
@@ -211,7 +216,7 @@ final class TakeoverRule {
         && hears > Math.max(1, 2 * holder.hears());
   }
 
-  private static boolean isDue(Complaint complaint, int strikes) {
+  private static boolean hasLastedLongEnough(Complaint complaint, int strikes) {
     long delay = complaint.busy() ? BUSY_DELAY_MILLIS : DELAY_MILLIS;
     return complaint.forMillis() >= Math.min(delay << strikes, MAX_DELAY_MILLIS);
   }
@@ -224,7 +229,7 @@ final class TakeoverRule {
       all.add(
           new Complaint(
               "was connected to too few validators",
-              trackDurationMillis("isolated", holder.busy()),
+              measureUnchangedMillis("isolated", holder.busy()),
               holder.busy()));
     }
     if (own.readiness() != Readiness.READY) {
@@ -239,12 +244,12 @@ final class TakeoverRule {
                 return;
               }
               if (duty != null) {
-                checkHolderBehind(chain, height, duty, holder.busy()).ifPresent(all::add);
-                checkHolderStalled(chain, height, duty, holder.busy()).ifPresent(all::add);
+                detectMissedVotes(chain, height, duty, holder.busy()).ifPresent(all::add);
+                detectStalledHolder(chain, height, duty, holder.busy()).ifPresent(all::add);
                 if (duty.owesVote() && holder.clockWrong() && !row.progress().clockWrong()) {
                   all.add(
                       new Complaint(
-                          "had a wrong clock", trackDurationMillis("clock", ""), holder.busy()));
+                          "had a wrong clock", measureUnchangedMillis("clock", ""), holder.busy()));
                 }
               } else if (holder.duties().isEmpty() || !tried.containsKey(key)) {
                 // A holder that runs other chains may have a reason, so there is one try for the
@@ -252,7 +257,7 @@ final class TakeoverRule {
                 all.add(
                     new Complaint(
                         "had not opened " + chain.kind(),
-                        trackDurationMillis("closed " + key, ""),
+                        measureUnchangedMillis("closed " + key, ""),
                         true));
               }
             });
@@ -260,7 +265,7 @@ final class TakeoverRule {
   }
 
   /** A holder that reaches the height at which the timer began is slow, but keeps up. */
-  private Optional<Complaint> checkHolderBehind(
+  private Optional<Complaint> detectMissedVotes(
       ChainId chain, long height, Duty duty, boolean busy) {
     long floor = Math.max(floors.getOrDefault(chain, height), Math.min(height, duty.reached()));
     floors.put(chain, floor);
@@ -272,17 +277,17 @@ final class TakeoverRule {
     return Optional.of(
         new Complaint(
             "did not vote while " + chain.kind() + " advanced",
-            trackDurationMillis("behind " + chain.genesis().hex(), List.of(target, busy)),
+            measureUnchangedMillis("behind " + chain.genesis().hex(), List.of(target, busy)),
             busy));
   }
 
-  private Optional<Complaint> checkHolderStalled(
+  private Optional<Complaint> detectStalledHolder(
       ChainId chain, long height, Duty duty, boolean busy) {
     if (!duty.owesVote()) {
       return Optional.empty();
     }
     long millis =
-        trackDurationMillis(
+        measureUnchangedMillis(
             "stalled " + chain.genesis().hex(), List.of(height, duty.votes(), busy));
     return Optional.of(
         new Complaint(

@@ -39,7 +39,7 @@ final class TrialReplay {
   }
 
   /** Returns the streams that this build writes. */
-  Set<String> writtenStreams() {
+  Set<String> streamsThisBuildWrites() {
     return Sets.union(actors.keySet(), Set.of(Streams.AUDIT));
   }
 
@@ -63,7 +63,7 @@ final class TrialReplay {
     streams.clear();
   }
 
-  Optional<String> findObstacle() {
+  Optional<String> findReplayFailure() {
     return streams.values().stream().flatMap(stream -> stream.obstacle().stream()).findFirst();
   }
 

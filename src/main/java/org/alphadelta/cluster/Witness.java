@@ -27,18 +27,18 @@ final class Witness {
    *
    * @param process the id of this process
    */
-  boolean observeAndVouch(SeatPoll poll, String process) {
+  boolean observeAndVouchForServer(SeatPoll poll, String process) {
     if (poll.seat().doubt().exists()) {
       baseline = Optional.empty();
-    } else if (poll.isChecked()) {
+    } else if (poll.isServerCheckedForRollback()) {
       baseline = Optional.of(poll);
     } else {
-      baseline = baseline.filter(last -> hasWatchedUntilEnd(last, poll, process));
+      baseline = baseline.filter(last -> watchedOldServerUntilEnd(last, poll, process));
     }
     return baseline.isPresent();
   }
 
-  private boolean hasWatchedUntilEnd(SeatPoll last, SeatPoll poll, String process) {
+  private boolean watchedOldServerUntilEnd(SeatPoll last, SeatPoll poll, String process) {
     // The server may have failed between this machine's own claim and its next poll.
     boolean ownClaim =
         poll.seat().holder().equals(name) && poll.seat().epoch() == last.seat().epoch() + 1;

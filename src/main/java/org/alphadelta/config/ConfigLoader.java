@@ -132,7 +132,7 @@ public final class ConfigLoader {
     if (problems.isEmpty()) {
       checkPortsDiffer(settings);
       checkSentryIsPublic(new NodeConfig(home, settings));
-      checkHistoryIsKept(settings);
+      checkAllHistoryExcludesPruning(settings);
     }
     if (!problems.isEmpty()) {
       throw new ConfigException(problems);
@@ -190,7 +190,7 @@ public final class ConfigLoader {
       } else if (value instanceof ConfigObject section && !section.isEmpty()) {
         collectKeys(key + ".", section, raw); // an unknown section: report the keys in it
       } else {
-        reportUnknownKey(key, origin);
+        addUnknownKeyProblem(key, origin);
       }
     }
   }
@@ -227,7 +227,7 @@ public final class ConfigLoader {
             option.getKey(),
             new Raw(option.getValue(), "'" + option.getValue() + "'", "command line"));
       } else {
-        reportUnknownKey(option.getKey(), "command line");
+        addUnknownKeyProblem(option.getKey(), "command line");
       }
     }
   }
@@ -270,7 +270,7 @@ public final class ConfigLoader {
     }
   }
 
-  private void checkHistoryIsKept(Settings settings) {
+  private void checkAllHistoryExcludesPruning(Settings settings) {
     int kept = settings.get(ConfigKeys.KEPT_BLOCKS);
     if (kept > 0 && settings.get(ConfigKeys.ALL_HISTORY)) {
       addProblem(
@@ -320,7 +320,7 @@ public final class ConfigLoader {
    */
   private record NoValue() {}
 
-  private void reportUnknownKey(String key, String origin) {
+  private void addUnknownKeyProblem(String key, String origin) {
     List<String> names = known.stream().map(Setting::key).toList();
     String nearest = NearestKey.of(key, names).orElse("none");
     addProblem(key, "an unknown key", "a known key such as " + nearest, origin);

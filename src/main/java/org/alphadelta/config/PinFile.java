@@ -123,7 +123,7 @@ public final class PinFile {
   }
 
   private Optional<Pins> parsePins(JsonNode root) {
-    reportUnknownFields("", root, FIELDS);
+    addUnknownFieldProblems("", root, FIELDS);
     Optional<NetworkId> network = NetworkId.ofLabel(root.path("network").asText(""));
     if (network.isEmpty()) {
       addProblem("network", describeField(root, "network"), NetworkId.labels());
@@ -157,13 +157,13 @@ public final class PinFile {
       }
       return Optional.empty();
     }
-    reportUnknownFields("genesis.", json, CHAINS);
+    addUnknownFieldProblems("genesis.", json, CHAINS);
     Optional<Hash> alpha = parseHash("genesis.", json, ChainKind.ALPHA.label());
     Optional<Hash> delta = parseHash("genesis.", json, ChainKind.DELTA.label());
     return alpha.flatMap(a -> delta.map(d -> new GenesisPairId(network, generation, a, d)));
   }
 
-  private void reportUnknownFields(String prefix, JsonNode object, Set<String> known) {
+  private void addUnknownFieldProblems(String prefix, JsonNode object, Set<String> known) {
     object
         .fieldNames()
         .forEachRemaining(
@@ -180,7 +180,7 @@ public final class PinFile {
 
   /** Reads a block for both chains. Without its own pin, old keys could still forge Delta. */
   private Map<ChainKind, BlockPin> parseBlockPins(JsonNode json) {
-    reportUnknownFields("blocks.", json, CHAINS);
+    addUnknownFieldProblems("blocks.", json, CHAINS);
     Map<ChainKind, BlockPin> blocks = new EnumMap<>(ChainKind.class);
     for (ChainKind kind : ChainKind.values()) {
       String name = "blocks." + kind.label();
@@ -195,7 +195,7 @@ public final class PinFile {
   }
 
   private Optional<BlockPin> parseBlockPin(String prefix, JsonNode json) {
-    reportUnknownFields(prefix, json, BLOCK_FIELDS);
+    addUnknownFieldProblems(prefix, json, BLOCK_FIELDS);
     JsonNode height = json.path("height");
     if (!height.isIntegralNumber() || !height.canConvertToLong() || height.longValue() < 0) {
       addProblem(prefix + "height", describeField(json, "height"), "a whole number of 0 or more");

@@ -47,7 +47,7 @@ public final class Durations {
   }
 
   /** Returns "12.3 s" below 100 s, and from there on a rounded duration such as "3 min". */
-  public static String formatMeasured(long millis) {
+  public static String formatTenthsOrRounded(long millis) {
     return millis < 100_000 ? formatTenths(millis) : formatRounded(millis / 1_000.0);
   }
 

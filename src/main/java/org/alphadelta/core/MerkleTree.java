@@ -73,7 +73,7 @@ public final class MerkleTree {
   /** Hashes a tree once, and returns the audit path of each leaf: PATH(m, D[n]) in the RFC. */
   public static IntFunction<List<Hash>> auditPaths(List<Hash> leaves) {
     List<List<Hash>> levels = new ArrayList<>();
-    for (List<Hash> level = leaves; level.size() > 1; level = parents(level)) {
+    for (List<Hash> level = leaves; level.size() > 1; level = hashParentLevel(level)) {
       levels.add(level);
     }
     return index -> {
@@ -88,7 +88,7 @@ public final class MerkleTree {
     };
   }
 
-  private static List<Hash> parents(List<Hash> level) {
+  private static List<Hash> hashParentLevel(List<Hash> level) {
     List<Hash> parents = new ArrayList<>();
     for (int i = 0; i < level.size(); i += 2) {
       parents.add(i + 1 < level.size() ? nodeHash(level.get(i), level.get(i + 1)) : level.get(i));

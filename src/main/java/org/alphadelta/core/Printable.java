@@ -7,7 +7,7 @@ package org.alphadelta.core;
 public final class Printable {
   private Printable() {}
 
-  public static String line(String text) {
+  public static String escapeLine(String text) {
     if (isPlainAscii(text) || text.codePoints().allMatch(Printable::isVisible)) {
       return text;
     }

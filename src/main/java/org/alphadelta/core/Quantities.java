@@ -23,19 +23,19 @@ public final class Quantities {
   }
 
   /** Returns, for example, {@code 43,200 blocks, about 24 h}. Traffic can shorten the time. */
-  public static String formatBlocks(long count, long intervalMillis) {
+  public static String formatBlocksWithDuration(long count, long intervalMillis) {
     return formatCount(count, "block")
         + ", about "
         + Durations.formatRounded(count / 1000.0 * intervalMillis);
   }
 
   /**
-   * Like {@link #formatBlocks}, but also in hours: {@code 3,000 blocks, about 100 min (1.67 h)}.
-   * Hours that would round to zero are left out.
+   * Like {@link #formatBlocksWithDuration}, but also in hours: {@code 3,000 blocks, about 100 min
+   * (1.67 h)}. Hours that would round to zero are left out.
    */
-  public static String formatPeriod(long count, long intervalMillis) {
+  public static String formatBlocksWithHours(long count, long intervalMillis) {
     double hours = count / 1000.0 * intervalMillis / Durations.HOUR_SECONDS;
-    String text = formatBlocks(count, intervalMillis);
+    String text = formatBlocksWithDuration(count, intervalMillis);
     return text.endsWith(" h") || hours < 0.005
         ? text
         : text + String.format(Locale.ROOT, hours < 2 ? " (%.2f h)" : " (%,.0f h)", hours);
@@ -47,14 +47,15 @@ public final class Quantities {
   }
 
   /** Returns a height and, if it is above {@code now}, how far ahead it is. */
-  public static String formatHeight(long height, long now, OptionalLong intervalMillis) {
+  public static String formatHeightWithDistance(
+      long height, long now, OptionalLong intervalMillis) {
     if (height <= now) {
       return Long.toString(height);
     }
     long ahead = height - now;
     String distance =
         intervalMillis.isPresent()
-            ? formatBlocks(ahead, intervalMillis.getAsLong())
+            ? formatBlocksWithDuration(ahead, intervalMillis.getAsLong())
             : formatCount(ahead, "block");
     return height + " (in " + distance + ")";
   }

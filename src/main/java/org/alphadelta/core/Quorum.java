@@ -42,7 +42,7 @@ public final class Quorum {
    * Returns how many of the {@code present} members may fail before consensus stops; 0 if it has no
    * quorum.
    */
-  public static int margin(int present, int total) {
+  public static int membersAboveQuorum(int present, int total) {
     return (int) Math.max(0, present - agreementNeeded(total));
   }
 }

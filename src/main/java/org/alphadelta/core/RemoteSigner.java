@@ -13,12 +13,12 @@ public interface RemoteSigner extends Signer {
   boolean isConnected();
 
   /** Returns the date that the signer has reported for its last recovery, or 0. */
-  default long recoveredMillis() {
+  default long lastRecoveryTimeMillis() {
     return 0;
   }
 
   /** Returns the signer's sentence for each recent request that its operator must approve. */
-  List<String> awaitingApproval();
+  List<String> describeRequestsAwaitingApproval();
 
   /**
    * Sends a request without waiting for the answer.

@@ -12,7 +12,7 @@ public interface Signer {
   Signature sign(Bytes message);
 
   /** Returns why this key is known to be unable to sign now, as a sentence. It does not block. */
-  default Optional<Rejection> obstacle() {
+  default Optional<Rejection> reasonUnableToSign() {
     return Optional.empty();
   }
 }

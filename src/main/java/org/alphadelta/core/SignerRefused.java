@@ -34,7 +34,7 @@ public final class SignerRefused extends RuntimeException {
   }
 
   /** Returns whether the key's token is away, which says nothing against the request. */
-  public boolean awaitsToken() {
+  public boolean isHardwareTokenAbsent() {
     return rejection.code().equals(TOKEN_AWAY);
   }
 

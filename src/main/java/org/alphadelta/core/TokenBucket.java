@@ -25,16 +25,16 @@ public final class TokenBucket {
    * Returns how long the caller must wait before it starts more work, in nanoseconds. A negative
    * value means no wait: it is the credit saved while idle.
    */
-  public long owedNanos(long nowNanos) {
+  public long requiredWaitNanos(long nowNanos) {
     return Math.max(paidOffAtNanos - nowNanos, -burstNanos);
   }
 
   /**
    * Records the cost of finished work as a debt that elapsed time pays off. Returns how long the
-   * caller must now wait before more work, as {@link #owedNanos} does.
+   * caller must now wait before more work, as {@link #requiredWaitNanos} does.
    */
   public long charge(long costNanos, long nowNanos) {
-    paidOffAtNanos = nowNanos + owedNanos(nowNanos) + costNanos;
-    return owedNanos(nowNanos);
+    paidOffAtNanos = nowNanos + requiredWaitNanos(nowNanos) + costNanos;
+    return requiredWaitNanos(nowNanos);
   }
 }

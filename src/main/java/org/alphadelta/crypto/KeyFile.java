@@ -42,7 +42,7 @@ public final class KeyFile {
    */
   public static void write(Path file, KeyPair key, Passphrase passphrase, SecureRandom random)
       throws KeyFileException {
-    Path directory = requireFree(file);
+    Path directory = requireCreatable(file);
     String text =
         PUBLIC_KEY_LINE
             + key.publicKey().hex()
@@ -73,7 +73,7 @@ public final class KeyFile {
    *
    * @throws KeyFileException if the file exists, or its directory does not
    */
-  public static Path requireFree(Path file) throws KeyFileException {
+  public static Path requireCreatable(Path file) throws KeyFileException {
     if (Files.exists(file)) {
       throw KeyFileException.exists(file);
     }
@@ -92,7 +92,7 @@ public final class KeyFile {
    */
   public static KeyPair read(Path file, Passphrase passphrase) throws KeyFileException {
     String text = readText(file);
-    return requireStatedKey(
+    return requireMatchesPublicKeyLine(
         file, text, Pkcs8Encryption.decrypt(file, decodePem(file, text, PEM_TYPE), passphrase));
   }
 
@@ -106,22 +106,25 @@ public final class KeyFile {
       throws KeyFileException {
     String text = readText(file);
     if (text.contains("-----BEGIN " + PLAIN_PEM_TYPE + "-----")) {
-      return requireStatedKey(
-          file, text, Pkcs8Encryption.parse(file, decodePem(file, text, PLAIN_PEM_TYPE)));
+      return requireMatchesPublicKeyLine(
+          file,
+          text,
+          Pkcs8Encryption.parseUnencrypted(file, decodePem(file, text, PLAIN_PEM_TYPE)));
     }
     byte[] content = decodePem(file, text, PEM_TYPE);
     if (passphraseFile.isEmpty()) {
       throw KeyFileException.noPassphrase(file);
     }
     Passphrase passphrase = Passphrase.read(passphraseFile.get());
-    return requireStatedKey(file, text, Pkcs8Encryption.decrypt(file, content, passphrase));
+    return requireMatchesPublicKeyLine(
+        file, text, Pkcs8Encryption.decrypt(file, content, passphrase));
   }
 
-  private static KeyPair requireStatedKey(Path file, String text, KeyPair key)
+  private static KeyPair requireMatchesPublicKeyLine(Path file, String text, KeyPair key)
       throws KeyFileException {
-    Optional<String> named = findStatedKey(text);
+    Optional<String> named = findPublicKeyLineHex(text);
     if (named.isPresent() && !named.get().equals(key.publicKey().hex())) {
-      throw KeyFileException.otherKey(file, key.publicKey(), named.get());
+      throw KeyFileException.publicKeyMismatch(file, key.publicKey(), named.get());
     }
     return key;
   }
@@ -136,7 +139,7 @@ public final class KeyFile {
       if (Files.notExists(file)) {
         return new ValidatorKeyFiles(file).readListedKeys().stream().findFirst();
       }
-      return findStatedKey(readText(file)).map(PublicKey::ofHex);
+      return findPublicKeyLineHex(readText(file)).map(PublicKey::ofHex);
     } catch (KeyFileException | IllegalArgumentException unreadable) {
       return Optional.empty(); // read() reports the error
     }
@@ -152,7 +155,7 @@ public final class KeyFile {
     }
   }
 
-  private static Optional<String> findStatedKey(String text) {
+  private static Optional<String> findPublicKeyLineHex(String text) {
     return text.lines()
         .filter(line -> line.startsWith(PUBLIC_KEY_LINE))
         .map(line -> line.substring(PUBLIC_KEY_LINE.length()).strip())

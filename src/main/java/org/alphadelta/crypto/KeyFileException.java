@@ -73,7 +73,7 @@ public final class KeyFileException extends Exception {
    * The decrypted key does not match the public key in the file's first line, so the file is
    * damaged.
    */
-  static KeyFileException otherKey(Path file, PublicKey key, String named) {
+  static KeyFileException publicKeyMismatch(Path file, PublicKey key, String named) {
     return new KeyFileException(
         file,
         "key-file-other-key",

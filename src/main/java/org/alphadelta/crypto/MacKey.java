@@ -29,7 +29,7 @@ public final class MacKey {
    * Returns the 32-byte MAC of these fields. Each follows its length (4 bytes, little-endian), so
    * no two lists collide.
    */
-  public Bytes authenticate(List<Bytes> fields) {
+  public Bytes computeMac(List<Bytes> fields) {
     Mac mac = newMac();
     for (Bytes field : fields) {
       mac.update(

@@ -16,11 +16,11 @@ import org.alphadelta.core.SignerRefused;
 public record MissingKey(PublicKey publicKey) implements Signer {
   @Override
   public Signature sign(Bytes message) {
-    throw new SignerRefused(obstacle().orElseThrow());
+    throw new SignerRefused(reasonUnableToSign().orElseThrow());
   }
 
   @Override
-  public Optional<Rejection> obstacle() {
+  public Optional<Rejection> reasonUnableToSign() {
     return Optional.of(
         Rejection.of(
             SignerRefused.UNKNOWN_KEY,

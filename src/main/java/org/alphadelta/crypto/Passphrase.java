@@ -49,7 +49,7 @@ public final class Passphrase {
    * @throws IllegalArgumentException if the text is empty, too long or contains a line break
    */
   public static Passphrase of(String text) {
-    if (!isUsable(text) || text.lines().count() != 1) {
+    if (!hasValidLength(text) || text.lines().count() != 1) {
       throw new IllegalArgumentException(
           "a passphrase is one line of 1 to " + MAX_LENGTH + " characters, found " + text.length());
     }
@@ -78,14 +78,14 @@ public final class Passphrase {
     // Skip the byte order mark that some editors add, since it is not part of the passphrase.
     String line =
         (text.startsWith("\uFEFF") ? text.substring(1) : text).lines().findFirst().orElse("");
-    if (!isUsable(line)) {
+    if (!hasValidLength(line)) {
       throw KeyFileException.badPassphrase(
           file, line.isEmpty() ? "an empty first line" : line.length() + " characters");
     }
     return new Passphrase(line, true);
   }
 
-  private static boolean isUsable(String text) {
+  private static boolean hasValidLength(String text) {
     return !text.isEmpty() && text.length() <= MAX_LENGTH;
   }
 
@@ -93,7 +93,7 @@ public final class Passphrase {
    * Returns whether a person may have chosen this passphrase, which would make it guessable. Only a
    * passphrase from {@link #generate} is known to be random.
    */
-  boolean isGuessable() {
+  boolean mayBeHumanChosen() {
     return guessable;
   }
 

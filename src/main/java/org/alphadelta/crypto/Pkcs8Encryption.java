@@ -73,7 +73,7 @@ final class Pkcs8Encryption {
   }
 
   static byte[] encrypt(KeyPair key, Passphrase passphrase, SecureRandom random) {
-    int iterations = passphrase.isGuessable() ? ITERATIONS : ITERATIONS_UNGUESSABLE;
+    int iterations = passphrase.mayBeHumanChosen() ? ITERATIONS : ITERATIONS_UNGUESSABLE;
     return encrypt(encodeUnencrypted(key), passphrase, iterations, random);
   }
 
@@ -112,7 +112,7 @@ final class Pkcs8Encryption {
     return toKeyPair(file, info);
   }
 
-  static KeyPair parse(Path file, byte[] plain) throws KeyFileException {
+  static KeyPair parseUnencrypted(Path file, byte[] plain) throws KeyFileException {
     return toKeyPair(
         file,
         tryParseAsn1(() -> PrivateKeyInfo.getInstance(plain))

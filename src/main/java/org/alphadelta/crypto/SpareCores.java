@@ -38,7 +38,7 @@ public final class SpareCores {
    * Tests the items on the calling thread and on the free cores, and stops at the first that fails.
    * It never waits for a thread that has other work.
    */
-  public static <T> boolean allMatch(List<T> items, Predicate<T> test) {
+  public static <T> boolean allMatchInParallel(List<T> items, Predicate<T> test) {
     AtomicInteger next = new AtomicInteger();
     AtomicInteger passed = new AtomicInteger();
     ReadWriteLock working = new ReentrantReadWriteLock();

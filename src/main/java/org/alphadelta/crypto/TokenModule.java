@@ -105,7 +105,7 @@ public final class TokenModule {
       try {
         return connect(uri, pin);
       } catch (OperatorError failure) {
-        if (!tryClaimRestart(uri)) {
+        if (!tryAcquireLibraryRestartPermit(uri)) {
           throw failure;
         }
         finalizeLibrary(); // Some libraries look for their tokens only when they start.
@@ -114,7 +114,7 @@ public final class TokenModule {
     return connect(uri, pin);
   }
 
-  private boolean tryClaimRestart(TokenUri uri) {
+  private boolean tryAcquireLibraryRestartPermit(TokenUri uri) {
     if (lastSigned.orElse(uri).equals(uri)) {
       return true;
     }

@@ -68,7 +68,7 @@ public record ValidatorKeyFiles(Path first) {
    */
   public Path keyListFile() {
     Path usual = PublicKeyFile.pathFor(first);
-    Path other = spareDirectory().resolve(usual.getFileName());
+    Path other = fallbackKeyDirectory().resolve(usual.getFileName());
     List<PublicKey> known = readKeyList(usual);
     List<PublicKey> more = readKeyList(other);
     return more.size() > known.size() && more.containsAll(known) ? other : usual;
@@ -179,8 +179,8 @@ public record ValidatorKeyFiles(Path first) {
   }
 
   /** Adds the keys that these committees name, if their files have appeared since {@link #load}. */
-  public void loadCommitteeKeys(ValidatorKeys keys, List<Committee> committees, Path passphraseFile)
-      throws KeyFileException {
+  public void loadOwnKeysNamedByCommittees(
+      ValidatorKeys keys, List<Committee> committees, Path passphraseFile) throws KeyFileException {
     for (Committee committee : committees) {
       Optional<PublicKey> lacking = keys.keyIn(committee).filter(key -> !keys.holds(key));
       if (lacking.isPresent()) {
@@ -263,14 +263,14 @@ public record ValidatorKeyFiles(Path first) {
         && Files.getFileStore(directory()).equals(Files.getFileStore(home))) {
       return directory();
     }
-    SyncedFiles.createPrivateDirectory(spareDirectory());
-    return spareDirectory();
+    SyncedFiles.createPrivateDirectory(fallbackKeyDirectory());
+    return fallbackKeyDirectory();
   }
 
   private NavigableMap<Integer, Path> listByRotationNumber(ValidatorId identity) {
     Pattern name = Pattern.compile(fileNamePrefix(identity) + "([1-9][0-9]{0,5})\\.key");
     NavigableMap<Integer, Path> found = new TreeMap<>();
-    for (Path directory : List.of(spareDirectory(), directory())) {
+    for (Path directory : List.of(fallbackKeyDirectory(), directory())) {
       if (Files.isDirectory(directory)) {
         try (Stream<Path> files = Files.list(directory)) {
           for (Path file : files.toList()) {
@@ -295,7 +295,7 @@ public record ValidatorKeyFiles(Path first) {
     return first.toAbsolutePath().resolveSibling(".").normalize();
   }
 
-  private Path spareDirectory() {
+  private Path fallbackKeyDirectory() {
     return directory().resolveSibling(SPARE_DIRECTORY);
   }
 }

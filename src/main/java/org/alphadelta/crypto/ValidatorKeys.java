@@ -83,14 +83,14 @@ public final class ValidatorKeys {
    */
   public Optional<Rejection> findSigningObstacle(List<Committee> committees) {
     if (current instanceof RemoteSigner remote && !remote.isConnected()) {
-      return remote.obstacle();
+      return remote.reasonUnableToSign();
     }
     return committees.stream()
         .flatMap(committee -> keyIn(committee).stream())
         .flatMap(
             key ->
                 get(key)
-                    .map(Signer::obstacle)
+                    .map(Signer::reasonUnableToSign)
                     .orElseGet(() -> Optional.of(unknownKeyRejection(key)))
                     .stream())
         .findFirst();
@@ -145,7 +145,7 @@ public final class ValidatorKeys {
   }
 
   /** Records that the remote signer has named all of its keys. */
-  public synchronized void markComplete() {
+  public synchronized void markAllRemoteKeysKnown() {
     if (!isConfirmed) {
       isConfirmed = true;
       listeners.forEach(Runnable::run);
@@ -161,8 +161,9 @@ public final class ValidatorKeys {
   }
 
   /**
-   * Registers a listener for later keys and for {@link #markComplete}. It must not block. Returns
-   * the action that removes it, which an actor must run when it stops: the keys outlive a node.
+   * Registers a listener for later keys and for {@link #markAllRemoteKeysKnown}. It must not block.
+   * Returns the action that removes it, which an actor must run when it stops: the keys outlive a
+   * node.
    */
   public Runnable addListener(Runnable listener) {
     listeners.add(listener);

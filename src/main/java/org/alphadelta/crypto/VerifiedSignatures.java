@@ -75,7 +75,7 @@ public final class VerifiedSignatures implements SignatureVerifier {
   @Override
   public <T> void preverify(List<T> claims, BiPredicate<T, SignatureVerifier> rule) {
     if (claims.size() >= MANY) {
-      boolean unused = SpareCores.allMatch(claims, claim -> rule.test(claim, this));
+      boolean unused = SpareCores.allMatchInParallel(claims, claim -> rule.test(claim, this));
     }
   }
 

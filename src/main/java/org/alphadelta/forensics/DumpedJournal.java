@@ -168,11 +168,11 @@ public final class DumpedJournal implements RecordSource {
       }
     }
     return new Journal(this, all, Optional.empty(), false)
-        .withNames(Suppliers.ofInstance(readNames()));
+        .withNames(Suppliers.ofInstance(readValidatorNames()));
   }
 
   /** Returns the names that the node knew. They are not signed. */
-  private ValidatorNames readNames() throws IOException {
+  private ValidatorNames readValidatorNames() throws IOException {
     SortedMap<PublicKey, DisplayName> names = new TreeMap<>();
     for (String line : readLines(NAMES)) {
       String[] words = line.split(" ", 2);
@@ -308,7 +308,7 @@ public final class DumpedJournal implements RecordSource {
     }
 
     /** Exports the journal from before a handover to mainnet, if there is one. */
-    public static void exportArchive(HomeLayout home, Path file) throws IOException {
+    public static void exportPreMainnetJournal(HomeLayout home, Path file) throws IOException {
       if (Files.isDirectory(home.archive().journal())) {
         RecordSource source = StoppedJournal.of(home.archive().journal()).source();
         export(source, source.streams(), file);
@@ -357,7 +357,7 @@ public final class DumpedJournal implements RecordSource {
           folder.resolve(CHECKPOINT), JournalStreamCheckpoint.sign(all, key).toString());
     }
 
-    public void writeNames(Path folder) throws IOException {
+    public void writeValidatorNames(Path folder) throws IOException {
       Files.writeString(
           Files.createDirectories(folder).resolve(NAMES),
           String.join(

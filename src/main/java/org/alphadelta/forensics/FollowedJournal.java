@@ -118,7 +118,7 @@ public final class FollowedJournal {
   }
 
   /** Returns the names of the first opening, so that no poll looks them up again. */
-  public ValidatorNames names() {
+  public ValidatorNames validatorNames() {
     return opened.map(open -> open.origin().names().get()).orElse(ValidatorNames.NONE);
   }
 
@@ -130,7 +130,7 @@ public final class FollowedJournal {
   private Opened reopen() throws IOException {
     Optional<Journal> connected =
         journal()
-            .filter(known -> known.running() && lastError.isEmpty() && !isStopped(known))
+            .filter(known -> known.running() && lastError.isEmpty() && !isNodeStopped(known))
             .filter(known -> known.lacking().isEmpty())
             .flatMap(FollowedJournal::tryRefreshStreams)
             .filter(known -> !known.source().hasOnlyMachineStreams());
@@ -164,7 +164,7 @@ public final class FollowedJournal {
 
   private Journal withTimeLimit(Journal journal) {
     return !isAlone && journal.source() instanceof RemoteRecords remote && !remote.isAdminPort()
-        ? journal.withSource(remote.withRequestCheck(this::requireTimeLeft))
+        ? journal.withSource(remote.withCheckBeforeEachRequest(this::requireTimeLeft))
         : journal;
   }
 
@@ -177,7 +177,7 @@ public final class FollowedJournal {
     }
   }
 
-  private static boolean isStopped(Journal journal) {
+  private static boolean isNodeStopped(Journal journal) {
     try {
       return journal.home().isPresent()
           ? AdminFile.readIfRunning(journal.home().get()).isEmpty()
@@ -203,13 +203,13 @@ public final class FollowedJournal {
    * Returns the journal, whose reading shows its progress and notes damage for {@link
    * #reportProblems}.
    */
-  public Journal withChecks(ProgressDisplay progress) {
+  public Journal journalWithContinuityCheck(ProgressDisplay progress) {
     Opened open = opened.orElseThrow();
     return open.journal().withSource(open.records()).withProgress(progress);
   }
 
   /** Returns the codecs that name validators as this journal's network does. */
-  public EventCodecs namingCodecs() {
+  public EventCodecs networkAwareCodecs() {
     return opened.orElseThrow().origin().codecs();
   }
 
@@ -226,7 +226,10 @@ public final class FollowedJournal {
           one.tryRead(
                   () ->
                       ObservedJournal.read(
-                          name, one.withChecks(progress).source(), one.namingCodecs(), maxEvents))
+                          name,
+                          one.journalWithContinuityCheck(progress).source(),
+                          one.networkAwareCodecs(),
+                          maxEvents))
               .orElseGet(
                   () -> ObservedJournal.read(name, RecordSource.of(List.of()), one.codecs, 0)));
     }
@@ -291,7 +294,8 @@ public final class FollowedJournal {
     lastError = hasFailed ? lastError : "";
     hasFailed = false;
     spent.reset();
-    if (tryRead(() -> journal().filter(known -> !known.running() && isStopped(known)).isPresent())
+    if (tryRead(
+            () -> journal().filter(known -> !known.running() && isNodeStopped(known)).isPresent())
         .orElse(true)) {
       return Collections.emptyIterator();
     }
@@ -299,12 +303,12 @@ public final class FollowedJournal {
     return read(
         isWanted,
         (records, origin, streams) ->
-            Maps.toMap(streams, stream -> resumePosition(records, stream)),
+            Maps.toMap(streams, stream -> resumeOrRewindIfRewritten(records, stream)),
         progress);
   }
 
   /** Goes back to the start of a stream that no longer has the last record that was read. */
-  private long resumePosition(RecordSource records, String stream) {
+  private long resumeOrRewindIfRewritten(RecordSource records, String stream) {
     long last = position.getOrDefault(stream, 0L);
     Optional<Hash> link = links.getOrDefault(stream, Optional.empty());
     // An incomplete journal does not show that a record is gone.

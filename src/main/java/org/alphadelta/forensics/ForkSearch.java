@@ -90,8 +90,8 @@ public final class ForkSearch {
   }
 
   /** Searches both chains at one or two locations. Each is a node's URL, a home, or a file. */
-  public static Result of(GenesisPair pair, List<String> locations, CommandContext context)
-      throws IOException {
+  public static Result compareSources(
+      GenesisPair pair, List<String> locations, CommandContext context) throws IOException {
     ForkProof proof = NOTHING;
     Map<String, Source> files = new HashMap<>();
     for (String location : locations) {
@@ -117,7 +117,7 @@ public final class ForkSearch {
       sources.add(Source.of(NOTHING));
       ForkSearch search = new ForkSearch(chain, sources.get(0), sources.get(1));
       proof = proof.merge(search.collectProof());
-      agree &= search.hasSameBlockAt(search.commonHeight()).orElse(false);
+      agree &= search.hasSameBlockAt(search.lowerHeadHeight()).orElse(false);
     }
     return new Result(proof, agree);
   }
@@ -163,7 +163,7 @@ public final class ForkSearch {
     NodeHttpClient node = NodeHttpClient.at(url);
     ChainReader reader = new ChainReader(node, chain);
     long height =
-        node.find(reader.path("/" + chain.kind() + "/height/latest"), HeadJson.class)
+        node.getIfFound(reader.path("/" + chain.kind() + "/height/latest"), HeadJson.class)
             .filter(head -> head.chain().equals(ChainIdJson.of(chain)))
             .map(HeadJson::height)
             .orElse(0L);
@@ -176,13 +176,15 @@ public final class ForkSearch {
     do {
       String path =
           reader.path("/" + chain.kind() + "/committee-changes") + "&from=" + changes.size();
-      page = ProvenEntry.decodeChanges(node.get(path), node);
-      followed = ProvenEntry.verifyChanges(followed, page, node); // Junk must not fill the memory.
+      page = ProvenEntry.decodeCommitteeChanges(node.get(path), node);
+      followed =
+          ProvenEntry.verifyCommitteeChanges(
+              followed, page, node); // Junk must not fill the memory.
       changes.addAll(page);
     } while (!page.isEmpty() && changes.size() < History.MAX_CHANGES);
     // Any entry of the state comes with the split.
     Optional<SplitProof> split =
-        node.find(
+        node.getIfFound(
                 reader.path(reader.accountKey(pair.committee().keys().getFirst())) + "&proof=true")
             .flatMap(entry -> ProvenEntry.decodeClaimedSplit(entry, node));
     return new Source(
@@ -199,7 +201,8 @@ public final class ForkSearch {
             .map(UpgradeCertificate::signedHistory)
             .or(() -> StopReport.CODEC.decode(content).toOptional().map(ForkSearch::ofReport))
             .or(() -> ForkProof.CODEC.decode(content).toOptional());
-    ForkProof history = binary.orElseGet(() -> SavedResponses.of(file, content).signedHistory());
+    ForkProof history =
+        binary.orElseGet(() -> SavedResponses.of(file, content).toUnverifiedForkProof());
     if (history.equals(NOTHING)) {
       throw OperatorError.no(
           file
@@ -218,7 +221,7 @@ public final class ForkSearch {
     return new ForkProof(List.of(), headers, certificates, List.of());
   }
 
-  private long commonHeight() {
+  private long lowerHeadHeight() {
     return Math.min(one.height(), other.height());
   }
 
@@ -232,7 +235,7 @@ public final class ForkSearch {
 
   /** Returns the changes of both sources, and their blocks around the heights where they differ. */
   private ForkProof collectProof() {
-    long top = commonHeight();
+    long top = lowerHeadHeight();
     SortedSet<Long> heights = new TreeSet<>(List.of(top, top + 1, one.height(), other.height()));
     if (differsAt(top)) {
       long same = 0;

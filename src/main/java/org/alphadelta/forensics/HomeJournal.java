@@ -39,9 +39,9 @@ public final class HomeJournal {
   private HomeJournal() {}
 
   /** Returns all of the validator's streams, or fails. */
-  static Journal openWhole(Path directory, CommandContext context) throws IOException {
-    if (AdminAccess.isGuest(directory, context.shell())) {
-      Journal served = openReachable(directory, context);
+  static Journal openCompleteOrFail(Path directory, CommandContext context) throws IOException {
+    if (AdminAccess.hasOnlyTokenAccess(directory, context.shell())) {
+      Journal served = openPossiblyIncomplete(directory, context);
       if (served.lacking().isPresent()) {
         throw new OperatorError(ExitCode.UNREACHABLE, new JournalUnavailable().kind().toString());
       }
@@ -57,15 +57,16 @@ public final class HomeJournal {
   }
 
   /** Returns the events that can be reached. {@link Journal#lacking} names the others. */
-  public static Journal openReachable(Path directory, CommandContext context) throws IOException {
-    if (AdminAccess.isGuest(directory, context.shell())) {
+  public static Journal openPossiblyIncomplete(Path directory, CommandContext context)
+      throws IOException {
+    if (AdminAccess.hasOnlyTokenAccess(directory, context.shell())) {
       return Journal.ofNode(AdminAccess.discoverPublicClient(directory, context.shell()));
     }
     HomeLayout home = requireHome(directory);
     return open(home, context, () -> openViaAdminPortOrFiles(home, context));
   }
 
-  /** Like {@link #openReachable}, but never asks the node, which may be stuck. */
+  /** Like {@link #openPossiblyIncomplete}, but never asks the node, which may be stuck. */
   static Journal openWithoutNode(HomeLayout home, CommandContext context) throws IOException {
     return open(home, context, () -> readFiles(home));
   }
@@ -94,16 +95,18 @@ public final class HomeJournal {
       throws IOException {
     return switch (StoppedJournal.read(home)) {
       case StoppedJournal.Read(StoppedJournal journal) ->
-          new Journal(journal.source(), journal.findings(home), Optional.of(home), false);
+          new Journal(
+              journal.source(), journal.findFileAndAnchorProblems(home), Optional.of(home), false);
       case StoppedJournal.InUse inUse -> ifRunning.open();
-      case StoppedJournal.Missing missing -> ofMissingFiles(home, missing);
+      case StoppedJournal.Missing missing -> emptyDamagedJournalOrThrow(home, missing);
     };
   }
 
   private static Journal openDatabase(HomeLayout home, NodeConfig config, CommandContext context)
       throws IOException {
     JournalAnchorFindings.Comparison anchor =
-        SharedRecords.readSigningState(home, context, JournalAnchorFindings::readAnchor);
+        SharedRecords.readSigningState(
+            home, context, JournalAnchorFindings::readAnchorForComparison);
     RecordSource source = DatabaseRecords.openJournal(config);
     return new Journal(source, anchor.compareWith(source), Optional.empty(), true);
   }
@@ -141,7 +144,7 @@ public final class HomeJournal {
   /** The anchor is read first, so that it cannot name records that are newer than those read. */
   private static Journal openViaAdminPort(
       HomeLayout home, CommandContext context, Duration patience) throws IOException {
-    JournalAnchorFindings.Comparison anchor = JournalAnchorFindings.readAnchor(home);
+    JournalAnchorFindings.Comparison anchor = JournalAnchorFindings.readAnchorForComparison(home);
     RecordSource source =
         RemoteRecords.of(
             AdminAccess.adminClient(home.root(), context.shell()),
@@ -175,7 +178,7 @@ public final class HomeJournal {
 
   /** Reads the files of a node that may be writing them. Its unfinished write is no finding. */
   private static Journal readFiles(HomeLayout home) {
-    JournalAnchorFindings.Comparison anchor = JournalAnchorFindings.readAnchor(home);
+    JournalAnchorFindings.Comparison anchor = JournalAnchorFindings.readAnchorForComparison(home);
     StoppedJournal files = StoppedJournal.of(StoppedJournal.directory(home));
     if (!files.damages().isEmpty()) {
       // A compaction may have deleted a file during the first reading.
@@ -192,12 +195,13 @@ public final class HomeJournal {
    * {@code signing/} keeps the newest record hashes outside the journal. If it shows that records
    * once existed, the journal was lost and is reported as damaged.
    */
-  private static Journal ofMissingFiles(HomeLayout home, StoppedJournal.Missing missing) {
+  private static Journal emptyDamagedJournalOrThrow(
+      HomeLayout home, StoppedJournal.Missing missing) {
     RecordSource nothing = RecordSource.of(List.of());
     Journal journal =
         new Journal(
             nothing,
-            JournalAnchorFindings.readAnchor(home).compareWith(nothing),
+            JournalAnchorFindings.readAnchorForComparison(home).compareWith(nothing),
             Optional.of(home),
             false);
     if (!journal.isDamaged()) {

@@ -189,7 +189,9 @@ public record Journal(
       return ofNode(NodeHttpClient.at(URI.create(location)));
     }
     Path path = Path.of(location);
-    return Files.isRegularFile(path) ? ofExport(path) : HomeJournal.openReachable(path, context);
+    return Files.isRegularFile(path)
+        ? ofExport(path)
+        : HomeJournal.openPossiblyIncomplete(path, context);
   }
 
   /** Opens the journal of a running node through its public port. */
@@ -211,12 +213,12 @@ public record Journal(
 
   /**
    * Opens the whole journal of a home, for a command that acts on it. Commands that only show a
-   * journal use {@link HomeJournal#openReachable}.
+   * journal use {@link HomeJournal#openPossiblyIncomplete}.
    *
    * @throws OperatorError with exit code 5 if the running node or the cluster's database does not
    *     answer
    */
   public static Journal ofHome(Path directory, CommandContext context) throws IOException {
-    return HomeJournal.openWhole(directory, context);
+    return HomeJournal.openCompleteOrFail(directory, context);
   }
 }

@@ -92,7 +92,7 @@ public final class JournalCheck {
     known.addAll(more);
     named
         .map(own -> journal.home().orElse(own.machineLayout()))
-        .ifPresent(own -> known.addAll(unjournaledRestores(own)));
+        .ifPresent(own -> known.addAll(findUnjournaledRestores(own)));
     if (journal.home().isEmpty()) {
       named.ifPresent(machine -> known.addAll(checkMachineFiles(machine)));
       return verifier.verify(journal.source(), known);
@@ -121,7 +121,7 @@ public final class JournalCheck {
     return verifier.verify(journal.source(), findings, home, pins);
   }
 
-  private static List<Finding> unjournaledRestores(HomeLayout home) {
+  private static List<Finding> findUnjournaledRestores(HomeLayout home) {
     return new PendingEvents(new ReadOnlyDisk(), home)
         .readAll().stream()
             .filter(HomeEvent.Restored.class::isInstance)

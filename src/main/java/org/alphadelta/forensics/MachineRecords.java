@@ -29,7 +29,7 @@ final class MachineRecords implements RecordSource {
     this.shared = shared;
     this.own = own;
     for (String stream : own.streams()) {
-      long last = Streams.isKeptByMachines(stream) ? own.readLastSequence(stream) : 0;
+      long last = Streams.existsPerMachine(stream) ? own.readLastSequence(stream) : 0;
       if (last > 0) {
         Hash link =
             own.findRecordHash(new EventId(stream, last)).orElse(JournalRecord.NOTHING_BEFORE);
@@ -55,14 +55,14 @@ final class MachineRecords implements RecordSource {
   @Override
   public void read(String stream, long from, Visitor visitor) {
     HashChain end = ends.get(stream);
-    if (end == null || isCopied(stream, end)) {
+    if (end == null || hasDatabaseCaughtUp(stream, end)) {
       shared.read(stream, from, visitor);
     } else {
       own.read(end.stream(), from, visitor);
     }
   }
 
-  private boolean isCopied(String stream, HashChain end) {
+  private boolean hasDatabaseCaughtUp(String stream, HashChain end) {
     try {
       return shared
           .findRecordHash(new EventId(stream, end.sequence()))

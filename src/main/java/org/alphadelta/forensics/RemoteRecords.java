@@ -43,7 +43,7 @@ record RemoteRecords(
   }
 
   /** Returns a copy that runs {@code check} before it asks for a page. */
-  RemoteRecords withRequestCheck(Runnable check) {
+  RemoteRecords withCheckBeforeEachRequest(Runnable check) {
     return new RemoteRecords(node, isAdminPort, allStreams, check);
   }
 

@@ -45,14 +45,15 @@ final class SavedHistory {
   SavedHistory(Path file, LightClient client, ChainKind kind, Stream<CommitteeChange> changes) {
     this.file = file;
     this.client = client;
-    this.claim = client.trustAtGenesis(kind);
+    this.claim = client.createGenesisChainTrust(kind);
     Optional<Header> last = Optional.empty();
     for (CommitteeChange change :
         changes.distinct().sorted(Comparator.comparingInt(one -> one.header().epoch())).toList()) {
       Header header = change.header();
-      requireChanges(header.epoch());
+      requireAtLeastChanges(header.epoch());
       ChainTrust after =
-          ProvenEntry.verifyChanges(claim.withFirstChanges(header.epoch()), List.of(change), file);
+          ProvenEntry.verifyCommitteeChanges(
+              claim.withFirstChanges(header.epoch()), List.of(change), file);
       if (header.epoch() == claim.changes().size()) {
         claim = after;
         last = Optional.of(header);
@@ -60,7 +61,7 @@ final class SavedHistory {
         throw conflictError(after);
       }
     }
-    client.addHistory(claim, Optional.empty());
+    client.addCommitteeHistory(claim, Optional.empty());
     lastChange = last;
   }
 
@@ -70,12 +71,12 @@ final class SavedHistory {
         new Dispute(claim.history(Optional.empty()), other.history(Optional.empty())), file);
   }
 
-  ChainTrust claim() {
+  ChainTrust verifiedChanges() {
     return claim;
   }
 
   /** Fails with exit code 4 unless the file has the first {@code count} changes. */
-  void requireChanges(int count) {
+  void requireAtLeastChanges(int count) {
     int known = claim.changes().size();
     if (known < count) {
       throw OperatorError.cannotTell(
@@ -100,18 +101,19 @@ final class SavedHistory {
     ChainTrust signers = claim.withFirstChanges(last.epoch());
     if (certificate.isPresent()) {
       LightClient.throwIfRejected(signers.checkHeader(header, certificate.get(), before), file);
-      client.addHistory(signers, Optional.of(last));
+      client.addCommitteeHistory(signers, Optional.of(last));
     } else {
-      LightClient.throwIfRejected(signers.checkFits(header, before), file);
+      LightClient.throwIfRejected(signers.checkConsistentWithHistory(header, before), file);
     }
     blocks.add(new Shown(header, signers.history(before), certificate.isPresent()));
   }
 
   /** Fails unless every block and every one of these proofs of its chain is trusted. */
-  void requireProven(List<AncestorProof> proofs) {
+  void requireAllBlocksProven(List<AncestorProof> proofs) {
     lastChange.ifPresent(
         last ->
-            LightClient.throwIfRejected(client.check(claim.history(Optional.empty()), last), file));
+            LightClient.throwIfRejected(
+                client.checkAgainstKnownHistory(claim.history(Optional.empty()), last), file));
     Map<Long, Hash> hashes = new HashMap<>();
     for (AncestorProof proof : proofs) {
       LightClient.throwIfRejected(proof.check(requireTrustedDescendant(proof)), file);
@@ -119,11 +121,12 @@ final class SavedHistory {
     }
     for (Shown block : blocks) {
       Header header = block.header();
-      LightClient.throwIfRejected(client.checkAncestor(block.history(), header), file);
+      LightClient.throwIfRejected(
+          client.checkHistoryAllowingOldBlock(block.history(), header), file);
       if (proofs.stream().noneMatch(proof -> proof.ancestor().equals(BlockId.of(header)))) {
-        requireTrusted(block);
+        requireTrustedWithoutAncestorProof(block);
       }
-      LightClient.throwIfRejected(client.checkCaughtUp(claim.chain().kind()), file);
+      LightClient.throwIfRejected(client.checkNotBehindOtherChain(claim.chain().kind()), file);
       requireConsistentHash(hashes, BlockId.of(header));
       requireConsistentHash(hashes, new BlockId(header.height() - 1, header.previous()));
     }
@@ -133,7 +136,7 @@ final class SavedHistory {
   private BlockId requireTrustedDescendant(AncestorProof proof) {
     long height = proof.ancestor().height();
     BlockId under = BlockId.of(proof.descendant());
-    Optional<BlockId> checkpoint = client.findTrustedBlockFrom(claim.chain(), height);
+    Optional<BlockId> checkpoint = client.findTrustedBlockAtOrAbove(claim.chain(), height);
     if (checkpoint.isPresent()) {
       if (checkpoint.get().height() > height && checkpoint.get().height() != under.height()) {
         throw proofNeededError(height, checkpoint.get());
@@ -148,9 +151,9 @@ final class SavedHistory {
   }
 
   /** Fails unless a block needs no proof. */
-  private void requireTrusted(Shown block) {
+  private void requireTrustedWithoutAncestorProof(Shown block) {
     long height = block.header().height();
-    Optional<BlockId> checkpoint = client.findTrustedBlockFrom(claim.chain(), height);
+    Optional<BlockId> checkpoint = client.findTrustedBlockAtOrAbove(claim.chain(), height);
     if (checkpoint.isEmpty() && !block.isCertified()) {
       throw missingDataError(
           "a certificate or a proof of block " + height, "block/" + height + "/proof");

@@ -84,12 +84,14 @@ public record SavedResponses(Path file, List<JsonNode> responses) {
     JsonNode entry = entries.getFirst();
     ChainKind kind = ProvenEntry.chainKindOf(entry, file);
     Optional<JsonNode> block = findEntryBlock(entry, kind);
-    SavedHistory own = loadHistory(client, kind, entry);
+    SavedHistory own = verifyAndLoadHistory(client, kind, entry);
     SavedHistory other =
-        loadHistory(client, kind == ChainKind.ALPHA ? ChainKind.DELTA : ChainKind.ALPHA, entry);
-    ProvenEntry proven = ProvenEntry.verify(client, own.claim(), entry, block, file);
+        verifyAndLoadHistory(
+            client, kind == ChainKind.ALPHA ? ChainKind.DELTA : ChainKind.ALPHA, entry);
+    ProvenEntry proven = ProvenEntry.verify(client, own.verifiedChanges(), entry, block, file);
     for (SavedHistory history : List.of(own, other)) {
-      history.requireProven(decodeAncestorProofs(history.claim().chain().kind()));
+      history.requireAllBlocksProven(
+          decodeAncestorProofs(history.verifiedChanges().chain().kind()));
     }
     for (JsonNode response : responses) {
       JsonNode rebuilt =
@@ -103,14 +105,14 @@ public record SavedResponses(Path file, List<JsonNode> responses) {
   }
 
   /** Returns the changes, splits and blocks of all responses, without verifying them. */
-  ForkProof signedHistory() {
+  ForkProof toUnverifiedForkProof() {
     List<JsonNode> blocks = responses.stream().filter(one -> one.has("header")).toList();
     return new ForkProof(
         responses.stream()
             .flatMap(
                 one ->
                     Stream.concat(
-                        ProvenEntry.decodeChanges(one, file).stream(),
+                        ProvenEntry.decodeCommitteeChanges(one, file).stream(),
                         ProvenEntry.decodeClaimedSplit(one, file)
                             .map(SplitProof::asChange)
                             .stream()))
@@ -121,14 +123,14 @@ public record SavedResponses(Path file, List<JsonNode> responses) {
   }
 
   /** Shows the client every validator change and block of one chain. */
-  private SavedHistory loadHistory(LightClient client, ChainKind kind, JsonNode entry) {
+  private SavedHistory verifyAndLoadHistory(LightClient client, ChainKind kind, JsonNode entry) {
     Stream<CommitteeChange> changes =
         responses.stream()
-            .flatMap(page -> ProvenEntry.decodeChanges(page, file).stream())
+            .flatMap(page -> ProvenEntry.decodeCommitteeChanges(page, file).stream())
             .filter(change -> change.header().chain().kind() == kind);
     SavedHistory history = new SavedHistory(file, client, kind, changes);
     if (kind == ProvenEntry.chainKindOf(entry, file)) {
-      history.requireChanges(ProvenEntry.claimedChangeCount(entry));
+      history.requireAtLeastChanges(ProvenEntry.claimedCommitteeChangeCount(entry));
     }
     Optional<SplitProof> split = ProvenEntry.decodeClaimedSplit(entry, file);
     blocks(kind)
@@ -211,14 +213,14 @@ public record SavedResponses(Path file, List<JsonNode> responses) {
       return rebuildCommittee(response, proven);
     }
     if (response.has("changes")) {
-      return rebuildPage(response, pair);
+      return rebuildCommitteeChangePage(response, pair);
     }
     throw invalidFileError(
         "a response is not a proof, a block, a committee or a page of changes. Remove it.");
   }
 
-  private ChangeProofsJson rebuildPage(JsonNode response, GenesisPairId pair) {
-    List<CommitteeChange> changes = ProvenEntry.decodeChanges(response, file);
+  private ChangeProofsJson rebuildCommitteeChangePage(JsonNode response, GenesisPairId pair) {
+    List<CommitteeChange> changes = ProvenEntry.decodeCommitteeChanges(response, file);
     if (changes.isEmpty()) {
       boolean isDelta = response.at("/chain/chain").asText().equals(ChainKind.DELTA.label());
       return ChangeProofsJson.of(

@@ -20,7 +20,7 @@ public final class UnclosedSources {
    * Returns their Alpha genesis hashes, from the journal of a home. Fails with exit code 3 if the
    * journal is damaged.
    */
-  public static Set<Hash> of(Path home, CommandContext context) throws IOException {
+  public static Set<Hash> readFromJournal(Path home, CommandContext context) throws IOException {
     Journal journal = Journal.ofHome(home, context);
     if (journal.isDamaged()) {
       throw OperatorError.no("The journal is damaged. Run 'adn journal verify'.");
@@ -32,7 +32,7 @@ public final class UnclosedSources {
             (record, event) ->
                 checks.forEach(check -> check.checkEvent(record, event, reportedByVerify -> {})));
     return checks.stream()
-        .flatMap(check -> check.unclosedSources().stream())
+        .flatMap(check -> check.unclosedSourceChains().stream())
         .collect(Collectors.toSet());
   }
 }

@@ -9,7 +9,7 @@ public final class FewGovernors {
   private FewGovernors() {}
 
   /** Returns the note for the founders of a network, or empty if it has enough governors. */
-  public static Optional<String> note(int governors) {
+  public static Optional<String> findWarning(int governors) {
     return Quorum.isGovernanceQuorum(governors - 1, governors)
         ? Optional.empty()
         : Optional.of(

@@ -35,13 +35,13 @@ public record FounderApplication(FoundingFile founding, Path home, CommandContex
   /** Fails with exit code 2 unless the name is a founder's, and the home is new and has its key. */
   public ApplicationJson sign(Optional<DisplayName> name, Optional<Path> stopped)
       throws IOException, ConfigException, KeyFileException {
-    if (name.filter(founding.names()::contains).isEmpty()) {
+    if (name.filter(founding.founderNames()::contains).isEmpty()) {
       throw OperatorError.usage(
           lenientFormat(
               "Give --name with your name in %s: one of %s.",
-              founding.path(), Joiner.on(", ").join(founding.names())));
+              founding.path(), Joiner.on(", ").join(founding.founderNames())));
     }
-    ChainId id = signingChainId(stopped);
+    ChainId id = placeholderChainIdForSigning(stopped);
     SignerHome signer = SignerHome.of(home);
     Signer key = signer.exists() ? loadKey(signer) : loadKey(HomeFiles.requireHome(home));
 
@@ -49,7 +49,7 @@ public record FounderApplication(FoundingFile founding, Path home, CommandContex
   }
 
   /** A stop report exists only once its validator has stopped signing. */
-  private ChainId signingChainId(Optional<Path> stopped) throws IOException {
+  private ChainId placeholderChainIdForSigning(Optional<Path> stopped) throws IOException {
     if (founding.relaunch().isPresent() != stopped.isPresent()) {
       throw OperatorError.usage(
           stopped.isPresent()
@@ -57,7 +57,7 @@ public record FounderApplication(FoundingFile founding, Path home, CommandContex
               : "This is a relaunch. Run 'adn signer stop' on your old home first, and name its report with --stopped; see docs/runbooks/lost-quorum.md.");
     }
     if (stopped.isEmpty()) {
-      return founding.signingChainId();
+      return founding.placeholderChainIdForSigning();
     }
     StopReport report = InputFile.read(stopped.get(), StopReport.CODEC);
     if (report.awaitsSigner()) {
@@ -65,7 +65,7 @@ public record FounderApplication(FoundingFile founding, Path home, CommandContex
           stopped.get()
               + " is from a node with a remote signer. Run 'adn signer stop' on the signer's directory too, and give that report.");
     }
-    return founding.signingChainId(report);
+    return founding.placeholderChainIdForSigning(report);
   }
 
   private Signer loadKey(SignerHome signer) throws KeyFileException {
@@ -86,7 +86,7 @@ public record FounderApplication(FoundingFile founding, Path home, CommandContex
               + " is in a remote signer. Run this on the signer's host, with its directory as --home.");
     }
     requireUnusedHome(config.network(), Files.exists(node.pins()));
-    return HomeFiles.readKeys(config).all().getFirst();
+    return HomeFiles.readValidatorKeys(config).all().getFirst();
   }
 
   /** Such a home could not import the genesis, and the network would start with a member short. */

@@ -49,21 +49,21 @@ public final class Founders {
    *
    * @param reports the stop reports of a relaunch, where each application is signed for one of them
    */
-  public static Founders verify(
+  public static Founders verifyApplications(
       FoundingFile founding, List<Path> applications, Collection<StopReport> reports)
       throws IOException {
     Path file = founding.path();
     List<ChainId> ids =
         founding.relaunch().isPresent()
-            ? reports.stream().map(founding::signingChainId).toList()
-            : List.of(founding.signingChainId());
+            ? reports.stream().map(founding::placeholderChainIdForSigning).toList()
+            : List.of(founding.placeholderChainIdForSigning());
     Map<DisplayName, PublicKey> keys = new LinkedHashMap<>();
     for (Path path : applications) {
       Application application = verifyApplication(founding, path, ids);
       DisplayName name =
           application
               .name()
-              .filter(founding.names()::contains)
+              .filter(founding.founderNames()::contains)
               .orElseThrow(
                   () ->
                       OperatorError.no(
@@ -80,7 +80,7 @@ public final class Founders {
       keys.put(name, application.key());
     }
     List<DisplayName> missing =
-        founding.names().stream().filter(name -> !keys.containsKey(name)).toList();
+        founding.founderNames().stream().filter(name -> !keys.containsKey(name)).toList();
     if (!missing.isEmpty()) {
       throw OperatorError.no(
           lenientFormat(

@@ -143,7 +143,7 @@ public record FoundingFile(
       List<GenesisAccount> others = parseAccounts(lines, network);
       ParameterChoices given = ParameterChoices.of(lines);
       Optional<RelaunchTerms> relaunch = RelaunchTerms.of(lines, given);
-      lines.requireAllRead();
+      lines.requireNoUnknownKeys();
       if (founders.isEmpty()) {
         throw OperatorError.usage(
             path + " needs a line such as 'governors = alice, bob, carol, dave'.");
@@ -219,7 +219,7 @@ public record FoundingFile(
    * Returns what a founder's application is signed for, in place of the chain that does not exist
    * yet. Its hash covers every value, and its tag keeps it from being the hash of any genesis.
    */
-  public ChainId signingChainId() {
+  public ChainId placeholderChainIdForSigning() {
     CanonicalWriter terms = new CanonicalWriter().message(1, chain).uint(2, deltaMinAlphaBlocks);
     for (Founder one : founders) {
       terms.element(
@@ -235,16 +235,16 @@ public record FoundingFile(
   }
 
   /**
-   * Like {@link #signingChainId()}, for a relaunch. The founder also signs for their own stop
-   * report.
+   * Like {@link #placeholderChainIdForSigning()}, for a relaunch. The founder also signs for their
+   * own stop report.
    */
-  public ChainId signingChainId(StopReport own) {
+  public ChainId placeholderChainIdForSigning(StopReport own) {
     CanonicalWriter terms =
         new CanonicalWriter().bytes(1, relaunch.orElseThrow().values()).bytes(2, own.canonical());
     return new ChainId(network, 0, ChainKind.ALPHA, Sha256.tagged("adn/restart", terms.toBytes()));
   }
 
-  public List<DisplayName> names() {
+  public List<DisplayName> founderNames() {
     return founders.stream().map(Founder::name).toList();
   }
 
@@ -286,7 +286,7 @@ public record FoundingFile(
     if (invalid.isPresent()) {
       throw OperatorError.usage(path + ": " + invalid.get().sentence());
     }
-    Optional<Rejection> unknown = pair.checkRulesKnown();
+    Optional<Rejection> unknown = pair.checkRulesVersionSupported();
     if (unknown.isPresent()) {
       throw new OperatorError(ExitCode.WRONG_BUILD, path + ": " + unknown.get().message());
     }

@@ -122,7 +122,7 @@ final class FoundingLines {
   }
 
   /** Fails if the file has a key for which nobody has asked. */
-  void requireAllRead() {
+  void requireNoUnknownKeys() {
     lines.forEach(
         (key, line) -> {
           if (!known.contains(key)) {

@@ -74,7 +74,7 @@ public record GenesisAccounts(
       long done = 0;
       for (StatePart part : outline.parts()) {
         StateChunk chunk = readVerifiedChunk(part);
-        throwIfRejected(check.add(chunk));
+        throwIfRejected(check.checkAndCount(chunk));
         if (part.entries() > 0) {
           copy.ifPresent(to -> to.write(part, chunk));
         }

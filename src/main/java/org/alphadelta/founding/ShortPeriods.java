@@ -48,7 +48,7 @@ public final class ShortPeriods {
         && before.filter(old -> toSeconds(old.notice(), old) >= notice).isEmpty()) {
       return Optional.of(
           "The notice is "
-              + Quantities.formatBlocks(after.notice(), interval)
+              + Quantities.formatBlocksWithDuration(after.notice(), interval)
               + ". Every change of parameters waits that long, also a repair.");
     }
     return describeIfTooShort(ChainParameters::votingPeriod, before, after)
@@ -88,7 +88,8 @@ public final class ShortPeriods {
     if (!shrinks || busy.applyAsDouble(after) >= LEAST.toSeconds()) {
       return Optional.empty();
     }
-    String text = Quantities.formatBlocks(period.applyAsLong(after), after.blockIntervalMillis());
+    String text =
+        Quantities.formatBlocksWithDuration(period.applyAsLong(after), after.blockIntervalMillis());
     return Optional.of(
         idle.applyAsDouble(after) < LEAST.toSeconds()
             ? text

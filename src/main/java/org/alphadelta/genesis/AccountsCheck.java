@@ -27,9 +27,9 @@ public final class AccountsCheck {
   }
 
   /** Validates the accounts of one chunk, and returns a rejection for the first invalid account. */
-  public Optional<Rejection> add(StateChunk chunk) {
+  public Optional<Rejection> checkAndCount(StateChunk chunk) {
     for (StateChunk.Entry entry : chunk.entries()) {
-      Optional<Rejection> wrong = add(entry);
+      Optional<Rejection> wrong = checkAndCount(entry);
       if (wrong.isPresent()) {
         return wrong;
       }
@@ -37,7 +37,7 @@ public final class AccountsCheck {
     return Optional.empty();
   }
 
-  private Optional<Rejection> add(StateChunk.Entry entry) {
+  private Optional<Rejection> checkAndCount(StateChunk.Entry entry) {
     boolean isRelaunch = expected.restart().isPresent();
     if (isRelaunch && Receipt.isTreeKey(entry.key())) {
       receipts++;
@@ -61,7 +61,7 @@ public final class AccountsCheck {
   }
 
   /** Adds the count and the total balance of accounts that another check has found valid. */
-  public Optional<Rejection> add(AccountsCheck other) {
+  public Optional<Rejection> addTotals(AccountsCheck other) {
     count += other.count;
     receipts += other.receipts;
     return addSupply(other.supply);
@@ -86,7 +86,7 @@ public final class AccountsCheck {
   }
 
   /** Returns the rejection of a tree that has more accounts than the genesis declares. */
-  public Optional<Rejection> rejectTooMany() {
+  public Optional<Rejection> tooManyAccountsRejection() {
     return reject("more than " + expected.count() + " accounts", expected.toString());
   }
 

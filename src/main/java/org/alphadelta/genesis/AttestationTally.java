@@ -110,7 +110,7 @@ public final class AttestationTally {
    * Verifies and adds an attestation. The governor is checked before the signature, so attestations
    * from unknown keys are cheap to reject.
    */
-  public Added with(SignedAttestation signed, SignatureVerifier verifier) {
+  public Added verifyAndAdd(SignedAttestation signed, SignatureVerifier verifier) {
     Attestation attestation = signed.attestation();
     if (!pins.governors().contains(attestation.governor())) {
       return reject(GenesisRejections.notAGovernor(attestation.governor()));
@@ -153,17 +153,20 @@ public final class AttestationTally {
   }
 
   /** Returns this tally with the given attestations added. Invalid attestations are skipped. */
-  public AttestationTally withAll(
+  public AttestationTally withAllValid(
       List<SignedAttestation> attestations, SignatureVerifier verifier) {
     preverify(attestations, verifier);
     AttestationTally counting = this;
     for (SignedAttestation attestation : attestations) {
-      counting = counting.with(attestation, verifier).tally();
+      counting = counting.verifyAndAdd(attestation, verifier).tally();
     }
     return counting;
   }
 
-  /** Lets the verifier check these signatures as one batch, which makes {@link #with} faster. */
+  /**
+   * Lets the verifier check these signatures as one batch, which makes {@link #verifyAndAdd}
+   * faster.
+   */
   void preverify(List<SignedAttestation> attestations, SignatureVerifier verifier) {
     verifier.preverify(
         attestations.stream().filter(this::isWorthVerifying).toList(), SignedAttestation::verify);
@@ -179,7 +182,7 @@ public final class AttestationTally {
     return answers.values().stream()
         .filter(
             one ->
-                pins.admits(one.pair())
+                pins.isCompatibleWithPinnedGenesis(one.pair())
                     && Quorum.isGovernanceQuorum(one.by().size(), pins.governors().size()))
         .map(one -> new Result.Agreed(one.pair(), one.by()))
         .toList();
@@ -196,7 +199,7 @@ public final class AttestationTally {
         answers.values().stream().sorted(Comparator.comparingInt(one -> -one.by().size())).toList();
     long have =
         largestFirst.stream()
-            .filter(one -> pins.admits(one.pair()))
+            .filter(one -> pins.isCompatibleWithPinnedGenesis(one.pair()))
             .mapToLong(one -> one.by().size())
             .max()
             .orElse(0);

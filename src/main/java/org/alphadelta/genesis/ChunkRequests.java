@@ -27,9 +27,9 @@ import java.util.stream.Stream;
  */
 public final class ChunkRequests<P, K> {
   /**
-   * The interval between calls of {@link #tick}. Request timeouts are measured in these calls
-   * instead of clock time, so that an overloaded node does not mistake its own delay for slow
-   * peers.
+   * The interval between calls of {@link #tickTimeoutsAndAssignChunks}. Request timeouts are
+   * measured in these calls instead of clock time, so that an overloaded node does not mistake its
+   * own delay for slow peers.
    */
   public static final int TICK_MILLIS = 100;
 
@@ -78,23 +78,23 @@ public final class ChunkRequests<P, K> {
    * Advances the request timeouts by one tick, and returns the chunk requests to send now. Call it
    * every {@link #TICK_MILLIS} milliseconds.
    */
-  public List<Request<P, K>> tick(List<P> peers) {
+  public List<Request<P, K>> tickTimeoutsAndAssignChunks(List<P> peers) {
     ticks++;
     boolean late = false;
     for (ChunkSource<K> source : sources.values()) {
-      late |= source.pollTimeout(ticks);
+      late |= source.markTimedOutIfDue(ticks);
     }
     if (late) {
       width = Math.min(MAX_WIDTH, WIDENING * width);
     }
-    return scheduleRequests(peers);
+    return assignChunksToPeers(peers);
   }
 
   /**
    * Returns the new chunk requests to send to these peers now. Requests that are already pending
    * are not included.
    */
-  public List<Request<P, K>> scheduleRequests(List<P> peers) {
+  public List<Request<P, K>> assignChunksToPeers(List<P> peers) {
     long best =
         peers.stream().map(this::source).mapToLong(ChunkSource::deliveryTicks).min().orElse(0);
     List<P> fast = peers.stream().filter(p -> source(p).isFast(best)).toList();
@@ -183,9 +183,9 @@ public final class ChunkRequests<P, K> {
   }
 
   /** Returns whether this peer has an unanswered request for the chunk, even one that timed out. */
-  public boolean expects(P from, K piece) {
+  public boolean hasUnansweredRequest(P from, K piece) {
     ChunkSource<K> source = sources.get(from);
-    return source != null && source.expects(piece);
+    return source != null && source.hasUnansweredRequest(piece);
   }
 
   /** Records that the peer does not have the chunk yet. */

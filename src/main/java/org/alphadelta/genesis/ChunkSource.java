@@ -5,7 +5,7 @@ import java.util.Set;
 
 /**
  * Tracks one peer's pending chunk requests and its speed. Time is measured in ticks, which are
- * calls of {@link ChunkRequests#tick}.
+ * calls of {@link ChunkRequests#tickTimeoutsAndAssignChunks}.
  */
 final class ChunkSource<K> {
   /** The maximum number of pending chunk requests to a peer that has already delivered a chunk. */
@@ -45,7 +45,7 @@ final class ChunkSource<K> {
     asked.add(piece);
   }
 
-  boolean expects(K piece) {
+  boolean hasUnansweredRequest(K piece) {
     return asked.contains(piece);
   }
 
@@ -62,7 +62,7 @@ final class ChunkSource<K> {
    * Checks whether this peer's pending chunk requests have just timed out, and records the timeout
    * if so. Returns true only once per timeout, however many requests are pending.
    */
-  boolean pollTimeout(long now) {
+  boolean markTimedOutIfDue(long now) {
     long patience = (long) ChunkRequests.PATIENCE_TICKS << Math.min(timeouts, MAX_DOUBLINGS);
     if (late || asked.isEmpty() || now - since < patience) {
       return false;

@@ -75,16 +75,17 @@ public record FollowPolicy(
    *
    * @param alpha the head of the pair's Alpha chain
    */
-  public boolean endsAtSplit(GenesisPairId pair, ChainHead alpha) {
+  public boolean stopsChainsAtUpgrade(GenesisPairId pair, ChainHead alpha) {
     return statusOf(pair) == PairStatus.LEFT
         || rule.isArchive()
-        || pins.retires(pair)
+        || pins.isBeforePinnedGeneration(pair)
         || keys.filter(own -> alpha.leftInUpgrade(own::holds)).isPresent()
         || (alpha.split().isPresent()
             && alpha.state().governance().approvedProposal().stream()
                 .anyMatch(
                     upgrade ->
-                        follows(upgrade.terms()) && !staysOnSource(pair, alpha.committee())));
+                        isFollowingAllowed(upgrade.terms())
+                            && !staysOnSource(pair, alpha.committee())));
   }
 
   /**
@@ -92,7 +93,7 @@ public record FollowPolicy(
    * its validator from the source chains. That needs neither a Yes nor the old blocks, because the
    * operator has already given those chains up.
    */
-  public boolean leavesWhenBarred(UpgradeCertificate upgrade) {
+  public boolean mustUpgradeIfSigningBarred(UpgradeCertificate upgrade) {
     return statusOf(UpgradeCertificates.source(upgrade)) != PairStatus.LEFT
         && rule.follows()
         && holdsKeyIn(upgrade.committee());
@@ -117,7 +118,8 @@ public record FollowPolicy(
   }
 
   private boolean mustLeaveAfterRecovery(UpgradeCertificate upgrade, OpenSource source) {
-    return source.deltaBar().equals(Optional.of(Bar.RECOVERED_LATER)) && leavesWhenBarred(upgrade);
+    return source.deltaBar().equals(Optional.of(Bar.RECOVERED_LATER))
+        && mustUpgradeIfSigningBarred(upgrade);
   }
 
   /**
@@ -135,7 +137,7 @@ public record FollowPolicy(
    * Decides whether to repeat an upgrade that a restored database has lost, where no open chain
    * would lead to it.
    */
-  public Recall decideRecall(UpgradeCertificate upgrade, Traces traces) {
+  public Recall decideRepeatOfLostUpgrade(UpgradeCertificate upgrade, Traces traces) {
     GenesisPairId source = UpgradeCertificates.source(upgrade);
     boolean hasStayed = holdsKeyIn(upgrade.stayers());
     boolean isRetired = traces.isRetired().test(source);
@@ -164,7 +166,7 @@ public record FollowPolicy(
    * chain stalls. Above a split, a single stayer may be the whole committee, and must not stop the
    * sentries on which a handover depends.
    */
-  public boolean stopsAtInvalidBlock(GenesisPairId pair, ChainHead head) {
+  public boolean shouldInvalidBlockStopNode(GenesisPairId pair, ChainHead head) {
     return statusOf(pair) != PairStatus.LEFT
         && (head.split().isEmpty() || staysOnSource(pair, head.committee()));
   }
@@ -186,10 +188,10 @@ public record FollowPolicy(
       // durably barred from signing there before it signs on the target chains.
       boolean swaps =
           holdsKeyIn(upgrade.committee()) && works.test(UpgradeCertificates.source(upgrade));
-      if (isRecoveredBeyond(upgrades.subList(i, upgrades.size()), works)
-          || (!swaps && follows(upgrade.terms()) && !staysOnSource(upgrade))) {
+      if (hasSignStateOnlyAfterUpgrade(upgrades.subList(i, upgrades.size()), works)
+          || (!swaps && isFollowingAllowed(upgrade.terms()) && !staysOnSource(upgrade))) {
         joined = i + 1;
-      } else if (!hasSwapped(upgrade, works)) {
+      } else if (!hasCarriedOutUpgrade(upgrade, works)) {
         break;
       }
     }
@@ -200,7 +202,8 @@ public record FollowPolicy(
    * An operator who recovers a stayer into an empty home chooses its chains by naming their nodes.
    * A cluster's machine likewise joins the chains to which its validator has moved without it.
    */
-  private boolean isRecoveredBeyond(List<UpgradeCertificate> rest, Predicate<GenesisPairId> works) {
+  private boolean hasSignStateOnlyAfterUpgrade(
+      List<UpgradeCertificate> rest, Predicate<GenesisPairId> works) {
     UpgradeCertificate first = rest.getFirst();
     return (staysOnSource(first) || rule.cluster().isPresent())
         && rule.runs().test(first.terms().targetNetwork())
@@ -209,13 +212,13 @@ public record FollowPolicy(
   }
 
   /** A recovery can give a stayer a signing state for chains to which it has never moved. */
-  private boolean hasSwapped(UpgradeCertificate upgrade, Predicate<GenesisPairId> works) {
+  private boolean hasCarriedOutUpgrade(UpgradeCertificate upgrade, Predicate<GenesisPairId> works) {
     return works.test(UpgradeCertificates.successor(upgrade.terms()))
         && (!staysOnSource(upgrade)
             || statusOf(UpgradeCertificates.source(upgrade)) == PairStatus.LEFT);
   }
 
-  private boolean follows(ProposalTerms upgrade) {
+  private boolean isFollowingAllowed(ProposalTerms upgrade) {
     return rule.follows() && rule.runs().test(upgrade.targetNetwork());
   }
 

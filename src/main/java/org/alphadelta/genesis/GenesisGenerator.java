@@ -221,7 +221,7 @@ public final class GenesisGenerator {
   private static Optional<Rejection> checkHeaders(GenesisPair pair) {
     GenesisHeader alpha = pair.alpha().header();
     GenesisHeader delta = pair.delta().header();
-    if ((alpha.generation() > 0 || alpha.inherits()) && alpha.predecessor().isEmpty()) {
+    if ((alpha.generation() > 0 || alpha.inheritsAccounts()) && alpha.predecessor().isEmpty()) {
       return Optional.of(
           new GenesisDifference(
               ChainKind.ALPHA, "predecessor", "none", "a source chain's genesis hash"));
@@ -229,7 +229,7 @@ public final class GenesisGenerator {
     // An upgrade could otherwise forge receipts, and freeze accounts by their sequence numbers.
     if (alpha.predecessor().isPresent()
         && Stream.of(pair.alpha(), pair.delta())
-            .anyMatch(one -> one.parameters().relaunch().isPresent())) {
+            .anyMatch(one -> one.parameters().relaunchSourceBlock().isPresent())) {
       return rejectParameters(ChainKind.ALPHA, "accounts of a relaunch", "none in an upgrade");
     }
     return firstDifference(

@@ -39,7 +39,7 @@ public record GenesisPair(@Field(1) Genesis alpha, @Field(2) Genesis delta) impl
   }
 
   /** Returns why this build cannot run these chains, if it lacks their version of the rules. */
-  public Optional<Rejection> checkRulesKnown() {
+  public Optional<Rejection> checkRulesVersionSupported() {
     return RulesVersion.checkSupported(alpha.parameters().chain().rulesVersion());
   }
 }

@@ -148,7 +148,7 @@ public record GenesisParameters(
   }
 
   /** Returns the old chain's last block, if this genesis restarts a network. */
-  public Optional<AccountsRoot.Restart> relaunch() {
+  public Optional<AccountsRoot.Restart> relaunchSourceBlock() {
     return stored.flatMap(AccountsRoot::restart);
   }
 

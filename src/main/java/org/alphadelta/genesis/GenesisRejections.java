@@ -107,7 +107,7 @@ final class GenesisRejections {
   }
 
   /** Rejects a block below a checkpoint, or another block of a checkpoint's height. */
-  static Rejection notCheckpoint(Header header, BlockId checkpoint) {
+  static Rejection precedesOrContradictsCheckpoint(Header header, BlockId checkpoint) {
     return header.height() == checkpoint.height()
         ? Rejection.of(
             "checkpoint-contradicted",
@@ -121,7 +121,7 @@ final class GenesisRejections {
                 header.height(), header.chain(), checkpoint.height()));
   }
 
-  static Rejection chainsDiffer(Header delta, BlockId anchor) {
+  static Rejection deltaContradictsAlphaHistory(Header delta, BlockId anchor) {
     return Rejection.of(
         "chains-differ",
         lenientFormat(

@@ -76,11 +76,11 @@ public final class GenesisState {
   }
 
   /** Returns the accepted pair of the latest generation. */
-  public Optional<GenesisPairId> newest() {
+  public Optional<GenesisPairId> newestAcceptedPair() {
     return accepted.values().stream().map(GenesisEvent::pair).max(GenesisPairId.BY_SUCCESSION);
   }
 
-  public DoubleAttestations contradictions() {
+  public DoubleAttestations doubleAttestations() {
     return contradictions;
   }
 

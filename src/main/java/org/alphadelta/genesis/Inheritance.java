@@ -162,7 +162,7 @@ public sealed interface Inheritance extends Canonical {
               lenientFormat(
                   "Block %s is not the Delta block that closes the upgrade of Alpha block %s.",
                   header.height(), anchor.height()))
-          .or(() -> alpha.checkClosing(delta, block));
+          .or(() -> alpha.checkDeltaSplit(delta, block));
     }
   }
 
@@ -197,7 +197,7 @@ public sealed interface Inheritance extends Canonical {
 
   private static Optional<Rejection> checkInherits(GenesisHeader heir) {
     return rejectUnless(
-        heir.inherits(),
+        heir.inheritsAccounts(),
         "inheritance-unexpected",
         "The genesis of " + heir.chain() + " inherits no accounts.");
   }

@@ -89,7 +89,7 @@ public record KnownHistories(
   }
 
   /** Adds a history in place of its beginning. A third rival would add nothing to a dispute. */
-  KnownHistories withShown(History history) {
+  KnownHistories withPeerHistory(History history) {
     boolean disputed =
         shown.stream().filter(one -> one.chain().equalsIgnoringGenesis(history.chain())).count()
             > 1;

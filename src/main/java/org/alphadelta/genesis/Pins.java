@@ -61,7 +61,7 @@ public record Pins(
   }
 
   /** Returns these pins with this genesis of their generation, unless they name one already. */
-  public Pins withGenesis(GenesisPairId pair) {
+  public Pins withGenesisIfAbsent(GenesisPairId pair) {
     return new Pins(network, generation, governors, Optional.of(genesis.orElse(pair)), blocks);
   }
 
@@ -73,15 +73,19 @@ public record Pins(
   /**
    * Returns false only for a chain of the pinned generation with another than the pinned genesis.
    */
-  public boolean admits(ChainId chain) {
+  public boolean isCompatibleWithPinnedGenesis(ChainId chain) {
     return chain.network() != network
         || chain.generation() != generation
         || genesis.stream().allMatch(pinned -> pinned.chain(chain.kind()).equals(chain));
   }
 
-  /** Returns whether both chains of a pair are admitted; see {@link #admits(ChainId)}. */
-  public boolean admits(GenesisPairId pair) {
-    return admits(pair.chain(ChainKind.ALPHA)) && admits(pair.chain(ChainKind.DELTA));
+  /**
+   * Returns whether both chains of a pair are admitted; see {@link
+   * #isCompatibleWithPinnedGenesis(ChainId)}.
+   */
+  public boolean isCompatibleWithPinnedGenesis(GenesisPairId pair) {
+    return isCompatibleWithPinnedGenesis(pair.chain(ChainKind.ALPHA))
+        && isCompatibleWithPinnedGenesis(pair.chain(ChainKind.DELTA));
   }
 
   /** Returns the block that a chain must contain. Chains of other generations have none. */
@@ -103,15 +107,18 @@ public record Pins(
    * operator has then withdrawn all trust from its keys: nothing that they sign may stop this node
    * or change its course.
    */
-  public boolean retires(ChainId chain) {
+  public boolean isBeforePinnedGeneration(ChainId chain) {
     return chain.network() == network
         ? chain.generation() < generation
         : chain.network().number() > network.number();
   }
 
-  /** Returns whether both chains of a pair are retired; see {@link #retires(ChainId)}. */
-  public boolean retires(GenesisPairId pair) {
-    return retires(pair.chain(ChainKind.ALPHA));
+  /**
+   * Returns whether both chains of a pair are retired; see {@link
+   * #isBeforePinnedGeneration(ChainId)}.
+   */
+  public boolean isBeforePinnedGeneration(GenesisPairId pair) {
+    return isBeforePinnedGeneration(pair.chain(ChainKind.ALPHA));
   }
 
   /**
@@ -129,7 +136,7 @@ public record Pins(
 
   /** Checks that a history begins with the pinned genesis and leads to the pinned block. */
   Optional<Rejection> check(History history) {
-    return admits(history.chain())
+    return isCompatibleWithPinnedGenesis(history.chain())
         ? pinnedBlock(history.chain()).flatMap(pin -> pin.check(history))
         : Optional.of(
             Rejection.of(

@@ -27,7 +27,7 @@ public record SourceAccounts(Inheritance proof, StateTree tree, BlockStore store
    * Like {@link #read}, and verifies the proof. Also returns empty if the stores are not those of
    * the predecessor of {@code target}.
    */
-  public static Optional<SourceAccounts> find(
+  public static Optional<SourceAccounts> readAndVerify(
       GenesisPair target, ChainKind kind, Stores source, SignatureVerifier verifier) {
     return read(kind, source).filter(found -> found.proof.check(target, verifier).isEmpty());
   }
@@ -40,8 +40,8 @@ public record SourceAccounts(Inheritance proof, StateTree tree, BlockStore store
   public static Optional<SourceAccounts> read(ChainKind kind, Stores source) {
     Optional<? extends BlockStore> store =
         kind == ChainKind.ALPHA ? Optional.of(source.alpha()) : source.delta();
-    Optional<SplitProof> activation = source.alpha().split();
-    Optional<SplitProof> last = store.flatMap(BlockStore::split);
+    Optional<SplitProof> activation = source.alpha().splitProof();
+    Optional<SplitProof> last = store.flatMap(BlockStore::splitProof);
     if (activation.isEmpty() || last.isEmpty()) {
       return Optional.empty();
     }

@@ -130,7 +130,7 @@ public final class Trust {
     for (History own : stored.own()) {
       trust = trust.withOwnHistory(own);
     }
-    return trust.withCertificates(certificates, verifier).withShownHistory(stored.shown());
+    return trust.withCertificates(certificates, verifier).withPeerHistory(stored.shown());
   }
 
   public Pins pins() {
@@ -146,20 +146,20 @@ public final class Trust {
   /**
    * Returns why the pin file or the node's own chains exclude a history, or its end before the pin.
    */
-  public Optional<Rejection> findExclusion(History history) {
-    return pins.check(history).or(() -> checkOwn(history));
+  public Optional<Rejection> checkAgainstPinsAndOwnHistory(History history) {
+    return pins.check(history).or(() -> checkAgainstOwnHistory(history));
   }
 
   /**
    * Returns why the pin file excludes an upgrade, unless a trusted one leads to the same genesis.
    */
-  public Optional<Rejection> findRevocation(UpgradeCertificate certificate) {
+  public Optional<Rejection> findConflictWithPins(UpgradeCertificate certificate) {
     GenesisPairId target = UpgradeCertificates.successor(certificate.terms());
     return pins.check(certificate.history())
         .filter(why -> undisputedUpgrades().noneMatch(upgrade -> upgrade.target().equals(target)));
   }
 
-  private Optional<Rejection> checkOwn(History history) {
+  private Optional<Rejection> checkAgainstOwnHistory(History history) {
     return known.own().stream()
         .filter(history::contradicts)
         .findFirst()
@@ -171,12 +171,14 @@ public final class Trust {
   }
 
   private Optional<Rejection> checkSource(Upgrade upgrade) {
-    return findExclusion(upgrade.history())
+    return checkAgainstPinsAndOwnHistory(upgrade.history())
         .or(() -> checkGenesis(upgrade.source().chain(ChainKind.DELTA)));
   }
 
   private Optional<Rejection> checkGenesis(ChainId chain) {
-    return pins.admits(chain) ? checkOwn(History.of(chain)) : pins.check(History.of(chain));
+    return pins.isCompatibleWithPinnedGenesis(chain)
+        ? checkAgainstOwnHistory(History.of(chain))
+        : pins.check(History.of(chain));
   }
 
   /**
@@ -185,14 +187,14 @@ public final class Trust {
   public Trust withOwnHistory(History history) {
     KnownHistories more =
         known.withOwn(pins.check(history).isEmpty() ? history : History.of(history.chain()));
-    if (!pins.admits(history.chain()) || more.equals(known)) {
+    if (!pins.isCompatibleWithPinnedGenesis(history.chain()) || more.equals(known)) {
       return this;
     }
     Trust trust = new Trust(pins, new KnownHistories(more.own(), List.of()), List.of());
     for (Upgrade upgrade : upgrades) {
       trust = trust.with(upgrade);
     }
-    return trust.withShownHistory(known.shown());
+    return trust.withPeerHistory(known.shown());
   }
 
   /** Adds a genesis that this node has accepted for good. */
@@ -205,13 +207,13 @@ public final class Trust {
    * Makes the upgrades that lead to a chain part of the own history, because this node now runs
    * that chain.
    */
-  public Trust withRunningChain(ChainId chain) {
+  public Trust withUpgradesConfirmedUpTo(ChainId chain) {
     return undisputedUpgrades()
         .filter(upgrade -> upgrade.creates(chain))
         .findFirst()
         .map(
             upgrade ->
-                withRunningChain(upgrade.history().chain())
+                withUpgradesConfirmedUpTo(upgrade.history().chain())
                     .withConfirmedUpgrade(upgrade.certificate()))
         .orElse(this);
   }
@@ -226,7 +228,7 @@ public final class Trust {
   }
 
   /** Returns whether this history, or a continuation of it, is part of the node's own. */
-  public boolean isOwn(History history) {
+  public boolean isPartOfOwnHistory(History history) {
     return known.own().stream().anyMatch(history::isPrefixOf);
   }
 
@@ -276,13 +278,13 @@ public final class Trust {
 
   private boolean hasTrustPathTo(ChainId chain) {
     return pins.matchesGeneration(chain)
-        || isOwn(History.of(chain))
+        || isPartOfOwnHistory(History.of(chain))
         || upgrades.stream().anyMatch(upgrade -> upgrade.creates(chain));
   }
 
   /** Returns the number of upgrades that count towards {@link Succession#MAX_UPGRADES}. */
   public long countFollowedUpgrades() {
-    return upgrades.stream().filter(one -> !pins.retires(one.source())).count();
+    return upgrades.stream().filter(one -> !pins.isBeforePinnedGeneration(one.source())).count();
   }
 
   /** Keys from before the pinned generation can only repeat what the own history says. */
@@ -296,9 +298,9 @@ public final class Trust {
         sameGeneration == 1
             || (sameGeneration == 0 && countFollowedUpgrades() < Succession.MAX_UPGRADES);
     return upgrades.stream().noneMatch(upgrade::isSame)
-        && (isOwn(upgrade.history())
+        && (isPartOfOwnHistory(upgrade.history())
             ? sameGeneration == 0
-            : hasRoom && !pins.retires(upgrade.source()));
+            : hasRoom && !pins.isBeforePinnedGeneration(upgrade.source()));
   }
 
   /**
@@ -306,7 +308,8 @@ public final class Trust {
    * once the own history has the split.
    */
   public boolean maySync(ChainId chain) {
-    return !pins.retires(chain) || longestHistory(chain).flatMap(History::split).isPresent();
+    return !pins.isBeforePinnedGeneration(chain)
+        || longestHistory(chain).flatMap(History::split).isPresent();
   }
 
   /** Adds a certificate that {@link #evaluateCertificate} has found new. */
@@ -326,7 +329,7 @@ public final class Trust {
             .toList();
     return new Trust(pins, known, more)
         .withAttestedGenesis(upgrade.source())
-        .withShownHistory(upgrade.history());
+        .withPeerHistory(upgrade.history());
   }
 
   /** Judges certificates in any order, and adds those that are new. */
@@ -343,14 +346,14 @@ public final class Trust {
   }
 
   /** Returns the undisputed certificates, oldest first. Only these may be followed or passed on. */
-  public List<UpgradeCertificate> certificates() {
+  public List<UpgradeCertificate> undisputedCertificates() {
     return undisputedUpgrades().map(Upgrade::certificate).toList();
   }
 
-  /** Returns those {@link #certificates} that the own history does not confirm yet. */
+  /** Returns those {@link #undisputedCertificates} that the own history does not confirm yet. */
   public List<UpgradeCertificate> unconfirmedCertificates() {
     return undisputedUpgrades()
-        .filter(upgrade -> !isOwn(upgrade.history()))
+        .filter(upgrade -> !isPartOfOwnHistory(upgrade.history()))
         .map(Upgrade::certificate)
         .toList();
   }
@@ -360,14 +363,14 @@ public final class Trust {
   }
 
   private Optional<Dispute> findUpgradeDispute(Upgrade upgrade) {
-    return isOwn(upgrade.history()) ? Optional.empty() : findDispute(upgrade.source());
+    return isPartOfOwnHistory(upgrade.history()) ? Optional.empty() : findDispute(upgrade.source());
   }
 
   /**
    * Returns the undisputed upgrades that lead on from the pinned generation. An own genesis counts
    * as pinned.
    */
-  public Succession succession() {
+  public Succession upgradesFromPinnedGeneration() {
     Optional<GenesisPairId> first = pins.genesis().or(() -> known.ownGenesis(pins));
     Succession line =
         new Succession(
@@ -375,7 +378,7 @@ public final class Trust {
             List.of());
     for (Upgrade upgrade : undisputedUpgrades().toList()) {
       if (line.newestPins().matchesGeneration(upgrade.source())
-          && line.newestPins().admits(upgrade.source())) {
+          && line.newestPins().isCompatibleWithPinnedGenesis(upgrade.source())) {
         line = line.withUpgrade(upgrade.certificate());
       }
     }
@@ -386,23 +389,23 @@ public final class Trust {
 
   /** Adds a genesis that 67 % of the pinned governors attest. */
   public Trust withAttestedGenesis(GenesisPairId pair) {
-    return withShownHistory(
+    return withPeerHistory(
         Stream.of(ChainKind.values()).map(pair::chain).map(History::of).toList());
   }
 
   /** Adds a verified history from anybody, unless rule 1 or 2 excludes it. */
-  public Trust withShownHistory(History history) {
+  public Trust withPeerHistory(History history) {
     return !hasTrustPathTo(history.chain())
-            || pins.retires(history.chain())
-            || findExclusion(history).isPresent()
+            || pins.isBeforePinnedGeneration(history.chain())
+            || checkAgainstPinsAndOwnHistory(history).isPresent()
         ? this
-        : new Trust(pins, known.withShown(history), upgrades);
+        : new Trust(pins, known.withPeerHistory(history), upgrades);
   }
 
-  private Trust withShownHistory(List<History> histories) {
+  private Trust withPeerHistory(List<History> histories) {
     Trust trust = this;
     for (History history : histories) {
-      trust = trust.withShownHistory(history);
+      trust = trust.withPeerHistory(history);
     }
     return trust;
   }
@@ -417,7 +420,7 @@ public final class Trust {
         .max(Comparator.comparingInt(History::epoch))
         .filter(one -> hasTrustPathTo(chain) && findDispute(chain).isEmpty())
         // Longer histories have passed rule 1 already, and this runs for every block.
-        .filter(one -> one.epoch() > 0 || findExclusion(one).isEmpty());
+        .filter(one -> one.epoch() > 0 || checkAgainstPinsAndOwnHistory(one).isEmpty());
   }
 
   /** Returns the dispute over a chain, or over an upgrade that leads to it. */
@@ -443,7 +446,9 @@ public final class Trust {
         .filter(
             chain ->
                 undisputedUpgrades()
-                    .filter(upgrade -> isOwn(History.of(upgrade.target().chain(ChainKind.ALPHA))))
+                    .filter(
+                        upgrade ->
+                            isPartOfOwnHistory(History.of(upgrade.target().chain(ChainKind.ALPHA))))
                     .noneMatch(
                         upgrade ->
                             upgrade.source().chain(chain.kind()).equalsIgnoringGenesis(chain)))
@@ -452,7 +457,7 @@ public final class Trust {
   }
 
   /** Returns the two certificates of a dispute between upgrades. A node must stop and keep both. */
-  public Optional<Succession.Contradiction> findContradiction() {
+  public Optional<Succession.Contradiction> findConflictingCertificates() {
     for (int i = 1; i < upgrades.size(); i++) {
       if (upgrades.get(i - 1).history().contradicts(upgrades.get(i).history())) {
         return Optional.of(
@@ -484,14 +489,14 @@ public final class Trust {
    * @param claim the history against which its commit certificate was verified
    */
   public Optional<Rejection> check(History claim, Header header) {
-    History whole = claim.with(header);
-    Trust trust = withShownHistory(whole);
+    History whole = claim.withHeaderIfCommitteeChanges(header);
+    Trust trust = withPeerHistory(whole);
     Optional<History> longest = trust.longestHistory(header.chain()).filter(whole::isPrefixOf);
     if (longest.isEmpty()) {
       return trust
           .findDispute(header.chain())
           .map(Rejection.class::cast)
-          .or(() -> findExclusion(whole))
+          .or(() -> checkAgainstPinsAndOwnHistory(whole))
           .or(() -> Optional.of(GenesisRejections.untrustedChain(header.chain())));
     }
     if (header.epoch() != longest.get().epochAfter(header.height() - 1)) {
@@ -505,7 +510,8 @@ public final class Trust {
                 trust
                     .findTrustedBlockFrom(header.chain(), header.height())
                     .filter(block -> !block.hash().equals(header.hash()))
-                    .map(block -> GenesisRejections.notCheckpoint(header, block)));
+                    .map(
+                        block -> GenesisRejections.precedesOrContradictsCheckpoint(header, block)));
   }
 
   /** A disputed Alpha history proves nothing against a Delta block, or against its sender. */
@@ -524,6 +530,7 @@ public final class Trust {
             alpha ->
                 findDispute(alpha.chain())
                     .map(Rejection.class::cast)
-                    .orElseGet(() -> GenesisRejections.chainsDiffer(delta, anchor)));
+                    .orElseGet(
+                        () -> GenesisRejections.deltaContradictsAlphaHistory(delta, anchor)));
   }
 }

@@ -53,8 +53,8 @@ final class UpgradeCheck {
         .or(this::checkVotes)
         .or(this::checkApproval)
         .or(this::checkActivation)
-        .or(this::checkCommit)
-        .or(this::checkKeys);
+        .or(this::checkChangesAndActivationCommit)
+        .or(this::checkNewCommitteeKeys);
   }
 
   private Optional<Rejection> checkSource() {
@@ -73,12 +73,12 @@ final class UpgradeCheck {
     AttestationTally tally = AttestationTally.of(trusted);
     tally.preverify(certificate.attestations(), verifier);
     for (SignedAttestation one : certificate.attestations()) {
-      AttestationTally.Added added = tally.with(one, verifier);
+      AttestationTally.Added added = tally.verifyAndAdd(one, verifier);
       if (added.rejection().isPresent()) {
         return Optional.of(
             GenesisRejections.certificatePartRefused("attestation", added.rejection().get()));
       }
-      if (!trusted.admits(one.attestation().pair())) {
+      if (!trusted.isCompatibleWithPinnedGenesis(one.attestation().pair())) {
         return checkEqual("source pair", one.attestation().pair(), trusted.genesis().orElseThrow());
       }
       tally = added.tally();
@@ -188,7 +188,7 @@ final class UpgradeCheck {
   }
 
   /** The earlier checks have taken the certificate's last committee on trust. This proves it. */
-  private Optional<Rejection> checkCommit() {
+  private Optional<Rejection> checkChangesAndActivationCommit() {
     return switch (new ChainTrust(chain, certificate.founders(), verifier)
         .verifyChanges(certificate.changes())) {
       case ChainTrust.Followed.Refused(Rejection why) ->
@@ -201,7 +201,7 @@ final class UpgradeCheck {
   }
 
   /** Validates the target committee's keys. This comes last, so that a forgery cannot cause it. */
-  private Optional<Rejection> checkKeys() {
+  private Optional<Rejection> checkNewCommitteeKeys() {
     return ProposalRules.checkKeys(certificate.terms(), certificate.committee())
         .map(why -> GenesisRejections.certificatePartRefused("terms", why));
   }

@@ -86,7 +86,7 @@ public record Approval(List<Rule> rules, SortedSet<PublicKey> yes, SortedSet<Pub
    */
   public static Approval evaluate(Proposal proposal, GovernanceState state, Committee committee) {
     SortedSet<PublicKey> yes = state.yesVoters(proposal.id());
-    return of(proposal.terms(), committee, yes, committedVoters(proposal, state, yes));
+    return of(proposal.terms(), committee, yes, readyYesVotersInNewCommittee(proposal, state, yes));
   }
 
   /**
@@ -146,7 +146,7 @@ public record Approval(List<Rule> rules, SortedSet<PublicKey> yes, SortedSet<Pub
    * committee. If the proposal requires readiness, a voter counts only if it has reported the
    * expected genesis hashes.
    */
-  private static SortedSet<PublicKey> committedVoters(
+  private static SortedSet<PublicKey> readyYesVotersInNewCommittee(
       Proposal proposal, GovernanceState state, SortedSet<PublicKey> yes) {
     SortedSet<PublicKey> committed = new TreeSet<>(yes);
     committed.retainAll(proposal.terms().successor().keys());
@@ -159,7 +159,7 @@ public record Approval(List<Rule> rules, SortedSet<PublicKey> yes, SortedSet<Pub
   static boolean isReady(Proposal proposal, GovernanceState state, PublicKey key) {
     return state
         .readiness(proposal.id(), key)
-        .filter(r -> matches(proposal.terms(), r))
+        .filter(r -> reportsExpectedGenesis(proposal.terms(), r))
         .isPresent();
   }
 
@@ -167,12 +167,13 @@ public record Approval(List<Rule> rules, SortedSet<PublicKey> yes, SortedSet<Pub
    * Returns the Yes voters that computed and reported genesis hashes different from those in the
    * upgrade proposal.
    */
-  public static SortedSet<PublicKey> divergentVoters(Proposal proposal, GovernanceState state) {
+  public static SortedSet<PublicKey> votersReportingOtherGenesis(
+      Proposal proposal, GovernanceState state) {
     SortedSet<PublicKey> divergent = new TreeSet<>();
     for (PublicKey key : state.yesVoters(proposal.id())) {
       state
           .readiness(proposal.id(), key)
-          .filter(attested -> !matches(proposal.terms(), attested))
+          .filter(attested -> !reportsExpectedGenesis(proposal.terms(), attested))
           .ifPresent(attested -> divergent.add(key));
     }
     return divergent;
@@ -182,7 +183,7 @@ public record Approval(List<Rule> rules, SortedSet<PublicKey> yes, SortedSet<Pub
    * Returns whether the genesis hashes that a validator computed and reported are those that the
    * upgrade proposal expects.
    */
-  public static boolean matches(ProposalTerms terms, Readiness attested) {
+  public static boolean reportsExpectedGenesis(ProposalTerms terms, Readiness attested) {
     Hash alpha = terms.alphaExpectedHash();
     return attested.alpha().equals(alpha) && attested.delta().equals(terms.deltaExpectedHash());
   }

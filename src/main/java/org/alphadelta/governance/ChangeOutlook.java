@@ -50,8 +50,8 @@ public record ChangeOutlook(
   }
 
   /**
-   * Returns the outlook of a change that is not on chain yet, and that {@link ChangeRules#check}
-   * accepts.
+   * Returns the outlook of a change that is not on chain yet, and that {@link
+   * ChangeRules#checkApplicable} accepts.
    */
   public static ChangeOutlook of(
       ValidatorChange change, GovernanceState state, Committee committee, Set<PublicKey> seen) {
@@ -73,14 +73,14 @@ public record ChangeOutlook(
         next,
         next.keys().stream().filter(key -> !running.contains(key)).toList(),
         state.changes().openChanges().stream()
-            .filter(other -> !other.change().isRequest() && !id.equals(Optional.of(other.id())))
+            .filter(other -> !other.change().needsNoVotes() && !id.equals(Optional.of(other.id())))
             .map(ChangeProposal::id)
             .toList(),
         state.openProposals().stream().map(Proposal::id).toList());
   }
 
   /** Returns how many members of the new committee the node has seen lately. */
-  public int countSeen() {
+  public int countRecentlySeenMembers() {
     return next.size() - unseen.size();
   }
 
@@ -89,13 +89,13 @@ public record ChangeOutlook(
     return Quorum.agreementNeeded(next.size());
   }
 
-  public boolean hasQuorum() {
-    return countSeen() >= quorumSize();
+  public boolean hasRecentlySeenQuorum() {
+    return countRecentlySeenMembers() >= quorumSize();
   }
 
   /** Returns why the node should not support the change, or empty if it may. */
   public Optional<Rejection> checkQuorumSeen(NetworkId network) {
-    if (hasQuorum()) {
+    if (hasRecentlySeenQuorum()) {
       return Optional.empty();
     }
     return Optional.of(
@@ -106,7 +106,7 @@ public record ChangeOutlook(
                 + " of its "
                 + next.size()
                 + " validators for a block, but this node has seen only "
-                + countSeen()
+                + countRecentlySeenMembers()
                 + " lately, so both chains could stop. Start or connect "
                 + unseen.stream()
                     .map(key -> new Address(network, key).toString())

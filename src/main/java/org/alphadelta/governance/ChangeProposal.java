@@ -90,7 +90,7 @@ public record ChangeProposal(
   }
 
   /** Returns whether this is a change of parameters that has won its vote. */
-  public boolean hasWon() {
+  public boolean hasWonParameterVote() {
     return noticeEndsHeight > 0;
   }
 
@@ -99,8 +99,9 @@ public record ChangeProposal(
    * after a notice period.
    */
   public long expiryHeight() {
-    return hasWon()
-        ? Math.max(votingEndsHeight, LongMath.saturatedAdd(noticeEndsHeight, 3 * rollCallBlocks()))
+    return hasWonParameterVote()
+        ? Math.max(
+            votingEndsHeight, LongMath.saturatedAdd(noticeEndsHeight, 3 * rollCallIntervalBlocks()))
         : votingEndsHeight;
   }
 
@@ -109,7 +110,7 @@ public record ChangeProposal(
    * answer uses a sequence number, which voids the approvals that wait at a remote signer, so calls
    * must be rare.
    */
-  long rollCallBlocks() {
+  long rollCallIntervalBlocks() {
     long notice = change instanceof ValidatorChange.SetParameters set ? set.before().notice() : 0;
     return Math.max(ChangeSchedule.CHALLENGE_BLOCKS, notice / 20);
   }
@@ -130,8 +131,8 @@ public record ChangeProposal(
   }
 
   /** Returns whether the incoming key has yet to show that its node is in sync. */
-  public boolean awaitsConfirmation() {
-    return change.needsConfirmation() && confirmedAtHeight == 0;
+  public boolean awaitsNewcomerSyncProof() {
+    return change.needsNewcomerSyncProof() && confirmedAtHeight == 0;
   }
 
   /**
@@ -139,16 +140,16 @@ public record ChangeProposal(
    * {@code committee} in a roll call.
    */
   public boolean awaitsConfirmationOf(PublicKey key, Committee committee) {
-    return change.newVersion().isPresent()
+    return change.newRulesVersion().isPresent()
         ? committee.contains(key) && !confirmed.contains(key)
-        : awaitsConfirmation() && change.incomingApplication().orElseThrow().key().equals(key);
+        : awaitsNewcomerSyncProof() && change.incomingApplication().orElseThrow().key().equals(key);
   }
 
   /** Returns whether this key is a governor of {@code committee} whose vote can still matter. */
   public boolean awaitsVoteOf(PublicKey key, Committee committee) {
     return status == ChangeStatus.OPEN
-        && !change.isRequest()
-        && !hasWon()
+        && !change.needsNoVotes()
+        && !hasWonParameterVote()
         && committee.role(key).equals(Optional.of(Role.GOVERNOR))
         && findVote(key).isEmpty();
   }
@@ -163,19 +164,19 @@ public record ChangeProposal(
   }
 
   /** Adds a challenge. The one before it stays valid, for a confirmation that is on its way. */
-  ChangeProposal withChallenge(BlockId block) {
+  ChangeProposal withSyncChallenge(BlockId block) {
     List<BlockId> recent =
         challenges.isEmpty() ? List.of(block) : List.of(challenges.getLast(), block);
     return withProgress(votes, recent, confirmedAtHeight, noticeEndsHeight, confirmed);
   }
 
   /** Begins a roll call, in which no earlier answer counts. */
-  ChangeProposal withRollCall(BlockId block) {
+  ChangeProposal withNewReadinessRollCall(BlockId block) {
     return withProgress(votes, List.of(block), confirmedAtHeight, noticeEndsHeight, List.of());
   }
 
   ChangeProposal withConfirmation(PublicKey key, BlockId block, long height) {
-    return change.needsConfirmation()
+    return change.needsNewcomerSyncProof()
         ? withProgress(votes, List.of(block), height, noticeEndsHeight, confirmed)
         : withProgress(
             votes, challenges, confirmedAtHeight, noticeEndsHeight, append(confirmed, key));

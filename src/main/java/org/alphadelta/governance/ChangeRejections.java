@@ -45,7 +45,7 @@ public final class ChangeRejections {
             + open.id()
             + " is still "
             + open.status()
-            + (open.change().isRequest()
+            + (open.change().needsNoVotes()
                 ? ". Wait for it to take effect."
                 : ". Wait for the result, or withdraw it by voting No."));
   }
@@ -117,7 +117,7 @@ public final class ChangeRejections {
             + " members. Remove one first.");
   }
 
-  static Rejection noGovernor() {
+  static Rejection noGovernorLeft() {
     return Rejection.of(
         "no-governor-left",
         "This change would leave no governor. Make another validator a governor first.");
@@ -133,7 +133,7 @@ public final class ChangeRejections {
         "Key " + key.hex() + " has left the committee and can never return. Apply with a new key.");
   }
 
-  static Rejection successorRetired(PublicKey key) {
+  static Rejection retiredKeyInNewCommittee(PublicKey key) {
     return Rejection.of(
         "key-retired",
         "The new committee names key "
@@ -141,7 +141,7 @@ public final class ChangeRejections {
             + ", which has left this chain. Create the genesis again from the current validators, with `adn genesis create --from`.");
   }
 
-  static Rejection otherApplication(PublicKey key) {
+  static Rejection wrongKindOfApplication(PublicKey key) {
     return Rejection.of(
         "other-application",
         "Key "

@@ -58,16 +58,16 @@ public final class ChangeRules {
     ValidatorChanges changes = state.changes();
     ValidatorChange change = asked.mapMemberKey(key -> changes.newestKey(key, context.committee()));
     Optional<Rejection> refused =
-        checkSender(context, state, sender, change)
-            .or(() -> checkTime(context, state))
+        checkSenderEligible(context, state, sender, change)
+            .or(() -> checkNotEarlyOrUpgradeScheduled(context, state))
             .or(
                 () ->
-                    change.isRequest()
-                        ? checkRequest(context, changes, sender, change)
-                        : checkProposal(context, changes, sender))
+                    change.needsNoVotes()
+                        ? checkOwnRotationOrLeave(context, changes, sender, change)
+                        : checkMayProposeNow(context, changes, sender))
             .or(() -> checkParametersCurrent(change, context))
-            .or(() -> check(change, context.committee(), changes))
-            .or(() -> HistoryBudget.check(context, changes, change));
+            .or(() -> checkApplicable(change, context.committee(), changes))
+            .or(() -> HistoryBudget.checkRoomForChange(context, changes, change));
     if (refused.isPresent()) {
       return new Refused(refused.get());
     }
@@ -88,7 +88,7 @@ public final class ChangeRules {
   }
 
   /** Checks that a change can be applied to a committee, whoever asks for it and whenever. */
-  public static Optional<Rejection> check(
+  public static Optional<Rejection> checkApplicable(
       ValidatorChange change, Committee committee, ValidatorChanges changes) {
     if (change instanceof ValidatorChange.SetParameters set) {
       return ParameterBounds.check(set.before(), set.after(), committee.size());
@@ -110,7 +110,7 @@ public final class ChangeRules {
         .or(
             () ->
                 change.applyTo(committee).keys(Role.GOVERNOR).isEmpty()
-                    ? Optional.of(ChangeRejections.noGovernor())
+                    ? Optional.of(ChangeRejections.noGovernorLeft())
                     : Optional.empty());
   }
 
@@ -122,7 +122,7 @@ public final class ChangeRules {
       return new Refused(refused.get());
     }
     ChangeProposal proposal = state.changes().get(id).orElseThrow();
-    if (proposal.change().isRequest()) {
+    if (proposal.change().needsNoVotes()) {
       return new Refused(ChangeRejections.needsNoVotes(id));
     }
     if (ballot == Ballot.NO && voter.equals(proposal.proposer())) {
@@ -141,7 +141,7 @@ public final class ChangeRules {
   private static ChangeProposal startNoticeIfWon(
       ChangeProposal proposal, GovernanceContext context) {
     return proposal.change() instanceof ValidatorChange.SetParameters
-            && !proposal.hasWon()
+            && !proposal.hasWonParameterVote()
             && proposal.count(Ballot.YES) >= ChangeSchedule.votesNeeded(context.committee())
         ? proposal.withNoticeEnd(
             LongMath.saturatedAdd(context.height(), context.parameters().notice()))
@@ -152,7 +152,7 @@ public final class ChangeRules {
    * Records that the incoming key of a change has signed one of its recent {@code challenges}, or
    * that a validator has answered the roll call for a new version of the rules.
    */
-  public static GovernanceOutcome confirm(
+  public static GovernanceOutcome recordSyncConfirmation(
       GovernanceContext context, GovernanceState state, PublicKey sender, Hash id, BlockId block) {
     Optional<Rejection> refused = checkOpen(state, id);
     if (refused.isPresent()) {
@@ -176,7 +176,7 @@ public final class ChangeRules {
         : Optional.empty();
   }
 
-  private static Optional<Rejection> checkSender(
+  private static Optional<Rejection> checkSenderEligible(
       GovernanceContext context, GovernanceState state, PublicKey sender, ValidatorChange change) {
     if (context.chain().kind() != ChainKind.ALPHA) {
       return Optional.of(GovernanceRejections.notAlpha(context.chain().kind()));
@@ -187,20 +187,24 @@ public final class ChangeRules {
     ValidatorChanges changes = state.changes();
     return Stream.concat(
             changes.openChanges().stream(),
-            changes.scheduled().filter(one -> one.change().isRequest()).stream())
+            changes.scheduled().filter(one -> one.change().needsNoVotes()).stream())
         .filter(
-            one -> one.proposer().equals(sender) && one.change().isRequest() == change.isRequest())
+            one ->
+                one.proposer().equals(sender)
+                    && one.change().needsNoVotes() == change.needsNoVotes())
         .findFirst()
         .map(ChangeRejections::alreadyOpen)
-        .or(() -> change.isRequest() ? Optional.empty() : checkGovernor(context, sender));
+        .or(() -> change.needsNoVotes() ? Optional.empty() : checkGovernor(context, sender));
   }
 
   /** Delta's first block must be free to refer to a block of the genesis committee. */
-  private static Optional<Rejection> checkTime(GovernanceContext context, GovernanceState state) {
+  private static Optional<Rejection> checkNotEarlyOrUpgradeScheduled(
+      GovernanceContext context, GovernanceState state) {
     return context.height() <= context.deltaMinAlphaBlocks()
         ? Optional.of(
             GovernanceRejections.tooEarly(context.height(), context.deltaMinAlphaBlocks()))
-        : ChangeSchedule.upgradeHeight(context, state).map(ChangeRejections::upgradeScheduled);
+        : ChangeSchedule.scheduledUpgradeHeight(context, state)
+            .map(ChangeRejections::upgradeScheduled);
   }
 
   private static Optional<Rejection> checkParametersCurrent(
@@ -211,7 +215,7 @@ public final class ChangeRules {
         : Optional.empty();
   }
 
-  private static Optional<Rejection> checkProposal(
+  private static Optional<Rejection> checkMayProposeNow(
       GovernanceContext context, ValidatorChanges changes, PublicKey sender) {
     return checkNoChangeScheduled(context, changes)
         .or(
@@ -222,11 +226,11 @@ public final class ChangeRules {
                         closed ->
                             LongMath.saturatedAdd(closed, context.parameters().resubmissionPause()))
                     .filter(next -> context.height() < next)
-                    .map(next -> GovernanceRejections.pausing(context.height(), next)));
+                    .map(next -> GovernanceRejections.resubmittedTooSoon(context.height(), next)));
   }
 
   /** Rotations are free, and every verifier must follow them. Their rate is therefore limited. */
-  private static Optional<Rejection> checkRequest(
+  private static Optional<Rejection> checkOwnRotationOrLeave(
       GovernanceContext context,
       ValidatorChanges changes,
       PublicKey sender,
@@ -254,7 +258,7 @@ public final class ChangeRules {
 
   private static Optional<ChangeProposal> rotationTo(PublicKey key, ValidatorChanges changes) {
     return changes
-        .findEntryChange(key)
+        .findChangeThatAdded(key)
         .filter(entry -> entry.change() instanceof ValidatorChange.Rotate);
   }
 
@@ -264,9 +268,12 @@ public final class ChangeRules {
       Committee committee,
       ValidatorChanges changes) {
     PublicKey key = application.key();
-    boolean fits = application.rotates().equals(change.member().filter(old -> change.isRequest()));
+    boolean fits =
+        application.rotates().equals(change.member().filter(old -> change.needsNoVotes()));
     return checkNewKey(key, committee, changes)
-        .or(() -> fits ? Optional.empty() : Optional.of(ChangeRejections.otherApplication(key)))
+        .or(
+            () ->
+                fits ? Optional.empty() : Optional.of(ChangeRejections.wrongKindOfApplication(key)))
         .or(() -> application.name().flatMap(name -> checkName(name, change, committee)));
   }
 
@@ -293,7 +300,7 @@ public final class ChangeRules {
       return Optional.of(ChangeRejections.alreadyMember(key));
     }
     // A first key that left before an upgrade would give two members one identity.
-    return changes.findExitChange(key).isPresent()
+    return changes.findChangeThatRemoved(key).isPresent()
             || committee.key(new ValidatorId(key)).isPresent()
         ? Optional.of(ChangeRejections.keyRetired(key))
         : Optional.empty();

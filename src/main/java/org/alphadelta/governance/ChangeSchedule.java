@@ -46,7 +46,10 @@ public final class ChangeSchedule {
 
   private ChangeSchedule() {}
 
-  /** The result of {@link #advance}: the new state, and the committee of the next height. */
+  /**
+   * The result of {@link #decideAndApplyDueChanges}: the new state, and the committee of the next
+   * height.
+   */
   public record Advanced(GovernanceState state, Committee next) {}
 
   /**
@@ -54,7 +57,8 @@ public final class ChangeSchedule {
    *
    * @param previous the hash of the block before that height
    */
-  public static Advanced advance(GovernanceContext context, Hash previous, GovernanceState state) {
+  public static Advanced decideAndApplyDueChanges(
+      GovernanceContext context, Hash previous, GovernanceState state) {
     Committee committee = context.committee();
     if (state.approvedProposal().isPresent()) {
       return new Advanced(lapseMatching(state, context.height(), proposal -> true), committee);
@@ -62,21 +66,23 @@ public final class ChangeSchedule {
     Optional<ChangeProposal> scheduled = state.changes().scheduled();
     if (scheduled.isPresent()) {
       return scheduled.get().effectiveHeight().orElseThrow() == context.height() + 1
-          ? takeEffect(context, state, scheduled.get())
+          ? applyScheduledChange(context, state, scheduled.get())
           : new Advanced(state, committee);
     }
     List<ChangeProposal> open = state.changes().openChanges();
     Optional<ChangeProposal> voted =
         open.stream()
             .filter(proposal -> hasPassed(proposal, context, state))
-            .min(Comparator.comparing(ChangeProposal::hasWon)); // the oldest, but parameters last
+            .min(
+                Comparator.comparing(
+                    ChangeProposal::hasWonParameterVote)); // the oldest, but parameters last
     if (voted.isPresent()) {
-      return new Advanced(approve(state, voted.get(), context.height()), committee);
+      return new Advanced(scheduleAndLapseOthers(state, voted.get(), context.height()), committee);
     }
-    GovernanceState reviewed = closeOrChallengeProposals(context, previous, state);
+    GovernanceState reviewed = closeFailedAndRenewChallenges(context, previous, state);
     return new Advanced(
-        findDueRequest(context, reviewed)
-            .map(request -> approve(reviewed, request, context.height()))
+        findDueRotationOrLeave(context, reviewed)
+            .map(request -> scheduleAndLapseOthers(reviewed, request, context.height()))
             .orElse(reviewed),
         committee);
   }
@@ -88,7 +94,7 @@ public final class ChangeSchedule {
   /**
    * Returns how many validators must confirm a new version of the rules: five sixths, rounded up.
    */
-  public static int confirmationsNeeded(Committee committee) {
+  public static int confirmationsNeededForNewRules(Committee committee) {
     return Math.ceilDiv(5 * committee.size(), 6);
   }
 
@@ -103,7 +109,7 @@ public final class ChangeSchedule {
   }
 
   /** Returns the activation height of an upgrade that was certain before this block. */
-  static Optional<Long> upgradeHeight(GovernanceContext context, GovernanceState state) {
+  static Optional<Long> scheduledUpgradeHeight(GovernanceContext context, GovernanceState state) {
     return ScheduledActivation.of(
         state, context.parameters(), context.committee(), context.height() - 1);
   }
@@ -111,34 +117,35 @@ public final class ChangeSchedule {
   private static boolean hasPassed(
       ChangeProposal proposal, GovernanceContext context, GovernanceState state) {
     return proposal.count(Ballot.YES) >= votesNeeded(context.committee())
-        && !proposal.awaitsConfirmation()
+        && !proposal.awaitsNewcomerSyncProof()
         && context.height() > proposal.noticeEndsHeight()
-        && (proposal.change().newVersion().isEmpty() || isConfirmed(proposal, context.committee()))
-        && upgradeHeight(context, state).isEmpty();
+        && (proposal.change().newRulesVersion().isEmpty()
+            || haveEnoughConfirmedNewRules(proposal, context.committee()))
+        && scheduledUpgradeHeight(context, state).isEmpty();
   }
 
-  private static boolean isConfirmed(ChangeProposal proposal, Committee committee) {
-    return proposal.confirmed().size() >= confirmationsNeeded(committee)
+  private static boolean haveEnoughConfirmedNewRules(ChangeProposal proposal, Committee committee) {
+    return proposal.confirmed().size() >= confirmationsNeededForNewRules(committee)
         && proposal.challenges().getLast().height() >= proposal.noticeEndsHeight();
   }
 
   /** Returns whether validators are asked to sign the block at {@code last} for a new version. */
   private static boolean isRollCallDue(ChangeProposal proposal, long last) {
     long sinceNotice = last - proposal.noticeEndsHeight();
-    return proposal.change().newVersion().isPresent()
+    return proposal.change().newRulesVersion().isPresent()
         && (last == proposal.createdAtHeight()
-            || (proposal.hasWon()
+            || (proposal.hasWonParameterVote()
                 && sinceNotice >= 0
-                && sinceNotice % proposal.rollCallBlocks() == 0));
+                && sinceNotice % proposal.rollCallIntervalBlocks() == 0));
   }
 
   /** Closes the proposals that can no longer pass, and renews the challenges of the others. */
-  private static GovernanceState closeOrChallengeProposals(
+  private static GovernanceState closeFailedAndRenewChallenges(
       GovernanceContext context, Hash previous, GovernanceState state) {
     GovernanceState after = state;
     long height = context.height();
     for (ChangeProposal proposal : state.changes().openChanges()) {
-      if (proposal.change().isRequest()) {
+      if (proposal.change().needsNoVotes()) {
         continue;
       }
       long possible = context.committee().keys(Role.GOVERNOR).size() - proposal.count(Ballot.NO);
@@ -146,24 +153,24 @@ public final class ChangeSchedule {
         after = after.with(proposal.withClosure(ChangeStatus.REJECTED, height));
       } else if (height > proposal.expiryHeight()) {
         after = after.with(proposal.withClosure(ChangeStatus.EXPIRED, height));
-      } else if (proposal.awaitsConfirmation()
+      } else if (proposal.awaitsNewcomerSyncProof()
           && (height - 1 - proposal.createdAtHeight()) % CHALLENGE_BLOCKS == 0) {
-        after = after.with(proposal.withChallenge(new BlockId(height - 1, previous)));
+        after = after.with(proposal.withSyncChallenge(new BlockId(height - 1, previous)));
       } else if (isRollCallDue(proposal, height - 1)) {
-        after = after.with(proposal.withRollCall(new BlockId(height - 1, previous)));
+        after = after.with(proposal.withNewReadinessRollCall(new BlockId(height - 1, previous)));
       }
     }
     return after;
   }
 
   /** Returns the oldest request, if it need not wait any longer. */
-  private static Optional<ChangeProposal> findDueRequest(
+  private static Optional<ChangeProposal> findDueRotationOrLeave(
       GovernanceContext context, GovernanceState state) {
     ValidatorChanges changes = state.changes();
     long height = context.height();
     long last = changes.lastEffectiveHeight();
     Optional<ChangeProposal> oldest =
-        changes.openChanges().stream().filter(one -> one.change().isRequest()).findFirst();
+        changes.openChanges().stream().filter(one -> one.change().needsNoVotes()).findFirst();
     if (oldest.isEmpty() || (last > 0 && height < last + GAP_BLOCKS)) {
       return Optional.empty();
     }
@@ -177,22 +184,22 @@ public final class ChangeSchedule {
     }
     boolean voting =
         !upgrades.isEmpty()
-            || changes.openChanges().stream().anyMatch(one -> !one.change().isRequest());
+            || changes.openChanges().stream().anyMatch(one -> !one.change().needsNoVotes());
     long patienceEnds = maxDeferralHeight(oldest.get(), changes, context.parameters());
     boolean inNotice =
         changes.openChanges().stream()
-            .anyMatch(one -> one.hasWon() && one.createdAtHeight() <= patienceEnds);
+            .anyMatch(one -> one.hasWonParameterVote() && one.createdAtHeight() <= patienceEnds);
     return oldest.filter(request -> !inNotice && (!voting || height > patienceEnds));
   }
 
-  private static GovernanceState approve(
+  private static GovernanceState scheduleAndLapseOthers(
       GovernanceState state, ChangeProposal approved, long height) {
     GovernanceState scheduled = state.with(approved.withClosure(ChangeStatus.SCHEDULED, height));
     return Governance.lapseOpenProposals(
-        lapseMatching(scheduled, height, other -> !other.change().isRequest()), height);
+        lapseMatching(scheduled, height, other -> !other.change().needsNoVotes()), height);
   }
 
-  private static Advanced takeEffect(
+  private static Advanced applyScheduledChange(
       GovernanceContext context, GovernanceState state, ChangeProposal scheduled) {
     Committee next = scheduled.change().applyTo(context.committee());
     GovernanceState after =
@@ -201,7 +208,8 @@ public final class ChangeSchedule {
         lapseMatching(
             after,
             context.height(),
-            request -> ChangeRules.check(request.change(), next, after.changes()).isPresent()),
+            request ->
+                ChangeRules.checkApplicable(request.change(), next, after.changes()).isPresent()),
         next);
   }
 

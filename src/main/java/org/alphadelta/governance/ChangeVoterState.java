@@ -69,8 +69,8 @@ public record ChangeVoterState(
           new ChangeVoterState(
               increment(recorded, step.id()),
               followed,
-              requests.stream().filter(own -> !fulfils(step, own)).toList(),
-              findPendingBallot(step.id()).filter(own -> fulfils(step, own)).isPresent()
+              requests.stream().filter(own -> !showsInclusionOf(step, own)).toList(),
+              findPendingBallot(step.id()).filter(own -> showsInclusionOf(step, own)).isPresent()
                   ? ballots.minus(step.id())
                   : ballots);
     };
@@ -81,7 +81,7 @@ public record ChangeVoterState(
    *
    * @param handled an earlier state of the chain, all of whose steps are in the journal
    */
-  public List<Step> newSteps(
+  public List<Step> unjournaledSteps(
       Hash chain, ValidatorChanges now, ValidatorChanges handled, CommitteeHistory committees) {
     return now.changedSince(handled).stream()
         .flatMap(
@@ -94,7 +94,7 @@ public record ChangeVoterState(
   }
 
   /** Returns the closing blocks that Delta has made for {@code changes} and the journal lacks. */
-  public List<DeltaFollowed> newClosings(
+  public List<DeltaFollowed> unjournaledDeltaCommitteeChanges(
       Hash chain, ValidatorChanges changes, CommitteeHistory delta) {
     int known = followed.getOrDefault(chain, 0);
     if (known >= Math.min(changes.effective().size(), delta.successors().size())) {
@@ -112,7 +112,7 @@ public record ChangeVoterState(
   /**
    * Returns why this validator must not send a new proposal or request now, if there is a reason.
    */
-  public Optional<Rejection> check(
+  public Optional<Rejection> checkMaySend(
       ChangeRequested asked, GovernanceContext next, GovernanceState state) {
     return findRejection(asked, next, state)
         .or(
@@ -120,7 +120,7 @@ public record ChangeVoterState(
                 requests.stream()
                     .filter(
                         own ->
-                            isSameSlot(own, asked.chain(), asked.change())
+                            isSameChainAndCategory(own, asked.chain(), asked.change())
                                 && !own.change().equals(asked.change()))
                     .findFirst()
                     .map(own -> stillSending("an earlier change (" + own.change().kind() + ")")));
@@ -129,7 +129,8 @@ public record ChangeVoterState(
   /**
    * Returns why this validator must not send a new vote now. Only a withdrawal may follow a vote.
    */
-  public Optional<Rejection> check(BallotCast vote, GovernanceContext next, GovernanceState state) {
+  public Optional<Rejection> checkMaySend(
+      BallotCast vote, GovernanceContext next, GovernanceState state) {
     boolean withdraws =
         vote.ballot() == Ballot.NO
             && state
@@ -215,22 +216,23 @@ public record ChangeVoterState(
         "This validator is still sending " + what + ". Wait until a block includes it.");
   }
 
-  private static boolean fulfils(Step step, ChangeRequested own) {
+  private static boolean showsInclusionOf(Step step, ChangeRequested own) {
     return step instanceof ChangeProposed e
-        && isSameSlot(own, e.chain(), e.change())
+        && isSameChainAndCategory(own, e.chain(), e.change())
         && e.proposer().equals(own.sender())
         && e.height() > own.height();
   }
 
-  private static boolean fulfils(Step step, BallotCast own) {
+  private static boolean showsInclusionOf(Step step, BallotCast own) {
     return step instanceof BallotCounted e
         && e.voter().equals(own.voter())
         && e.ballot() == own.ballot();
   }
 
   /** The chain allows a validator one open proposal and one open request. */
-  private static boolean isSameSlot(ChangeRequested own, Hash chain, ValidatorChange change) {
-    return own.chain().equals(chain) && own.change().isRequest() == change.isRequest();
+  private static boolean isSameChainAndCategory(
+      ChangeRequested own, Hash chain, ValidatorChange change) {
+    return own.chain().equals(chain) && own.change().needsNoVotes() == change.needsNoVotes();
   }
 
   private Optional<BallotCast> findPendingBallot(Hash change) {
@@ -238,7 +240,7 @@ public record ChangeVoterState(
   }
 
   private List<ChangeRequested> requestsWithout(Hash chain, ValidatorChange change) {
-    return requests.stream().filter(own -> !isSameSlot(own, chain, change)).toList();
+    return requests.stream().filter(own -> !isSameChainAndCategory(own, chain, change)).toList();
   }
 
   private ChangeVoterState with(

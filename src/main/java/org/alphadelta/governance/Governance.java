@@ -37,8 +37,8 @@ public final class Governance {
   private Governance() {}
 
   /**
-   * The result of {@link #closeDueProposals}: the new state, and the id of the approved proposal,
-   * if any.
+   * The result of {@link #approveOrRejectDueProposals}: the new state, and the id of the approved
+   * proposal, if any.
    */
   public record Closed(GovernanceState state, Optional<Hash> approved) {}
 
@@ -49,7 +49,8 @@ public final class Governance {
       PublicKey proposer,
       long sequence,
       ProposalTerms terms) {
-    GovernanceOutcome outcome = submitWithValidTerms(context, state, proposer, sequence, terms);
+    GovernanceOutcome outcome =
+        submitWithoutCheckingTerms(context, state, proposer, sequence, terms);
     return outcome instanceof Refused
         ? outcome
         : ProposalRules.checkTerms(terms, context.chain(), context.committee())
@@ -62,7 +63,7 @@ public final class Governance {
    * Submits a proposal without the expensive {@link ProposalRules#checkTerms}. The result of that
    * check changes only with the committee, so the mempool runs it once, after the signature check.
    */
-  public static GovernanceOutcome submitWithValidTerms(
+  public static GovernanceOutcome submitWithoutCheckingTerms(
       GovernanceContext context,
       GovernanceState state,
       PublicKey proposer,
@@ -72,7 +73,7 @@ public final class Governance {
     Optional<Rejection> refused =
         checkProposer(context, state, proposer)
             .or(() -> ChangeRules.checkNoChangeScheduled(context, state.changes()))
-            .or(() -> checkNoneRetired(state, terms))
+            .or(() -> checkNoRetiredKeys(state, terms))
             .or(() -> checkIdFree(state, id))
             .or(
                 () ->
@@ -110,7 +111,7 @@ public final class Governance {
       Hash id,
       Ballot ballot,
       Hash transaction) {
-    Optional<Rejection> refused = checkOpen(context, state, voter, id);
+    Optional<Rejection> refused = checkMemberAndProposalOpen(context, state, voter, id);
     if (refused.isPresent()) {
       return new Refused(refused.get());
     }
@@ -160,13 +161,13 @@ public final class Governance {
       Hash id,
       Hash alpha,
       Hash delta) {
-    Optional<Rejection> refused = checkOpen(context, state, voter, id);
+    Optional<Rejection> refused = checkMemberAndProposalOpen(context, state, voter, id);
     if (refused.isPresent()) {
       return new Refused(refused.get());
     }
     long freeze = state.proposal(id).orElseThrow().freezeHeight(context.parameters());
     if (context.height() > freeze) {
-      return new Refused(GovernanceRejections.frozen(context.height(), freeze));
+      return new Refused(GovernanceRejections.readinessDeadlinePassed(context.height(), freeze));
     }
     if (state.vote(id, voter).filter(v -> v.ballot() == Ballot.YES).isEmpty()) {
       return new Refused(GovernanceRejections.readinessWithoutYes(voter));
@@ -182,7 +183,7 @@ public final class Governance {
   /** Withdraws a proposal. Only its proposer may do so, and only until voting ends. */
   public static GovernanceOutcome withdraw(
       GovernanceContext context, GovernanceState state, PublicKey sender, Hash id) {
-    Optional<Rejection> refused = checkOpen(context, state, sender, id);
+    Optional<Rejection> refused = checkMemberAndProposalOpen(context, state, sender, id);
     if (refused.isPresent()) {
       return new Refused(refused.get());
     }
@@ -202,7 +203,8 @@ public final class Governance {
    * This runs before the block's transactions. Proposals are evaluated oldest first, then by id.
    * Once one is approved, all other open proposals are closed as lapsed.
    */
-  public static Closed closeDueProposals(GovernanceContext context, GovernanceState state) {
+  public static Closed approveOrRejectDueProposals(
+      GovernanceContext context, GovernanceState state) {
     List<Proposal> due =
         state.openProposals().stream()
             .filter(p -> p.terms().activationHeight() == context.height())
@@ -249,7 +251,7 @@ public final class Governance {
     }
     Optional<Proposal> open = state.openProposalOf(proposer);
     if (open.isPresent()) {
-      return Optional.of(GovernanceRejections.openProposal(proposer, open.get().id()));
+      return Optional.of(GovernanceRejections.proposerHasOpenProposal(proposer, open.get().id()));
     }
     long pause = context.parameters().resubmissionPause();
     return state
@@ -257,23 +259,24 @@ public final class Governance {
         .filter(closed -> context.height() - closed < pause)
         .map(
             closed ->
-                GovernanceRejections.pausing(
+                GovernanceRejections.resubmittedTooSoon(
                     context.height(), closed + Math.min(pause, Long.MAX_VALUE - closed)));
   }
 
   /** A key that has left may be stolen, so an outdated list of members must not bring it back. */
-  private static Optional<Rejection> checkNoneRetired(GovernanceState state, ProposalTerms terms) {
+  private static Optional<Rejection> checkNoRetiredKeys(
+      GovernanceState state, ProposalTerms terms) {
     return terms.successor().keys().stream()
-        .filter(key -> state.changes().findExitChange(key).isPresent())
+        .filter(key -> state.changes().findChangeThatRemoved(key).isPresent())
         .findFirst()
-        .map(ChangeRejections::successorRetired);
+        .map(ChangeRejections::retiredKeyInNewCommittee);
   }
 
   private static Optional<Rejection> checkIdFree(GovernanceState state, Hash id) {
     return state.proposal(id).map(p -> GovernanceRejections.proposalExists(id, p.status()));
   }
 
-  private static Optional<Rejection> checkOpen(
+  private static Optional<Rejection> checkMemberAndProposalOpen(
       GovernanceContext context, GovernanceState state, PublicKey sender, Hash id) {
     if (context.chain().kind() != ChainKind.ALPHA) {
       return Optional.of(GovernanceRejections.notAlpha(context.chain().kind()));

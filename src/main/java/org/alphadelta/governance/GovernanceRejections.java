@@ -139,7 +139,7 @@ public final class GovernanceRejections {
     return Rejection.of("header-differs", kind + " " + field + " " + value, wanted);
   }
 
-  static Rejection noGovernorRequired(int minimum) {
+  static Rejection governorMinimumBelowOne(int minimum) {
     return Rejection.of("no-governor-required", "min_governor_validators " + minimum, "at least 1");
   }
 
@@ -177,7 +177,7 @@ public final class GovernanceRejections {
         "Proposal " + id + " has already been submitted; its status is " + status + ".");
   }
 
-  static Rejection openProposal(PublicKey proposer, Hash open) {
+  static Rejection proposerHasOpenProposal(PublicKey proposer, Hash open) {
     return Rejection.of(
         OPEN_PROPOSAL,
         lenientFormat(
@@ -186,7 +186,7 @@ public final class GovernanceRejections {
   }
 
   /** Rejects a proposal that comes too soon after the proposer's previous proposal closed. */
-  static Rejection pausing(long height, long notBefore) {
+  static Rejection resubmittedTooSoon(long height, long notBefore) {
     return Rejection.of(
         PAUSING,
         lenientFormat(
@@ -216,7 +216,7 @@ public final class GovernanceRejections {
    * Refuses another vote after a Yes that a remote signer has not dismissed. {@code why} is a
    * sentence.
    */
-  public static Rejection yesStands(String why) {
+  public static Rejection yesCannotBeRevoked(String why) {
     return Rejection.of(YES_IS_FINAL, "This validator has already decided to vote yes. " + why);
   }
 
@@ -249,7 +249,7 @@ public final class GovernanceRejections {
         "Validator " + key.brief() + " must vote yes before it can attest readiness.");
   }
 
-  static Rejection frozen(long height, long freeze) {
+  static Rejection readinessDeadlinePassed(long height, long freeze) {
     return Rejection.of(
         FROZEN,
         lenientFormat(
@@ -268,7 +268,7 @@ public final class GovernanceRejections {
 
   // Reasons why this node refuses to sign a transaction that the chain would accept.
 
-  static Rejection parametersNotPinned(ChainKind kind, Cid cid) {
+  static Rejection parameterFileMissing(ChainKind kind, Cid cid) {
     return Rejection.of(
         PARAMETERS_NOT_PINNED,
         lenientFormat(
@@ -301,7 +301,7 @@ public final class GovernanceRejections {
   }
 
   /** Returns the refusal of a Yes on a proposal whose files can never yield a genesis. */
-  public static Rejection unusable(String why) {
+  public static Rejection proposalYieldsNoGenesis(String why) {
     return Rejection.of(
         UNUSABLE,
         "No genesis can be built from the proposal. " + why + ". Its proposer should withdraw it.");
@@ -325,7 +325,7 @@ public final class GovernanceRejections {
    * Rejects a repeated request to report readiness. This validator has already recorded the first
    * request in its journal and sent the transaction.
    */
-  static Rejection alreadyDecided(Hash proposal) {
+  static Rejection readinessAlreadySent(Hash proposal) {
     return Rejection.of(
         ALREADY_DECIDED,
         lenientFormat(

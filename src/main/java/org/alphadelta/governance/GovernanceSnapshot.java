@@ -39,7 +39,7 @@ public record GovernanceSnapshot(
   }
 
   /** Returns Alpha's genesis hash. */
-  public Hash chain() {
+  public Hash alphaGenesisHash() {
     return pair.alpha();
   }
 

@@ -135,7 +135,7 @@ public final class GovernanceState {
    */
   public Optional<Long> lastClosingHeightOf(PublicKey proposer) {
     return changes
-        .keysUpTo(proposer)
+        .keyAndItsPredecessors(proposer)
         .flatMap(key -> Stream.ofNullable(index.lastClosed().get(key)))
         .findFirst();
   }
@@ -246,7 +246,7 @@ public final class GovernanceState {
    * Returns this state with nothing left of a proposal but its closing height. Only a node's own
    * record of the chain ({@link GovernorState}) forgets proposals.
    */
-  GovernanceState withOnlyClosingHeight(Hash proposal, long height) {
+  GovernanceState withProposalPruned(Hash proposal, long height) {
     return new GovernanceState(
         new Upgrades(
             proposals.minus(proposal),

@@ -70,7 +70,7 @@ public final class GovernorState {
     return chains.getOrDefault(chain, GovernanceState.EMPTY);
   }
 
-  public SortedMap<Cid, Long> pinnedFiles() {
+  public SortedMap<Cid, Long> storedParameterFiles() {
     return pinned;
   }
 
@@ -108,10 +108,10 @@ public final class GovernorState {
       case GovernorCommand.Observe observe ->
           new Decided(GovernanceDiff.eventsSince(journaledState(observe.chain()), observe));
       case GovernorCommand.CastVote vote -> castVote(vote);
-      case GovernorCommand.DismissYes dismiss -> dismissYes(dismiss);
+      case GovernorCommand.DismissYes dismiss -> dropYesRefusedBySigner(dismiss);
       case GovernorCommand.AttestReadiness attest -> attestReadiness(attest);
-      case GovernorCommand.PinParameters pin -> pinParameters(pin);
-      case GovernorCommand.RecordRebuild rebuild -> recordRebuild(rebuild);
+      case GovernorCommand.PinParameters pin -> recordParameterFileStored(pin);
+      case GovernorCommand.RecordRebuild rebuild -> recordRebuiltGenesisHashes(rebuild);
     };
   }
 
@@ -193,7 +193,8 @@ public final class GovernorState {
    * genesis blocks, and the deadline for reports has not passed. Proposals that it has already
    * reported on are left out.
    */
-  public List<Hash> readinessDue(GovernanceState state, PublicKey self, long height, long freeze) {
+  public List<Hash> proposalsNeedingReadinessReport(
+      GovernanceState state, PublicKey self, long height, long freeze) {
     return state.openProposals().stream()
         .map(Proposal::id)
         .filter(rebuilt::containsKey)
@@ -219,7 +220,7 @@ public final class GovernorState {
     Hash chain = c.context().chain().genesis();
     List<GovernorEvent> events = new ArrayList<>();
     if (c.ballot() == Ballot.YES) {
-      Optional<GovernorDecision> unprepared = checkPrepared(c);
+      Optional<GovernorDecision> unprepared = checkReadyToVoteYes(c);
       if (unprepared.isPresent()) {
         return unprepared.get();
       }
@@ -235,12 +236,12 @@ public final class GovernorState {
     return new Decided(events);
   }
 
-  private GovernorDecision dismissYes(GovernorCommand.DismissYes c) {
+  private GovernorDecision dropYesRefusedBySigner(GovernorCommand.DismissYes c) {
     if (journaledState(c.chain())
         .vote(c.proposal(), c.self())
         .filter(counted -> counted.ballot() == Ballot.YES)
         .isPresent()) {
-      return new Refused(GovernanceRejections.yesStands("A block holds it."));
+      return new Refused(GovernanceRejections.yesCannotBeRevoked("A block holds it."));
     }
     return ownVote(c.proposal()).filter(own -> own.ballot() == Ballot.YES).isPresent()
         ? decisionOf(new YesDismissed(c.chain(), c.proposal()))
@@ -249,7 +250,7 @@ public final class GovernorState {
 
   private GovernorDecision attestReadiness(GovernorCommand.AttestReadiness c) {
     if (attested.containsKey(c.proposal())) {
-      return new Refused(GovernanceRejections.alreadyDecided(c.proposal()));
+      return new Refused(GovernanceRejections.readinessAlreadySent(c.proposal()));
     }
     GenesisRebuilt own = rebuilt.get(c.proposal());
     if (own == null) {
@@ -267,13 +268,13 @@ public final class GovernorState {
     };
   }
 
-  private GovernorDecision pinParameters(GovernorCommand.PinParameters c) {
+  private GovernorDecision recordParameterFileStored(GovernorCommand.PinParameters c) {
     return pinned.containsKey(c.cid())
         ? new Decided(List.of())
         : decisionOf(new ParametersPinned(c.chain(), c.cid(), c.size()));
   }
 
-  private GovernorDecision recordRebuild(GovernorCommand.RecordRebuild c) {
+  private GovernorDecision recordRebuiltGenesisHashes(GovernorCommand.RecordRebuild c) {
     Optional<Proposal> proposal = journaledState(c.chain()).proposal(c.proposal());
     if (proposal.isEmpty()) {
       return new Refused(GovernanceRejections.unknownProposal(c.proposal()));
@@ -290,7 +291,7 @@ public final class GovernorState {
   /**
    * Returns why a Yes must wait or is refused. A known obstacle is named in place of its effect.
    */
-  private Optional<GovernorDecision> checkPrepared(GovernorCommand.CastVote c) {
+  private Optional<GovernorDecision> checkReadyToVoteYes(GovernorCommand.CastVote c) {
     ProposalTerms terms = c.state().proposal(c.proposal()).orElseThrow().terms();
     Optional<GovernorDecision> obstructed =
         c.obstacle()
@@ -299,7 +300,8 @@ public final class GovernorState {
       Cid file = kind == ChainKind.ALPHA ? terms.alphaParams() : terms.deltaParams();
       if (!pinned.containsKey(file)) {
         return Optional.of(
-            obstructed.orElse(new Postponed(GovernanceRejections.parametersNotPinned(kind, file))));
+            obstructed.orElse(
+                new Postponed(GovernanceRejections.parameterFileMissing(kind, file))));
       }
     }
     if (c.rebuilt().isEmpty() || !rebuilt.containsKey(c.proposal())) {
@@ -342,7 +344,7 @@ public final class GovernorState {
     GovernanceState state = journaledState(chain);
     return status == ProposalStatus.APPROVED
         ? state.proposal(id).map(p -> state.withClosure(p, status, height)).orElse(state)
-        : state.withOnlyClosingHeight(id, height);
+        : state.withProposalPruned(id, height);
   }
 
   /** Returns this state without the facts that only a closed, unapproved proposal needed. */

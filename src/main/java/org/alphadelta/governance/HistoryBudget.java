@@ -33,23 +33,25 @@ public final class HistoryBudget {
   private HistoryBudget() {}
 
   /** Returns about how many changes a chain allows before it refuses rotations and departures. */
-  public static long estimateMaxRequests(NetworkId network, int members) {
-    return (Progression.isFinal(network) ? MAX_MAINNET_CHANGES : MAX_BYTES / proofBytes(members))
+  public static long estimateMaxRotationsAndLeaves(NetworkId network, int members) {
+    return (Progression.isNeverUpgraded(network)
+            ? MAX_MAINNET_CHANGES
+            : MAX_BYTES / maxChangeProofBytes(members))
         / 2;
   }
 
   /** Returns how many bytes of proofs a node with this heap verifies when it joins. */
-  public static long maxVerifiedBytes(long heapBytes) {
+  public static long maxProofBytesForHeap(long heapBytes) {
     return Math.max(MAX_BYTES, heapBytes / 16);
   }
 
   /** Returns an upper bound, in bytes, for the proof of one change of a committee of this size. */
-  public static long proofBytes(int members) {
+  public static long maxChangeProofBytes(int members) {
     return HEADER_BYTES + (long) MEMBER_BYTES * members;
   }
 
   /** Checks that a change fits, together with all changes that may take effect before it. */
-  static Optional<Rejection> check(
+  static Optional<Rejection> checkRoomForChange(
       GovernanceContext context, ValidatorChanges changes, ValidatorChange change) {
 
     // Voted parameters are in every later proof, and take less room than one more member.
@@ -57,10 +59,11 @@ public final class HistoryBudget {
         context.committee().size() + (context.committee().parameters().isPresent() ? 1 : 0);
     // Besides the requests, there is this change, and one that is scheduled or wins its vote.
     long waiting =
-        2 + changes.openChanges().stream().filter(one -> one.change().isRequest()).count();
-    if (Progression.isFinal(context.chain().network())) {
+        2 + changes.openChanges().stream().filter(one -> one.change().needsNoVotes()).count();
+    if (Progression.isNeverUpgraded(context.chain().network())) {
       int made = changes.effective().size();
-      return made + waiting <= (change.isRequest() ? MAX_MAINNET_CHANGES / 2 : MAX_MAINNET_CHANGES)
+      return made + waiting
+              <= (change.needsNoVotes() ? MAX_MAINNET_CHANGES / 2 : MAX_MAINNET_CHANGES)
           ? Optional.empty()
           : Optional.of(
               Rejection.of(
@@ -69,14 +72,14 @@ public final class HistoryBudget {
                       + made
                       + " validator changes, and has no room for this kind of change."));
     }
-    long bytes = waiting * proofBytes(members + 1);
+    long bytes = waiting * maxChangeProofBytes(members + 1);
     for (ChangeProposal past : List.copyOf(changes.effective().values()).reversed()) {
       if (past.effectiveHeight().orElseThrow() <= context.height()) {
         members -= committeeGrowth(past.change());
       }
-      bytes += proofBytes(members);
+      bytes += maxChangeProofBytes(members);
     }
-    return bytes <= (change.isRequest() ? MAX_BYTES / 2 : MAX_BYTES)
+    return bytes <= (change.needsNoVotes() ? MAX_BYTES / 2 : MAX_BYTES)
         ? Optional.empty()
         : Optional.of(historyFullRejection(changes.effective().size(), change));
   }
@@ -99,7 +102,7 @@ public final class HistoryBudget {
         "This chain has had "
             + count
             + " validator changes, and an upgrade certificate must have room for all of them. "
-            + (change.isRequest()
+            + (change.needsNoVotes()
                 ? "Ask the governors to propose this change, or to upgrade the network."
                 : "Make this change in a network upgrade, which starts a new history."));
   }

@@ -76,7 +76,7 @@ public final class ParameterBounds {
             checkRange(
                 "minimum block interval",
                 " % of the block interval",
-                ParameterBounds::intervalPercent,
+                ParameterBounds::minIntervalAsPercentOfInterval,
                 MIN_INTERVAL_PERCENT,
                 100),
             checkPeriod("voting period", ChainParameters::votingPeriod),
@@ -96,14 +96,14 @@ public final class ParameterBounds {
         .findFirst();
   }
 
-  private static long intervalPercent(ChainParameters one) {
+  private static long minIntervalAsPercentOfInterval(ChainParameters one) {
     return LongMath.saturatedMultiply(100, one.minBlockIntervalMillis())
         / one.blockIntervalMillis();
   }
 
   /** Traffic shortens the periods of a chain with a low minimum interval, so a vote must not. */
   private Optional<Rejection> checkPeriod(String name, ToLongFunction<ChainParameters> blocks) {
-    boolean isPaced = intervalPercent(after) >= MIN_INTERVAL_PERCENT;
+    boolean isPaced = minIntervalAsPercentOfInterval(after) >= MIN_INTERVAL_PERCENT;
     return checkRange(
             name,
             " blocks",

@@ -12,16 +12,18 @@ import org.alphadelta.core.chain.NetworkId;
 public final class Progression {
   private Progression() {}
 
-  public static boolean allows(
+  public static boolean allowsUpgrade(
       NetworkId source, int generation, NetworkId target, int targetGeneration) {
     if (target.number() < source.number()) {
       return targetGeneration == 0;
     }
-    return target == source && !isFinal(source) && (long) targetGeneration == generation + 1L;
+    return target == source
+        && !isNeverUpgraded(source)
+        && (long) targetGeneration == generation + 1L;
   }
 
   /** Returns whether no upgrade leads away from this network. */
-  public static boolean isFinal(NetworkId network) {
+  public static boolean isNeverUpgraded(NetworkId network) {
     return network == NetworkId.MAINNET;
   }
 
@@ -30,7 +32,7 @@ public final class Progression {
    * for error messages.
    */
   public static String describeAllowedTargets(NetworkId source, int generation) {
-    if (isFinal(source)) {
+    if (isNeverUpgraded(source)) {
       return "none, because mainnet cannot be upgraded";
     }
     String lower =

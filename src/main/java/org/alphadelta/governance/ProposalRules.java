@@ -56,7 +56,8 @@ public final class ProposalRules {
   /** Runs the part of {@link #checkTerms} that needs no curve arithmetic. */
   public static Optional<Rejection> checkTermsExceptKeys(
       ProposalTerms terms, ChainId source, Committee committee) {
-    return checkForm(terms, source).or(() -> checkCommittees(terms, committee));
+    return checkTargetAndGenesisHeaders(terms, source)
+        .or(() -> checkApprovalPossible(terms, committee));
   }
 
   /** Validates the {@link #newKeys}. Each costs about as much as a signature check. */
@@ -79,14 +80,15 @@ public final class ProposalRules {
   }
 
   /** Runs the part of {@link #checkTerms} that does not depend on the committee. */
-  public static Optional<Rejection> checkForm(ProposalTerms terms, ChainId source) {
+  public static Optional<Rejection> checkTargetAndGenesisHeaders(
+      ProposalTerms terms, ChainId source) {
     if (source.kind() != ChainKind.ALPHA) {
       return Optional.of(GovernanceRejections.notAlpha(source.kind()));
     }
     if (terms.sourceNetwork() != source.network()) {
       return Optional.of(GovernanceRejections.wrongSource(terms.sourceNetwork(), source.network()));
     }
-    if (!Progression.allows(
+    if (!Progression.allowsUpgrade(
         source.network(), source.generation(), terms.targetNetwork(), terms.targetGeneration())) {
       return Optional.of(
           GovernanceRejections.forbiddenTarget(
@@ -95,7 +97,7 @@ public final class ProposalRules {
               terms.targetNetwork(),
               terms.targetGeneration()));
     }
-    return checkDeltaMin(terms)
+    return checkDeltaMinAlphaBlocks(terms)
         .or(() -> checkAlphaHeader(terms, source))
         .or(() -> checkDeltaHeader(terms, source));
   }
@@ -127,7 +129,7 @@ public final class ProposalRules {
     return Optional.of(GovernanceRejections.impossibleHeights(what, found, expected));
   }
 
-  private static Optional<Rejection> checkDeltaMin(ProposalTerms terms) {
+  private static Optional<Rejection> checkDeltaMinAlphaBlocks(ProposalTerms terms) {
     return terms.deltaMinAlphaBlocks() > MAX_DELTA_MIN_ALPHA_BLOCKS
         ? Optional.of(
             GovernanceRejections.tooLarge(
@@ -150,8 +152,8 @@ public final class ProposalRules {
                 checkEqual(
                     ChainKind.DELTA,
                     "inherits_accounts",
-                    t.deltaHeader().inherits(),
-                    t.alphaHeader().inherits()));
+                    t.deltaHeader().inheritsAccounts(),
+                    t.alphaHeader().inheritsAccounts()));
   }
 
   private static Optional<Rejection> checkHeader(
@@ -190,9 +192,11 @@ public final class ProposalRules {
   }
 
   /** Checks that this committee could approve the terms. */
-  public static Optional<Rejection> checkCommittees(ProposalTerms terms, Committee committee) {
+  public static Optional<Rejection> checkApprovalPossible(
+      ProposalTerms terms, Committee committee) {
     if (terms.minGovernorValidators() < 1) {
-      return Optional.of(GovernanceRejections.noGovernorRequired(terms.minGovernorValidators()));
+      return Optional.of(
+          GovernanceRejections.governorMinimumBelowOne(terms.minGovernorValidators()));
     }
     for (Approval.Rule rule : Approval.evaluateBestCase(terms, committee).rules()) {
       if (!rule.ok()) {

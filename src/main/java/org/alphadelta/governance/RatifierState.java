@@ -108,7 +108,7 @@ public final class RatifierState {
               block,
               governors,
               publics,
-              Split.stayers(committee, state.yesVoters(id)),
+              Split.committeeWithoutYesVoters(committee, state.yesVoters(id)),
               decided);
       case WITHDRAWN, REJECTED, LAPSED ->
           new RatifierEvent.ProposalClosed(

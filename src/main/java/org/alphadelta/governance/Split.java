@@ -15,7 +15,8 @@ public final class Split {
    * Returns the validators that stay on the old chains after an upgrade: all but the Yes voters. If
    * none stay, the old chains stop producing blocks.
    */
-  public static Committee stayers(Committee committee, SortedSet<PublicKey> yesVoters) {
+  public static Committee committeeWithoutYesVoters(
+      Committee committee, SortedSet<PublicKey> yesVoters) {
     return committee.without(yesVoters);
   }
 }

@@ -66,7 +66,9 @@ public record Tally(
   public record Tolerance(int members, int faults, GovernorBound governors) {
     static Tolerance of(Committee committee, int running) {
       return new Tolerance(
-          committee.size(), Quorum.margin(running, committee.size()), committee.governorBound());
+          committee.size(),
+          Quorum.membersAboveQuorum(running, committee.size()),
+          committee.governorBound());
     }
   }
 
@@ -86,7 +88,7 @@ public record Tally(
       SortedSet<PublicKey> seenLately) {
     Approval now = Approval.evaluate(proposal, state, committee);
     Approval.Rule first = now.rules().get(0);
-    Committee stayers = Split.stayers(committee, now.yes());
+    Committee stayers = Split.committeeWithoutYesVoters(committee, now.yes());
     SortedSet<PublicKey> seen = new TreeSet<>(stayers.keys());
     seen.retainAll(seenLately);
     return new Tally(
@@ -100,7 +102,7 @@ public record Tally(
         canStillPass(proposal, state, committee, freeze, height),
         now.rules(),
         now.committed(),
-        Approval.divergentVoters(proposal, state),
+        Approval.votersReportingOtherGenesis(proposal, state),
         stayers,
         seen,
         Tolerance.of(proposal.terms().successor(), now.committed().size()),
@@ -136,7 +138,7 @@ public record Tally(
           key ->
               state
                   .readiness(proposal.id(), key)
-                  .map(attested -> !Approval.matches(terms, attested))
+                  .map(attested -> !Approval.reportsExpectedGenesis(terms, attested))
                   .orElse(!attesting));
     }
     return Approval.of(terms, committee, yes, committed).approved();

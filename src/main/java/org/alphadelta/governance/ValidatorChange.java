@@ -160,7 +160,7 @@ public sealed interface ValidatorChange extends Canonical {
   }
 
   /** Returns the version of the rules that this change starts, if it starts one. */
-  default Optional<Integer> newVersion() {
+  default Optional<Integer> newRulesVersion() {
     return this instanceof SetParameters set
             && set.after().rulesVersion() > set.before().rulesVersion()
         ? Optional.of(set.after().rulesVersion())
@@ -168,12 +168,12 @@ public sealed interface ValidatorChange extends Canonical {
   }
 
   /** Returns whether the validator asks for this change itself, so that nobody votes on it. */
-  default boolean isRequest() {
+  default boolean needsNoVotes() {
     return this instanceof Rotate || this instanceof Leave;
   }
 
   /** Returns whether the incoming key must show on chain that its node is in sync. */
-  default boolean needsConfirmation() {
+  default boolean needsNewcomerSyncProof() {
     return this instanceof Add || this instanceof Replace;
   }
 
@@ -217,7 +217,9 @@ public sealed interface ValidatorChange extends Canonical {
     };
   }
 
-  /** Returns the committee after this change, which {@link ChangeRules#check} must accept. */
+  /**
+   * Returns the committee after this change, which {@link ChangeRules#checkApplicable} must accept.
+   */
   default Committee applyTo(Committee committee) {
     List<Member> members = new ArrayList<>(committee.members());
     Optional<Member> before = member().flatMap(committee::member);

@@ -146,7 +146,7 @@ public final class ValidatorChanges {
    * Returns the height of the Delta block that closed the old committee of a change, or empty if
    * Delta has not come that far. Delta has one such block for each change, in the same order.
    */
-  public Optional<Long> deltaClosingHeight(ChangeProposal change, CommitteeHistory delta) {
+  public Optional<Long> lastDeltaHeightBeforeChange(ChangeProposal change, CommitteeHistory delta) {
     return change
         .effectiveHeight()
         .filter(height -> change.status() == ChangeStatus.EFFECTIVE)
@@ -208,12 +208,12 @@ public final class ValidatorChanges {
   }
 
   /** Returns the change with which a key joined the committee, or empty for any other key. */
-  public Optional<ChangeProposal> findEntryChange(PublicKey key) {
+  public Optional<ChangeProposal> findChangeThatAdded(PublicKey key) {
     return Optional.ofNullable(index.entered().get(key));
   }
 
   /** Returns the change with which a key left the committee, or empty for any other key. */
-  public Optional<ChangeProposal> findExitChange(PublicKey key) {
+  public Optional<ChangeProposal> findChangeThatRemoved(PublicKey key) {
     return Optional.ofNullable(index.ended().get(key));
   }
 
@@ -222,27 +222,27 @@ public final class ValidatorChanges {
    * upgrade, only the first is known, from {@code committee}. Other keys map to themselves.
    */
   public PublicKey newestKey(PublicKey key, Committee committee) {
-    return lastInSeries(
+    return walkToLastKey(
         committee.key(new ValidatorId(key)).orElse(key),
         one ->
-            findExitChange(one)
+            findChangeThatRemoved(one)
                 .flatMap(end -> end.change().incomingApplication())
                 .map(Application::key));
   }
 
   /** Returns a key and the earlier keys of its validator, newest first. */
-  Stream<PublicKey> keysUpTo(PublicKey key) {
+  Stream<PublicKey> keyAndItsPredecessors(PublicKey key) {
     return Stream.iterate(
             Optional.of(key), Optional::isPresent, one -> one.flatMap(this::predecessor))
         .flatMap(Optional::stream);
   }
 
   Optional<PublicKey> predecessor(PublicKey key) {
-    return findEntryChange(key).flatMap(entry -> entry.change().member());
+    return findChangeThatAdded(key).flatMap(entry -> entry.change().member());
   }
 
   /** Follows a series of keys to its end. It has no cycle, because a key joins only once. */
-  private static PublicKey lastInSeries(
+  private static PublicKey walkToLastKey(
       PublicKey first, Function<PublicKey, Optional<PublicKey>> next) {
     PublicKey key = first;
     for (Optional<PublicKey> step = next.apply(key); step.isPresent(); step = next.apply(key)) {
@@ -253,7 +253,7 @@ public final class ValidatorChanges {
 
   /** Returns the last height at which a proposal of this validator was rejected or withdrawn. */
   Optional<Long> lastRefusalHeightOf(PublicKey proposer) {
-    return keysUpTo(proposer)
+    return keyAndItsPredecessors(proposer)
         .flatMap(key -> Stream.ofNullable(index.refused().get(key)))
         .findFirst();
   }

@@ -37,29 +37,29 @@ final class ChainRules {
                     Stream.of(
                         detectStall(facts, c),
                         detectLag(facts, c),
-                        detectBarred(facts, c).or(() -> detectNotSigning(facts, c)),
+                        detectPermanentSigningBan(facts, c).or(() -> detectNotSigning(facts, c)),
                         detectStuckMempool(facts, c),
                         detectSnapshotFailure(facts, c)))
             .flatMap(Optional::stream),
-        Stream.concat(detectMarginLost(facts).stream(), detectEvidence(facts).stream()));
+        Stream.concat(detectNoFaultToleranceLeft(facts).stream(), detectEvidence(facts).stream()));
   }
 
   /**
    * Both chains have the same validators, so they share one condition. Old blocks say nothing about
    * the present.
    */
-  private static Optional<Condition> detectMarginLost(HealthSnapshot facts) {
+  private static Optional<Condition> detectNoFaultToleranceLeft(HealthSnapshot facts) {
     return facts.chains().stream()
         .filter(chain -> !chain.liveness().stalled() && detectLag(facts, chain).isEmpty())
-        .flatMap(chain -> detectMarginLost(facts, chain).stream())
+        .flatMap(chain -> detectNoFaultToleranceLeft(facts, chain).stream())
         .findFirst();
   }
 
-  private static Optional<Condition> detectMarginLost(HealthSnapshot facts, Chain chain) {
+  private static Optional<Condition> detectNoFaultToleranceLeft(HealthSnapshot facts, Chain chain) {
     List<PublicKey> absent = chain.liveness().notSigning();
     int size = chain.committee().size();
     int signing = size - absent.size();
-    if (chain.committee().toleratedFaults() == 0 || Quorum.margin(signing, size) > 0) {
+    if (chain.committee().toleratedFaults() == 0 || Quorum.membersAboveQuorum(signing, size) > 0) {
       return Optional.empty();
     }
     String sentence =
@@ -95,7 +95,7 @@ final class ChainRules {
     if (!now.stalled()) {
       return Optional.empty();
     }
-    if (chain.gap().isConfirmed()) {
+    if (chain.gap().isReportedByMostPeers()) {
       return Optional.of(blocksPrunedCondition(facts, chain));
     }
     if (waitsForPrunedChain(facts, chain)) {
@@ -145,7 +145,7 @@ final class ChainRules {
   /** Delta cannot advance without Alpha's blocks, even if the peers have all of its own. */
   private static boolean waitsForPrunedChain(HealthSnapshot facts, Chain chain) {
     return chain.catchUp().blocks() > 0
-        && facts.chains().stream().anyMatch(other -> other.gap().isConfirmed());
+        && facts.chains().stream().anyMatch(other -> other.gap().isReportedByMostPeers());
   }
 
   private static String describeStallCause(HealthSnapshot facts, Chain chain) {
@@ -154,7 +154,7 @@ final class ChainRules {
         && now.missing().stream().allMatch(m -> m.silentMillis().isEmpty())) {
       return "this node has not heard from any validator directly, so it may be cut off";
     }
-    if (lacksAllOthers(facts, chain) && now.notVoting().isEmpty()) {
+    if (areAllOtherValidatorsAbsent(facts, chain) && now.notVoting().isEmpty()) {
       return "this node receives nothing from any other validator: it is cut off, or they are all down";
     }
     StringBuilder text =
@@ -188,7 +188,7 @@ final class ChainRules {
   }
 
   /** One fault of this node is more likely than a fault of each of several others. */
-  private static boolean lacksAllOthers(HealthSnapshot facts, Chain chain) {
+  private static boolean areAllOtherValidatorsAbsent(HealthSnapshot facts, Chain chain) {
     List<PublicKey> others =
         chain.committee().keys().stream()
             .filter(key -> !facts.self().equals(Optional.of(key)))
@@ -201,7 +201,8 @@ final class ChainRules {
    * holder of the seat has also lost its tunnels.
    */
   private static List<PublicKey> blamableValidators(HealthSnapshot facts, Chain chain) {
-    if (lacksAllOthers(facts, chain) || (facts.seat().isPresent() && chain.signing().isEmpty())) {
+    if (areAllOtherValidatorsAbsent(facts, chain)
+        || (facts.seat().isPresent() && chain.signing().isEmpty())) {
       return List.of();
     }
     Liveness now = chain.liveness();
@@ -246,7 +247,7 @@ final class ChainRules {
   }
 
   private static Optional<Condition> detectLag(HealthSnapshot facts, Chain chain) {
-    if (chain.liveness().stalled() && !chain.freshness().isUnproven()) {
+    if (chain.liveness().stalled() && !chain.freshness().isDisputedOrBelowCheckpoint()) {
       return Optional.empty();
     }
     Freshness freshness = chain.freshness();
@@ -255,7 +256,7 @@ final class ChainRules {
     String progress =
         describeLag(chain.catchUp(), ageSeconds) + describeCatchUpRate(chain.catchUp());
     String sentence;
-    if (freshness.isUnproven()) {
+    if (freshness.isDisputedOrBelowCheckpoint()) {
       sentence = freshness.sentence() + (chain.height() > 0 ? "; " + progress : "");
     } else if (freshness.isBehind(chain.clockAheadMillis())) {
       sentence = progress;
@@ -299,7 +300,7 @@ final class ChainRules {
         .orElse("");
   }
 
-  private static Optional<Condition> detectBarred(HealthSnapshot facts, Chain chain) {
+  private static Optional<Condition> detectPermanentSigningBan(HealthSnapshot facts, Chain chain) {
     return chain
         .signing()
         .flatMap(HealthSnapshot.Signing::bar)

@@ -43,7 +43,7 @@ final class CommitteeRules {
     changes.openChanges().forEach(open -> found.add(pendingChangeCondition(open)));
     changes.scheduled().ifPresent(scheduled -> found.addAll(scheduledChangeConditions(scheduled)));
     Stream.concat(changes.openChanges().stream(), changes.scheduled().stream())
-        .flatMap(proposal -> detectUnknownRules(proposal).stream())
+        .flatMap(proposal -> detectUnsupportedRulesVersion(proposal).stream())
         .forEach(
             unknown -> {
               found.removeIf(
@@ -54,7 +54,7 @@ final class CommitteeRules {
             });
     if (!isMember()) {
       now.held().stream()
-          .flatMap(key -> changes.findExitChange(key).stream())
+          .flatMap(key -> changes.findChangeThatRemoved(key).stream())
           .max(Comparator.comparingLong(ChangeProposal::closedAtHeight))
           .filter(end -> !isRotationToHeldKey(end.change()))
           .map(this::membershipEndedCondition)
@@ -66,7 +66,7 @@ final class CommitteeRules {
   /** Only a member receives the messages that show which validators are running. */
   private List<Condition> scheduledChangeConditions(ChangeProposal scheduled) {
     Condition usual = pendingChangeCondition(scheduled);
-    return detectMissingQuorum(scheduled)
+    return detectNextCommitteeLacksQuorum(scheduled)
         .filter(alarm -> isMember())
         .map(
             alarm ->
@@ -99,13 +99,13 @@ final class CommitteeRules {
         : changeCondition(ConditionCode.CHANGE_PENDING, proposal, describeProgress(proposal));
   }
 
-  private Optional<Condition> detectUnknownRules(ChangeProposal proposal) {
+  private Optional<Condition> detectUnsupportedRulesVersion(ChangeProposal proposal) {
     String text =
         "needs a newer build, because this one has the rules only up to version "
             + RulesVersion.newest();
     return proposal
         .change()
-        .newVersion()
+        .newRulesVersion()
         .flatMap(RulesVersion::checkSupported)
         .map(unknown -> changeCondition(ConditionCode.RULES_UNKNOWN, proposal, text));
   }
@@ -119,21 +119,21 @@ final class CommitteeRules {
             ConditionCode.VALIDATOR_REMOVED, end, when + ", so this node no longer signs on Alpha");
   }
 
-  private Optional<Condition> detectMissingQuorum(ChangeProposal scheduled) {
+  private Optional<Condition> detectNextCommitteeLacksQuorum(ChangeProposal scheduled) {
     Set<PublicKey> seen = new TreeSet<>(facts.peers().validators());
     seen.addAll(now.committee().keys());
     now.missing().forEach(seen::remove);
     seen.addAll(now.held());
     ChangeOutlook outlook =
         ChangeOutlook.of(scheduled, now.state(), now.committee(), now.height(), seen);
-    if (outlook.hasQuorum()) {
+    if (outlook.hasRecentlySeenQuorum()) {
       return Optional.empty();
     }
     String why =
         lenientFormat(
             "leaves a committee that needs %s validators, but this node sees only %s; not seen: %s",
             outlook.quorumSize(),
-            outlook.countSeen(),
+            outlook.countRecentlySeenMembers(),
             ConditionRules.formatAddresses(facts, outlook.unseen()));
     return Optional.of(
         changeCondition(ConditionCode.NEW_QUORUM_MISSING, scheduled, why)
@@ -144,10 +144,10 @@ final class CommitteeRules {
     if (proposal.status() == ChangeStatus.SCHEDULED) {
       return "takes effect at height " + proposal.effectiveHeight().orElseThrow();
     }
-    if (proposal.change().isRequest()) {
+    if (proposal.change().needsNoVotes()) {
       return "waits for its turn";
     }
-    if (proposal.hasWon()) {
+    if (proposal.hasWonParameterVote()) {
       return now.height() <= proposal.noticeEndsHeight()
           ? "has its votes; its notice ends at height " + proposal.noticeEndsHeight()
           : "has served its notice, and expires unless it is approved by height "
@@ -157,7 +157,7 @@ final class CommitteeRules {
         "has %s of %s Yes votes%s; voting ends at height %s",
         proposal.count(Ballot.YES),
         ChangeSchedule.votesNeeded(now.committee()),
-        proposal.awaitsConfirmation() ? " and awaits the new key's confirmation" : "",
+        proposal.awaitsNewcomerSyncProof() ? " and awaits the new key's confirmation" : "",
         proposal.votingEndsHeight());
   }
 

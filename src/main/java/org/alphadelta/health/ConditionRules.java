@@ -50,14 +50,15 @@ public final class ConditionRules {
     return InhibitionRules.inhibitEffects(
             facts,
             found,
-            one -> one.code().startsAfter().isZero() || active.test(one.code(), one.subject()))
+            one ->
+                one.code().delayBeforeRaising().isZero() || active.test(one.code(), one.subject()))
         .stream()
         .map(one -> ChainRules.withOnlyBlamable(facts, one))
         .toList();
   }
 
-  /** Evaluates the conditions that are not {@link ConditionCode#isInStatus in the status}. */
-  static List<Condition> evaluateForJournal(HealthSnapshot facts) {
+  /** Evaluates the conditions that are not {@link ConditionCode#isShownInStatus in the status}. */
+  static List<Condition> detectJournalOnlyConditions(HealthSnapshot facts) {
     List<Condition> found = new ArrayList<>();
     long now = facts.nowMillis();
     if (facts.seat().filter(seat -> !seat.heldHere()).isPresent()) {

@@ -22,11 +22,11 @@ import org.alphadelta.runtime.RateLimiter;
  * Decides when conditions start and end, and which of these changes are reported to the log and the
  * journal. It reads no clock, and is not thread-safe.
  *
- * <p>A condition starts once its cause has lasted for {@link ConditionCode#startsAfter}, and ends
- * once the cause has been gone for {@link ConditionCode#endsAfter}. Others can switch some causes
- * at will, so each code has an allowance of reports. Without allowance, a condition is still
- * active, but its start is reported late, or only counted if it ends first. Long conditions have an
- * allowance of their own, so that many brief ones cannot hide an outage.
+ * <p>A condition starts once its cause has lasted for {@link ConditionCode#delayBeforeRaising}, and
+ * ends once the cause has been gone for {@link ConditionCode#delayBeforeClearing}. Others can
+ * switch some causes at will, so each code has an allowance of reports. Without allowance, a
+ * condition is still active, but its start is reported late, or only counted if it ends first. Long
+ * conditions have an allowance of their own, so that many brief ones cannot hide an outage.
  */
 public final class ConditionTracker {
   /** The number of starts and changes of one code that may be reported at once. */
@@ -89,12 +89,12 @@ public final class ConditionTracker {
    *
    * @param nowMillis a monotonic time, by which all durations are measured
    */
-  public List<Change> update(HealthSnapshot facts, long nowMillis) {
+  public List<Change> evaluateAndListChanges(HealthSnapshot facts, long nowMillis) {
     Set<Key> found = new HashSet<>();
     for (Condition now :
         Iterables.concat(
             ConditionRules.evaluate(facts, this::isActive),
-            ConditionRules.evaluateForJournal(facts))) {
+            ConditionRules.detectJournalOnlyConditions(facts))) {
       Key key = new Key(now.code(), now.subject());
       found.add(key);
       Episode episode =
@@ -102,22 +102,24 @@ public final class ConditionTracker {
               key, first -> new Episode(now, nowMillis, facts.nowMillis() - now.sinceMillis()));
       episode.condition = now.withSinceMillis(episode.condition.sinceMillis());
       episode.end = Optional.empty();
-      episode.active |= nowMillis - episode.seenMillis >= now.code().startsAfter().toMillis();
-      episode.due |= nowMillis - episode.seenMillis >= now.code().journaledAfter().toMillis();
+      episode.active |=
+          nowMillis - episode.seenMillis >= now.code().delayBeforeRaising().toMillis();
+      episode.due |=
+          nowMillis - episode.seenMillis >= now.code().delayBeforeJournaling().toMillis();
     }
     List<Change> changes = new ArrayList<>();
     for (Iterator<Map.Entry<Key, Episode>> all = episodes.entrySet().iterator(); all.hasNext(); ) {
       Map.Entry<Key, Episode> next = all.next();
       Episode episode = next.getValue();
       if (found.contains(next.getKey())) {
-        reportStartOrChange(episode, nowMillis, facts.nowMillis()).ifPresent(changes::add);
+        takeStartOrChangeIfDue(episode, nowMillis, facts.nowMillis()).ifPresent(changes::add);
         continue;
       }
       long age = nowMillis - episode.beganMillis;
       Ended end = episode.end.orElse(new Ended(episode.condition, age, facts.nowMillis()));
       episode.end = Optional.of(end);
       if (!episode.active
-          || age - end.lastedMillis() >= end.condition().code().endsAfter().toMillis()) {
+          || age - end.lastedMillis() >= end.condition().code().delayBeforeClearing().toMillis()) {
         all.remove();
         if (episode.reported) {
           changes.add(end);
@@ -130,14 +132,14 @@ public final class ConditionTracker {
   }
 
   /** Returns both the start and the end of a past condition, or neither if there are too many. */
-  public List<Change> reportPast(PastCondition past, long nowMillis) {
+  public List<Change> toRateLimitedStartAndEnd(PastCondition past, long nowMillis) {
     Condition condition = past.condition();
-    if (!tryTakeAllowance(condition, past.lastedMillis(), nowMillis)) {
+    if (!tryAcquireReportPermit(condition, past.lastedMillis(), nowMillis)) {
       skipped.add(condition.code());
       return List.of();
     }
     return List.of(
-        reportStart(condition, condition.sinceMillis()),
+        buildStartAndResetSkipped(condition, condition.sinceMillis()),
         new Ended(condition, past.lastedMillis(), past.untilMillis()));
   }
 
@@ -146,7 +148,7 @@ public final class ConditionTracker {
    */
   public List<Condition> active() {
     return episodes.values().stream()
-        .filter(episode -> episode.active && episode.condition.code().isInStatus())
+        .filter(episode -> episode.active && episode.condition.code().isShownInStatus())
         .map(episode -> episode.condition)
         .sorted(ConditionRules.ORDER)
         .toList();
@@ -157,12 +159,13 @@ public final class ConditionTracker {
     return episode != null && episode.active;
   }
 
-  private Optional<Change> reportStartOrChange(Episode episode, long nowMillis, long wallMillis) {
+  private Optional<Change> takeStartOrChangeIfDue(
+      Episode episode, long nowMillis, long wallMillis) {
     Condition condition = episode.condition;
     boolean isNews = !episode.reported || !episode.named.containsAll(condition.validators());
     if (!episode.due
         || !isNews
-        || !tryTakeAllowance(condition, nowMillis - episode.beganMillis, nowMillis)) {
+        || !tryAcquireReportPermit(condition, nowMillis - episode.beganMillis, nowMillis)) {
       return Optional.empty();
     }
     episode.named.addAll(condition.validators());
@@ -170,14 +173,14 @@ public final class ConditionTracker {
       return Optional.of(new Changed(condition, wallMillis));
     }
     episode.reported = true;
-    return Optional.of(reportStart(condition, wallMillis));
+    return Optional.of(buildStartAndResetSkipped(condition, wallMillis));
   }
 
-  private Started reportStart(Condition condition, long wallMillis) {
+  private Started buildStartAndResetSkipped(Condition condition, long wallMillis) {
     return new Started(condition, skipped.setCount(condition.code(), 0), wallMillis);
   }
 
-  private boolean tryTakeAllowance(Condition condition, long lastedMillis, long nowMillis) {
+  private boolean tryAcquireReportPermit(Condition condition, long lastedMillis, long nowMillis) {
     Allowance allowance = new Allowance(condition.code(), lastedMillis >= LONG_MILLIS);
     return limiter.tryAcquire(allowance, nowMillis);
   }

@@ -55,11 +55,12 @@ public final class DutyLog {
   }
 
   /** Returns the events to write now, which may include earlier sums. */
-  public List<DutyEvent> add(List<Stretch> stretches, long nowMillis) {
+  public List<DutyEvent> addAndTakeDueEvents(List<Stretch> stretches, long nowMillis) {
     misses.forgetIdle(nowMillis);
     absences.forgetIdle(nowMillis);
     List<DutyEvent> events = new ArrayList<>();
-    List.copyOf(sums.keySet()).forEach(key -> emitIfAllowed(key, nowMillis).ifPresent(events::add));
+    List.copyOf(sums.keySet())
+        .forEach(key -> takeEventUnlessRateLimited(key, nowMillis).ifPresent(events::add));
     for (Stretch found : stretches) {
       Stretch stretch = found.isOwn() ? withoutRecordedHeights(found) : found;
       if (stretch.count() > 0) {
@@ -70,7 +71,7 @@ public final class DutyLog {
                 stretch.isOwn(),
                 stretch.count() <= MAX_BRIEF_HEIGHTS);
         sums.merge(key, stretch, Stretch::plus);
-        emitIfAllowed(key, nowMillis).ifPresent(events::add);
+        takeEventUnlessRateLimited(key, nowMillis).ifPresent(events::add);
       }
     }
     return events;
@@ -90,7 +91,7 @@ public final class DutyLog {
         own.chain(), own.validator(), true, first, own.last(), own.last() - first + 1);
   }
 
-  private Optional<DutyEvent> emitIfAllowed(Key key, long nowMillis) {
+  private Optional<DutyEvent> takeEventUnlessRateLimited(Key key, long nowMillis) {
     int slowdown = 1 + (misses.keyCount() + absences.keyCount()) / MAX_AT_FULL_RATE;
     boolean isAllowed =
         key.isOwn()

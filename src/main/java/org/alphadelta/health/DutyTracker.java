@@ -67,7 +67,7 @@ public final class DutyTracker {
       dueMillis = nowMillis + FIRST_REPORT_MILLIS;
     }
 
-    private boolean pollDue(long nowMillis) {
+    private boolean rescheduleReportIfDue(long nowMillis) {
       boolean isDue = nowMillis >= dueMillis;
       if (isDue) {
         dueMillis = nowMillis + Math.min(MAX_REPORT_MILLIS, 3 * (nowMillis - sinceMillis));
@@ -104,7 +104,7 @@ public final class DutyTracker {
         open.last = last;
         open.count = last - first + 1;
         if (dutyEnds || (gap.isOver() && last == gap.last())) {
-          reportMiss(key, open);
+          queueOwnMissReport(key, open);
           misses.remove(key);
         }
       }
@@ -120,7 +120,7 @@ public final class DutyTracker {
     return committee.keys().stream().filter(own).findFirst().map(committee::id);
   }
 
-  private void reportMiss(Key key, Open open) {
+  private void queueOwnMissReport(Key key, Open open) {
     if (open.count > 0) {
       due.add(new Stretch(key.chain(), key.validator(), true, open.first, open.last, open.count));
       reported.put(key.chain(), open.last);
@@ -144,7 +144,7 @@ public final class DutyTracker {
       if (key.chain().equals(chain)
           && (height - open.last > MAX_UNSEEN_HEIGHTS + 1
               || committee.key(key.validator()).map(voters::contains).orElse(true))) {
-        reportAbsence(key, open);
+        queueAbsenceReportIfLong(key, open);
         absences.remove(key);
       }
     }
@@ -165,7 +165,7 @@ public final class DutyTracker {
     }
   }
 
-  private void reportAbsence(Key key, Open open) {
+  private void queueAbsenceReportIfLong(Key key, Open open) {
     if (open.isLong && open.count > 0) {
       due.add(new Stretch(key.chain(), key.validator(), false, open.first, open.last, open.count));
       open.count = 0;
@@ -173,34 +173,34 @@ public final class DutyTracker {
   }
 
   /** Makes the stretches due that have lasted long enough. */
-  public void tick(long nowMillis) {
-    reportMatching((key, open) -> open.pollDue(nowMillis));
+  public void queueDueReports(long nowMillis) {
+    queueMatchingReports((key, open) -> open.rescheduleReportIfDue(nowMillis));
   }
 
   /** Ends the stretches of some chains, because the term or those chains end. */
-  public void endStretches(Predicate<ChainId> chains) {
-    reportMatching((key, open) -> chains.test(key.chain()));
+  public void closeAndQueueOpenGaps(Predicate<ChainId> chains) {
+    queueMatchingReports((key, open) -> chains.test(key.chain()));
     Stream.of(misses, absences)
         .forEach(all -> all.keySet().removeIf(key -> chains.test(key.chain())));
   }
 
-  private void reportMatching(BiPredicate<Key, Open> which) {
+  private void queueMatchingReports(BiPredicate<Key, Open> which) {
     misses.forEach(
         (key, open) -> {
           if (which.test(key, open)) {
-            reportMiss(key, open);
+            queueOwnMissReport(key, open);
           }
         });
     absences.forEach(
         (key, open) -> {
           if (which.test(key, open)) {
-            reportAbsence(key, open);
+            queueAbsenceReportIfLong(key, open);
           }
         });
   }
 
   /** Removes and returns the stretches that are due. */
-  public List<Stretch> takeDue() {
+  public List<Stretch> takeQueuedReports() {
     List<Stretch> taken = List.copyOf(due);
     due.clear();
     return taken;

@@ -58,12 +58,12 @@ final class InhibitionRules {
               NEW_QUORUM_MISSING,
               NODE_BEHIND),
           rule(DATABASE_TROUBLE, NOT_SIGNING, NO_COMMITTEE_PEERS),
-          withheldVoteRule(DATABASE_TROUBLE),
+          ownMissingVoteExplainsStallRule(DATABASE_TROUBLE),
           rule(CHAIN_BARRED, SIGNER_REFUSES),
-          withheldVoteRule(CHAIN_BARRED),
+          ownMissingVoteExplainsStallRule(CHAIN_BARRED),
           rule(
               CHAIN_BARRED,
-              (facts, cause, effect) -> isOnLeftChains(facts),
+              (facts, cause, effect) -> isOnSupersededChains(facts),
               CHAIN_STALLED,
               MARGIN_LOST,
               NO_COMMITTEE_PEERS,
@@ -71,12 +71,13 @@ final class InhibitionRules {
               SENTRY_DOWN),
           rule(
               CHAIN_BARRED,
-              (facts, cause, effect) -> isOnLeftChains(facts) && facts.peers().connected() == 0,
+              (facts, cause, effect) ->
+                  isOnSupersededChains(facts) && facts.peers().connected() == 0,
               NODE_BEHIND),
           rule(SIGNER_AWAY, NOT_SIGNING, NO_COMMITTEE_PEERS),
-          withheldVoteRule(SIGNER_AWAY),
+          ownMissingVoteExplainsStallRule(SIGNER_AWAY),
           rule(SIGNER_REFUSES, NOT_SIGNING),
-          withheldVoteRule(SIGNER_REFUSES),
+          ownMissingVoteExplainsStallRule(SIGNER_REFUSES),
           rule(HISTORIES_DIFFER, NODE_BEHIND),
           rule(BLOCKS_PRUNED, NODE_BEHIND),
           rule(OTHER_NETWORK, CHAIN_STALLED, NO_COMMITTEE_PEERS, NODE_BEHIND),
@@ -88,7 +89,7 @@ final class InhibitionRules {
               NO_COMMITTEE_PEERS,
               NODE_BEHIND),
           rule(TOO_FEW_PEERS, CHAIN_STALLED, NO_COMMITTEE_PEERS, NODE_BEHIND),
-          withheldVoteRule(NOT_SIGNING),
+          ownMissingVoteExplainsStallRule(NOT_SIGNING),
           sameValidatorsRule(CHAIN_STALLED, NO_COMMITTEE_PEERS, MARGIN_LOST, LINKS_MISSING),
           rule(
               NO_COMMITTEE_PEERS,
@@ -112,7 +113,7 @@ final class InhibitionRules {
     return new Rule(cause, link, Set.of(effects));
   }
 
-  private static Rule withheldVoteRule(ConditionCode code) {
+  private static Rule ownMissingVoteExplainsStallRule(ConditionCode code) {
     return rule(
         code,
         (facts, cause, effect) -> wouldOwnVoteResolve(facts, effect),
@@ -161,7 +162,7 @@ final class InhibitionRules {
   }
 
   /** The peers of such a node have moved on, so their absence is no fault. */
-  private static boolean isOnLeftChains(HealthSnapshot facts) {
+  private static boolean isOnSupersededChains(HealthSnapshot facts) {
     return facts.chains().stream()
         .flatMap(chain -> chain.signing().flatMap(HealthSnapshot.Signing::bar).stream())
         .anyMatch(Bar.RECOVERED_LATER::equals);

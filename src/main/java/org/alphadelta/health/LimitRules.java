@@ -41,7 +41,7 @@ final class LimitRules {
             new Limit(
                 "validator-changes",
                 made,
-                HistoryBudget.estimateMaxRequests(facts.network(), members),
+                HistoryBudget.estimateMaxRotationsAndLeaves(facts.network(), members),
                 "validator changes are made, after which the chain refuses rotations and departures"),
             new Limit(
                 "validator-keys",
@@ -54,9 +54,9 @@ final class LimitRules {
                 Succession.MAX_UPGRADES,
                 "upgrades that a node follows from its pin file have taken place"));
     long followed =
-        HistoryBudget.maxVerifiedBytes(facts.machine().heap().limit() << 20)
-            / HistoryBudget.proofBytes(members);
-    return Progression.isFinal(facts.network())
+        HistoryBudget.maxProofBytesForHeap(facts.machine().heap().limit() << 20)
+            / HistoryBudget.maxChangeProofBytes(members);
+    return Progression.isNeverUpgraded(facts.network())
         ? Stream.concat(
             everywhere,
             Stream.of(

@@ -22,7 +22,7 @@ public final class MachineGauges {
         .map(
             at ->
                 new HealthSnapshot.Volume(
-                    home.publicNameOf(at).toString(),
+                    home.relativePathForDisplay(at).toString(),
                     Volumes.freeBytes(at) / MIB,
                     room.warnBelowMib()))
         .toList();

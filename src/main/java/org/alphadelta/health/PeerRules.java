@@ -38,7 +38,7 @@ final class PeerRules {
             search,
             detectJoinProblem(facts),
             detectMissingAttestations(facts),
-            detectContestedHistory(facts),
+            detectConflictingUpgradeCertificate(facts),
             // A standby does not connect as a member. Its readiness says whether it has enough
             // peers.
             detectUnreachableQuorum(facts)
@@ -46,7 +46,7 @@ final class PeerRules {
                 .filter(any -> facts.seat().map(HealthSnapshot.Seat::heldHere).orElse(true)),
             detectSentryDown(facts),
             detectSlowLinks(facts),
-            detectExhaustedShares(facts),
+            detectValidatorsOverResourceQuota(facts),
             detectFullSlots(facts))
         .flatMap(Optional::stream);
   }
@@ -117,7 +117,7 @@ final class PeerRules {
                     .withValidators(few.founders()));
   }
 
-  private static Optional<Condition> detectContestedHistory(HealthSnapshot facts) {
+  private static Optional<Condition> detectConflictingUpgradeCertificate(HealthSnapshot facts) {
     return facts
         .joining()
         .contested()
@@ -198,7 +198,8 @@ final class PeerRules {
         ConditionRules.joinTruncated(foreign.stream().distinct().toList(), " or ", text -> text),
         !facts.chains().isEmpty()
                 && Stream.of(NetworkId.values())
-                    .anyMatch(one -> Progression.isFinal(one) && foreign.contains(one.toString()))
+                    .anyMatch(
+                        one -> Progression.isNeverUpgraded(one) && foreign.contains(one.toString()))
             ? "; if this home is from before the handover and mainnet already runs, run 'adn upgrade follow --node URL --skip-closing' with a node of mainnet"
             : "");
   }
@@ -338,7 +339,7 @@ final class PeerRules {
             : "");
   }
 
-  private static Optional<Condition> detectExhaustedShares(HealthSnapshot facts) {
+  private static Optional<Condition> detectValidatorsOverResourceQuota(HealthSnapshot facts) {
     return Optional.of(facts.peers().exhausted())
         .filter(keys -> !keys.isEmpty())
         .map(

@@ -62,7 +62,7 @@ final class UpgradeRules {
                         SWAP_BLOCKED,
                         "the upgrade is blocked: " + why + describeRemedy(why))));
     now.missed().ifPresent(terms -> found.add(leftBehindCondition(facts, terms)));
-    facts.awaited().ifPresent(chain -> found.add(inheritanceCondition(facts, chain)));
+    facts.awaited().ifPresent(chain -> found.add(awaitingInheritedAccountsCondition(facts, chain)));
     return found.stream();
   }
 
@@ -148,7 +148,8 @@ final class UpgradeRules {
         .with("activation_height", terms.activationHeight());
   }
 
-  private static Condition inheritanceCondition(HealthSnapshot facts, AwaitedAccounts chain) {
+  private static Condition awaitingInheritedAccountsCondition(
+      HealthSnapshot facts, AwaitedAccounts chain) {
     return Condition.of(
             ConditionCode.INHERITANCE_AWAITED, chain.name(), facts.nowMillis(), chain.sentence())
         .with("activation_height", chain.activationHeight())

@@ -84,7 +84,7 @@ public final class JournalCopy {
   public static void recoverAfterCrash(Disk disk, HomeLayout home) {
     OtherPrograms.requireClosed(home.journal());
     FileTree journal = new FileTree(disk, home.journal());
-    journal.finishMove();
+    journal.deleteIfMarkedMoved();
     Path replacement = home.replacementJournal();
     if (disk.exists(replacement)) {
       journal.deleteAllBut(String.valueOf(replacement.getFileName()));

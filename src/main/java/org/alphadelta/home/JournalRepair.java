@@ -60,7 +60,7 @@ public record JournalRepair(Disk disk, HomeLayout home) {
   }
 
   /** Returns the last record of each stream that the journal or its anchor still shows. */
-  public List<HashChain> readKnownEnds() {
+  public List<HashChain> readKnownStreamEnds() {
     JournalScan scan = new JournalScan(JournalAnchor.EMPTY);
     LevelFiles.checkAll(home.journal(), scan);
     return scan.streamHeads(readAnchoredEnds());
@@ -70,7 +70,7 @@ public record JournalRepair(Disk disk, HomeLayout home) {
     JournalCopy.recoverAfterCrash(disk, home);
     JournalScan scan = new JournalScan(JournalAnchor.EMPTY);
     LevelFiles.checkAll(home.journal(), scan).requireUndamaged();
-    new LevelFiles.Report(scan.damages(home.journal()), List.of()).requireUndamaged();
+    new LevelFiles.Report(scan.collectDamages(home.journal()), List.of()).requireUndamaged();
     Optional<JournalRecord> first =
         scan.toRecordSource(home.journal())
             .find(new EventId(Streams.NODE, 1))
@@ -96,7 +96,7 @@ public record JournalRepair(Disk disk, HomeLayout home) {
    */
   public Retired quarantineJournal() {
     JournalCopy.recoverAfterCrash(disk, home);
-    List<HashChain> links = readKnownEnds();
+    List<HashChain> links = readKnownStreamEnds();
     Optional<Path> kept = Optional.empty();
     if (!disk.list(home.journal()).isEmpty()) {
       kept = Optional.of(new Quarantine(disk, home).moveIn(home.journal()));

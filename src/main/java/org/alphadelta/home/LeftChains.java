@@ -58,7 +58,7 @@ public record LeftChains(Disk disk, HomeLayout home) {
   }
 
   /** Returns the block stores of the chains that the node has left, whether or not they exist. */
-  private List<Path> leftStores() {
+  private List<Path> blockDirectoriesOfLeftChains() {
     return listPairs().stream()
         .filter(pair -> status(pair) == PairStatus.LEFT)
         .flatMap(
@@ -67,9 +67,9 @@ public record LeftChains(Disk disk, HomeLayout home) {
   }
 
   /** Names the way out, if dropping chains would remove the damaged file. */
-  public StoreDamage withAdvice(StoreDamage damage) {
+  public StoreDamage withDropAdvice(StoreDamage damage) {
     try {
-      if (leftStores().stream().anyMatch(damage.file()::startsWith)) {
+      if (blockDirectoriesOfLeftChains().stream().anyMatch(damage.file()::startsWith)) {
         return new StoreDamage(
             damage.file(),
             damage.offset(),
@@ -164,7 +164,7 @@ public record LeftChains(Disk disk, HomeLayout home) {
     }
     for (ChainKind kind : ChainKind.values()) {
       new FileTree(disk, pair.place().mempool(pair.id().chain(kind))).delete();
-      new FileTree(disk, pair.place().readerCopy(pair.id(), kind)).delete();
+      new FileTree(disk, pair.place().archivedStoreCopy(pair.id(), kind)).delete();
       // A cluster's consensus log is in its database. Only the log of the standby role is local.
       HomeLayout own = disk.exists(home.clusterKey()) ? pair.place().machineLayout() : pair.place();
       new FileTree(disk, own.consensusLog(pair.id(), kind)).delete();

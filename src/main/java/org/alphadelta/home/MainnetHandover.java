@@ -90,7 +90,7 @@ public record MainnetHandover(Disk disk, HomeLayout home, SignatureVerifier veri
    *     has attested a different mainnet genesis
    * @throws OperatorError if the archive's directory is in use or a volume has too little space
    */
-  public Pins run(
+  public Pins verifyAndArchiveOldChains(
       Pins pinned,
       GenesisPairId pair,
       Optional<ValidatorKeys> keys,
@@ -104,19 +104,19 @@ public record MainnetHandover(Disk disk, HomeLayout home, SignatureVerifier veri
     }
     List<GenesisPair> earlier = readEarlierPairs(genesis);
     if (!earlier.isEmpty()) {
-      requireRoom(earlier);
+      requireArchivePossible(earlier);
       keys.flatMap(held -> held.findSignerIn(genesis.committee()))
           .ifPresent(key -> attestIfGovernor(genesis, key));
       // The cache gets the mainnet genesis after this step, and before any source chain is moved.
-      if (genesis.alpha().header().inherits()
+      if (genesis.alpha().header().inheritsAccounts()
           && readCachedPairId().filter(pair::equals).isEmpty()) {
         new MainnetHandoverAccounts(disk, home, verifier)
             .copyFromSource(genesis, earlier.getLast(), retention, nowMillis);
       }
-      archiveEarlier(genesis, earlier);
+      moveEarlierChainsToArchive(genesis, earlier);
     }
-    if (isArchiving()) {
-      completeArchive(genesis);
+    if (isArchiveUnfinished()) {
+      writeArchiveConfigAndPointer(genesis);
     }
     return proven;
   }
@@ -126,9 +126,9 @@ public record MainnetHandover(Disk disk, HomeLayout home, SignatureVerifier veri
    * home. These are normally the home's current chains. If the home was upgraded to mainnet but its
    * old chains are not archived yet, they are the chains that ran before the upgrade.
    */
-  public Optional<GenesisPairId> findArchivePair() {
+  public Optional<GenesisPairId> findPairForArchiveMode() {
     return findMainnetPair(disk, home)
-        .filter(pair -> !isArchiving())
+        .filter(pair -> !isArchiveUnfinished())
         .flatMap(pair -> readEarlierPairs(readGenesis(pair)).reversed().stream().findFirst())
         .map(GenesisPair::id)
         .or(() -> findMainnetPair(disk, home))
@@ -139,7 +139,7 @@ public record MainnetHandover(Disk disk, HomeLayout home, SignatureVerifier veri
    * Returns whether the home still holds chains of a network other than the one that {@code pair}
    * belongs to. After an upgrade to mainnet, such chains must be moved to the archive.
    */
-  public boolean isDue(GenesisPairId pair) {
+  public boolean hasChainsToArchive(GenesisPairId pair) {
     return GenesisFiles.read(disk, home).pairs().stream()
         .anyMatch(one -> one.pair().network() != pair.network());
   }
@@ -170,10 +170,10 @@ public record MainnetHandover(Disk disk, HomeLayout home, SignatureVerifier veri
     Trust trust = store.get();
     Pins proven =
         trust
-            .succession()
+            .upgradesFromPinnedGeneration()
             .findPrefixTo(pair)
             .map(Succession::newestPins)
-            .filter(governors -> governors.admits(pair))
+            .filter(governors -> governors.isCompatibleWithPinnedGenesis(pair))
             .orElseThrow(
                 () ->
                     unprovenError(
@@ -182,7 +182,7 @@ public record MainnetHandover(Disk disk, HomeLayout home, SignatureVerifier veri
                             .map(Dispute::message)
                             .orElse(describeMissingCertificates(pinned, pair))));
     // The node runs with the returned pins, and must go on serving the certificates before them.
-    store.update(known -> known.withRunningChain(pair.chain(ChainKind.ALPHA)));
+    store.updateAndSave(known -> known.withUpgradesConfirmedUpTo(pair.chain(ChainKind.ALPHA)));
     return proven;
   }
 
@@ -261,9 +261,9 @@ public record MainnetHandover(Disk disk, HomeLayout home, SignatureVerifier veri
     long chains =
         pairs.stream()
             .mapToLong(
-                pair -> new FileTree(disk, home.pair(pair)).bytesNeededAt(archive.pair(pair)))
+                pair -> new FileTree(disk, home.pair(pair)).bytesNeededToMoveTo(archive.pair(pair)))
             .sum();
-    long journal = new FileTree(disk, home.journal()).bytesNeededAt(archive.journal());
+    long journal = new FileTree(disk, home.journal()).bytesNeededToMoveTo(archive.journal());
     long neededMib = ((chains + journal) >> 20) + FreeSpaceCheck.FLOOR_MIB;
     long freeMib = Volumes.freeBytes(archive.chains()) >> 20;
     return freeMib >= neededMib
@@ -277,7 +277,7 @@ public record MainnetHandover(Disk disk, HomeLayout home, SignatureVerifier veri
                     archive.root(), freeMib, neededMib)));
   }
 
-  private void requireRoom(List<GenesisPair> earlier) {
+  private void requireArchivePossible(List<GenesisPair> earlier) {
     Optional<OperatorError> problem =
         findArchiveProblem(disk, home, earlier.stream().map(GenesisPair::id).toList());
     if (problem.isPresent()) {
@@ -285,12 +285,12 @@ public record MainnetHandover(Disk disk, HomeLayout home, SignatureVerifier veri
     }
   }
 
-  private boolean isArchiving() {
+  private boolean isArchiveUnfinished() {
     return disk.exists(home.archive().pins()) && !disk.exists(home.archive().currentPairFile());
   }
 
   /** The configuration comes late, because it makes the archive a home that a node can start in. */
-  private void completeArchive(GenesisPair now) {
+  private void writeArchiveConfigAndPointer(GenesisPair now) {
     HomeLayout archive = home.archive();
     List<GenesisPair> archived = readEarlierPairs(now, archive);
     if (!archived.isEmpty()) {
@@ -302,7 +302,7 @@ public record MainnetHandover(Disk disk, HomeLayout home, SignatureVerifier veri
     }
   }
 
-  private void archiveEarlier(GenesisPair now, List<GenesisPair> earlier) {
+  private void moveEarlierChainsToArchive(GenesisPair now, List<GenesisPair> earlier) {
     HomeLayout archive = home.archive();
     GenesisPair last = earlier.get(earlier.size() - 1);
     disk.mkdirs(archive.chains());
@@ -313,8 +313,9 @@ public record MainnetHandover(Disk disk, HomeLayout home, SignatureVerifier veri
     Stream.concat(earlier.stream(), Stream.of(now))
         .forEach(
             pair -> new SnapshotFiles(disk, home).copy(pair, new SnapshotFiles(disk, archive)));
-    disk.read(home.histories(), KnownHistories.MAX_BYTES)
-        .ifPresent(content -> new AtomicFile(disk, archive.histories()).replace(content));
+    disk.read(home.committeeHistoriesFile(), KnownHistories.MAX_BYTES)
+        .ifPresent(
+            content -> new AtomicFile(disk, archive.committeeHistoriesFile()).replace(content));
     copyParameters(archive);
     archiveJournal(archive);
     genesisCache(archive).write(new CachedGenesis(last, List.of()));

@@ -38,10 +38,10 @@ record MainnetHandoverAccounts(Disk disk, HomeLayout home, SignatureVerifier ver
       SourceAccounts.Stores own =
           new SourceAccounts.Stores(source.alpha(), alpha, Optional.of(delta));
       long ageMillis =
-          alpha.split().map(split -> nowMillis - split.header().timeMillis()).orElse(0L);
+          alpha.splitProof().map(split -> nowMillis - split.header().timeMillis()).orElse(0L);
       boolean late = retention.mayPeersHavePruned(ageMillis, target.alpha());
       for (ChainKind kind : ChainKind.values()) {
-        Optional<SourceAccounts> found = SourceAccounts.find(target, kind, own, verifier);
+        Optional<SourceAccounts> found = SourceAccounts.readAndVerify(target, kind, own, verifier);
         if (late) {
           found.ifPresent(accounts -> writeStateFiles(target, accounts, stores));
         } else {
@@ -64,7 +64,7 @@ record MainnetHandoverAccounts(Disk disk, HomeLayout home, SignatureVerifier ver
       GenesisPair target, SourceAccounts accounts, InheritedStores stores) {
     InheritanceFiles files = new InheritanceFiles(disk, home);
     files.trees().markInherited(accounts.proof().root());
-    StateFiles.runWithoutCleanup(
+    StateFiles.runWithCleanupBlocked(
         () -> files.trees().write(accounts.tree(), () -> stores.requireRoom(home.state())));
     files.saveProof(target.id().chain(accounts.proof().kind()), accounts.proof());
   }

@@ -53,22 +53,22 @@ public final class StartCheck {
 
   private static List<PublicText> run(Disk disk, HomeLayout home, Consumer<FileCheck> journal) {
     for (String pair : home.pairNames(disk)) {
-      new FileTree(disk, home.chains().resolve(pair)).finishMove();
+      new FileTree(disk, home.chains().resolve(pair)).deleteIfMarkedMoved();
     }
     List<Path> databases = new ArrayList<>(new HomeView(home).databases());
     databases.add(home.journal());
     databases.forEach(OtherPrograms::requireClosed);
     FileCheck files = checkFiles(disk, home, journal);
-    List<PublicText> lines = new ArrayList<>(files.genesis().repairFaults(disk));
+    List<PublicText> lines = new ArrayList<>(files.checkedGenesisFiles().repairFaults(disk));
     new LeftChains(disk, home).finishInterruptedDrops();
     files.tornWrites().forEach(torn -> lines.add(quarantineTornWrite(disk, home, torn)));
     for (Path database : databases) {
-      if (OtherPrograms.renameTables(disk, database) > 0) {
+      if (OtherPrograms.renameLdbFilesToSst(disk, database) > 0) {
         lines.add(
             PublicText.of(
                 "%s: another LevelDB program has opened this directory, so its .ldb files were"
                     + " renamed to .sst; let such programs use a copy",
-                home.publicNameOf(database)));
+                home.relativePathForDisplay(database)));
       }
     }
     return List.copyOf(lines);
@@ -78,13 +78,14 @@ public final class StartCheck {
    * Checks the signing files and the journal with which a cluster's machine is about to sign. The
    * node may be running, because this uses no LevelDB. Returns one log line for each repair.
    */
-  public static List<PublicText> runForTerm(Disk disk, HomeLayout home, RecordSource journal) {
+  public static List<PublicText> runForSeatTakeover(
+      Disk disk, HomeLayout home, RecordSource journal) {
     Consumer<StoreDamage> stop =
         damage -> {
-          throw new LeftChains(disk, home).withAdvice(damage);
+          throw new LeftChains(disk, home).withDropAdvice(damage);
         };
-    List<LevelFiles.Torn> torn = SigningCheck.runForTerm(home, stop);
-    FileCheck.checkSharedJournal(home, journal, stop);
+    List<LevelFiles.Torn> torn = SigningCheck.runForSeatTakeover(home, stop);
+    FileCheck.compareSharedJournalWithAnchor(home, journal, stop);
     return torn.stream().map(one -> quarantineTornWrite(disk, home, one)).toList();
   }
 
@@ -92,7 +93,9 @@ public final class StartCheck {
     Path kept = new Quarantine(disk, home).truncateAndSaveTail(torn.file(), torn.offset());
     return PublicText.of(
         "%s: removed an incomplete write at byte %s; the removed bytes are kept in %s",
-        home.publicNameOf(torn.file()), PublicText.number(torn.offset()), home.publicNameOf(kept));
+        home.relativePathForDisplay(torn.file()),
+        PublicText.number(torn.offset()),
+        home.relativePathForDisplay(kept));
   }
 
   private static FileCheck checkFiles(Disk disk, HomeLayout home, Consumer<FileCheck> journal) {
@@ -101,9 +104,9 @@ public final class StartCheck {
           new FileCheck(
               home,
               damage -> {
-                throw new LeftChains(disk, home).withAdvice(damage);
+                throw new LeftChains(disk, home).withDropAdvice(damage);
               });
-      files.checkChains(store -> store.check(LevelFiles::checkBeforeOpening));
+      files.checkStoresAndSigningFiles(store -> store.check(LevelFiles::checkBeforeOpening));
       journal.accept(files);
       return files;
     } catch (DiskFailure failure) {

@@ -24,7 +24,7 @@ public enum Fault {
   }
 
   /** Returns the words that follow the server's name in a sentence. */
-  public String predicate() {
+  public String description() {
     return predicate;
   }
 

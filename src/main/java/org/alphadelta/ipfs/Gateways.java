@@ -35,7 +35,7 @@ public final class Gateways {
     /** Returns one line without a full stop. It holds no credentials and no text of the gateway. */
     public String sentence() {
       return lenientFormat(
-          "the IPFS gateway %s %s (parameter file %s)", gateway, fault.predicate(), cid);
+          "the IPFS gateway %s %s (parameter file %s)", gateway, fault.description(), cid);
     }
   }
 

@@ -130,7 +130,7 @@ public final class KuboClient {
         ExitCode.UNREACHABLE,
         lenientFormat(
             "The IPFS node at %s %s. Check that 'ipfs daemon' runs. %s",
-            api, fault.predicate(), ADDRESS_HINT));
+            api, fault.description(), ADDRESS_HINT));
   }
 
   private OperatorError wrongApiError() {

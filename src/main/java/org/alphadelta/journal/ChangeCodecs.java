@@ -22,7 +22,7 @@ import org.alphadelta.governance.ChangeStatus;
 /** The codecs for the journal stream {@code validators}, which records validator changes. */
 final class ChangeCodecs {
   static final List<EventCodec<?>> ALL =
-      EventCodec.allWithSubject(
+      EventCodec.allWithCorrelation(
           ChangeCodecs::correlationOf,
           List.of(
               codec("change-requested", ChangeRequested.class),
@@ -78,7 +78,7 @@ final class ChangeCodecs {
           lenientFormat(
               "%s %s change %s at height %s: %s.",
               names.format(e.proposer()),
-              e.change().isRequest() ? "requested" : "proposed",
+              e.change().needsNoVotes() ? "requested" : "proposed",
               e.id().brief(),
               e.height(),
               e.change().summary(names::format));

@@ -15,7 +15,7 @@ final class DutyCodecs {
               (e, names) ->
                   lenientFormat(
                       "Validator %s missed %s.%s",
-                      validatorName(e, names), describeHeights(e), describeGuess(e))),
+                      validatorName(e, names), describeHeights(e), describeLegacyCause(e))),
           new EventCodec<>(
               "node.info.validator-absent.1",
               DutyEvent.ValidatorAbsent.class,
@@ -26,7 +26,7 @@ final class DutyCodecs {
 
   private DutyCodecs() {}
 
-  private static String describeGuess(DutyEvent.HeightsMissed event) {
+  private static String describeLegacyCause(DutyEvent.HeightsMissed event) {
     String detail = event.detail().map(text -> " (" + text + ")").orElse("");
     return event
         .cause()

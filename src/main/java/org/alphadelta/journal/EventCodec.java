@@ -56,19 +56,19 @@ public record EventCodec<E extends Canonical>(
    * Correlation}. That tag groups the journal records about one proposal, one upgrade or this
    * node's joining of a network.
    */
-  public static <F extends Canonical> List<EventCodec<?>> allWithSubject(
+  public static <F extends Canonical> List<EventCodec<?>> allWithCorrelation(
       Function<F, Optional<Correlation>> subject, List<EventCodec<? extends F>> codecs) {
-    return codecs.stream().<EventCodec<?>>map(codec -> codec.withSubject(subject)).toList();
+    return codecs.stream().<EventCodec<?>>map(codec -> codec.withCorrelation(subject)).toList();
   }
 
-  private EventCodec<E> withSubject(Function<? super E, Optional<Correlation>> belongs) {
+  private EventCodec<E> withCorrelation(Function<? super E, Optional<Correlation>> belongs) {
     return new EventCodec<>(manifest, type, formatter, belongs::apply);
   }
 
   /**
    * Returns the next version's manifest, whose payload is a {@link BlockEvent}, if there is one.
    */
-  Optional<String> datedManifest() {
+  Optional<String> manifestWithBlockTime() {
     int version = manifest.lastIndexOf('.') + 1;
     return FromBlock.class.isAssignableFrom(type)
         ? Optional.of(

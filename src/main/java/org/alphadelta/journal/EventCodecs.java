@@ -36,7 +36,7 @@ public final class EventCodecs {
     this.names = names;
     for (EventCodec<?> codec : codecs) {
       if (byManifest.put(codec.manifest(), codec) != null
-          || codec.datedManifest().map(dated -> byManifest.put(dated, codec)).isPresent()
+          || codec.manifestWithBlockTime().map(dated -> byManifest.put(dated, codec)).isPresent()
           || byType.put(codec.type().getName(), codec) != null) {
         throw new IllegalArgumentException("two codecs for one manifest or type: " + codec);
       }
@@ -66,8 +66,8 @@ public final class EventCodecs {
    * Returns a copy of these codecs that knows which network a chain pair belongs to. When it
    * describes an event of those chains, it prints validator addresses with that network's prefix.
    */
-  public EventCodecs withPair(GenesisPairId pair) {
-    return new EventCodecs(all(), names.withPair(pair));
+  public EventCodecs withNetworkOfPair(GenesisPairId pair) {
+    return new EventCodecs(all(), names.withNetworkOfPair(pair));
   }
 
   /**
@@ -151,7 +151,7 @@ public final class EventCodecs {
   }
 
   /** Like {@link #severity}, but rates a recovery like the trouble that it ends. */
-  public Severity troubleSeverity(JournalRecord record) {
+  public Severity severityOfUnderlyingTrouble(JournalRecord record) {
     return decode(record) instanceof EventReading.Known known
         ? EventSeverity.ofTrouble(kindOf(record.manifest()), known.event())
         : severity(record);

@@ -16,7 +16,7 @@ import org.alphadelta.genesis.GenesisEvent.GenesisImported;
  */
 final class GenesisCodecs {
   static final List<EventCodec<?>> ALL =
-      EventCodec.allWithSubject(
+      EventCodec.allWithCorrelation(
           (GenesisEvent event) -> Correlation.join(event.pair().alpha()),
           List.of(
               new EventCodec<>(

@@ -23,7 +23,7 @@ import org.alphadelta.governance.GovernorEvent.YesDismissed;
  */
 final class GovernorCodecs {
   static final List<EventCodec<?>> ALL =
-      EventCodec.allWithSubject(
+      EventCodec.allWithCorrelation(
           GovernorCodecs::correlationOf,
           List.of(
               new EventCodec<>(

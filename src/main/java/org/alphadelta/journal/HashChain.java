@@ -43,9 +43,9 @@ public record HashChain(@Field(1) String stream, @Field(2) long sequence, @Field
    * Wraps an event as the next record of this stream. {@code timeMillis} is the time of the command
    * that caused it.
    */
-  public <E extends Canonical> HashLinked<E> linkEvent(
+  public <E extends Canonical> HashLinked<E> buildNextRecord(
       E event, EventCodecs codecs, long timeMillis) {
-    return linkEvent(event, codecs, timeMillis, subject -> Optional.empty());
+    return buildNextRecord(event, codecs, timeMillis, subject -> Optional.empty());
   }
 
   /**
@@ -53,7 +53,7 @@ public record HashChain(@Field(1) String stream, @Field(2) long sequence, @Field
    * {@code causes} receives the id of the proposal or genesis that the event is about, and returns
    * that earlier record.
    */
-  public <E extends Canonical> HashLinked<E> linkEvent(
+  public <E extends Canonical> HashLinked<E> buildNextRecord(
       E event, EventCodecs codecs, long timeMillis, Function<Hash, Optional<EventId>> causes) {
     EventCodec<?> codec = codecs.codecOf(event);
     Optional<Correlation> correlation = codec.correlation(event);

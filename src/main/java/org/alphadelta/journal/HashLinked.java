@@ -33,7 +33,7 @@ public record HashLinked<E extends Canonical>(JournalRecord record, E event) {
             record.stream(),
             record.sequence(),
             record.previous(),
-            codecs.codecOf(event).datedManifest().orElseThrow(),
+            codecs.codecOf(event).manifestWithBlockTime().orElseThrow(),
             new BlockEvent(event.canonical(), blockMillis).canonical(),
             record.timeMillis(),
             record.link(),

@@ -32,7 +32,7 @@ record Names(Optional<NetworkId> network, Map<Hash, NetworkId> chains) {
    * network. If no default network is set yet, that network also becomes the default, which is used
    * for events that name no chain.
    */
-  Names withPair(GenesisPairId pair) {
+  Names withNetworkOfPair(GenesisPairId pair) {
     Map<Hash, NetworkId> all = new HashMap<>(chains);
     all.put(pair.alpha(), pair.network());
     return new Names(Optional.of(network.orElse(pair.network())), all);

@@ -51,7 +51,7 @@ final class NodeCodecs {
                           + (e.changedSettings().isEmpty()
                               ? ""
                               : " (changed: " + String.join(", ", e.changedSettings()) + ")"),
-                      e.previousRun(),
+                      e.describePreviousStop(),
                       String.join("", e.recovered().stream().map(line -> "; " + line).toList()))),
           new EventCodec<>(
               "node.stopped.1",
@@ -70,7 +70,7 @@ final class NodeCodecs {
               SignStateRaised.class,
               (e, names) ->
                   e.isForEver()
-                      ? describeBar(names, e.key(), e.chain(), Bar.RECOVERED_LATER)
+                      ? describeSigningBan(names, e.key(), e.chain(), Bar.RECOVERED_LATER)
                       : lenientFormat(
                           "The watermark of key %s on %s was raised up to height %s.",
                           names.withNetwork(e.chain().network()).format(e.key().firstKey()),
@@ -81,7 +81,7 @@ final class NodeCodecs {
               SignStateEnded.class,
               (e, names) ->
                   e.lastHeight() == 0
-                      ? describeBar(names, e.key(), e.chain(), Bar.STOPPED)
+                      ? describeSigningBan(names, e.key(), e.chain(), Bar.STOPPED)
                       : lenientFormat(
                           "Key %s will never sign above height %s of %s.",
                           names.withNetwork(e.chain().network()).format(e.key().firstKey()),
@@ -126,7 +126,7 @@ final class NodeCodecs {
 
   private NodeCodecs() {}
 
-  private static String describeBar(Names names, ValidatorId key, ChainId chain, Bar bar) {
+  private static String describeSigningBan(Names names, ValidatorId key, ChainId chain, Bar bar) {
     return lenientFormat(
         "Validator %s never signs on %s again, because %s.",
         names.withNetwork(chain.network()).format(key.firstKey()), chain, bar.reason());

@@ -93,7 +93,7 @@ public sealed interface NodeEvent extends Canonical {
     }
 
     /** Returns {@link #lastEnd} without the guess that version 0.2.0 has stored. */
-    public String previousRun() {
+    public String describePreviousStop() {
       return lastEnd.startsWith("no end is recorded") ? NO_END : lastEnd;
     }
 

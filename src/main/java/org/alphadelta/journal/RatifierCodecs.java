@@ -14,7 +14,7 @@ import org.alphadelta.governance.RatifierEvent.ProposalClosed;
 final class RatifierCodecs {
 
   static final List<EventCodec<?>> ALL =
-      EventCodec.allWithSubject(
+      EventCodec.allWithCorrelation(
           (RatifierEvent event) -> Correlation.proposal(event.proposal()),
           List.of(
               new EventCodec<>(

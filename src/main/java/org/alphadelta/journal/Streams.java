@@ -65,7 +65,7 @@ public final class Streams {
   }
 
   /** Returns whether a machine of a cluster shows its own stream of this name to the others. */
-  public static boolean isKeptByMachines(String name) {
+  public static boolean existsPerMachine(String name) {
     return name.equals(NODE) || name.equals(GENESIS) || name.equals(AUDIT) || isEvidence(name);
   }
 
@@ -106,7 +106,7 @@ public final class Streams {
   /**
    * Returns whether a journal with these streams is a cluster's, and lacks the validator's streams.
    */
-  public static boolean areOnlyOfMachines(Collection<String> names) {
+  public static boolean areAllMachineStreams(Collection<String> names) {
     return !names.isEmpty() && names.stream().allMatch(Streams::isOfMachine);
   }
 }

@@ -67,7 +67,7 @@ final class AccountCache {
   }
 
   /** Returns this cache, or a new and empty cache in place of {@link #NONE}. */
-  AccountCache enabled() {
+  AccountCache orNewIfDisabled() {
     return slots.length == 0 ? new AccountCache(new Entry[SLOTS]) : this;
   }
 

@@ -7,13 +7,13 @@ import org.alphadelta.core.PublicKey;
 
 /**
  * Finds the blocks of one chain that hold transfers from or to an account. It covers every block
- * above {@link #floor}. A stream that reaches unindexed blocks throws {@link IndexUnavailable}. Any
- * thread may read, and every call may block on the disk. Pruning raises the floor at any time, so
- * check it <em>after</em> a read.
+ * above {@link #highestUnindexedHeight}. A stream that reaches unindexed blocks throws {@link
+ * IndexUnavailable}. Any thread may read, and every call may block on the disk. Pruning raises the
+ * floor at any time, so check it <em>after</em> a read.
  */
 public interface AccountIndex {
   /** Returns the highest height that is not covered, or 0. It never falls. */
-  long floor();
+  long highestUnindexedHeight();
 
   /**
    * Returns the heights from {@code least} upwards, read lazily. One that is pruned meanwhile reads
@@ -25,7 +25,7 @@ public interface AccountIndex {
   LongStream heightsDownFrom(PublicKey owner, long most);
 
   /** Returns the indexes of the transfers in a covered block that paid for a new account. */
-  BitSet newAccounts(long height);
+  BitSet transfersCreatingAccounts(long height);
 
   /** Returns the sender and the recipient of a transfer, and nobody for any other transaction. */
   static List<PublicKey> parties(SignedTransaction signed) {

@@ -6,7 +6,7 @@ import java.util.OptionalLong;
 /**
  * Gives the Delta chain read access to the executed, final blocks of the Alpha chain. Reads may
  * block. A block that was returned once never changes, but {@link #newest} and {@link
- * #nextChangeAfter} change as Alpha grows.
+ * #nextCommitteeChangeAfter} change as Alpha grows.
  */
 public interface AlphaView {
   /** Returns the executed block at a height (the genesis at 0), or empty above {@link #newest}. */
@@ -24,5 +24,5 @@ public interface AlphaView {
    * Returns the height of the first executed Alpha block above {@code height} that changes the
    * committee, by a validator change or an upgrade.
    */
-  OptionalLong nextChangeAfter(long height);
+  OptionalLong nextCommitteeChangeAfter(long height);
 }

@@ -32,11 +32,12 @@ final class AnchorRules {
     BlockId anchor = header.anchor().orElseThrow();
     BlockId parent = head.anchor().orElseThrow();
     if (anchor.height() < parent.height()) {
-      return new Outcome.Breaks(LedgerRejections.anchorFalls(anchor.height(), parent.height()));
+      return new Outcome.Breaks(
+          LedgerRejections.anchorBelowParentAnchor(anchor.height(), parent.height()));
     }
     long gate = head.origin().genesis().deltaMinAlphaBlocks();
     if (header.height() == 1 && anchor.height() < gate) {
-      return new Outcome.Breaks(LedgerRejections.belowGate(anchor.height(), gate));
+      return new Outcome.Breaks(LedgerRejections.anchorBelowMinAlphaHeight(anchor.height(), gate));
     }
     long cap = maxAnchorHeight(parent, alpha);
     if (anchor.height() > cap) {
@@ -48,7 +49,7 @@ final class AnchorRules {
     }
     return executed.get().hash().equals(anchor.hash())
         ? new Outcome.Holds(executed.get())
-        : new Outcome.Breaks(LedgerRejections.anchorUnknown(anchor, executed.get().hash()));
+        : new Outcome.Breaks(LedgerRejections.anchorHashMismatch(anchor, executed.get().hash()));
   }
 
   /**
@@ -66,6 +67,6 @@ final class AnchorRules {
   }
 
   private static long maxAnchorHeight(BlockId parent, AlphaView alpha) {
-    return alpha.nextChangeAfter(parent.height()).orElse(Long.MAX_VALUE);
+    return alpha.nextCommitteeChangeAfter(parent.height()).orElse(Long.MAX_VALUE);
   }
 }

@@ -49,7 +49,7 @@ public record BlockBatch(List<Block> linked, CertifiedBlock last) {
    * Cuts at most {@link #MAX_BLOCKS} consecutive blocks after each certificate. Nothing proves the
    * blocks after the last certificate, so they are left out.
    */
-  public static List<BlockBatch> split(List<CommittedBlock> blocks) {
+  public static List<BlockBatch> splitAtCertificates(List<CommittedBlock> blocks) {
     List<BlockBatch> batches = new ArrayList<>();
     List<Block> linked = new ArrayList<>();
     for (CommittedBlock next : blocks) {

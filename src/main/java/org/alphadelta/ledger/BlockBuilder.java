@@ -24,10 +24,10 @@ public final class BlockBuilder {
       List<SignedTransaction> candidates,
       SignatureVerifier verifier) {
     if (head.hasEnded()) {
-      return new BuiltBlock.Refused(LedgerRejections.concluded(head.height()));
+      return new BuiltBlock.Refused(LedgerRejections.chainEnded(head.height()));
     }
     if (!head.committee().contains(proposer)) {
-      return new BuiltBlock.Refused(LedgerRejections.notAProposer(proposer));
+      return new BuiltBlock.Refused(LedgerRejections.proposerNotInCommittee(proposer));
     }
     Optional<AlphaBlock> anchor = Optional.empty();
     if (head.kind() == ChainKind.DELTA) {
@@ -63,8 +63,8 @@ public final class BlockBuilder {
         proposer,
         executed.upgrade(),
         anchor,
-        head.nextInherited(),
+        head.inheritedRootForNextHeader(),
         head.nextEpoch(),
-        head.tree().root());
+        head.blockTree().root());
   }
 }

@@ -69,7 +69,7 @@ public final class BlockExecutor {
   }
 
   /** Makes room for a block, by giving up the oldest. */
-  public void admit(Hash id) {
+  public void reserveSlotEvictingOldest(Hash id) {
     newest.addLast(id);
     if (newest.size() > MAX_BLOCKS) {
       Hash oldest = newest.removeFirst();
@@ -78,7 +78,7 @@ public final class BlockExecutor {
     }
   }
 
-  public boolean isAdmitted(Hash id) {
+  public boolean hasSlot(Hash id) {
     return newest.contains(id);
   }
 
@@ -93,16 +93,17 @@ public final class BlockExecutor {
   /** Validates a proposed block whose body is already decoded as {@code block}. */
   public Verdict validate(Candidate candidate, Block block, ChainHead head, long nowMillis) {
     waiting.removeIf(held -> held.candidate().id().equals(candidate.id()));
-    admit(candidate.id());
+    reserveSlotEvictingOldest(candidate.id());
     long least = head.timeMillis() + 1; // always accepted, whatever the clock shows
     if (candidate.fresh()
         && block.header().timeMillis() != least
-        && BlockRules.checkDrift(block.header(), nowMillis, MAX_DRIFT_MILLIS).isPresent()) {
+        && BlockRules.checkTimeNotFarAhead(block.header(), nowMillis, MAX_DRIFT_MILLIS)
+            .isPresent()) {
       // Validity must not depend on a clock, so a block from the future is postponed, not
       // rejected.
       return postpone(candidate, block);
     }
-    return switch (BlockRules.check(head, block, alpha.snapshot(), verifier)) {
+    return switch (BlockRules.validateAndExecute(head, block, alpha.snapshot(), verifier)) {
       case BlockVerdict.Valid valid -> {
         cacheResult(candidate.id(), new Checked(block, valid.executed()));
         yield new Verdict.Valid();
@@ -119,7 +120,7 @@ public final class BlockExecutor {
   }
 
   private void cacheResult(Hash id, Checked one) {
-    admit(id);
+    reserveSlotEvictingOldest(id);
     checked.put(id, one);
   }
 

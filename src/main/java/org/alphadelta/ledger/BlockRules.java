@@ -17,7 +17,7 @@ import org.alphadelta.ledger.BlockVerdict.Waits;
 public final class BlockRules {
   private BlockRules() {}
 
-  public static BlockVerdict check(
+  public static BlockVerdict validateAndExecute(
       ChainHead head, Block block, AlphaView alpha, SignatureVerifier verifier) {
     Header header = block.header();
     Optional<Rejection> broken = checkHeader(head, header).or(() -> checkTransactionRoot(block));
@@ -39,7 +39,8 @@ public final class BlockRules {
    * Checks that a newly proposed block's timestamp is at most {@code maxDriftMillis} ahead of the
    * local clock. This check is not part of block validity.
    */
-  public static Optional<Rejection> checkDrift(Header header, long nowMillis, long maxDriftMillis) {
+  public static Optional<Rejection> checkTimeNotFarAhead(
+      Header header, long nowMillis, long maxDriftMillis) {
     long latest = Math.addExact(nowMillis, maxDriftMillis);
     return header.timeMillis() > latest
         ? Optional.of(LedgerRejections.timeAhead(header.timeMillis(), latest))
@@ -52,7 +53,7 @@ public final class BlockRules {
         head.state(), head.nextBlockContext(alpha), block.transactions(), verifier)) {
       case ExecutionResult.Refused refused -> new Invalid(refused.rejection());
       case ExecutionResult.Done done ->
-          checkOutcome(block.header(), done.executed())
+          checkHeaderMatchesExecution(block.header(), done.executed())
               .<BlockVerdict>map(Invalid::new)
               .orElseGet(() -> new Valid(done.executed()));
     };
@@ -64,14 +65,14 @@ public final class BlockRules {
    */
   public static Optional<Rejection> checkHeader(ChainHead head, Header header) {
     if (head.hasEnded()) {
-      return Optional.of(LedgerRejections.concluded(head.height()));
+      return Optional.of(LedgerRejections.chainEnded(head.height()));
     }
     return RulesVersion.checkSupported(head.parameters().rulesVersion())
         .or(() -> checkEqual("chain", header.chain(), head.chain()))
         .or(() -> checkEqual("height", header.height(), head.nextHeight()))
         .or(() -> checkEqual("previous", header.previous(), head.hash()))
-        .or(() -> checkEqual("ancestor-root", header.ancestorRoot(), head.tree().root()))
-        .or(() -> checkEqual("inherited", header.inherited(), head.nextInherited()))
+        .or(() -> checkEqual("ancestor-root", header.ancestorRoot(), head.blockTree().root()))
+        .or(() -> checkEqual("inherited", header.inherited(), head.inheritedRootForNextHeader()))
         .or(() -> checkTime(head, header))
         .or(() -> checkEqual("committee", header.committee(), head.committee().hash()))
         .or(() -> checkEqual("epoch", header.epoch(), head.nextEpoch()))
@@ -79,7 +80,7 @@ public final class BlockRules {
             () ->
                 head.committee().contains(header.proposer())
                     ? Optional.empty()
-                    : Optional.of(LedgerRejections.notAProposer(header.proposer())));
+                    : Optional.of(LedgerRejections.proposerNotInCommittee(header.proposer())));
   }
 
   private static Optional<Rejection> checkTime(ChainHead head, Header header) {
@@ -96,7 +97,7 @@ public final class BlockRules {
         : checkEqual("transaction-root", block.header().transactionRoot(), block.transactionRoot());
   }
 
-  private static Optional<Rejection> checkOutcome(Header header, Executed executed) {
+  private static Optional<Rejection> checkHeaderMatchesExecution(Header header, Executed executed) {
     return checkEqual("upgrade", header.upgrade(), executed.upgrade())
         .or(
             () ->

@@ -84,7 +84,7 @@ public interface BlockStore {
     for (long bytes = 0; blocks.size() < count && BlockBatch.hasRoom(blocks.size(), bytes); ) {
       long at = from + blocks.size();
       Optional<Bytes> next =
-          isServedCertified(at) ? encodedBlock(at) : encodedWithoutCertificate(at);
+          mustServeWithCertificate(at) ? encodedBlock(at) : encodedWithoutCertificate(at);
       if (next.isEmpty()) {
         break;
       }
@@ -106,8 +106,10 @@ public interface BlockStore {
     return mayGoOn ? readSyncResponse(from, BlockBatch.MAX_BLOCKS) : List.of();
   }
 
-  private boolean isServedCertified(long at) {
-    return at == 1 || at > height() - RECENT_BLOCKS || nextChangeAfter(at - 1).orElse(0) == at;
+  private boolean mustServeWithCertificate(long at) {
+    return at == 1
+        || at > height() - RECENT_BLOCKS
+        || nextCommitteeChangeAfter(at - 1).orElse(0) == at;
   }
 
   /**
@@ -176,7 +178,7 @@ public interface BlockStore {
    * Keeps the state after a block readable, however many blocks follow. The later states stay too,
    * so release it soon. Returns empty if it is too late. Any thread may call this.
    */
-  default Optional<Hold> holdState(long height) {
+  default Optional<Hold> protectStateFromPruning(long height) {
     return Optional.of(() -> {});
   }
 
@@ -184,14 +186,14 @@ public interface BlockStore {
    * Returns the proof that an upgrade changed this chain's committee. Returns empty if the
    * committee has not changed, or if the store keeps no such proof.
    */
-  default Optional<SplitProof> split() {
+  default Optional<SplitProof> splitProof() {
     return Optional.empty();
   }
 
   /**
    * Returns the proofs of all validator changes up to the latest block, oldest first. They are
    * never pruned, and a store that began from a snapshot has the earlier ones too. The {@link
-   * #split} is not among them.
+   * #splitProof} is not among them.
    */
   List<CommitteeChange> changes();
 
@@ -204,7 +206,7 @@ public interface BlockStore {
    * Returns the height of the first block above {@code height} that changes the committee, by a
    * validator change or an upgrade. This is cheap enough to call for every block.
    */
-  OptionalLong nextChangeAfter(long height);
+  OptionalLong nextCommitteeChangeAfter(long height);
 
   Optional<Committee> committee(Hash hash);
 

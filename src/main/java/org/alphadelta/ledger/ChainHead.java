@@ -71,7 +71,7 @@ public record ChainHead(
     for (CommitteeChange change : store.changes()) {
       committees = committees.withChange(change.header().height(), change.next());
     }
-    OptionalLong split = store.nextChangeAfter(committees.lastChangeHeight());
+    OptionalLong split = store.nextCommitteeChangeAfter(committees.lastChangeHeight());
     if (split.isPresent()) {
       committees =
           committees.withChange(
@@ -95,7 +95,7 @@ public record ChainHead(
     }
     BlockTree ancestors = BlockTree.read(header.height() - 1, store::subtrees);
     checkArgument(
-        ancestors.precedes(header),
+        ancestors.matchesAncestorRoot(header),
         "the block store is damaged: its block tree does not match the header at height %s",
         header.height());
     return new ChainHead(
@@ -122,7 +122,7 @@ public record ChainHead(
         next.equals(committee()) ? committees : committees.withChange(header.height(), next),
         header.anchor(),
         executed.upgrade().isPresent() ? OptionalLong.of(header.height()) : split,
-        tree());
+        blockTree());
   }
 
   /**
@@ -135,7 +135,7 @@ public record ChainHead(
   }
 
   /** Returns the tree of all blocks so far, whose root the next header must have. */
-  public BlockTree tree() {
+  public BlockTree blockTree() {
     return height == 0 ? ancestors : ancestors.with(hash);
   }
 
@@ -172,7 +172,7 @@ public record ChainHead(
   }
 
   /** Returns what the next block must have in {@link Header#inherited}. */
-  public Optional<Hash> nextInherited() {
+  public Optional<Hash> inheritedRootForNextHeader() {
     return height == 0 ? origin.inheritedRoot() : Optional.empty();
   }
 

@@ -14,9 +14,9 @@ import org.alphadelta.core.chain.GenesisHeader;
  * The starting point of a chain: its genesis header, parameters, first committee and state at
  * height 0. The constructor checks the committee and the state against the header.
  *
- * <p>If the genesis {@linkplain GenesisHeader#inherits inherits}, the state at height 0 has the
- * predecessor's accounts and nothing else. The header cannot vouch for those accounts, so whoever
- * creates the origin must have verified their root.
+ * <p>If the genesis {@linkplain GenesisHeader#inheritsAccounts inherits}, the state at height 0 has
+ * the predecessor's accounts and nothing else. The header cannot vouch for those accounts, so
+ * whoever creates the origin must have verified their root.
  *
  * @param chain the id of the chain. It follows from the header, and is kept because that takes a
  *     hash.
@@ -35,7 +35,7 @@ public record ChainOrigin(
   public ChainOrigin {
     checkArgument(chain.equals(genesis.chain()), "the genesis is not that of %s", chain);
     Hash expected =
-        genesis.inherits()
+        genesis.inheritsAccounts()
             ? ChainState.root(genesis.kind(), state.accountsRoot())
             : genesis.stateRoot();
     if (!genesis.committee().equals(founders.hash()) || !expected.equals(state.root())) {
@@ -62,6 +62,6 @@ public record ChainOrigin(
    */
   public Optional<Hash> inheritedRoot() {
     return Optional.of(state.accountsRoot())
-        .filter(root -> genesis.inherits() && !root.equals(GenesisHeader.INHERITED));
+        .filter(root -> genesis.inheritsAccounts() && !root.equals(GenesisHeader.INHERITED));
   }
 }

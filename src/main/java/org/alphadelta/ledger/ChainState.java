@@ -95,7 +95,8 @@ public final class ChainState {
    */
   public static ChainState of(NetworkId network, ChainKind kind, List<StateTree> trees) {
     GovernanceState governance = readGovernance(network, kind, trees);
-    return new ChainState(network, kind, trees, () -> governance, AccountCache.NONE.enabled());
+    return new ChainState(
+        network, kind, trees, () -> governance, AccountCache.NONE.orNewIfDisabled());
   }
 
   /**
@@ -130,7 +131,7 @@ public final class ChainState {
    * are this state's trees, as the store returned them after writing them.
    */
   public ChainState withStoredTrees(List<StateTree> stored) {
-    ChainState same = new ChainState(network, kind, stored, governance, recent.enabled());
+    ChainState same = new ChainState(network, kind, stored, governance, recent.orNewIfDisabled());
     if (!same.equals(this)) {
       throw new UnsafeState(lenientFormat("found %s in the store, expected %s", same, this));
     }

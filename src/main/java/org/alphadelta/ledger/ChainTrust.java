@@ -113,7 +113,10 @@ public final class ChainTrust {
     List<BlockId> blocks = new ArrayList<>();
     changes.forEach((height, hash) -> blocks.add(new BlockId(height, hash)));
     History followed = new History(chain, blocks, Optional.empty());
-    return split.map(SplitProof::header).map(followed::with).orElse(followed);
+    return split
+        .map(SplitProof::header)
+        .map(followed::withHeaderIfCommitteeChanges)
+        .orElse(followed);
   }
 
   /** Returns the verifier that has followed at most the first {@code count} of these changes. */
@@ -122,7 +125,8 @@ public final class ChainTrust {
       return this;
     }
     long end = List.copyOf(changes.keySet()).get(count);
-    return new ChainTrust(chain, committees.truncatedBefore(end), verifier, changes.headMap(end));
+    return new ChainTrust(
+        chain, committees.withoutChangesFrom(end), verifier, changes.headMap(end));
   }
 
   /**
@@ -158,7 +162,7 @@ public final class ChainTrust {
     boolean passes =
         header.upgrade().isEmpty()
             && header.nextCommittee().equals(change.next().hash())
-            && isOneStepTo(change.next());
+            && differsByOneChange(change.next());
     return checkChain(header)
         .or(
             () ->
@@ -183,7 +187,7 @@ public final class ChainTrust {
    * Returns whether adding, removing, replacing or re-assigning one member, or else setting the
    * parameters, gives this committee.
    */
-  private boolean isOneStepTo(Committee next) {
+  private boolean differsByOneChange(Committee next) {
     Committee now = committees.current();
     if (!next.parameters().equals(now.parameters())) {
       return next.parameters().map(now::with).equals(Optional.of(next));
@@ -223,18 +227,18 @@ public final class ChainTrust {
   /** Verifies the block of a split, and that the proof's tree roots are the state after it. */
   public Optional<Rejection> checkSplit(SplitProof split) {
     return checkSplit(split.header(), split.certificate(), split.stayers())
-        .or(() -> checkTrees(split.header(), split.trees()));
+        .or(() -> checkTreesMatchStateRoot(split.header(), split.trees()));
   }
 
   /**
    * Verifies the split of a Delta that has made the same changes as this Alpha, without their
    * proofs.
    */
-  public Optional<Rejection> checkClosing(ChainId delta, SplitProof closing) {
+  public Optional<Rejection> checkDeltaSplit(ChainId delta, SplitProof closing) {
     ChainTrust last = new ChainTrust(delta, committees.current(), verifier);
     return last.checkSplit(
             closing.header(), closing.certificate(), closing.stayers(), changes.size())
-        .or(() -> last.checkTrees(closing.header(), closing.trees()));
+        .or(() -> last.checkTreesMatchStateRoot(closing.header(), closing.trees()));
   }
 
   /**
@@ -244,7 +248,7 @@ public final class ChainTrust {
    */
   public Optional<Rejection> checkHeader(
       Header header, CommitCertificate certificate, Optional<SplitProof> split) {
-    return checkFits(header, split)
+    return checkConsistentWithHistory(header, split)
         .or(() -> checkCertified(header, certificate, committee(header.height(), split)))
         .or(() -> checkEpoch(header, epoch(header.height(), split)));
   }
@@ -253,7 +257,7 @@ public final class ChainTrust {
    * Checks only that this history has room for a header. That proves nothing: the header also needs
    * a certificate ({@link #checkHeader}) or an {@link AncestorProof}.
    */
-  public Optional<Rejection> checkFits(Header header, Optional<SplitProof> split) {
+  public Optional<Rejection> checkConsistentWithHistory(Header header, Optional<SplitProof> split) {
     return checkChain(header)
         .or(
             () ->
@@ -270,10 +274,11 @@ public final class ChainTrust {
   public Optional<Rejection> checkState(
       Header header, CommitCertificate certificate, List<Hash> trees, Optional<SplitProof> split) {
     return checkHeader(header, certificate, split)
-        .or(() -> checkTrees(header, trees))
+        .or(() -> checkTreesMatchStateRoot(header, trees))
         .or(
             () ->
-                findSplitBefore(header.height(), split).flatMap(at -> checkGovernance(at, trees)));
+                findSplitBefore(header.height(), split)
+                    .flatMap(at -> checkGovernanceUnchangedSinceSplit(at, trees)));
   }
 
   /** Returns the committee that certifies a height. The caller must have verified {@code split}. */
@@ -390,7 +395,7 @@ public final class ChainTrust {
         .or(() -> Certificates.verify(certificate, chain, committee, verifier));
   }
 
-  private Optional<Rejection> checkTrees(Header header, List<Hash> trees) {
+  private Optional<Rejection> checkTreesMatchStateRoot(Header header, List<Hash> trees) {
     return rejectUnless(
         trees.size() == Mappings.of(chain.kind()).size()
             && Mappings.stateRoot(Mappings.program(chain.kind()), trees).equals(header.stateRoot()),
@@ -400,7 +405,8 @@ public final class ChainTrust {
   }
 
   /** Compares all trees but the first, which holds the accounts. */
-  private static Optional<Rejection> checkGovernance(SplitProof split, List<Hash> trees) {
+  private static Optional<Rejection> checkGovernanceUnchangedSinceSplit(
+      SplitProof split, List<Hash> trees) {
     return rejectUnless(
         trees.subList(1, trees.size()).equals(split.trees().subList(1, trees.size())),
         "governance-rewritten",

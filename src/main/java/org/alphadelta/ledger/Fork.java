@@ -39,20 +39,23 @@ public record Fork(Header one, Header other, List<Culprit> culprits, boolean nam
   }
 
   /**
-   * Lists the culprits before the {@link #conclusion}. It shows no names, because a forged
-   * committee can give a guilty key the name of an honest validator.
+   * Lists the culprits before the {@link #describeWhetherCulpritsSuffice}. It shows no names,
+   * because a forged committee can give a guilty key the name of an honest validator.
    */
   public String describeCulprits() {
     return culprits.isEmpty()
-        ? conclusion()
+        ? describeWhetherCulpritsSuffice()
         : culprits.stream()
             .map(culprit -> new Address(one.chain().network(), culprit.key()).toString())
             .collect(
-                Collectors.joining(", ", "Signatures prove misconduct by ", ". " + conclusion()));
+                Collectors.joining(
+                    ", ",
+                    "Signatures prove misconduct by ",
+                    ". " + describeWhetherCulpritsSuffice()));
   }
 
   /** Says whether the culprits suffice to explain the fork. */
-  public String conclusion() {
+  public String describeWhetherCulpritsSuffice() {
     if (namesEnough) {
       return "These keys are more than a third of the committee, which is enough for a fork.";
     }

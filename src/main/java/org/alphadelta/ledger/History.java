@@ -52,12 +52,12 @@ public record History(
   }
 
   public static History of(ChainId chain, BlockStore store) {
-    return of(chain, store.changes(), store.split().map(SplitProof::header));
+    return of(chain, store.changes(), store.splitProof().map(SplitProof::header));
   }
 
   /** Adds a verified header if it ends the newest epoch. Any other header adds nothing. */
-  public History with(Header header) {
-    if (!header.endsEpoch() || header.epoch() != changes.size() || split.isPresent()) {
+  public History withHeaderIfCommitteeChanges(Header header) {
+    if (!header.changesCommittee() || header.epoch() != changes.size() || split.isPresent()) {
       return this;
     }
     BlockId block = BlockId.of(header);

@@ -52,7 +52,7 @@ public final class IndexUnavailable extends RuntimeException {
    *
    * @throws IndexUnavailable if none has a result, and one could not tell
    */
-  public static <T> Optional<T> firstOf(Stream<Supplier<Optional<T>>> lookups) {
+  public static <T> Optional<T> firstFoundOrRethrow(Stream<Supplier<Optional<T>>> lookups) {
     Optional<IndexUnavailable> unknown = Optional.empty();
     for (Iterator<Supplier<Optional<T>>> rest = lookups.iterator(); rest.hasNext(); ) {
       try {

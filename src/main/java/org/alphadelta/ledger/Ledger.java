@@ -41,7 +41,7 @@ public final class Ledger {
       ChainHead head, BlockBatch batch, AlphaView alpha, SignatureVerifier verifier) {
     ChainHead now = head;
     for (Block block : batch.blocks()) {
-      switch (BlockRules.check(now, block, alpha, verifier)) {
+      switch (BlockRules.validateAndExecute(now, block, alpha, verifier)) {
         case BlockVerdict.Waits waits -> {
           return new LedgerStep.Waits(waits.alphaHeight());
         }

@@ -39,7 +39,7 @@ public final class LedgerRejections {
         "sequence " + wanted + ", the next for sender " + sender.brief());
   }
 
-  static Rejection secondProposal(PublicKey proposer) {
+  static Rejection secondUpgradeProposalInBlock(PublicKey proposer) {
     return Rejection.of(
         "second-proposal",
         "A block may hold only one proposal of validator " + proposer.hex() + ".");
@@ -154,7 +154,7 @@ public final class LedgerRejections {
     return Rejection.of("wrong-" + field, field + " " + is, wanted);
   }
 
-  static Rejection concluded(long height) {
+  static Rejection chainEnded(long height) {
     return Rejection.of(
         "chain-concluded",
         "The chain ended at height "
@@ -180,7 +180,7 @@ public final class LedgerRejections {
         "at most " + latestMillis + " ms by the local clock");
   }
 
-  static Rejection notAProposer(PublicKey proposer) {
+  static Rejection proposerNotInCommittee(PublicKey proposer) {
     return Rejection.of(
         "proposer-not-a-member", "Block proposer " + proposer.hex() + " is not in the committee.");
   }
@@ -195,12 +195,12 @@ public final class LedgerRejections {
         "The block's transaction " + index + " (" + id.brief() + ") is invalid: " + why.sentence());
   }
 
-  static Rejection anchorFalls(long anchor, long parent) {
+  static Rejection anchorBelowParentAnchor(long anchor, long parent) {
     return Rejection.of(
         "anchor-falls", "anchor height " + anchor, "at least the parent's anchor height " + parent);
   }
 
-  static Rejection anchorUnknown(BlockId anchor, Hash executed) {
+  static Rejection anchorHashMismatch(BlockId anchor, Hash executed) {
     return Rejection.of(
         "anchor-unknown",
         "alpha block " + anchor.height() + " with hash " + anchor.hash(),
@@ -224,7 +224,7 @@ public final class LedgerRejections {
    * Rejects a first Delta block that refers to an Alpha height below {@code
    * delta_min_alpha_blocks}.
    */
-  static Rejection belowGate(long anchor, long deltaMinAlphaBlocks) {
+  static Rejection anchorBelowMinAlphaHeight(long anchor, long deltaMinAlphaBlocks) {
     return Rejection.of(
         "anchor-below-gate",
         "anchor height " + anchor,
@@ -238,7 +238,7 @@ public final class LedgerRejections {
   }
 
   /** Rejects a block that came with another block's certificate. */
-  static Rejection foreignCertificate(Hash is, Hash wanted) {
+  static Rejection certificateForOtherBlock(Hash is, Hash wanted) {
     return Rejection.of(
         "sync-foreign-certificate",
         "a certificate for block " + is,
@@ -255,7 +255,7 @@ public final class LedgerRejections {
   }
 
   /** Rejects a block whose certificate is valid but whose transactions do not match its header. */
-  static Rejection foreignTransactions(Hash is, Hash wanted) {
+  static Rejection transactionRootMismatch(Hash is, Hash wanted) {
     return Rejection.of("sync-foreign-transactions", "transaction root " + is, wanted.hex());
   }
 

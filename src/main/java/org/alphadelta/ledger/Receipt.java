@@ -57,7 +57,7 @@ public record Receipt(
   }
 
   /** Returns the hash of a transfer's recipient, amount and memo, which all its attempts share. */
-  public static Hash termsOf(TransferPublic transfer) {
+  public static Hash hashRecipientAmountAndMemo(TransferPublic transfer) {
     var terms =
         new TransferPublic(transfer.recipient(), transfer.amount(), transfer.memo()).withMaxFee(0);
     return Sha256.tagged("adn/transfer-terms", terms.canonical());
@@ -76,6 +76,6 @@ public record Receipt(
 
   /** Returns whether the recorded transfer had the same recipient, amount and memo as this one. */
   public boolean matches(TransferPublic transfer) {
-    return terms.equals(termsOf(transfer));
+    return terms.equals(hashRecipientAmountAndMemo(transfer));
   }
 }

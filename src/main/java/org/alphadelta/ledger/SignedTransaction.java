@@ -72,8 +72,8 @@ public final class SignedTransaction implements Canonical {
     int known = size;
     if (known == 0) {
       known =
-          CanonicalWriter.delimitedBytes(transaction.canonical().length())
-              + CanonicalWriter.delimitedBytes(Signature.LENGTH);
+          CanonicalWriter.delimitedFieldSizeBytes(transaction.canonical().length())
+              + CanonicalWriter.delimitedFieldSizeBytes(Signature.LENGTH);
       size = known;
     }
     return known;

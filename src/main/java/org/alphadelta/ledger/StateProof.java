@@ -110,7 +110,7 @@ public record StateProof(StateKey at, End end, List<Hash> siblings, List<Hash> m
     return mapping >= 0
         && names.size() == mappings.size()
         && siblings.size() <= MAX_SIBLINGS
-        && isEndConsistent(path)
+        && isNotForgedAbsence(path)
         && computeTreeRoot(path).equals(mappings.get(mapping))
         && Mappings.stateRoot(at.program(), mappings).equals(stateRoot);
   }
@@ -119,7 +119,7 @@ public record StateProof(StateKey at, End end, List<Hash> siblings, List<Hash> m
    * Returns false for a forged proof of absence, which presents the requested key's own leaf as
    * another key's leaf.
    */
-  private boolean isEndConsistent(Hash path) {
+  private boolean isNotForgedAbsence(Hash path) {
     return !(end instanceof Other other) || !other.key().equals(path);
   }
 

@@ -47,7 +47,7 @@ public record StateSnapshot(
   }
 
   /** Returns the claimed number of validator changes up to and including this block. */
-  public int countChanges() {
+  public int countValidatorChanges() {
     return split.map(at -> at.header().epoch()).orElse(header().nextEpoch());
   }
 
@@ -66,7 +66,7 @@ public record StateSnapshot(
           invalidSnapshot(
               "Block " + header.height() + " has the wrong next committee or transactions."));
     }
-    if (!ancestors.precedes(header)) {
+    if (!ancestors.matchesAncestorRoot(header)) {
       return Optional.of(
           invalidSnapshot(
               "Its tree of earlier blocks does not match block " + header.height() + "."));

@@ -53,7 +53,8 @@ public final class StoredAlphaView implements AlphaView {
    */
   private AlphaBlock reconstructPrunedBlock(long height, Hash hash) {
     long newest = store.height();
-    Header later = store.header(store.nextChangeAfter(height).orElse(newest)).orElseThrow();
+    Header later =
+        store.header(store.nextCommitteeChangeAfter(height).orElse(newest)).orElseThrow();
     return new AlphaBlock(
         height, hash, requireCommittee(store, later.committee()), Optional.empty());
   }
@@ -64,9 +65,9 @@ public final class StoredAlphaView implements AlphaView {
   }
 
   @Override
-  public OptionalLong nextChangeAfter(long after) {
+  public OptionalLong nextCommitteeChangeAfter(long after) {
     long newest = height.getAsLong();
-    OptionalLong next = store.nextChangeAfter(after);
+    OptionalLong next = store.nextCommitteeChangeAfter(after);
     return next.isPresent() && next.getAsLong() <= newest ? next : OptionalLong.empty();
   }
 

@@ -40,7 +40,7 @@ public final class SyncRule {
       if (!blocks.get(i + 1).header().previous().equals(block.hash())) {
         return Optional.of(LedgerRejections.brokenLink(block.height()));
       }
-      if (block.height() == 1 || block.header().endsEpoch()) {
+      if (block.height() == 1 || block.header().changesCommittee()) {
         return Optional.of(LedgerRejections.certificateMissing(block.height()));
       }
     }
@@ -64,7 +64,7 @@ public final class SyncRule {
     CommitCertificate certificate = certified.certificate();
     Hash hash = block.hash();
     if (!certificate.value().equals(hash)) {
-      return Optional.of(LedgerRejections.foreignCertificate(certificate.value(), hash));
+      return Optional.of(LedgerRejections.certificateForOtherBlock(certificate.value(), hash));
     }
     for (VoteSignature signature : certificate.signatures()) {
       PublicKey key = signature.validator();
@@ -83,7 +83,7 @@ public final class SyncRule {
         .findFirst()
         .map(
             block ->
-                LedgerRejections.foreignTransactions(
+                LedgerRejections.transactionRootMismatch(
                     block.transactionRoot(), block.header().transactionRoot()));
   }
 

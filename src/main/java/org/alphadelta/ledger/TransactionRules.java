@@ -31,7 +31,7 @@ public final class TransactionRules {
    * Checks that a transaction is for this chain, is within the size limit, and carries the next
    * sequence number of its sender's account.
    */
-  public static Optional<Rejection> checkForm(
+  public static Optional<Rejection> checkChainSizeAndSequence(
       SignedTransaction signed, int size, ChainId chain, Account sender) {
     Transaction transaction = signed.transaction();
     if (!transaction.chain().equals(chain)) {
@@ -99,7 +99,8 @@ public final class TransactionRules {
       case Payload.VoteOnChange vote ->
           ChangeRules.vote(rules, state, sender, vote.change(), vote.ballot());
       case Payload.ConfirmSync confirm ->
-          ChangeRules.confirm(rules, state, sender, confirm.change(), confirm.block());
+          ChangeRules.recordSyncConfirmation(
+              rules, state, sender, confirm.change(), confirm.block());
     };
   }
 }

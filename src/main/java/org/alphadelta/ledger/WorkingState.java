@@ -62,15 +62,18 @@ final class WorkingState {
    */
   static Start beginAlphaBlock(BlockContext context, GovernanceState state) {
     GovernanceContext rules = context.governance();
-    Governance.Closed closed = Governance.closeDueProposals(rules, state);
+    Governance.Closed closed = Governance.approveOrRejectDueProposals(rules, state);
     ChangeSchedule.Advanced changed =
-        ChangeSchedule.advance(rules, context.previous(), closed.state());
+        ChangeSchedule.decideAndApplyDueChanges(rules, context.previous(), closed.state());
     return new Start(
         changed.state(),
         closed.approved(),
         closed
             .approved()
-            .map(id -> Split.stayers(rules.committee(), closed.state().yesVoters(id)))
+            .map(
+                id ->
+                    Split.committeeWithoutYesVoters(
+                        rules.committee(), closed.state().yesVoters(id)))
             .orElse(changed.next()));
   }
 
@@ -85,13 +88,14 @@ final class WorkingState {
   Optional<Rejection> apply(SignedTransaction signed, int size) {
     Transaction transaction = signed.transaction();
     Account sender = account(transaction.sender());
-    Optional<Rejection> broken = TransactionRules.checkForm(signed, size, context.chain(), sender);
+    Optional<Rejection> broken =
+        TransactionRules.checkChainSizeAndSequence(signed, size, context.chain(), sender);
     if (broken.isPresent()) {
       return broken;
     }
     if (transaction.payload() instanceof Payload.SubmitProposal
         && proposers.contains(transaction.sender())) {
-      return Optional.of(LedgerRejections.secondProposal(transaction.sender()));
+      return Optional.of(LedgerRejections.secondUpgradeProposalInBlock(transaction.sender()));
     }
     if (!signed.verify(verifier)) {
       return Optional.of(LedgerRejections.badSignature(transaction.sender()));
@@ -142,7 +146,7 @@ final class WorkingState {
               context.chain(),
               context.height(),
               transaction.sequence(),
-              Receipt.termsOf(transfer)));
+              Receipt.hashRecipientAmountAndMemo(transfer)));
     }
     return Optional.empty();
   }

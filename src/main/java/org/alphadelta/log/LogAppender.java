@@ -45,12 +45,12 @@ public final class LogAppender extends UnsynchronizedAppenderBase<ILoggingEvent>
   }
 
   /** Also writes all further lines to a {@link RecentLog}, whose directory must exist. */
-  public static void copyTo(Path file) {
-    findInstalled().filter(one -> one.recent.isEmpty()).ifPresent(one -> one.startCopy(file));
+  public static void mirrorToFile(Path file) {
+    findInstalled().filter(one -> one.recent.isEmpty()).ifPresent(one -> one.startFileMirror(file));
   }
 
   /** The copy has its own thread, because standard error must report a disk that hangs. */
-  private void startCopy(Path file) {
+  private void startFileMirror(Path file) {
     LogQueue copy = new LogQueue(new RecentLog(file), lost -> formatLossReport(lost, "the disk"));
     recent = Optional.of(copy);
     Thread.ofPlatform()
@@ -91,7 +91,7 @@ public final class LogAppender extends UnsynchronizedAppenderBase<ILoggingEvent>
 
   @Override
   protected void append(ILoggingEvent event) {
-    if (LogContent.isLibraryDetail(event) || LogContent.repeatsLossOfSeat(event)) {
+    if (LogContent.isLibraryDebugLine(event) || LogContent.isLibraryReportOfSeatLoss(event)) {
       return;
     }
     LogContent entry = LogContent.of(event);

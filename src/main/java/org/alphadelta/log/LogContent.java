@@ -62,7 +62,7 @@ record LogContent(
     }
     List<IThrowableProxy> causes = causes(event);
     IThrowableProxy expected =
-        causes.stream().filter(LogContent::isExpected).findFirst().orElse(null);
+        causes.stream().filter(LogContent::isDiskOrDatabaseFailure).findFirst().orElse(null);
     if (expected != null) {
       String why = Objects.requireNonNullElse(expected.getMessage(), expected.getClassName());
       message = message.contains(why) ? message : message + " (" + why + ")";
@@ -84,7 +84,7 @@ record LogContent(
    * Returns whether Akka reports an actor that has failed at a cluster's database. That only costs
    * the seat, and {@link LogCode#SEAT_LOST} gives the reason.
    */
-  static boolean repeatsLossOfSeat(ILoggingEvent event) {
+  static boolean isLibraryReportOfSeatLoss(ILoggingEvent event) {
     List<String> causes = causes(event).stream().map(IThrowableProxy::getClassName).toList();
     boolean isOfSharedJournal =
         causes.stream().anyMatch(name -> name.startsWith("akka.persistence."))
@@ -97,7 +97,7 @@ record LogContent(
    * Returns whether a library has logged below INFO. Such lines dump buffers in pieces and in
    * hexadecimal, where no mask can recognize a secret, so they are never written.
    */
-  static boolean isLibraryDetail(ILoggingEvent event) {
+  static boolean isLibraryDebugLine(ILoggingEvent event) {
     return !event.getLevel().isGreaterOrEqual(Level.INFO)
         && LogCode.ofLogger(event.getLoggerName()) == LogCode.LIBRARY_MESSAGE;
   }
@@ -114,7 +114,7 @@ record LogContent(
     return value instanceof Integer || value instanceof Long || value instanceof Boolean;
   }
 
-  private static boolean isExpected(IThrowableProxy failure) {
+  private static boolean isDiskOrDatabaseFailure(IThrowableProxy failure) {
     return EXPECTED_FAILURES.stream().anyMatch(failure.getClassName()::startsWith);
   }
 

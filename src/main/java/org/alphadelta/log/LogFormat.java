@@ -29,8 +29,8 @@ public enum LogFormat implements Labeled {
   private static String renderText(LogContent entry, String time) {
     String level = entry.level() + " ".repeat(Math.max(1, 6 - entry.level().length()));
     String head = time + " " + level + entry.code().code() + " ";
-    StringBuilder text = new StringBuilder(head + Printable.line(entry.message()) + "\n");
-    entry.trace().forEach(line -> text.append(head + "| " + Printable.line(line) + "\n"));
+    StringBuilder text = new StringBuilder(head + Printable.escapeLine(entry.message()) + "\n");
+    entry.trace().forEach(line -> text.append(head + "| " + Printable.escapeLine(line) + "\n"));
     return text.toString();
   }
 
@@ -53,6 +53,6 @@ public enum LogFormat implements Labeled {
 
   /** A JSON library would let through the invisible characters that a terminal obeys. */
   private static String quote(String text) {
-    return '"' + Printable.line(text.replace("\\", "\\\\").replace("\"", "\\\"")) + '"';
+    return '"' + Printable.escapeLine(text.replace("\\", "\\\\").replace("\"", "\\\"")) + '"';
   }
 }

@@ -113,7 +113,7 @@ public final class ChainMetrics {
     transactions.labelValues(kind.label()).inc(transactionCount);
   }
 
-  public void recordRebuild(ChainKind kind, Rebuild result) {
+  public void recordCompactBlockRebuild(ChainKind kind, Rebuild result) {
     rebuilds.labelValues(kind.label(), result.label()).inc();
   }
 

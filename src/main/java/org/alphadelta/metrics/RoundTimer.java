@@ -24,7 +24,7 @@ public final class RoundTimer {
   }
 
   /** Takes the engine's state. Call it after each input of the engine. */
-  public void update(Engine.View view) {
+  public void recordDurationIfRoundEnded(Engine.View view) {
     Optional<Integer> round = view.decided() ? Optional.empty() : view.round();
     Optional<Running> before = running.filter(r -> r.height() == view.height());
     if (before.map(Running::round).equals(round)) {

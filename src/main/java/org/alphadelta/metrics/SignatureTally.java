@@ -154,15 +154,15 @@ public final class SignatureTally {
     certificate
         .signatures()
         .forEach(signed -> recordVote(signed.validator(), certificate.height()));
-    finishHeight(certificate.height(), committee.keys());
+    countVotesAndAwaitLateOnes(certificate.height(), committee.keys());
   }
 
   /** The block at a height has been executed. It may have come from block sync. */
   public void onBlockExecuted(long number) {
-    finishHeight(number, self.filter(everVoted::contains).stream().toList());
+    countVotesAndAwaitLateOnes(number, self.filter(everVoted::contains).stream().toList());
   }
 
-  private void finishHeight(long number, List<PublicKey> judged) {
+  private void countVotesAndAwaitLateOnes(long number, List<PublicKey> judged) {
     if (number != height || number == finished) {
       return;
     }
@@ -182,7 +182,7 @@ public final class SignatureTally {
       awaited.put(number, new Awaited(silent, excused, ticks + GRACE_TICKS));
     }
     if (awaited.size() > MAX_HEIGHTS) {
-      expireOldestHeight();
+      countMissesOfOldestHeight();
     }
   }
 
@@ -193,11 +193,11 @@ public final class SignatureTally {
   public void tick() {
     ticks += height > 0 ? 1 : 0;
     while (!awaited.isEmpty() && awaited.values().iterator().next().untilTick() < ticks) {
-      expireOldestHeight();
+      countMissesOfOldestHeight();
     }
   }
 
-  private void expireOldestHeight() {
+  private void countMissesOfOldestHeight() {
     Map.Entry<Long, Awaited> oldest = Objects.requireNonNull(awaited.pollFirstEntry());
     Sets.difference(oldest.getValue().members(), oldest.getValue().excused())
         .forEach(member -> recordVoteOrMiss(member, oldest.getKey(), false));

@@ -91,7 +91,7 @@ public final class ArchivedChains implements AutoCloseable {
   }
 
   private LevelBlockStore openCopy(GenesisPairId pair, ChainKind kind) {
-    Path copy = archive.home().readerCopy(pair, kind);
+    Path copy = archive.home().archivedStoreCopy(pair, kind);
     new FileTree(disk, copy).delete();
     try {
       return archive.openCopy(pair, kind, copy, Retention.STANDARD.withAccountIndex(true));

@@ -57,7 +57,7 @@ final class ConditionWatch {
    */
   private record Backlog(
       ActorRef<NodeJournal.Command> journal, List<Observed<NodeEvent>> unwritten) {
-    void add(List<Observed<NodeEvent>> events, boolean canWrite) {
+    void addAndFlushIfWritable(List<Observed<NodeEvent>> events, boolean canWrite) {
       unwritten.addAll(events);
       if (canWrite && !unwritten.isEmpty()) {
         journal.tell(new NodeJournal.Happened(List.copyOf(unwritten)));
@@ -102,13 +102,13 @@ final class ConditionWatch {
         .toList();
   }
 
-  Observed<NodeEvent> observedNow(NodeEvent event) {
+  Observed<NodeEvent> stampWithCurrentTime(NodeEvent event) {
     return new Observed<>(event, wall.millis());
   }
 
   /** Writes an event to this machine's own journal, after the conditions that still wait. */
-  void recordOnMachine(Observed<NodeEvent> event) {
-    machine.add(List.of(event), /* canWrite= */ true);
+  void writeToMachineJournal(Observed<NodeEvent> event) {
+    machine.addAndFlushIfWritable(List.of(event), /* canWrite= */ true);
   }
 
   /**
@@ -116,14 +116,15 @@ final class ConditionWatch {
    * stops.
    */
   void flushBeforeStop(ValidatorNames names) {
-    watchdog.flushSlowness();
-    machine.add(logAndCreateEvents(takePastChanges(), names), /* canWrite= */ true);
+    watchdog.queueOngoingSlownessAsCondition();
+    machine.addAndFlushIfWritable(
+        logAndCreateEvents(drainWatchdogConditions(), names), /* canWrite= */ true);
   }
 
   /** Evaluates the facts, and returns the active conditions. */
-  List<Condition> update(HealthSnapshot facts, ValidatorNames names) {
-    List<Change> changes = takePastChanges();
-    changes.addAll(tracker.update(facts, clock.millis()));
+  List<Condition> evaluateAndReport(HealthSnapshot facts, ValidatorNames names) {
+    List<Change> changes = drainWatchdogConditions();
+    changes.addAll(tracker.evaluateAndListChanges(facts, clock.millis()));
     List<Observed<NodeEvent>> events = logAndCreateEvents(changes, names);
     boolean hasRoom =
         facts.machine().volumes().stream()
@@ -134,19 +135,20 @@ final class ConditionWatch {
       audit.tell(new AuditWriter.SetPaused(!hasDisk));
     }
     boolean hasDatabase = hasRoom && facts.seat().flatMap(HealthSnapshot.Seat::trouble).isEmpty();
-    machine.add(events, hasDisk);
-    validator.ifPresent(shared -> shared.add(withoutNoSeatEvents(events), hasDatabase));
-    duties.setWritable(validator.isPresent() ? hasDatabase : hasDisk);
+    machine.addAndFlushIfWritable(events, hasDisk);
+    validator.ifPresent(
+        shared -> shared.addAndFlushIfWritable(withoutNoSeatEvents(events), hasDatabase));
+    duties.setJournalWritable(validator.isPresent() ? hasDatabase : hasDisk);
     List<Condition> active = tracker.active();
     feed.updateConditions(active, facts.nowMillis());
     return active;
   }
 
-  private List<Change> takePastChanges() {
+  private List<Change> drainWatchdogConditions() {
     List<Change> changes = new ArrayList<>();
     watchdog
         .takePastConditions()
-        .forEach(past -> changes.addAll(tracker.reportPast(past, clock.millis())));
+        .forEach(past -> changes.addAll(tracker.toRateLimitedStartAndEnd(past, clock.millis())));
     return changes;
   }
 

@@ -53,11 +53,11 @@ final class DutyWatch {
 
   /** Reports the open stretches. After a fenced term, the next holder finds its misses again. */
   void endTerm(boolean isFenced) {
-    tracker.endStretches(chain -> true);
+    tracker.closeAndQueueOpenGaps(chain -> true);
     if (isFenced) {
       journal = Optional.empty();
     }
-    journalStretches(false);
+    journalDueMissedHeights(false);
     journal = Optional.empty();
   }
 
@@ -70,12 +70,12 @@ final class DutyWatch {
     ChainPair.Advanced last = chains.get(chain);
     if (last != null) {
       tracker.onMissedHeights(chain, found.gap(), last.view().head().committees(), nowMillis());
-      journalStretches(
+      journalDueMissedHeights(
           false); // at once, because the next vote erases the gap from the signing state
     }
   }
 
-  void setWritable(boolean isWritable) {
+  void setJournalWritable(boolean isWritable) {
     canWrite = isWritable;
   }
 
@@ -88,13 +88,13 @@ final class DutyWatch {
     recentHeights.add(
         ImmutableMap.copyOf(Maps.transformValues(chains, chain -> chain.view().height())));
     if (recentHeights.size() > VERDICT_TICKS) {
-      recentHeights.remove().forEach((chain, height) -> trackVotesUpTo(chain, height, now));
+      recentHeights.remove().forEach((chain, height) -> feedVotesToTracker(chain, height, now));
     }
-    tracker.tick(now);
-    journalStretches(++ticks % RELEASE_TICKS == 0);
+    tracker.queueDueReports(now);
+    journalDueMissedHeights(++ticks % RELEASE_TICKS == 0);
   }
 
-  private void trackVotesUpTo(ChainId chain, long height, long now) {
+  private void feedVotesToTracker(ChainId chain, long height, long now) {
     ChainPair.Advanced last = Objects.requireNonNull(chains.get(chain));
     RecentVotes votes = setup.environment().metrics().chains().recentVotes();
     long from = Math.max(judged.getOrDefault(chain, 0L), height - RecentVotes.HEIGHTS);
@@ -104,7 +104,7 @@ final class DutyWatch {
     }
     judged.merge(chain, height, Math::max);
     if (last.activity() == Activity.ARCHIVED && height == last.view().height()) {
-      tracker.endStretches(chain::equals);
+      tracker.closeAndQueueOpenGaps(chain::equals);
     }
   }
 
@@ -112,8 +112,8 @@ final class DutyWatch {
     return setup.peers().ticks().millis();
   }
 
-  private void journalStretches(boolean evenIfNone) {
-    List<DutyTracker.Stretch> due = tracker.takeDue();
+  private void journalDueMissedHeights(boolean evenIfNone) {
+    List<DutyTracker.Stretch> due = tracker.takeQueuedReports();
     if (evenIfNone || !due.isEmpty()) {
       journal.ifPresent(to -> to.tell(new NodeJournal.Stretches(due)));
     }

@@ -53,7 +53,9 @@ record HomeHistory(Optional<String> release, List<HomeEvent> events) {
    */
   List<HomeEvent> unjournaledSignerEvents(Term term) {
     return term.keys().map(ValidatorKeys::current).orElse(null) instanceof RemoteSigner signer
-        ? recoveryEvent(signer.recoveredMillis()).filter(event -> !events.contains(event)).toList()
+        ? recoveryEvent(signer.lastRecoveryTimeMillis())
+            .filter(event -> !events.contains(event))
+            .toList()
         : List.of();
   }
 

@@ -114,12 +114,12 @@ public final class LiveNode implements NodePort {
   }
 
   @Override
-  public Optional<Hang> hang() {
-    return services.watchdog().hang();
+  public Optional<Hang> findHang() {
+    return services.watchdog().worstHang();
   }
 
   @Override
-  public ProcessorDemand demand() {
+  public ProcessorDemand processorDemand() {
     return services.demand();
   }
 
@@ -140,7 +140,8 @@ public final class LiveNode implements NodePort {
       return CompletableFuture.completedFuture(published);
     }
     CompletionStage<Optional<LedgerView>> view =
-        askToAwait(system, replyTo -> new Node.Asked(new NodeQueries.AskView(pair, kind, replyTo)));
+        askForBlockingCaller(
+            system, replyTo -> new Node.Asked(new NodeQueries.AskView(pair, kind, replyTo)));
     return pair.network().filter(network()::isLaterThan).isPresent()
         ? view.thenApplyAsync(
             found -> found.or(() -> archive.findView(pair, kind)), blockingExecutor())
@@ -190,7 +191,7 @@ public final class LiveNode implements NodePort {
     Optional<ActorRef<TransactionRelay.Command>> relay =
         services.relays().findRelay(transaction.transaction().chain());
     return relay.isPresent()
-        ? askToAwait(
+        ? askForBlockingCaller(
             relay.get(), replyTo -> new TransactionRelay.Submit(transaction, isLocal, replyTo))
         : ask(replyTo -> new NodeQueries.Broadcast(transaction, isLocal, replyTo));
   }
@@ -203,7 +204,7 @@ public final class LiveNode implements NodePort {
         transactions.stream().takeWhile(one -> one.transaction().chain().equals(chain)).toList();
     Optional<ActorRef<TransactionRelay.Command>> relay = services.relays().findRelay(chain);
     return relay.isPresent()
-        ? askToAwait(
+        ? askForBlockingCaller(
             relay.get(), replyTo -> new TransactionRelay.SubmitBatch(ofChain, isLocal, replyTo))
         : broadcast(transactions.getFirst(), isLocal).thenApply(List::of);
   }
@@ -219,7 +220,7 @@ public final class LiveNode implements NodePort {
       found = found.thenCombine(next, (one, other) -> one.or(() -> other));
     }
     return found.thenApply(
-        fate -> fate.or(() -> services.relays().findRetiredDrop(kind, transaction)));
+        fate -> fate.or(() -> services.relays().findDropByStoppedMempool(kind, transaction)));
   }
 
   @Override
@@ -316,11 +317,11 @@ public final class LiveNode implements NodePort {
         : Replies.ask(actor, message, ASK_TIMEOUT, system.scheduler());
   }
 
-  private <M, T> CompletionStage<T> askToAwait(
+  private <M, T> CompletionStage<T> askForBlockingCaller(
       RecipientRef<M> actor, Function<ActorRef<T>, M> message) {
     return isTerminated()
         ? ask(actor, message)
-        : Replies.askToAwait(actor, message, ASK_TIMEOUT, system.scheduler());
+        : Replies.askForBlockingCaller(actor, message, ASK_TIMEOUT, system.scheduler());
   }
 
   private boolean isTerminated() {

@@ -170,7 +170,7 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
     this.queries = new NodeQueries(context, children, terms, pairs, board, conditions);
     terms.begin(setup.firstTerm());
     ActorRef<Command> self = context.getSelf();
-    this.unsubscribe = setup.environment().onKeyChange(() -> self.tell(new KeysChanged()));
+    this.unsubscribe = setup.environment().addKeyChangeListener(() -> self.tell(new KeysChanged()));
     this.nextEvaluation = Underway.beginActorWork("node");
   }
 
@@ -230,7 +230,7 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
   private Behavior<Command> handle(Command command) {
     switch (command) {
       case Asked(NodeQueries.Evaluate due) -> {
-        setup.follow().cluster().ifPresent(this::followHolderUpgrades);
+        setup.follow().cluster().ifPresent(this::adoptClusterUpgradeCertificates);
         duties.tick();
         queries.answer(due);
       }
@@ -244,7 +244,7 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
                       children.relays(),
                       pairs::current,
                       setup.environment().metrics(),
-                      setup.environment().demand(),
+                      setup.environment().processorDemand(),
                       feed,
                       setup.watchdog(),
                       setup.environment().keys(),
@@ -253,7 +253,9 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
         duties.endTerm(false);
         conditions.flushBeforeStop(board.names());
         var stop = new NodeEvent.NodeStopped(why.exitCode(), why.why().toString());
-        children.journal().tell(new NodeJournal.Ending(conditions.observedNow(stop), replyTo));
+        children
+            .journal()
+            .tell(new NodeJournal.Ending(conditions.stampWithCurrentTime(stop), replyTo));
       }
       case JournalStopped stopped -> stopOnFailure(new Stop(ExitCode.SAFETY_STOP, JOURNAL_STOPPED));
       case FromPeers(PeerChange change) -> {
@@ -283,13 +285,13 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
   }
 
   /** A standby's peers may lack the certificates, as sentries with a newer pin file do. */
-  private void followHolderUpgrades(ClusterLine cluster) {
+  private void adoptClusterUpgradeCertificates(ClusterLine cluster) {
     if (!ofCluster.equals(cluster.certificates())) {
       ofCluster = cluster.certificates();
       children.genesisStore().tell(new GenesisStore.Certified(ofCluster));
     }
     children.fetcher().tell(new GenesisFetcher.Reconsider());
-    terms.runningTerm().ifPresent(RunningTerm::repeatLostUpgrade);
+    terms.runningTerm().ifPresent(RunningTerm::repeatUpgradeIfDatabaseLostIt);
   }
 
   private void onFetcher(GenesisFetcher.Notification notification) {
@@ -313,7 +315,7 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
               .accept(
                   new Stop(ExitCode.SAFETY_STOP, CONTRADICTED.withDetails(contradicted.reason())));
     }
-    terms.runningTerm().ifPresent(RunningTerm::runDeferredAndAttach);
+    terms.runningTerm().ifPresent(RunningTerm::runDeferredCommandsAndAttachPairs);
   }
 
   private void onFetchProgress(GenesisFetcher.Progress progress) {
@@ -329,7 +331,7 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
 
   private void onGenesisVerified(GenesisFetcher.Verified now) {
     board.onGenesisVerified(now);
-    launcher.updateGateAndLaunch(gate -> gate.withVerifiedGenesis(now));
+    launcher.updateGateAndLaunchIfOpen(gate -> gate.withVerifiedGenesis(now));
     terms.runningTerm().ifPresent(RunningTerm::onGenesisChanged);
   }
 
@@ -365,7 +367,7 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
       case ChainPair.AlphaMarked marked ->
           terms.runningTerm().ifPresent(term -> term.onNotification(marked));
       case ChainPair.Inherited(var pair, var proof, var replyTo) -> {
-        setup.environment().stores().addProven(proof.header());
+        setup.environment().stores().recordProvenBlockTime(proof.header());
         var event = NodeEvent.AccountsInherited.of(pair, proof);
         children.journal().tell(new NodeJournal.Inherited(event, replyTo));
         pairs.recordInheritance(pair, event);

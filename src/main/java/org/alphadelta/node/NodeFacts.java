@@ -75,7 +75,7 @@ final class NodeFacts {
             ? Optional.of(
                 new HealthSnapshot.Signer(
                     remote.isConnected(),
-                    remote.awaitingApproval(),
+                    remote.describeRequestsAwaitingApproval(),
                     SignerChannels.of(keys).flatMap(SignerChannels::refusal)))
             : Optional.empty();
     return new HealthSnapshot.Machine(
@@ -83,8 +83,8 @@ final class NodeFacts {
         heap,
         descriptors,
         signer,
-        setup.watchdog().hang(),
-        setup.watchdog().checkRecentPause());
+        setup.watchdog().worstHang(),
+        setup.watchdog().detectRecentProcessPause());
   }
 
   Optional<HealthSnapshot.Seat> seatHealth() {
@@ -127,7 +127,7 @@ final class NodeFacts {
                         peer.relay().map(Neighbor::nodeKey),
                         peer.usesUnclaimedAddress()))
             .toList(),
-        isArchive() ? HealthSnapshot.Sentries.FINE : sentryHealth(connections.all()),
+        isArchiveNode() ? HealthSnapshot.Sentries.FINE : sentryHealth(connections.all()),
         connections.exhausted(),
         connections.fullPeers(),
         connections
@@ -136,7 +136,7 @@ final class NodeFacts {
                 usage ->
                     new HealthSnapshot.Slots(
                         usage.reserved(), usage.untrusted(), usage.largestSubnet())),
-        keys.flatMap(setup.chains().heights()::findSilence));
+        keys.flatMap(setup.chains().heights()::findSilenceThatBreaksQuorum));
   }
 
   private HealthSnapshot.Sentries sentryHealth(List<PeerConnection> connections) {
@@ -145,7 +145,7 @@ final class NodeFacts {
     for (PublicKey sentry : new TreeSet<>(setup.peers().sentries().sentries())) {
       List<PeerConnection> links =
           connections.stream().filter(peer -> peer.nodeKey().equals(sentry)).toList();
-      if (links.isEmpty() || links.stream().anyMatch(PeerConnection::isLost)) {
+      if (links.isEmpty() || links.stream().anyMatch(PeerConnection::isProbablyDead)) {
         absent.add(sentry);
       } else if (links.stream().allMatch(peer -> peer.routes().near().isEmpty())) {
         unaware.add(sentry);
@@ -173,10 +173,13 @@ final class NodeFacts {
         chain.trouble().snapshotFailure());
   }
 
-  private long heightAtSigner(ChainPair.Advanced chain) {
+  private long remoteSignerWatermarkHeight(ChainPair.Advanced chain) {
     return SignerChannels.of(keys).stream()
         .flatMap(signer -> signer.states().stream())
-        .filter(state -> state.chain().equals(chain.view().head().chain()) && !state.isRaised())
+        .filter(
+            state ->
+                state.chain().equals(chain.view().head().chain())
+                    && !state.isWatermarkRaisedByOperator())
         .mapToLong(state -> state.watermark().height())
         .max()
         .orElse(0);
@@ -186,7 +189,7 @@ final class NodeFacts {
     long joined = chain.view().head().committees().heightBeforeJoining(self);
     return new HealthSnapshot.Signing(
         chain.view().signedHeight(),
-        Math.max(Math.max(chain.votedHeight(), joined), heightAtSigner(chain)),
+        Math.max(Math.max(chain.votedHeight(), joined), remoteSignerWatermarkHeight(chain)),
         chain.withheldHeight(),
         keys.flatMap(own -> own.get(self))
             .filter(MissingKey.class::isInstance)
@@ -210,21 +213,21 @@ final class NodeFacts {
   Optional<PublicKey> ownKey(Committee committee) {
     return setup
         .currentNames()
-        .ownKey(setup.chains().heights().isReplaced() ? Committee.EMPTY : committee);
+        .ownKey(setup.chains().heights().isValidatorKeyReplaced() ? Committee.EMPTY : committee);
   }
 
   /**
    * Notes whether a replacement has ended the home's newest key, or a key that it has rotated to.
    */
-  void recordKeyReplacement(ChainHead alpha) {
+  void markReplacedIfKeyEnded(ChainHead alpha) {
     var changes = alpha.state().governance().changes();
     Optional<ChangeProposal> end =
-        setup.currentNames().ownKey(Committee.EMPTY).flatMap(changes::findExitChange);
+        setup.currentNames().ownKey(Committee.EMPTY).flatMap(changes::findChangeThatRemoved);
     while (end.isPresent() && end.get().change() instanceof ValidatorChange.Rotate rotation) {
-      end = changes.findExitChange(rotation.application().key());
+      end = changes.findChangeThatRemoved(rotation.application().key());
     }
     if (end.isPresent() && end.get().change() instanceof ValidatorChange.Replace) {
-      setup.chains().heights().setReplaced();
+      setup.chains().heights().markValidatorKeyReplaced();
     }
   }
 
@@ -238,14 +241,14 @@ final class NodeFacts {
    * An archive has its validator's configuration, but a node key that no sentry knows. A sentry
    * that stays on the old chains is no archive.
    */
-  private boolean isArchive() {
+  private boolean isArchiveNode() {
     return setup.follow().validator().isEmpty()
         && !setup.follow().follows()
         && setup.peers().sentries().privatePeers().isEmpty();
   }
 
   Freshness freshness(ChainPair.Advanced chain) {
-    return isArchive() ? chain.freshness().forArchiveNode() : chain.freshness();
+    return isArchiveNode() ? chain.freshness().forArchiveNode() : chain.freshness();
   }
 
   HealthSnapshot.Changes validatorChanges(ChainPair.Advanced alpha) {
@@ -281,7 +284,7 @@ final class NodeFacts {
             .filter(alpha.committee()::contains)
             .filter(self -> state.vote(proposal.id(), self).isEmpty())
             .isPresent(),
-        List.copyOf(Approval.divergentVoters(proposal, state)),
-        !proposal.terms().alphaHeader().inherits());
+        List.copyOf(Approval.votersReportingOtherGenesis(proposal, state)),
+        !proposal.terms().alphaHeader().inheritsAccounts());
   }
 }

@@ -149,7 +149,7 @@ record NodeHistory(
   private static List<NodeEvent> unjournaledSignStateEvents(SignRecord record, Known known) {
     List<NodeEvent> changes = new ArrayList<>();
     long height = record.watermark().height();
-    if (record.isRaised() && height > known.raised()) {
+    if (record.isWatermarkRaisedByOperator() && height > known.raised()) {
       changes.add(new NodeEvent.SignStateRaised(record.chain(), record.validator(), height));
     }
     record

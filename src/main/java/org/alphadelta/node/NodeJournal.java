@@ -106,9 +106,10 @@ final class NodeJournal extends JournaledBehavior<NodeJournal.Command, NodeEvent
     // Other actors may still change files during shutdown. The next process journals those
     // changes.
     List<Observed<NodeEvent>> events =
-        new ArrayList<>(observedNow(ended ? List.of() : collectNewEvents(journal.state())));
+        new ArrayList<>(
+            stampWithCurrentTime(ended ? List.of() : collectNewEvents(journal.state())));
     return switch (command) {
-      case Poll poll -> persistObserved(journal, events, after -> clearPending());
+      case Poll poll -> persistObserved(journal, events, after -> clearPendingEventsFileOnce());
       case Happened happened -> {
         if (!ended) {
           events.addAll(happened.events());
@@ -120,19 +121,21 @@ final class NodeJournal extends JournaledBehavior<NodeJournal.Command, NodeEvent
           yield Effect().none();
         }
         if (!journal.state().hasRecorded(event)) {
-          events.addAll(observedNow(List.of(event)));
+          events.addAll(stampWithCurrentTime(List.of(event)));
         }
         yield persistObserved(
             journal, events, after -> replyTo.tell(new ChainPair.Run(event.kind())));
       }
       case Stretches(var due) -> {
         if (!ended) {
-          events.addAll(observedNow(duties.orElseThrow().add(due, setup.peers().ticks().millis())));
+          events.addAll(
+              stampWithCurrentTime(
+                  duties.orElseThrow().addAndTakeDueEvents(due, setup.peers().ticks().millis())));
         }
         yield persistObserved(journal, events, after -> {});
       }
       case Leaving leaving -> {
-        events.addAll(observedNow(duties.orElseThrow().drain()));
+        events.addAll(stampWithCurrentTime(duties.orElseThrow().drain()));
         ended = true;
         events.add(leaving.loss());
         yield persistObserved(journal, events, after -> context.getSelf().tell(new Left()));
@@ -141,7 +144,7 @@ final class NodeJournal extends JournaledBehavior<NodeJournal.Command, NodeEvent
       case Ending ending -> {
         if (!ended) {
           ended = true;
-          events.addAll(observedNow(duties.orElseThrow().drain()));
+          events.addAll(stampWithCurrentTime(duties.orElseThrow().drain()));
           events.add(ending.stop());
         }
         yield persistObserved(journal, events, after -> ending.replyTo().tell(Done.getInstance()));
@@ -149,12 +152,12 @@ final class NodeJournal extends JournaledBehavior<NodeJournal.Command, NodeEvent
     };
   }
 
-  private List<Observed<NodeEvent>> observedNow(List<? extends NodeEvent> events) {
+  private List<Observed<NodeEvent>> stampWithCurrentTime(List<? extends NodeEvent> events) {
     return Observed.allAt(events, term.journaling().clock().millis());
   }
 
   private long blockMillis(ChainId chain, long height) {
-    return setup.environment().stores().blockMillis(chain, height).orElse(0L);
+    return setup.environment().stores().findBlockTimeMillis(chain, height).orElse(0L);
   }
 
   /**
@@ -188,7 +191,7 @@ final class NodeJournal extends JournaledBehavior<NodeJournal.Command, NodeEvent
     return events;
   }
 
-  private void clearPending() {
+  private void clearPendingEventsFileOnce() {
     if (!cleared && !ended) {
       try {
         new PendingEvents(term.environment().disk(), term.environment().home())

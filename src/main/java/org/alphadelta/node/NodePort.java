@@ -50,10 +50,10 @@ public interface NodePort {
 
   NodeMetrics metrics();
 
-  ProcessorDemand demand();
+  ProcessorDemand processorDemand();
 
   /** Returns the disk or actor that does not respond, if any. It waits for neither. */
-  Optional<Hang> hang();
+  Optional<Hang> findHang();
 
   /** Returns the keys of this node's validator, also on a standby; empty on an observer. */
   Optional<ValidatorKeys> keys();

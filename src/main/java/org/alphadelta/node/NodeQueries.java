@@ -106,14 +106,14 @@ record NodeQueries(
 
   void answer(Query query) {
     switch (query) {
-      case AskStatus ask -> requestConnections(Optional.of(ask.replyTo()));
+      case AskStatus ask -> askPeersThenEvaluateConditions(Optional.of(ask.replyTo()));
       case Evaluate due -> {
         board.measureResourceUsage();
-        requestConnections(Optional.empty());
+        askPeersThenEvaluateConditions(Optional.empty());
       }
-      case PeersAre are -> evaluateConditions(are);
+      case PeersAre are -> evaluateConditionsAndReplyStatus(are);
       case AskEvidence ask -> ask.replyTo().tell(board.offences());
-      case AskPairs ask -> ask.replyTo().tell(pairs.lineage());
+      case AskPairs ask -> ask.replyTo().tell(pairs.currentAndEarlierPairs());
       case AskAudit ask -> onAskAudit(ask);
       case AskGenesis ask -> onAskGenesis(ask);
       case AskView request -> onAskView(request);
@@ -124,7 +124,7 @@ record NodeQueries(
           terms
               .runningTerm()
               .ifPresentOrElse(
-                  term -> answer(request, term.flushHeadToActors()),
+                  term -> answer(request, term.sendLatestHeadAndReturnActors()),
                   () ->
                       request
                           .replyTo()
@@ -149,14 +149,14 @@ record NodeQueries(
     }
   }
 
-  private void evaluateConditions(PeersAre are) {
+  private void evaluateConditionsAndReplyStatus(PeersAre are) {
     are.connections().ifPresent(board::setConnections);
     List<Condition> active =
-        conditions.update(board.buildHealthSnapshot(pairs.current()), board.names());
+        conditions.evaluateAndReport(board.buildHealthSnapshot(pairs.current()), board.names());
     are.replyTo().ifPresent(to -> to.tell(board.buildStatus(pairs.current(), active)));
   }
 
-  private void requestConnections(Optional<ActorRef<NodeStatus>> replyTo) {
+  private void askPeersThenEvaluateConditions(Optional<ActorRef<NodeStatus>> replyTo) {
     Replies.<Peers.Command, Peers.Connections, Node.Command>askAndPipeToSelf(
         node,
         children.peers(),

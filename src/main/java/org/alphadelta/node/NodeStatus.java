@@ -120,7 +120,7 @@ public record NodeStatus(
     public int quorumMargin() {
       return liveness.stalled()
           ? 0
-          : Quorum.margin(committeeSize - liveness.notSigning().size(), committeeSize);
+          : Quorum.membersAboveQuorum(committeeSize - liveness.notSigning().size(), committeeSize);
     }
   }
 
@@ -166,7 +166,7 @@ public record NodeStatus(
           Collections.min(own.stream().map(PeerConnection::scope).toList()),
           own.stream().map(c -> c.wanted().toString()).toList(),
           all.sinceMillis().getOrDefault(oldest.nodeKey(), 0L),
-          all.upgrade().filter(u -> own.stream().anyMatch(u::isStale)).isPresent());
+          all.upgrade().filter(u -> own.stream().anyMatch(u::isUnawareOfUpgrade)).isPresent());
     }
   }
 

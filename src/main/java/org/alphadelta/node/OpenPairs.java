@@ -73,7 +73,7 @@ final class OpenPairs {
    * Records that an upgrade takes this node off a pair, which learns so whenever it is opened. The
    * blocks do not show that for a validator that has followed without a Yes.
    */
-  void retire(GenesisPairId id, long activationHeight) {
+  void orderLeaveAtActivation(GenesisPairId id, long activationHeight) {
     var leave = new ChainPair.LeaveAlpha(activationHeight);
     retired.put(id, leave);
     findActor(id).ifPresent(pair -> pair.tell(leave));
@@ -90,7 +90,7 @@ final class OpenPairs {
   }
 
   /** Returns the current pair and the earlier ones, the newest first. */
-  List<GenesisPairId> lineage() {
+  List<GenesisPairId> currentAndEarlierPairs() {
     return pairs.keySet().stream()
         .filter(id -> PairStatus.of(id, current) != PairStatus.AWAITED)
         .sorted(GenesisPairId.BY_SUCCESSION.reversed())

@@ -76,7 +76,7 @@ final class PairLauncher {
    * have followed later upgrades as an observer, and dropped that pair.
    */
   void onUpgradeRecovered(Optional<GenesisPairId> last) {
-    updateGateAndLaunch(gate -> gate.withUpgradeRecovered(last.filter(id -> !isDropped(id))));
+    updateGateAndLaunchIfOpen(gate -> gate.withUpgradeRecovered(last.filter(id -> !isDropped(id))));
   }
 
   private boolean isDropped(GenesisPairId id) {
@@ -87,19 +87,19 @@ final class PairLauncher {
   void onSnapshotSearchEnded() {
     searched = true;
     migrators.onSnapshotSearchEnded();
-    updateGateAndLaunch(UnaryOperator.identity());
+    updateGateAndLaunchIfOpen(UnaryOperator.identity());
     afterSearch.ifPresent(Runnable::run);
     afterSearch = Optional.empty();
   }
 
   /** Starts the new Alpha chain of an upgrade in which this validator takes part. */
-  void startAlpha(GenesisPair pair, List<SignedAttestation> attestations) {
-    if (!searchedFor.equals(Optional.of(pair.id())) && mayBePruned(pair)) {
+  void startTargetAlpha(GenesisPair pair, List<SignedAttestation> attestations) {
+    if (!searchedFor.equals(Optional.of(pair.id())) && mayPeersHavePruned(pair)) {
       afterSearch =
           Optional.of(
               () -> {
                 searchedFor = Optional.of(pair.id());
-                startAlpha(pair, attestations);
+                startTargetAlpha(pair, attestations);
               });
       children.fetcher().tell(new GenesisFetcher.FindState(pair));
       return;
@@ -116,11 +116,11 @@ final class PairLauncher {
    * chains. That is assumed if it has only the certificate, and not the activation block. For
    * chains that inherit their accounts, {@link StateMigrator} decides that.
    */
-  private boolean mayBePruned(GenesisPair pair) {
+  private boolean mayPeersHavePruned(GenesisPair pair) {
     Retention retention = setup.chains().retention();
 
     return retention.blocks() > 0
-        && !pair.alpha().header().inherits()
+        && !pair.alpha().header().inheritsAccounts()
         && !pairs.contains(pair.id())
         && !isDropped(pair.id())
         && migrators
@@ -130,18 +130,24 @@ final class PairLauncher {
                     retention.mayPeersHavePruned(
                         setup.chains().clock().millis() - at, pair.alpha()))
             .orElseGet(
-                () -> environment.trust().get().succession().findPrefixTo(pair.id()).isPresent());
+                () ->
+                    environment
+                        .trust()
+                        .get()
+                        .upgradesFromPinnedGeneration()
+                        .findPrefixTo(pair.id())
+                        .isPresent());
   }
 
   /**
    * Records that a condition for starting the chains has changed, and starts them once all
    * conditions in {@link StartGate} hold.
    */
-  void updateGateAndLaunch(UnaryOperator<StartGate> change) {
+  void updateGateAndLaunchIfOpen(UnaryOperator<StartGate> change) {
     gate = change.apply(gate);
     if (gate.isOpen() && pairs.current().isEmpty()) {
       StartGate.Start start =
-          gateWithFollowedUpgrade()
+          gateWithCurrentPairFromDisk()
               .chooseStart(ChainDirectory.readAllPairs(environment.disk(), environment.home()));
       if (!needsSnapshot(start)) {
         startChains(start);
@@ -160,7 +166,7 @@ final class PairLauncher {
    * A cluster's machine starts without its database, so only its files show the upgrades that it
    * has followed.
    */
-  private StartGate gateWithFollowedUpgrade() {
+  private StartGate gateWithCurrentPairFromDisk() {
     GenesisPairId known =
         gate.upgraded().orElseGet(() -> gate.verified().orElseThrow().pair().id());
     Optional<GenesisPairId> later =
@@ -183,7 +189,8 @@ final class PairLauncher {
     return start.upgraded()
         && !searched
         && setup.chains().retention().blocks() > 0
-        && !new FileTree(environment.disk(), environment.home().chain(id, ChainKind.ALPHA)).isUsed()
+        && !new FileTree(environment.disk(), environment.home().chain(id, ChainKind.ALPHA))
+            .existsAndIsNotEmptyMount()
         && gate.verified().filter(verified -> !id.isLaterThan(verified.pair().id())).isEmpty();
   }
 
@@ -212,7 +219,7 @@ final class PairLauncher {
                     .get()
                     .findTrustedBlockFrom(id.chain(ChainKind.ALPHA), 1)
                     .isPresent());
-    pointer.pointAtUnless(to -> start.keepsPointer(to, mayVote), id);
+    pointer.pointAtUnless(to -> start.mayKeepCurrentPairFile(to, mayVote), id);
     makeCurrent(id);
     for (GenesisPair pair : start.predecessors().reversed()) {
       openPair(pair, gate.attestations(pair.id()), true);
@@ -250,7 +257,7 @@ final class PairLauncher {
     if (pairs.contains(id) || isDropped(id)) {
       return;
     }
-    environment.trust().markPollPending(id);
+    environment.trust().markCommitteePollPending(id);
     children.genesisStore().tell(new GenesisStore.CatchUp(pair, setup.peers().peers().size()));
     ActorRef<ChainPair.Command> ref =
         node.spawn(

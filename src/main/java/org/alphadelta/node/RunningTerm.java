@@ -74,7 +74,7 @@ final class RunningTerm {
     this.launcher = machine.launcher();
     this.actors =
         TermActors.spawn(machine.node(), machine.setup(), term, machine.children().genesisStore());
-    launcher.updateGateAndLaunch(gate -> gate.forNewTerm(actors.upgrade().isPresent()));
+    launcher.updateGateAndLaunchIfOpen(gate -> gate.forNewTerm(actors.upgrade().isPresent()));
     onGenesisChanged();
   }
 
@@ -98,11 +98,11 @@ final class RunningTerm {
   void onNotification(LocalMessage notification) {
     switch (notification) {
       case Governor.Recovered recovered ->
-          launcher.updateGateAndLaunch(StartGate::withGovernorRecovered);
+          launcher.updateGateAndLaunchIfOpen(StartGate::withGovernorRecovered);
       case Governor.Warnings(List<String> sentences) ->
           machine.board().setProposalWarnings(sentences);
       case Ratifier.Recovered recovered ->
-          launcher.updateGateAndLaunch(StartGate::withRatifierRecovered);
+          launcher.updateGateAndLaunchIfOpen(StartGate::withRatifierRecovered);
       case EvidenceKeeper.Notification kept -> machine.board().onEvidence(kept);
       case UpgradeProtocol.Notification order -> onUpgrade(order);
       case HolderGenesis.Accepted(GenesisPairId pair, var attested) -> {
@@ -112,25 +112,25 @@ final class RunningTerm {
                     .children()
                     .genesisStore()
                     .tell(new GenesisStore.Hold(genesis.pair(), genesis.attestations())));
-        markReached(ChainKind.ALPHA, pair);
-        markReached(ChainKind.DELTA, pair);
+        recordPairReachedByJournal(ChainKind.ALPHA, pair);
+        recordPairReachedByJournal(ChainKind.DELTA, pair);
       }
       case GenesisStore.Stored file -> actors.retryUpgrade(UpgradeProtocol.Occasion.PARAMETERS);
       case ChainPair.AlphaMarked marked -> deferred.onTerminalMarkStored(marked.pair());
       default -> throw new IllegalArgumentException("no term handles " + notification);
     }
-    runDeferredAndAttach();
+    runDeferredCommandsAndAttachPairs();
   }
 
   /** Carries out the instructions that need wait no longer, and attaches the pairs that are due. */
-  void runDeferredAndAttach() {
+  void runDeferredCommandsAndAttachPairs() {
     deferred.drain().forEach(this::onUpgrade);
     if (launcher.gate().isOpen()) {
-      pairs.forEach(this::attach);
+      pairs.forEach(this::attachPairIfAllowed);
     }
   }
 
-  private void attach(GenesisPairId id, ActorRef<ChainPair.Command> pair) {
+  private void attachPairIfAllowed(GenesisPairId id, ActorRef<ChainPair.Command> pair) {
     boolean withDelta = mayRun(ChainKind.DELTA, id);
     if (Objects.equals(attached.get(id), withDelta)
         || !mayRun(ChainKind.ALPHA, id)
@@ -143,7 +143,8 @@ final class RunningTerm {
     }
     actors.assembler().tell(new CertificateAssembler.Opened(id, pair));
     pairs.inheritances(id).forEach(event -> journalInheritance(id, event));
-    pair.tell(new ChainPair.Attach(term, actors.links(machine.children().peers()), withDelta));
+    pair.tell(
+        new ChainPair.Attach(term, actors.buildTermWiring(machine.children().peers()), withDelta));
   }
 
   private boolean mayRun(ChainKind kind, GenesisPairId id) {
@@ -165,7 +166,7 @@ final class RunningTerm {
         .hasStates(id);
   }
 
-  private void markReached(ChainKind kind, GenesisPairId pair) {
+  private void recordPairReachedByJournal(ChainKind kind, GenesisPairId pair) {
     reached.merge(kind, pair, BinaryOperator.maxBy(GenesisPairId.BY_SUCCESSION));
   }
 
@@ -204,14 +205,14 @@ final class RunningTerm {
   }
 
   /** Returns the actors for an operator's request, which they must judge at the newest height. */
-  TermActors flushHeadToActors() {
+  TermActors sendLatestHeadAndReturnActors() {
     unreported.ifPresent(actors.changeVoter()::tell);
     unreported = Optional.empty();
     return actors;
   }
 
   /** Repeats an upgrade that a restored database has lost, if the {@link FollowPolicy} says so. */
-  void repeatLostUpgrade() {
+  void repeatUpgradeIfDatabaseLostIt() {
     NodeEnvironment own = term.environment();
     FollowPolicy policy = own.followPolicy(machine.setup().follow(), pairs.current());
     var traces =
@@ -221,8 +222,9 @@ final class RunningTerm {
             pairs::contains,
             pair -> own.disk().exists(own.home().genesis(pair)),
             this::hasSignStates);
-    for (UpgradeCertificate upgrade : own.trust().get().succession().certificates()) {
-      FollowPolicy.Recall recall = policy.decideRecall(upgrade, traces);
+    for (UpgradeCertificate upgrade :
+        own.trust().get().upgradesFromPinnedGeneration().certificates()) {
+      FollowPolicy.Recall recall = policy.decideRepeatOfLostUpgrade(upgrade, traces);
       if (recall != FollowPolicy.Recall.NONE) {
         GenesisPairId source = UpgradeCertificates.source(upgrade);
         boolean hasStayed = recall == FollowPolicy.Recall.AS_STAYER;
@@ -240,25 +242,25 @@ final class RunningTerm {
     }
     switch (notification) {
       case UpgradeProtocol.Recovered(Optional<GenesisPairId> current) -> {
-        current.ifPresent(pair -> markReached(ChainKind.ALPHA, pair));
+        current.ifPresent(pair -> recordPairReachedByJournal(ChainKind.ALPHA, pair));
         launcher.onUpgradeRecovered(current);
       }
       case UpgradeProtocol.RetireSource(GenesisPairId source, long height) -> {
         actors.assembler().tell(new CertificateAssembler.Left(source));
-        pairs.retire(source, height);
+        pairs.orderLeaveAtActivation(source, height);
         // Otherwise nothing signs there, and an engine would get the mark before any height.
         if (attached.containsKey(source)) {
           deferred.markLeaving(source);
         }
       }
       case UpgradeProtocol.StartAlpha(GenesisPair pair, var attestation) -> {
-        markReached(ChainKind.ALPHA, pair.id());
-        launcher.startAlpha(pair, attestation.stream().toList());
+        recordPairReachedByJournal(ChainKind.ALPHA, pair.id());
+        launcher.startTargetAlpha(pair, attestation.stream().toList());
         // The validator may now follow to a genesis that the machine already has.
         onGenesisChanged();
       }
       case UpgradeProtocol.StartDelta(GenesisPairId pair) -> {
-        markReached(ChainKind.DELTA, pair);
+        recordPairReachedByJournal(ChainKind.DELTA, pair);
         pairs.startDelta(pair);
       }
       case UpgradeProtocol.FetchParameters(Cid cid) ->

@@ -52,13 +52,13 @@ final class SourceProgress {
                     alpha.genesis(),
                     alpha.store(),
                     view(ChainKind.DELTA).map(ChainLedger.View::store)))
-        .flatMap(stores -> SourceAccounts.find(target, kind, stores, verifier));
+        .flatMap(stores -> SourceAccounts.readAndVerify(target, kind, stores, verifier));
   }
 
   /** Returns the timestamp of the activation block, once this node has it. */
   Optional<Long> activatedMillis() {
     return view(ChainKind.ALPHA)
-        .flatMap(alpha -> alpha.store().split())
+        .flatMap(alpha -> alpha.store().splitProof())
         .map(split -> split.header().timeMillis());
   }
 

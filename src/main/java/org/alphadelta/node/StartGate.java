@@ -47,7 +47,7 @@ record StartGate(
      * @param to the chain pair that the file names now
      * @param mayVote whether this node may be in the committee of the pair that it is about to run
      */
-    boolean keepsPointer(GenesisPairId to, boolean mayVote) {
+    boolean mayKeepCurrentPairFile(GenesisPairId to, boolean mayVote) {
       boolean swaps = upgraded || mayVote;
       return to.equals(pair.id()) || (swaps && to.isLaterThan(pair.id()));
     }

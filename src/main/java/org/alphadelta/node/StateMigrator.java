@@ -124,7 +124,8 @@ final class StateMigrator extends AbstractOnMessageBehavior<StateMigrator.Comman
     }
     try (Underway migrating = Underway.beginLongWork("the migration of accounts")) {
       for (ChainKind kind : ChainKind.values()) {
-        if (!stores.canOpen(pair.id(), kind) && !tryObtainAccounts(kind, command instanceof Tick)) {
+        if (!stores.hasStoreOrSnapshot(pair.id(), kind)
+            && !tryObtainAccounts(kind, command instanceof Tick)) {
           return this;
         }
       }
@@ -140,7 +141,8 @@ final class StateMigrator extends AbstractOnMessageBehavior<StateMigrator.Comman
    */
   private boolean trustsSource() {
     Pins pins = node.pins();
-    boolean isRetired = pins.matchesGeneration(pair.id()) || pins.retires(pair.id());
+    boolean isRetired =
+        pins.matchesGeneration(pair.id()) || pins.isBeforePinnedGeneration(pair.id());
     return !isRetired
         || (pins.blocks().isEmpty() && node.validatorIn(pair.committee()).isPresent());
   }
@@ -150,7 +152,7 @@ final class StateMigrator extends AbstractOnMessageBehavior<StateMigrator.Comman
     pausedTicks = Math.max(0, pausedTicks - 1);
     if (activationHeight.isEmpty() && reported.isPresent()) {
       activationHeight =
-          node.trust().get().certificates().stream()
+          node.trust().get().undisputedCertificates().stream()
               .filter(upgrade -> upgrade.terms().alphaExpectedHash().equals(pair.id().alpha()))
               .map(upgrade -> upgrade.activation().height())
               .findFirst();
@@ -225,7 +227,7 @@ final class StateMigrator extends AbstractOnMessageBehavior<StateMigrator.Comman
       }
       pauseAfterFailure(failure);
     }
-    return stores.canOpen(pair.id(), kind);
+    return stores.hasStoreOrSnapshot(pair.id(), kind);
   }
 
   private void pauseAfterFailure(RuntimeException failure) {

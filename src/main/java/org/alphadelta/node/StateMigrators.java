@@ -45,7 +45,7 @@ final class StateMigrators {
 
   /** Call this once for each pair that the node opens, after its predecessor. */
   void onPairOpened(GenesisPair pair) {
-    if (!pair.alpha().header().inherits()) {
+    if (!pair.alpha().header().inheritsAccounts()) {
       return;
     }
     Hash source = sourceGenesisHash(pair);

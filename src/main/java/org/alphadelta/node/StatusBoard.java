@@ -141,7 +141,7 @@ final class StatusBoard {
     ChainPair.Advanced before = chains.put(advanced.pair().chain(advanced.kind()), advanced);
     ChainHead head = advanced.view().head();
     if (advanced.kind() == ChainKind.ALPHA) {
-      facts.recordKeyReplacement(head);
+      facts.markReplacedIfKeyEnded(head);
     }
     if (advanced.kind() == ChainKind.ALPHA
         && (before == null || !before.view().head().committee().equals(head.committee()))) {
@@ -323,13 +323,13 @@ final class StatusBoard {
         alphaHead(current).map(ChainHead::height).orElse(0L),
         alphaHead(current).map(facts::openProposals).orElse(List.of()),
         announced.flatMap(UpgradeAnnouncements::activationHeight),
-        announced.filter(UpgradeAnnouncements::isThisNodeStale).isPresent(),
+        announced.filter(UpgradeAnnouncements::isThisNodeUnawareOfUpgrade).isPresent(),
         obstacles,
         shownUpgrade().flatMap(UpgradeProgress::blocked),
         current.map(served::get).flatMap(UpgradeFacts::findMissingAttestations),
         shownUpgrade()
-            .flatMap(UpgradeFacts::pendingStepOfBegun)
-            .or(() -> pendingStepOfApproved(current)),
+            .flatMap(UpgradeFacts::pendingStepOfRunningUpgrade)
+            .or(() -> pendingStepOfApprovedUpgrade(current)),
         findMissedUpgrade(current));
   }
 
@@ -350,11 +350,12 @@ final class StatusBoard {
         .flatMap(self -> alpha.flatMap(head -> UpgradeFacts.findMissedUpgrade(head, proven, self)));
   }
 
-  private Optional<HealthSnapshot.Pending> pendingStepOfApproved(Optional<GenesisPairId> current) {
+  private Optional<HealthSnapshot.Pending> pendingStepOfApprovedUpgrade(
+      Optional<GenesisPairId> current) {
     return alphaHead(current)
         .filter(head -> head.split().isPresent())
         .flatMap(head -> current.map(served::get))
-        .flatMap(source -> UpgradeFacts.pendingStepOfApproved(source, searching));
+        .flatMap(source -> UpgradeFacts.pendingStepOfApprovedUpgrade(source, searching));
   }
 
   private Optional<ChainHead> alphaHead(Optional<GenesisPairId> current) {
@@ -385,7 +386,9 @@ final class StatusBoard {
                 u ->
                     u.activationHeight()
                         .map(
-                            height -> new ScheduledUpgrade(height, u.isThisNodeStale(), hasSplit))),
+                            height ->
+                                new ScheduledUpgrade(
+                                    height, u.isThisNodeUnawareOfUpgrade(), hasSplit))),
         upgrades,
         alphaHead(current).map(NodeStatus.ChangeCounts::of).orElse(NodeStatus.ChangeCounts.NONE),
         offences().size(),
@@ -429,7 +432,7 @@ final class StatusBoard {
             .signingKeyIn(next)
             .or(() -> facts.seatHealth().flatMap(standby -> facts.ownKey(next)))
             .flatMap(next::role),
-        activity.adjustForProgress(
+        activity.orStalledOrSyncing(
             chain.liveness().stalled(), chain.freshness().isBehind(chain.clockAheadMillis())),
         chain.bar(),
         chain.round(),
@@ -448,7 +451,7 @@ final class StatusBoard {
         .flatMap(
             state ->
                 state.openProposals().stream()
-                    .flatMap(one -> Approval.divergentVoters(one, state).stream()))
+                    .flatMap(one -> Approval.votersReportingOtherGenesis(one, state).stream()))
         .map(key -> identity(key, current))
         .distinct()
         .toList();

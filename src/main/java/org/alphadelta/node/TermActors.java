@@ -130,7 +130,7 @@ record TermActors(
   }
 
   /** Returns the actors that a chain pair reports to. */
-  TermWiring links(ActorRef<Peers.Command> peers) {
+  TermWiring buildTermWiring(ActorRef<Peers.Command> peers) {
     return new TermWiring(
         evidence,
         (snapshot, submissions) -> {

@@ -66,12 +66,12 @@ final class TermSwitch {
   void end(Node.EndTerm end) {
     waiting.add(end.then());
     isFenced = end.isFenced();
-    running.ifPresent(last -> stop(last, end));
+    running.ifPresent(last -> stopTermActors(last, end));
     running = Optional.empty();
-    finishEndingIfDone();
+    runEndCallbacksIfStopped();
   }
 
-  private void stop(RunningTerm last, Node.EndTerm end) {
+  private void stopTermActors(RunningTerm last, Node.EndTerm end) {
 
     machine.board().resetForNewTerm(Optional.empty());
     conditions.setValidatorJournal(Optional.empty());
@@ -91,12 +91,12 @@ final class TermSwitch {
         .map(Term.Tenure::taken)
         .map(
             taken ->
-                conditions.observedNow(
+                conditions.stampWithCurrentTime(
                     new NodeEvent.SeatLost(
                         taken.machine(), taken.epoch(), end.reason().toString())))
         .ifPresent(
             lost -> {
-              conditions.recordOnMachine(lost);
+              conditions.writeToMachineJournal(lost);
               shared.ifPresent(to -> to.tell(new NodeJournal.Leaving(lost)));
             });
     Optional<ActorRef<AuditWriter.Command>> audit =
@@ -111,7 +111,7 @@ final class TermSwitch {
 
   void onPairDetached() {
     attachedPairs--;
-    finishEndingIfDone();
+    runEndCallbacksIfStopped();
   }
 
   /** Notes the end of an actor. Returns false if that must stop the node. */
@@ -120,7 +120,7 @@ final class TermSwitch {
       failed.add(actor);
       return false;
     }
-    finishEndingIfDone();
+    runEndCallbacksIfStopped();
     Optional<Term> held = running.map(RunningTerm::term).filter(term -> term.tenure().isPresent());
     held.ifPresent(term -> term.failed().accept(why));
     return running.isEmpty() || held.isPresent();
@@ -130,10 +130,10 @@ final class TermSwitch {
     return running.isEmpty() && actors.isEmpty() && attachedPairs == 0;
   }
 
-  private void finishEndingIfDone() {
+  private void runEndCallbacksIfStopped() {
     // After a planned move, the goodbye waits until the seat is gone. Sentries cannot wait, because
     // they route by the key.
-    boolean isPrivate = machine.setup().peers().sentries().isPrivate();
+    boolean isPrivate = machine.setup().peers().sentries().isBehindSentries();
     if (running.isEmpty() && (isFenced || (isPrivate && attachedPairs == 0))) {
       machine.children().peers().tell(new Peers.SignFor(Optional.empty()));
     }

@@ -28,7 +28,7 @@ final class UpgradeFacts {
    *
    * @param moves whether this node searches for the target genesis
    */
-  static Optional<HealthSnapshot.Pending> pendingStepOfApproved(
+  static Optional<HealthSnapshot.Pending> pendingStepOfApprovedUpgrade(
       ServedGenesis source, boolean moves) {
     if (source.certificates().stream()
         .noneMatch(one -> one.source().equals(source.pair().alpha().header()))) {
@@ -38,9 +38,10 @@ final class UpgradeFacts {
   }
 
   /** Returns what an upgrade waits for that this validator is carrying out. */
-  static Optional<HealthSnapshot.Pending> pendingStepOfBegun(NodeStatus.UpgradeProgress upgrade) {
+  static Optional<HealthSnapshot.Pending> pendingStepOfRunningUpgrade(
+      NodeStatus.UpgradeProgress upgrade) {
     boolean handover =
-        upgrade.target().filter(pair -> Progression.isFinal(pair.network())).isPresent();
+        upgrade.target().filter(pair -> Progression.isNeverUpgraded(pair.network())).isPresent();
     return switch (upgrade.step()) {
       case ANNOUNCED, PREFLIGHTED, COMPLETED, HANDED_OVER -> Optional.empty();
       case ACTIVATED -> Optional.of(HealthSnapshot.Pending.GENESIS);

@@ -104,7 +104,7 @@ public final class Dialing {
   }
 
   /** Returns the number of addresses that keep refusing this node a slot. */
-  public int countFullPeers(long nowMillis) {
+  public int countPeersWithoutFreeSlot(long nowMillis) {
     forgetOldRefusals(nowMillis);
     return (int)
         refusals.keySet().stream()

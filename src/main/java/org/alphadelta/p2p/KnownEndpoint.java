@@ -29,7 +29,7 @@ public record KnownEndpoint(
     return new KnownEndpoint(signed, sender, nowMillis, Optional.empty());
   }
 
-  public boolean isCurrent(long nowMillis) {
+  public boolean isUnexpired(long nowMillis) {
     return nowMillis - sinceMillis < LIFE.toMillis();
   }
 
@@ -37,7 +37,7 @@ public record KnownEndpoint(
   public boolean canBeReplacedBy(SignedEndpoint other, long nowMillis, long clockMillis) {
     long serial = other.endpoint().serial();
     return !outdated.equals(Optional.of(serial))
-        && (isCurrent(nowMillis)
+        && (isUnexpired(nowMillis)
             ? other.endpoint().outranks(signed.endpoint(), clockMillis)
             : serial != serial());
   }

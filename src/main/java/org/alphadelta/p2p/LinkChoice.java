@@ -41,7 +41,7 @@ public enum LinkChoice {
     if (prompt && path == Path.CLAIMED && tunnelYields) {
       return standing.advertisedAddress().isPresent() ? CONNECT : REPLACE; // see accepts
     }
-    return standing.silence().isSuspect() ? CONNECT : KEEP;
+    return standing.silence().isSilentEnoughToReplace() ? CONNECT : KEEP;
   }
 
   /**
@@ -54,7 +54,7 @@ public enum LinkChoice {
    *     #REPLACE}. A dialer of 0.2.0 offers unclaimed addresses in that way.
    */
   static boolean shouldListenerAccept(PeerConnection older, boolean overtaken, boolean unvouched) {
-    return older.standing().silence().isSuspect()
+    return older.standing().silence().isSilentEnoughToReplace()
         || older.standing().roundTrip().isSlow()
         || !(overtaken || (unvouched && older.isTunnel()));
   }

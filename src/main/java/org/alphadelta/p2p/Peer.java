@@ -245,7 +245,7 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
   public Behavior<Command> onMessage(Command command) {
     switch (command) {
       case SocketDue due -> {
-        return advanceSocket();
+        return performIoAndHandleEvents();
       }
       case RecordsPaid paid -> socket.onPauseOver();
       case GoodbyeOver over -> {
@@ -306,7 +306,7 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
     return this;
   }
 
-  private Behavior<Command> advanceSocket() {
+  private Behavior<Command> performIoAndHandleEvents() {
     writer.flush();
     for (PeerSocket.Event event : socket.performIo()) {
       switch (event) {
@@ -317,7 +317,7 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
         }
         case PeerSocket.Received received -> {
           other.connection().ifPresent(connection -> connection.standing().silence().reset());
-          recordTraffic(received.bytes().length());
+          recordBytesForRoundTrip(received.bytes().length());
           reader.onBytes(received.bytes(), socket::requestMoreBytes);
         }
         case PeerSocket.Writable now -> writer.onWritable();
@@ -366,7 +366,7 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
   }
 
   private Behavior<Command> stopIfDrained() {
-    return ended && reader.isIdle() ? Behaviors.stopped() : this;
+    return ended && reader.areAllMessagesHandled() ? Behaviors.stopped() : this;
   }
 
   /** The callbacks through which the reader acts on this connection. */
@@ -389,7 +389,7 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
         other.connection().ifPresent(c -> c.standing().roundTrip().onPong(pong));
       } else if (message instanceof TunnelMessage.Routes routes) {
         PeerClassification standing = other.connection().orElseThrow().standing();
-        memory.addBuffered(routes.keptBytes() - standing.routes().keptBytes());
+        memory.addBuffered(routes.retainedHeapBytes() - standing.routes().retainedHeapBytes());
         standing.setRoutes(routes, settings.nodeKey());
       } else if (message instanceof TunnelMessage ofTunnel) {
         tunnels.onMessage(other.connection().orElseThrow(), ofTunnel);
@@ -478,7 +478,7 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
       return;
     }
     if (writer.tryEnqueue(frame, written)) {
-      recordTraffic(frame.bytes().length());
+      recordBytesForRoundTrip(frame.bytes().length());
       traffic.recordSent(frame.message().frameKind(), frame.bytes().length());
     } else if (frame.message() instanceof CompactMessage.MissingResponse large) {
       // The peer then asks for the whole block, of which all peers share one copy.
@@ -511,11 +511,11 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
     }
   }
 
-  private void recordTraffic(int bytes) {
+  private void recordBytesForRoundTrip(int bytes) {
     other.connection().ifPresent(c -> c.standing().roundTrip().recordTraffic(bytes));
   }
 
-  private void tickRoundTrip(PeerClassification standing) {
+  private void pingAndCloseOverdueTunnel(PeerClassification standing) {
     RoundTrip trip = standing.roundTrip();
     trip.tick(standing.silence()).ifPresent(this::send);
     if (patienceTicks.filter(trip::isOverdue).isPresent()) {
@@ -525,7 +525,7 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
 
   private void onSilenceTick(PeerConnection connection) {
     if (connection.measuresRoundTrip() && !reader.isPaused()) {
-      tickRoundTrip(connection.standing());
+      pingAndCloseOverdueTunnel(connection.standing());
     }
     Silence silence = connection.standing().silence();
     if (reader.isPaused() && !closing) {
@@ -589,7 +589,7 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
     closing = true;
     reader.stop();
     reader.releaseUndelivered();
-    if (reader.isIdle()) {
+    if (reader.areAllMessagesHandled()) {
       return Behaviors.stopped();
     }
     if (!ended) {

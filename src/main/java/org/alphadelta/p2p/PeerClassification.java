@@ -87,7 +87,7 @@ public final class PeerClassification {
     return handled;
   }
 
-  boolean isUnclaimed() {
+  boolean isAddressUnclaimedByPeer() {
     return unclaimed;
   }
 
@@ -140,7 +140,7 @@ public final class PeerClassification {
   }
 
   /** Sets, for the other keys of validators that rotate, the key that owns their quotas. */
-  public void setAliases(Map<PublicKey, PublicKey> now) {
+  public void setQuotaKeyAliases(Map<PublicKey, PublicKey> now) {
     aliases = now;
   }
 
@@ -161,7 +161,7 @@ public final class PeerClassification {
   }
 
   /** Sets the receiver of {@link PeerConnection#chargeCpu}, which any thread may call. */
-  public void setCpuBudget(LongConsumer now) {
+  public void setCpuChargeCallback(LongConsumer now) {
     budget = now;
   }
 

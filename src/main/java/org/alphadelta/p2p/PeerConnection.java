@@ -72,7 +72,7 @@ public record PeerConnection(
   }
 
   /** Returns the accounts of the validators in {@link #guardedMembers}. */
-  public List<PublicKey> guardedAccounts() {
+  public List<PublicKey> quotaKeysOfGuardedMembers() {
     return guardedMembers().stream().map(standing::quotaOwnerOf).toList();
   }
 
@@ -178,8 +178,8 @@ public record PeerConnection(
    * counts as lost, because it may be idle.
    */
   @Override
-  public boolean isLost() {
-    return pair().isPresent() && standing.silence().isLost();
+  public boolean isProbablyDead() {
+    return pair().isPresent() && standing.silence().isProbablyDead();
   }
 
   /** A replacement stays for a minute, because no path is quick if a machine is overloaded. */
@@ -212,7 +212,7 @@ public record PeerConnection(
 
   @Override
   public boolean usesUnclaimedAddress() {
-    return standing.isUnclaimed() && pair().isPresent() && quotaKey().isPresent();
+    return standing.isAddressUnclaimedByPeer() && pair().isPresent() && quotaKey().isPresent();
   }
 
   /** A link that has replaced a slow path does not give way to the same path at once. */

@@ -89,7 +89,7 @@ final class PeerHandshake {
       closeAfter.accept(Duration.ZERO);
       return;
     }
-    if (isDiverted(key, List.of())) {
+    if (hasTunnelReachedWrongNode(key, List.of())) {
       closeAfter.accept(Duration.ZERO);
       return;
     }
@@ -134,14 +134,14 @@ final class PeerHandshake {
     if (step instanceof HandshakeStep.Continue next) {
       state = next.state();
     }
-    step.send().forEach(this::send);
+    step.send().forEach(this::sendOrStartKeyProofs);
     switch (step) {
       case HandshakeStep.Continue next -> {}
       case HandshakeStep.Established done
-          when isDiverted(done.result().nodeKey(), done.result().validatorKeys()) ->
+          when hasTunnelReachedWrongNode(done.result().nodeKey(), done.result().validatorKeys()) ->
           closeAfter.accept(Duration.ZERO);
       case HandshakeStep.Established established -> {
-        PeerConnection connection = other.establishConnection(established.result());
+        PeerConnection connection = other.createConnectionFromHandshake(established.result());
         establishedAtStart = List.of();
         connection.standing().setLinkChoice(unclaimed, replaces);
         shared.reports().accept(new PeerReport.Established(connection));
@@ -151,12 +151,15 @@ final class PeerHandshake {
     }
   }
 
-  private boolean isDiverted(PublicKey nodeKey, List<PublicKey> validatorKeys) {
+  private boolean hasTunnelReachedWrongNode(PublicKey nodeKey, List<PublicKey> validatorKeys) {
     return origin instanceof ConnectionOrigin.Tunneled tunnel
-        && tunnel.opened().filter(own -> own.isDiverted(nodeKey, validatorKeys)).isPresent();
+        && tunnel
+            .opened()
+            .filter(own -> own.hasReachedWrongNode(nodeKey, validatorKeys))
+            .isPresent();
   }
 
-  private void send(HandshakeMessage message) {
+  private void sendOrStartKeyProofs(HandshakeMessage message) {
     if (message instanceof HandshakeMessage.Proof ofNode) {
       Handshake own = handshake.orElseThrow();
       Hello peer = state.peerHello().orElseThrow();
@@ -175,7 +178,7 @@ final class PeerHandshake {
   /** Decides whether this dialer completes the handshake, now that it knows who has answered. */
   private boolean decideWhetherToConnect(Hello peer, Wanted wanted) {
     if (!(origin instanceof ConnectionOrigin.Dialed dialed)) {
-      return tryChoosePath(LinkChoice.Path.TUNNEL, peer.nodeKey(), wanted);
+      return decideWhetherToUseNewLink(LinkChoice.Path.TUNNEL, peer.nodeKey(), wanted);
     }
     ListenAddress address = dialed.attempt().address();
     unclaimed =
@@ -185,7 +188,7 @@ final class PeerHandshake {
       shared.reports().accept(new PeerReport.Misled(dialed.source(), peer.nodeKey()));
       return false;
     }
-    if (tryChoosePath(
+    if (decideWhetherToUseNewLink(
         unclaimed ? LinkChoice.Path.UNCLAIMED : LinkChoice.Path.CLAIMED, peer.nodeKey(), wanted)) {
       return true;
     }
@@ -198,7 +201,7 @@ final class PeerHandshake {
     return false;
   }
 
-  private boolean tryChoosePath(LinkChoice.Path path, PublicKey node, Wanted wanted) {
+  private boolean decideWhetherToUseNewLink(LinkChoice.Path path, PublicKey node, Wanted wanted) {
     LinkChoice choice =
         findExistingConnection(node, wanted)
             .map(older -> LinkChoice.of(older, path, prompt))

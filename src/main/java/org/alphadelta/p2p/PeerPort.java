@@ -80,7 +80,7 @@ public final class PeerPort {
   private void runAcceptLoop() {
     try {
       while (port.isOpen()) {
-        if (pause.permitOrBackOff()) {
+        if (pause.permitAcceptOrSleep()) {
           acceptNext();
         }
       }

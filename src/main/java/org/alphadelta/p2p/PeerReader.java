@@ -74,7 +74,9 @@ final class PeerReader {
     Duration chargeCpuBudget(long workNanos) {
       CostOwner holder = other.costOwner();
       long price =
-          budgets.memory().hasExhaustedShare() && !other.isOwnMachine() ? EXHAUSTED_PRICE : 1;
+          budgets.memory().hasExhaustedShare() && !other.isOwnSentryOrPrivatePeer()
+              ? EXHAUSTED_PRICE
+              : 1;
       return budgets
           .work()
           .chargeCpu(holder.peerClass(), holder.account(), price * workNanos, clock.nanos());
@@ -137,7 +139,9 @@ final class PeerReader {
    */
   void startRouting(List<Recipient<?>> recipients) {
     router.setRecipients(recipients);
-    other.connection().ifPresent(open -> open.standing().setCpuBudget(meter::chargeCpuBudget));
+    other
+        .connection()
+        .ifPresent(open -> open.standing().setCpuChargeCallback(meter::chargeCpuBudget));
     chargeAndThrottle(0);
     readFrames();
   }
@@ -210,8 +214,8 @@ final class PeerReader {
   }
 
   /** Returns whether the receiving actors have handled all messages from this connection. */
-  boolean isIdle() {
-    return gate.isIdle() && decoding.isEmpty();
+  boolean areAllMessagesHandled() {
+    return gate.areAllMessagesHandled() && decoding.isEmpty();
   }
 
   boolean isDecoding() {
@@ -222,7 +226,7 @@ final class PeerReader {
   void releaseUndelivered() {
     receiver.takeLease().ifPresent(PeerMemory.Lease::release);
     int unfinished = receiver.discardPartialFrame();
-    if (other.isValidator()) {
+    if (other.isOtherValidatorOrItsSentry()) {
       chargeCpu(unfinished * Cost.BYTE_OF_ANSWER.toNanos()); // decrypted, but never decoded
     }
     router.dropWaiting();
@@ -366,7 +370,7 @@ final class PeerReader {
       return message.costNanos();
     }
     return receiver.wasLastFrameRequested()
-            && (message.frameKind().isBulk() || !other.isValidator())
+            && (message.frameKind().isBulkSyncResponse() || !other.isOtherValidatorOrItsSentry())
         ? Cost.FRAME.toNanos()
         : message.costNanos() + Cost.decodingNanos(bytes);
   }

@@ -35,7 +35,7 @@ public record PeerSettings(
     PeerInterceptor interceptor) {
   public PeerSettings {
     peers = Map.copyOf(peers);
-    advertised = advertised.filter(address -> !sentries.isPrivate());
+    advertised = advertised.filter(address -> !sentries.isBehindSentries());
   }
 
   public int maxPeers() {

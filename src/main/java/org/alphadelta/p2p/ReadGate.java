@@ -83,7 +83,7 @@ final class ReadGate {
     Delivery delivery = new Delivery(recipient, message.frameKind(), size, unleased, lease);
     unhandled.put(last, delivery);
     weight += delivery.weight();
-    memory.setUnhandled(weight);
+    memory.setUnhandledMessageBytes(weight);
     bytes += size;
     return last;
   }
@@ -97,7 +97,7 @@ final class ReadGate {
     if (done != null) {
       bytes -= done.bytes();
       weight -= done.weight();
-      memory.setUnhandled(weight);
+      memory.setUnhandledMessageBytes(weight);
       done.lease()
           .filter(
               lease -> unhandled.values().stream().noneMatch(d -> d.lease().equals(done.lease())))
@@ -158,7 +158,7 @@ final class ReadGate {
   }
 
   /** Returns whether the receiving actors have handled all delivered messages. */
-  boolean isIdle() {
+  boolean areAllMessagesHandled() {
     return unhandled.isEmpty();
   }
 

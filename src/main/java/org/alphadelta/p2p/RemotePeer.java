@@ -56,13 +56,13 @@ final class RemotePeer {
   }
 
   /** Returns whether the peer is this node's sentry, or the validator that this node guards. */
-  boolean isOwnMachine() {
+  boolean isOwnSentryOrPrivatePeer() {
     return connection.filter(open -> open.isOwnSentry() || open.isPrivatePeer()).isPresent();
   }
 
   /** Returns whether the peer is another validator, or a sentry that shares its budget. */
-  boolean isValidator() {
-    return connection.flatMap(PeerConnection::quotaKey).isPresent() && !isOwnMachine();
+  boolean isOtherValidatorOrItsSentry() {
+    return connection.flatMap(PeerConnection::quotaKey).isPresent() && !isOwnSentryOrPrivatePeer();
   }
 
   /** Returns whether this is an untrusted inbound peer. */
@@ -86,7 +86,7 @@ final class RemotePeer {
   }
 
   /** Records the completed handshake and returns the established connection. */
-  PeerConnection establishConnection(HandshakeResult shaken) {
+  PeerConnection createConnectionFromHandshake(HandshakeResult shaken) {
     phase = shaken.scope().phase();
     PeerConnection proven =
         new PeerConnection(

@@ -21,7 +21,7 @@ public record SentrySettings(Set<PublicKey> sentries, Set<PublicKey> privatePeer
   }
 
   /** Returns whether only the configured peers may learn this node's address. */
-  public boolean isPrivate() {
+  public boolean isBehindSentries() {
     return !sentries.isEmpty();
   }
 
@@ -32,6 +32,9 @@ public record SentrySettings(Set<PublicKey> sentries, Set<PublicKey> privatePeer
   public boolean allowsInboundFrom(InetAddress host) {
     boolean isUniqueLocal =
         host instanceof Inet6Address && (host.getAddress()[0] & 0xfe) == 0xfc; // RFC 4193
-    return !isPrivate() || host.isLoopbackAddress() || host.isSiteLocalAddress() || isUniqueLocal;
+    return !isBehindSentries()
+        || host.isLoopbackAddress()
+        || host.isSiteLocalAddress()
+        || isUniqueLocal;
   }
 }

@@ -44,7 +44,7 @@ public record AccountCounts(Optional<NodeHttpClient> node, List<Path> states, Du
     long began = MonotonicClock.system().nanos();
     do {
       try {
-        return node.flatMap(client -> client.find(path, SupplyJson.class))
+        return node.flatMap(client -> client.getIfFound(path, SupplyJson.class))
             .filter(supply -> supply.chain().genesisHash().equals(chain.genesis()));
       } catch (OperatorError failure) {
         if (!failure.lines().getFirst().contains(SupplyJson.COUNTING)) {

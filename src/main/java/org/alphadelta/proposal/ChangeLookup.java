@@ -25,12 +25,12 @@ public record ChangeLookup(NodeHttpClient node) {
    * Returns the pending changes, and then the others, newest first. It reads pages until it has
    * more than {@code closed} of the others.
    */
-  public List<ChangeJson> fetchNewest(int closed) {
+  public List<ChangeJson> fetchPendingAndRecent(int closed) {
     List<ChangeJson> changes = new ArrayList<>();
     Optional<Long> skip = Optional.of(0L);
     for (int i = 0; i < MAX_PAGES && skip.isPresent(); i++) {
       Optional<ChangeListJson> page =
-          node.find(PATH + "/changes?skip=" + skip.get(), ChangeListJson.class);
+          node.getIfFound(PATH + "/changes?skip=" + skip.get(), ChangeListJson.class);
       page.ifPresent(one -> changes.addAll(one.changes()));
       long found = changes.stream().filter(one -> !one.status().isPending()).count();
       skip = page.flatMap(ChangeListJson::nextSkip).filter(next -> found <= closed);
@@ -40,6 +40,6 @@ public record ChangeLookup(NodeHttpClient node) {
 
   /** Returns empty if the node has no validator change with this id. */
   public Optional<ChangeDetailJson> find(Hash id) {
-    return node.find(PATH + "/changes/" + id, ChangeDetailJson.class);
+    return node.getIfFound(PATH + "/changes/" + id, ChangeDetailJson.class);
   }
 }

@@ -47,27 +47,30 @@ public record ProposalLookup(NodeHttpClient node) {
   }
 
   /** Returns a view of a proposal, such as {@code /tally}, from the chain that has the proposal. */
-  public <T> Optional<T> findView(Hash id, String view, Class<T> type) {
+  public <T> Optional<T> findSubresource(Hash id, String view, Class<T> type) {
     String path = PROPOSALS + "/" + id + view;
-    Optional<T> found = node.find(path, type);
+    Optional<T> found = node.getIfFound(path, type);
     if (found.isEmpty()) {
-      for (UpgradeCertificateJson upgrade : fetchUpgrades()) {
-        found = found.or(() -> node.find(path + "?" + sourceChainQuery(upgrade), type));
+      for (UpgradeCertificateJson upgrade : fetchUpgradeCertificates()) {
+        found = found.or(() -> node.getIfFound(path + "?" + sourceChainQuery(upgrade), type));
       }
     }
     return found;
   }
 
   /**
-   * Like {@link #findView}, but fails with exit code 3 if no chain of the node has the proposal.
+   * Like {@link #findSubresource}, but fails with exit code 3 if no chain of the node has the
+   * proposal.
    */
-  public <T> T fetchView(Hash id, String view, Class<T> type) {
-    return findView(id, view, type).orElseThrow(() -> missingProposalError(id));
+  public <T> T fetchSubresource(Hash id, String view, Class<T> type) {
+    return findSubresource(id, view, type).orElseThrow(() -> missingProposalError(id));
   }
 
   /** Returns the upgrade that a proposal has led to, once the node runs the new chains. */
-  public Optional<UpgradeCertificateJson> findUpgrade(Hash id) {
-    return fetchUpgrades().stream().filter(one -> one.proposalId().equals(id)).findFirst();
+  public Optional<UpgradeCertificateJson> findUpgradeCertificate(Hash id) {
+    return fetchUpgradeCertificates().stream()
+        .filter(one -> one.proposalId().equals(id))
+        .findFirst();
   }
 
   public ChangeLookup changeLookup() {
@@ -83,7 +86,7 @@ public record ProposalLookup(NodeHttpClient node) {
 
   /** Returns the chains from before an upgrade whose Alpha has this genesis hash. */
   public Optional<GenesisPair> findEarlierPair(Hash alpha) {
-    return fetchUpgrades().stream()
+    return fetchUpgradeCertificates().stream()
         .map(UpgradeCertificateJson::source)
         .filter(source -> source.genesisHash().equals(alpha))
         .findFirst()
@@ -93,18 +96,19 @@ public record ProposalLookup(NodeHttpClient node) {
   }
 
   /** Returns the places of a proposal's files: the given directories, or else this node. */
-  public ProposedFiles files(Hash id, Optional<Path> directory, Optional<Path> home) {
+  public ProposedFiles parameterFileSources(
+      Hash id, Optional<Path> directory, Optional<Path> home) {
     return new ProposedFiles(
         directory,
         home,
         kind ->
-            findView(id, "/parameters/" + kind, ParameterFileJson.class)
+            findSubresource(id, "/parameters/" + kind, ParameterFileJson.class)
                 .map(ParameterFileJson::canonical));
   }
 
   /** Returns the interval of Alpha's empty blocks in milliseconds, if the node states it. */
   public OptionalLong fetchBlockIntervalMillis() {
-    return node.find("/v1/validators").stream()
+    return node.getIfFound("/v1/validators").stream()
         .mapToLong(all -> all.at("/alpha/parameters/block_interval_millis").asLong())
         .filter(millis -> millis > 0)
         .findFirst();
@@ -118,7 +122,7 @@ public record ProposalLookup(NodeHttpClient node) {
               "Proposal %s is a validator change, and this command is for upgrades. Use 'adn proposal show'.",
               id.brief()));
     }
-    return findUpgrade(id)
+    return findUpgradeCertificate(id)
         .map(
             done ->
                 OperatorError.cannotTell(
@@ -137,8 +141,10 @@ public record ProposalLookup(NodeHttpClient node) {
 
   private List<Hash> fetchAllIds() {
     List<Hash> ids = new ArrayList<>(fetchProposalIds(""));
-    ids.addAll(Json.mapList(changeLookup().fetchNewest(Integer.MAX_VALUE), ChangeJson::changeId));
-    for (UpgradeCertificateJson upgrade : fetchUpgrades()) {
+    ids.addAll(
+        Json.mapList(
+            changeLookup().fetchPendingAndRecent(Integer.MAX_VALUE), ChangeJson::changeId));
+    for (UpgradeCertificateJson upgrade : fetchUpgradeCertificates()) {
       ids.add(upgrade.proposalId());
       ids.addAll(fetchProposalIds("&" + sourceChainQuery(upgrade)));
     }
@@ -155,15 +161,15 @@ public record ProposalLookup(NodeHttpClient node) {
     Optional<Long> skip = Optional.of(from);
     for (int i = 0; i < MAX_PAGES && skip.isPresent() && all.size() <= wanted; i++) {
       Optional<ProposalsJson> page =
-          node.find(PROPOSALS + "?skip=" + skip.get() + chain, ProposalsJson.class);
+          node.getIfFound(PROPOSALS + "?skip=" + skip.get() + chain, ProposalsJson.class);
       page.ifPresent(one -> all.addAll(one.proposals()));
       skip = page.flatMap(ProposalsJson::nextSkip);
     }
     return all;
   }
 
-  private List<UpgradeCertificateJson> fetchUpgrades() {
-    return node.find("/network/genesis/certificate", GenesisCertificateJson.class).stream()
+  private List<UpgradeCertificateJson> fetchUpgradeCertificates() {
+    return node.getIfFound("/network/genesis/certificate", GenesisCertificateJson.class).stream()
         .flatMap(json -> json.upgrades().stream())
         .limit(Succession.MAX_UPGRADES)
         .toList();

@@ -37,7 +37,7 @@ public record ProposedFiles(
     return new ProposedFiles(Optional.of(directory), Optional.empty(), kind -> Optional.empty());
   }
 
-  public AccountCounts accountCounts(Optional<NodeHttpClient> node, Duration patience) {
+  public AccountCounts createAccountCounter(Optional<NodeHttpClient> node, Duration patience) {
     Stream<Path> given = directory.map(path -> path.resolve(AccountsFile.STATE)).stream();
     Stream<Path> own = layout().map(HomeLayout::state).stream();
     return new AccountCounts(node, Stream.concat(given, own).toList(), patience);

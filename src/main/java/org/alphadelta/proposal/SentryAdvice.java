@@ -14,7 +14,7 @@ public final class SentryAdvice {
    * Returns the warning for a validator that would move to {@code target}, if it needs one. Its
    * sentries follow only if this build {@code runs} that network.
    */
-  public static Optional<String> forLeaving(
+  public static Optional<String> findYesVoteWarning(
       NodeConfig config, NetworkId target, Predicate<NetworkId> runs) {
     return hasSentries(config) && !runs.test(target)
         ? Optional.of(
@@ -25,7 +25,7 @@ public final class SentryAdvice {
   }
 
   /** Returns the warning for a validator that follows an upgrade late, if it needs one. */
-  public static Optional<String> forFollowing(
+  public static Optional<String> findLateFollowWarning(
       NodeConfig config, NetworkId target, Predicate<NetworkId> runs) {
     return hasSentries(config)
         ? Optional.of(
@@ -36,7 +36,7 @@ public final class SentryAdvice {
   }
 
   /** Returns the warning for a validator that would stay on its chains, if it needs one. */
-  public static Optional<String> forStaying(NodeConfig config) {
+  public static Optional<String> findStayBehindWarning(NodeConfig config) {
     return hasSentries(config)
         ? Optional.of(
             "warning: if the proposal is approved, this validator's sentries leave its chains, unless they set adn.genesis.follow = chain; see docs/tasks/sentries.md#upgrades.")

@@ -61,7 +61,7 @@ public record SourcePair(GenesisPair pair, Committee members) {
     GenesisPair pair = client.pair();
     // Any entry comes with a certified header, which names the next committee.
     StateKey any = Mappings.proposalKey(ChainKind.ALPHA, pair.id().alpha());
-    ProvenEntry entry = new RemoteProofs(node, client).prove(any);
+    ProvenEntry entry = new RemoteProofs(node, client).fetchProvenEntry(any);
     SourcePair claimed = fetchUnverified(node, pair, OptionalLong.of(entry.height() + 1));
     Hash named = entry.header().map(Header::nextCommittee).orElse(pair.committee().hash());
     if (!claimed.members().hash().equals(named)) {
@@ -88,7 +88,7 @@ public record SourcePair(GenesisPair pair, Committee members) {
   /** Returns a warning about an upgrade's periods. A mainnet must not even keep short ones. */
   public Optional<String> findPeriodWarning(GenesisParameters target) {
     return ShortPeriods.findWarning(
-        Progression.isFinal(target.network())
+        Progression.isNeverUpgraded(target.network())
             ? Optional.empty()
             : Optional.of(members.parametersOr(pair.alpha().parameters().chain())),
         target.chain());

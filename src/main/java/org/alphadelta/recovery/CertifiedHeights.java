@@ -66,7 +66,7 @@ final class CertifiedHeights {
   private final Map<ChainKind, ChainTip> tips = new EnumMap<>(ChainKind.class);
   private final Map<NodeHttpClient, RemoteProofs> proofs = new HashMap<>();
   private final long beganMillis = System.currentTimeMillis();
-  private final long newFromMillis = newBlocksFromMillis();
+  private final long newFromMillis = nowPlusMaxDriftMillis();
   private final OperatorShell shell;
 
   /** Shared by all nodes, so that one honest node exposes the keys that have left. */
@@ -113,7 +113,7 @@ final class CertifiedHeights {
         upgrades.addAll(RemoteGenesis.fetchUpgradeCertificates(node));
         clients.put(node, RemoteGenesis.verifyByHashOrAttestations(node, pins, stored));
       } catch (OperatorError failure) {
-        dropNode(node, failure);
+        dropNodeOrFailIfLast(node, failure);
       }
     }
     clients.forEach(
@@ -121,16 +121,18 @@ final class CertifiedHeights {
           one.addCertificates(upgrades);
           if (one.findOutgoingUpgrade()
               .filter(
-                  upgrade -> !isMemberOf(upgrade.stayers()) && !isOutsideMainnetHandover(upgrade))
+                  upgrade ->
+                      !isMemberOf(upgrade.stayers()) && !isMainnetHandoverWithoutValidator(upgrade))
               .isPresent()) {
-            dropNode(node, upgradedChainError(node, one.pair().id()));
+            dropNodeOrFailIfLast(node, upgradedChainError(node, one.pair().id()));
           }
         });
     client = chooseNewest(nodes.stream().map(node -> requireNonNull(clients.get(node))).toList());
     clients.forEach(
         (node, one) -> {
           if (nodes.contains(node) && !one.pair().id().equals(pair().id())) {
-            dropNode(node, OperatorError.no("It runs the earlier chains " + one.pair().id() + "."));
+            dropNodeOrFailIfLast(
+                node, OperatorError.no("It runs the earlier chains " + one.pair().id() + "."));
           }
         });
   }
@@ -156,8 +158,8 @@ final class CertifiedHeights {
   }
 
   /** The node of a former validator stays on the old chains at a handover, like any observer. */
-  private boolean isOutsideMainnetHandover(UpgradeCertificate upgrade) {
-    return Progression.isFinal(upgrade.terms().targetNetwork())
+  private boolean isMainnetHandoverWithoutValidator(UpgradeCertificate upgrade) {
+    return Progression.isNeverUpgraded(upgrade.terms().targetNetwork())
         && !isMemberOf(upgrade.committee())
         && !isMemberOf(upgrade.terms().successor());
   }
@@ -173,13 +175,14 @@ final class CertifiedHeights {
    * Returns the earliest time, in milliseconds since the Unix epoch, of a block that was surely
    * made after now. A dishonest proposer can date its block ahead.
    */
-  static long newBlocksFromMillis() {
+  static long nowPlusMaxDriftMillis() {
     return System.currentTimeMillis() + BlockExecutor.MAX_DRIFT_MILLIS;
   }
 
   /**
-   * Returns what {@link #watchChains} has proven, with the chosen watermarks. New blocks above a
-   * split say nothing about the new chains, and neither do Delta's, which closes later than Alpha.
+   * Returns what {@link #pollTipsUntilConclusive} has proven, with the chosen watermarks. New
+   * blocks above a split say nothing about the new chains, and neither do Delta's, which closes
+   * later than Alpha.
    */
   Recovery toRecovery(Map<ChainId, Position> watermarks) {
     boolean precedesUpgrade =
@@ -192,7 +195,7 @@ final class CertifiedHeights {
   }
 
   /** Returns a node that runs {@link #pair}. */
-  NodeHttpClient sourceNode() {
+  NodeHttpClient firstUsableNode() {
     return nodes.getFirst();
   }
 
@@ -205,9 +208,10 @@ final class CertifiedHeights {
   }
 
   /**
-   * Returns the split of the source Alpha, if {@link #watchChains} has found its Delta still open.
+   * Returns the split of the source Alpha, if {@link #pollTipsUntilConclusive} has found its Delta
+   * still open.
    */
-  Optional<CommitteeChange> unclosedSplit() {
+  Optional<CommitteeChange> alphaSplitIfDeltaOpen() {
     return unclosed.map(UnclosedSource::alphaSplit);
   }
 
@@ -230,20 +234,21 @@ final class CertifiedHeights {
    *
    * @throws OperatorError with exit code 10 if a new block carries the key's signature
    */
-  List<ChainTip> watchChains(Duration patience) throws InterruptedException {
+  List<ChainTip> pollTipsUntilConclusive(Duration patience) throws InterruptedException {
     MonotonicClock clock = MonotonicClock.system();
     long end = clock.millis() + patience.toMillis();
     long began = clock.millis();
     while (true) {
-      pollAll();
+      refreshBothTips();
       boolean seenEnough = newBlocks.size() >= WATCHED_BLOCKS;
       boolean isSettled =
           tips.values().stream()
               .allMatch(tip -> (tip.advancesWithoutKey() && seenEnough) || tip.needsKey());
       long earliest =
-          began + Math.max(BlockExecutor.MAX_DRIFT_MILLIS, WATCHED_INTERVALS * intervalMillis());
+          began
+              + Math.max(BlockExecutor.MAX_DRIFT_MILLIS, WATCHED_INTERVALS * blockIntervalMillis());
       if (clock.millis() >= (isSettled ? Math.min(earliest, end) : end)) {
-        unclosed = fetchUnclosedSource();
+        unclosed = findSourceWithOpenDelta();
         return Stream.concat(tips.values().stream(), unclosed.stream().map(UnclosedSource::delta))
             .toList();
       }
@@ -252,7 +257,7 @@ final class CertifiedHeights {
   }
 
   /** Returns the block interval that Alpha's newest proven committee has. */
-  private long intervalMillis() {
+  private long blockIntervalMillis() {
     return requireNonNull(tips.get(ChainKind.ALPHA))
         .lastChange()
         .flatMap(change -> change.next().parameters())
@@ -260,8 +265,10 @@ final class CertifiedHeights {
         .blockIntervalMillis();
   }
 
-  /** Returns the pair that an empty home should start from, after {@link #watchChains}. */
-  Optional<GenesisPair> startingPair() {
+  /**
+   * Returns the pair that an empty home should start from, after {@link #pollTipsUntilConclusive}.
+   */
+  Optional<GenesisPair> genesisForEmptyHome() {
     return unclosed
         .map(UnclosedSource::pair)
         .or(
@@ -270,7 +277,7 @@ final class CertifiedHeights {
                     .filter(pair -> pair.alpha().header().predecessor().isPresent()));
   }
 
-  private Optional<UnclosedSource> fetchUnclosedSource() {
+  private Optional<UnclosedSource> findSourceWithOpenDelta() {
     if (upgrades().isEmpty() || tips.values().stream().allMatch(tip -> tip.height() > 0)) {
       return Optional.empty();
     }
@@ -287,17 +294,19 @@ final class CertifiedHeights {
     return answers.stream().max(Comparator.comparingLong(source -> source.delta().height()));
   }
 
-  /** Returns whether a key is a founder, or was a member during {@link #watchChains}. */
-  boolean knowsValidator() {
+  /**
+   * Returns whether a key is a founder, or was a member during {@link #pollTipsUntilConclusive}.
+   */
+  boolean wasSeenInCommittee() {
     return isMember || isMemberOf(pair().committee());
   }
 
   /**
    * A newly shown change discards all earlier answers, because departed keys may have given them.
    */
-  private void pollAll() {
+  private void refreshBothTips() {
     tips.putAll(
-        client.repeatUntilStable(
+        client.repeatUntilNoNewHistory(
             () -> {
               isUndated = false;
               ChainTip alpha = pollHighestTip(ChainKind.ALPHA);
@@ -324,26 +333,27 @@ final class CertifiedHeights {
     List<ChainTip> answers = new ArrayList<>(before.stream().toList());
     for (NodeHttpClient node : List.copyOf(nodes)) {
       try {
-        answers.add(fetchTip(node, kind, before));
+        answers.add(fetchTipRequiringKeyUnused(node, kind, before));
       } catch (OperatorError failure) {
         if (failure.exitCode() == ExitCode.SAFETY_STOP) {
           throw failure;
         }
-        dropNode(node, failure);
+        dropNodeOrFailIfLast(node, failure);
       }
     }
     return answers.stream().reduce((a, b) -> b.height() > a.height() ? b : a).orElseThrow();
   }
 
-  private ChainTip fetchTip(NodeHttpClient node, ChainKind kind, Optional<ChainTip> before) {
+  private ChainTip fetchTipRequiringKeyUnused(
+      NodeHttpClient node, ChainKind kind, Optional<ChainTip> before) {
     RemoteProofs asked = proofs.computeIfAbsent(node, one -> new RemoteProofs(one, client));
-    if (awaitsFirstBlock(asked, kind)) {
+    if (isInheritingChainWithoutBlocks(asked, kind)) {
       boolean needed =
           keys.stream().anyMatch(key -> ChainTip.isNeededForQuorum(key, pair().committee()));
       return new ChainTip(pair().id().chain(kind), 0, needed, false, Optional.empty());
     }
     // Delta may need this very validator to make the change that Alpha has made.
-    ProvenEntry latest = asked.proveEvenIfBehind(kind, keys.getFirst());
+    ProvenEntry latest = asked.fetchProvenAccountAllowingLag(kind, keys.getFirst());
     Optional<Header> made =
         latest
             .header()
@@ -372,7 +382,7 @@ final class CertifiedHeights {
     hasSplit |= splits;
     if (latest.split().isPresent()
         && !next.contains(key)
-        && client.findOutgoingUpgrade().filter(this::isOutsideMainnetHandover).isEmpty()) {
+        && client.findOutgoingUpgrade().filter(this::isMainnetHandoverWithoutValidator).isEmpty()) {
       throw upgradedChainError(node, pair().id());
     }
     return new ChainTip(
@@ -380,13 +390,13 @@ final class CertifiedHeights {
         latest.height(),
         ChainTip.isNeededForQuorum(key, next),
         made.filter(header -> header.timeMillis() >= newFromMillis && !isUndated).isPresent(),
-        asked.lastChange(latest));
+        asked.findLastCommitteeChange(latest));
   }
 
   /** A node cannot open a Delta that inherits its accounts before the old one has closed. */
-  private boolean awaitsFirstBlock(RemoteProofs asked, ChainKind kind) {
+  private boolean isInheritingChainWithoutBlocks(RemoteProofs asked, ChainKind kind) {
     try {
-      return asked.awaitsFirstBlock(kind);
+      return asked.isInheritingChainWithoutBlocks(kind);
     } catch (OperatorError failure) {
       if (kind == ChainKind.DELTA
           && NodeHttpClient.isChainNotOpen(failure)
@@ -416,7 +426,7 @@ final class CertifiedHeights {
     }
   }
 
-  private void dropNode(NodeHttpClient node, OperatorError failure) {
+  private void dropNodeOrFailIfLast(NodeHttpClient node, OperatorError failure) {
     nodes.remove(node);
     if (nodes.isEmpty()) {
       throw failure;

@@ -36,7 +36,7 @@ public record ChainTip(
   }
 
   /** Returns whether a watermark can rule out double signing and still let the chain continue. */
-  boolean hasSafePosition() {
+  boolean hasSafeWatermark() {
     return advancesWithoutKey && !needsKey;
   }
 
@@ -48,7 +48,7 @@ public record ChainTip(
    * @throws OperatorError with exit code 3 if no position is safe and the risk is not accepted
    */
   Position chooseWatermark(boolean acceptsRisk) {
-    if (hasSafePosition()) {
+    if (hasSafeWatermark()) {
       return new Position(height + 2, Integer.MAX_VALUE, SigningStep.PRECOMMIT);
     }
     if (!acceptsRisk) {
@@ -60,8 +60,8 @@ public record ChainTip(
   /**
    * Returns whether the chain can get past a watermark, which it cannot if it waits for the key.
    */
-  boolean canPass(Position watermark) {
-    return hasSafePosition()
+  boolean canChainAdvancePast(Position watermark) {
+    return hasSafeWatermark()
         || watermark.compareTo(new Position(height + 1, Integer.MAX_VALUE, SigningStep.NONE)) < 0;
   }
 

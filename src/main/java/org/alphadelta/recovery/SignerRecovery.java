@@ -106,7 +106,7 @@ public final class SignerRecovery {
               + " has stopped signing for good, and no recovery changes that. Go on with docs/runbooks/lost-quorum.md.");
     }
     if (signer.exists()) {
-      return recoverOwner(StateOwner.of(signer), Optional.empty());
+      return runRequestedRecovery(StateOwner.of(signer), Optional.empty());
     }
     SigningHold.of(layout).requireRestoreFinished();
     NodeConfig config = HomeFiles.loadConfig(HomeFiles.requireHome(request.home()), context);
@@ -116,28 +116,28 @@ public final class SignerRecovery {
           "Nothing is needed here, because the remote signer owns the signing state. If the signer has lost it, run this command on the signer's directory.");
     }
     if (!config.isClustered()) {
-      return recoverOwner(StateOwner.of(config.home()), Optional.of(config));
+      return runRequestedRecovery(StateOwner.of(config.home()), Optional.of(config));
     }
     Optional<PausedDatabase> paused = PausedDatabase.detect(config);
     return paused.isPresent()
-        ? recoverOwner(StateOwner.of(config, paused.get()), Optional.empty())
+        ? runRequestedRecovery(StateOwner.of(config, paused.get()), Optional.empty())
         : new Result(
             List.of(),
             "Nothing is needed, because the database is not known to have lost a signature. If you have restored it, run 'adn cluster recover --restored' first.");
   }
 
   /** {@code node} is present if the owner is the home of a node. */
-  private Result recoverOwner(StateOwner owner, Optional<NodeConfig> node)
+  private Result runRequestedRecovery(StateOwner owner, Optional<NodeConfig> node)
       throws IOException, ConfigException, InterruptedException {
     try (owner) {
-      if (owner.readSignStates().stream().anyMatch(SignRecord::isAtSigner)) {
+      if (owner.readSignStates().stream().anyMatch(SignRecord::isRemoteSignerStub)) {
         context
             .shell()
             .printNote(
                 "note: a remote signer has had this validator's keys. Make sure that it never runs again.");
       }
       if (request.isNewKey()) {
-        declareNewKey(owner);
+        confirmKeyNeverSigned(owner);
       } else if (!request.nodes().isEmpty()) {
         recoverFromNodes(owner, node);
       } else {
@@ -147,18 +147,18 @@ public final class SignerRecovery {
     }
   }
 
-  private void declareNewKey(StateOwner owner) {
+  private void confirmKeyNeverSigned(StateOwner owner) {
     if (!request.nodes().isEmpty() || request.acceptsRisk()) {
       throw OperatorError.usage("--new-key asks no node. Give it alone, or leave it out.");
     }
     if (!owner.readSignStates().isEmpty()
         || owner.keys().size() > 1
-        || owner.origin().hasStarted()) {
+        || owner.origin().hasHadSignState()) {
       throw OperatorError.no("This validator has been in use. Give --node in place of --new-key.");
     }
     confirmation.accept(
         "The key will sign from height 1. If it has ever signed, it can sign twice.");
-    owner.origin().declareNew();
+    owner.origin().declareNeverSigned();
   }
 
   private void recoverFromOwnRecords(StateOwner owner) {
@@ -185,7 +185,7 @@ public final class SignerRecovery {
                     + ". If this validator has followed since its records end, do not go on: add --node with a node of its newest chains.");
       }
     }
-    var recovery = new Recovery(ends, CertifiedHeights.newBlocksFromMillis());
+    var recovery = new Recovery(ends, CertifiedHeights.nowPlusMaxDriftMillis());
     confirmRecovery(
         owner,
         recovery,
@@ -206,18 +206,20 @@ public final class SignerRecovery {
                 owner.readCertificates(),
                 new HomeView(new HomeLayout(request.home())).readCommitteeHistories()),
             context.shell());
-    requireOwnChains(owner, heights);
-    List<ChainTip> tips = heights.watchChains(request.patience());
+    requireNodesContinueOwnChains(owner, heights);
+    List<ChainTip> tips = heights.pollTipsUntilConclusive(request.patience());
     progress.erase();
-    if (!heights.knowsValidator() && owner.readSignStates().isEmpty()) {
-      requireOwnKeys(owner, heights.pair().id());
+    if (!heights.wasSeenInCommittee() && owner.readSignStates().isEmpty()) {
+      failOrWarnNotValidator(owner, heights.pair().id());
     }
     Map<ChainId, Position> watermarks = new LinkedHashMap<>();
     heights
-        .unclosedSplit()
+        .alphaSplitIfDeltaOpen()
         .ifPresent(split -> watermarks.put(split.header().chain(), Position.BARRED));
     List<ChainTip> open =
-        tips.stream().filter(tip -> checkNotBarred(owner, tip.chain(), heights)).toList();
+        tips.stream()
+            .filter(tip -> isUnbarredOrThrowIfCurrent(owner, tip.chain(), heights))
+            .toList();
     for (ChainTip tip : open) {
       watermarks.put(tip.chain(), tip.chooseWatermark(request.acceptsRisk()));
       requireReachableWatermark(owner, tip);
@@ -225,7 +227,7 @@ public final class SignerRecovery {
     Recovery recovery = heights.toRecovery(watermarks);
     open.forEach(this::printWatermark);
     confirmRecovery(owner, recovery, "This cannot be undone.");
-    owner.storeChainData(heights, tips);
+    owner.storeCommitteesOrGenesis(heights, tips);
     WayForward way = new WayForward(heights, request.nodes());
     List<String> notes =
         node.isPresent()
@@ -259,12 +261,13 @@ public final class SignerRecovery {
   /**
    * An earlier recovery may have barred the old Delta, which then closes without this validator.
    */
-  private static boolean checkNotBarred(StateOwner owner, ChainId chain, CertifiedHeights heights) {
+  private static boolean isUnbarredOrThrowIfCurrent(
+      StateOwner owner, ChainId chain, CertifiedHeights heights) {
     Optional<Bar> bar =
         owner.readSignStates().stream()
             .filter(state -> state.chain().equals(chain))
             .findFirst()
-            .flatMap(SignRecord::bar);
+            .flatMap(SignRecord::permanentBarReason);
     if (bar.isPresent() && heights.pair().id().chain(chain.kind()).equals(chain)) {
       throw OperatorError.no(
           lenientFormat(
@@ -275,9 +278,9 @@ public final class SignerRecovery {
   }
 
   /** Recovery bars every other chain, so the nodes' chains must continue the owner's. */
-  private static void requireOwnChains(StateOwner owner, CertifiedHeights heights) {
+  private static void requireNodesContinueOwnChains(StateOwner owner, CertifiedHeights heights) {
     Optional<ChainId> other =
-        owner.usedChains().filter(own -> !heights.isSameOrSuccessorOf(own)).findFirst();
+        owner.readUsedChains().filter(own -> !heights.isSameOrSuccessorOf(own)).findFirst();
     if (other.isPresent()) {
       throw OperatorError.no(
           lenientFormat(
@@ -289,9 +292,10 @@ public final class SignerRecovery {
   /**
    * The keys that 'adn init' has made a moment ago are a mistake. Those of an applicant are not.
    */
-  private void requireOwnKeys(StateOwner owner, GenesisPairId pair) {
+  private void failOrWarnNotValidator(StateOwner owner, GenesisPairId pair) {
     String found = owner.origin().validator().brief() + " is not a validator of " + pair + ".";
-    if (owner.origin().isKnown() || !SignStates.readAll(owner.origin().home()).isEmpty()) {
+    if (owner.origin().knowsAllSignatures()
+        || !SignStates.readAll(owner.origin().home()).isEmpty()) {
       throw OperatorError.no(found + " Restore the keys from your backup first.");
     }
     context.shell().printNote("note: " + found);
@@ -300,8 +304,8 @@ public final class SignerRecovery {
   private static void requireReachableWatermark(StateOwner owner, ChainTip tip) {
     for (SignRecord state : owner.readSignStates()) {
       if (state.chain().equals(tip.chain())
-          && state.isRaised()
-          && !tip.canPass(state.watermark())) {
+          && state.isWatermarkRaisedByOperator()
+          && !tip.canChainAdvancePast(state.watermark())) {
         throw OperatorError.no(
             lenientFormat(
                 "The watermark is already at %s, which %s cannot reach from height %s. Name a more current node, or recover into a new directory.",
@@ -319,7 +323,7 @@ public final class SignerRecovery {
                 "The validator will refuse to sign on %s up to %s.%s",
                 tip.chain(),
                 watermark.describe(),
-                tip.hasSafePosition()
+                tip.hasSafeWatermark()
                     ? ""
                     : " It may sign twice above that. Compare the height with other operators, because nothing proves that these nodes are current."));
   }

@@ -54,7 +54,7 @@ sealed interface StateOwner extends Closeable {
   List<PublicKey> keys();
 
   /** Stores what else the owner needs in order to continue on the verified chains. */
-  default void storeChainData(CertifiedHeights heights, List<ChainTip> tips) {}
+  default void storeCommitteesOrGenesis(CertifiedHeights heights, List<ChainTip> tips) {}
 
   /**
    * Raises the watermarks as {@link SigningOrigin#applyRecovery} does, and lets the owner sign
@@ -76,7 +76,7 @@ sealed interface StateOwner extends Closeable {
   }
 
   /** Returns the chains that the validator has run or signed on. */
-  default Stream<ChainId> usedChains() {
+  default Stream<ChainId> readUsedChains() {
     return Stream.concat(
         new ChainPointer(origin().disk(), origin().home())
             .read().map(pair -> pair.chain(ChainKind.ALPHA)).stream(),
@@ -107,7 +107,7 @@ sealed interface StateOwner extends Closeable {
       }
     }
     readSignStates().stream()
-        .filter(state -> !state.isAtSigner())
+        .filter(state -> !state.isRemoteSignerStub())
         .forEach(state -> ends.put(state.chain(), state.watermark()));
     ends.values().removeIf(Position.BARRED::equals);
     return ends;
@@ -115,7 +115,9 @@ sealed interface StateOwner extends Closeable {
 
   static StateOwner of(SignerHome signer) {
     return new AtSigner(
-        signer.origin(), signer.readSettings().publicKeys(), HomeLock.acquire(signer.layout()));
+        signer.signingHistoryCompleteMarker(),
+        signer.readSettings().publicKeys(),
+        HomeLock.acquire(signer.layout()));
   }
 
   static StateOwner of(HomeLayout home) {
@@ -123,7 +125,7 @@ sealed interface StateOwner extends Closeable {
     SigningHold.of(home).requireNotRetired();
     return new InHome(
         new SigningOrigin(new FileDisk(), home, requireValidatorId(home)),
-        keysIn(home),
+        readPublicKeys(home),
         HomeFiles.lock(home));
   }
 
@@ -135,7 +137,7 @@ sealed interface StateOwner extends Closeable {
     return new InDatabase(
         database,
         new SigningOrigin(new FileDisk(), copy, validator),
-        keysIn(machine.home()),
+        readPublicKeys(machine.home()),
         scratch);
   }
 
@@ -148,16 +150,16 @@ sealed interface StateOwner extends Closeable {
                         + " is missing or unreadable. Restore it from your backup first."));
   }
 
-  private static List<PublicKey> keysIn(HomeLayout home) {
+  private static List<PublicKey> readPublicKeys(HomeLayout home) {
     return home.validatorKeyFiles().readPublicKeys();
   }
 
   /** A remote signer. */
   record AtSigner(SigningOrigin origin, List<PublicKey> keys, HomeLock lock) implements StateOwner {
     @Override
-    public void storeChainData(CertifiedHeights heights, List<ChainTip> tips) {
+    public void storeCommitteesOrGenesis(CertifiedHeights heights, List<ChainTip> tips) {
       heights
-          .unclosedSplit()
+          .alphaSplitIfDeltaOpen()
           .ifPresent(
               split ->
                   new FollowedCommittee(origin.disk(), origin.home(), split.header().chain())
@@ -165,7 +167,7 @@ sealed interface StateOwner extends Closeable {
       for (ChainTip tip : tips) {
         var followed = new FollowedCommittee(origin.disk(), origin.home(), tip.chain());
         // A node that may be out of date must not lead the signer back to keys that have left.
-        if (tip.hasSafePosition() || epoch(tip.lastChange()) >= epoch(followed.read())) {
+        if (tip.hasSafeWatermark() || epoch(tip.lastChange()) >= epoch(followed.read())) {
           tip.lastChange().ifPresent(followed::write);
         }
       }
@@ -187,7 +189,7 @@ sealed interface StateOwner extends Closeable {
       implements StateOwner {
     @Override
     public void applyRecovery(Recovery recovery) {
-      database.resume(origin, recovery);
+      database.applyRecoveryAndWaiveReports(origin, recovery);
     }
 
     @Override
@@ -200,13 +202,13 @@ sealed interface StateOwner extends Closeable {
   record InHome(SigningOrigin origin, List<PublicKey> keys, HomeLock lock) implements StateOwner {
     /** An empty home could not join new chains that still lack this governor's attestation. */
     @Override
-    public void storeChainData(CertifiedHeights heights, List<ChainTip> tips) {
+    public void storeCommitteesOrGenesis(CertifiedHeights heights, List<ChainTip> tips) {
       Disk disk = origin.disk();
       HomeLayout home = origin.home();
-      if (heights.startingPair().isPresent() && !disk.exists(home.genesisCache())) {
+      if (heights.genesisForEmptyHome().isPresent() && !disk.exists(home.genesisCache())) {
         heights.upgrades().forEach(new CertificateStore(disk, home)::save);
         new GenesisCache(disk, home, cached -> Optional.empty())
-            .write(new CachedGenesis(heights.startingPair().orElseThrow(), List.of()));
+            .write(new CachedGenesis(heights.genesisForEmptyHome().orElseThrow(), List.of()));
       }
     }
 
@@ -214,7 +216,7 @@ sealed interface StateOwner extends Closeable {
     @Override
     public void applyRecovery(Recovery recovery) {
       origin.applyRecovery(recovery);
-      SigningHold.of(origin.home()).ticketMarker().clear();
+      SigningHold.of(origin.home()).pendingMoveMarker().clear();
     }
 
     @Override

@@ -44,7 +44,7 @@ record UnclosedSource(GenesisPair pair, CommitteeChange alphaSplit, ChainTip del
   }
 
   private static Optional<ChainTip> fetchOpenDeltaTip(RemoteProofs source, List<PublicKey> keys) {
-    ProvenEntry latest = source.proveEvenIfBehind(ChainKind.DELTA, keys.getFirst());
+    ProvenEntry latest = source.fetchProvenAccountAllowingLag(ChainKind.DELTA, keys.getFirst());
     if (latest.split().isPresent() || latest.header().flatMap(Header::upgrade).isPresent()) {
       return Optional.empty();
     }
@@ -59,6 +59,6 @@ record UnclosedSource(GenesisPair pair, CommitteeChange alphaSplit, ChainTip del
                     latest.height(),
                     ChainTip.isNeededForQuorum(key, next),
                     false,
-                    source.lastChange(latest)));
+                    source.findLastCommitteeChange(latest)));
   }
 }

@@ -62,7 +62,7 @@ record WayForward(CertifiedHeights heights, List<URI> nodes) {
     if (!missed.stream()
         .allMatch(
             one ->
-                followPolicy.leavesWhenBarred(one)
+                followPolicy.mustUpgradeIfSigningBarred(one)
                     && recovery.isBarred(UpgradeCertificates.source(one).chain(ChainKind.DELTA)))) {
       notes.addAll(describeManualSteps());
     } else if (!missed.isEmpty()) {
@@ -86,12 +86,14 @@ record WayForward(CertifiedHeights heights, List<URI> nodes) {
     return List.of(
         lenientFormat(
             "if this validator's node starts on earlier chains and stays there, run 'adn upgrade follow --node %s%s' on it. In a cluster, that is the machine that holds the seat.",
-            heights.sourceNode(),
-            isMainnetHandover() && heights.unclosedSplit().isEmpty() ? " --skip-closing" : ""));
+            heights.firstUsableNode(),
+            isMainnetHandover() && heights.alphaSplitIfDeltaOpen().isEmpty()
+                ? " --skip-closing"
+                : ""));
   }
 
   private boolean isMainnetHandover() {
-    return Progression.isFinal(heights.pair().id().network());
+    return Progression.isNeverUpgraded(heights.pair().id().network());
   }
 
   private Optional<GenesisPair> findGenesis(GenesisPairId id) {

@@ -88,7 +88,7 @@ public final class DeadChain {
   /** Votes for block 1 of the chain that an upgrade has put in this one's place. */
   private final List<SignedVote> successorVotes = new ArrayList<>();
 
-  /** The newest block of the copy, which may be after {@link #lastBlock}. */
+  /** The newest block of the copy, which may be after {@link #lastKeptBlock}. */
   private ChainHead head;
 
   /** The copy's validator changes, verified. */
@@ -147,20 +147,20 @@ public final class DeadChain {
     this.ofStayers = ofStayers;
     this.changes =
         client
-            .trustAtGenesis(origin.chain().kind())
+            .createGenesisChainTrust(origin.chain().kind())
             .verifyChanges(store.changes())
             .orThrow(why -> ForeignHome.forgedHomeError(why.sentence()));
-    requireCertified();
+    requireHeadCertified();
     this.head = ChainHead.restore(origin, store);
   }
 
-  private void requireCertified() {
+  private void requireHeadCertified() {
     long height = store.height();
-    if (changes.history(store.split()).blocks().anyMatch(block -> block.height() > height)) {
+    if (changes.history(store.splitProof()).blocks().anyMatch(block -> block.height() > height)) {
       throw ForeignHome.forgedHomeError("Its chain ends before one of its own validator changes.");
     }
     if (height == 0) {
-      if (store.split().isPresent()) {
+      if (store.splitProof().isPresent()) {
         throw ForeignHome.forgedHomeError("Its chain has a split, but no block.");
       }
       return;
@@ -174,7 +174,8 @@ public final class DeadChain {
                 () -> ForeignHome.forgedHomeError("Its " + block + " has no certificate."));
     List<Hash> trees = store.state().trees().stream().map(tree -> tree.root().hash()).toList();
     Optional<Rejection> wrong =
-        changes.checkState(newest.block().header(), newest.certificate(), trees, store.split());
+        changes.checkState(
+            newest.block().header(), newest.certificate(), trees, store.splitProof());
     if (wrong.isPresent()) {
       throw ForeignHome.forgedHomeError(
           "Its " + block + " is not final. " + wrong.get().sentence());
@@ -190,21 +191,21 @@ public final class DeadChain {
   }
 
   /** Returns the split, if the chain ends there. */
-  Optional<Header> endingSplit() {
-    return store.split().filter(any -> !ofStayers).map(SplitProof::header);
+  Optional<Header> splitIfChainEndsThere() {
+    return store.splitProof().filter(any -> !ofStayers).map(SplitProof::header);
   }
 
-  private boolean isHeightCounted(long height) {
+  private boolean isHeightKeptByRelaunch(long height) {
     return ofStayers || height <= head.split().orElse(Long.MAX_VALUE);
   }
 
-  private Optional<Header> lastHeader() {
-    return endingSplit().or(() -> store.header(store.height()));
+  private Optional<Header> lastKeptHeader() {
+    return splitIfChainEndsThere().or(() -> store.header(store.height()));
   }
 
   /** Returns the last block that counts, or the genesis. */
-  BlockId lastBlock() {
-    return lastHeader().map(BlockId::of).orElse(new BlockId(0, head.hash()));
+  BlockId lastKeptBlock() {
+    return lastKeptHeader().map(BlockId::of).orElse(new BlockId(0, head.hash()));
   }
 
   private AlphaView alphaView() {
@@ -212,10 +213,10 @@ public final class DeadChain {
   }
 
   /** Adds what a report says about this chain. */
-  void addReport(Path file, StopReport report) {
+  void addReportedVotesAndBlocks(Path file, StopReport report) {
     report.chains().stream()
         .filter(end -> end.chain().equals(head.chain()))
-        .forEach(end -> addReport(file, end));
+        .forEach(end -> addReportedVotesAndBlocks(file, end));
   }
 
   /** Adds verified votes that do not certify block 1 of the upgrade's chain. */
@@ -223,7 +224,7 @@ public final class DeadChain {
     successorVotes.addAll(cast);
   }
 
-  private void addReport(Path file, StopReport.ChainEnd end) {
+  private void addReportedVotesAndBlocks(Path file, StopReport.ChainEnd end) {
     List<SignedVote> valid = validVotes(end);
     votes.addAll(valid);
     valid.forEach(one -> shownBy.putIfAbsent(one.vote().value().orElseThrow(), file));
@@ -287,7 +288,7 @@ public final class DeadChain {
               why -> {
                 throw OperatorError.of(ExitCode.WRONG_BUILD, why);
               });
-      next.get().block().header().anchor().ifPresent(alpha::requireAlphaAnchor);
+      next.get().block().header().anchor().ifPresent(alpha::requireContainsAlphaAnchor);
       head =
           switch (Ledger.apply(head, next.get(), alphaView(), VERIFIER)) {
             case LedgerStep.Applied applied -> applied.storeIn(store);
@@ -301,13 +302,13 @@ public final class DeadChain {
               .map(changes::withUnverifiedChange)
               .orElse(changes);
     }
-    lastHeader().flatMap(Header::anchor).ifPresent(alpha::requireAlphaAnchor);
+    lastKeptHeader().flatMap(Header::anchor).ifPresent(alpha::requireContainsAlphaAnchor);
   }
 
   private Optional<CertifiedBlock> findNextCertified() {
     return groupPrecommits(votes)
         .filter(one -> one.height() == head.nextHeight() && bodies.containsKey(one.value()))
-        .filter(one -> isHeightCounted(one.height()) && isQuorum(one))
+        .filter(one -> isHeightKeptByRelaunch(one.height()) && isQuorum(one))
         .map(one -> new CertifiedBlock(Objects.requireNonNull(bodies.get(one.value())), one))
         .findFirst();
   }
@@ -319,14 +320,14 @@ public final class DeadChain {
             head.kind(), head.nextHeight(), why.sentence()));
   }
 
-  private void requireAlphaAnchor(BlockId anchor) {
+  private void requireContainsAlphaAnchor(BlockId anchor) {
     if (anchor.height() > head.height()) {
       throw OperatorError.cannotTell(
           lenientFormat(
               "A certified Delta block refers to Alpha block %s, but Alpha ends at block %s here. %s",
               anchor.height(), head.height(), DeadNetwork.FETCH));
     }
-    var unused = requireAncestor(anchor, "Delta");
+    var unused = tryProveAncestorOrThrowOnFork(anchor, "Delta");
   }
 
   /**
@@ -335,7 +336,7 @@ public final class DeadChain {
    *
    * @return a sentence for each certified block that the copy cannot prove to be its own
    */
-  List<String> requireComplete() {
+  List<String> requireNoForkOrMissingBlock() {
     List<String> unchecked = new ArrayList<>();
     for (CommitCertificate group : StopReport.groupPrecommits(votes.stream()).toList()) {
       long height = group.height();
@@ -344,7 +345,7 @@ public final class DeadChain {
         if (height > head.height()) {
           throw missingBlockError(height, source + " certifies");
         }
-        if (!requireAncestor(new BlockId(height, group.value()), source)) {
+        if (!tryProveAncestorOrThrowOnFork(new BlockId(height, group.value()), source)) {
           unchecked.add(
               lenientFormat(
                   "%s certifies %s block %s, which the old home no longer has. Only a home with that block can rule out a fork.",
@@ -352,8 +353,8 @@ public final class DeadChain {
         }
       }
     }
-    requireTrusted();
-    bodies.values().forEach(block -> requireKnownSigners(block.header()));
+    requireHistoryMatchesPins();
+    bodies.values().forEach(block -> requireNoRivalCommittee(block.header()));
     return unchecked;
   }
 
@@ -362,11 +363,11 @@ public final class DeadChain {
    * successors then contradict it. An honest report has no vote of a non-member, so a member cannot
    * cause this failure through somebody else's report.
    */
-  private void requireKnownSigners(Header shown) {
+  private void requireNoRivalCommittee(Header shown) {
     long height = shown.height();
-    if (height <= lastBlock().height()
+    if (height <= lastKeptBlock().height()
         && !shown.committee().equals(committee(height).hash())
-        && client.findTrustedBlockFrom(head.chain(), height).isEmpty()
+        && client.findTrustedBlockAtOrAbove(head.chain(), height).isEmpty()
         && votes.stream()
             .map(SignedVote::vote)
             .filter(vote -> vote.value().equals(Optional.of(shown.hash())))
@@ -394,20 +395,20 @@ public final class DeadChain {
 
   /**
    * Fails with exit code 3 if the copy has another block at that height. Returns whether hashes
-   * link this one to {@link #lastBlock}.
+   * link this one to {@link #lastKeptBlock}.
    */
-  private boolean requireAncestor(BlockId block, String source) {
+  private boolean tryProveAncestorOrThrowOnFork(BlockId block, String source) {
     long height = block.height();
-    Optional<AncestorProof> proof = store.proveAncestor(height, lastBlock().height());
-    Optional<Rejection> wrong = proof.flatMap(one -> one.check(lastBlock()));
+    Optional<AncestorProof> proof = store.proveAncestor(height, lastKeptBlock().height());
+    Optional<Rejection> wrong = proof.flatMap(one -> one.check(lastKeptBlock()));
     if (wrong.isPresent()) {
       throw ForeignHome.forgedHomeError(wrong.get().sentence());
     }
     Optional<Hash> proven =
         Streams.concat(
-                Stream.of(lastBlock()),
-                changes.history(store.split()).blocks(),
-                lastHeader().map(one -> new BlockId(one.height() - 1, one.previous())).stream(),
+                Stream.of(lastKeptBlock()),
+                changes.history(store.splitProof()).blocks(),
+                lastKeptHeader().map(one -> new BlockId(one.height() - 1, one.previous())).stream(),
                 proof.map(AncestorProof::ancestor).stream())
             .filter(known -> known.height() == height)
             .map(BlockId::hash)
@@ -430,24 +431,27 @@ public final class DeadChain {
   }
 
   /** Asks {@code Trust}, which also learns each validator change or split that a report proves. */
-  private void requireTrusted() {
-    client.addHistory(changes, store.split().map(SplitProof::header));
-    LightClient.throwIfRejected(client.checkUndisputed(), "The old home");
-    for (Block block : bodies.values().stream().filter(one -> one.header().endsEpoch()).toList()) {
+  private void requireHistoryMatchesPins() {
+    client.addCommitteeHistory(changes, store.splitProof().map(SplitProof::header));
+    LightClient.throwIfRejected(client.checkNoConflictingHistories(), "The old home");
+    for (Block block :
+        bodies.values().stream().filter(one -> one.header().changesCommittee()).toList()) {
       ChainTrust before = changes.withFirstChanges(block.header().epoch());
       Committee signers = before.committees().current();
       if (StopReport.groupPrecommits(
               votes.stream().filter(one -> signers.contains(one.vote().validator())))
           .anyMatch(one -> before.checkHeader(block.header(), one, Optional.empty()).isEmpty())) {
-        client.addHistory(before, Optional.of(block.header()));
+        client.addCommitteeHistory(before, Optional.of(block.header()));
         LightClient.throwIfRejected(
-            client.checkUndisputed(), String.valueOf(shownBy.get(block.hash())));
+            client.checkNoConflictingHistories(), String.valueOf(shownBy.get(block.hash())));
       }
     }
     Optional<Rejection> wrong =
-        lastHeader()
-            .map(header -> client.check(changes.history(store.split()), header))
-            .orElseGet(() -> client.checkGenesis(head.chain()));
+        lastKeptHeader()
+            .map(
+                header ->
+                    client.checkAgainstKnownHistory(changes.history(store.splitProof()), header))
+            .orElseGet(() -> client.checkGenesisNotOutdated(head.chain()));
     if (wrong.isPresent()) {
       throw List.of(Trust.BEFORE_CHECKPOINT, BlockPin.CONTRADICTED).contains(wrong.get().code())
           ? OperatorError.cannotTell(
@@ -461,7 +465,7 @@ public final class DeadChain {
 
   /** Fails with exit code 4 if the founders have chosen a block that may come after this copy. */
   void requireReached(BlockId chosen) {
-    if (chosen.height() > head.height() && isHeightCounted(chosen.height())) {
+    if (chosen.height() > head.height() && isHeightKeptByRelaunch(chosen.height())) {
       throw missingBlockError(chosen.height(), "The founding file names");
     }
   }
@@ -469,8 +473,8 @@ public final class DeadChain {
   /**
    * Says so if this chain has not yet followed a change of the committee that the other has made.
    */
-  Optional<String> findLagWarning() {
-    return client.checkCaughtUp(head.kind()).map(Rejection::message);
+  Optional<String> findCommitteeLagWarning() {
+    return client.checkNotBehindOtherChain(head.kind()).map(Rejection::message);
   }
 
   private OperatorError missingBlockError(long height, String source) {
@@ -493,7 +497,7 @@ public final class DeadChain {
       filterMemberVotes(votes)
           .map(SignedVote::vote)
           .filter(vote -> vote.type() == VoteType.PRECOMMIT && vote.height() > told)
-          .filter(vote -> isHeightCounted(vote.height()))
+          .filter(vote -> isHeightKeptByRelaunch(vote.height()))
           .filter(
               vote ->
                   vote.validator().equals(report.getKey())
@@ -525,7 +529,7 @@ public final class DeadChain {
                 block.height() > head.nextHeight()
                     || !block.header().committee().equals(committee(block.height()).hash()))
         .map(Block::height)
-        .filter(this::isHeightCounted)
+        .filter(this::isHeightKeptByRelaunch)
         .max(Long::compare);
   }
 
@@ -540,7 +544,7 @@ public final class DeadChain {
                 .filter(
                     one ->
                         one.vote().height() > head.height()
-                            && isHeightCounted(one.vote().height())),
+                            && isHeightKeptByRelaunch(one.vote().height())),
             successorVotes.stream())
         .map(SignedVote::vote)
         .forEach(
@@ -552,14 +556,16 @@ public final class DeadChain {
                     .add(vote));
     return new End(
         head.kind(),
-        lastBlock().height(),
-        lastBlock().hash(),
+        lastKeptBlock().height(),
+        lastKeptBlock().hash(),
         members.stream().filter(hasStopped).map(this::address).toList(),
         members.stream().filter(hasStopped.negate()).map(this::address).toList(),
-        later.entrySet().stream().map(one -> toLaterBlock(one.getKey(), one.getValue())).toList());
+        later.entrySet().stream()
+            .map(one -> toPossiblyFinalBlock(one.getKey(), one.getValue()))
+            .toList());
   }
 
-  private LaterBlock toLaterBlock(Candidate at, List<Vote> cast) {
+  private LaterBlock toPossiblyFinalBlock(Candidate at, List<Vote> cast) {
     return new LaterBlock(
         at.height,
         at.block,
@@ -573,7 +579,7 @@ public final class DeadChain {
         Optional.ofNullable(bodies.get(at.block))
             .filter(
                 block ->
-                    BlockRules.check(head, block, alphaView(), VERIFIER)
+                    BlockRules.validateAndExecute(head, block, alphaView(), VERIFIER)
                         instanceof BlockVerdict.Valid)
             .map(block -> block.transactions().stream().flatMap(this::toTransfer).toList()));
   }
@@ -610,7 +616,7 @@ public final class DeadChain {
 
   /** Writes the accounts and receipts as chunks, of which only a few are in memory at a time. */
   AccountsRoot writeAccounts(StateFiles files) {
-    ChainState state = endingSplit().map(this::stateAt).orElse(head.state());
+    ChainState state = splitIfChainEndsThere().map(this::stateAt).orElse(head.state());
     AtomicLong receipts = new AtomicLong();
     StateOutline outline =
         StatePartitioner.divide(
@@ -624,12 +630,12 @@ public final class DeadChain {
       throw OperatorError.no(
           lenientFormat(
               "The old home has no accounts on %s, or not those that block %s certifies. Use another node's copy.",
-              head.kind(), lastBlock().height()));
+              head.kind(), lastKeptBlock().height()));
     }
     files.write(outline);
     return new AccountsRoot(
         outline.root(),
         outline.countEntries() - receipts.get(),
-        Optional.of(new AccountsRoot.Restart(head.chain(), lastBlock(), receipts.get())));
+        Optional.of(new AccountsRoot.Restart(head.chain(), lastKeptBlock(), receipts.get())));
   }
 }

@@ -43,14 +43,14 @@ record DeadNetwork(
   static DeadNetwork open(ForeignHome home, Map<Path, StopReport> reports, FoundingFile founding)
       throws IOException {
     boolean stayers = founding.relaunch().orElseThrow().stayers();
-    GenesisPair pair = home.newestPair(stayers);
+    GenesisPair pair = home.newestPairWithBlockOrSplit(stayers);
     if (pair.id().network() != founding.network()) {
       throw OperatorError.usage(
           lenientFormat(
               "The old home has %s, but the founding file is for %s. A relaunch keeps the network's name.",
               pair.id(), founding.network()));
     }
-    List<DeadChain> chains = home.openPair(pair, stayers);
+    List<DeadChain> chains = home.openAndVerifyPair(pair, stayers);
     return new DeadNetwork(home, reports, chains.getFirst(), chains.getLast());
   }
 
@@ -86,7 +86,7 @@ record DeadNetwork(
       }
       if (successor.isEmpty()
           || end.votes().stream().anyMatch(signed -> signed.vote().height() > 1)
-          || !home.reportedCertificates(chain, successor.get()).isEmpty()) {
+          || !home.assembleCertificatesFromReports(chain, successor.get()).isEmpty()) {
         throw OperatorError.no(
             lenientFormat(
                 "%s has votes on %s, of which the old home has no block. Use a home that has followed that upgrade; see %s.",
@@ -106,7 +106,7 @@ record DeadNetwork(
    * Requires that the chosen blocks are the last that count. Fails with exit code 3 if they are
    * not, and with 4 if this copy is behind.
    */
-  void requireEndAt(FoundingFile.RelaunchTerms chosen, OperatorShell shell) {
+  void requireChosenBlocksAreLast(FoundingFile.RelaunchTerms chosen, OperatorShell shell) {
     reports.forEach((file, report) -> checkReportAndAddVotes(file, report, chosen.stayers()));
     for (Path file :
         chains().stream().flatMap(one -> one.damagedReports().stream()).distinct().toList()) {
@@ -117,10 +117,10 @@ record DeadNetwork(
       BlockId block = chosen.lastBlock(chain.head().kind());
       chain
           .describeOmittedPrecommits(block.height())
-          .forEach(line -> shell.printNote("warning: " + names().nameAddressesIn(line)));
+          .forEach(line -> shell.printNote("warning: " + validatorNames().nameAddressesIn(line)));
     }
     for (DeadChain chain : home.openedChains()) {
-      chain.requireComplete().forEach(line -> shell.printNote("warning: " + line));
+      chain.requireNoForkOrMissingBlock().forEach(line -> shell.printNote("warning: " + line));
     }
     for (DeadChain chain : chains()) {
       BlockId block = chosen.lastBlock(chain.head().kind());
@@ -128,17 +128,18 @@ record DeadNetwork(
         chain.requireReached(block);
       }
     }
-    if (!chosen.alpha().equals(alpha.lastBlock()) || !chosen.delta().equals(delta.lastBlock())) {
+    if (!chosen.alpha().equals(alpha.lastKeptBlock())
+        || !chosen.delta().equals(delta.lastKeptBlock())) {
       throw new OperatorError(
           ExitCode.NO,
           List.of(
               "The founding file does not name the last certified blocks."
-                  + (alpha.endingSplit().isPresent()
+                  + (alpha.splitIfChainEndsThere().isPresent()
                       ? " No block after an upgrade's split counts."
                       : "")
                   + " Put these lines into it, send your stop reports to every founder, and have all apply again:",
-              FoundingFile.RelaunchTerms.formatLine(ChainKind.ALPHA, alpha.lastBlock()),
-              FoundingFile.RelaunchTerms.formatLine(ChainKind.DELTA, delta.lastBlock())));
+              FoundingFile.RelaunchTerms.formatLine(ChainKind.ALPHA, alpha.lastKeptBlock()),
+              FoundingFile.RelaunchTerms.formatLine(ChainKind.DELTA, delta.lastKeptBlock())));
     }
   }
 
@@ -160,7 +161,7 @@ record DeadNetwork(
         .toList();
   }
 
-  private ValidatorNames names() {
+  private ValidatorNames validatorNames() {
     return ValidatorNames.NONE.withCommittees(committees());
   }
 
@@ -168,9 +169,11 @@ record DeadNetwork(
    * Fails with exit code 3 if a founder has a key of the old network. Its old attestation and its
    * new one would prove it a double signer, and could satisfy an old pin file.
    */
-  void requireNewKeys(Committee founders) {
+  void requireNoReusedKeys(Committee founders) {
     List<Committee> known =
-        Stream.concat(committees().stream(), home.pairs().stream().map(GenesisPair::committee))
+        Stream.concat(
+                committees().stream(),
+                home.readUnverifiedPairs().stream().map(GenesisPair::committee))
             .toList();
     for (Member founder : founders.members()) {
       if (known.stream().anyMatch(old -> old.contains(founder.key()))) {
@@ -204,11 +207,11 @@ record DeadNetwork(
                     new Relaunch.OldChain(
                         one.head().chain(),
                         one.summarizeEnd(),
-                        one.findLagWarning(),
+                        one.findCommitteeLagWarning(),
                         one.findUnprovenHeight()))
             .toList(),
-        names(),
+        validatorNames(),
         alpha.head().split().isPresent(),
-        alpha.endingSplit().isPresent());
+        alpha.splitIfChainEndsThere().isPresent());
   }
 }

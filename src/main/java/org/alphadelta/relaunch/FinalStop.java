@@ -71,14 +71,15 @@ public final class FinalStop {
    * Stops the signing of a node's home or a signer's directory. This may be repeated. Fails with
    * exit code 10 while its process runs, and with 2 for a machine of a cluster.
    */
-  public Result stopSigning(Path directory) throws IOException, ConfigException, KeyFileException {
+  public Result stopSigningAndBuildReport(Path directory)
+      throws IOException, ConfigException, KeyFileException {
     SignerHome signer = SignerHome.of(directory);
     return signer.exists()
-        ? stopSigner(signer)
-        : stopNode(HomeFiles.loadConfig(HomeFiles.requireHome(directory), context));
+        ? stopSigningInSignerHome(signer)
+        : stopSigningInNodeHome(HomeFiles.loadConfig(HomeFiles.requireHome(directory), context));
   }
 
-  private Result stopSigner(SignerHome signer) throws IOException, KeyFileException {
+  private Result stopSigningInSignerHome(SignerHome signer) throws IOException, KeyFileException {
     HomeLock lock = HomeLock.acquire(signer.layout());
     try (lock) {
       KeyLoader loader = new KeyLoader(signer, context.shell());
@@ -101,14 +102,16 @@ public final class FinalStop {
             new LastVotes(state.memory().finalHeight(), signer.readSettings().publicKeys());
         votes.add(state);
         ends.add(
-            votes.signChainEnd(
-                state.chain(), selectReportSigners(signer.origin(), state, votes, keys)));
+            votes.buildSignedStopReportEntry(
+                state.chain(),
+                selectKeysIfVotesComplete(
+                    signer.signingHistoryCompleteMarker(), state, votes, keys)));
       }
       return new Result(new StopReport(ends, false), List.of());
     }
   }
 
-  private Result stopNode(NodeConfig config) throws IOException, KeyFileException {
+  private Result stopSigningInNodeHome(NodeConfig config) throws IOException, KeyFileException {
     HomeLayout layout = config.home();
     if (SharedRecords.isClustered(layout)) {
       throw OperatorError.usage(
@@ -131,7 +134,7 @@ public final class FinalStop {
       List<Signer> keys =
           origin.isEmpty() || config.home().validatorKeyFiles().listExistingFiles().isEmpty()
               ? List.of()
-              : HomeFiles.readKeys(config).all().stream()
+              : HomeFiles.readValidatorKeys(config).all().stream()
                   .filter(key -> !(key instanceof MissingKey))
                   .toList();
       List<PublicKey> own = HomeFiles.readPublicKeys(config);
@@ -150,14 +153,15 @@ public final class FinalStop {
                   .findFirst();
           state.ifPresent(votes::add);
           ends.add(
-              votes.signChainEnd(
+              votes.buildSignedStopReportEntry(
                   chain,
                   origin
                       .flatMap(
-                          known -> state.map(one -> selectReportSigners(known, one, votes, keys)))
+                          known ->
+                              state.map(one -> selectKeysIfVotesComplete(known, one, votes, keys)))
                       .orElse(List.of())));
           stored.add(votes.split().or(votes::head).orElse(new BlockId(0, chain.genesis())));
-          printStayersNote(chain, votes);
+          noteIfBlocksAfterSplit(chain, votes);
         }
         heads =
             heads.isEmpty() || stored.stream().anyMatch(one -> one.height() > 0) ? stored : heads;
@@ -166,7 +170,7 @@ public final class FinalStop {
     }
   }
 
-  private void printStayersNote(ChainId chain, LastVotes votes) {
+  private void noteIfBlocksAfterSplit(ChainId chain, LastVotes votes) {
     if (votes.split().isPresent() && !votes.split().equals(votes.head())) {
       BlockId head = votes.head().orElseThrow();
       context
@@ -199,12 +203,12 @@ public final class FinalStop {
   }
 
   /** Keys may declare that the report has all their precommits only if none can be forgotten. */
-  private List<Signer> selectReportSigners(
+  private List<Signer> selectKeysIfVotesComplete(
       SigningOrigin origin, SignRecord state, LastVotes votes, List<Signer> keys) {
     long height = state.watermark().height();
     boolean isWhole =
-        origin.isKnown()
-            && !state.isAtSigner()
+        origin.knowsAllSignatures()
+            && !state.isRemoteSignerStub()
             && (height <= votes.finalHeight() || votes.hasAllOwnVotes(state));
     if (!isWhole) {
       context

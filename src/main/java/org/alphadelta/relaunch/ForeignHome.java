@@ -119,7 +119,7 @@ final class ForeignHome {
   }
 
   /** Returns the genesis of every generation in the home. None is verified. */
-  List<GenesisPair> pairs() {
+  List<GenesisPair> readUnverifiedPairs() {
     return view.readPairs();
   }
 
@@ -129,8 +129,8 @@ final class ForeignHome {
   }
 
   /** Returns the newest pair that has a block, or for {@code stayers} the newest with a split. */
-  GenesisPair newestPair(boolean stayers) {
-    return pairs().stream()
+  GenesisPair newestPairWithBlockOrSplit(boolean stayers) {
+    return readUnverifiedPairs().stream()
         .filter(pair -> stayers ? hasSplit(pair) : hasBlock(pair))
         .max(Comparator.comparing(GenesisPair::id, GenesisPairId.BY_SUCCESSION))
         .orElseThrow(
@@ -152,10 +152,11 @@ final class ForeignHome {
             kind ->
                 (view.hasStore(pair.id(), kind)
                         && StoredBlocks.readHeight(view.home().blocks(pair.id(), kind)) > 0)
-                    || !reportedCertificates(pair.id().chain(kind), pair.committee()).isEmpty());
+                    || !assembleCertificatesFromReports(pair.id().chain(kind), pair.committee())
+                        .isEmpty());
   }
 
-  private Stream<StopReport.ChainEnd> reportedEnds(ChainId chain) {
+  private Stream<StopReport.ChainEnd> stopReportEntriesFor(ChainId chain) {
     return reports.values().stream()
         .flatMap(report -> report.chains().stream())
         .filter(end -> end.chain().equals(chain));
@@ -163,14 +164,14 @@ final class ForeignHome {
 
   /** Returns the valid votes of a committee that the reports have on a chain. */
   List<SignedVote> reportedVotes(ChainId chain, Committee committee) {
-    return reportedEnds(chain)
+    return stopReportEntriesFor(chain)
         .flatMap(end -> DeadChain.validVotes(end).stream())
         .filter(signed -> committee.contains(signed.vote().validator()))
         .toList();
   }
 
   /** Returns what a committee certifies on a chain, by the precommits of all reports together. */
-  List<CommitCertificate> reportedCertificates(ChainId chain, Committee committee) {
+  List<CommitCertificate> assembleCertificatesFromReports(ChainId chain, Committee committee) {
     return StopReport.groupPrecommits(reportedVotes(chain, committee).stream())
         .filter(group -> DeadChain.isQuorum(group, committee))
         .toList();
@@ -182,13 +183,14 @@ final class ForeignHome {
    *
    * @param stayers whether the chains go on after a split
    */
-  List<DeadChain> openPair(GenesisPair pair, boolean stayers) throws IOException {
+  List<DeadChain> openAndVerifyPair(GenesisPair pair, boolean stayers) throws IOException {
     LightClient client = createVerifiedClient(pair);
     for (UpgradeCertificate upgrade : client.upgrades()) {
       Stream.of(ChainKind.values()).forEach(kind -> requireNoFork(upgrade, kind));
     }
-    DeadChain alpha = openChain(client, ChainKind.ALPHA, Optional.empty(), stayers);
-    return List.of(alpha, openChain(client, ChainKind.DELTA, Optional.of(alpha), stayers));
+    DeadChain alpha = openAndVerifyChainCopy(client, ChainKind.ALPHA, Optional.empty(), stayers);
+    return List.of(
+        alpha, openAndVerifyChainCopy(client, ChainKind.DELTA, Optional.of(alpha), stayers));
   }
 
   /** Compares the reports with what the home still has of a chain that an upgrade has ended. */
@@ -208,7 +210,7 @@ final class ForeignHome {
             .orElse(CommitteeHistory.of(upgrade.committee()));
     Optional<SplitProof> split = store.flatMap(StoredBlocks::readSplit);
     for (Committee signers : committees.committeesFrom(0)) {
-      for (CommitCertificate other : reportedCertificates(source.chain(kind), signers)) {
+      for (CommitCertificate other : assembleCertificatesFromReports(source.chain(kind), signers)) {
         long height = other.height();
         Optional<Hash> own =
             Optional.ofNullable(proven.get(height))
@@ -223,7 +225,7 @@ final class ForeignHome {
   }
 
   private LightClient createVerifiedClient(GenesisPair pair) {
-    if (pins.retires(pair.id())) {
+    if (pins.isBeforePinnedGeneration(pair.id())) {
       throw pinsTooNewError(pair.id().toString());
     }
     List<UpgradeCertificate> upgrades = new CertificateStore(READ_ONLY, view.home()).readAll();
@@ -248,7 +250,7 @@ final class ForeignHome {
             needed, pinFile));
   }
 
-  private DeadChain openChain(
+  private DeadChain openAndVerifyChainCopy(
       LightClient client, ChainKind kind, Optional<DeadChain> alpha, boolean stayers)
       throws IOException {
     GenesisPair pair = client.pair();
@@ -259,13 +261,13 @@ final class ForeignHome {
     }
     Path copy = Files.createDirectories(scratch.blocks(pair.id(), kind));
     if (view.hasStore(pair.id(), kind)) {
-      new StoreFiles(view.home().blocks(pair.id(), kind)).linkTo(copy);
+      new StoreFiles(view.home().blocks(pair.id(), kind)).copyWithHardLinksTo(copy);
       HomeConversion.requireRoomForCopy(copy);
-    } else if (genesis.header().inherits()) {
+    } else if (genesis.header().inheritsAccounts()) {
       GenesisPair source =
-          view.readGenesis(UpgradeCertificates.source(requireCreatingUpgrade(client)))
+          view.readGenesis(UpgradeCertificates.source(requireLastUpgradeCertificate(client)))
               .orElseThrow(ForeignHome::missingChainError);
-      List<DeadChain> chains = openPair(source, false);
+      List<DeadChain> chains = openAndVerifyPair(source, false);
       if (kind == ChainKind.DELTA && chains.getLast().head().split().isEmpty()) {
         return chains.getLast();
       }
@@ -283,9 +285,9 @@ final class ForeignHome {
             .openOrInitialize(pair.id(), genesis);
     DeadChain chain = new DeadChain(client, origin, store, alpha, stayers);
     opened.put(id, chain);
-    reports.forEach(chain::addReport);
+    reports.forEach(chain::addReportedVotesAndBlocks);
     Optional<Inheritance> inherited =
-        store.height() == 0 && genesis.header().inherits()
+        store.height() == 0 && genesis.header().inheritsAccounts()
             ? Optional.of(verifyInheritance(pair, origin, store))
             : Optional.empty();
     chain.executeCertifiedBlocks();
@@ -297,7 +299,7 @@ final class ForeignHome {
   }
 
   /** Returns the certificate of the upgrade that has created a client's chains. */
-  private UpgradeCertificate requireCreatingUpgrade(LightClient client) {
+  private UpgradeCertificate requireLastUpgradeCertificate(LightClient client) {
     if (client.upgrades().isEmpty()) {
       throw pinsTooNewError("the chains before " + client.pair().id());
     }
@@ -328,7 +330,7 @@ final class ForeignHome {
               "The old home has the certificate of %s block 1, but not the block. %s",
               proof.kind(), DeadNetwork.FETCH));
     }
-    UpgradeCertificate upgrade = requireCreatingUpgrade(client);
+    UpgradeCertificate upgrade = requireLastUpgradeCertificate(client);
     Header split = from.closing().orElse(from.activation()).header();
     ChainId source = UpgradeCertificates.source(upgrade).chain(proof.kind());
     if (!from.history().equals(upgrade.history()) || !split.chain().equals(source)) {
@@ -336,12 +338,12 @@ final class ForeignHome {
     }
     throwIfRejected(pins.pinnedBlock(source).flatMap(pin -> pin.checkBlock(split)));
     List<Hash> splits =
-        reportedEnds(source)
+        stopReportEntriesFor(source)
             .flatMap(end -> end.blocks().stream())
             .filter(block -> block.header().upgrade().isPresent())
             .map(Block::hash)
             .toList();
-    for (CommitCertificate other : reportedCertificates(source, upgrade.committee())) {
+    for (CommitCertificate other : assembleCertificatesFromReports(source, upgrade.committee())) {
       if (!other.value().equals(split.hash())
           && (other.height() == split.height() || splits.contains(other.value()))) {
         throw DeadChain.forkError("A stop report", source.kind(), other.height());

@@ -162,14 +162,14 @@ final class LastVotes {
 
   /** Returns whether nothing that the validator signed at its watermark's height is forgotten. */
   boolean hasAllOwnVotes(SignRecord state) {
-    return !state.isRaised()
+    return !state.isWatermarkRaisedByOperator()
         && (state.ordinal() <= 1 || rememberedHeight == state.watermark().height());
   }
 
   /**
    * Returns the precommits and the polka of each own one, with their blocks, signed by these keys.
    */
-  ChainEnd signChainEnd(ChainId chain, List<Signer> keys) {
+  ChainEnd buildSignedStopReportEntry(ChainId chain, List<Signer> keys) {
     List<Vote> locks =
         votes.stream()
             .map(SignedVote::vote)

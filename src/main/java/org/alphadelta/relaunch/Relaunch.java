@@ -75,7 +75,7 @@ public record Relaunch(Path oldHome, Path oldPins, Map<Path, StopReport> reports
    *
    * @param confirm sees the final parameters before anything is written, and throws to cancel
    */
-  public Result writeGenesis(
+  public Result verifyChainsAndWriteGenesis(
       Founders founders, Path out, OperatorShell shell, Consumer<FoundingFile> confirm)
       throws IOException, ConfigException {
     FoundingFile founding = founders.file();
@@ -87,8 +87,8 @@ public record Relaunch(Path oldHome, Path oldPins, Map<Path, StopReport> reports
       closer.register(scratch::close);
       ForeignHome copy = new ForeignHome(layout, oldPins, reports, scratch.path(), closer);
       DeadNetwork old = DeadNetwork.open(copy, reports, founding);
-      old.requireEndAt(founding.relaunch().orElseThrow(), shell);
-      old.requireNewKeys(founding.buildGenesis(keys, Map.of()).committee());
+      old.requireChosenBlocksAreLast(founding.relaunch().orElseThrow(), shell);
+      old.requireNoReusedKeys(founding.buildGenesis(keys, Map.of()).committee());
       FoundingFile filled = founding.withDefaultsFrom(old.parametersInForce());
       var unused =
           filled.buildGenesis(keys, Map.of()); // finds a mistake before anything is written

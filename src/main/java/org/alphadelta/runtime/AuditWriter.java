@@ -137,7 +137,8 @@ public final class AuditWriter extends AbstractOnMessageBehavior<AuditWriter.Com
   private void onResponse(JournalProtocol.Response response) {
     switch (response) {
       case JournalProtocol.ReplayedMessage one -> replay(toLinked(one.persistent()));
-      case JournalProtocol.RecoverySuccess all -> finishRecovery(all.highestSequenceNr());
+      case JournalProtocol.RecoverySuccess all ->
+          verifyEndAndMarkRecovered(all.highestSequenceNr());
       case JournalProtocol.WriteMessageSuccess one -> onWriteConfirmed(toLinked(one.persistent()));
       case JournalProtocol.ReplayMessagesFailure failure ->
           throw journalError("read", failure.cause());
@@ -169,7 +170,7 @@ public final class AuditWriter extends AbstractOnMessageBehavior<AuditWriter.Com
     end = end.withRecord(linked);
   }
 
-  private void finishRecovery(long highest) {
+  private void verifyEndAndMarkRecovered(long highest) {
     if (end.sequence() < anchored.sequence()) {
       throw JournalDamage.of(
           JournalAnchor.findMismatch(anchored, highest, Optional.empty()).orElseThrow());
@@ -178,7 +179,7 @@ public final class AuditWriter extends AbstractOnMessageBehavior<AuditWriter.Com
     }
     isRecovered = true;
     if (highest > 0) {
-      publishEnd();
+      updateAnchorAndStreamEnd();
     }
   }
 
@@ -188,7 +189,7 @@ public final class AuditWriter extends AbstractOnMessageBehavior<AuditWriter.Com
     HashChain at = end;
     for (Arrival arrival : waiting.events()) {
       HashLinked<AdminEvent> next =
-          at.linkEvent(arrival.event(), journaling.codecs(), arrival.millis());
+          at.buildNextRecord(arrival.event(), journaling.codecs(), arrival.millis());
       at = at.withRecord(next);
       records.add(
           PersistentRepr.apply(next, at.sequence(), persistenceId, "", false, responses, ""));
@@ -208,7 +209,7 @@ public final class AuditWriter extends AbstractOnMessageBehavior<AuditWriter.Com
     end = end.withRecord(linked);
     confirmed.add(linked.record());
     if (confirmed.size() == batch.events().size()) {
-      publishEnd();
+      updateAnchorAndStreamEnd();
       confirmed.forEach(journaling.listener());
       batch.callers().forEach(caller -> caller.tell(true));
       confirmed.clear();
@@ -216,7 +217,7 @@ public final class AuditWriter extends AbstractOnMessageBehavior<AuditWriter.Com
     }
   }
 
-  private void publishEnd() {
+  private void updateAnchorAndStreamEnd() {
     journaling.anchor().accept(end);
     journaling.states().putEnd(end);
   }

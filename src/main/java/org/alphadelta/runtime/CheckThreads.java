@@ -48,7 +48,7 @@ final class CheckThreads {
   /**
    * Runs brief work on the calling thread, unless it would overtake others or exceed the budget.
    */
-  void runOrAdd(PeerClass from, String peer, BooleanSupplier step) {
+  void runInlineOrEnqueue(PeerClass from, String peer, BooleanSupplier step) {
     if (canRunNow(from)) {
       long before = cpuNanos.getAsLong();
       boolean more = step.getAsBoolean();

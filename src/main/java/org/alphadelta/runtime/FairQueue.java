@@ -89,7 +89,7 @@ public final class FairQueue<T> {
 
   /** Returns whether a class has no queued work, and some of its budget left. */
   boolean canRunNow(PeerClass from, long nowNanos) {
-    return queue(from).peers.isEmpty() && queue(from).bucket.owedNanos(nowNanos) <= 0;
+    return queue(from).peers.isEmpty() && queue(from).bucket.requiredWaitNanos(nowNanos) <= 0;
   }
 
   /** Drops queued work. */
@@ -107,7 +107,7 @@ public final class FairQueue<T> {
   public Optional<Turn<T>> poll(long nowNanos) {
     for (PeerClass from : ORDER) {
       ClassQueue<T> queue = queue(from);
-      if (!queue.peers.isEmpty() && queue.bucket.owedNanos(nowNanos) <= 0) {
+      if (!queue.peers.isEmpty() && queue.bucket.requiredWaitNanos(nowNanos) <= 0) {
         return Optional.of(takeRoundRobin(from, queue));
       }
     }
@@ -126,7 +126,7 @@ public final class FairQueue<T> {
 
   /** Charges {@code nanos} of CPU time to the budget of a peer class. */
   public void charge(PeerClass from, long nanos, long nowNanos) {
-    long price = demand.priceNanos(nanos, budgetPercent(from) / 100.0);
+    long price = demand.budgetCostNanos(nanos, budgetPercent(from) / 100.0);
     queue(from).bucket.charge(Math.min(price, LONGEST_WAIT_NANOS), nowNanos);
   }
 
@@ -134,7 +134,7 @@ public final class FairQueue<T> {
   public Optional<Long> delayUntilNextNanos(long nowNanos) {
     return queues.values().stream()
         .filter(queue -> !queue.peers.isEmpty())
-        .map(queue -> Math.max(0, queue.bucket.owedNanos(nowNanos)))
+        .map(queue -> Math.max(0, queue.bucket.requiredWaitNanos(nowNanos)))
         .min(Long::compare);
   }
 

@@ -25,7 +25,7 @@ public record Hang(String part, int seconds, Level level) {
     return level != Level.SLOW;
   }
 
-  public boolean isDead() {
+  public boolean needsRestart() {
     return level == Level.DEAD;
   }
 
@@ -40,7 +40,7 @@ public record Hang(String part, int seconds, Level level) {
     return part + " does not respond";
   }
 
-  PastCondition asConditionUntil(long nowMillis) {
+  PastCondition toPastCondition(long nowMillis) {
     long millis = 1_000L * seconds;
     ConditionCode code = classifySlowness();
     return new PastCondition(

@@ -46,7 +46,7 @@ public record JournalLog(
    * in the validator's. Only the validator's has the steps of an upgrade, so a repeated step is
    * news.
    */
-  public static Predicate<JournalRecord> oncePerFact(EventCodecs codecs) {
+  public static Predicate<JournalRecord> createDuplicateFilter(EventCodecs codecs) {
     Set<List<?>> logged =
         Collections.newSetFromMap(
             CacheBuilder.newBuilder()

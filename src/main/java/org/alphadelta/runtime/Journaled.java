@@ -37,7 +37,7 @@ public record Journaled<E extends Canonical, B>(
    * @param causes looks up the earlier record that a new record cites as its cause
    * @param blocks has the times of the blocks that the events come from
    */
-  public List<HashLinked<E>> linkEvents(
+  public List<HashLinked<E>> buildNextRecords(
       List<Observed<E>> events, EventCodecs codecs, Causes causes, OpenStores blocks) {
     List<HashLinked<E>> linked = new ArrayList<>();
     HashChain at = chain;
@@ -45,14 +45,14 @@ public record Journaled<E extends Canonical, B>(
     for (Observed<E> observed : events) {
       E event = observed.event();
       HashLinked<E> plain =
-          at.linkEvent(
+          at.buildNextRecord(
               event,
               codecs,
               observed.atMillis(),
               subject ->
                   Optional.ofNullable(before.get(subject)).or(() -> causes.findNewest(subject)));
       long blockMillis =
-          event instanceof FromBlock from ? blocks.blockMillis(from.place()).orElse(0L) : 0;
+          event instanceof FromBlock from ? blocks.findBlockTimeMillis(from.place()).orElse(0L) : 0;
       HashLinked<E> next = blockMillis > 0 ? plain.withBlockTime(blockMillis, codecs) : plain;
       linked.add(next);
       at = at.withRecord(next);

@@ -58,7 +58,8 @@ public abstract class JournaledBehavior<C, E extends Canonical, S>
   protected final Effect<HashLinked<E>, Journaled<E, S>> persistObserved(
       Journaled<E, S> journal, List<Observed<E>> events, Consumer<S> then) {
     List<HashLinked<E>> linked =
-        journal.linkEvents(events, journaling.codecs(), journaling.causes(), journaling.blocks());
+        journal.buildNextRecords(
+            events, journaling.codecs(), journaling.causes(), journaling.blocks());
     return linked.isEmpty()
         ? Effect().none().thenRun(after -> then.accept(after.state()))
         : Effect()
@@ -72,13 +73,13 @@ public abstract class JournaledBehavior<C, E extends Canonical, S>
                     // file, so report that hash even if the record was written in a batch.
                     journaling.anchor().accept(new HashChain(first.stream(), 1, first.link()));
                   }
-                  publishDurableState(after);
+                  updateAnchorAndStreamState(after);
                   linked.forEach(next -> journaling.listener().accept(next.record()));
                   then.accept(after.state());
                 });
   }
 
-  private void publishDurableState(Journaled<E, S> journal) {
+  private void updateAnchorAndStreamState(Journaled<E, S> journal) {
     journaling.anchor().accept(journal.chain());
     journaling.states().put(journal);
   }
@@ -109,7 +110,7 @@ public abstract class JournaledBehavior<C, E extends Canonical, S>
       journaling.causes().add(linked.record());
     }
     if (linked.sequence() == anchored.sequence()) {
-      requireAnchored(linked.sequence(), Optional.of(linked.record().link()));
+      requireReplayMatchesAnchor(linked.sequence(), Optional.of(linked.record().link()));
     }
     return journal.withEvent(linked);
   }
@@ -118,7 +119,7 @@ public abstract class JournaledBehavior<C, E extends Canonical, S>
    * Compares the replay with the anchor. The hash links alone cannot show that the last records are
    * missing, because LevelDB and Akka report a lost key as the end of the stream.
    */
-  private void requireAnchored(long last, Optional<Hash> link) {
+  private void requireReplayMatchesAnchor(long last, Optional<Hash> link) {
     JournalAnchor.findMismatch(anchored, last, link)
         .ifPresent(
             mismatch -> {
@@ -133,11 +134,11 @@ public abstract class JournaledBehavior<C, E extends Canonical, S>
             RecoveryCompleted.instance(),
             journal -> {
               if (journal.chain().sequence() < anchored.sequence()) {
-                requireAnchored(journal.chain().sequence(), Optional.empty());
+                requireReplayMatchesAnchor(journal.chain().sequence(), Optional.empty());
               }
               isRecovered = true;
               if (journal.chain().sequence() > 0) {
-                publishDurableState(journal);
+                updateAnchorAndStreamState(journal);
               }
               onRecovered(journal.state());
             })

@@ -59,8 +59,8 @@ public record NodeEnvironment(
   }
 
   /** Returns the one demand that all budgets of this node follow. */
-  public ProcessorDemand demand() {
-    return checks.demand();
+  public ProcessorDemand processorDemand() {
+    return checks.processorDemand();
   }
 
   public Pins pins() {
@@ -83,7 +83,7 @@ public record NodeEnvironment(
   }
 
   /** Like {@link ValidatorKeys#addListener}, also for a node without keys. */
-  public Runnable onKeyChange(Runnable listener) {
+  public Runnable addKeyChangeListener(Runnable listener) {
     return keys.map(held -> held.addListener(listener)).orElse(() -> {});
   }
 

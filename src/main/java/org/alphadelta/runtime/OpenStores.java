@@ -37,13 +37,13 @@ public final class OpenStores {
   /** The times of blocks that this node knows from proofs, by hash. An upgrade adds a few. */
   private final Map<Hash, Long> provenMillis = new ConcurrentHashMap<>();
 
-  /** Lets {@link #blockMillis} find a verified header that no open store may have. */
-  public void addProven(Header header) {
+  /** Lets {@link #findBlockTimeMillis} find a verified header that no open store may have. */
+  public void recordProvenBlockTime(Header header) {
     provenMillis.put(header.hash(), header.timeMillis());
   }
 
   /** Returns a block's time, or empty if this node lacks the block. It may read from the disk. */
-  public Optional<Long> blockMillis(FromBlock.Place place) {
+  public Optional<Long> findBlockTimeMillis(FromBlock.Place place) {
     return Optional.ofNullable(provenMillis.get(place.hash()))
         .or(
             () ->
@@ -64,7 +64,7 @@ public final class OpenStores {
   }
 
   /** Returns a block's time, or empty if this node lacks it. Only an old one is read from disk. */
-  public Optional<Long> blockMillis(ChainId chain, long height) {
+  public Optional<Long> findBlockTimeMillis(ChainId chain, long height) {
     Optional<Dated> known;
     synchronized (recent) {
       known =

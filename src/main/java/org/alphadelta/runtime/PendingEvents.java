@@ -64,7 +64,7 @@ public record PendingEvents(Disk disk, HomeLayout home) {
             .map(
                 one ->
                     HashChain.start(Streams.NODE)
-                            .linkEvent(one, CODECS, 0)
+                            .buildNextRecord(one, CODECS, 0)
                             .record()
                             .canonical()
                             .hex()

@@ -32,14 +32,14 @@ public final class ProcessorDemand {
   }
 
   /** Returns a demand that never ends, for a budget whose share always applies. */
-  public static ProcessorDemand constant() {
+  public static ProcessorDemand alwaysBusy() {
     ProcessorDemand demand = new ProcessorDemand(() -> 0);
     demand.beginWork();
     return demand;
   }
 
   /** Runs work of consensus. */
-  public void runWork(Runnable work) {
+  public void runConsensusWork(Runnable work) {
     beginWork();
     try {
       work.run();
@@ -58,7 +58,7 @@ public final class ProcessorDemand {
   private synchronized void endWork() {
     if (--working == 0) {
       long worked = clock.nanos() - sinceNanos;
-      long room = MAX_RESERVED_NANOS - reserved.owedNanos(sinceNanos);
+      long room = MAX_RESERVED_NANOS - reserved.requiredWaitNanos(sinceNanos);
       reserved.charge(worked + Math.min(RESERVED_PER_WORK * worked, room), sinceNanos);
     }
   }
@@ -68,8 +68,8 @@ public final class ProcessorDemand {
    *
    * @param share the cores that the budget may use while consensus needs the processor
    */
-  public synchronized long priceNanos(long workNanos, double share) {
-    boolean isNeeded = working > 0 || reserved.owedNanos(clock.nanos()) > 0;
+  public synchronized long budgetCostNanos(long workNanos, double share) {
+    boolean isNeeded = working > 0 || reserved.requiredWaitNanos(clock.nanos()) > 0;
     return Math.round(workNanos / (isNeeded ? share : Math.max(1, share)));
   }
 }

@@ -50,7 +50,7 @@ public final class Replies {
    * Like {@link #ask}, but continues inside the replying actor. The caller must only wait for the
    * stage.
    */
-  public static <M, T> CompletionStage<T> askToAwait(
+  public static <M, T> CompletionStage<T> askForBlockingCaller(
       RecipientRef<M> actor,
       Function<ActorRef<T>, M> message,
       Duration timeout,
@@ -70,7 +70,7 @@ public final class Replies {
       Duration timeout,
       Function<Optional<T>, C> wrap) {
     asker.pipeToSelf(
-        askToAwait(actor, message, timeout, asker.getSystem().scheduler()),
+        askForBlockingCaller(actor, message, timeout, asker.getSystem().scheduler()),
         (reply, late) -> wrap.apply(Optional.ofNullable(reply)));
   }
 }

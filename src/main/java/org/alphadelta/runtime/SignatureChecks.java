@@ -88,7 +88,7 @@ public final class SignatureChecks {
             cpuNanos);
   }
 
-  ProcessorDemand demand() {
+  ProcessorDemand processorDemand() {
     return demand;
   }
 
@@ -141,7 +141,7 @@ public final class SignatureChecks {
             return false;
           };
       if (claims.size() <= FEW) {
-        allCores.runOrAdd(PeerClass.MEMBER, peer, step);
+        allCores.runInlineOrEnqueue(PeerClass.MEMBER, peer, step);
       } else {
         allCores.add(PeerClass.MEMBER, peer, step);
       }

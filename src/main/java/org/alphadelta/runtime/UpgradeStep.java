@@ -48,7 +48,7 @@ public enum UpgradeStep implements Labeled {
    * Returns whether this build has started the upgrade's new Alpha chain. Returns false if the
    * upgrade was handed over to another build.
    */
-  public boolean isStarted() {
+  public boolean hasStartedTargetAlpha() {
     return isActivated() && this != HANDED_OVER && compareTo(ALPHA_STARTED) >= 0;
   }
 

@@ -10,7 +10,7 @@ public interface Vitals {
   Optional<String> whyStuck();
 
   /** Returns true during work that may rightly keep a node from voting, such as its start. */
-  default boolean isBusy() {
+  default boolean isDoingLongWork() {
     return false;
   }
 }

@@ -102,7 +102,7 @@ public final class Watchdog implements Vitals, AutoCloseable {
               @Override
               public Behavior<T> aroundReceive(
                   TypedActorContext<T> context, T message, ReceiveTarget<T> target) {
-                try (Underway handling = Underway.beginMessage(name)) {
+                try (Underway handling = Underway.beginMessageHandling(name)) {
                   return target.apply(context, message);
                 }
               }
@@ -128,7 +128,7 @@ public final class Watchdog implements Vitals, AutoCloseable {
   public synchronized List<PastCondition> takePastConditions() {
     detectPauses(); // after a thaw, the caller may run before the watchdog's thread
     if (hang.isEmpty() && slowness.filter(open -> open.lastedMillis() >= partMillis).isPresent()) {
-      flushSlowness();
+      queueOngoingSlownessAsCondition();
     }
     List<PastCondition> taken = List.copyOf(untaken);
     untaken.clear();
@@ -136,7 +136,7 @@ public final class Watchdog implements Vitals, AutoCloseable {
   }
 
   /** Makes a slowness that still lasts a past condition, as far as it has come. */
-  public synchronized void flushSlowness() {
+  public synchronized void queueOngoingSlownessAsCondition() {
     slowness.filter(open -> open.lastedMillis() > 0).ifPresent(untaken::add);
     slowness =
         slowness.map(
@@ -147,7 +147,7 @@ public final class Watchdog implements Vitals, AutoCloseable {
   }
 
   /** Returns whether the process was paused so recently that its peers' messages may be unread. */
-  public synchronized boolean checkRecentPause() {
+  public synchronized boolean detectRecentProcessPause() {
     detectPauses();
     return pauses.isPresent()
         && pauses.get().hasResumedWithin(Duration.ofSeconds(RECOVERY_SECONDS));
@@ -157,23 +157,23 @@ public final class Watchdog implements Vitals, AutoCloseable {
     pauses.ifPresent(detector -> untaken.addAll(detector.detectPauses()));
   }
 
-  private synchronized void trackSlowness(Optional<Hang> slow) {
+  private synchronized void extendOrEndSlowPeriod(Optional<Hang> slow) {
     long now = wall.millis();
-    Optional<PastCondition> seen = slow.map(one -> one.asConditionUntil(now));
+    Optional<PastCondition> seen = slow.map(one -> one.toPastCondition(now));
     if (seen.isPresent()
         && slowness.isPresent()
         && seen.get().condition().code() == slowness.get().condition().code()) {
       long lasted = slowness.get().lastedMillis() + SAMPLE_INTERVAL.toMillis();
       slowness = Optional.of(new PastCondition(slowness.get().condition(), lasted, now));
     } else {
-      flushSlowness();
+      queueOngoingSlownessAsCondition();
       slowness = seen;
       partMillis = FIRST_PART_MILLIS;
     }
   }
 
   /** Returns the worst hang at the last sample. */
-  public Optional<Hang> hang() {
+  public Optional<Hang> worstHang() {
     return hang;
   }
 
@@ -183,7 +183,7 @@ public final class Watchdog implements Vitals, AutoCloseable {
   }
 
   @Override
-  public boolean isBusy() {
+  public boolean isDoingLongWork() {
     return operations.get().stream().anyMatch(one -> one.kind() == Kind.LONG_WORK);
   }
 
@@ -210,13 +210,13 @@ public final class Watchdog implements Vitals, AutoCloseable {
     Map<Underway, Integer> next = new LinkedHashMap<>();
     for (Underway one : open) {
       int step = one.kind() == Kind.ACTOR && excusesActors ? 0 : 1;
-      next.put(one, one.pollProgress() ? 0 : ages.getOrDefault(one, -1) + step);
+      next.put(one, one.takeProgressFlag() ? 0 : ages.getOrDefault(one, -1) + step);
     }
     ages = next;
     Optional<Hang> disk = findLongestHang(Kind.DISK, isBusy ? PATIENT_SECONDS : DISK_SECONDS);
     // An actor that waits for a disk is only the effect.
     Optional<Hang> actor = findLongestHang(Kind.ACTOR, PATIENT_SECONDS);
-    trackSlowness(findSlowPart(actor));
+    extendOrEndSlowPeriod(sampleSlowComponent(actor));
     Optional<Hang> worst =
         disk.filter(Hang::isStuck)
             .or(() -> actor.filter(Hang::isStuck))
@@ -234,7 +234,7 @@ public final class Watchdog implements Vitals, AutoCloseable {
   /**
    * One long call counts like many slow ones in a row. An actor that waits for them is not slow.
    */
-  private Optional<Hang> findSlowPart(Optional<Hang> actor) {
+  private Optional<Hang> sampleSlowComponent(Optional<Hang> actor) {
     Optional<Underway> call =
         slowCalls
             .get()
@@ -246,7 +246,7 @@ public final class Watchdog implements Vitals, AutoCloseable {
                         .findFirst());
     slowDiskSeconds = call.isPresent() ? slowDiskSeconds + 1 : 0;
     soundDiskSeconds = call.isPresent() ? 0 : IntMath.saturatedAdd(soundDiskSeconds, 1);
-    return call.map(one -> new Hang(describePart(one), slowDiskSeconds, Hang.Level.SLOW))
+    return call.map(one -> new Hang(describeComponent(one), slowDiskSeconds, Hang.Level.SLOW))
         .or(() -> findLongestHang(Kind.REMOTE, PATIENT_SECONDS))
         .or(
             () ->
@@ -264,7 +264,7 @@ public final class Watchdog implements Vitals, AutoCloseable {
         .map(
             one ->
                 new Hang(
-                    describePart(one.getKey()),
+                    describeComponent(one.getKey()),
                     one.getValue(),
                     hangLevel(kind, one.getValue(), stuckSeconds)));
   }
@@ -276,7 +276,7 @@ public final class Watchdog implements Vitals, AutoCloseable {
     return seconds >= stuckSeconds ? Hang.Level.STUCK : Hang.Level.SLOW;
   }
 
-  private String describePart(Underway operation) {
+  private String describeComponent(Underway operation) {
     if (operation.kind() == Kind.ACTOR) {
       return "the actor " + operation.subject();
     } else if (operation.kind() == Kind.LONG_WORK) {

@@ -87,7 +87,7 @@ public final class ChainChannel implements SignerChannel {
   }
 
   /** Takes the certificate of a decided block, which saves decoding that block again. */
-  public void onDecided(CommitCertificate certificate) {
+  public void cacheCommitCertificate(CommitCertificate certificate) {
     decided = Optional.of(certificate);
   }
 
@@ -130,7 +130,9 @@ public final class ChainChannel implements SignerChannel {
   public Reply<Signature> requestSignature(SignRequest request) {
     long height = request.position().height();
     Optional<CertifiedHeader> parent =
-        height == provenHeight ? Optional.empty() : Optional.of(proveBlockToSigner(height - 1));
+        height == provenHeight
+            ? Optional.empty()
+            : Optional.of(readProofAndSendCommitteeChanges(height - 1));
     provenHeight = height;
     Reply<SignerMessage.Signed> reply =
         sendRequest(
@@ -148,7 +150,7 @@ public final class ChainChannel implements SignerChannel {
   }
 
   /** Returns a certified block, and sends ahead the changes that the signer needs to verify it. */
-  private CertifiedHeader proveBlockToSigner(long height) {
+  private CertifiedHeader readProofAndSendCommitteeChanges(long height) {
     CertifiedHeader block =
         blocks
             .read(chain, store -> findCertifiedHeader(store, height))
@@ -178,7 +180,7 @@ public final class ChainChannel implements SignerChannel {
                 Optional.of(
                     Stream.concat(
                             store.changes(from, most).stream(),
-                            store.split().map(SplitProof::asChange).stream())
+                            store.splitProof().map(SplitProof::asChange).stream())
                         .limit(most)
                         .toList()))
         .orElse(List.of());
@@ -201,10 +203,10 @@ public final class ChainChannel implements SignerChannel {
   @Override
   public void reportChainLeft() {
     departure = Optional.of(readCommitteeChanges(0, Integer.MAX_VALUE));
-    var unused = sendDepartureProof();
+    var unused = sendCommitteeExitProofIfDue();
   }
 
-  CompletableFuture<Void> sendDepartureProof() {
+  CompletableFuture<Void> sendCommitteeExitProofIfDue() {
     List<CommitteeChange> all = departure.orElse(List.of());
     try {
       if (signerEpoch < all.size()) {
@@ -262,11 +264,11 @@ public final class ChainChannel implements SignerChannel {
   /**
    * A signer that was recovered into an empty directory has no state for the chains that it bars.
    */
-  Optional<Bar> bar() {
+  Optional<Bar> permanentRefusalReason() {
     return refusal
         .filter(last -> last.reason().code().equals(SignerRefused.CHAINS_LEFT))
         .map(last -> Bar.RECOVERED_LATER)
-        .or(() -> state.flatMap(SignRecord::bar));
+        .or(() -> state.flatMap(SignRecord::permanentBarReason));
   }
 
   Optional<SignRecord> state() {

@@ -24,12 +24,12 @@ public record ChainList(List<ChainId> chains) {
   /**
    * Returns whether the signer has got to this pair or beyond, and so needs no certificate for it.
    */
-  public boolean hasReached(GenesisPairId pair) {
+  public boolean hasPairOrLater(GenesisPairId pair) {
     return has(pair) || chains.stream().anyMatch(chain -> compareSuccession(chain, pair) > 0);
   }
 
   /** Returns whether a listed chain comes before this pair in the order of upgrades. */
-  public boolean beginsBefore(GenesisPairId pair) {
+  public boolean hasChainOlderThan(GenesisPairId pair) {
     return chains.stream().anyMatch(chain -> compareSuccession(chain, pair) < 0);
   }
 

@@ -92,12 +92,15 @@ public final class SignerChannels {
 
   private static Optional<PolkaCertificate> findActiveLock(SignRecord state) {
     long last = state.lastHeight().orElse(Long.MAX_VALUE);
-    return state.memory().lock().filter(lock -> state.bar().isEmpty() && lock.height() <= last);
+    return state
+        .memory()
+        .lock()
+        .filter(lock -> state.permanentBarReason().isEmpty() && lock.height() <= last);
   }
 
   /** Returns why the signer never signs on a chain again, if it has said so. */
-  public Optional<Bar> bar(ChainId chain) {
-    return Optional.ofNullable(channels.get(chain)).flatMap(ChainChannel::bar);
+  public Optional<Bar> permanentRefusalReason(ChainId chain) {
+    return Optional.ofNullable(channels.get(chain)).flatMap(ChainChannel::permanentRefusalReason);
   }
 
   /** Returns why the signer refuses to sign on some chain, if it does. */
@@ -111,7 +114,7 @@ public final class SignerChannels {
    *
    * @param createdAtHeight the height of the block that holds the proposal or validator change
    */
-  public CompletableFuture<Optional<String>> askWhyYesStands(
+  public CompletableFuture<Optional<String>> askWhyYesVoteNotDismissed(
       ChainId chain, Hash proposal, long createdAtHeight) {
     Optional<String> away =
         Optional.of(
@@ -136,14 +139,14 @@ public final class SignerChannels {
   private static Optional<String> reasonUnlessDismissed(String code, String text) {
     return code.equals(SignerMessage.Refused.DISMISSED)
         ? Optional.empty()
-        : Optional.of(Printable.line(text));
+        : Optional.of(Printable.escapeLine(text));
   }
 
   /** Shows the signer the blocks with which the validator has left chains, unless it has them. */
-  public CompletableFuture<Void> sendDepartureProofs() {
+  public CompletableFuture<Void> sendCommitteeExitProofs() {
     return CompletableFuture.allOf(
         channels.values().stream()
-            .map(ChainChannel::sendDepartureProof)
+            .map(ChainChannel::sendCommitteeExitProofIfDue)
             .toArray(CompletableFuture<?>[]::new));
   }
 }

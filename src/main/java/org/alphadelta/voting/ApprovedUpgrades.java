@@ -47,7 +47,7 @@ public record ApprovedUpgrades(
   }
 
   /** Returns whether a certificate for this proposal is stored. */
-  public boolean isProven(Hash proposal) {
+  public boolean hasCertificateFor(Hash proposal) {
     return held.stream().anyMatch(c -> c.proposal().equals(proposal));
   }
 
@@ -57,7 +57,7 @@ public record ApprovedUpgrades(
    */
   Optional<UpgradeCertificate> findInheritingUpgradeAbove(GenesisPairId source, long height) {
     return held.stream()
-        .filter(c -> c.activation().height() > height && c.terms().alphaHeader().inherits())
+        .filter(c -> c.activation().height() > height && c.terms().alphaHeader().inheritsAccounts())
         .filter(c -> UpgradeCertificates.source(c).equals(source) && !left.contains(source))
         .findFirst();
   }

@@ -147,7 +147,7 @@ public final class CertificateAssembler
   public Behavior<Command> onMessage(Command command) {
     switch (command) {
       case Opened opened -> pairs.put(opened.pair(), opened.chains());
-      case Reached reached -> activateIfStalled(reached);
+      case Reached reached -> activateUpgradeIfAlphaStalled(reached);
       case Left left -> approvals = approvals.withSourceLeft(left.source());
       case Follow late when late.deadline().hasPassed() ->
           late.replyTo().tell(CommandResult.TOO_LATE);
@@ -167,7 +167,7 @@ public final class CertificateAssembler
         }
         requestAttestations(again.proposal());
       }
-      case AttestationsAre are -> requestCertificate(are);
+      case AttestationsAre are -> askChainToAssembleCertificate(are);
       case CertificateIs is ->
           is.certificate()
               .ifPresent(c -> genesisStore.tell(new GenesisStore.Certified(List.of(c))));
@@ -182,7 +182,7 @@ public final class CertificateAssembler
    */
   private void onProposalApproved(GenesisPairId source, Hash proposal) {
     approvals = approvals.withApproved(proposal);
-    if (approvals.isProven(proposal)) {
+    if (approvals.hasCertificateFor(proposal)) {
       activateDueUpgrades();
     } else if (pairs.get(source).isPresent() && assembling.get(proposal).isEmpty()) {
       assembling.put(proposal, source);
@@ -195,7 +195,7 @@ public final class CertificateAssembler
    * all peers may have pruned the missing blocks. That needs new chains that inherit their
    * accounts, whose proof later shows that the source Delta no longer needs this validator.
    */
-  private void activateIfStalled(Reached now) {
+  private void activateUpgradeIfAlphaStalled(Reached now) {
     approvals
         .findInheritingUpgradeAbove(now.pair(), now.height())
         .ifPresent(
@@ -247,7 +247,9 @@ public final class CertificateAssembler
                 to -> new GenesisStore.Served(source.get(), to),
                 ASK_TIMEOUT,
                 getContext().getSystem().scheduler()),
-            (served, late) -> toSelfMessage(proposal, served == null ? Optional.empty() : served));
+            (served, late) ->
+                toCertificatesOrAttestationsMessage(
+                    proposal, served == null ? Optional.empty() : served));
   }
 
   /**
@@ -255,14 +257,15 @@ public final class CertificateAssembler
    * the proposal's upgrade certificate, the message carries the stored certificates. Otherwise it
    * carries the genesis attestations, which are needed to assemble the certificate.
    */
-  private static Private toSelfMessage(Hash proposal, Optional<ServedGenesis> served) {
+  private static Private toCertificatesOrAttestationsMessage(
+      Hash proposal, Optional<ServedGenesis> served) {
     List<UpgradeCertificate> held = served.map(ServedGenesis::certificates).orElse(List.of());
     return held.stream().anyMatch(certificate -> certificate.proposal().equals(proposal))
         ? new Held(held)
         : new AttestationsAre(proposal, served.map(ServedGenesis::attestations).orElse(List.of()));
   }
 
-  private void requestCertificate(AttestationsAre are) {
+  private void askChainToAssembleCertificate(AttestationsAre are) {
     Optional<ActorRef<ChainPair.Command>> chains =
         assembling.get(are.proposal()).flatMap(pairs::get);
     if (chains.isEmpty()) {

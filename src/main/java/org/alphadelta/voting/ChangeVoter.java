@@ -193,7 +193,8 @@ public final class ChangeVoter
         new ArrayList<>(
             journal
                 .state()
-                .newSteps(chain, state.changes(), journaledChanges(chain), head.committees()));
+                .unjournaledSteps(
+                    chain, state.changes(), journaledChanges(chain), head.committees()));
     if (events.size() == ChangeVoterState.MAX_STEPS) {
       return persist(journal, events, after -> {}); // the next report continues
     }
@@ -218,7 +219,10 @@ public final class ChangeVoter
     Hash chain = delta.alphaGenesis();
     return persist(
         journal,
-        journal.state().newClosings(chain, journaledChanges(chain), delta.head().committees()),
+        journal
+            .state()
+            .unjournaledDeltaCommitteeChanges(
+                chain, journaledChanges(chain), delta.head().committees()),
         after -> {});
   }
 
@@ -232,7 +236,7 @@ public final class ChangeVoter
         new ChangeRequested(
             alpha.chain(), ownKey().orElseThrow(), propose.change(), alpha.head().height());
     Optional<Rejection> refused =
-        journal.state().check(asked, nextBlockContext(alpha.head()), alpha.state());
+        journal.state().checkMaySend(asked, nextBlockContext(alpha.head()), alpha.state());
     if (refused.isPresent()) {
       return reply(propose.replyTo(), new CommandResult.Refused(refused.get()));
     }
@@ -259,14 +263,14 @@ public final class ChangeVoter
     BallotCast cast =
         new BallotCast(alpha.chain(), vote.change(), ownKey().orElseThrow(), vote.ballot());
     Optional<Rejection> refused =
-        journal.state().check(cast, nextBlockContext(alpha.head()), alpha.state());
+        journal.state().checkMaySend(cast, nextBlockContext(alpha.head()), alpha.state());
     Optional<SignerChannels> signer = SignerChannels.of(environment.keys());
     if (signer.isPresent()
         && journal.state().isSendingYes(vote.change())
         && refused.filter(ChangeVoterState.StillSending.class::isInstance).isPresent()) {
       long created = alpha.state().changes().get(vote.change()).orElseThrow().createdAtHeight();
       context.pipeToSelf(
-          signer.get().askWhyYesStands(alpha.head().chain(), vote.change(), created),
+          signer.get().askWhyYesVoteNotDismissed(alpha.head().chain(), vote.change(), created),
           (why, failure) -> new SignerAnswered(vote, alpha.chain(), why));
       return Effect().none();
     }
@@ -293,7 +297,8 @@ public final class ChangeVoter
     if (answered.whyYesStands().isPresent()) {
       return reply(
           vote.replyTo(),
-          new CommandResult.Refused(GovernanceRejections.yesStands(answered.whyYesStands().get())));
+          new CommandResult.Refused(
+              GovernanceRejections.yesCannotBeRevoked(answered.whyYesStands().get())));
     }
     List<ChangeEvent> events =
         journal.state().isSendingYes(vote.change())
@@ -323,7 +328,8 @@ public final class ChangeVoter
             context.getSystem().scheduler()),
         (result, late) -> {
           if (result instanceof CommandResult.Refused refused) {
-            String why = Printable.line(Rejection.describe(refused.found(), refused.expected()));
+            String why =
+                Printable.escapeLine(Rejection.describe(refused.found(), refused.expected()));
             return new Refused(
                 payload, abandon.apply(Ascii.truncate(why, MAX_REASON, "...")), result, replyTo);
           }
@@ -346,7 +352,7 @@ public final class ChangeVoter
           && ownKey()
               .filter(key -> open.awaitsConfirmationOf(key, alpha.head().committee()))
               .isPresent()
-          && open.change().newVersion().flatMap(RulesVersion::checkSupported).isEmpty()) {
+          && open.change().newRulesVersion().flatMap(RulesVersion::checkSupported).isEmpty()) {
         due.add(new Payload.ConfirmSync(open.id(), open.challenges().getLast()));
       }
     }

@@ -99,7 +99,7 @@ final class FollowUpEvents {
       GovernorState before, GovernanceSnapshot snapshot, PublicKey self, List<GovernorEvent> into) {
     GovernorState state = before;
     for (Hash due :
-        before.readinessDue(
+        before.proposalsNeedingReadinessReport(
             snapshot.state(), self, snapshot.height() + 1, snapshot.parameters().freeze())) {
       GovernorCommand attest =
           new GovernorCommand.AttestReadiness(
@@ -130,11 +130,11 @@ final class FollowUpEvents {
     if (refused.containsKey(proposal.id())) {
       return Optional.empty();
     }
-    GenesisRebuild.Result result = rebuild.rebuild(snapshot.chain(), proposal.terms());
+    GenesisRebuild.Result result = rebuild.rebuild(snapshot.alphaGenesisHash(), proposal.terms());
     if (result instanceof GenesisRebuild.Unusable(String why)) {
-      markRefused(proposal, GovernanceRejections.unusable(why));
+      markRefused(proposal, GovernanceRejections.proposalYieldsNoGenesis(why));
     }
-    Optional<Rejection> unknown = result.pair().flatMap(GenesisPair::checkRulesKnown);
+    Optional<Rejection> unknown = result.pair().flatMap(GenesisPair::checkRulesVersionSupported);
     unknown.ifPresent(why -> markRefused(proposal, why));
     return result.pair().filter(pair -> unknown.isEmpty()).map(GenesisPair::id);
   }
@@ -148,7 +148,7 @@ final class FollowUpEvents {
   /** Returns the command that records a rebuilt genesis, if it can be built now. */
   private Optional<GovernorCommand> rebuildIfFilesStored(
       GovernorState state, GovernanceSnapshot snapshot, Proposal proposal) {
-    if (!state.pinnedFiles().keySet().containsAll(proposal.terms().parameterFiles())
+    if (!state.storedParameterFiles().keySet().containsAll(proposal.terms().parameterFiles())
         || incomplete.contains(proposal.id())) {
       return Optional.empty();
     }
@@ -159,6 +159,6 @@ final class FollowUpEvents {
     return pair.map(
         id ->
             new GovernorCommand.RecordRebuild(
-                snapshot.chain(), proposal.id(), id.alpha(), id.delta()));
+                snapshot.alphaGenesisHash(), proposal.id(), id.alpha(), id.delta()));
   }
 }

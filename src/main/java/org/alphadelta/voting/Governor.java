@@ -200,8 +200,8 @@ public final class Governor
   @Override
   protected void onRecovered(GovernorState state) {
     links.node().tell(new Recovered());
-    if (!state.pinnedFiles().isEmpty()) {
-      links.genesisStore().tell(new GenesisStore.Keep(state.pinnedFiles()));
+    if (!state.storedParameterFiles().isEmpty()) {
+      links.genesisStore().tell(new GenesisStore.Keep(state.storedParameterFiles()));
     }
   }
 
@@ -239,21 +239,24 @@ public final class Governor
       onGovernanceSnapshot(Journaled<GovernorEvent, GovernorState> journal, Observe observed) {
     GovernanceSnapshot snapshot = observed.snapshot();
     if (chains
-        .get(snapshot.chain())
+        .get(snapshot.alphaGenesisHash())
         .filter(known -> known.snapshot().height() > snapshot.height())
         .isPresent()) {
       return Effect().none(); // an outdated snapshot would undo counted votes
     }
     if (snapshot.state().openProposals().stream().anyMatch(one -> chainOf(one.id()).isEmpty())) {
       // After a restart, the journal knows a proposal first, and reports of its files were dropped.
-      duties.resetTrackedProposals();
+      duties.forgetLastPublishedProposals();
     }
-    chains.put(snapshot.chain(), observed);
+    chains.put(snapshot.alphaGenesisHash(), observed);
     return decideAndPersist(
         journal,
         new GovernorCommand.Observe(
-            snapshot.chain(), snapshot.height(), snapshot.state(), snapshot.committees()),
-        after -> duties.performDuties(after, observed),
+            snapshot.alphaGenesisHash(),
+            snapshot.height(),
+            snapshot.state(),
+            snapshot.committees()),
+        after -> duties.resendVotesAndNotifyActors(after, observed),
         refused -> {});
   }
 
@@ -308,7 +311,7 @@ public final class Governor
         boolean isHandled =
             self.get() instanceof RemoteSigner
                 && (tryAnswerRepeatedVote(journal.state(), chain.get(), voter, cast)
-                    || tryQueryYesDismissal(journal.state(), snapshot, voter, cast));
+                    || tryAskSignerWhetherYesDismissed(journal.state(), snapshot, voter, cast));
         if (!isHandled) {
           refuseVote(cast, why);
         }
@@ -349,18 +352,20 @@ public final class Governor
    *
    * @return false if there is no unsent Yes
    */
-  private boolean tryQueryYesDismissal(
+  private boolean tryAskSignerWhetherYesDismissed(
       GovernorState state, GovernanceSnapshot snapshot, PublicKey voter, Cast cast) {
     Optional<SignerChannels> signer = SignerChannels.of(environment.keys());
     if (signer.isEmpty() || !hasUnsentYes(state, snapshot, voter, cast.proposal())) {
       return false;
     }
-    var dismiss = new GovernorCommand.DismissYes(snapshot.chain(), voter, cast.proposal());
+    var dismiss =
+        new GovernorCommand.DismissYes(snapshot.alphaGenesisHash(), voter, cast.proposal());
     long created = snapshot.state().proposal(cast.proposal()).orElseThrow().createdAtHeight();
     context.pipeToSelf(
         signer
             .get()
-            .askWhyYesStands(snapshot.pair().chain(ChainKind.ALPHA), cast.proposal(), created),
+            .askWhyYesVoteNotDismissed(
+                snapshot.pair().chain(ChainKind.ALPHA), cast.proposal(), created),
         (why, failure) -> new SignerAnswered(cast, dismiss, why));
     return true;
   }
@@ -369,7 +374,7 @@ public final class Governor
       onSignerAnswered(Journaled<GovernorEvent, GovernorState> journal, SignerAnswered answered) {
     Cast cast = answered.cast();
     if (answered.whyYesStands().isPresent()) {
-      refuseVote(cast, GovernanceRejections.yesStands(answered.whyYesStands().get()));
+      refuseVote(cast, GovernanceRejections.yesCannotBeRevoked(answered.whyYesStands().get()));
       return Effect().none();
     }
     return decideAndPersist(
@@ -383,7 +388,7 @@ public final class Governor
   private static boolean hasUnsentYes(
       GovernorState state, GovernanceSnapshot snapshot, PublicKey voter, Hash proposal) {
     return state
-        .yesVotesToSend(snapshot.chain(), snapshot.state(), voter, snapshot.height() + 1)
+        .yesVotesToSend(snapshot.alphaGenesisHash(), snapshot.state(), voter, snapshot.height() + 1)
         .stream()
         .anyMatch(vote -> vote.proposal().equals(proposal));
   }
@@ -452,9 +457,10 @@ public final class Governor
     proposalsUsingFile(asking.get(), stored.cid()).forEach(followUps::allowRebuildRetry);
     return decideAndPersist(
         journal,
-        new GovernorCommand.PinParameters(asking.get().chain(), stored.cid(), stored.size()),
+        new GovernorCommand.PinParameters(
+            asking.get().alphaGenesisHash(), stored.cid(), stored.size()),
         after -> {
-          chains.values().forEach(chain -> duties.performDuties(after, chain));
+          chains.values().forEach(chain -> duties.resendVotesAndNotifyActors(after, chain));
           retryYesIfReady(after);
         },
         refused -> {});

@@ -71,19 +71,20 @@ final class GovernorDuties {
    * Reacts to a new state of an Alpha chain. On a validator, sends its governance transactions that
    * are not on chain yet, and tells the upgrade actor which proposals it supports.
    */
-  void performDuties(GovernorState state, Observe chain) {
+  void resendVotesAndNotifyActors(GovernorState state, Observe chain) {
     reportCommitteeChange(chain.snapshot());
     environment
         .validatorIn(chain.snapshot().sourceCommittee())
         .or(environment::validator)
-        .ifPresent(self -> performValidatorDuties(state, chain, self.publicKey()));
+        .ifPresent(self -> resendVotesAndPrepareUpgrades(state, chain, self.publicKey()));
   }
 
   private void reportCommitteeChange(GovernanceSnapshot chain) {
     SortedMap<Long, ChangeProposal> effective = chain.state().changes().effective();
-    if (!effective.isEmpty() && reported.getOrDefault(chain.chain(), 0L) < effective.lastKey()) {
+    if (!effective.isEmpty()
+        && reported.getOrDefault(chain.alphaGenesisHash(), 0L) < effective.lastKey()) {
       long first = effective.lastKey();
-      reported.put(chain.chain(), first);
+      reported.put(chain.alphaGenesisHash(), first);
       links
           .genesisStore()
           .tell(new GenesisStore.CommitteeChanged(chain.pair(), chain.committees().at(first)));
@@ -128,7 +129,7 @@ final class GovernorDuties {
    * Lets the next {@link #publishTrackedProposals} repeat the list, so that all stored files are
    * reported again.
    */
-  void resetTrackedProposals() {
+  void forgetLastPublishedProposals() {
     tracked = Optional.empty();
   }
 
@@ -152,14 +153,14 @@ final class GovernorDuties {
     links.genesisStore().tell(new GenesisStore.Fetch(cid, parameters.narrow()));
   }
 
-  private void performValidatorDuties(GovernorState state, Observe chain, PublicKey self) {
+  private void resendVotesAndPrepareUpgrades(GovernorState state, Observe chain, PublicKey self) {
     GovernanceSnapshot snapshot = chain.snapshot();
     state
-        .yesVotesToSend(snapshot.chain(), snapshot.state(), self, snapshot.height() + 1)
+        .yesVotesToSend(snapshot.alphaGenesisHash(), snapshot.state(), self, snapshot.height() + 1)
         .forEach(vote -> sendIfDue(chain, new Payload.CastVote(vote.proposal(), vote.ballot())));
     state
         .readinessToSend(
-            snapshot.chain(),
+            snapshot.alphaGenesisHash(),
             snapshot.state(),
             self,
             snapshot.height() + 1,

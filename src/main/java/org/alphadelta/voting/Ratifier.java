@@ -98,23 +98,23 @@ public final class Ratifier
         journal
             .state()
             .newOutcomeEvents(
-                snapshot.chain(),
+                snapshot.alphaGenesisHash(),
                 snapshot.state(),
-                handled.getOrDefault(snapshot.chain(), GovernanceState.EMPTY),
+                handled.getOrDefault(snapshot.alphaGenesisHash(), GovernanceState.EMPTY),
                 snapshot.committees(),
                 height -> Optional.ofNullable(snapshot.closingBlocks().get(height)));
     return persist(
         journal,
         events,
         after -> {
-          handled.put(snapshot.chain(), snapshot.state());
+          handled.put(snapshot.alphaGenesisHash(), snapshot.state());
           announceApproval(after, snapshot);
         });
   }
 
   private void announceApproval(RatifierState state, GovernanceSnapshot snapshot) {
     state
-        .findApproval(snapshot.chain())
+        .findApproval(snapshot.alphaGenesisHash())
         .ifPresent(decision -> assembler.tell(new Approved(snapshot.pair(), decision)));
   }
 }

@@ -30,7 +30,8 @@ public final class AccountLookup {
       NodeHttpClient client, Optional<RemoteProofs> trusted, ChainKind kind, Address address) {
 
     try {
-      if (trusted.isPresent() && lacksProof(client, trusted.get().client().pair(), kind)) {
+      if (trusted.isPresent()
+          && isInheritingChainWithoutBlocks(client, trusted.get().client().pair(), kind)) {
         return Optional.empty();
       }
       return Optional.of(
@@ -38,7 +39,8 @@ public final class AccountLookup {
               ? Balance.fetchVerified(trusted.get(), kind, address)
               : Balance.fetchUnverified(client, kind, address));
     } catch (OperatorError failure) {
-      if (NodeHttpClient.isChainNotOpen(failure) || isBehind(failure, trusted, kind)) {
+      if (NodeHttpClient.isChainNotOpen(failure)
+          || isCausedByCommitteeLag(failure, trusted, kind)) {
         return Optional.empty();
       }
       throw failure;
@@ -53,7 +55,7 @@ public final class AccountLookup {
       String account, NodeHttpClient client, Optional<RemoteProofs> trusted, NetworkId network) {
     Committee committee =
         trusted
-            .map(AccountLookup::provenCommittee)
+            .map(AccountLookup::fetchProvenCommittee)
             .orElseGet(
                 () ->
                     RemoteGenesis.decode(
@@ -72,26 +74,27 @@ public final class AccountLookup {
                         + ". 'adn validator list' shows the names. For your own account, give its key file."));
   }
 
-  private static Committee provenCommittee(RemoteProofs proofs) {
+  private static Committee fetchProvenCommittee(RemoteProofs proofs) {
     Committee founders = proofs.client().pair().committee();
-    return proofs.awaitsFirstBlock(ChainKind.ALPHA)
+    return proofs.isInheritingChainWithoutBlocks(ChainKind.ALPHA)
         ? founders
         : proofs
-            .lastChange(proofs.proveHead(ChainKind.ALPHA))
+            .findLastCommitteeChange(proofs.fetchProvenHead(ChainKind.ALPHA))
             .map(CommitteeChange::next)
             .orElse(founders);
   }
 
   /** A stalled Delta must not hide the balance on Alpha. */
-  private static boolean isBehind(
+  private static boolean isCausedByCommitteeLag(
       OperatorError failure, Optional<RemoteProofs> trusted, ChainKind kind) {
     return failure.exitCode() == ExitCode.CANNOT_TELL
-        && trusted.flatMap(proofs -> proofs.client().checkCaughtUp(kind)).isPresent();
+        && trusted.flatMap(proofs -> proofs.client().checkNotBehindOtherChain(kind)).isPresent();
   }
 
   /** Only block 1 certifies the balances that a chain has inherited. */
-  private static boolean lacksProof(NodeHttpClient client, GenesisPair pair, ChainKind kind) {
-    return pair.of(kind).header().inherits()
+  private static boolean isInheritingChainWithoutBlocks(
+      NodeHttpClient client, GenesisPair pair, ChainKind kind) {
+    return pair.of(kind).header().inheritsAccounts()
         && client.get("/network/" + kind + "/height/latest", HeadJson.class).height() == 0;
   }
 }

@@ -24,7 +24,7 @@ public record Balance(
     Optional<AccountJson> account, Optional<Header> header, boolean isAfterSplit) {
   /** Verifies the node's answer from a trusted genesis. Fails with exit code 3 if it is false. */
   static Balance fetchVerified(RemoteProofs proofs, ChainKind kind, Address address) {
-    ProvenEntry entry = proofs.prove(proofs.accountKey(kind, address.key()));
+    ProvenEntry entry = proofs.fetchProvenEntry(proofs.accountKey(kind, address.key()));
     return new Balance(
         entry.json().value().map(AccountJson.class::cast),
         entry.header(),
@@ -34,7 +34,7 @@ public record Balance(
   /** Takes the node's word. It asks for a proof only because that answer also covers absence. */
   static Balance fetchUnverified(NodeHttpClient node, ChainKind kind, Address address) {
     record Entry(long height, Optional<AccountJson> value, ProofJson proof) {}
-    Entry entry = node.get("/network" + path(kind, address) + "?proof=true", Entry.class);
+    Entry entry = node.get("/network" + accountUrlPath(kind, address) + "?proof=true", Entry.class);
     Optional<Header> header =
         Optional.of(entry.height())
             .filter(height -> height > 0)
@@ -44,7 +44,7 @@ public record Balance(
   }
 
   /** Returns the path of an account in the REST API, without the network in front. */
-  public static String path(ChainKind kind, Address address) {
+  public static String accountUrlPath(ChainKind kind, Address address) {
     return "/program/" + Mappings.program(kind) + "/mapping/" + Mappings.ACCOUNT + "/" + address;
   }
 
@@ -61,7 +61,7 @@ public record Balance(
   }
 
   /** Returns whether validators have left this chain for a newer one. */
-  public boolean isUpgraded() {
+  public boolean isFromUpgradedChain() {
     return isAfterSplit || header.filter(last -> last.upgrade().isPresent()).isPresent();
   }
 }

@@ -52,7 +52,7 @@ public record Delivery(OutcomeProver prover, Payer payer, boolean waits, Operato
   }
 
   /** Offers a transaction for the first time. Fails if the refusal is not of a passing kind. */
-  Offer offer(Transaction transaction) {
+  Offer sendFirstTime(Transaction transaction) {
     try {
       payer.send(transaction);
       return Offer.ACCEPTED;
@@ -85,7 +85,8 @@ public record Delivery(OutcomeProver prover, Payer payer, boolean waits, Operato
    * @throws OperatorError with exit code 4 if nothing is proven in time, or the fee has risen too
    *     far
    */
-  Optional<TxOutcome> awaitOutcome(Transaction sent, Offer first) throws InterruptedException {
+  Optional<TxOutcome> resendAndAwaitOutcome(Transaction sent, Offer first)
+      throws InterruptedException {
     if (!waits && first == Offer.ACCEPTED) {
       return Optional.empty();
     }
@@ -98,12 +99,12 @@ public record Delivery(OutcomeProver prover, Payer payer, boolean waits, Operato
                 ? " and a fee of at most " + Quantities.formatCredits(transfer.maxFee())
                 : ""));
     if (waits && first == Offer.ACCEPTED) {
-      awaitBlock(sent);
+      longPollForInclusion(sent);
     }
     int polls = 0;
     do {
       try {
-        prover.chains().refresh();
+        prover.chains().reconnectAndFollowUpgrade();
         boolean isHeld = isPending(sent);
         Optional<TxOutcome> outcome = isHeld ? Optional.empty() : prover.proveOutcome(sent);
         if (outcome.isEmpty() && !isHeld && polls++ % POLLS_PER_OFFER == 0) {
@@ -118,7 +119,7 @@ public record Delivery(OutcomeProver prover, Payer payer, boolean waits, Operato
         // Behind another transfer that is held up, the node objects to the sequence number first.
         if (NodeHttpClient.isRefusal(failure, LedgerRejections.FEE_ABOVE_LIMIT)
             || NodeHttpClient.isRefusal(failure, LedgerRejections.WRONG_SEQUENCE)) {
-          requireFeeAccepted(sent);
+          requireFeeWithinLimit(sent);
         }
       }
     } while (prover.deadline().awaitNextPoll());
@@ -126,14 +127,15 @@ public record Delivery(OutcomeProver prover, Payer payer, boolean waits, Operato
   }
 
   /** Ends the wait once the proven prices exclude a transfer. A later vote can lower them again. */
-  private void requireFeeAccepted(Transaction sent) {
+  private void requireFeeWithinLimit(Transaction sent) {
     Optional<String> excess =
         prover
             .deadline()
             .tryRequest(
                 () ->
-                    Optional.of(prover.chains().prove(sent.chain(), sent.sender()))
-                        .filter(chain -> chain.proveAccount().nextSequence() <= sent.sequence())
+                    Optional.of(prover.chains().fetchProvenHead(sent.chain(), sent.sender()))
+                        .filter(
+                            chain -> chain.fetchProvenAccount().nextSequence() <= sent.sequence())
                         .flatMap(chain -> Fee.estimate(chain, sent)))
             .flatMap(fee -> fee.describeIfAboveLimit(sent));
     if (excess.isPresent()) {
@@ -166,7 +168,7 @@ public record Delivery(OutcomeProver prover, Payer payer, boolean waits, Operato
    * wait for the block. The first offer does not wait, because the user needs the id before
    * anything can interrupt the command. The response proves nothing, and is ignored.
    */
-  private void awaitBlock(Transaction sent) {
+  private void longPollForInclusion(Transaction sent) {
     long seconds = Math.min(MAX_WAIT_SECONDS, prover.deadline().remainingSeconds());
     try {
       findPending(sent)
@@ -175,7 +177,7 @@ public record Delivery(OutcomeProver prover, Payer payer, boolean waits, Operato
                   prover
                       .chains()
                       .node()
-                      .postAndWait(
+                      .postWithLongPoll(
                           "/network/transaction/broadcast",
                           "application/octet-stream",
                           held.canonical(),
@@ -197,7 +199,7 @@ public record Delivery(OutcomeProver prover, Payer payer, boolean waits, Operato
     return OutcomeProver.idempotencyNonce(sent).isPresent()
         ? "Repeat the command, through any node. Its idempotency key pays at most once."
         : "It may be paid, now or later, so do not pay again. Find out with: adn tx show --wait --node URL "
-            + (prover.chains().isPinned() ? "--pins FILE " : "")
+            + (prover.chains().hasPinFile() ? "--pins FILE " : "")
             + sent.canonical().hex();
   }
 }

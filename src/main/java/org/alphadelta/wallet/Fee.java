@@ -38,9 +38,9 @@ public record Fee(long credits, long forNewAccount, boolean isExact) {
   static Fee estimate(ProvenChain chain, Payload.TransferPublic transfer) {
     ChainReader reader = chain.reader();
     return of(
-        chain.nextParameters(),
+        chain.nextBlockParameters(),
         transfer,
-        reader.node().find(reader.path(reader.accountKey(transfer.recipient()))).isEmpty());
+        reader.node().getIfFound(reader.path(reader.accountKey(transfer.recipient()))).isEmpty());
   }
 
   /** Estimates the fee of a transaction, if it is a transfer on this chain. */
@@ -55,7 +55,7 @@ public record Fee(long credits, long forNewAccount, boolean isExact) {
    * Returns the fee that a transfer has paid, proven from its block. Without the state before that
    * block, it is not exact. Under rules that this build lacks, it is unknown.
    */
-  static Optional<Fee> provePaid(ProvenChain proven, Block block, Transaction transaction) {
+  static Optional<Fee> computePaidFee(ProvenChain proven, Block block, Transaction transaction) {
     if (!(transaction.payload() instanceof Payload.TransferPublic transfer)) {
       return Optional.empty();
     }
@@ -71,7 +71,7 @@ public record Fee(long credits, long forNewAccount, boolean isExact) {
           !most.isExact
               && isFirstUseInBlock(to, transaction, block)
               && chain
-                  .fetchProvenValue(chain.accountKey(to), chain.fetchParent(block.header()))
+                  .fetchProvenValue(chain.accountKey(to), chain.fetchVerifiedParent(block.header()))
                   .isEmpty();
       return Optional.of(
           created ? new Fee(most.credits, most.forNewAccount, true) : of(prices, transfer, false));

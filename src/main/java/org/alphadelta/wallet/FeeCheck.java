@@ -31,7 +31,8 @@ final class FeeCheck {
                     || AccountIndex.parties(earlier).contains(recipient))) {
       return true;
     }
-    if (block.height() == 1 || chain.height() - block.height() >= Retention.STANDARD.states()) {
+    if (block.height() == 1
+        || chain.heightCappedAtSplit() - block.height() >= Retention.STANDARD.states()) {
       return false;
     }
     ChainReader reader = chain.reader();
@@ -39,7 +40,7 @@ final class FeeCheck {
       Header parent =
           lastParent
               .filter(last -> last.hash().equals(block.header().previous()))
-              .orElseGet(() -> reader.fetchParent(block.header()));
+              .orElseGet(() -> reader.fetchVerifiedParent(block.header()));
       lastParent = Optional.of(parent);
       if (reader.fetchProvenValue(reader.accountKey(recipient), parent).isPresent()) {
         return true;

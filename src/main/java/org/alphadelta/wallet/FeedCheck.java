@@ -100,27 +100,30 @@ public final class FeedCheck {
    */
   public boolean readAndVerify(
       Optional<String> start, Function<String, FeedJson> pages, Consumer<FeedEntryJson> out) {
-    seek(start);
+    initializeCursor(start);
     // The first request comes before the proofs, so that a node can say why it refuses a cursor.
     FeedJson page = pages.apply(reader.place().format(scope));
-    List<ProvenChain> heads = Json.mapList(scope.kinds(), this::proveCursorChain);
-    heads.forEach(this::requireCursorReached);
+    List<ProvenChain> heads = Json.mapList(scope.kinds(), this::provenChainAtCursor);
+    heads.forEach(this::requireChainReachesCursor);
     if (start.filter(text -> !text.contains(FeedCursor.SUFFIX)).isPresent()) {
-      heads.forEach(this::proveTotals);
+      heads.forEach(this::loadProvenTotalsIntoCursor);
     }
-    Optional<FeedEntryJson> listed = verifyPage(page, out);
+    Optional<FeedEntryJson> listed = verifyAndEmitEntries(page, out);
     boolean more = page.more() || !scope.newestFirst();
     int idlePages = 0;
-    while (more && listed.isEmpty() && !isPastHeads(page, heads) && idlePages < MAX_IDLE_PAGES) {
+    while (more
+        && listed.isEmpty()
+        && !isPagePastProvenHeads(page, heads)
+        && idlePages < MAX_IDLE_PAGES) {
       CountedCursor before = reader;
       page = pages.apply(page.cursor());
-      listed = verifyPage(page, out);
+      listed = verifyAndEmitEntries(page, out);
       more = page.more();
       idlePages += reader.equals(before) ? 1 : 0;
     }
     Optional<FeedEntryJson> upgrade =
-        (scope.newestFirst() ? reconcileAtGenesis(heads) : reconcileAtHeads(heads))
-            .map(this::advancePastUpgrade);
+        (scope.newestFirst() ? verifyTotalsAtGenesis(heads) : verifyTotalsAndAdvanceToHeads(heads))
+            .map(this::moveCursorPastUpgrade);
     if (listed.isPresent() && upgrade.isPresent()) {
       requireSame(listed.get(), upgrade.get());
     }
@@ -128,9 +131,9 @@ public final class FeedCheck {
     return upgrade.isPresent();
   }
 
-  private void seek(Optional<String> start) {
+  private void initializeCursor(Optional<String> start) {
     if (start.isEmpty() && !scope.newestFirst()) {
-      GenesisHeader first = chains.fetchLineage().getLast();
+      GenesisHeader first = chains.fetchGenesisLineage().getLast();
       require(
           first.predecessor().isEmpty(),
           "history-not-kept",
@@ -147,65 +150,72 @@ public final class FeedCheck {
       if (start.equals(Optional.of(FeedCursor.NOW))) {
         reader =
             reader.with(
-                kind, Position.balance(proveCursorChain(kind).height()), reader.totalsOn(kind));
+                kind,
+                Position.balance(provenChainAtCursor(kind).heightCappedAtSplit()),
+                reader.totalsOn(kind));
       } else if (scope.newestFirst() && reader.place().positionOn(kind).equals(Position.END)) {
-        ProvenChain head = proveCursorChain(kind);
-        reader = reader.with(kind, Position.after(head.height()), Totals.of(head.proveAccount()));
+        ProvenChain head = provenChainAtCursor(kind);
+        reader =
+            reader.with(
+                kind,
+                Position.after(head.heightCappedAtSplit()),
+                Totals.of(head.fetchProvenAccount()));
       }
     }
   }
 
   /** Returns a chain of the reader's generation. Its newest block is proven once. */
-  private ProvenChain proveCursorChain(ChainKind kind) {
-    if (isCursorAlpha(chains.runningChain(ChainKind.ALPHA))) {
-      return prove(chains.runningChain(kind));
+  private ProvenChain provenChainAtCursor(ChainKind kind) {
+    if (isAlphaOfCursorGeneration(chains.runningChain(ChainKind.ALPHA))) {
+      return fetchProvenHeadCached(chains.runningChain(kind));
     }
     return proveEndedChain(
         proven.keySet().stream()
-            .filter(this::isCursorAlpha)
+            .filter(this::isAlphaOfCursorGeneration)
             .findFirst()
-            .orElseGet(() -> requireAncestorChain(this::isCursorAlpha)),
+            .orElseGet(() -> requireAncestorChain(this::isAlphaOfCursorGeneration)),
         kind);
   }
 
-  private boolean isCursorAlpha(ChainId id) {
+  private boolean isAlphaOfCursorGeneration(ChainId id) {
     return id.kind() == ChainKind.ALPHA
-        && reader.place().isIn(id)
+        && reader.place().matchesNetworkAndGeneration(id)
         && reader.place().genesis().equals(id.genesis().brief());
   }
 
   private ChainId requireAncestorChain(Predicate<ChainId> wanted) {
     Optional<ChainId> found =
-        chains.fetchLineage().stream().map(GenesisHeader::chain).filter(wanted).findFirst();
+        chains.fetchGenesisLineage().stream().map(GenesisHeader::chain).filter(wanted).findFirst();
     require(found.isPresent(), "history-not-kept", "needs chains that the node does not prove");
     return found.orElseThrow();
   }
 
   /** Returns a chain of the generation of {@code alpha}, which an upgrade has ended. */
   private ProvenChain proveEndedChain(ChainId alpha, ChainKind kind) {
-    ProvenChain chain = prove(prove(alpha).client().pair().id().chain(kind));
-    if (chain.split().isEmpty()) {
+    ProvenChain chain =
+        fetchProvenHeadCached(fetchProvenHeadCached(alpha).client().pair().id().chain(kind));
+    if (chain.splitHeader().isEmpty()) {
       throw chain.reader().missingDataError("the last block");
     }
     return chain;
   }
 
-  private ProvenChain prove(ChainId id) {
-    return proven.computeIfAbsent(id, first -> chains.prove(id, scope.owner()));
+  private ProvenChain fetchProvenHeadCached(ChainId id) {
+    return proven.computeIfAbsent(id, first -> chains.fetchProvenHead(id, scope.owner()));
   }
 
   private Position cursorPosition(ProvenChain chain) {
     return reader.place().positionOn(chain.id().kind());
   }
 
-  private void requireCursorReached(ProvenChain chain) {
-    if (Position.after(chain.height()).isBefore(cursorPosition(chain))) {
+  private void requireChainReachesCursor(ProvenChain chain) {
+    if (Position.after(chain.heightCappedAtSplit()).isBefore(cursorPosition(chain))) {
       throw chain.reader().missingDataError("the cursor's block");
     }
   }
 
   /** Finds the totals for a cursor that a node has made. */
-  private void proveTotals(ProvenChain chain) {
+  private void loadProvenTotalsIntoCursor(ProvenChain chain) {
     Position at = cursorPosition(chain);
     if (at.isBalance()) {
       return;
@@ -214,7 +224,7 @@ public final class FeedCheck {
       throw OperatorError.usage(
           "--cursor: no balance can be proven there. Give a cursor that was printed with --pins.");
     }
-    Header last = proveBlock(chain, at.height() - 1).header();
+    Header last = fetchProvenBlockCached(chain, at.height() - 1).header();
     reader =
         reader.with(
             chain.id().kind(),
@@ -224,17 +234,19 @@ public final class FeedCheck {
   }
 
   /** Returns whether the node says that it has listed everything up to the proven blocks. */
-  private boolean isPastHeads(FeedJson page, List<ProvenChain> heads) {
+  private boolean isPagePastProvenHeads(FeedJson page, List<ProvenChain> heads) {
     Optional<FeedCursor> next = FeedCursor.parse(page.cursor(), scope);
     requireOrder(next.isPresent());
     return !scope.newestFirst()
         && heads.stream()
             .allMatch(
-                head -> next.orElseThrow().positionOn(head.id().kind()).height() > head.height());
+                head ->
+                    next.orElseThrow().positionOn(head.id().kind()).height()
+                        > head.heightCappedAtSplit());
   }
 
   /** Verifies the entries of a page. Returns its upgrade, unverified. */
-  private Optional<FeedEntryJson> verifyPage(FeedJson page, Consumer<FeedEntryJson> out) {
+  private Optional<FeedEntryJson> verifyAndEmitEntries(FeedJson page, Consumer<FeedEntryJson> out) {
 
     Optional<FeedEntryJson> upgrade = Optional.empty();
     for (FeedEntryJson entry : page.entries()) {
@@ -245,7 +257,7 @@ public final class FeedCheck {
         case TransferEntryJson transfer -> {
           ProvenChain chain = chainOf(entry);
           // A newer transfer waits for the next reconciliation.
-          if (entry.height() <= chain.height()) {
+          if (entry.height() <= chain.heightCappedAtSplit()) {
             out.accept(verifyAndApplyTransfer(transfer, chain));
           }
         }
@@ -256,7 +268,7 @@ public final class FeedCheck {
 
   private ProvenChain chainOf(FeedEntryJson entry) {
     requireOrder(scope.kinds().contains(entry.chain().chain()));
-    ProvenChain chain = proveCursorChain(entry.chain().chain());
+    ProvenChain chain = provenChainAtCursor(entry.chain().chain());
     requireOrder(entry.chain().equals(ChainIdJson.of(chain.id())));
     require(!chain.isAfterSplit(entry.height()), "after-split", "lists a block after the split");
     return chain;
@@ -268,7 +280,7 @@ public final class FeedCheck {
   private FeedEntryJson verifyAndApplyTransfer(TransferEntryJson entry, ProvenChain chain) {
     Position at = new Position(entry.height(), entry.index());
     requireGenuineEntry(entry.height() > 0);
-    Block block = proveBlock(chain, entry.height());
+    Block block = fetchProvenBlockCached(chain, entry.height());
     requireGenuineEntry(entry.index() >= 0 && entry.index() < block.transactions().size());
     SignedTransaction signed = block.transactions().get(entry.index());
     requireGenuineEntry(AccountIndex.parties(signed).contains(scope.owner()));
@@ -310,7 +322,7 @@ public final class FeedCheck {
     requireOrder(
         scope.newestFirst()
             ? entry.height() == 0
-                && !genesis.header().inherits()
+                && !genesis.header().inheritsAccounts()
                 && at.isBefore(cursorPosition(chain))
             : at.equals(cursorPosition(chain)));
     Totals totals =
@@ -319,23 +331,25 @@ public final class FeedCheck {
             .listedBalance(scope.owner())
             .filter(listed -> entry.height() == 0)
             .map(listed -> new Totals(listed, 0))
-            .orElseGet(() -> provenBalance(entry, chain, genesis.header()));
+            .orElseGet(() -> verifyBalanceProof(entry, chain, genesis.header()));
     requireGenuineEntry(entry.balance() == totals.balance());
     if (scope.newestFirst()) {
-      reconcile(chain, totals);
+      requireTotalsMatch(chain, totals);
     }
     reader = reader.with(chain.id().kind(), scope.positionAfter(at), totals);
     return new BalanceEntryJson(
         cursor(), entry.chain(), entry.height(), totals.balance(), Optional.empty());
   }
 
-  private Totals provenBalance(BalanceEntryJson entry, ProvenChain chain, GenesisHeader genesis) {
+  private Totals verifyBalanceProof(
+      BalanceEntryJson entry, ProvenChain chain, GenesisHeader genesis) {
     Hash root = genesis.stateRoot();
     if (entry.height() != 0) {
-      root = proveBlock(chain, entry.height()).header().stateRoot();
-    } else if (genesis.inherits()) {
+      root = fetchProvenBlockCached(chain, entry.height()).header().stateRoot();
+    } else if (genesis.inheritsAccounts()) {
       root =
-          ChainState.root(genesis.kind(), proveBlock(chain, 1).header().inherited().orElse(root));
+          ChainState.root(
+              genesis.kind(), fetchProvenBlockCached(chain, 1).header().inherited().orElse(root));
     }
     StateProof proof = RemoteGenesis.decode(entry.proof().orElse(Bytes.EMPTY), StateProof.CODEC);
     requireGenuineEntry(
@@ -353,20 +367,20 @@ public final class FeedCheck {
   }
 
   /** Reconciles a feed that runs forwards. Returns its Alpha if an upgrade follows. */
-  private Optional<ChainId> reconcileAtHeads(List<ProvenChain> heads) {
+  private Optional<ChainId> verifyTotalsAndAdvanceToHeads(List<ProvenChain> heads) {
     for (ProvenChain head : heads) {
       require(!cursorPosition(head).isBalance(), "incomplete", "lacks its opening balance");
-      Totals newest = Totals.of(head.proveAccount());
-      reconcile(head, newest);
-      reader = reader.with(head.id().kind(), Position.after(head.height()), newest);
+      Totals newest = Totals.of(head.fetchProvenAccount());
+      requireTotalsMatch(head, newest);
+      reader = reader.with(head.id().kind(), Position.after(head.heightCappedAtSplit()), newest);
     }
-    return heads.stream().allMatch(head -> head.split().isPresent())
+    return heads.stream().allMatch(head -> head.splitHeader().isPresent())
         ? Optional.of(heads.getFirst().client().pair().id().chain(ChainKind.ALPHA))
         : Optional.empty();
   }
 
   /** Reconciles a feed that runs backwards. Returns the Alpha before it, if there is one. */
-  private Optional<ChainId> reconcileAtGenesis(List<ProvenChain> heads) {
+  private Optional<ChainId> verifyTotalsAtGenesis(List<ProvenChain> heads) {
     Optional<ChainId> source =
         heads
             .getFirst()
@@ -377,10 +391,11 @@ public final class FeedCheck {
             .predecessor()
             .map(hash -> requireAncestorChain(id -> id.genesis().equals(hash)));
     for (ProvenChain head : heads) {
-      if (genesis(head).header().inherits()) {
-        reconcile(
+      if (genesis(head).header().inheritsAccounts()) {
+        requireTotalsMatch(
             head,
-            Totals.of(proveEndedChain(source.orElseThrow(), head.id().kind()).proveAccount()));
+            Totals.of(
+                proveEndedChain(source.orElseThrow(), head.id().kind()).fetchProvenAccount()));
       } else {
         require(cursorPosition(head).isBalance(), "incomplete", "ends before its genesis");
       }
@@ -388,7 +403,7 @@ public final class FeedCheck {
     return source;
   }
 
-  private void reconcile(ProvenChain chain, Totals expected) {
+  private void requireTotalsMatch(ProvenChain chain, Totals expected) {
     Totals counted = reader.totalsOn(chain.id().kind());
     require(
         counted.balance() == expected.balance(),
@@ -414,9 +429,9 @@ public final class FeedCheck {
             .anyMatch(committee -> committee.keys().contains(scope.owner()));
   }
 
-  private FeedEntryJson advancePastUpgrade(ChainId alpha) {
+  private FeedEntryJson moveCursorPastUpgrade(ChainId alpha) {
     ProvenChain source = proveEndedChain(alpha, ChainKind.ALPHA);
-    Header activation = source.split().orElseThrow();
+    Header activation = source.splitHeader().orElseThrow();
     // Governance is frozen at the split, and a node that joined later has only the newest state.
     Bytes proposal =
         source
@@ -432,11 +447,11 @@ public final class FeedCheck {
     return UpgradeEntryJson.of(cursor(), activation, target);
   }
 
-  private Block proveBlock(ProvenChain chain, long height) {
+  private Block fetchProvenBlockCached(ProvenChain chain, long height) {
     Block block =
         lastBlock
             .filter(last -> last.height() == height && last.header().chain().equals(chain.id()))
-            .orElseGet(() -> chain.proveBlock(height).block());
+            .orElseGet(() -> chain.fetchProvenBlock(height).block());
     lastBlock = Optional.of(block);
     return block;
   }

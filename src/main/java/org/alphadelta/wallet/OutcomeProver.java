@@ -24,57 +24,58 @@ public record OutcomeProver(ProvenChains chains, Deadline deadline) {
   /** Returns the final outcome of a transaction, or empty while none can be proven. */
   public Optional<TxOutcome> proveOutcome(Transaction sent) {
     if (chains.isRunning(sent.chain()) || !chains.inheritsAccountsFrom(sent.chain())) {
-      return proveOnOwnChain(sent);
+      return proveOutcomeOnOriginalChain(sent);
     }
     // After a handover, or if it has skipped the last old blocks, a node has only the new chain.
     return deadline
-        .tryRequest(() -> proveOnOwnChain(sent))
-        .or(() -> Optional.of(proveOnSuccessor(sent)));
+        .tryRequest(() -> proveOutcomeOnOriginalChain(sent))
+        .or(() -> Optional.of(proveOutcomeOnSuccessorChain(sent)));
   }
 
-  private Optional<TxOutcome> proveOnOwnChain(Transaction sent) {
+  private Optional<TxOutcome> proveOutcomeOnOriginalChain(Transaction sent) {
     Optional<Long> claimed =
         chains
             .reader(sent.chain())
             .fetchStatusIfIndexed(sent.id())
             .flatMap(TransactionStatusJson::height);
-    ProvenChain chain = chains.prove(sent.chain(), sent.sender());
+    ProvenChain chain = chains.fetchProvenHead(sent.chain(), sent.sender());
     if (claimed.isPresent()
         && !chain.isAfterSplit(claimed.get())
         && idempotencyNonce(sent).isEmpty()) {
       return Optional.of(proveInclusion(chain, claimed.get(), sent.id()));
     }
-    Optional<TxOutcome> used = proveKeyOrSequenceUsed(chain, sent);
+    Optional<TxOutcome> used = proveIdempotencyKeyOrSequenceUsed(chain, sent);
     if (used.isPresent()) {
       return used;
     }
-    if (chain.split().isPresent()) {
+    if (chain.splitHeader().isPresent()) {
       return Optional.of(
           new TxOutcome.Missed(
               deadline.tryRequest(
                   () -> claimed.map(height -> proveInclusion(chain, height, sent.id())))));
     }
     return sent.payload() instanceof TransferPublic transfer
-            && transfer.isExpiredAt(chain.height() + 1)
+            && transfer.isExpiredAt(chain.heightCappedAtSplit() + 1)
         ? Optional.of(new TxOutcome.Expired())
         : Optional.empty();
   }
 
   /** A number that the new chain has found unused was also unused at the split. */
-  private TxOutcome proveOnSuccessor(Transaction sent) {
-    return proveKeyOrSequenceUsed(
-            chains.prove(chains.runningChain(sent.chain().kind()), sent.sender()), sent)
+  private TxOutcome proveOutcomeOnSuccessorChain(Transaction sent) {
+    return proveIdempotencyKeyOrSequenceUsed(
+            chains.fetchProvenHead(chains.runningChain(sent.chain().kind()), sent.sender()), sent)
         .orElse(new TxOutcome.Missed(Optional.empty()));
   }
 
   /** Returns empty if the idempotency key and the sequence number are both unused. */
-  private Optional<TxOutcome> proveKeyOrSequenceUsed(ProvenChain chain, Transaction sent) {
+  private Optional<TxOutcome> proveIdempotencyKeyOrSequenceUsed(
+      ProvenChain chain, Transaction sent) {
     Optional<Receipt> receipt =
-        idempotencyNonce(sent).flatMap(nonce -> chain.proveReceipt(sent.sender(), nonce));
+        idempotencyNonce(sent).flatMap(nonce -> chain.fetchProvenReceipt(sent.sender(), nonce));
     if (receipt.isPresent()) {
       return Optional.of(new TxOutcome.KeyUsed(chain, sent.sender(), receipt.get()));
     }
-    if (chain.proveAccount().nextSequence() <= sent.sequence()) {
+    if (chain.fetchProvenAccount().nextSequence() <= sent.sequence()) {
       return Optional.empty();
     }
     if (idempotencyNonce(sent).isPresent()) {
@@ -82,7 +83,7 @@ public record OutcomeProver(ProvenChains chains, Deadline deadline) {
     }
     SequenceSearch.Place place =
         new SequenceSearch(chain.reader(), sent.sender(), sent.sequence())
-            .find(chain.height(), deadline);
+            .find(chain.heightCappedAtSplit(), deadline);
     TxOutcome.Included user = proveInclusion(chain, place.height(), place.transaction());
     return Optional.of(
         isSamePayment(user.transaction(), sent) ? user : new TxOutcome.Replaced(Optional.of(user)));
@@ -93,7 +94,7 @@ public record OutcomeProver(ProvenChains chains, Deadline deadline) {
    * signature is verified too, so that not even old validator keys can invent a rival.
    */
   public static TxOutcome.Included proveInclusion(ProvenChain chain, long height, Hash id) {
-    Block block = chain.proveBlock(height).block();
+    Block block = chain.fetchProvenBlock(height).block();
     return block.transactions().stream()
         .filter(one -> one.id().equals(id) && one.transaction().chain().equals(chain.id()))
         .findFirst()
@@ -116,7 +117,8 @@ public record OutcomeProver(ProvenChains chains, Deadline deadline) {
             && other.payload() instanceof TransferPublic second
             && !first.nonce().isEmpty()
             && first.nonce().equals(second.nonce())
-            && Receipt.termsOf(first).equals(Receipt.termsOf(second)));
+            && Receipt.hashRecipientAmountAndMemo(first)
+                .equals(Receipt.hashRecipientAmountAndMemo(second)));
   }
 
   /** Returns the nonce of an idempotent transfer. */

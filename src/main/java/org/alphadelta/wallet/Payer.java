@@ -52,7 +52,7 @@ public sealed interface Payer {
               key,
               transaction.sequence(),
               (TransferPublic) transaction.payload());
-      admin.sendRequest(node -> node.submit("/v1/admin/transfers", request));
+      admin.sendRequest(node -> node.postAndReturnId("/v1/admin/transfers", request));
     }
   }
 }

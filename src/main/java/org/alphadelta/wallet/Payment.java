@@ -48,7 +48,7 @@ public final class Payment {
     ProvenChain chain = preflight.readWithRetry(() -> preflight.proveRunningChain(order.chain()));
     order.requireNetwork(chain.id(), chains.node());
     Fee fee = preflight.readWithRetry(() -> Fee.estimate(chain, terms));
-    return preflight.sendUnlessDecided(
+    return preflight.sendUnlessOutcomeKnown(
         buildTransaction(chain, sequence, order.maxFee().orElse(fee.credits())));
   }
 
@@ -73,12 +73,12 @@ public final class Payment {
       }
       // On a chain that has split, the node may be about to open the new one.
       Optional<Attempt> attempt =
-          preflight.isClosed(chain) ? Optional.empty() : trySend(chain, lost);
+          preflight.isClosedByUpgrade(chain) ? Optional.empty() : trySend(chain, lost);
       if (attempt.isPresent()) {
         Transaction sent = attempt.get().transaction();
-        Optional<TxOutcome> outcome = delivery.awaitOutcome(sent, attempt.get().offer());
+        Optional<TxOutcome> outcome = delivery.resendAndAwaitOutcome(sent, attempt.get().offer());
         if (outcome.isEmpty()) {
-          return TransactionReport.of(sent, Optional.of(attempt.get().fee())).pending();
+          return TransactionReport.of(sent, Optional.of(attempt.get().fee())).withPendingStatus();
         }
         if (outcome.get() instanceof TxOutcome.Included
             || outcome.get() instanceof TxOutcome.KeyUsed) {
@@ -86,11 +86,12 @@ public final class Payment {
         }
         lost = Optional.of(new Lost(sent, outcome.get()));
       }
-    } while ((delivery.waits() || !preflight.isClosed(look.chain())) && deadline.awaitNextPoll());
+    } while ((delivery.waits() || !preflight.isClosedByUpgrade(look.chain()))
+        && deadline.awaitNextPoll());
     if (lost.isPresent()) {
       return Verdicts.toReport(lost.get().transaction(), lost.get().outcome());
     }
-    preflight.requireOpen(look.chain());
+    preflight.requireNotClosedByUpgrade(look.chain());
     throw deadline.timeoutError("the node to take the transfer", PaymentChecks.UNPAID);
   }
 
@@ -116,7 +117,8 @@ public final class Payment {
       Deadline deadline = delivery.prover().deadline();
       Optional<Fee> expected = deadline.tryRequest(() -> Optional.of(Fee.estimate(chain, terms)));
       Optional<AccountJson> sender =
-          deadline.tryRequest(() -> Optional.of(chain.reader().fetchPendingAccount(chain.owner())));
+          deadline.tryRequest(
+              () -> Optional.of(chain.reader().fetchAccountIncludingMempool(chain.owner())));
       if (expected.isEmpty() || sender.isEmpty()) {
         return Optional.empty();
       }
@@ -124,18 +126,18 @@ public final class Payment {
       // The user has seen the limit of the first attempt, so no later one raises it.
       long maxFee = lost.map(Lost::maxFee).or(order::maxFee).orElse(fee.credits());
       long next = Math.max(0, sender.get().nextSequence());
-      long sequence = lost.map(last -> retrySequence(last, next)).orElse(next);
+      long sequence = lost.map(last -> chooseSequenceForRetry(last, next)).orElse(next);
       Transaction transaction = buildTransaction(chain, sequence, maxFee);
       PaymentChecks.requireUnexpired(chain, terms);
       // The transfer that has taken the credits may be a pending one with the same idempotency key.
       if (sequence > next
           || (terms.idempotent()
               && !fee.isAffordable(terms, sender.get())
-              && next > chain.proveAccount().nextSequence())) {
+              && next > chain.fetchProvenAccount().nextSequence())) {
         return Optional.empty();
       }
       preflight.requireAffordable(transaction, terms, sender.get(), fee);
-      Delivery.Offer offer = delivery.offer(transaction);
+      Delivery.Offer offer = delivery.sendFirstTime(transaction);
       // A number that must be kept is followed, until a block shows who has used it.
       return offer == Delivery.Offer.UNSIGNED && sequence == next
           ? Optional.empty()
@@ -147,7 +149,7 @@ public final class Payment {
    * Keeps the number unless a rival has used it. Old validator keys can forge an expiry or a split,
    * but no rival, and the chain executes each number once.
    */
-  private long retrySequence(Lost lost, long next) {
+  private long chooseSequenceForRetry(Lost lost, long next) {
     long number = lost.transaction().sequence();
     if (terms.idempotent()) {
       return next;
@@ -160,7 +162,7 @@ public final class Payment {
     long last =
         delivery.payer().needsApproval()
             ? terms.lastValidHeight()
-            : order.chooseLastValidHeight(chain.head().height(), chain.nextParameters());
+            : order.chooseLastValidHeight(chain.head().height(), chain.nextBlockParameters());
     return new Transaction(
         chain.id(),
         chain.owner(),

@@ -55,7 +55,7 @@ public record PaymentChecks(Delivery delivery, int keySince, boolean afterSplit)
   private <T> T readWithRetry(Supplier<T> request, boolean isPatient) throws InterruptedException {
     while (true) {
       try {
-        chains().refresh();
+        chains().reconnectAndFollowUpgrade();
         return request.get();
       } catch (OperatorError failure) {
         if (!isPatient || !delivery.prover().deadline().awaitNextPoll()) {
@@ -67,7 +67,7 @@ public record PaymentChecks(Delivery delivery, int keySince, boolean afterSplit)
   }
 
   ProvenChain proveRunningChain(ChainKind kind) {
-    return chains().prove(chains().runningChain(kind), delivery.payer().key());
+    return chains().fetchProvenHead(chains().runningChain(kind), delivery.payer().key());
   }
 
   Look proveChainAndReceipt(ChainKind kind, Payload payload) throws InterruptedException {
@@ -86,11 +86,12 @@ public record PaymentChecks(Delivery delivery, int keySince, boolean afterSplit)
         here.chain(),
         here.receipt().isPresent() || search.isEmpty()
             ? here.receipt()
-            : readWithRetry(() -> search.get().findElsewhere(kind), false));
+            : readWithRetry(() -> search.get().findOnEarlierOrOtherChain(kind), false));
   }
 
   /** Sends exactly this transaction, unless its outcome is known already. */
-  public TransactionReport sendUnlessDecided(Transaction transaction) throws InterruptedException {
+  public TransactionReport sendUnlessOutcomeKnown(Transaction transaction)
+      throws InterruptedException {
     Look look = proveChainAndReceipt(transaction.chain().kind(), transaction.payload());
     ProvenChain chain = look.chain();
     boolean isHere = chain.id().equals(transaction.chain());
@@ -101,27 +102,29 @@ public record PaymentChecks(Delivery delivery, int keySince, boolean afterSplit)
     if (outcome.isPresent()) {
       return Verdicts.toReport(transaction, outcome.get());
     }
-    requireOpen(chain);
+    requireNotClosedByUpgrade(chain);
     Optional<Fee> fee = readWithRetry(() -> Fee.estimate(chain, transaction));
     Delivery.Offer offer =
         readWithRetry(() -> delivery.isPending(transaction))
             ? Delivery.Offer.ACCEPTED
             : Delivery.Offer.UNSURE;
     if (isHere && offer == Delivery.Offer.UNSURE) {
-      requireSendable(
+      requireSequenceAndFunds(
           transaction,
-          readWithRetry(() -> chains().reader(chain.id()).fetchPendingAccount(chain.owner())),
+          readWithRetry(
+              () -> chains().reader(chain.id()).fetchAccountIncludingMempool(chain.owner())),
           fee);
-      offer = delivery.offer(transaction);
+      offer = delivery.sendFirstTime(transaction);
     }
     return delivery
-        .awaitOutcome(transaction, offer)
+        .resendAndAwaitOutcome(transaction, offer)
         .map(end -> Verdicts.toReport(transaction, end))
-        .orElseGet(() -> TransactionReport.of(transaction, fee).pending());
+        .orElseGet(() -> TransactionReport.of(transaction, fee).withPendingStatus());
   }
 
   /** A command that waits accepts another number than the next, because the node may be behind. */
-  private void requireSendable(Transaction transaction, AccountJson sender, Optional<Fee> fee) {
+  private void requireSequenceAndFunds(
+      Transaction transaction, AccountJson sender, Optional<Fee> fee) {
     if (transaction.sequence() == sender.nextSequence()) {
       if (transaction.payload() instanceof TransferPublic transfer && fee.isPresent()) {
         requireAffordable(transaction, transfer, sender, fee.get());
@@ -139,28 +142,28 @@ public record PaymentChecks(Delivery delivery, int keySince, boolean afterSplit)
   }
 
   /** Returns whether an upgrade has closed a chain for this command. */
-  boolean isClosed(ProvenChain chain) {
+  boolean isClosedByUpgrade(ProvenChain chain) {
     return chain
-        .split()
+        .splitHeader()
         .filter(last -> !afterSplit || last.nextCommittee().equals(Committee.EMPTY.hash()))
         .isPresent();
   }
 
-  void requireOpen(ProvenChain chain) {
-    if (isClosed(chain)) {
+  void requireNotClosedByUpgrade(ProvenChain chain) {
+    if (isClosedByUpgrade(chain)) {
       throw OperatorError.no(
           lenientFormat(
               "Nothing was sent: %s was upgraded at block %s, and later transfers do not count. Use a node of the new chain.",
-              chain.id(), chain.height()));
+              chain.id(), chain.heightCappedAtSplit()));
     }
   }
 
   static void requireUnexpired(ProvenChain chain, TransferPublic transfer) {
-    if (transfer.isExpiredAt(chain.height() + 1)) {
+    if (transfer.isExpiredAt(chain.heightCappedAtSplit() + 1)) {
       throw OperatorError.no(
           lenientFormat(
               "Nothing was paid: --last-valid-height is %s, but %s is at height %s. Give a later height.",
-              transfer.lastValidHeight(), chain.id(), chain.height()));
+              transfer.lastValidHeight(), chain.id(), chain.heightCappedAtSplit()));
     }
   }
 

@@ -26,8 +26,8 @@ record ReceiptSearch(ProvenChains chains, List<PublicKey> senders, Bytes nonce, 
    * Searches beyond the running chain. Fails with exit code 4 unless every predecessor is accounted
    * for.
    */
-  Optional<TxOutcome> findElsewhere(ChainKind kind) {
-    return findBeforeResets(kind).or(() -> findOnOtherChain(kind));
+  Optional<TxOutcome> findOnEarlierOrOtherChain(ChainKind kind) {
+    return findBeforeAccountResets(kind).or(() -> findOnOtherChain(kind));
   }
 
   Optional<TxOutcome> findOnChain(ProvenChain chain) {
@@ -35,24 +35,24 @@ record ReceiptSearch(ProvenChains chains, List<PublicKey> senders, Bytes nonce, 
         .<TxOutcome>flatMap(
             sender ->
                 chain
-                    .proveReceipt(sender, nonce)
+                    .fetchProvenReceipt(sender, nonce)
                     .map(found -> new TxOutcome.KeyUsed(chain, sender, found))
                     .stream())
         .findFirst();
   }
 
-  private Optional<TxOutcome> findBeforeResets(ChainKind kind) {
-    List<GenesisHeader> line = chains.fetchLineage();
+  private Optional<TxOutcome> findBeforeAccountResets(ChainKind kind) {
+    List<GenesisHeader> line = chains.fetchGenesisLineage();
     for (int i = 0; i < line.size() && line.get(i).generation() > since; i++) {
       GenesisHeader genesis = line.get(i);
       if (i + 1 == line.size()) {
-        if (!genesis.inherits() || genesis.generation() - 1 > since) {
+        if (!genesis.inheritsAccounts() || genesis.generation() - 1 > since) {
           throw cannotTellError(genesis, chains.node() + " does not know the earlier chains.");
         }
       } else if (line.get(i + 1).network() != genesis.network()) {
         break;
-      } else if (!genesis.inherits()) {
-        Optional<TxOutcome> found = findAtSplit(line.get(i + 1), kind, genesis);
+      } else if (!genesis.inheritsAccounts()) {
+        Optional<TxOutcome> found = findOnEndedSourceChain(line.get(i + 1), kind, genesis);
         if (found.isPresent()) {
           return found;
         }
@@ -61,15 +61,15 @@ record ReceiptSearch(ProvenChains chains, List<PublicKey> senders, Bytes nonce, 
     return Optional.empty();
   }
 
-  private Optional<TxOutcome> findAtSplit(
+  private Optional<TxOutcome> findOnEndedSourceChain(
       GenesisHeader source, ChainKind kind, GenesisHeader target) {
     try {
       GenesisPair pair =
           RemoteGenesis.fetchEarlierPair(chains.node(), source.network(), source.generation())
               .filter(one -> one.alpha().header().equals(source))
               .orElseThrow(() -> chains.reader(source.chain()).missingDataError("the blocks"));
-      ProvenChain old = chains.prove(pair.id().chain(kind));
-      if (old.split().isEmpty()) {
+      ProvenChain old = chains.fetchProvenHead(pair.id().chain(kind));
+      if (old.splitHeader().isEmpty()) {
         throw old.reader().missingDataError("the last block");
       }
       return findOnChain(old);
@@ -91,7 +91,7 @@ record ReceiptSearch(ProvenChains chains, List<PublicKey> senders, Bytes nonce, 
   private Optional<TxOutcome> findOnOtherChain(ChainKind kind) {
     try {
       return findOnChain(
-          chains.prove(
+          chains.fetchProvenHead(
               chains.runningChain(kind == ChainKind.ALPHA ? ChainKind.DELTA : ChainKind.ALPHA)));
     } catch (OperatorError unavailable) {
       return Optional.empty();

@@ -23,9 +23,9 @@ record SequenceSearch(ChainReader chain, PublicKey sender, long sequence) {
    * nothing.
    */
   Place find(long usedAt, Deadline deadline) {
-    long top = firstKnownUse(usedAt);
+    long top = bisectFirstUsedHeight(usedAt);
     for (long height = top; height > 0; height--) {
-      deadline.requireTimeLeft(top - height);
+      deadline.requireTimeForAnotherBlock(top - height);
       for (SignedTransaction signed : chain.fetchBlock(height).block().transactions()) {
         if (signed.transaction().sender().equals(sender)
             && signed.transaction().sequence() == sequence) {
@@ -39,12 +39,12 @@ record SequenceSearch(ChainReader chain, PublicKey sender, long sequence) {
             sequence, chain.node(), chain.id()));
   }
 
-  private long firstKnownUse(long usedAt) {
+  private long bisectFirstUsedHeight(long usedAt) {
     long low = 0;
     long high = usedAt;
     while (high - low > 1) {
       long middle = low + (high - low) / 2;
-      if (isKnownUsed(middle)) {
+      if (isSequenceUsedAt(middle)) {
         high = middle;
       } else {
         low = middle;
@@ -53,11 +53,11 @@ record SequenceSearch(ChainReader chain, PublicKey sender, long sequence) {
     return high;
   }
 
-  private boolean isKnownUsed(long height) {
+  private boolean isSequenceUsedAt(long height) {
     record Entry(AccountJson value) {}
     return chain
         .node()
-        .find(chain.path(chain.accountKey(sender)) + "&height=" + height, Entry.class)
+        .getIfFound(chain.path(chain.accountKey(sender)) + "&height=" + height, Entry.class)
         .filter(entry -> entry.value().nextSequence() > sequence)
         .isPresent();
   }

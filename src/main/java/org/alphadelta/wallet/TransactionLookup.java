@@ -61,7 +61,7 @@ public record TransactionLookup(ProvenChains chains) {
       try {
         chains
             .node()
-            .find("/network/" + kind + "/transaction/" + id, TransactionStatusJson.class)
+            .getIfFound("/network/" + kind + "/transaction/" + id, TransactionStatusJson.class)
             .ifPresent(status -> answers.add(toFound(id, chainOf(kind, status), status)));
       } catch (OperatorError failure) {
         if (!NodeHttpClient.isIndexUnavailable(failure)) {
@@ -133,9 +133,9 @@ public record TransactionLookup(ProvenChains chains) {
       return Optional.empty();
     }
     try {
-      ProvenChain chain = chains.prove(transaction.chain());
+      ProvenChain chain = chains.fetchProvenHead(transaction.chain());
       return height.isPresent()
-          ? Fee.provePaid(chain, chain.reader().fetchBlock(height.get()).block(), transaction)
+          ? Fee.computePaidFee(chain, chain.reader().fetchBlock(height.get()).block(), transaction)
           : Fee.estimate(chain, transaction);
     } catch (OperatorError unavailable) {
       return Optional.empty();

@@ -39,7 +39,7 @@ public record TransactionReport(
     return new TransactionReport(id, content, Optional.of(newer), fee);
   }
 
-  TransactionReport pending() {
+  TransactionReport withPendingStatus() {
     return with(
         new Status(
             TransactionStatus.PENDING,

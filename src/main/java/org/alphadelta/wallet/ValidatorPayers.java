@@ -39,7 +39,7 @@ public final class ValidatorPayers {
    *
    * @param from the address or public key of an earlier key, as typed; empty for the present key
    */
-  public static Function<ProvenChains, Payer> prepare(
+  public static Function<ProvenChains, Payer> loadKeysForPayerFactory(
       NodeLink admin,
       Path home,
       Optional<String> from,
@@ -51,7 +51,7 @@ public final class ValidatorPayers {
         from.map(text -> parseKey(text, status.network()))
             .or(() -> status.validator().map(KeyJson::key));
     // An idempotent payment must also search the deleted keys, which only the home lists.
-    if (AdminAccess.isGuest(home, context.shell()) && !payload.idempotent()) {
+    if (AdminAccess.hasOnlyTokenAccess(home, context.shell()) && !payload.idempotent()) {
       List<PublicKey> held =
           named.isPresent()
               ? List.of()
@@ -61,7 +61,7 @@ public final class ValidatorPayers {
                       .get("/v1/admin/validators/keys", ValidatorApi.OwnKeysJson.class)
                       .keys(),
                   ValidatorApi.OwnKeyJson::key);
-      return bindPayer(
+      return createPayerFactory(
           admin,
           named,
           held,
@@ -70,10 +70,10 @@ public final class ValidatorPayers {
     NodeConfig config = HomeFiles.loadConfig(HomeFiles.requireHome(home), context);
     List<PublicKey> own =
         named.isEmpty() || payload.idempotent() ? HomeFiles.readPublicKeys(config) : List.of();
-    return bindPayer(admin, named, own, config.hasRemoteSigner());
+    return createPayerFactory(admin, named, own, config.hasRemoteSigner());
   }
 
-  private static Function<ProvenChains, Payer> bindPayer(
+  private static Function<ProvenChains, Payer> createPayerFactory(
       NodeLink admin, Optional<PublicKey> named, List<PublicKey> own, boolean hasRemoteSigner) {
     return chains -> {
       PublicKey sender = named.orElseGet(() -> findCurrentKey(own, chains.node()));

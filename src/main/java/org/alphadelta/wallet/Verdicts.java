@@ -53,7 +53,7 @@ public final class Verdicts {
    * Like {@link #toReport(Transaction, TxOutcome)}, but a key that has paid on other terms is a
    * drop.
    */
-  public static TransactionReport toLookupReport(Transaction sent, TxOutcome outcome) {
+  public static TransactionReport toReportAllowingKeyConflict(Transaction sent, TxOutcome outcome) {
     return outcome instanceof TxOutcome.KeyUsed used
             && !used.receipt().matches((TransferPublic) sent.payload())
         ? droppedReport(
@@ -69,7 +69,7 @@ public final class Verdicts {
     Block block = found.block();
     ProvenChain chain = found.chain();
     return TransactionReport.of(
-            found.transaction(), Fee.provePaid(chain, block, found.transaction()))
+            found.transaction(), Fee.computePaidFee(chain, block, found.transaction()))
         .with(
             new TransactionReport.Status(
                 chain.isAfterSplit(block.height())

@@ -20,7 +20,7 @@ import org.alphadelta.core.codec.Field;
  * A validator's announcement of its node key and address. Its signature is bound to the network and
  * not to one chain, so the announcement stays valid across upgrades. An announcement replaces any
  * announcement of the same validator with a lower {@code serial}, unless it is {@linkplain
- * #isAheadOf dated in the future}.
+ * #isDatedInFuture dated in the future}.
  *
  * @param serial the time of signing, in milliseconds since 1970
  * @param address empty if the validator stands behind sentries
@@ -56,7 +56,7 @@ public record Endpoint(
   }
 
   /** Returns whether this is dated in the future, for a clock in milliseconds since 1970. */
-  public boolean isAheadOf(long clockMillis) {
+  public boolean isDatedInFuture(long clockMillis) {
     return serial > clockMillis + MAX_AHEAD.toMillis();
   }
 
@@ -65,9 +65,9 @@ public record Endpoint(
    * future ranks below all that are not, because it would outrank its honest successors.
    */
   public boolean outranks(Endpoint other, long clockMillis) {
-    return isAheadOf(clockMillis) == other.isAheadOf(clockMillis)
+    return isDatedInFuture(clockMillis) == other.isDatedInFuture(clockMillis)
         ? serial > other.serial
-        : other.isAheadOf(clockMillis);
+        : other.isDatedInFuture(clockMillis);
   }
 
   /**

@@ -26,7 +26,8 @@ public final class ExpectedFrames {
     }
     for (FrameKind kind : FrameKind.values()) {
       if (kind.requestKind().equals(Optional.of(sent))) {
-        missing.merge(kind, kind.maxAnswers(), (old, more) -> Math.min(MAX_MISSING, old + more));
+        missing.merge(
+            kind, kind.maxResponsesPerRequest(), (old, more) -> Math.min(MAX_MISSING, old + more));
       }
     }
   }

@@ -284,7 +284,7 @@ public enum FrameKind {
   }
 
   /** Returns how many frames of this kind may be sent in response to one request. */
-  int maxAnswers() {
+  int maxResponsesPerRequest() {
     return size.answers();
   }
 
@@ -328,7 +328,7 @@ public enum FrameKind {
   }
 
   /** Returns whether a node that catches up requests a long series of these from one peer. */
-  public boolean isBulk() {
+  public boolean isBulkSyncResponse() {
     return this == BLOCKS_RESPONSE || this == STATE_CHUNK_RESPONSE;
   }
 

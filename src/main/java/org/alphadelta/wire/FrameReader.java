@@ -81,7 +81,7 @@ public final class FrameReader {
     if (length < MIN_CONTENT) {
       return new FrameRead.Broken(FrameRejections.tooShort(length));
     }
-    int tagBytes = tagBytes(available - Frames.LENGTH_BYTES);
+    int tagBytes = tagLengthBytes(available - Frames.LENGTH_BYTES);
     if (tagBytes == 0) {
       return new FrameRead.NeedsMore();
     }
@@ -127,7 +127,7 @@ public final class FrameReader {
    * Returns the length in bytes (1 or 2) of the protobuf tag that starts the frame's content, or 0
    * if the tag has not fully arrived.
    */
-  private int tagBytes(int available) {
+  private int tagLengthBytes(int available) {
     int at = start + Frames.LENGTH_BYTES;
     if (available >= 1 && held[at] >= 0) {
       return 1;

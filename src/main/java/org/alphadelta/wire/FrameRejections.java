@@ -28,7 +28,7 @@ final class FrameRejections {
   }
 
   /** Rejects a known kind of frame that is not allowed in the connection's phase. */
-  static Rejection notTaken(FrameKind kind, Phase phase) {
+  static Rejection notAllowedInPhase(FrameKind kind, Phase phase) {
     return Rejection.of(
         "frame-not-taken",
         "A " + kind + " frame is not allowed in connection phase " + phase + ".");

@@ -256,7 +256,7 @@ public sealed interface PeerMessage extends WireMessage
         bytes += block.length();
         switch (CommittedBlock.CODEC.decode(block)) {
           case Decoded.Malformed<CommittedBlock>(DecodingRejection why) -> {
-            return decoded.stream().anyMatch(one -> one.block().header().endsEpoch())
+            return decoded.stream().anyMatch(one -> one.block().header().changesCommittee())
                 ? new Decoded.Ok<>(List.copyOf(decoded))
                 : new Decoded.Malformed<>(why);
           }

@@ -40,7 +40,7 @@ public enum Phase implements FrameGate {
   @Override
   public Optional<Rejection> checkAllowed(FrameKind kind, long length) {
     if (!accepts(kind)) {
-      return Optional.of(FrameRejections.notTaken(kind, this));
+      return Optional.of(FrameRejections.notAllowedInPhase(kind, this));
     }
     return length > kind.maxBytes()
         ? Optional.of(FrameRejections.tooLong(kind, length, kind.maxBytes()))

@@ -18,7 +18,8 @@ import org.alphadelta.core.codec.Numbered;
 public sealed interface TunnelMessage extends PeerMessage {
 
   /**
-   * The bytes that a sender may have in flight on one tunnel, counted by {@link TunnelData#weight}.
+   * The bytes that a sender may have in flight on one tunnel, counted by {@link
+   * TunnelData#windowCostBytes}.
    */
   int WINDOW_BYTES = 128 * 1024;
 
@@ -53,7 +54,7 @@ public sealed interface TunnelMessage extends PeerMessage {
     }
 
     /** Returns the heap, in bytes, that the receiver keeps until the next message of this kind. */
-    public long keptBytes() {
+    public long retainedHeapBytes() {
       return 84L * (guarded.size() + wanted.size() + near.size() + far.size());
     }
   }
@@ -77,7 +78,7 @@ public sealed interface TunnelMessage extends PeerMessage {
     /**
      * Returns the bytes of the window that a frame takes. A fixed part bounds the number of frames.
      */
-    public static int weight(Bytes content) {
+    public static int windowCostBytes(Bytes content) {
       return content.length() + FRAME_WEIGHT;
     }
   }

@@ -181,13 +181,13 @@ public final class FakeNode implements NodePort {
   }
 
   @Override
-  public Optional<Hang> hang() {
+  public Optional<Hang> findHang() {
     return hang;
   }
 
   @Override
-  public ProcessorDemand demand() {
-    return ProcessorDemand.constant();
+  public ProcessorDemand processorDemand() {
+    return ProcessorDemand.alwaysBusy();
   }
 
   @Override
@@ -485,7 +485,7 @@ public final class FakeNode implements NodePort {
     }
 
     @Override
-    public long floor() {
+    public long highestUnindexedHeight() {
       return pruned ? height() : 0;
     }
 
@@ -496,11 +496,11 @@ public final class FakeNode implements NodePort {
 
     @Override
     public LongStream heightsDownFrom(PublicKey owner, long most) {
-      return LongStream.iterate(most, at -> at > floor(), at -> at - 1);
+      return LongStream.iterate(most, at -> at > highestUnindexedHeight(), at -> at - 1);
     }
 
     @Override
-    public BitSet newAccounts(long height) {
+    public BitSet transfersCreatingAccounts(long height) {
       return new BitSet();
     }
 

@@ -80,7 +80,7 @@ final class FeedNode implements AutoCloseable {
             token -> Optional.empty(),
             RestSettings.STANDARD.clients(),
             Optional.empty(),
-            ProcessorDemand.constant());
+            ProcessorDemand.alwaysBusy());
     server =
         org.alphadelta.api.http.HttpServer.listen(
                 "127.0.0.1", 0, gateway, RestSettings.STANDARD.connectionLimits(), Optional.empty())
@@ -127,7 +127,7 @@ final class FeedNode implements AutoCloseable {
       if (catchesUp
           && end > 1
           && end < blocks.size()
-          && !blocks.get(end - 1).block().header().endsEpoch()) {
+          && !blocks.get(end - 1).block().header().changesCommittee()) {
         continue;
       }
       LedgerStep step =

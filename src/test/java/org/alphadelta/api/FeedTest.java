@@ -282,7 +282,7 @@ class FeedTest {
     TransactionStatusJson found = whole.client.get(path, TransactionStatusJson.class);
     assertThat(found.chain()).contains(ChainIdJson.of(FIRST.head(ALPHA).chain()));
     assertThat(found.proof()).isEqualTo(transfers.get(7).proof());
-    assertThat(whole.client.find(path + "&generation=2")).isEmpty();
+    assertThat(whole.client.getIfFound(path + "&generation=2")).isEmpty();
     Hash late = FIRST.blocks(ALPHA).getLast().block().transactions().getFirst().id();
     assertThat(whole.client.get("/network/alpha/transaction/" + late).path("status").asText())
         .isEqualTo("after-split");

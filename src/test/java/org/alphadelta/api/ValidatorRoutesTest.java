@@ -44,9 +44,9 @@ class ValidatorRoutesTest {
         servers.getJson(
             "/network/program/credits.alpha/mapping/account/" + account + "?proof=true");
 
-    assertThat(ProvenEntry.claimedChangeCount(entry)).as("without the split").isEqualTo(5);
+    assertThat(ProvenEntry.claimedCommitteeChangeCount(entry)).as("without the split").isEqualTo(5);
     assertThat(
-            ProvenEntry.decodeChanges(
+            ProvenEntry.decodeCommitteeChanges(
                 servers.getJson("/network/alpha/committee-changes?from=2"), ""))
         .isEqualTo(store.changes().subList(2, 5));
     assertThat(servers.getJson("/network/alpha/committee-changes?from=5").path("changes"))

@@ -175,7 +175,7 @@ class WalletVectorsTest {
         .put("nonce", payload.nonce().hex())
         .put("last_valid_height", Long.toString(payload.lastValidHeight()))
         .put("idempotent", true)
-        .put("terms", Receipt.termsOf(payload).hex())
+        .put("terms", Receipt.hashRecipientAmountAndMemo(payload).hex())
         .put("receipt", proof.value().orElseThrow().hex())
         .put("state_root", state.root().hex())
         .put("proof", proof.canonical().hex());

@@ -73,7 +73,7 @@ abstract class BackupScene {
     HomeLayout layout = new HomeLayout(home);
     return SigningHold.of(layout).reason().isPresent()
         || SignStates.findValidator(layout)
-            .filter(own -> !new SigningOrigin(new FileDisk(), layout, own).isKnown())
+            .filter(own -> !new SigningOrigin(new FileDisk(), layout, own).knowsAllSignatures())
             .isPresent();
   }
 
@@ -118,7 +118,11 @@ abstract class BackupScene {
     var to = new RestoreTarget(new HomeLayout(home), Optional.empty(), false);
     try {
       Restore.plan(
-              disk, StoredBackup.open(file), to, Files.createTempDirectory(directory, "plan"), now)
+              disk,
+              StoredBackup.openAndVerify(file),
+              to,
+              Files.createTempDirectory(directory, "plan"),
+              now)
           .run();
       return true;
     } catch (Killed killed) {

@@ -277,7 +277,7 @@ class BackupTest extends BackupScene {
     String inherited = table.replace("first", "later");
     HomeLayout archive = new HomeLayout(old).archive();
     new StoreFiles(archive.blocks("first", ChainKind.ALPHA))
-        .linkTo(archive.blocks("later", ChainKind.ALPHA));
+        .copyWithHardLinksTo(archive.blocks("later", ChainKind.ALPHA));
     backUp();
     assertThat(Files.isSameFile(in(backup, table), in(backup, inherited))).isTrue();
     Path second = directory.resolve("second");
@@ -358,7 +358,7 @@ class BackupTest extends BackupScene {
   }
 
   private static void cannotBeOpened(Path file) {
-    assertThatThrownBy(() -> StoredBackup.open(file))
+    assertThatThrownBy(() -> StoredBackup.openAndVerify(file))
         .isInstanceOfSatisfying(
             OperatorError.class, error -> assertThat(error.exitCode()).isEqualTo(ExitCode.NO));
   }

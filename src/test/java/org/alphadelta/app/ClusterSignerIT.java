@@ -140,8 +140,8 @@ class ClusterSignerIT extends OnPostgres {
         status ->
             status.at("/machines/1/runs").asBoolean()
                 && !status.at("/machines/1").hasNonNull("trouble"));
-    second.cut();
-    first.cut();
+    second.holdAllTraffic();
+    first.holdAllTraffic();
     JsonNode away = awaitStatus(home(1), status -> status.path("signed_seconds_ago").asInt() > 12);
     assertThat(away.path("epoch").asLong()).as("no machine reaches the signer").isEqualTo(epoch);
     assertThat(away.path("not_signing").asText())
@@ -177,7 +177,7 @@ class ClusterSignerIT extends OnPostgres {
   private String found(SignerSetup signer) {
     JsonNode keys = signer.run("init", "--network", "devnet");
     String address =
-        HomeSetup.QUIET.init(
+        HomeSetup.QUIET.createHome(
             home(1),
             SoleValidator.NETWORK,
             HomeSetup.loopback(ports.getFirst()),

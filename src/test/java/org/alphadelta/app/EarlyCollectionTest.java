@@ -50,7 +50,7 @@ class EarlyCollectionTest {
 
   private long usedAfterPolling(long mib) {
     usedMib = mib;
-    early.poll();
+    early.runFullGcIfDue();
     return usedMib;
   }
 

@@ -25,7 +25,7 @@ class HungDiskIT {
       sole.awaitBlocks(20);
       assertThat(node.log()).doesNotContain("does not respond");
 
-      node.simulated().hangDisk(true);
+      node.simulated().setSyncsHanging(true);
       Thread.sleep(Duration.ofSeconds(55));
       JsonNode conditions = sole.get(node, "/v1/node/conditions").body();
       assertThat(conditions.at("/conditions/0/code").asText()).isEqualTo("node-stuck");
@@ -34,7 +34,7 @@ class HungDiskIT {
       Thread.sleep(Duration.ofSeconds(10));
       assertThat(sole.get(node, "/livez").status()).isEqualTo(503);
 
-      node.simulated().hangDisk(false);
+      node.simulated().setSyncsHanging(false);
       sole.until(node, "/readyz", ready -> ready.status() == 200);
       assertThat(sole.get(node, "/livez").status()).isEqualTo(200);
       sole.stop();

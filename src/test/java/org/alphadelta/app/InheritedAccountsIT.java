@@ -75,13 +75,17 @@ class InheritedAccountsIT {
 
   private static ProposedUpgrade upgrade(
       LiveNetwork network, GenesisPairId source, List<LiveMember> nodes) {
-    network.trigger(source.chain(ChainKind.ALPHA)).advanceTo(ChainTiming.DELTA_GATE + 1);
+    network
+        .trigger(source.chain(ChainKind.ALPHA))
+        .advanceAndAwaitHeight(ChainTiming.DELTA_GATE + 1);
     ProposedUpgrade upgrade =
         ProposedUpgrade.submit(
             network, source, TIMING, network.members(), TIMING.inheritingOptions());
     upgrade.approve(network.members());
     upgrade.activate();
-    network.trigger(upgrade.target().chain(ChainKind.ALPHA)).advanceTo(ChainTiming.DELTA_GATE + 1);
+    network
+        .trigger(upgrade.target().chain(ChainKind.ALPHA))
+        .advanceAndAwaitHeight(ChainTiming.DELTA_GATE + 1);
     nodes.forEach(node -> awaitDelta(node, upgrade));
     return upgrade;
   }
@@ -156,7 +160,7 @@ class InheritedAccountsIT {
     Path blocks = new HomeLayout(stopped.home()).blocks(pair, ChainKind.ALPHA);
     try (LevelBlockStore store = LevelBlockStore.open(blocks, new Retention(1_000, 1, 0))) {
       CompletableFuture<Boolean> pruned = new CompletableFuture<>();
-      store.startPruning(() -> pruned.complete(true), pruned::completeExceptionally);
+      store.startPruningIfDue(() -> pruned.complete(true), pruned::completeExceptionally);
       await("the pruning", pruned::isDone);
       assertThat(pruned).isCompletedWithValue(true);
     }

@@ -75,7 +75,7 @@ class LargeJournalIT {
 
   private JournalRecord next(Canonical event) {
     HashLinked<Canonical> linked =
-        position.linkEvent(event, NodeEvents.codecs(), position.sequence());
+        position.buildNextRecord(event, NodeEvents.codecs(), position.sequence());
     position = position.withRecord(linked);
     return linked.record();
   }

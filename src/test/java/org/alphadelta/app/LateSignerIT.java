@@ -116,7 +116,8 @@ class LateSignerIT {
   private SignerSetup moveToSigner(LiveMember node) throws IOException {
     SignerSetup signer = new SignerSetup(directory.resolve("signer"), LateSignerIT::json);
     signer.run("init", "--network", "testnet", "--from", node.home().toString(), "--yes");
-    List<String> serve = signer.command("serve", "--node", signer.connect(node.home()));
+    List<String> serve =
+        signer.command("serve", "--node", signer.configureNodeForSigner(node.home()));
     serving =
         Optional.of(
             Launch.start(

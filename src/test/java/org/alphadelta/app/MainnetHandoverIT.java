@@ -360,7 +360,8 @@ class MainnetHandoverIT {
         GenesisPairId pair = MainnetHandover.findMainnetPair(new FileDisk(), home).orElseThrow();
         assertThat(ChainKind.values())
             .as("ended after change " + last)
-            .allMatch(kind -> new InheritedStores(new FileDisk(), home).isReady(pair, kind));
+            .allMatch(
+                kind -> new InheritedStores(new FileDisk(), home).hasFinishedStore(pair, kind));
       }
 
       Address own = new Address(NetworkId.MAINNET, key.get().publicKey());
@@ -427,7 +428,7 @@ class MainnetHandoverIT {
     HomeLayout home = new HomeLayout(copy(name));
     GenesisPairId old =
         new MainnetHandover(new FileDisk(), home, Ed25519.verifier())
-            .findArchivePair()
+            .findPairForArchiveMode()
             .orElseThrow();
     TestVolumes.link(home.journal(), directory.resolve(name + "-journal"));
     TestVolumes.link(home.blocks(old, ChainKind.ALPHA), directory.resolve(name + "-blocks"));
@@ -515,7 +516,7 @@ class MainnetHandoverIT {
 
     assertThatThrownBy(
             () ->
-                handover.run(
+                handover.verifyAndArchiveOldChains(
                     new Pins(pins.network(), pins.generation(), others),
                     pair,
                     validator.map(ValidatorKeys::of),
@@ -547,7 +548,8 @@ class MainnetHandoverIT {
     GenesisPairId pair = MainnetHandover.findMainnetPair(disk, layout).orElseThrow();
     StartCheck.run(new FileDisk(), layout);
     new MainnetHandover(disk, layout, Ed25519.verifier())
-        .run(pins(home), pair, key.map(ValidatorKeys::of), Retention.STANDARD, 0);
+        .verifyAndArchiveOldChains(
+            pins(home), pair, key.map(ValidatorKeys::of), Retention.STANDARD, 0);
   }
 
   private static JournalAnchor anchor(Path home) {

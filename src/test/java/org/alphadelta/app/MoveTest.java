@@ -98,7 +98,8 @@ class MoveTest extends BackupScene {
       } catch (Killed killed) {
         Path left = scratch.resolve("unfinished");
         if (!isHeld(old)) {
-          assertThatThrownBy(() -> StoredBackup.open(left)).isInstanceOf(OperatorError.class);
+          assertThatThrownBy(() -> StoredBackup.openAndVerify(left))
+              .isInstanceOf(OperatorError.class);
         }
       }
     }

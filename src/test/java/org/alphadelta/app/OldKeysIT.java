@@ -233,7 +233,7 @@ class OldKeysIT {
             first.network(),
             first.kind(),
             Collections.nCopies(Mappings.of(first.kind()).size(), StateTree.EMPTY));
-    BlockTree ancestors = Forger.ancestors(height);
+    BlockTree ancestors = Forger.fakeAncestorTree(height);
     Header header =
         new Header(
             first.chain(),

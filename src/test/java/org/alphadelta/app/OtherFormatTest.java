@@ -61,7 +61,7 @@ class OtherFormatTest extends BackupScene {
     Path format = Files.writeString(old.resolve("format"), "3\n");
     backUp();
     assertThat(format).hasContent("3");
-    assertThat(StoredBackup.open(backup).manifest().format()).isEqualTo(3);
+    assertThat(StoredBackup.openAndVerify(backup).manifest().format()).isEqualTo(3);
 
     sole.start();
     sole.stop();

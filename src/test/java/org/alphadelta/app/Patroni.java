@@ -100,7 +100,7 @@ final class Patroni implements AutoCloseable {
 
   private void launch(String name, Path program, String... arguments) {
     List<String> command = new ArrayList<>(List.of("env", "-C", folder.toString()));
-    command.addAll(Postgres.ownersCommand(program, List.of(arguments)));
+    command.addAll(Postgres.commandAsPostgresUser(program, List.of(arguments)));
     processes.put(
         name,
         Launch.start(
@@ -154,7 +154,7 @@ final class Patroni implements AutoCloseable {
     Path data = folder.resolve(name).resolve("data");
     if (Files.exists(data.resolve("postmaster.pid"))) {
       SystemCommand.run(
-          Postgres.ownersCommand(
+          Postgres.commandAsPostgresUser(
               programs.resolve("pg_ctl"),
               List.of("-D", data.toString(), "-m", "immediate", "stop")));
     }

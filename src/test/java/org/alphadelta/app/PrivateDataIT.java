@@ -183,7 +183,7 @@ class PrivateDataIT extends OnPostgres {
   private String foundCluster(SignerSetup signer, String database) throws IOException {
     JsonNode keys = signer.run("init", "--network", "devnet");
     String address =
-        HomeSetup.QUIET.init(
+        HomeSetup.QUIET.createHome(
             home.root(),
             SoleValidator.NETWORK,
             new InetSocketAddress(PRIVATE + 2, ports.get(0)),

@@ -84,7 +84,7 @@ class ReleasedHomeIT {
 
     type("backup create %s --home %s", backup, home);
     type("backup verify %s", backup);
-    assertThat(StoredBackup.open(backup).manifest().format()).isEqualTo(format);
+    assertThat(StoredBackup.openAndVerify(backup).manifest().format()).isEqualTo(format);
     assertThat(HomeTree.of(backup.resolve("home")).files().keySet())
         .filteredOn(name -> !name.equals("restoring"))
         .isSubsetOf(files);

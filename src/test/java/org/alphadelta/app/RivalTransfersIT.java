@@ -114,7 +114,7 @@ class RivalTransfersIT {
         for (int i = 0; i < payments; i++) {
           awaitStuckTwins(attacker, how);
 
-          assertThat(attacker.payAsBystander())
+          assertThat(attacker.measureHonestPaymentLatency())
               .as("payment %s", i)
               .hasValueSatisfying(time -> assertThat(time).isLessThan(within));
         }
@@ -122,7 +122,7 @@ class RivalTransfersIT {
           assertThat(
                   observer
                       .node()
-                      .findBytes("/metrics")
+                      .getBytesIfFound("/metrics")
                       .orElseThrow()
                       .utf8()
                       .lines()
@@ -147,10 +147,10 @@ class RivalTransfersIT {
       assertThat(Duration.ofNanos(System.nanoTime() - start))
           .as("time without a twin that a rival blocks")
           .isLessThan(Duration.ofMinutes(2));
-      attacker.sendRivalsAndTwins();
+      attacker.sendConflictingTransfers();
       long struck = System.nanoTime();
       Waiting.until(age.multipliedBy(2), () -> System.nanoTime() - struck > age.toNanos());
-    } while (attacker.countStuckTwins() < (needsAll ? RivalSender.ACCOUNTS : 1));
+    } while (attacker.countAccountsStuckAtObserver() < (needsAll ? RivalSender.ACCOUNTS : 1));
   }
 
   private LiveMember observer(LiveNetwork network, String name, LiveMember peer)

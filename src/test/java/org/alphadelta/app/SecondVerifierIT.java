@@ -230,7 +230,8 @@ class SecondVerifierIT {
     for (Class<?> type : types) {
       for (int seed = 0; seed < SAMPLES; seed++) {
         Canonical event = (Canonical) new Samples(seed).of(type);
-        HashLinked<Canonical> plain = HashChain.start("sample").linkEvent(event, codecs, seed);
+        HashLinked<Canonical> plain =
+            HashChain.start("sample").buildNextRecord(event, codecs, seed);
         JournalRecord record =
             (event instanceof FromBlock && seed % 2 == 1
                     ? plain.withBlockTime(seed, codecs)

@@ -112,7 +112,7 @@ class SignerRunbooksIT {
             new HomeLayout(signer.directory()),
             network.pair().chain(ChainKind.ALPHA));
     assertThat(followed.read().isPresent()).isEqualTo(signer.run("status").path("keys").size() > 1);
-    dialled = signer.connect(own.home());
+    dialled = signer.configureNodeForSigner(own.home());
     startSigner();
     network.start(own);
     bothChainsGoOn();
@@ -144,7 +144,7 @@ class SignerRunbooksIT {
             own.p2pPort(),
             own.restPort())
         .exitsWith(0);
-    dialled = signer.connect(own.home());
+    dialled = signer.configureNodeForSigner(own.home());
     startSigner();
     network.start(own);
     bothChainsGoOn();

@@ -202,7 +202,8 @@ final class SoleValidator implements AutoCloseable {
 
   /** Creates a home whose node takes any free ports, and returns its validator's address. */
   static String initialize(Path home, NetworkId network, String... more) {
-    return HomeSetup.QUIET.init(home, network, HomeSetup.loopback(0), 0, List.of(), List.of(more));
+    return HomeSetup.QUIET.createHome(
+        home, network, HomeSetup.loopback(0), 0, List.of(), List.of(more));
   }
 
   /** Creates the files of a first generation with this sole governor. */
@@ -452,7 +453,7 @@ final class SoleValidator implements AutoCloseable {
 
   /** Drives Alpha far enough for Delta to start and for proposals to be accepted. */
   void startDelta() {
-    trigger().advanceTo(ChainTiming.DELTA_GATE + 1);
+    trigger().advanceAndAwaitHeight(ChainTiming.DELTA_GATE + 1);
     until("/network/delta/block/1", answer -> answer.status() == 200);
   }
 

@@ -22,7 +22,7 @@ class StartupWaitTest {
   void endsAsSoonAsTheObstacleIsGone() {
     AtomicInteger polls = new AtomicInteger();
 
-    new StartupWait(() -> 0, notes::add).until(() -> polls.incrementAndGet() == 3, "late");
+    new StartupWait(() -> 0, notes::add).awaitOrTimeOut(() -> polls.incrementAndGet() == 3, "late");
 
     assertThat(polls).hasValue(3);
     assertThat(notes).hasSize(1);
@@ -33,7 +33,7 @@ class StartupWaitTest {
     AtomicLong nanos = new AtomicLong();
     var wait = new StartupWait(() -> nanos.addAndGet(StartupWait.LIMIT.toNanos()), notes::add);
 
-    assertThatThrownBy(() -> PortCheck.require(ConfigKeys.P2P_PORT, ABSENT, 4130, wait))
+    assertThatThrownBy(() -> PortCheck.requireBindable(ConfigKeys.P2P_PORT, ABSENT, 4130, wait))
         .isInstanceOfSatisfying(
             OperatorError.class,
             error -> assertThat(error.exitCode()).isEqualTo(ExitCode.NOT_READY));
@@ -42,7 +42,7 @@ class StartupWaitTest {
 
   @Test
   void anAddressOfThisMachineIsNotAwaited() {
-    PortCheck.require(ConfigKeys.P2P_PORT, "127.0.0.1", 0, new StartupWait(notes::add));
+    PortCheck.requireBindable(ConfigKeys.P2P_PORT, "127.0.0.1", 0, new StartupWait(notes::add));
 
     assertThat(notes).isEmpty();
   }

@@ -168,7 +168,7 @@ class TokenSignerIT {
             "init --network devnet --yes --from %s --key %s",
             sole.home(), host.softHsm("first", key)))
         .exitsWith(0);
-    return setup.connect(sole.home());
+    return setup.configureNodeForSigner(sole.home());
   }
 
   private void rotateTo(String uri) throws Exception {

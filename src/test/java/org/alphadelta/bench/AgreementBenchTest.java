@@ -177,9 +177,9 @@ class AgreementBenchTest {
       node.shutdownOutput();
 
       assertThat(channel.send(batch)).isEmpty();
-      assertThat(channel.hasAwaitedBlocks()).isFalse();
+      assertThat(channel.areLastSentTransactionsFinal()).isFalse();
       assertThat(channel.send(batch)).containsExactly(batch.getLast());
-      assertThat(channel.hasAwaitedBlocks()).isTrue();
+      assertThat(channel.areLastSentTransactionsFinal()).isTrue();
     }
   }
 

@@ -59,7 +59,8 @@ class SmallHeapJournalIT {
             .flatMap(number -> new RecordedProposal(number).events().stream())
             .map(
                 event -> {
-                  HashLinked<GovernorEvent> next = end[0].linkEvent(event, Histories.CODECS, 1);
+                  HashLinked<GovernorEvent> next =
+                      end[0].buildNextRecord(event, Histories.CODECS, 1);
                   end[0] = end[0].withRecord(next);
                   return next.record();
                 });

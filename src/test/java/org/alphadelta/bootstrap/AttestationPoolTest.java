@@ -74,7 +74,7 @@ class AttestationPoolTest {
     assertThat(pool.isNew(attestation(PAIR, 3))).isTrue();
     assertThat(pool.isNew(attestation(PAIR, 6))).as("no governor").isFalse();
     assertThat(pool.isNew(attestation(OTHER, 1))).isTrue();
-    pool.updateDoubleAttestations(
+    pool.replaceEvidenceAndReturnNew(
         new DoubleAttestations(
             List.of(new DoubleAttestation(attestation(OTHER, 1), attestation(PAIR, 1)))));
     assertThat(pool.isNew(attestation(OTHER, 1))).isFalse();
@@ -84,11 +84,11 @@ class AttestationPoolTest {
   void detectsADoubleAttestationInEitherOrder() {
     pool.storePair(PAIR, attestations(PAIR, 1, 1));
     DoubleAttestation first = new DoubleAttestation(attestation(PAIR, 1), attestation(OTHER, 1));
-    assertThat(pool.detectDoubleAttestation(attestation(PAIR, 1))).isEmpty();
-    assertThat(pool.detectDoubleAttestation(attestation(OTHER, 1))).contains(first);
-    assertThat(pool.detectDoubleAttestation(attestation(OTHER, 2))).isEmpty();
+    assertThat(pool.recordAndFindDoubleAttestation(attestation(PAIR, 1))).isEmpty();
+    assertThat(pool.recordAndFindDoubleAttestation(attestation(OTHER, 1))).contains(first);
+    assertThat(pool.recordAndFindDoubleAttestation(attestation(OTHER, 2))).isEmpty();
     assertThat(pool.tryStore(attestation(PAIR, 2))).isTrue();
-    assertThat(pool.detectDoubleAttestation(attestation(PAIR, 2)))
+    assertThat(pool.recordAndFindDoubleAttestation(attestation(PAIR, 2)))
         .contains(new DoubleAttestation(attestation(OTHER, 2), attestation(PAIR, 2)));
   }
 
@@ -98,19 +98,19 @@ class AttestationPoolTest {
 
     GenesisPair next =
         Pairs.pair(1, Actors.committee(5, 1), 1000, Optional.of(PAIR.alpha().hash()));
-    assertThat(pool.detectDoubleAttestation(Pairs.forged(OTHER, 1))).isEmpty();
-    assertThat(pool.detectDoubleAttestation(attestation(OTHER, 6))).isEmpty();
-    assertThat(pool.detectDoubleAttestation(attestation(next, 1))).isEmpty();
+    assertThat(pool.recordAndFindDoubleAttestation(Pairs.forged(OTHER, 1))).isEmpty();
+    assertThat(pool.recordAndFindDoubleAttestation(attestation(OTHER, 6))).isEmpty();
+    assertThat(pool.recordAndFindDoubleAttestation(attestation(next, 1))).isEmpty();
   }
 
   @Test
   void servesBothHalvesOfAKnownDoubleAttestationAndReportsItOnce() {
     pool.storePair(PAIR, attestations(PAIR, 1, 2));
     DoubleAttestation known = new DoubleAttestation(attestation(OTHER, 1), attestation(PAIR, 1));
-    assertThat(pool.updateDoubleAttestations(new DoubleAttestations(List.of(known))))
+    assertThat(pool.replaceEvidenceAndReturnNew(new DoubleAttestations(List.of(known))))
         .containsExactly(known);
-    assertThat(pool.updateDoubleAttestations(new DoubleAttestations(List.of(known)))).isEmpty();
-    assertThat(pool.detectDoubleAttestation(attestation(OTHER, 1))).isEmpty();
+    assertThat(pool.replaceEvidenceAndReturnNew(new DoubleAttestations(List.of(known)))).isEmpty();
+    assertThat(pool.recordAndFindDoubleAttestation(attestation(OTHER, 1))).isEmpty();
     assertThat(pool.attestations())
         .containsExactlyInAnyOrder(
             attestation(PAIR, 1), attestation(PAIR, 2), attestation(OTHER, 1));
@@ -141,10 +141,10 @@ class AttestationPoolTest {
   void falseAttestationsAreEvidenceAndLeaveRoomForTheTrueOne() {
     pool.storePair(PAIR, List.of());
     assertThat(pool.tryStore(ofFalseDelta("a"))).isFalse();
-    assertThat(pool.detectDoubleAttestation(ofFalseDelta("a"))).isEmpty();
-    pool.updateDoubleAttestations(
+    assertThat(pool.recordAndFindDoubleAttestation(ofFalseDelta("a"))).isEmpty();
+    pool.replaceEvidenceAndReturnNew(
         new DoubleAttestations(
-            List.of(pool.detectDoubleAttestation(ofFalseDelta("b")).orElseThrow())));
+            List.of(pool.recordAndFindDoubleAttestation(ofFalseDelta("b")).orElseThrow())));
 
     assertThat(pool.isNew(ofFalseDelta("c"))).isFalse();
     assertThat(pool.isNew(attestation(PAIR, 1))).isTrue();

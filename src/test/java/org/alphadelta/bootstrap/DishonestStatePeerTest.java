@@ -484,7 +484,7 @@ class DishonestStatePeerTest {
 
   private static StateSnapshot moved(StateSnapshot model, CertifiedBlock block) {
     return new StateSnapshot(
-        block, model.trees(), model.split(), Forger.ancestors(block.block().height()));
+        block, model.trees(), model.split(), Forger.fakeAncestorTree(block.block().height()));
   }
 
   /** Returns the Delta that makes the same changes as an Alpha. */
@@ -556,7 +556,7 @@ class DishonestStatePeerTest {
     PairSnapshot higher = nextSnapshot();
     StateSnapshot forged =
         Records.with(
-            higher.alpha(), "ancestors", Forger.ancestors(higher.alpha().header().height()));
+            higher.alpha(), "ancestors", Forger.fakeAncestorTree(higher.alpha().header().height()));
     Server liar = new Server("liar").offering(new PairSnapshot(forged, higher.delta()));
     new Server("honest").offering(lower);
     search();

@@ -33,7 +33,7 @@ class GenesisSearchTest {
     List<SignedAttestation> attestations = new ArrayList<>(right);
     attestations.addAll(wrong);
     AttestationTally agreement =
-        AttestationTally.of(Pairs.pins(RIGHT)).withAll(attestations, TestChains.VERIFIER);
+        AttestationTally.of(Pairs.pins(RIGHT)).withAllValid(attestations, TestChains.VERIFIER);
     return GenesisProgress.of(agreement.result(), Pairs.pins(RIGHT), List.of());
   }
 
@@ -42,7 +42,7 @@ class GenesisSearchTest {
     PeerConnection peer =
         FakePeer.connection(TestInbox.<Peer.Command>create().getRef(), "peer", PeerClass.UNTRUSTED);
     GenesisSearch search = new GenesisSearch(Pairs.pins(RIGHT));
-    search.admitNewAttestations(peer, Pairs.attestations(RIGHT, 1, 1));
+    search.admitForVerification(peer, Pairs.attestations(RIGHT, 1, 1));
     assertThat(search.progress().unpinned()).isEmpty();
 
     SignedAttestation pinned = Pairs.attestations(RIGHT, 1, 1).getFirst();
@@ -50,7 +50,7 @@ class GenesisSearchTest {
       byte[] key = new byte[32];
       key[0] = (byte) i;
       Object other = Records.with(pinned.attestation(), "governor", new PublicKey(Bytes.of(key)));
-      search.admitNewAttestations(peer, List.of(Records.with(pinned, "attestation", other)));
+      search.admitForVerification(peer, List.of(Records.with(pinned, "attestation", other)));
     }
     assertThat(search.progress().unpinned()).hasSize(Committee.MAX_MEMBERS);
   }

@@ -85,7 +85,7 @@ class HeldCertificatesTest {
   }
 
   private void runs(GenesisPair pair) {
-    trust.update(known -> known.withRunningChain(pair.id().chain(ChainKind.ALPHA)));
+    trust.updateAndSave(known -> known.withUpgradesConfirmedUpTo(pair.id().chain(ChainKind.ALPHA)));
   }
 
   private CertificateStore store() {
@@ -100,7 +100,7 @@ class HeldCertificatesTest {
   void aNodeThatExecutedAChangeIgnoresTheOldCommitteeAlsoAfterARestart() {
     start(Pins.of(ChangedUpgrade.SOURCE));
     assertThat(offer(ChangedUpgrade.FORGED)).as("it cannot know yet").isEqualTo("new");
-    trust.update(known -> known.withOwnHistory(CHANGED));
+    trust.updateAndSave(known -> known.withOwnHistory(CHANGED));
     assertThat(held.storedCertificates()).isEmpty();
 
     restart();
@@ -130,17 +130,18 @@ class HeldCertificatesTest {
   void aCertificateThatAnotherPeersChangesContradictIsNotFollowedUntilAPinDecides() {
     start(Pins.of(ChangedUpgrade.SOURCE));
     offer(ChangedUpgrade.FORGED);
-    trust.update(known -> known.withShownHistory(CHANGED));
+    trust.updateAndSave(known -> known.withPeerHistory(CHANGED));
     restart();
     assertThat(trust.get().findDispute()).isPresent();
-    assertThat(trust.get().succession().certificates()).isEmpty();
+    assertThat(trust.get().upgradesFromPinnedGeneration().certificates()).isEmpty();
 
     start(recentPins());
 
     assertThat(trust.get().findDispute()).isEmpty();
     assertThat(offer(ChangedUpgrade.FORGED)).isEqualTo(BlockPin.CONTRADICTED);
     assertThat(offer(ChangedUpgrade.CERTIFICATE)).isEqualTo("new");
-    assertThat(trust.get().succession().certificates()).containsExactly(ChangedUpgrade.CERTIFICATE);
+    assertThat(trust.get().upgradesFromPinnedGeneration().certificates())
+        .containsExactly(ChangedUpgrade.CERTIFICATE);
   }
 
   private static Pins recentPins() {
@@ -193,7 +194,7 @@ class HeldCertificatesTest {
     assertThat(offer(FOREIGN)).isEqualTo(BlockPin.CONTRADICTED);
 
     start(governorsOf(FIRST));
-    trust.update(known -> known.withOwnHistory(History.of(ONE.source().chain())));
+    trust.updateAndSave(known -> known.withOwnHistory(History.of(ONE.source().chain())));
     assertThat(offer(FOREIGN)).isEqualTo(Trust.OWN_CONTRADICTED);
     assertThat(held.trustedCertificates()).isEmpty();
   }
@@ -244,7 +245,7 @@ class HeldCertificatesTest {
   @Test
   void retiredKeysCannotUpgradeAnOldChainOnWhichThisNodeIsBehind() {
     start(Pins.of(SECOND));
-    trust.update(known -> known.withOwnHistory(History.of(ONE.source().chain())));
+    trust.updateAndSave(known -> known.withOwnHistory(History.of(ONE.source().chain())));
 
     assertThat(offer(RIVAL)).isEqualTo("ignored");
   }

@@ -188,7 +188,7 @@ class InheritanceDownloadsTest {
   private void startMemberWithCertificate() {
     pins = Pairs.pins(InheritingUpgrade.SOURCE);
     startMember();
-    environment.trust().update(known -> known.withVerifiedCertificate(CERTIFICATE));
+    environment.trust().updateAndSave(known -> known.withVerifiedCertificate(CERTIFICATE));
   }
 
   private void find(ChainKind kind) {
@@ -378,11 +378,16 @@ class InheritanceDownloadsTest {
   @Test
   void aMemberDropsAPeerThatContradictsItsOwnHistory() {
     startMember();
-    Trust trust = environment.trust().update(known -> known.withOwnHistory(CERTIFICATE.history()));
+    Trust trust =
+        environment.trust().updateAndSave(known -> known.withOwnHistory(CERTIFICATE.history()));
     Server liar = new Server(1).offering(FROM_RIVAL, STOLEN);
     assertDropped(liar);
     assertThat(liar.goodbye)
-        .isEqualTo(trust.findExclusion(RIVAL.fromSource(ALPHA).history()).orElseThrow().sentence());
+        .isEqualTo(
+            trust
+                .checkAgainstPinsAndOwnHistory(RIVAL.fromSource(ALPHA).history())
+                .orElseThrow()
+                .sentence());
   }
 
   /** Makes block 3 of the true chain a known validator change, and returns the blocks up to it. */
@@ -392,7 +397,7 @@ class InheritanceDownloadsTest {
     History history =
         new History(
             chains.alpha.chain(), List.of(new BlockId(3, chains.alpha.hash())), Optional.empty());
-    environment.trust().update(known -> known.withShownHistory(history));
+    environment.trust().updateAndSave(known -> known.withPeerHistory(history));
     return chains.inMemory(ALPHA);
   }
 

@@ -55,7 +55,7 @@ class OldFounderSearchTest {
 
     int sends(GenesisMessage.Attestations message) {
       List<SignedAttestation> news =
-          search.admitNewAttestations(connection, message.attestations());
+          search.admitForVerification(connection, message.attestations());
       search.tallyAttestations(connection, news, TestChains.VERIFIER);
       search.onHeaders(message.headers());
       return news.size();

@@ -467,8 +467,8 @@ class ProposalFilesIT extends RestartedActorTest {
     ParameterStore parameters = new ParameterStore(environment.disk(), environment.home());
     until(
         () ->
-            state().listFetched().equals(List.of(roots.get(1)))
-                && parameters.listFetched().size() == 2);
+            state().listProposalOnlyTrees().equals(List.of(roots.get(1)))
+                && parameters.listProposalOnlyFiles().size() == 2);
     assertThat(roots.stream().map(root -> has(root, 3))).containsExactly(true, true, true, false);
     assertThat(parameters.list())
         .hasSameElementsAs(

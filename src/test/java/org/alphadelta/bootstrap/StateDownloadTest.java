@@ -102,11 +102,11 @@ class StateDownloadTest {
   }
 
   private boolean completes(StateDownload download, int ticks) {
-    for (int i = 0; i < ticks && !download.advanceVerification(); i++) {
+    for (int i = 0; i < ticks && !download.verifyNextChunksIfDownloaded(); i++) {
       download.tick();
       servers.forEach(server -> server.serve(download));
     }
-    return download.advanceVerification();
+    return download.verifyNextChunksIfDownloaded();
   }
 
   private void assertCompletes(StateDownload download) {
@@ -119,7 +119,7 @@ class StateDownloadTest {
     new Server(outline);
     assertCompletes(download());
 
-    assertThat(fetched().removeUnlistedChunks()).isTrue();
+    assertThat(fetched().tryDeleteOrphanChunks()).isTrue();
     assertThat(fetched().hasCompleteTree(outline.root())).isTrue();
   }
 
@@ -147,7 +147,7 @@ class StateDownloadTest {
     Server liar = new Server(new StateOutline(parts));
     StateDownload download = download();
     assertThat(completes(download, 40)).isFalse();
-    assertThat(liar.asked).contains(other.fileHash());
+    assertThat(liar.asked).contains(other.storageHash());
 
     new Server(outline);
     assertCompletes(download);

@@ -169,7 +169,7 @@ class SuccessionJoinTest extends RestartedActorTest {
     var origin =
         new SigningOrigin(
             environment.disk(), environment.home(), new ValidatorId(Actors.pair(1).publicKey()));
-    origin.declareNew();
+    origin.declareNeverSigned();
     assertThat(origin.tryInitializeState(FIRST.id()) && origin.tryInitializeState(SECOND.id()))
         .isTrue();
     restart();

@@ -235,7 +235,7 @@ class BlockFetcherTest extends ActorSystemTest {
   })
   void aPunctualChainPairSendsOneHeartbeatBetweenBlocks(
       ChainKind kind, long interval, long age, boolean waits) {
-    assertThat(StatusPace.canWaitForNextBlock(kind, interval, age)).isEqualTo(waits);
+    assertThat(StatusPace.canDeferStatusUntilNextBlock(kind, interval, age)).isEqualTo(waits);
   }
 
   @Test

@@ -37,7 +37,7 @@ class BlockRebuilderTest {
   void searchesTheMempoolOnlyOnceAndOnlyForANeededBlock() {
     rebuilder.onCompactBlock(keys(1), compact(block));
     assertThat(matching).isEmpty();
-    rebuilder.requestBody(block.hash(), Actors.v(1));
+    rebuilder.rebuildOrRequestBody(block.hash(), Actors.v(1));
     rebuilder.onCompactBlock(keys(1), compact(block));
     mempoolHas(all);
     assertThat(effects).containsExactly("MEMPOOL", "rebuilt");
@@ -46,8 +46,8 @@ class BlockRebuilderTest {
   @Test
   void asksEachHolderForWhatIsMissingAndLaterForTheWholeBlock() {
     lackTheLast();
-    rebuilder.requestBody(block.hash(), Actors.v(2));
-    rebuilder.requestBody(block.hash(), Actors.v(1));
+    rebuilder.rebuildOrRequestBody(block.hash(), Actors.v(2));
+    rebuilder.rebuildOrRequestBody(block.hash(), Actors.v(1));
     rebuilder.onMissingTransactions(keys(2), block.hash(), all.subList(2, 3));
     assertThat(effects)
         .containsExactly("{2} from 1", "{2} from 2", "whole from 1", "FETCHED", "rebuilt");
@@ -66,7 +66,7 @@ class BlockRebuilderTest {
   @Test
   void aWrongRebuildFallsBackToTheWholeBlock() {
     rebuilder.onCompactBlock(keys(1), compact(new Block(block.header(), all.reversed())));
-    rebuilder.requestBody(block.hash(), Actors.v(1));
+    rebuilder.rebuildOrRequestBody(block.hash(), Actors.v(1));
     mempoolHas(all);
     assertThat(effects).containsExactly("FAILED", "whole from 1");
   }
@@ -74,7 +74,7 @@ class BlockRebuilderTest {
   @Test
   void anotherMemberCannotSpoilTheRebuild() {
     rebuilder.onCompactBlock(keys(3), compact(new Block(block.header(), all.reversed())));
-    rebuilder.requestBody(block.hash(), Actors.v(2));
+    rebuilder.rebuildOrRequestBody(block.hash(), Actors.v(2));
     rebuilder.onCompactBlock(keys(1), compact(block));
     mempoolHas(all);
     assertThat(effects).containsExactly("whole from 2", "MEMPOOL", "rebuilt");
@@ -89,7 +89,7 @@ class BlockRebuilderTest {
     early.forEach(one -> rebuilder.onCompactBlock(keys(1), compact(one)));
     for (Block one : early) {
       rebuilder.startHeight(one.height());
-      rebuilder.requestBody(one.hash(), Actors.v(1));
+      rebuilder.rebuildOrRequestBody(one.hash(), Actors.v(1));
     }
     assertThat(matching).containsExactly(compact(next));
   }
@@ -104,7 +104,7 @@ class BlockRebuilderTest {
       for (CompactBlock offer : List.of(attached, many)) {
         rebuilder.startHeight(1);
         rebuilder.onCompactBlock(keys(member), offer);
-        rebuilder.requestBody(block.hash(), Actors.v(member));
+        rebuilder.rebuildOrRequestBody(block.hash(), Actors.v(member));
       }
     }
     assertThat(matching)
@@ -115,14 +115,14 @@ class BlockRebuilderTest {
   void forgetsAPartialBlockThatTheEngineHasGivenUp() {
     lackTheLast();
     givenUp.add(block.hash());
-    rebuilder.requestBody(block(1, Actors.v(2), all).hash(), Actors.v(2));
+    rebuilder.rebuildOrRequestBody(block(1, Actors.v(2), all).hash(), Actors.v(2));
     rebuilder.onMissingTransactions(keys(1), block.hash(), all);
     assertThat(effects).containsExactly("{2} from 1", "whole from 2");
   }
 
   private void lackTheLast() {
     rebuilder.onCompactBlock(keys(1), compact(block));
-    rebuilder.requestBody(block.hash(), Actors.v(1));
+    rebuilder.rebuildOrRequestBody(block.hash(), Actors.v(1));
     mempoolHas(all.subList(0, 2));
   }
 

@@ -93,7 +93,7 @@ class ChainLedgerTest extends ActorSystemTest {
             Optional.of(Actors.pair(1)),
             Pairs.pins(PAIR));
     ChainEnvironment environment = new ChainEnvironment(node, Pairs.settings(Actors.v(1)));
-    demand = node.demand();
+    demand = node.processorDemand();
     ChainOrigin origin = GenesisGenerator.origin(PAIR.alpha());
     store = openBlockStore();
     store.initialize(origin);
@@ -325,7 +325,7 @@ class ChainLedgerTest extends ActorSystemTest {
   @Test
   void theSharesOfClientsApplyWhileTheLedgerWorks() {
     CompletableFuture<Long> price = new CompletableFuture<>();
-    ledger.tell(new ChainLedger.StopSharing(() -> price.complete(demand.priceNanos(1, 0.25))));
+    ledger.tell(new ChainLedger.StopSharing(() -> price.complete(demand.budgetCostNanos(1, 0.25))));
     assertThat(price).succeedsWithin(Duration.ofMinutes(1)).isEqualTo(4L);
   }
 }

@@ -141,7 +141,7 @@ class ChainMonitorTest {
   })
   void theActivityShowsWhatTheChainDoes(
       Activity role, boolean stalled, boolean behind, Activity shown) {
-    assertThat(role.adjustForProgress(stalled, behind)).isEqualTo(shown);
+    assertThat(role.orStalledOrSyncing(stalled, behind)).isEqualTo(shown);
   }
 
   @ParameterizedTest(name = "this node votes: {0}, {1} heard, {2} blocks in {3} ms")
@@ -171,7 +171,7 @@ class ChainMonitorTest {
     if (committee.equals(TWO)) {
       speaking = new LinkedHashSet<>(TWO.keys().subList(0, heard));
     }
-    return watch.updateLiveness(
+    return watch.recordSampleAndAssessLiveness(
         new ChainMonitor.Sample(
             millis, height, committee, round, speaking, unvoted, votes ? height : 0));
   }

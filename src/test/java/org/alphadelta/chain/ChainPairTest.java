@@ -113,7 +113,7 @@ class ChainPairTest extends ActorSystemTest {
     assertThat(relays.view(view.chain())).contains(view);
     assertThat(relays.view(PAIR.id().chain(ChainKind.DELTA))).isEmpty();
 
-    relays.publishViewAfter(view, () -> assertThat(relays.view(view.chain())).isEmpty());
+    relays.runThenPublishView(view, () -> assertThat(relays.view(view.chain())).isEmpty());
     assertThat(relays.view(view.chain())).contains(view);
   }
 

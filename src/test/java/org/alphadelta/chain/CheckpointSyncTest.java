@@ -110,10 +110,11 @@ class CheckpointSyncTest extends ActorSystemTest {
 
   private void show(TestChains chains) {
     node.trust()
-        .update(
+        .updateAndSave(
             trust ->
-                trust.withShownHistory(
-                    History.of(chains.alpha.chain()).with(header(chains, SPLIT))));
+                trust.withPeerHistory(
+                    History.of(chains.alpha.chain())
+                        .withHeaderIfCommitteeChanges(header(chains, SPLIT))));
   }
 
   /** Sends the blocks from the requested height up to {@code last} as one batch. */
@@ -180,11 +181,11 @@ class CheckpointSyncTest extends ActorSystemTest {
   @Test
   void asksForNoBlockUntilThePeersHaveShownTheirChanges() {
     start(Pairs.pins(PAIR), REAL, SHARED);
-    node.trust().markPollPending(PAIR.id());
+    node.trust().markCommitteePollPending(PAIR.id());
     FakePeer early = claimsMoreBlocks();
     early.hearsNothing();
 
-    node.trust().markPolled(PAIR.id());
+    node.trust().markCommitteePollDone(PAIR.id());
     early.says(CLAIM).hears(PeerMessage.BlocksRequest.class);
   }
 
@@ -209,7 +210,10 @@ class CheckpointSyncTest extends ActorSystemTest {
     startKnowingTheSplit(REAL, SHARED);
     var environment = new ChainEnvironment(node, Pairs.settings(Actors.v(9)));
 
-    assertThat(REAL.alphaHeads.stream().filter(environment::mayVote).map(ChainHead::nextHeight))
+    assertThat(
+            REAL.alphaHeads.stream()
+                .filter(environment::isVotingAllowedByTrust)
+                .map(ChainHead::nextHeight))
         .containsExactly((long) SPLIT, SPLIT + 1L);
   }
 

@@ -417,7 +417,7 @@ class ConsensusTest extends ActorSystemTest {
   @Test
   void theSharesOfClientsApplyWhileConsensusWorks() {
     CompletableFuture<Long> price = new CompletableFuture<>();
-    consensus.tell(new Consensus.End(() -> price.complete(demand.priceNanos(1, 0.25))));
+    consensus.tell(new Consensus.End(() -> price.complete(demand.budgetCostNanos(1, 0.25))));
     assertThat(price).succeedsWithin(Duration.ofMinutes(1)).isEqualTo(4L);
   }
 }

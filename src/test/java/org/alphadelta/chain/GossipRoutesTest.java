@@ -48,7 +48,10 @@ class GossipRoutesTest {
   }
 
   private List<PeerConnection> entries() {
-    return TRANSFERS.stream().map(observer.routeNew(Mempool.PORT)).flatMap(List::stream).toList();
+    return TRANSFERS.stream()
+        .map(observer.recipientsOfNewTransactions(Mempool.PORT))
+        .flatMap(List::stream)
+        .toList();
   }
 
   @Test
@@ -64,9 +67,10 @@ class GossipRoutesTest {
 
   @Test
   void anOverdueSenderTriesEveryMemberAndItsNewTransfersFollow() {
-    List<PeerConnection> tried = new ArrayList<>(observer.routeNew(Mempool.PORT).apply(transfer));
+    List<PeerConnection> tried =
+        new ArrayList<>(observer.recipientsOfNewTransactions(Mempool.PORT).apply(transfer));
     for (int i = 1; i < members.size(); i++) {
-      tried.addAll(observer.rerouteOverdue(Mempool.PORT, List.of(transfer)));
+      tried.addAll(observer.rotateRecipientsOfOverdue(Mempool.PORT, List.of(transfer)));
       assertThat(entries().getFirst()).isEqualTo(tried.getLast());
     }
     assertThat(tried).containsExactlyInAnyOrderElementsOf(members);
@@ -75,7 +79,7 @@ class GossipRoutesTest {
   @Test
   void configuredObserversAreTheWayWhenMembersFailOrAreMissing() {
     PeerConnection configured = connect("configured", PeerClass.PINNED);
-    assertThat(observer.rerouteOverdue(Mempool.PORT, List.of(transfer)))
+    assertThat(observer.rotateRecipientsOfOverdue(Mempool.PORT, List.of(transfer)))
         .hasSize(2)
         .contains(configured);
     peers.removeAll(members);
@@ -90,8 +94,8 @@ class GossipRoutesTest {
             members.getFirst().name(),
             true,
             new Share(Share.Kind.VALIDATOR, members.getFirst().name()));
-    assertThat(observer.routeNew(member).apply(transfer)).isEmpty();
-    assertThat(observer.rerouteOverdue(member, List.of(transfer)))
+    assertThat(observer.recipientsOfNewTransactions(member).apply(transfer)).isEmpty();
+    assertThat(observer.rotateRecipientsOfOverdue(member, List.of(transfer)))
         .hasSize(2)
         .containsAnyElementsOf(members)
         .doesNotContain(members.getFirst());
@@ -102,14 +106,14 @@ class GossipRoutesTest {
     Source leaver = TransactionBatch.sourceOf(members.getLast());
 
     observer.setProposers(Actors.committee(2, 0));
-    assertThat(observer.rerouteOverdue(leaver, List.of(transfer)))
+    assertThat(observer.rotateRecipientsOfOverdue(leaver, List.of(transfer)))
         .hasSize(1)
         .isSubsetOf(members.subList(0, 2));
 
     GossipRoutes validator = new GossipRoutes(peers);
     validator.setSigning(true);
     validator.setProposers(Actors.committee(2, 0));
-    assertThat(validator.rerouteOverdue(leaver, List.of(transfer)))
+    assertThat(validator.rotateRecipientsOfOverdue(leaver, List.of(transfer)))
         .as("it can propose them")
         .isEmpty();
   }
@@ -121,7 +125,7 @@ class GossipRoutesTest {
             TermsBuilder.from(ALPHA, Actors.committee(4, 0)).activation(40).build());
     assertThat(
             observer
-                .routeNew(Mempool.PORT)
+                .recipientsOfNewTransactions(Mempool.PORT)
                 .apply(TestChains.sign(ALPHA, Actors.pair(1), 0, proposal)))
         .isEqualTo(members);
   }
@@ -144,8 +148,9 @@ class GossipRoutesTest {
     GossipRoutes validator = new GossipRoutes(peers);
     validator.setSigning(true);
     PeerRoles.says(Verdict.NO_MEMBER, members.getFirst());
-    assertThat(validator.routeNew(Mempool.PORT).apply(transfer)).isEqualTo(members);
+    assertThat(validator.recipientsOfNewTransactions(Mempool.PORT).apply(transfer))
+        .isEqualTo(members);
     members.forEach(peer -> PeerRoles.says(Verdict.NO_MEMBER, peer));
-    assertThat(validator.routeNew(Mempool.PORT).apply(transfer)).hasSize(1);
+    assertThat(validator.recipientsOfNewTransactions(Mempool.PORT).apply(transfer)).hasSize(1);
   }
 }

@@ -90,7 +90,7 @@ class InheritedTreesTest {
         new SourceAccounts(
             REAL.fromSource(ALPHA),
             source
-                .state(source.split().orElseThrow().header().height())
+                .state(source.splitProof().orElseThrow().header().height())
                 .orElseThrow()
                 .trees()
                 .getFirst(),

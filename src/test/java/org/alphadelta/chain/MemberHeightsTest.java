@@ -51,13 +51,13 @@ class MemberHeightsTest {
     Committee rotated = Actors.rotated(Actors.committee(4, 0), 1, 5);
     heights.recordStoredBlock(CHAIN, rotated, 10);
     assertThat(heights.countActiveValidators(self)).as("cut off").hasValue(0);
-    assertThat(heights.whyNotReady(self, Map.of())).isPresent();
+    assertThat(heights.whyNotReadyToVote(self, Map.of())).isPresent();
 
     rotated.keys().forEach(key -> heights.recordAnnouncedHeight(CHAIN, key, 10));
     heights.recordStoredBlock(CHAIN, rotated, 12);
 
     assertThat(heights.countActiveValidators(self)).hasValue(3);
-    assertThat(heights.whyNotReady(self, Map.of())).isEmpty();
+    assertThat(heights.whyNotReadyToVote(self, Map.of())).isEmpty();
   }
 
   @Test
@@ -109,8 +109,8 @@ class MemberHeightsTest {
     heights.setVotingDuty(CHAIN, 0, 1_000);
     heights.resetForNewTerm();
     assertThat(heights.votedHeightRanges()).isEmpty();
-    assertThat(heights.duties()).isEmpty();
-    assertThat(heights.pollNewVote()).isFalse();
+    assertThat(heights.votingDuties()).isEmpty();
+    assertThat(heights.takeNewOwnVoteFlag()).isFalse();
   }
 
   @Test
@@ -187,11 +187,11 @@ class MemberHeightsTest {
     ChainId heir = InheritingChains.TARGET.id().chain(ChainKind.ALPHA);
     heights.markWaitingForAccounts(heir);
     assertThat(isReadyWhenSignerAt(5)).isTrue();
-    assertThat(heights.whyNotReady(SELF, Map.of(heir.genesis(), 0L))).isPresent();
+    assertThat(heights.whyNotReadyToVote(SELF, Map.of(heir.genesis(), 0L))).isPresent();
   }
 
   private boolean isReadyWhenSignerAt(long height) {
-    return heights.whyNotReady(SELF, Map.of(CHAIN.genesis(), height)).isEmpty();
+    return heights.whyNotReadyToVote(SELF, Map.of(CHAIN.genesis(), height)).isEmpty();
   }
 
   private boolean lullAfter(long millis, ChainId chain, long height) {

@@ -221,7 +221,7 @@ class MempoolTest extends ActorSystemTest {
     mempool.tell(new Mempool.Retire(waiting.transaction().chain(), relays));
     sender.expectTerminated(mempool);
 
-    assertThat(relays.findRetiredDrop(ChainKind.ALPHA, waiting.id()))
+    assertThat(relays.findDropByStoppedMempool(ChainKind.ALPHA, waiting.id()))
         .contains(new TransactionFate.Dropped(waiting.id(), DropReasons.CHAIN_LEFT));
   }
 
@@ -405,9 +405,10 @@ class MempoolTest extends ActorSystemTest {
     try (Outbox outbox = new Outbox(term, chain, environment.clock(), () -> local)) {
       outbox.tryStore(waiting);
       outbox.tryStore(paid);
-      outbox.recordFinalFates(Collections.nCopies(1_000, new TransactionFate.Included(paid.id())));
+      outbox.writeIncludedAndDropped(
+          Collections.nCopies(1_000, new TransactionFate.Included(paid.id())));
       outbox.tryStore(paid);
-      outbox.recordFinalFates(List.of(new TransactionFate.Included(paid.id())));
+      outbox.writeIncludedAndDropped(List.of(new TransactionFate.Included(paid.id())));
 
       assertThat(outbox.read()).containsExactly(waiting);
     }

@@ -191,10 +191,10 @@ class PairLifecycleTest {
     chains.alphaTo(2);
     chains.deltaBlock();
     send(sender, new Payload.ProposeChange(change));
-    if (!change.isRequest()) {
+    if (!change.needsNoVotes()) {
       Hash id = open().id();
       List.of(1, 2, 3).forEach(voter -> send(voter, new Payload.VoteOnChange(id, Ballot.YES)));
-      if (open().awaitsConfirmation()) {
+      if (open().awaitsNewcomerSyncProof()) {
         send(6, new Payload.ConfirmSync(id, open().challenges().getLast()));
       }
     }
@@ -214,7 +214,8 @@ class PairLifecycleTest {
         .containsInstanceOf(Consensus.Start.class);
     assertThat(of(v(6)).nextConsensusCommand(ChainKind.DELTA)).isEmpty();
     assertThat(of(v(1)).deltaEmptyBlockInterval()).contains(Duration.ZERO);
-    assertThat(of(v(1)).membership(ChainKind.DELTA).orElseThrow().joining()).contains(v(6));
+    assertThat(of(v(1)).departedAndJoiningKeys(ChainKind.DELTA).orElseThrow().joining())
+        .contains(v(6));
 
     chains.deltaBlock();
 

@@ -66,12 +66,12 @@ class PairReportsTest extends ActorSystemTest {
     UpgradeProtocol.Command advanced =
         new UpgradeProtocol.ChainAdvanced(
             PAIR.id(), ChainKind.DELTA, delta.height(), delta.headHash());
-    reports.reportHead(ChainKind.DELTA, delta, false);
+    reports.reportHeadToUpgradeActor(ChainKind.DELTA, delta, false);
     upgrade.expectMessage(advanced);
     for (int again = 0; again < 2; again++) {
-      reports.reportHead(ChainKind.ALPHA, view(ChainKind.ALPHA), true);
+      reports.reportHeadToUpgradeActor(ChainKind.ALPHA, view(ChainKind.ALPHA), true);
       upgrade.expectMessageClass(UpgradeProtocol.ChainAdvanced.class);
-      reports.reportHead(ChainKind.DELTA, delta, true);
+      reports.reportHeadToUpgradeActor(ChainKind.DELTA, delta, true);
       upgrade.expectMessage(advanced);
       upgrade.expectMessage(
           new UpgradeProtocol.DeltaClosed(PAIR.id(), delta.height(), delta.headHash()));

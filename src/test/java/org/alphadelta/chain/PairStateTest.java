@@ -27,14 +27,14 @@ class PairStateTest {
         case "detach" -> state = state.withTermDetached();
         case "leave" -> state = state.withLastAlphaHeight(SplitChains.ACTIVATION);
         case "elsewhere" -> state = state.withClosedElsewhere();
-        case "alpha" -> state = state.withTerminalMark(ChainKind.ALPHA);
-        case "delta" -> state = state.withTerminalMark(ChainKind.DELTA);
-        case "second" -> state = state.restIfQuiet(facts, Duration.ofSeconds(1));
-        case "minute" -> state = state.restIfQuiet(facts, Duration.ofMinutes(1));
-        case "hour" -> state = state.restIfQuiet(facts, Duration.ofHours(1));
+        case "alpha" -> state = state.withTerminalMarkWritten(ChainKind.ALPHA);
+        case "delta" -> state = state.withTerminalMarkWritten(ChainKind.DELTA);
+        case "second" -> state = state.restingIfReplacedAndIdle(facts, Duration.ofSeconds(1));
+        case "minute" -> state = state.restingIfReplacedAndIdle(facts, Duration.ofMinutes(1));
+        case "hour" -> state = state.restingIfReplacedAndIdle(facts, Duration.ofHours(1));
         default -> facts.add(Fact.valueOf(word));
       }
-      state = state.closeIfOver(facts);
+      state = state.closedIfBothChainsEnded(facts);
     }
     return state;
   }
@@ -73,14 +73,14 @@ class PairStateTest {
 
   @Test
   void aValidatorOwesItsDeltaVotesUntilTheClosingBlockIsProven() {
-    assertThat(after("leave alpha").deltaTerminalMark(BEHIND)).isEmpty();
-    assertThat(after("leave elsewhere").deltaTerminalMark(BEHIND))
+    assertThat(after("leave alpha").deltaTerminalMarkIfClosedElsewhere(BEHIND)).isEmpty();
+    assertThat(after("leave elsewhere").deltaTerminalMarkIfClosedElsewhere(BEHIND))
         .contains(new Consensus.StopAfter(1));
   }
 
   @Test
   void aValidatorThatStaysIsNeverLimited() {
-    assertThat(after("elsewhere").deltaTerminalMark(BEHIND)).isEmpty();
+    assertThat(after("elsewhere").deltaTerminalMarkIfClosedElsewhere(BEHIND)).isEmpty();
     assertThat(after("elsewhere").alphaTerminalMark()).isEmpty();
   }
 }

@@ -87,7 +87,7 @@ class SnapshotWriterTest extends ActorSystemTest {
     ChainViews views = new ChainViews();
     Runnable update =
         () ->
-            views.update(
+            views.storeAndRetryWaitingRequests(
                 ChainKind.ALPHA,
                 new ChainLedger.View(PAIR.alpha(), chains.alpha, alpha, List.of()),
                 life.kit.system().ignoreRef());
@@ -175,7 +175,7 @@ class SnapshotWriterTest extends ActorSystemTest {
     SimStore holding =
         new SimStore() {
           @Override
-          public Optional<Hold> holdState(long height) {
+          public Optional<Hold> protectStateFromPruning(long height) {
             return Optional.of(
                 () -> offeredAtRelease.complete(files.offered(PAIR.id()).isPresent()));
           }

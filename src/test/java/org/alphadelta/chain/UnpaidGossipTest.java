@@ -21,10 +21,10 @@ class UnpaidGossipTest {
   void onlyTheFirstTransfersOfASenderThatPaysHaveCredit() {
     unpaid.chargeUnpaidTransfer(PEER, sender(1), 0);
 
-    assertThat(unpaid.hasCredit(sender(1), 0, LATER - 1)).isFalse();
-    assertThat(unpaid.hasCredit(sender(1), 0, LATER)).isTrue();
-    assertThat(unpaid.hasCredit(sender(2), UnpaidGossip.CREDIT - 1, 0)).isTrue();
-    assertThat(unpaid.hasCredit(sender(2), UnpaidGossip.CREDIT, 0)).isFalse();
+    assertThat(unpaid.isSenderExpectedToPay(sender(1), 0, LATER - 1)).isFalse();
+    assertThat(unpaid.isSenderExpectedToPay(sender(1), 0, LATER)).isTrue();
+    assertThat(unpaid.isSenderExpectedToPay(sender(2), UnpaidGossip.CREDIT - 1, 0)).isTrue();
+    assertThat(unpaid.isSenderExpectedToPay(sender(2), UnpaidGossip.CREDIT, 0)).isFalse();
   }
 
   @Test
@@ -33,7 +33,7 @@ class UnpaidGossipTest {
       unpaid.chargeUnpaidTransfer(PEER, sender(i), 0);
     }
 
-    assertThat(unpaid.hasCredit(sender(0), 0, LATER - 1)).isFalse();
-    assertThat(unpaid.hasCredit(sender(0), 0, LATER)).isTrue();
+    assertThat(unpaid.isSenderExpectedToPay(sender(0), 0, LATER - 1)).isFalse();
+    assertThat(unpaid.isSenderExpectedToPay(sender(0), 0, LATER)).isTrue();
   }
 }

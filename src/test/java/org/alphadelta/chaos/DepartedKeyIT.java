@@ -130,7 +130,7 @@ class DepartedKeyIT {
       new Cli()
           .type(raise + " --yes", home, "http://127.0.0.1:" + stayer.restPort())
           .isRefused(ExitCode.NO, "new chains");
-      assertThat(new HomeLayout(home).signingOrigin()).doesNotExist();
+      assertThat(new HomeLayout(home).signingOriginFile()).doesNotExist();
     }
   }
 
@@ -204,7 +204,7 @@ class DepartedKeyIT {
         for (ChainKind kind : ChainKind.values()) {
           String block = "/network/" + kind.label() + "/block/";
           long later = stayer.height(kind) + 3;
-          network.trigger(pair.chain(kind)).advanceTo(later);
+          network.trigger(pair.chain(kind)).advanceAndAwaitHeight(later);
           assertThat(Waiting.until(PATIENCE, () -> joiner.ask(block + later).isPresent()))
               .as(joiner.said())
               .isTrue();
@@ -231,11 +231,11 @@ class DepartedKeyIT {
             leavers,
             ChainTiming.ON_DEMAND.options(NetworkId.DEVNET));
     upgrade.approve(leavers);
-    upgrade.trigger().advanceTo(upgrade.activation() + 2);
+    upgrade.trigger().advanceAndAwaitHeight(upgrade.activation() + 2);
     // Delta's first block is followed at once by its closing block.
     ProposedUpgrade.await("closing block", () -> stayer.height(ChainKind.DELTA) >= 2);
     leavers.forEach(network::kill);
-    network.trigger(network.pair().chain(ChainKind.DELTA)).advanceTo(4);
+    network.trigger(network.pair().chain(ChainKind.DELTA)).advanceAndAwaitHeight(4);
   }
 
   /**

@@ -46,7 +46,7 @@ final class FaultyNode {
     network.start(node, FaultyNode.class, List.of());
     network
         .simulated(node)
-        .onSync(
+        .setSyncListener(
             path -> {
               try {
                 hook.accept(SYNC, path);

@@ -178,7 +178,7 @@ class GovernanceIT {
     assertThat(then.at("/proof/value"))
         .isNotEqualTo(get(key + node.height(ChainKind.ALPHA)).at("/proof/value"));
     assertThat(get(key + (created - 1)).path("value").isNull()).isTrue();
-    assertThat(node.node().find(key + 10 * VOTING_PERIOD)).isEmpty();
+    assertThat(node.node().getIfFound(key + 10 * VOTING_PERIOD)).isEmpty();
     adn(0, "verify", "proof", answers, "--genesis", directory.resolve("genesis/genesis.pair"));
   }
 

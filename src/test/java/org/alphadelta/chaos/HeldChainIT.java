@@ -95,7 +95,7 @@ class HeldChainIT {
       Scrape metrics =
           new Scrape(
               new String(
-                  member.node().findBytes("/metrics").orElseThrow().toArray(),
+                  member.node().getBytesIfFound("/metrics").orElseThrow().toArray(),
                   StandardCharsets.UTF_8));
       assertThat(metrics.sum("adn_height", "alpha")).isEqualTo(height);
       assertThat(metrics.sum("adn_transactions_executed_total", "alpha")).isEqualTo(transactions);
@@ -153,7 +153,10 @@ class HeldChainIT {
 
   private static Block readBlock(LiveMember member, long height) {
     Bytes bytes =
-        member.node().findBytes("/network/alpha/block/" + height + "?canonical=true").orElseThrow();
+        member
+            .node()
+            .getBytesIfFound("/network/alpha/block/" + height + "?canonical=true")
+            .orElseThrow();
     return CommittedBlock.CODEC.decode(bytes).orThrow().block();
   }
 }

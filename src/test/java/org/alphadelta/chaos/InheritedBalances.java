@@ -61,7 +61,7 @@ record InheritedBalances(GenesisPair source, ProposedUpgrade upgrade) {
             .toList();
     Optional<Hash> kept =
         store
-            .split()
+            .splitProof()
             .flatMap(last -> store.state(last.header().height()))
             .map(state -> state.trees().getFirst().root().hash());
     try {

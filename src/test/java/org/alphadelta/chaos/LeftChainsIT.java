@@ -117,7 +117,9 @@ class LeftChainsIT {
       upgrade.approve(network.members().subList(1, 4));
       upgrade.activate();
 
-      network.trigger(network.pair().chain(ChainKind.ALPHA)).advanceTo(upgrade.activation() + 3);
+      network
+          .trigger(network.pair().chain(ChainKind.ALPHA))
+          .advanceAndAwaitHeight(upgrade.activation() + 3);
 
       await(
           "the stayers' blocks", () -> stayer.height(ChainKind.ALPHA) >= upgrade.activation() + 3);

@@ -37,10 +37,10 @@ class MinBlockIntervalIT {
       LiveMember validator = network.members().getFirst();
       network.start(validator);
       BlockTrigger outsider = network.trigger(network.pair().chain(ChainKind.ALPHA));
-      outsider.advanceTo(1);
+      outsider.advanceAndAwaitHeight(1);
 
       long beforeBlockTwo = System.nanoTime();
-      outsider.advanceTo(2 + BLOCKS);
+      outsider.advanceAndAwaitHeight(2 + BLOCKS);
 
       assertThat(Duration.ofNanos(System.nanoTime() - beforeBlockTwo))
           .isGreaterThanOrEqualTo(MINIMUM.multipliedBy(BLOCKS));

@@ -64,7 +64,7 @@ class ObserversIT {
       assertThat(warnings(network, far, name)).as("unreachable, then reached").hasSize(2);
       assertThat(warnings(network, far, "itself.test")).isEmpty();
 
-      relay.cut();
+      relay.holdAllTraffic();
       until(() -> isBehind(far));
       network.kill(far);
       network.start(far, byName);

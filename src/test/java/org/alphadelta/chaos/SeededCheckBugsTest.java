@@ -134,6 +134,8 @@ class SeededCheckBugsTest {
 
   private Result runLife(ScenarioSource life) throws IOException {
     Path out = Files.createTempDirectory(directory, "run");
-    return CheckSet.grade(List.of(classes), List.of(life), 1, out).getFirst().result();
+    return CheckSet.runWithPatchedClasses(List.of(classes), List.of(life), 1, out)
+        .getFirst()
+        .result();
   }
 }

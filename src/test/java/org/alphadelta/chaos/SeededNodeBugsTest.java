@@ -128,7 +128,7 @@ class SeededNodeBugsTest {
     POINTER_MOVED_FIRST(
         "swap.SwapFiles",
         "AtomicFile info =",
-        "if (BUG) advanceChainPointer(upgrade.target()); @",
+        "if (BUG) writeCurrentPairIfNewer(upgrade.target()); @",
         crashes("HANDOVER", "kill at sync upgrade-info")),
     ONE_STATE_TAKEN_FOR_BOTH(
         "swap.SigningFiles",
@@ -205,7 +205,7 @@ class SeededNodeBugsTest {
     JOURNAL_OMITS_MISSED_HEIGHTS(
         "health.DutyLog",
         "stretch.count() > 0",
-        "!(BUG && stretch.isOwn()) && @",
+        "!(BUG && stretch.isPartOfOwnHistory()) && @",
         journal("", "does = kill, node = v2, for = 6s", "misses-heights = [v2]")),
     JOURNAL_OMITS_A_PAUSE(
         "runtime.PauseDetector",
@@ -234,7 +234,7 @@ class SeededNodeBugsTest {
         life(oneFault(ALONE, "does = kill, node = v1, for = 1s"), "true-journal"::equals)),
     JOURNAL_BLAMES_THE_DATABASE_FOR_A_TAKEOVER(
         "cluster.Heartbeats",
-        "poll.isChecked() ?",
+        "poll.isServerCheckedForRollback() ?",
         "BUG != @",
         journal(
             ALONE + "network.clustered = [v1]",

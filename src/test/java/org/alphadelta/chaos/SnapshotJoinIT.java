@@ -119,7 +119,7 @@ class SnapshotJoinIT {
         Records.with(Pairs.terms(PAIR, target, 40), "readinessRequired", false), List.of(1, 2, 3));
     try (LevelBlockStore store = LevelBlockStore.open(directory.resolve("stayer"))) {
       chains.storeAlpha(store);
-      alphaSplit = Optional.of(store.split().orElseThrow());
+      alphaSplit = Optional.of(store.splitProof().orElseThrow());
     }
     deltaSplit = SplitProof.of(chains.deltaBlock(), chains.delta.committee(), chains.delta.state());
   }
@@ -216,7 +216,7 @@ class SnapshotJoinIT {
       ChainHead alpha = begin(first, ChainKind.ALPHA);
       assertThat(alpha).isEqualTo(alphaThen);
       assertThat(first.block(1)).isEmpty();
-      assertThat(first.split()).as("for snapshots of its own").isEqualTo(alphaSplit);
+      assertThat(first.splitProof()).as("for snapshots of its own").isEqualTo(alphaSplit);
       StoredAlphaView view = new StoredAlphaView(alpha.origin(), first);
       assertThat(follow(alpha, first, view, chains.alphaBlocks)).isEqualTo(chains.alpha);
       ChainHead delta = begin(second, ChainKind.DELTA);
@@ -256,7 +256,7 @@ class SnapshotJoinIT {
             Records.with(
                 Records.with(right.header(), "height", 5L),
                 "ancestorRoot",
-                Forger.ancestors(5).root()),
+                Forger.fakeAncestorTree(5).root()),
             "committee",
             PAIR.committee().hash());
 
@@ -283,7 +283,7 @@ class SnapshotJoinIT {
                     certified(early, PAIR.committee().keys()),
                     right.trees(),
                     alphaSplit,
-                    Forger.ancestors(5)),
+                    Forger.fakeAncestorTree(5)),
                 new StateSnapshot(
                     certified(right.header(), stayer),
                     right.trees(),

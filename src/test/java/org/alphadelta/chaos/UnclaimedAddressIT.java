@@ -76,7 +76,7 @@ class UnclaimedAddressIT {
     long stutter(int seconds) throws InterruptedException {
       long before = first.height(ChainKind.ALPHA);
       for (int i = 0; i < seconds / 4; i++) {
-        proxy.cut();
+        proxy.holdAllTraffic();
         Thread.sleep(3_900);
         proxy.heal();
         Thread.sleep(100);

@@ -97,7 +97,7 @@ record UpgradePart(LiveNetwork network, LiveMember node, BooleanSupplier pursue,
         ProposedUpgrade.submit(
             network, network.pair(), ON_DEMAND, network.members(), ON_DEMAND.inheritingOptions());
     // This makes the accounts that Delta passes on differ from those of its genesis.
-    network.trigger(network.pair().chain(ChainKind.DELTA)).advanceTo(2);
+    network.trigger(network.pair().chain(ChainKind.DELTA)).advanceAndAwaitHeight(2);
     killBeforeActivation(network, upgrade, node);
     network.members().stream()
         .filter(network::isAlive)
@@ -197,7 +197,8 @@ record UpgradePart(LiveNetwork network, LiveMember node, BooleanSupplier pursue,
     Path scratch = network.directory().resolve("scratch");
     Directories.delete(scratch);
     try {
-      new StoreFiles(new HomeLayout(node.home()).blocks(network.pair(), kind)).linkTo(scratch);
+      new StoreFiles(new HomeLayout(node.home()).blocks(network.pair(), kind))
+          .copyWithHardLinksTo(scratch);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

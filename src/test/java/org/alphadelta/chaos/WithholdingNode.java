@@ -38,7 +38,7 @@ final class WithholdingNode implements PeerInterceptor {
             !message.equals(withheld) && real.verifier().verify(key, message, signature);
     NodeWiring wiring =
         new NodeWiring(real.disk(), verifier, real.clock(), new WithholdingNode(), real.http());
-    System.exit(Main.start(Main.context(Shell.ofProcess()), wiring, arguments));
+    System.exit(Main.runStartCommand(Main.context(Shell.ofProcess()), wiring, arguments));
   }
 
   @Override

@@ -59,10 +59,10 @@ final class ConditionsPage {
 
   static String text() {
     return INTRODUCTION
-        + formatTable(ConditionCode.inStatus())
+        + formatTable(ConditionCode.codesShownInStatus())
         + JOURNAL_ONLY
         + formatTable(
-            Stream.of(ConditionCode.values()).filter(code -> !code.isInStatus()).toList());
+            Stream.of(ConditionCode.values()).filter(code -> !code.isShownInStatus()).toList());
   }
 
   private static String formatTable(List<ConditionCode> codes) {
@@ -76,8 +76,8 @@ final class ConditionsPage {
                   code,
                   code.severity(),
                   code.meaning(),
-                  code.startsAfter().toSeconds(),
-                  code.endsAfter().toSeconds(),
+                  code.delayBeforeRaising().toSeconds(),
+                  code.delayBeforeClearing().toSeconds(),
                   code.nextStep().replaceAll("(?<![a-z])'([^']+)'", "`$1`"),
                   code.runbookPath().substring("docs/".length())));
     }

@@ -194,7 +194,7 @@ class HostileTextTest {
     }
     Commands.of(Main.context(typed.shell()), List.of(new Streaming())).execute("stream");
 
-    assertThat(typed.out().lines()).containsExactly(Printable.line(HOSTILE));
+    assertThat(typed.out().lines()).containsExactly(Printable.escapeLine(HOSTILE));
   }
 
   @Test
@@ -231,7 +231,7 @@ class HostileTextTest {
   private static void requireVisible(Cli.Outcome outcome) {
     for (String part : List.of(outcome.out(), outcome.err())) {
       for (String line : part.split("\n")) {
-        assertThat(Printable.line(line)).isEqualTo(line);
+        assertThat(Printable.escapeLine(line)).isEqualTo(line);
         assertThat(line).doesNotStartWith("adn: ok");
       }
     }

@@ -279,7 +279,7 @@ class JournalCommandsTest {
     HashChain at = HashChain.start("governor");
     for (long time : List.of(1_000L, 3_000L, 1_500L)) {
       HashLinked<?> next =
-          at.linkEvent(Histories.governor().get(records.size()), Histories.CODECS, time);
+          at.buildNextRecord(Histories.governor().get(records.size()), Histories.CODECS, time);
       records.add(next.record());
       at = at.withRecord(next);
     }

@@ -56,7 +56,7 @@ class JournalViewsTest {
             .findFirst()
             .map(last -> new HashChain("node", last.sequence(), last.link()))
             .orElse(HashChain.start("node"));
-    records.add(end.linkEvent(event, Histories.CODECS, 1_000 * second).record());
+    records.add(end.buildNextRecord(event, Histories.CODECS, 1_000 * second).record());
   }
 
   @BeforeEach

@@ -162,11 +162,11 @@ class NodeCommandsTest {
     Address own = Address.ofAnyNetwork(address).orElseThrow();
     String names =
         "{\"names\":[{\"address\":\"" + address + "\",\"name\":\"alice\",\"earlier_key\":false}]}";
-    assertThat(NameLookup.readFromRunningHome(layout)).isEqualTo(NameLookup.readFromHome(layout));
+    assertThat(NameLookup.askNodeOrReadHome(layout)).isEqualTo(NameLookup.readFromHome(layout));
     node.on("GET /v1/validators/names", 200, names);
-    assertThat(NameLookup.readFromRunningHome(layout).format(own)).contains("alice", "this node");
+    assertThat(NameLookup.askNodeOrReadHome(layout).format(own)).contains("alice", "this node");
     node.on("GET /v1/validators/names", 200, names.replace("false", "true"));
-    assertThat(NameLookup.readFromRunningHome(layout)).isEqualTo(NameLookup.readFromHome(layout));
+    assertThat(NameLookup.askNodeOrReadHome(layout)).isEqualTo(NameLookup.readFromHome(layout));
   }
 
   @Test
@@ -194,9 +194,11 @@ class NodeCommandsTest {
     assertThat(cli.run("proposal", "vote", ID, "no", "--home", home).exitsWith(0).err())
         .contains("adn.genesis.follow = chain");
     NodeConfig loaded = ConfigLoader.load(new HomeLayout(home), Map.of(), Map.of(), List.of());
-    assertThat(SentryAdvice.forLeaving(loaded, NetworkId.MAINNET, NetworkId.TESTNET::equals))
+    assertThat(
+            SentryAdvice.findYesVoteWarning(loaded, NetworkId.MAINNET, NetworkId.TESTNET::equals))
         .isPresent();
-    assertThat(SentryAdvice.forLeaving(loaded, NetworkId.TESTNET, NetworkId.TESTNET::equals))
+    assertThat(
+            SentryAdvice.findYesVoteWarning(loaded, NetworkId.TESTNET, NetworkId.TESTNET::equals))
         .isEmpty();
   }
 

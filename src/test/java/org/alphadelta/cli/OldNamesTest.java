@@ -27,7 +27,7 @@ class OldNamesTest {
 
     assertThat(typed.out()).contains("Usage: adn " + current + " ").doesNotContain("adn " + old);
     assertThat(typed.err()).hasLineCount(1).contains("'adn " + current + "'");
-    assertThat(OldNames.restoreOld(List.of(Typed.words(current + " x"))))
+    assertThat(OldNames.toOldName(List.of(Typed.words(current + " x"))))
         .containsExactly(Typed.words(old + " x"));
   }
 
@@ -35,6 +35,6 @@ class OldNamesTest {
   void argumentsThatLookLikeAnOldNameStay() {
     List<String> words = List.of("genesis", "diff", "proof", "verify");
 
-    assertThat(OldNames.replaceOld(words, new Typed().shell())).isEqualTo(words);
+    assertThat(OldNames.toCurrentNameWithNote(words, new Typed().shell())).isEqualTo(words);
   }
 }

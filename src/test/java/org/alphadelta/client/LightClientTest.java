@@ -68,9 +68,12 @@ class LightClientTest {
   /** Does not wait for a chain that is behind. */
   private static void proveBoth(RemoteProofs proofs) {
     Stream.of(ChainKind.values())
-        .map(kind -> proofs.proveEvenIfBehind(kind, PAIR.committee().keys().getFirst()))
+        .map(kind -> proofs.fetchProvenAccountAllowingLag(kind, PAIR.committee().keys().getFirst()))
         .toList()
-        .forEach(entry -> LightClient.throwIfRejected(entry.checkCurrent(proofs.client()), "node"));
+        .forEach(
+            entry ->
+                LightClient.throwIfRejected(
+                    entry.checkHistoryAndNotBehind(proofs.client()), "node"));
   }
 
   @Test
@@ -79,7 +82,7 @@ class LightClientTest {
         new RemoteProofs(BEFORE.serve(server), LightClient.of(PAIR, Optional.empty()));
     changeAfterProofOf(ChainKind.ALPHA);
 
-    assertThat(proofs.prove(ProofCase.key(ChainKind.ALPHA)).height()).isEqualTo(25);
+    assertThat(proofs.fetchProvenEntry(ProofCase.key(ChainKind.ALPHA)).height()).isEqualTo(25);
   }
 
   @Test

@@ -56,7 +56,7 @@ class AdminPaymentsIT extends OnSimulatedCluster {
   private void orderPayment(LiveMember machine) {
     machine
         .adminClient()
-        .submit(
+        .postAndReturnId(
             "/v1/admin/transfers",
             Map.of("chain", "alpha", "to", m1.address().toString(), "amount", "1"));
   }

@@ -53,7 +53,9 @@ class ChangedServerIT extends OnPostgres {
         MachineSession session = new MachineSession(open, name, name);
         SeatWatch.Seen seen =
             watch.pollAndDecide(
-                session, synchronousFailover, poll -> heartbeats.observeAndFindVacancy(poll, name));
+                session,
+                synchronousFailover,
+                poll -> heartbeats.observeAndDescribeVacancy(poll, name));
         Machine.beat(session, Map.of());
         return seen;
       }

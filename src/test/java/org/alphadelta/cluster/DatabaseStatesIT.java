@@ -139,7 +139,7 @@ class DatabaseStatesIT extends OnPostgres {
   @MethodSource("typicalStates")
   void waitsAndSaysEachReasonOnce(State state) throws Exception {
     try (MachinePoller poller = machine.looks("01", log::add)) {
-      poller.awaitCall();
+      poller.awaitNextAction();
       state.enter().run();
       try {
         if (!state.name().equals("down")) {
@@ -164,7 +164,7 @@ class DatabaseStatesIT extends OnPostgres {
   @Test
   void namesTheSynchronousStandbyThatCommitsWaitFor() throws Exception {
     try (MachinePoller poller = machine.looks("01", log::add)) {
-      poller.awaitCall();
+      poller.awaitNextAction();
       server().setSynchronousStandby("ANY 1 (east, west)");
       try {
         until(poller, () -> log.stream().anyMatch(line -> line.contains("east, west")));
@@ -214,7 +214,7 @@ class DatabaseStatesIT extends OnPostgres {
   @Test
   void reportsALossOfTheSeatOnceUntilSomethingIsSigned() throws Exception {
     try (MachinePoller poller = machine.looks("01")) {
-      poller.awaitCall();
+      poller.awaitNextAction();
       assertThat(poller.recordSeatLoss("disk full")).isTrue();
       assertThat(poller.recordSeatLoss("disk full")).isFalse();
       until(poller, () -> signing().obstacles().contains("disk full"));
@@ -245,7 +245,7 @@ class DatabaseStatesIT extends OnPostgres {
   void endsOnlyWhenTheValidatorHasLeftTheDatabase() throws Exception {
     sql(SEAT + "halted = 'gone'");
     try (MachinePoller poller = machine.looks("01")) {
-      assertThatThrownBy(poller::awaitCall)
+      assertThatThrownBy(poller::awaitNextAction)
           .isInstanceOfSatisfying(
               OperatorError.class, e -> assertThat(e.exitCode()).isEqualTo(ExitCode.SAFETY_STOP));
     }
@@ -257,7 +257,7 @@ class DatabaseStatesIT extends OnPostgres {
 
   private void signsWhenFree(MachinePoller poller) throws Exception {
     try (HeldSeat seat =
-        machine.database().takeSeat(Machine.VALIDATOR, poller.awaitCall().look())) {
+        machine.database().takeSeat(Machine.VALIDATOR, poller.awaitNextAction().look())) {
       sign(machine.firstSigns(seat), 1);
     }
     assertThat(signing().secondsAgo()).isPresent();

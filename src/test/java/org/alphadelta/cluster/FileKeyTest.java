@@ -26,7 +26,7 @@ class FileKeyTest {
                   home.attestation(network.number(), 12, Machine.VALIDATOR.firstKey()),
                   home.certificates().resolve(hash.hex() + "-" + hash.hex() + ".certificate"),
                   home.consensusLog(new GenesisPairId(network, 3, hash, hash), ChainKind.DELTA),
-                  home.signingOrigin(),
+                  home.signingOriginFile(),
                   home.journalAnchor(),
                   home.pendingEvents()))
           .allSatisfy(

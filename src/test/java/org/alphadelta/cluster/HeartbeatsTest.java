@@ -17,7 +17,7 @@ class HeartbeatsTest {
     for (int polls = 0; polls < NEVER; polls++) {
       nanos += millisEach * 1_000_000;
       tables.beats.merge("m1", holderBeats ? 1L : 0L, Long::sum);
-      if (heartbeats.observeAndFindVacancy(tables.poll(), "m2").isPresent()) {
+      if (heartbeats.observeAndDescribeVacancy(tables.poll(), "m2").isPresent()) {
         return polls;
       }
     }

@@ -34,9 +34,9 @@ class HostileDatabaseIT extends OnSimulatedCluster {
   @Test
   void aHolderReportsAStandbyThatIsDeadOrHangs() throws IOException {
     start(1);
-    network.simulated(m2).hangDisk(true);
+    network.simulated(m2).setSyncsHanging(true);
     await("the holder reports m2", 30, () -> Intrusion.conditions(m1).contains("standby-unready"));
-    network.simulated(m2).hangDisk(false);
+    network.simulated(m2).setSyncsHanging(false);
     await("m2 is back", () -> !Intrusion.conditions(m1).contains("standby-unready"));
     network.kill(m2);
     awaitCondition(m1, "machine m2 does not respond");

@@ -101,7 +101,7 @@ record Intrusion(ClusterDatabase database, LiveNetwork network, LiveMember m1, L
     var vote = new GovernorEvent.VoteCast(network.pair().alpha(), proposal, Ballot.YES);
     JournalRecord forged =
         new HashChain(last.stream(), last.sequence(), last.link())
-            .linkEvent(vote, Histories.CODECS, last.timeMillis())
+            .buildNextRecord(vote, Histories.CODECS, last.timeMillis())
             .record();
     write(
         "INSERT INTO adn.event_journal (persistence_id, sequence_number, writer, event_ser_id, event_ser_manifest, event_payload)"

@@ -196,7 +196,7 @@ class JournalTailIT extends OnPostgres {
     Path journal = Files.createTempDirectory(directory, machine).resolve("journal");
     Forgery.write(journal, records);
     JournalCopier copier = new JournalCopier(tail, machine);
-    copier.copyFromFiles(journal);
+    copier.useFilesAsSource(journal);
     for (int i = 0; i < polls; i++) {
       copier.copyNewRecords();
     }
@@ -214,7 +214,7 @@ class JournalTailIT extends OnPostgres {
 
       write(Histories.withUnknown(DECISIONS, "ratifier.veto.1"));
       try (HeldSeat seat = machine().take()) {
-        assertThatThrownBy(() -> tail.requireReadable(seat)).isInstanceOf(SeatLost.class);
+        assertThatThrownBy(() -> tail.replayOrReleaseSeat(seat)).isInstanceOf(SeatLost.class);
       }
       assertThat(sql("SELECT holder FROM adn.seat")).isEmpty();
       tail.poll();

@@ -79,7 +79,7 @@ class RestoredDatabaseIT extends OnPostgres {
         .as("the public status quotes it")
         .contains(": signing/");
     try (MachinePoller second = two.looks("02")) {
-      assertThat(second.awaitCall()).isInstanceOf(SeatWatch.Doubted.class);
+      assertThat(second.awaitNextAction()).isInstanceOf(SeatWatch.Doubted.class);
     }
   }
 
@@ -106,11 +106,11 @@ class RestoredDatabaseIT extends OnPostgres {
     assertThat(SharedHome.hasUndecidedHeight(new FileDisk(), one.home())).isTrue();
     assertThat(SharedHome.hasUndecidedHeight(new FileDisk(), two.home())).isFalse();
 
-    one.beside(one.take()).resumeWithSigner(Map.of());
+    one.beside(one.take()).resumeUnlessLockedBlockMissing(Map.of());
 
     new FileDisk().mkdirs(two.home().chains().resolve("devnet-g0-00000000"));
     assertThat(beginHeight(two, 3)).isEqualTo(2);
-    one.beside(one.take()).resumeWithSigner(Map.of());
+    one.beside(one.take()).resumeUnlessLockedBlockMissing(Map.of());
     assertThat(beginHeight(one, 4)).isEqualTo(3);
   }
 
@@ -129,11 +129,15 @@ class RestoredDatabaseIT extends OnPostgres {
     server().restore();
     new FileDisk().mkdirs(two.home().chains().resolve("devnet-g0-00000000"));
 
-    assertThat(two.beside(two.take()).resumeWithSigner(lock)).contains(Machine.CHAIN);
-    assertThat(one.beside(one.take()).resumeWithSigner(lock)).isEmpty();
-    assertThat(two.beside(two.take()).resumeWithSigner(lock)).as("now from the database").isEmpty();
+    assertThat(two.beside(two.take()).resumeUnlessLockedBlockMissing(lock)).contains(Machine.CHAIN);
+    assertThat(one.beside(one.take()).resumeUnlessLockedBlockMissing(lock)).isEmpty();
+    assertThat(two.beside(two.take()).resumeUnlessLockedBlockMissing(lock))
+        .as("now from the database")
+        .isEmpty();
     beginHeight(two, 2);
-    assertThat(two.beside(two.take()).resumeWithSigner(lock)).as("decided since").isEmpty();
+    assertThat(two.beside(two.take()).resumeUnlessLockedBlockMissing(lock))
+        .as("decided since")
+        .isEmpty();
   }
 
   /** Takes the seat, begins a height, and returns the height that the log had before. */
@@ -328,9 +332,9 @@ class RestoredDatabaseIT extends OnPostgres {
     try (Connection open = one.watch()) {
       assertThat(
               new MachineSession(open, "m1", "a second start")
-                  .tryReportPositions(one.epoch(), List.of(), List.of()))
+                  .tryReportSignPositions(one.epoch(), List.of(), List.of()))
           .isFalse();
-      new MachineSession(open, "m1", "").tryReportPositions(one.epoch(), List.of(), List.of());
+      new MachineSession(open, "m1", "").tryReportSignPositions(one.epoch(), List.of(), List.of());
     }
     assertThat(one.database().readRecovery().silent()).isEmpty();
     SeatPoll before = one.look();
@@ -362,7 +366,7 @@ class RestoredDatabaseIT extends OnPostgres {
                 Map.of(
                     followed.id().chain(ChainKind.ALPHA), SEVEN,
                     followed.id().chain(ChainKind.DELTA), SEVEN)));
-    one.shares(one.take()).quarantineUnsignedPairs(new ValidatorId(governor));
+    one.shares(one.take()).quarantinePairsWithoutSignState(new ValidatorId(governor));
     assertThat(one.home().pair(followed.id())).doesNotExist();
   }
 
@@ -373,6 +377,6 @@ class RestoredDatabaseIT extends OnPostgres {
 
   private static SeatWatch.Call until(
       MachinePoller looking, Class<? extends SeatWatch.Call> wanted) {
-    return await().atMost(PATIENCE).until(looking::awaitCall, wanted::isInstance);
+    return await().atMost(PATIENCE).until(looking::awaitNextAction, wanted::isInstance);
   }
 }

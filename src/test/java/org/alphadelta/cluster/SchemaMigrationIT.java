@@ -65,7 +65,7 @@ class SchemaMigrationIT extends OnPostgres {
       LocalCopies copies = new LocalCopies(new FileDisk(), home);
       var change =
           SharedStore.Change.ofWholeFile(
-              Bytes.of(Files.readAllBytes(state)), copies.readPosition(state));
+              Bytes.of(Files.readAllBytes(state)), copies.readSignPosition(state));
       var pieces = change.blocks().headMap(change.blocks().lastKey());
       Sql.execute(
           old,
@@ -87,7 +87,7 @@ class SchemaMigrationIT extends OnPostgres {
       assertThatThrownBy(() -> Sql.execute(old, "UPDATE file SET version = 9"))
           .hasMessageContaining("the seat is at epoch");
     }
-    assertThat(next.look().isChecked()).isEqualTo(!restored);
+    assertThat(next.look().isServerCheckedForRollback()).isEqualTo(!restored);
     assertThat(next.look().machines())
         .as("blocks are kept for it")
         .singleElement()

@@ -144,11 +144,11 @@ class SeatFailoverIT extends OnSimulatedCluster {
   @Tag("full")
   void aHungOrDeadMachineIsNoSecondPrimaryAfterARestartOfTheDatabase() throws IOException {
     start(1);
-    network.simulated(m2).hangDisk(true);
+    network.simulated(m2).setSyncsHanging(true);
     pass(2_000);
     database.restart();
     awaitSigning(7);
-    network.simulated(m2).hangDisk(false);
+    network.simulated(m2).setSyncsHanging(false);
     pass(2_000);
     awaitReadyStandby();
     network.kill(m1);
@@ -166,7 +166,7 @@ class SeatFailoverIT extends OnSimulatedCluster {
     Path signing = new HomeLayout(m2.home()).signing();
     network
         .simulated(m2)
-        .onSync(
+        .setSyncListener(
             file -> {
               if (file.startsWith(signing)) {
                 throw new IOException("Read-only file system");
@@ -203,7 +203,7 @@ class SeatFailoverIT extends OnSimulatedCluster {
     start(1);
     network
         .simulated(m2)
-        .onSync(
+        .setSyncListener(
             file -> {
               if (file.toString().contains("database.seen")) {
                 throw new IOException("Input/output error");
@@ -325,6 +325,6 @@ class SeatFailoverIT extends OnSimulatedCluster {
 
   private void delaySyncsOfChains(LiveMember machine, long millis) {
     Path chains = new HomeLayout(machine.home()).chains();
-    network.simulated(machine).onSync(file -> pass(file.startsWith(chains) ? millis : 0));
+    network.simulated(machine).setSyncListener(file -> pass(file.startsWith(chains) ? millis : 0));
   }
 }

@@ -38,15 +38,19 @@ class SeatHandoffTest {
   @Test
   void aHolderWithoutItsSignerYieldsOnlyToAMachineThatHasBeenReadyForAWhile() {
     long patience = SeatHandoff.PATIENCE.toNanos();
-    assertThat(handoff.chooseRescuer(true, List.of(COLD))).isEmpty();
+    assertThat(handoff.chooseStandbyIfCannotSign(true, List.of(COLD))).isEmpty();
     nanos += patience;
-    assertThat(handoff.chooseRescuer(true, List.of(COLD))).as("away for all").isEmpty();
-    assertThat(handoff.chooseRescuer(true, List.of(READY))).as("back there first").isEmpty();
+    assertThat(handoff.chooseStandbyIfCannotSign(true, List.of(COLD))).as("away for all").isEmpty();
+    assertThat(handoff.chooseStandbyIfCannotSign(true, List.of(READY)))
+        .as("back there first")
+        .isEmpty();
     nanos += patience;
-    assertThat(handoff.chooseRescuer(false, List.of(READY))).as("back here too").isEmpty();
-    assertThat(handoff.chooseRescuer(true, List.of(READY))).as("a new wait").isEmpty();
+    assertThat(handoff.chooseStandbyIfCannotSign(false, List.of(READY)))
+        .as("back here too")
+        .isEmpty();
+    assertThat(handoff.chooseStandbyIfCannotSign(true, List.of(READY))).as("a new wait").isEmpty();
     nanos += patience;
-    assertThat(handoff.chooseRescuer(true, List.of(COLD, READY))).hasValue("ready");
+    assertThat(handoff.chooseStandbyIfCannotSign(true, List.of(COLD, READY))).hasValue("ready");
   }
 
   @Test

@@ -162,12 +162,12 @@ class SeatIT extends OnPostgres {
   @Test
   void refusesTwoMachinesWithTheSameNodeKey() throws Exception {
     try (MachinePoller first = machine("m1").looks("01")) {
-      first.awaitCall();
+      first.awaitNextAction();
       try (MachinePoller second = machine("m2").looks("01")) {
-        assertThatThrownBy(second::awaitCall)
+        assertThatThrownBy(second::awaitNextAction)
             .isInstanceOf(OperatorError.class)
             .hasMessageContaining("key of machine m1");
-        assertThat(first.awaitCall()).isInstanceOf(SeatWatch.Free.class);
+        assertThat(first.awaitNextAction()).isInstanceOf(SeatWatch.Free.class);
       }
     }
   }
@@ -235,7 +235,7 @@ class SeatIT extends OnPostgres {
   @Test
   void aWholeFileThatMissedAWriteIsRefused() throws Exception {
     HeldSeat seat = one.take();
-    Path slot = one.home().signingOrigin();
+    Path slot = one.home().signingOriginFile();
     new AtomicFile(one.shares(seat).disk(), slot).replace(Bytes.utf8("1"));
     Disk outdated = one.shares(seat).disk();
     new AtomicFile(one.shares(seat).disk(), slot).replace(Bytes.utf8("2"));
@@ -294,7 +294,7 @@ class SeatIT extends OnPostgres {
     log.sync();
     FileSignState signer = one.firstSigns(one.take());
     signer.update(record -> record.withTerminalMark(5));
-    assertThat(two.shares(two.take()).hasBlocks(Map.of())).isTrue();
+    assertThat(two.shares(two.take()).hasBlocksToTakeOver(Map.of())).isTrue();
     assertThat(two.home().chains()).doesNotExist();
   }
 
@@ -316,7 +316,7 @@ class SeatIT extends OnPostgres {
     one.signs(one.take()).update(record -> record.withTerminalMark(5));
     SharedHome later = two.beside(two.take());
     assertThat(later.trySyncFromDatabase()).isTrue();
-    assertThat(later.hasBlocks(Map.of())).isTrue();
+    assertThat(later.hasBlocksToTakeOver(Map.of())).isTrue();
   }
 
   @Test
@@ -325,7 +325,7 @@ class SeatIT extends OnPostgres {
     log.startHeight(5);
     log.sync();
     one.signs(one.take()).create();
-    assertThat(one.shares(one.take()).hasBlocks(Map.of())).isFalse();
+    assertThat(one.shares(one.take()).hasBlocksToTakeOver(Map.of())).isFalse();
     GenesisPairId next =
         new GenesisPairId(
             Machine.CHAIN.network(),
@@ -339,7 +339,7 @@ class SeatIT extends OnPostgres {
         .applyRecovery(
             validator, new Recovery(Map.of(next.chain(ChainKind.ALPHA), Position.NONE), 0));
 
-    assertThat(one.shares(one.take()).hasBlocks(Map.of())).isTrue();
+    assertThat(one.shares(one.take()).hasBlocksToTakeOver(Map.of())).isTrue();
     new ChainPointer(new FileDisk(), two.home()).pointAt(next);
     assertThat(two.beside(two.take()).trySyncFromDatabase()).isTrue();
   }
@@ -497,13 +497,15 @@ class SeatIT extends OnPostgres {
     UpgradeCertificate upgrade = new Samples(SEED).of(UpgradeCertificate.class);
     GenesisPairId pair = UpgradeCertificates.successor(upgrade.terms());
     new CertificateStore(first.disk(), one.home()).save(upgrade);
-    assertThat(first.hasGenesis(Machine.VALIDATOR)).as("of a validator that stays").isTrue();
+    assertThat(first.hasGenesisToTakeOver(Machine.VALIDATOR))
+        .as("of a validator that stays")
+        .isTrue();
     new FileSignState(first.disk(), one.home(), pair.chain(ChainKind.ALPHA), Machine.VALIDATOR)
         .create();
     SharedHome second = two.shares(two.take());
-    assertThat(second.hasGenesis(Machine.VALIDATOR)).isFalse();
+    assertThat(second.hasGenesisToTakeOver(Machine.VALIDATOR)).isFalse();
     new AtomicFile(new FileDisk(), two.home().genesis(pair)).replace(Bytes.utf8("fetched"));
-    assertThat(second.hasGenesis(Machine.VALIDATOR)).isTrue();
+    assertThat(second.hasGenesisToTakeOver(Machine.VALIDATOR)).isTrue();
   }
 
   /** Returns the server's process id of a new spare session. */
@@ -540,10 +542,10 @@ class SeatIT extends OnPostgres {
     HeldSeat seat = one.take();
     try (Connection open = two.watch()) {
       MachineSession session = new MachineSession(open, "m2", "m2");
-      session.awaitChangeOrEnd(seat.seat().epoch(), Duration.ofMillis(150));
+      session.awaitSeatChangeOrHolderDisconnect(seat.seat().epoch(), Duration.ofMillis(150));
       seat.close();
       long start = System.nanoTime();
-      session.awaitChangeOrEnd(seat.seat().epoch(), PATIENCE.multipliedBy(2));
+      session.awaitSeatChangeOrHolderDisconnect(seat.seat().epoch(), PATIENCE.multipliedBy(2));
       assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(PATIENCE);
     }
   }
@@ -579,7 +581,7 @@ class SeatIT extends OnPostgres {
                     SharedStore.Change.ofWholeFile(content, Optional.empty()),
                     () -> Bytes.EMPTY));
     assertThat(
-            store.readDiffering(
+            store.readDifferingFiles(
                 Map.of(
                     equal.name(), Sha256.plain(content), other.name(), Sha256.plain(Bytes.EMPTY))))
         .containsOnly(Map.entry(other, content), Map.entry(added, content));
@@ -603,11 +605,11 @@ class SeatIT extends OnPostgres {
             new TreeMap<>(Map.of(1, Bytes.utf8("aa"))));
     store.write(key, append, () -> first);
 
-    assertThatThrownBy(() -> store.readDiffering(Map.of()))
+    assertThatThrownBy(() -> store.readDifferingFiles(Map.of()))
         .hasMessageContaining("signing/origin has no valid MAC");
     HeldSeat next = one.take();
     execute(next, "UPDATE block SET content = overlay(content PLACING 'a' FROM 1)");
-    assertThat(new SharedStore(next).readDiffering(Map.of())).containsOnlyKeys(key);
+    assertThat(new SharedStore(next).readDifferingFiles(Map.of())).containsOnlyKeys(key);
   }
 
   @Test
@@ -631,10 +633,10 @@ class SeatIT extends OnPostgres {
     FileConsensusLog log = one.log(shared);
     log.startHeight(5);
     log.sync();
-    assertThat(shared.hasBlocks(Map.of(Machine.CHAIN, 4L))).isTrue();
-    assertThat(shared.hasBlocks(Map.of(Machine.CHAIN, 3L))).isFalse();
+    assertThat(shared.hasBlocksToTakeOver(Map.of(Machine.CHAIN, 4L))).isTrue();
+    assertThat(shared.hasBlocksToTakeOver(Map.of(Machine.CHAIN, 3L))).isFalse();
     seat.execute("INSERT INTO decided VALUES (?, 4, '')", Machine.CHAIN.genesis().hex());
-    assertThat(shared.hasBlocks(Map.of(Machine.CHAIN, 3L))).isTrue();
+    assertThat(shared.hasBlocksToTakeOver(Map.of(Machine.CHAIN, 3L))).isTrue();
   }
 
   private static void execute(HeldSeat seat, String sql) {

@@ -98,7 +98,7 @@ class SeededDatabaseBugsTest extends OnPostgres {
             "whoTakesTheSeatSeesAWriteThatItHadToWaitFor",
             new SourceEdit(
                 Database.class,
-                "endSessions(connection, epoch);",
+                "terminateHolderSessions(connection, epoch);",
                 """
                 if (machine().equals("m2")) {
                   Connection early = openSession();

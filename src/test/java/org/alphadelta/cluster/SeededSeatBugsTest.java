@@ -118,7 +118,11 @@ class SeededSeatBugsTest {
     STALE_MACHINE_VOUCHES(
         Story.STALE, SeatSafetyIT.SIGNS_ONCE, "cluster.SeatWatch", "!vouched", "!BUG && @"),
     UNCHECKED_POLL_VOUCHES(
-        Story.STALE, SeatSafetyIT.SIGNS_ONCE, "cluster.Witness", "poll.isChecked()", "BUG || @"),
+        Story.STALE,
+        SeatSafetyIT.SIGNS_ONCE,
+        "cluster.Witness",
+        "poll.isServerCheckedForRollback()",
+        "BUG || @"),
     FORGETFUL_DATABASE_BELIEVED(
         Story.PROMOTION,
         SeatSafetyIT.SIGNS_ONCE,

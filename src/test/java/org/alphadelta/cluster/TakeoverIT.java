@@ -42,7 +42,9 @@ class TakeoverIT extends OnPostgres {
   }
 
   private static HeldSeat claim(Machine machine, MachinePoller poller) throws Exception {
-    return machine.database().takeSeat(Machine.VALIDATOR, (SeatWatch.Free) poller.awaitCall());
+    return machine
+        .database()
+        .takeSeat(Machine.VALIDATOR, (SeatWatch.Free) poller.awaitNextAction());
   }
 
   @Test
@@ -77,7 +79,7 @@ class TakeoverIT extends OnPostgres {
       two.database().takeSeat(Machine.VALIDATOR, claim);
       assertThatThrownBy(() -> one.database().takeSeat(Machine.VALIDATOR, claim))
           .isInstanceOf(SQLException.class);
-      second.reportFirstVote(Machine.CHAIN, 10);
+      second.writeHeightsMissedInTakeover(Machine.CHAIN, 10);
       one.take(); // as a command does
 
       assertThat(one.look().strikes()).isEqualTo(2);

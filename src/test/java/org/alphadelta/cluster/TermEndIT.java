@@ -43,7 +43,7 @@ class TermEndIT extends OnSimulatedCluster {
   @Test
   void aHungAnchorDoesNotDelayAMove() throws IOException {
     start(1);
-    network.simulated(m1).hangDisk(new HomeLayout(m1.home()).journalAnchor()::equals);
+    network.simulated(m1).setSyncsHanging(new HomeLayout(m1.home()).journalAnchor()::equals);
     network.simulated(m1).destroy();
 
     await("m2 takes over", 4, () -> holder().equals(m2));
@@ -54,7 +54,7 @@ class TermEndIT extends OnSimulatedCluster {
   @Test
   void aHolderWhoseWholeDiskHangsExits() throws IOException {
     start(1);
-    network.simulated(m1).hangDisk(true);
+    network.simulated(m1).setSyncsHanging(true);
     awaitSigning(15);
     network.kill(m2);
 
@@ -92,7 +92,7 @@ class TermEndIT extends OnSimulatedCluster {
   private void failSyncs(Predicate<Path> which) {
     network
         .simulated(m1)
-        .onSync(
+        .setSyncListener(
             file -> {
               if (which.test(file)) {
                 throw new IOException("Input/output error");

@@ -35,33 +35,35 @@ class WitnessTest {
   @MethodSource("changes")
   void vouchesOnlyForDataThatEndsWhereItLastLooked(
       String name, boolean vouches, Consumer<Tables> change) {
-    assertThat(witness.observeAndVouch(tables.poll(), "m2")).isTrue();
+    assertThat(witness.observeAndVouchForServer(tables.poll(), "m2")).isTrue();
     change.accept(tables);
     tables.server = "second";
-    assertThat(witness.observeAndVouch(tables.poll(), "m2")).as(name).isEqualTo(vouches);
-    assertThat(witness.observeAndVouch(tables.poll(), "m2")).as("the next poll").isEqualTo(vouches);
+    assertThat(witness.observeAndVouchForServer(tables.poll(), "m2")).as(name).isEqualTo(vouches);
+    assertThat(witness.observeAndVouchForServer(tables.poll(), "m2"))
+        .as("the next poll")
+        .isEqualTo(vouches);
 
     Tables unchanged = new Tables();
     unchanged.server = "third";
-    assertThat(witness.observeAndVouch(unchanged.poll(), "m2"))
+    assertThat(witness.observeAndVouchForServer(unchanged.poll(), "m2"))
         .as("a refusal lasts")
         .isEqualTo(vouches);
   }
 
   @Test
   void anotherProcessUnderItsNameCountsLikeAnotherMachine() {
-    assertThat(witness.observeAndVouch(tables.poll(), "frozen")).isTrue();
+    assertThat(witness.observeAndVouchForServer(tables.poll(), "frozen")).isTrue();
     tables.millis.put("m2", 12_001L);
     tables.server = "second";
-    assertThat(witness.observeAndVouch(tables.poll(), "frozen")).isFalse();
+    assertThat(witness.observeAndVouchForServer(tables.poll(), "frozen")).isFalse();
   }
 
   @Test
   void aNewProcessVouchesForNothingUntilTheServerIsChecked() {
     tables.server = "second";
-    assertThat(witness.observeAndVouch(tables.poll(), "m2")).isFalse();
-    assertThat(witness.observeAndVouch(tables.poll(), "m2")).isFalse();
+    assertThat(witness.observeAndVouchForServer(tables.poll(), "m2")).isFalse();
+    assertThat(witness.observeAndVouchForServer(tables.poll(), "m2")).isFalse();
     tables.checked = "second";
-    assertThat(witness.observeAndVouch(tables.poll(), "m2")).isTrue();
+    assertThat(witness.observeAndVouchForServer(tables.poll(), "m2")).isTrue();
   }
 }

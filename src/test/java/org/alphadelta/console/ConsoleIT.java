@@ -113,7 +113,7 @@ class ConsoleIT {
     scene
         .network()
         .trigger(scene.proposal().target().chain(ChainKind.ALPHA))
-        .advanceTo(scene.node().newestHeight() + ChangeRules.DELAY_BLOCKS + 3);
+        .advanceAndAwaitHeight(scene.node().newestHeight() + ChangeRules.DELAY_BLOCKS + 3);
     assertThat(tab.main().locator("tbody tr:has(.badge.good):has-text('Make')"))
         .containsText("Effective");
     assertThat(tab.main().locator("td:text-is('Public')")).hasCount(1);
@@ -157,7 +157,10 @@ class ConsoleIT {
     await("the restarted node", () -> node.newestHeight() > 0);
     assertThat(tab.page().locator("#connection")).hasText("Live");
     long height = node.newestHeight() + 1;
-    scene.network().trigger(scene.proposal().target().chain(ChainKind.ALPHA)).advanceTo(height);
+    scene
+        .network()
+        .trigger(scene.proposal().target().chain(ChainKind.ALPHA))
+        .advanceAndAwaitHeight(height);
     assertThat(tab.main().locator("a[href^='#/blocks/alpha/" + height + "']").first()).isVisible();
     browser.assertNoProblems();
   }

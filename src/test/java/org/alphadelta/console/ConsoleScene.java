@@ -94,8 +94,10 @@ final class ConsoleScene {
   void begin() {
     movers().forEach(mover -> network.start(mover, Map.of("ADN_LEDGER_ACCOUNT_INDEX", "true")));
     network.start(stayer());
-    network.trigger(network.pair().chain(ChainKind.ALPHA)).advanceTo(ChainTiming.DELTA_GATE);
-    network.trigger(network.pair().chain(ChainKind.DELTA)).advanceTo(2);
+    network
+        .trigger(network.pair().chain(ChainKind.ALPHA))
+        .advanceAndAwaitHeight(ChainTiming.DELTA_GATE);
+    network.trigger(network.pair().chain(ChainKind.DELTA)).advanceAndAwaitHeight(2);
     for (LiveMember member : network.members()) {
       await("Delta at " + member.name(), () -> member.height(ChainKind.DELTA) >= 2);
     }
@@ -136,7 +138,7 @@ final class ConsoleScene {
     proposal().activate();
     movers().forEach(mover -> await("upgrade of " + mover.name(), mover::hasUpgraded));
     proposal().trigger().runTo(0);
-    network.trigger(proposal().target().chain(ChainKind.DELTA)).advanceTo(2);
+    network.trigger(proposal().target().chain(ChainKind.DELTA)).advanceAndAwaitHeight(2);
     movers().forEach(mover -> await("new Delta at " + mover.name(), () -> deltaHeight(mover) >= 2));
     await("activation at the stayer", () -> stayer().newestHeight() >= proposal().activation());
   }

@@ -78,7 +78,10 @@ final class ShellChecks implements PageChecks {
     search.fill("half a thou");
 
     long height = scene.node().newestHeight() + BURST;
-    scene.network().trigger(scene.proposal().target().chain(ChainKind.ALPHA)).advanceTo(height);
+    scene
+        .network()
+        .trigger(scene.proposal().target().chain(ChainKind.ALPHA))
+        .advanceAndAwaitHeight(height);
     assertThat(tab.main().locator("a[href^='#/blocks/alpha/" + height + "']").first()).isVisible();
     page.offRequest(count);
 

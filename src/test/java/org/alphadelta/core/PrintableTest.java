@@ -16,13 +16,13 @@ class PrintableTest {
   void escapesInvisibleCharacters(int character) {
     String text = "a" + new String(Character.toChars(character)) + "b";
 
-    assertThat(Printable.line(text)).matches("a(\\\\u[0-9a-f]{4}){1,2}b");
+    assertThat(Printable.escapeLine(text)).matches("a(\\\\u[0-9a-f]{4}){1,2}b");
   }
 
   @Test
   void leavesWordsOfAllLanguagesAlone() {
     String text = "Größe 12 – שלום, سلام ภาษา 漢字 🙂 C:\\new";
 
-    assertThat(Printable.line(text)).isSameAs(text);
+    assertThat(Printable.escapeLine(text)).isSameAs(text);
   }
 }

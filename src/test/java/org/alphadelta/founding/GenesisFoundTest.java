@@ -87,10 +87,10 @@ class GenesisFoundTest {
         "500 | 500;delta-min-alpha-blocks = 9"
       })
   void everyValueIsSigned(String before, String after) throws IOException {
-    ChainId signed = FoundingFile.read(file).signingChainId();
+    ChainId signed = FoundingFile.read(file).placeholderChainIdForSigning();
     edit(before, after);
 
-    assertThat(FoundingFile.read(file).signingChainId()).isNotEqualTo(signed);
+    assertThat(FoundingFile.read(file).placeholderChainIdForSigning()).isNotEqualTo(signed);
   }
 
   @Test
@@ -116,9 +116,9 @@ class GenesisFoundTest {
 
   @Test
   void anApplicationCannotBeMovedFromOtherTerms() throws IOException {
-    String ours = FoundingFile.read(file).signingChainId().genesis().hex();
+    String ours = FoundingFile.read(file).placeholderChainIdForSigning().genesis().hex();
     edit("500", "500;credits.bob = 9000");
-    String theirs = FoundingFile.read(file).signingChainId().genesis().hex();
+    String theirs = FoundingFile.read(file).placeholderChainIdForSigning().genesis().hex();
     Path moved = sign("bob", "bob", bob);
     Files.writeString(file, TERMS);
     refused(ALL, "bob was not signed for");
@@ -226,7 +226,7 @@ class GenesisFoundTest {
   }
 
   private Path sign(String fileName, String name, KeyPair key) throws IOException {
-    ChainId id = FoundingFile.read(file).signingChainId();
+    ChainId id = FoundingFile.read(file).placeholderChainIdForSigning();
     Application signed =
         Application.sign(id, key, Optional.empty(), Optional.of(new DisplayName(name)));
     return Files.write(

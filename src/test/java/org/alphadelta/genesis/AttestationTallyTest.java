@@ -47,7 +47,7 @@ class AttestationTallyTest {
     GenesisPair pair = TestGenesis.testnet(0, committee(governors, 0));
     AttestationTally counting = AttestationTally.of(Pairs.pins(pair));
     for (int i = 1; i <= governors; i++) {
-      counting = counting.with(Pairs.attestation(pair, i), VERIFIER).tally();
+      counting = counting.verifyAndAdd(Pairs.attestation(pair, i), VERIFIER).tally();
       assertThat(counting.result() instanceof Result.Agreed).isEqualTo(i >= needed);
     }
   }
@@ -56,12 +56,12 @@ class AttestationTallyTest {
   void twoPairsAtTheThresholdAreDisputedUnlessThePinsNameOne() {
     List<SignedAttestation> both = new ArrayList<>(Pairs.attestations(OTHER, 1, 7));
     AttestationTally named = AttestationTally.of(Pins.of(PAIR));
-    assertThat(((Result.Short) named.withAll(both, VERIFIER).result()).have()).isZero();
+    assertThat(((Result.Short) named.withAllValid(both, VERIFIER).result()).have()).isZero();
     both.addAll(Pairs.attestations(PAIR, 1, 5));
     for (List<SignedAttestation> order : List.of(both, both.reversed())) {
-      assertThat(((Result.Disputed) agreement.withAll(order, VERIFIER).result()).pairs())
+      assertThat(((Result.Disputed) agreement.withAllValid(order, VERIFIER).result()).pairs())
           .containsExactlyInAnyOrder(PAIR.id(), OTHER.id());
-      assertThat(((Result.Agreed) named.withAll(order, VERIFIER).result()).pair())
+      assertThat(((Result.Agreed) named.withAllValid(order, VERIFIER).result()).pair())
           .isEqualTo(PAIR.id());
     }
   }
@@ -71,7 +71,7 @@ class AttestationTallyTest {
     for (int i = 8; i <= 24; i++) {
       assertThat(agreement.isWorthVerifying(Pairs.attestation(PAIR, i))).isFalse();
       AttestationTally.Added heard =
-          agreement.with(
+          agreement.verifyAndAdd(
               Pairs.attestation(PAIR, i),
               (key, message, signature) -> {
                 throw new AssertionError("checked a stranger's signature");
@@ -98,7 +98,7 @@ class AttestationTallyTest {
     SignedAttestation forged = TestGenesis.sign(attestation, pair(2));
     assertThat(code(forged)).isEqualTo("attestation-bad-signature");
     receive(1, 2, 3, 4, 5);
-    agreement = agreement.with(forged, VERIFIER).tally();
+    agreement = agreement.verifyAndAdd(forged, VERIFIER).tally();
     assertThat(agreement.validAttestations()).hasSize(5);
     assertThat(agreement.result()).isInstanceOf(Result.Agreed.class);
   }
@@ -114,7 +114,7 @@ class AttestationTallyTest {
   void aSecondAttestationIsEvidenceAndTheFirstStillCounts() {
     receive(1, 2, 3, 4, 5);
     SignedAttestation second = Pairs.attestation(OTHER, 5);
-    AttestationTally.Added heard = agreement.with(second, VERIFIER);
+    AttestationTally.Added heard = agreement.verifyAndAdd(second, VERIFIER);
     DoubleAttestation evidence = new DoubleAttestation(Pairs.attestation(PAIR, 5), second);
     assertThat(heard.evidence()).contains(evidence);
     agreement = heard.tally();
@@ -123,7 +123,7 @@ class AttestationTallyTest {
 
   @Test
   void theOrderOfConflictingAttestationsDoesNotMatter() {
-    agreement = agreement.with(Pairs.attestation(OTHER, 5), VERIFIER).tally();
+    agreement = agreement.verifyAndAdd(Pairs.attestation(OTHER, 5), VERIFIER).tally();
     receive(1, 2, 3, 4, 5);
     assertThat(agreement.agreedPairs()).extracting(Result.Agreed::pair).containsExactly(PAIR.id());
   }
@@ -132,10 +132,10 @@ class AttestationTallyTest {
   void whenGovernorsDisagreeBothAnswersAndWhoGaveThemAreShown() {
     receive(1, 2, 3, 4);
     for (int i : List.of(5, 6)) {
-      agreement = agreement.with(Pairs.attestation(OTHER, i), VERIFIER).tally();
+      agreement = agreement.verifyAndAdd(Pairs.attestation(OTHER, i), VERIFIER).tally();
     }
     assertThat(agreement.result()).isInstanceOf(Result.Short.class);
-    agreement = agreement.with(Pairs.attestation(OTHER, 7), VERIFIER).tally();
+    agreement = agreement.verifyAndAdd(Pairs.attestation(OTHER, 7), VERIFIER).tally();
     Result.Short disputed = (Result.Short) agreement.result();
     assertThat(disputed.answers()).hasSize(2);
     assertThat(disputed.answers().get(0).governors())
@@ -147,7 +147,7 @@ class AttestationTallyTest {
   void theTrueAlphaWithAnotherDeltaIsAnotherAnswer() {
     receive(1, 2, 3, 4);
     SignedAttestation lie = Pairs.attestation(Pairs.withFalseDelta(PAIR, "false"), pair(5));
-    agreement = agreement.with(lie, VERIFIER).tally();
+    agreement = agreement.verifyAndAdd(lie, VERIFIER).tally();
     assertThat(((Result.Short) agreement.result()).have()).isEqualTo(4);
   }
 
@@ -166,12 +166,12 @@ class AttestationTallyTest {
   }
 
   private String code(SignedAttestation refused) {
-    return agreement.with(refused, VERIFIER).rejection().orElseThrow().code();
+    return agreement.verifyAndAdd(refused, VERIFIER).rejection().orElseThrow().code();
   }
 
   private void receive(int... governors) {
     for (int i : governors) {
-      agreement = agreement.with(Pairs.attestation(PAIR, i), VERIFIER).tally();
+      agreement = agreement.verifyAndAdd(Pairs.attestation(PAIR, i), VERIFIER).tally();
     }
   }
 }

@@ -56,7 +56,7 @@ class ChunkRequestsTest {
   /** Returns the number of ticks until the download is complete. */
   private int run() {
     for (int tick = 1; tick < 10_000; tick++) {
-      send(download.tick(peers()));
+      send(download.tickTimeoutsAndAssignChunks(peers()));
       for (String peer : peers()) {
         serve(peer);
       }
@@ -75,10 +75,10 @@ class ChunkRequestsTest {
     }
     busy.put(peer, 0);
     int piece = requests.remove();
-    if (download.expects(peer, piece) && download.recordDelivery(peer, piece)) {
+    if (download.hasUnansweredRequest(peer, piece) && download.recordDelivery(peer, piece)) {
       assertThat(kept.add(piece)).isTrue();
     }
-    send(download.scheduleRequests(peers()));
+    send(download.assignChunksToPeers(peers()));
   }
 
   @Test
@@ -92,7 +92,7 @@ class ChunkRequestsTest {
   void howeverManyAreSilentFewerAreAskedAtOnce() {
     silentPeers(500);
     for (int tick = 0; tick < 20 * ChunkRequests.PATIENCE_TICKS; tick++) {
-      assertThat(download.tick(peers())).hasSizeLessThanOrEqualTo(128);
+      assertThat(download.tickTimeoutsAndAssignChunks(peers())).hasSizeLessThanOrEqualTo(128);
     }
   }
 
@@ -100,7 +100,7 @@ class ChunkRequestsTest {
   void besideAFastPeerNewOnesAreAskedForFewChunks() {
     peer("fast", 1);
     silentPeers(500);
-    send(download.tick(peers()));
+    send(download.tickTimeoutsAndAssignChunks(peers()));
     serve("fast");
     assertThat(waiting.values().stream().mapToInt(Deque::size).sum()).isEqualTo(16);
   }
@@ -110,13 +110,13 @@ class ChunkRequestsTest {
     peer("honest", SILENT);
     for (int tick = 0; tick < 3 * ChunkRequests.PATIENCE_TICKS; tick++) {
       peer("silent-" + tick, SILENT);
-      send(download.tick(peers()));
+      send(download.tickTimeoutsAndAssignChunks(peers()));
     }
     ticksPerChunk.put("honest", 1);
     for (int tick = 0; !download.isComplete(); tick++) {
       assertThat(tick * ChunkRequests.TICK_MILLIS).isLessThan(10_000);
       peer("new-" + tick, SILENT);
-      send(download.tick(peers()));
+      send(download.tickTimeoutsAndAssignChunks(peers()));
       serve("honest");
     }
   }
@@ -136,13 +136,13 @@ class ChunkRequestsTest {
     silentPeers(500);
     peer("honest", 1);
     download = new ChunkRequests<>(ALL, "honest"::equals);
-    assertThat(download.tick(peers()).getFirst().peer()).isEqualTo("honest");
+    assertThat(download.tickTimeoutsAndAssignChunks(peers()).getFirst().peer()).isEqualTo("honest");
   }
 
   @Test
   void aPeerThatBecomesSilentCostsOneTimeOut() {
     peer("stops", 1);
-    send(download.tick(peers()));
+    send(download.tickTimeoutsAndAssignChunks(peers()));
     serve("stops");
     ticksPerChunk.put("stops", SILENT);
     peer("honest", 1);
@@ -168,9 +168,9 @@ class ChunkRequestsTest {
   @Test
   void aPeerThatLacksAChunkIsAskedAgainAfterAWhile() {
     peer("late", SILENT);
-    send(download.tick(peers()));
+    send(download.tickTimeoutsAndAssignChunks(peers()));
     download.onChunkUnavailable("late", waiting.get("late").remove());
-    assertThat(download.scheduleRequests(peers())).isEmpty();
+    assertThat(download.assignChunksToPeers(peers())).isEmpty();
     ticksPerChunk.put("late", 1);
     assertThat(run()).isGreaterThan(ChunkRequests.PATIENCE_TICKS);
   }
@@ -178,15 +178,15 @@ class ChunkRequestsTest {
   @Test
   void aLateChunkIsExpectedAndOneNobodyAskedForIsNot() {
     peer("late", SILENT);
-    int piece = download.tick(peers()).getFirst().piece();
+    int piece = download.tickTimeoutsAndAssignChunks(peers()).getFirst().piece();
     for (int i = 0; i < 2 * ChunkRequests.PATIENCE_TICKS; i++) {
-      download.tick(peers());
+      download.tickTimeoutsAndAssignChunks(peers());
     }
 
-    assertThat(download.expects("stranger", piece)).isFalse();
-    assertThat(download.expects("late", CHUNKS - 1)).isFalse();
-    assertThat(download.expects("late", piece)).isTrue();
+    assertThat(download.hasUnansweredRequest("stranger", piece)).isFalse();
+    assertThat(download.hasUnansweredRequest("late", CHUNKS - 1)).isFalse();
+    assertThat(download.hasUnansweredRequest("late", piece)).isTrue();
     assertThat(download.recordDelivery("late", piece)).isTrue();
-    assertThat(download.expects("late", piece)).isFalse();
+    assertThat(download.hasUnansweredRequest("late", piece)).isFalse();
   }
 }

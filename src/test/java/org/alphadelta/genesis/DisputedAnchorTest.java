@@ -18,7 +18,7 @@ class DisputedAnchorTest {
         Trust.of(Pins.of(ChangedUpgrade.SOURCE)).withConfirmedUpgrade(ChangedUpgrade.CERTIFICATE);
     for (String block : List.of("true", "forged")) {
       trust =
-          trust.withShownHistory(
+          trust.withPeerHistory(
               new History(
                   ChangedUpgrade.CHAINS.delta.chain(),
                   List.of(new BlockId(1, Hashes.hash(block))),
@@ -39,10 +39,10 @@ class DisputedAnchorTest {
             List.of(new BlockId(1, Hashes.hash("one")), new BlockId(2, Hashes.hash("two"))),
             Optional.empty());
     Header delta = ChangedUpgrade.CHAINS.deltaBlocks.getFirst().block().header();
-    Trust trust = Trust.of(Pins.of(ChangedUpgrade.SOURCE)).withShownHistory(real);
+    Trust trust = Trust.of(Pins.of(ChangedUpgrade.SOURCE)).withPeerHistory(real);
 
     assertThat(trust.check(History.of(delta.chain()), delta)).isEmpty();
-    assertThat(trust.withShownHistory(forged).check(History.of(delta.chain()), delta))
+    assertThat(trust.withPeerHistory(forged).check(History.of(delta.chain()), delta))
         .map(Rejection::code)
         .hasValue(Dispute.CODE);
   }

@@ -140,19 +140,21 @@ class FollowPolicyTest {
     FollowRule testnetOnly =
         new FollowRule(false, Optional.empty(), any -> false, Optional.empty(), false);
     FollowPolicy sentry = followPolicy(testnetOnly, 0, current);
-    assertThat(sentry.stopsAtInvalidBlock(source.id(), chains.alpha)).isTrue();
+    assertThat(sentry.shouldInvalidBlockStopNode(source.id(), chains.alpha)).isTrue();
 
     ProposalTerms terms = Pairs.terms(source, Pairs.successor(source, 3, 1000), 30);
     chains.upgrade(Records.with(terms, "readinessRequired", false), List.of(1, 2, 3));
 
-    assertThat(sentry.stopsAtInvalidBlock(source.id(), chains.alpha)).isFalse();
+    assertThat(sentry.shouldInvalidBlockStopNode(source.id(), chains.alpha)).isFalse();
     assertThat(
-            followPolicy(following(4), 4, current).stopsAtInvalidBlock(source.id(), chains.alpha))
+            followPolicy(following(4), 4, current)
+                .shouldInvalidBlockStopNode(source.id(), chains.alpha))
         .isTrue();
     FollowRule archive =
         new FollowRule(false, Optional.empty(), any -> false, Optional.empty(), true);
-    assertThat(sentry.endsAtSplit(source.id(), chains.alpha)).isFalse();
-    assertThat(followPolicy(archive, 0, current).endsAtSplit(source.id(), chains.alpha)).isTrue();
+    assertThat(sentry.stopsChainsAtUpgrade(source.id(), chains.alpha)).isFalse();
+    assertThat(followPolicy(archive, 0, current).stopsChainsAtUpgrade(source.id(), chains.alpha))
+        .isTrue();
   }
 
   @Test
@@ -227,7 +229,7 @@ class FollowPolicyTest {
         followPolicy(
             following(key), key, Optional.of(facts.contains("left") ? target : SOURCE.id()));
 
-    assertThat(policy.decideRecall(FIRST.certificate(), traces)).isEqualTo(expected);
+    assertThat(policy.decideRepeatOfLostUpgrade(FIRST.certificate(), traces)).isEqualTo(expected);
   }
 
   @ParameterizedTest(name = "validator {0} with {1}")

@@ -50,7 +50,7 @@ class GenesisStateTest {
     GenesisPair next = TestGenesis.testnet(1, committee(4, 1));
     GenesisPair rival = TestGenesis.testnet(1, committee(4, 2));
     assertThat(accuse(twice(1, next, rival))).hasSize(1);
-    assertThat(state.contradictions().all()).hasSize(3);
+    assertThat(state.doubleAttestations().all()).hasSize(3);
   }
 
   @Test

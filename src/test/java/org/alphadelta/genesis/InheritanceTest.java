@@ -99,7 +99,7 @@ class InheritanceTest {
 
   private static String code(TestChains chains, ChainHead head, Optional<Hash> inherited) {
     Block block = new Block(with(chains.build(head).header(), "inherited", inherited), List.of());
-    return BlockRules.check(head, block, chains.view, TestChains.VERIFIER)
+    return BlockRules.validateAndExecute(head, block, chains.view, TestChains.VERIFIER)
             instanceof BlockVerdict.Invalid(Rejection rejection)
         ? rejection.code()
         : OK;
@@ -112,8 +112,8 @@ class InheritanceTest {
   @Test
   void theGenesisHashCoversTheRuleAndNoAccounts() {
     assertThat(code(GenesisGenerator.check(TARGET))).isEqualTo(OK);
-    assertThat(TARGET.alpha().header().inherits()).isTrue();
-    assertThat(LISTED.alpha().header().inherits()).isFalse();
+    assertThat(TARGET.alpha().header().inheritsAccounts()).isTrue();
+    assertThat(LISTED.alpha().header().inheritsAccounts()).isFalse();
     GenesisParameters empty = with(TARGET.alpha().parameters(), "inherits", false);
     assertThat(GenesisGenerator.generateAlpha(empty, SOURCE).hash())
         .isNotEqualTo(TARGET.alpha().hash());

@@ -58,7 +58,9 @@ class SuccessionTest {
   }
 
   private static Succession line(GenesisPair pinned, List<UpgradeCertificate> certificates) {
-    return Trust.of(Pairs.pins(pinned)).withCertificates(certificates, VERIFIER).succession();
+    return Trust.of(Pairs.pins(pinned))
+        .withCertificates(certificates, VERIFIER)
+        .upgradesFromPinnedGeneration();
   }
 
   @Test
@@ -114,7 +116,10 @@ class SuccessionTest {
     for (List<UpgradeCertificate> heap :
         List.of(certificates(FIRST, rival, SECOND), certificates(rival, SECOND, FIRST))) {
       Succession.Contradiction both =
-          Trust.of(PINS).withCertificates(heap, VERIFIER).findContradiction().orElseThrow();
+          Trust.of(PINS)
+              .withCertificates(heap, VERIFIER)
+              .findConflictingCertificates()
+              .orElseThrow();
       assertThat(line(G0, heap).certificates()).isEmpty();
       assertThat(List.of(both.one(), both.other()))
           .containsExactlyInAnyOrder(FIRST.certificate(), rival.certificate());

@@ -126,7 +126,8 @@ class UpgradeAfterChangesTest {
       CHAINS.storeAlpha(alpha);
       var stores = new SourceAccounts.Stores(SOURCE.alpha(), alpha, Optional.empty());
 
-      assertThat(SourceAccounts.find(TARGET, ChainKind.ALPHA, stores, VERIFIER)).isPresent();
+      assertThat(SourceAccounts.readAndVerify(TARGET, ChainKind.ALPHA, stores, VERIFIER))
+          .isPresent();
     }
     assertThat(Inheritance.CODEC.decode(deltaProof().canonical()).orThrow().check(TARGET, VERIFIER))
         .isEmpty();
@@ -153,12 +154,12 @@ class UpgradeAfterChangesTest {
     GovernanceSnapshot chain = Pairs.snapshot(SOURCE, CHAINS);
     var observe =
         new GovernorCommand.Observe(
-            chain.chain(), chain.height(), chain.state(), chain.committees());
+            chain.alphaGenesisHash(), chain.height(), chain.state(), chain.committees());
 
     var observed = (GovernorDecision.Decided) GovernorState.EMPTY.decide(observe);
     List<RatifierEvent> decided =
         RatifierState.EMPTY.newOutcomeEvents(
-            chain.chain(),
+            chain.alphaGenesisHash(),
             chain.state(),
             GovernanceState.EMPTY,
             chain.committees(),
@@ -221,7 +222,7 @@ class UpgradeAfterChangesTest {
       assertThat(
               (long) new CommitteeChange(header, commit, Committee.of(members)).canonical().length()
                   + framing)
-          .isLessThanOrEqualTo(HistoryBudget.proofBytes(size));
+          .isLessThanOrEqualTo(HistoryBudget.maxChangeProofBytes(size));
     }
     long large = Long.MAX_VALUE / 2;
     var largest =
@@ -239,6 +240,6 @@ class UpgradeAfterChangesTest {
             Integer.MAX_VALUE,
             1 << 20);
     assertThat((long) Committee.EMPTY.with(largest).canonical().length())
-        .isLessThan(HistoryBudget.proofBytes(1) - HistoryBudget.proofBytes(0));
+        .isLessThan(HistoryBudget.maxChangeProofBytes(1) - HistoryBudget.maxChangeProofBytes(0));
   }
 }

@@ -58,7 +58,7 @@ class GovernorStateTest {
     assertThat(observe()).isEmpty();
     assertThat(state.journaledState(CHAIN))
         .as("nothing follows from the votes on a rejected proposal")
-        .isEqualTo(polls.state.withOnlyClosingHeight(id, 100));
+        .isEqualTo(polls.state.withProposalPruned(id, 100));
   }
 
   @Test
@@ -84,7 +84,7 @@ class GovernorStateTest {
     }
     assertThat(replayed.journaledState(CHAIN)).isEqualTo(polls.state);
     assertThat(replayed.ownVote(id)).isEqualTo(state.ownVote(id));
-    assertThat(replayed.pinnedFiles()).hasSize(2);
+    assertThat(replayed.storedParameterFiles()).hasSize(2);
     assertThat(
             replayed.decide(
                 new GovernorCommand.Observe(
@@ -248,14 +248,14 @@ class GovernorStateTest {
   void readinessFollowsTheOwnYesOnceAndIsSentUntilTheChainHoldsIt() {
     observe();
     prepare();
-    assertThat(state.readinessDue(polls.state, v(2), 11, 5)).isEmpty();
+    assertThat(state.proposalsNeedingReadinessReport(polls.state, v(2), 11, 5)).isEmpty();
     assertThat(code(decideReadiness())).isEqualTo("readiness-without-yes");
     polls.vote(v(2), id, Ballot.YES);
-    assertThat(state.readinessDue(polls.state, v(2), 95, 5)).containsExactly(id);
-    assertThat(state.readinessDue(polls.state, v(2), 96, 5)).isEmpty();
+    assertThat(state.proposalsNeedingReadinessReport(polls.state, v(2), 95, 5)).containsExactly(id);
+    assertThat(state.proposalsNeedingReadinessReport(polls.state, v(2), 96, 5)).isEmpty();
     take(decideReadiness());
     assertThat(code(decideReadiness())).isEqualTo("already-decided");
-    assertThat(state.readinessDue(polls.state, v(2), 11, 5)).isEmpty();
+    assertThat(state.proposalsNeedingReadinessReport(polls.state, v(2), 11, 5)).isEmpty();
     assertThat(state.readinessToSend(CHAIN, polls.state, v(2), 11, 5)).hasSize(1);
     polls.attest(v(2), id);
     assertThat(state.readinessToSend(CHAIN, polls.state, v(2), 11, 5)).isEmpty();
@@ -269,7 +269,7 @@ class GovernorStateTest {
     polls.at(100).close();
     observe();
 
-    assertThat(state.pinnedFiles()).isEmpty();
+    assertThat(state.storedParameterFiles()).isEmpty();
     assertThat(state.findRebuiltGenesis(id)).isEmpty();
     assertThat(state.journaledState(CHAIN).proposals()).isEmpty();
     assertThat(state.journaledState(CHAIN).closure(id)).isPresent();
@@ -312,7 +312,7 @@ class GovernorStateTest {
   @Test
   void aYesWaitsOnlyForObstaclesThatPassByThemselves() {
     Rejection download = GovernanceRejections.accountsMissing("5 accounts");
-    Rejection junk = GovernanceRejections.unusable("It is junk");
+    Rejection junk = GovernanceRejections.proposalYieldsNoGenesis("It is junk");
     Rejection founders = GovernanceRejections.attestationsMissing(1, List.of());
     observe();
     assertThat(decideVote(Ballot.YES, Optional.of(download), Optional.empty()))

@@ -101,7 +101,7 @@ final class Polls {
   }
 
   Governance.Closed close() {
-    Governance.Closed closed = Governance.closeDueProposals(context(), state);
+    Governance.Closed closed = Governance.approveOrRejectDueProposals(context(), state);
     state = closed.state();
     return closed;
   }

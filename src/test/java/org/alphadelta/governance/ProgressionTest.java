@@ -37,7 +37,7 @@ class ProgressionTest {
       for (NetworkId target : NetworkId.values()) {
         for (int from = 0; from < 3; from++) {
           for (int to = 0; to < 5; to++) {
-            if (Progression.allows(source, from, target, to)) {
+            if (Progression.allowsUpgrade(source, from, target, to)) {
               allowed.add(source + " " + from + " " + target + " " + to);
             }
           }
@@ -50,7 +50,7 @@ class ProgressionTest {
   @Test
   void theLastGenerationHasNoNext() {
     assertThat(
-            Progression.allows(
+            Progression.allowsUpgrade(
                 NetworkId.TESTNET, Integer.MAX_VALUE, NetworkId.TESTNET, Integer.MIN_VALUE))
         .isFalse();
   }

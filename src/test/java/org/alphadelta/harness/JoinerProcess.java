@@ -38,7 +38,7 @@ public final class JoinerProcess implements AutoCloseable {
     this.rest = NodeHttpClient.at(URI.create("http://127.0.0.1:" + ports.get(1)));
     List<String> options = new ArrayList<>(List.of("--pins", pinFile.toString()));
     peers.forEach(peer -> options.addAll(List.of("--peer", peer.toString())));
-    HomeSetup.QUIET.init(
+    HomeSetup.QUIET.createHome(
         home, pins.network(), HomeSetup.loopback(ports.get(0)), ports.get(1), List.of(), options);
   }
 
@@ -85,7 +85,7 @@ public final class JoinerProcess implements AutoCloseable {
   /** An answer of its public port; empty while it does not answer, and for 404. */
   public Optional<JsonNode> ask(String path) {
     try {
-      return rest.find(path);
+      return rest.getIfFound(path);
     } catch (OperatorError silent) {
       return Optional.empty();
     }

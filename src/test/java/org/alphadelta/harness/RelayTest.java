@@ -33,9 +33,9 @@ class RelayTest {
   @Test
   void packetsOfOneUplinkWaitForEachOtherAndIdleTimeIsNotSavedUp() {
     Uplink megabit = new Uplink(1_000);
-    assertThat(megabit.send(1_000, 0)).isEqualTo(8_000_000);
-    assertThat(megabit.send(1_000, 1)).isEqualTo(16_000_000);
-    assertThat(megabit.send(1_000, 100_000_000)).isEqualTo(108_000_000);
+    assertThat(megabit.reserveDepartureNanos(1_000, 0)).isEqualTo(8_000_000);
+    assertThat(megabit.reserveDepartureNanos(1_000, 1)).isEqualTo(16_000_000);
+    assertThat(megabit.reserveDepartureNanos(1_000, 100_000_000)).isEqualTo(108_000_000);
   }
 
   @Test
@@ -46,7 +46,7 @@ class RelayTest {
         Socket far = server.accept()) {
       near.getOutputStream().write(1);
       assertThat(read(far, PATIENCE_MILLIS)).isEqualTo(1);
-      relay.cut();
+      relay.holdAllTraffic();
       near.getOutputStream().write(2);
       near.close();
       assertThatThrownBy(() -> read(far, SILENCE_MILLIS))

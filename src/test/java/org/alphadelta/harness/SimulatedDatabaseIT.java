@@ -154,7 +154,7 @@ class SimulatedDatabaseIT {
   void aLongRunVacuumsBesideAnOpenWrite() throws SQLException {
     run(holder, "BEGIN; " + WRITE);
     for (int i = 0; i < 10_000; i++) {
-      server.countWrite();
+      server.recordWriteAndVacuumIfDue();
     }
     assertThat(server.query("SELECT reltuples FROM pg_class WHERE relname = 'seat'"))
         .isEqualTo("1");

@@ -147,7 +147,7 @@ class SimulatedMachineTest {
   @Test
   void aProcessCanDieInsideASync() throws Exception {
     SimulatedProcess process = launch();
-    process.onSync(file -> process.destroyForcibly());
+    process.setSyncListener(file -> process.destroyForcibly());
     process.waitFor();
     assertThat(home.resolve("lock")).hasContent(String.valueOf(process.pid()));
     assertThat(log()).isEmpty();
@@ -160,7 +160,7 @@ class SimulatedMachineTest {
     for (int seed = 0; seed < 10; seed++) {
       Path synced = home.resolve(seed + "/new/parents/synced");
       Path unsynced = synced.resolve("unsynced");
-      computer.run(
+      computer.runInNewProcess(
           List.of(),
           () ->
               catchThrowable(

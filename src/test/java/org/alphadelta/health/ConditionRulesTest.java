@@ -212,7 +212,7 @@ class ConditionRulesTest {
               : fresh.withRaisedWatermark(Position.BARRED);
       var watermarks = new RaisedWatermarks(List.of(state), Optional.empty());
       assertThat(watermarks.findSigningBar(alpha)).contains(bar);
-      assertThat(watermarks.withheldHeight(alpha)).isZero();
+      assertThat(watermarks.lastHeightWithheldFromVoting(alpha)).isZero();
       assertThat(codes(SampleFacts.barred(SampleFacts.HEALTHY, bar)))
           .containsExactly(ConditionCode.CHAIN_BARRED);
     }

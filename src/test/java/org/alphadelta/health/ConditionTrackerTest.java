@@ -29,9 +29,9 @@ class ConditionTrackerTest {
 
   /** Lets the facts hold from now on for a time, and returns the active codes after it. */
   private List<ConditionCode> holds(HealthSnapshot facts, long forMillis) {
-    reported.addAll(tracker.update(facts, millis));
+    reported.addAll(tracker.evaluateAndListChanges(facts, millis));
     millis += forMillis;
-    reported.addAll(tracker.update(facts, millis));
+    reported.addAll(tracker.evaluateAndListChanges(facts, millis));
     return tracker.active().stream().map(Condition::code).toList();
   }
 
@@ -44,12 +44,12 @@ class ConditionTrackerTest {
   void eachConditionSwitchesOnAndOff(ConditionCode code) {
     assertThat(holds(HEALTHY, 60_000)).isEmpty();
     List<ConditionCode> active =
-        new ArrayList<>(holds(causing(code), code.startsAfter().toMillis()));
+        new ArrayList<>(holds(causing(code), code.delayBeforeRaising().toMillis()));
     if (code == ConditionCode.GENESIS_DIFFERS) {
       active.remove(ConditionCode.VOTE_NEEDED);
     }
     assertThat(active).containsExactly(code);
-    assertThat(holds(HEALTHY, code.endsAfter().toMillis())).isEmpty();
+    assertThat(holds(HEALTHY, code.delayBeforeClearing().toMillis())).isEmpty();
     assertThat(reported)
         .filteredOn(change -> change.condition().code() == code)
         .hasExactlyElementsOfTypes(Started.class, Ended.class);
@@ -134,10 +134,10 @@ class ConditionTrackerTest {
   void manyBriefPausesDoNotHideALongOne() {
     Condition pause = Condition.of(ConditionCode.NODE_PAUSED, Condition.NODE, 1, "frozen");
     for (int i = 0; i < 100; i++) {
-      reported.addAll(tracker.reportPast(new PastCondition(pause, 2_000, 2_001), i));
+      reported.addAll(tracker.toRateLimitedStartAndEnd(new PastCondition(pause, 2_000, 2_001), i));
     }
     assertThat(reported).hasSize(2 * BURST);
-    assertThat(tracker.reportPast(new PastCondition(pause, 57_000, 57_001), 100))
+    assertThat(tracker.toRateLimitedStartAndEnd(new PastCondition(pause, 57_000, 57_001), 100))
         .containsExactly(new Started(pause, 100 - BURST, 1), new Ended(pause, 57_000, 57_001));
   }
 

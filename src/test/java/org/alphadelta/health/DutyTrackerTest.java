@@ -59,8 +59,8 @@ class DutyTrackerTest {
       List<String> words = Splitter.on(':').splitToList(step);
       step(words.getFirst(), Long.parseLong(words.get(1)), Long.parseLong(words.get(2)));
     }
-    tracker.endStretches(chain -> true);
-    events.addAll(log.add(tracker.takeDue(), 700_000));
+    tracker.closeAndQueueOpenGaps(chain -> true);
+    events.addAll(log.addAndTakeDueEvents(tracker.takeQueuedReports(), 700_000));
     assertThat(String.join(" ", events.stream().map(DutyTrackerTest::text).toList()))
         .as(name)
         .isEqualTo(expected);
@@ -89,7 +89,7 @@ class DutyTrackerTest {
           all.stream()
               .map(one -> new DutyTracker.Stretch(CHAIN, one, false, at, at + 9, 10))
               .toList();
-      events.addAll(log.add(absences, 1_000 * at));
+      events.addAll(log.addAndTakeDueEvents(absences, 1_000 * at));
     }
     events.addAll(log.drain());
     assertThat(events.size()).isLessThan(1_200);
@@ -111,8 +111,8 @@ class DutyTrackerTest {
       }
       default -> throw new IllegalArgumentException(what);
     }
-    tracker.tick(now);
-    events.addAll(log.add(tracker.takeDue(), now));
+    tracker.queueDueReports(now);
+    events.addAll(log.addAndTakeDueEvents(tracker.takeQueuedReports(), now));
   }
 
   private static String text(DutyEvent event) {

@@ -64,7 +64,7 @@ class MainnetHandoverAccountsTest {
   void aNodeThatIsOnTimeGetsItsStores() {
     takeAfter(Duration.ZERO);
     InheritedStores stores = new InheritedStores(disk, home());
-    assertThat(ChainKind.values()).allMatch(kind -> stores.isReady(TARGET.id(), kind));
+    assertThat(ChainKind.values()).allMatch(kind -> stores.hasFinishedStore(TARGET.id(), kind));
   }
 
   @Test
@@ -77,7 +77,7 @@ class MainnetHandoverAccountsTest {
           new InheritanceFiles(disk, home()).readProof(TARGET.id().chain(kind)).orElseThrow();
       assertThat(proof).isEqualTo(REAL.fromSource(kind));
       stores.createFromChunks(TARGET, proof);
-      assertThat(stores.isReady(TARGET.id(), kind)).isTrue();
+      assertThat(stores.hasFinishedStore(TARGET.id(), kind)).isTrue();
     }
   }
 }

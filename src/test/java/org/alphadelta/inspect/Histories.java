@@ -226,7 +226,7 @@ public final class Histories {
     List<HashLinked<E>> linked = new ArrayList<>();
     long time = firstMillis;
     for (E event : events) {
-      HashLinked<E> next = chain.linkEvent(event, CODECS, time++);
+      HashLinked<E> next = chain.buildNextRecord(event, CODECS, time++);
       chain = chain.withRecord(next);
       linked.add(next);
     }

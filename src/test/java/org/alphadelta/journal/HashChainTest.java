@@ -32,8 +32,9 @@ class HashChainTest {
   @Test
   void linksEachRecordToTheOneBefore() {
     HashChain chain = HashChain.start("governor");
-    HashLinked<GovernorEvent> first = chain.linkEvent(EVENT, CODECS, 1_000);
-    HashLinked<GovernorEvent> second = chain.withRecord(first).linkEvent(EVENT, CODECS, 1_000);
+    HashLinked<GovernorEvent> first = chain.buildNextRecord(EVENT, CODECS, 1_000);
+    HashLinked<GovernorEvent> second =
+        chain.withRecord(first).buildNextRecord(EVENT, CODECS, 1_000);
     assertThat(first.sequence()).isEqualTo(1);
     assertThat(first.record().previous()).isEqualTo(JournalRecord.NOTHING_BEFORE);
     assertThat(second.sequence()).isEqualTo(2);
@@ -49,14 +50,15 @@ class HashChainTest {
    */
   @Test
   void linksAsTheFormatSays() {
-    JournalRecord record = HashChain.start("governor").linkEvent(EVENT, CODECS, 1_000).record();
+    JournalRecord record =
+        HashChain.start("governor").buildNextRecord(EVENT, CODECS, 1_000).record();
     assertThat(record.manifest()).isEqualTo("governor.vote-cast.1");
     assertThat(record.payload().hex())
         .isEqualTo(
             "0a20" + CHAIN.hex() + "1220" + Sha256.plain(Bytes.utf8("proposal")).hex() + "1802");
     assertThat(record.correlation()).isEqualTo(Correlation.proposal(PROPOSAL));
     JournalRecord caused =
-        HashChain.start("governor").linkEvent(EVENT, CODECS, 1_000, CAUSE).record();
+        HashChain.start("governor").buildNextRecord(EVENT, CODECS, 1_000, CAUSE).record();
     assertThat(caused.link().hex())
         .isEqualTo("177bcdc0a523cb2158a202c3ee41c905281934ba746b82c780f8959ec5230745");
     assertThat(Sha256.plain(caused.canonical()).hex())
@@ -67,7 +69,7 @@ class HashChainTest {
   /** The link of a record without correlation and cause omits both. */
   @Test
   void linksARecordWithoutASubject() {
-    JournalRecord now = HashChain.start("governor").linkEvent(EVENT, CODECS, 1_000).record();
+    JournalRecord now = HashChain.start("governor").buildNextRecord(EVENT, CODECS, 1_000).record();
     JournalRecord record =
         Records.with(Records.with(now, "correlation", Optional.empty()), "cause", Optional.empty())
             .withComputedLink();
@@ -80,9 +82,9 @@ class HashChainTest {
   @Test
   void advancesOnlyWithTheNextRecord() {
     HashChain chain = HashChain.start("governor");
-    HashLinked<GovernorEvent> first = chain.linkEvent(EVENT, CODECS, 5);
+    HashLinked<GovernorEvent> first = chain.buildNextRecord(EVENT, CODECS, 5);
     HashChain after = chain.withRecord(first);
-    HashLinked<GovernorEvent> second = after.linkEvent(EVENT, CODECS, 6);
+    HashLinked<GovernorEvent> second = after.buildNextRecord(EVENT, CODECS, 6);
     JournalRecord r = second.record();
     List<JournalRecord> wrong = new ArrayList<>();
     wrong.add(first.record());
@@ -105,7 +107,7 @@ class HashChainTest {
   @Test
   void refusesAnEventWithoutACodec() {
     EventCodecs none = EventCodecs.of(List.of());
-    assertThatThrownBy(() -> HashChain.start("governor").linkEvent(EVENT, none, 1))
+    assertThatThrownBy(() -> HashChain.start("governor").buildNextRecord(EVENT, none, 1))
         .isInstanceOf(IllegalStateException.class)
         .hasMessageContaining("no codec");
   }
@@ -118,7 +120,7 @@ class HashChainTest {
 
   @Test
   void refusesAPayloadThatIsNotTheEvent() {
-    JournalRecord record = HashChain.start("governor").linkEvent(EVENT, CODECS, 1).record();
+    JournalRecord record = HashChain.start("governor").buildNextRecord(EVENT, CODECS, 1).record();
     GenesisEvent other =
         new GenesisEvent.GenesisImported(
             new org.alphadelta.core.chain.GenesisPairId(NetworkId.DEVNET, 0, CHAIN, CHAIN));

@@ -47,7 +47,7 @@ class NodeEventsTest {
     Samples samples = new Samples(3);
     for (int i = 0; i < 30; i++) {
       Canonical event = (Canonical) samples.of(kind);
-      JournalRecord record = HashChain.start("s").linkEvent(event, CODECS, i).record();
+      JournalRecord record = HashChain.start("s").buildNextRecord(event, CODECS, i).record();
       EventReading reading = CODECS.decode(record);
       assertThat(reading).isInstanceOf(EventReading.Known.class);
       assertThat(((EventReading.Known) reading).event()).isEqualTo(event);
@@ -60,7 +60,7 @@ class NodeEventsTest {
   @MethodSource("kinds")
   void bytesThatNoEventWritesAreMalformed(Class<?> kind) {
     Canonical event = (Canonical) new Samples(4).of(kind);
-    JournalRecord record = HashChain.start("s").linkEvent(event, CODECS, 1).record();
+    JournalRecord record = HashChain.start("s").buildNextRecord(event, CODECS, 1).record();
     Bytes payload = record.payload();
     List<Bytes> bad = new ArrayList<>();
     bad.add(payload.slice(0, payload.length() - 1));
@@ -90,7 +90,7 @@ class NodeEventsTest {
   }
 
   private static String sentence(Canonical event) {
-    JournalRecord record = HashChain.start("s").linkEvent(event, CODECS, 1).record();
+    JournalRecord record = HashChain.start("s").buildNextRecord(event, CODECS, 1).record();
     return ((EventReading.Known) CODECS.decode(record)).sentence();
   }
 

@@ -71,7 +71,8 @@ class AccountCacheTest {
       byte[] other = new byte[PublicKey.LENGTH];
       other[at] = 1;
       other[at + 1] = -31;
-      AccountCache cache = AccountCache.NONE.enabled().with(Map.of(zero, new Account(1, 0)));
+      AccountCache cache =
+          AccountCache.NONE.orNewIfDisabled().with(Map.of(zero, new Account(1, 0)));
       assertThat(cache.get(PublicKey.of(other), owner -> Optional.empty())).isEmpty();
     }
   }
@@ -79,7 +80,7 @@ class AccountCacheTest {
   @Test
   void theTreeIsReadOnceForAnAccountThatLaterBlocksDoNotChange() {
     List<PublicKey> read = new ArrayList<>();
-    AccountCache cache = AccountCache.NONE.enabled();
+    AccountCache cache = AccountCache.NONE.orNewIfDisabled();
     for (int height = 0; height < 3; height++) {
       cache.get(
           KEYS.get(0),

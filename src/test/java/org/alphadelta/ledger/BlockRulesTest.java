@@ -73,7 +73,8 @@ class BlockRulesTest {
   @CsvSource({"1000,true", "1100,true", "1101,false"})
   void driftIsForFreshProposalsAndNoPartOfValidity(long time, boolean fresh) {
     Block block = edit(chains.build(chains.alpha), "timeMillis", time);
-    assertThat(BlockRules.checkDrift(block.header(), 1000, 100).isEmpty()).isEqualTo(fresh);
+    assertThat(BlockRules.checkTimeNotFarAhead(block.header(), 1000, 100).isEmpty())
+        .isEqualTo(fresh);
     assertThat(verdict(block)).isInstanceOf(BlockVerdict.Valid.class);
   }
 

@@ -223,9 +223,9 @@ class DeltaAnchorTest {
             head.committee().keys().get(0),
             selection.executed().upgrade(),
             Optional.of(alpha.anchor()),
-            head.nextInherited(),
+            head.inheritedRootForNextHeader(),
             head.nextEpoch(),
-            head.tree().root()),
+            head.blockTree().root()),
         List.of());
   }
 

@@ -72,10 +72,10 @@ class FeesTest {
 
     SignedTransaction sooner = pay(2, 0, 9, 1, 0);
     chains.alphaBlock(sooner);
-    pool.advance(chains.alpha.state(), next(), List.of(sooner));
-    assertThat(pool.selectCandidates()).containsExactly(waiting);
+    pool.recheckAfterBlock(chains.alpha.state(), next(), List.of(sooner));
+    assertThat(pool.selectForNextBlock()).containsExactly(waiting);
     chains.alphaBlock(waiting);
-    pool.advance(chains.alpha.state(), next(), List.of(waiting));
+    pool.recheckAfterBlock(chains.alpha.state(), next(), List.of(waiting));
 
     assertThat(balance(1)).isEqualTo(101);
     assertThat(refusalInPool(pool, pay(1, 1, 9, 100, 0))).isEmpty();

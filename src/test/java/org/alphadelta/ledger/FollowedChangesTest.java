@@ -127,10 +127,12 @@ class FollowedChangesTest {
     Header split = ALPHA_SPLIT.header();
     History founded = History.of(split.chain());
     Header last = CHAINS.alphaBlocks.getLast().block().header();
-    BlockPin pin = BlockPin.of(founded.with(split), last.height(), last.hash());
+    BlockPin pin =
+        BlockPin.of(founded.withHeaderIfCommitteeChanges(split), last.height(), last.hash());
 
-    assertThat(pin.check(founded.with(split))).isEmpty();
+    assertThat(pin.check(founded.withHeaderIfCommitteeChanges(split))).isEmpty();
     assertThat(pin.check(founded)).isPresent();
-    assertThat(pin.check(founded.with(with(split, "timeMillis", 7L)))).isPresent();
+    assertThat(pin.check(founded.withHeaderIfCommitteeChanges(with(split, "timeMillis", 7L))))
+        .isPresent();
   }
 }

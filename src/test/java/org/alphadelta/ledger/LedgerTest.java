@@ -181,7 +181,7 @@ class LedgerTest {
     }
     assertThat(view.newest()).isEqualTo(chains.view.newest());
     store.headersRead = 0;
-    assertThat(view.nextChangeAfter(0)).hasValue(20);
+    assertThat(view.nextCommitteeChangeAfter(0)).hasValue(20);
     assertThat(store.headersRead).isLessThan(10);
   }
 
@@ -200,16 +200,17 @@ class LedgerTest {
       store.append(block, head.committee(), head.state());
     }
     assertThat(live.newest().height()).isEqualTo(21);
-    assertThat(live.nextChangeAfter(0)).hasValue(20);
+    assertThat(live.nextCommitteeChangeAfter(0)).hasValue(20);
     assertThat(snapshot.newest().height()).isEqualTo(19);
     assertThat(snapshot.at(20)).isEmpty();
-    assertThat(snapshot.nextChangeAfter(0)).isEmpty();
+    assertThat(snapshot.nextCommitteeChangeAfter(0)).isEmpty();
   }
 
   @Test
   void beforeTheSplitTheStoredViewKnowsNoActivation() {
     chains.alphaTo(10);
-    assertThat(new StoredAlphaView(chains.alpha.origin(), stored()).nextChangeAfter(0)).isEmpty();
+    assertThat(new StoredAlphaView(chains.alpha.origin(), stored()).nextCommitteeChangeAfter(0))
+        .isEmpty();
   }
 
   private MemoryStore stored() {

@@ -58,7 +58,7 @@ class PaidOnceTest {
 
   private void block(SignedTransaction... included) {
     chains.alphaBlock(included);
-    pool.advance(state(), next(), List.of(included));
+    pool.recheckAfterBlock(state(), next(), List.of(included));
   }
 
   /** Returns why validators refuse a block that a dishonest proposer has filled like this. */
@@ -137,7 +137,11 @@ class PaidOnceTest {
     assertThat(receipt)
         .isEqualTo(
             new Receipt(
-                signed(0, INVOICE).id(), chains.alpha.chain(), 1, 0, Receipt.termsOf(INVOICE)));
+                signed(0, INVOICE).id(),
+                chains.alpha.chain(),
+                1,
+                0,
+                Receipt.hashRecipientAmountAndMemo(INVOICE)));
     assertThat(receipt.matches(payUntil(v(2), 250, 9))).isTrue();
     assertThat(
             List.of(

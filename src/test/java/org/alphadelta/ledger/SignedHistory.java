@@ -46,7 +46,7 @@ public record SignedHistory(Block model, Committee founders, List<CommitteeChang
   private CertifiedBlock block(long height, Committee next) {
     Header header = with(with(model.header(), "height", height), "committee", committee().hash());
     header = with(header, "epoch", changes.size());
-    header = with(header, "ancestorRoot", Forger.ancestors(height).root());
+    header = with(header, "ancestorRoot", Forger.fakeAncestorTree(height).root());
     Block block = new Block(with(header, "nextCommittee", next.hash()), model.transactions());
     return TestChains.certify(header.chain(), block, committee().keys());
   }

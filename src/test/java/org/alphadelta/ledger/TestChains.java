@@ -86,7 +86,7 @@ public final class TestChains {
     }
 
     @Override
-    public OptionalLong nextChangeAfter(long height) {
+    public OptionalLong nextCommitteeChangeAfter(long height) {
       return IntStream.range((int) height + 1, blocks.size())
           .filter(h -> !blocks.get(h).nextCommittee().equals(blocks.get(h - 1).nextCommittee()))
           .asLongStream()
@@ -213,7 +213,7 @@ public final class TestChains {
   }
 
   BlockVerdict verdict(ChainHead head, Block block) {
-    return BlockRules.check(head, block, view, VERIFIER);
+    return BlockRules.validateAndExecute(head, block, view, VERIFIER);
   }
 
   /** Returns the rejection code of a block, which must be invalid after this head. */

@@ -35,7 +35,7 @@ class LogLineTest {
     assertThat(lines).filteredOn(line -> line.contains("forged")).hasSize(3);
     assertThat(lines)
         .allSatisfy(line -> assertThat(line).startsWith(TIME + " WARN  peer.slow "))
-        .allSatisfy(line -> assertThat(Printable.line(line)).isEqualTo(line))
+        .allSatisfy(line -> assertThat(Printable.escapeLine(line)).isEqualTo(line))
         .anySatisfy(line -> assertThat(line).contains("| Caused by: java.io.IOException: "))
         .anySatisfy(line -> assertThat(line).contains("|   at "));
   }
@@ -49,7 +49,7 @@ class LogLineTest {
 
     List<String> lines = render(LogFormat.JSON, event);
 
-    assertThat(lines).containsExactly(Printable.line(lines.getFirst()));
+    assertThat(lines).containsExactly(Printable.escapeLine(lines.getFirst()));
     JsonNode json = Json.parse(lines.getFirst());
     assertThat(List.of("time", "level", "code", "message", "address"))
         .map(field -> json.path(field).asText())

@@ -33,6 +33,6 @@ class RoundTimerTest {
 
   private void at(int seconds, long height, Optional<Integer> round, boolean decided) {
     nanos = Duration.ofSeconds(seconds).toNanos();
-    timer.update(new Engine.View(height, round, Step.PROPOSE, false, decided));
+    timer.recordDurationIfRoundEnded(new Engine.View(height, round, Step.PROPOSE, false, decided));
   }
 }

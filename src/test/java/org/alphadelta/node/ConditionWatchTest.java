@@ -36,20 +36,22 @@ class ConditionWatchTest {
     HealthSnapshot low = SampleFacts.disk(500);
     HealthSnapshot lostDatabase = SampleFacts.causing(ConditionCode.DATABASE_TROUBLE);
 
-    assertThat(watch.update(SampleFacts.disk(1), ValidatorNames.NONE)).isNotEmpty();
+    assertThat(watch.evaluateAndReport(SampleFacts.disk(1), ValidatorNames.NONE)).isNotEmpty();
     assertThat(journal.hasMessages()).isFalse();
     assertThat(audit.getAllReceived()).containsExactly(new AuditWriter.SetPaused(true));
 
     // Only the validator's journal waits for the database. It also gets what began before the term.
     TestInbox<NodeJournal.Command> shared = TestInbox.create();
     watch.setValidatorJournal(Optional.of(shared.getRef()));
-    assertThat(watch.update(Records.with(low, "seat", lostDatabase.seat()), ValidatorNames.NONE))
+    assertThat(
+            watch.evaluateAndReport(
+                Records.with(low, "seat", lostDatabase.seat()), ValidatorNames.NONE))
         .isNotEmpty();
     assertThat(journal.getAllReceived()).hasSize(1);
     assertThat(audit.getAllReceived()).containsExactly(new AuditWriter.SetPaused(false));
     assertThat(shared.hasMessages()).isFalse();
 
-    watch.update(low, ValidatorNames.NONE);
+    watch.evaluateAndReport(low, ValidatorNames.NONE);
     assertThat(shared.getAllReceived()).hasSize(1);
   }
 }

@@ -72,9 +72,9 @@ class StartGateTest {
   void aPointerStaysOnlyWhereAnUpgradeHasMovedItAhead() {
     StartGate.Start start = new StartGate.Start(THIRD, List.of(), false);
 
-    assertThat(start.keepsPointer(PREPARED.id(), true)).isTrue();
-    assertThat(start.keepsPointer(PREPARED.id(), false)).isFalse();
-    assertThat(start.keepsPointer(FIRST.id(), true)).as("before a gap").isFalse();
+    assertThat(start.mayKeepCurrentPairFile(PREPARED.id(), true)).isTrue();
+    assertThat(start.mayKeepCurrentPairFile(PREPARED.id(), false)).isFalse();
+    assertThat(start.mayKeepCurrentPairFile(FIRST.id(), true)).as("before a gap").isFalse();
   }
 
   @Test

@@ -140,7 +140,7 @@ class StateMigratorTest extends ActorSystemTest {
   }
 
   private boolean isReady(ChainKind kind) {
-    return new InheritedStores(new FileDisk(), layout()).isReady(TARGET.id(), kind);
+    return new InheritedStores(new FileDisk(), layout()).hasFinishedStore(TARGET.id(), kind);
   }
 
   private Optional<Inheritance> inherited(ChainKind kind) {

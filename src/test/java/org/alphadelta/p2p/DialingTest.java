@@ -71,8 +71,8 @@ class DialingTest {
       assertThat(dialing.isDue(ATTEMPT, now)).as("%d", pause).isTrue();
     }
     assertThat(announced).containsExactly(false, false, true, false, false, false);
-    assertThat(dialing.countFullPeers(now)).isOne();
-    assertThat(dialing.countFullPeers(now + Dialing.REFUSALS_MILLIS)).isZero();
+    assertThat(dialing.countPeersWithoutFreeSlot(now)).isOne();
+    assertThat(dialing.countPeersWithoutFreeSlot(now + Dialing.REFUSALS_MILLIS)).isZero();
   }
 
   @Test

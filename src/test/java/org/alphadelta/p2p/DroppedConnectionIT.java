@@ -52,7 +52,7 @@ class DroppedConnectionIT {
       PeerConnection dialed = connectionOf(dialer, List.of());
       PeerConnection accepted = connectionOf(listener, List.of());
 
-      nat.cutExistingConnections();
+      nat.stallExistingConnections();
       atTheDialer.accept(dialed);
 
       assertThat(connectionOf(listener, List.of(accepted)).nodeKey()).isEqualTo(accepted.nodeKey());

@@ -122,7 +122,7 @@ public final class ListeningNode implements AutoCloseable {
             InstantSource.system(),
             MonotonicClock.system(),
             interceptor);
-    environment.demand().beginWork(); // so that the budgets of peers apply
+    environment.processorDemand().beginWork(); // so that the budgets of peers apply
     this.peers = kit.spawn(Peers.create(adjust.apply(settings), environment));
     peers.tell(new Peers.SignFor(Optional.of(term(environment, Optional.empty()))));
     serve(chain.getRef());

@@ -57,7 +57,7 @@ class MemberChargesTest {
   private long memoryNanos;
   private final PeerMemory memory =
       new HeapShare(752L << 20, 40, 64).createBudget(() -> memoryNanos);
-  private final WorkBudget work = new WorkBudget(ProcessorDemand.constant());
+  private final WorkBudget work = new WorkBudget(ProcessorDemand.alwaysBusy());
 
   private static PeerMessage unsignedCertificates() {
     Samples samples = new Samples(1);
@@ -87,7 +87,7 @@ class MemberChargesTest {
               actor.getRef());
       List<PublicKey> keys = List.of(Actors.v(1));
       other
-          .establishConnection(
+          .createConnectionFromHandshake(
               Records.with(new Samples(1).of(HandshakeResult.class), "scope", Scope.FULL))
           .standing()
           .set(new PeerClassification.Rank(PeerClass.MEMBER, keys, keys));
@@ -215,9 +215,9 @@ class MemberChargesTest {
     Link link = new Link().asked(ASK).sends(FRAME);
     link.reader.stop();
     link.reader.releaseUndelivered();
-    assertThat(link.reader.isIdle()).isFalse();
+    assertThat(link.reader.areAllMessagesHandled()).isFalse();
 
-    assertThat(link.decodes().reader.isIdle()).isTrue();
+    assertThat(link.decodes().reader.areAllMessagesHandled()).isTrue();
     assertThat(memory.usedBytes()).isLessThan(FRAME.length);
     assertThat(spentNanos()).isGreaterThan(FRAME.length * Cost.BYTE.toNanos() * 99 / 100);
   }
@@ -230,7 +230,7 @@ class MemberChargesTest {
     }
     assertThat(link.actor.hasMessages()).isFalse();
     link.reader.stop();
-    assertThat(link.reader.isIdle()).isTrue();
+    assertThat(link.reader.areAllMessagesHandled()).isTrue();
   }
 
   @Test

@@ -28,7 +28,7 @@ class PeerReaderTest {
   private final List<Duration> pauses = new ArrayList<>();
 
   private final SmallBudget budget = new SmallBudget(1 << 30);
-  private final WorkBudget work = new WorkBudget(ProcessorDemand.constant());
+  private final WorkBudget work = new WorkBudget(ProcessorDemand.alwaysBusy());
   private final PeerReader reader = connection();
 
   /** Returns another connection of the same untrusted peer. */

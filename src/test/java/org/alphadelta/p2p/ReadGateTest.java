@@ -50,7 +50,7 @@ class ReadGateTest {
     gate.markHandled(small);
     gate.markHandled(small);
     assertThat(gate.isOpen()).isFalse();
-    assertThat(gate.isIdle()).isFalse();
+    assertThat(gate.areAllMessagesHandled()).isFalse();
   }
 
   @Test
@@ -59,9 +59,9 @@ class ReadGateTest {
     delivered(OTHER, 1);
     gate.onRecipientStopped(ONE);
     assertThat(gate.isOpen()).isTrue();
-    assertThat(gate.isIdle()).isFalse();
+    assertThat(gate.areAllMessagesHandled()).isFalse();
     gate.onRecipientStopped(OTHER);
-    assertThat(gate.isIdle()).isTrue();
+    assertThat(gate.areAllMessagesHandled()).isTrue();
   }
 
   @Test

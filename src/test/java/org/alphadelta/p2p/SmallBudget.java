@@ -24,7 +24,7 @@ final class SmallBudget {
 
   /** Returns the bytes of the leases, by dropping those of unhandled messages. */
   long leased() {
-    holder.setUnhandled(0);
+    holder.setUnhandledMessageBytes(0);
     return memory.usedBytes();
   }
 }

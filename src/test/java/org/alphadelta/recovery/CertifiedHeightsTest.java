@@ -59,7 +59,7 @@ class CertifiedHeightsTest {
               RemoteGenesis.Own.NONE,
               shell);
 
-      assertThat(heights.watchChains(Duration.ZERO))
+      assertThat(heights.pollTipsUntilConclusive(Duration.ZERO))
           .map(ChainTip::height)
           .containsExactly(25L, 25L);
       assertThat(notes.toString()).contains(liar.url(), Trust.REPLACED);
@@ -89,14 +89,15 @@ class CertifiedHeightsTest {
       var node = node(25, timeMillis, splits).serve(server);
       var heights =
           new CertifiedHeights(List.of(node), pins, List.of(OWN), RemoteGenesis.Own.NONE, shell);
-      assertThat(heights.watchChains(Duration.ZERO)).noneMatch(ChainTip::hasSafePosition);
+      assertThat(heights.pollTipsUntilConclusive(Duration.ZERO))
+          .noneMatch(ChainTip::hasSafeWatermark);
 
       node(26, isSafe ? System.currentTimeMillis() + aheadMillis : timeMillis, splits)
           .serve(server);
-      ChainTip alpha = heights.watchChains(Duration.ZERO).getFirst();
+      ChainTip alpha = heights.pollTipsUntilConclusive(Duration.ZERO).getFirst();
 
       assertThat(alpha.height()).isEqualTo(26);
-      assertThat(alpha.hasSafePosition()).as(promise).isEqualTo(isSafe);
+      assertThat(alpha.hasSafeWatermark()).as(promise).isEqualTo(isSafe);
       assertThat(
               heights
                   .toRecovery(Map.of(alpha.chain(), alpha.chooseWatermark(true)))

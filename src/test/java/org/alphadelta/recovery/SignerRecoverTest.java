@@ -90,12 +90,15 @@ class SignerRecoverTest {
   void aStalledChainGetsNoMarginAndNeedsTheOperatorsConsent() throws IOException {
     assertThat(recover("--yes").exitsWith(ExitCode.NO).err()).contains(ChainTip.ACCEPT);
     recover(ChainTip.ACCEPT).exitsWith(ExitCode.NOT_CONFIRMED);
-    assertThat(signer.origin().tryInitializeState(ALPHA)).isFalse();
+    assertThat(signer.signingHistoryCompleteMarker().tryInitializeState(ALPHA)).isFalse();
 
     recover(ChainTip.ACCEPT + " --yes").exitsWith(ExitCode.DONE);
 
-    assertThat(signer.origin().tryInitializeState(ALPHA)).isTrue();
-    assertThat(signer.origin().tryInitializeState(Pairs.successor(PAIR, 3, 1000).id()))
+    assertThat(signer.signingHistoryCompleteMarker().tryInitializeState(ALPHA)).isTrue();
+    assertThat(
+            signer
+                .signingHistoryCompleteMarker()
+                .tryInitializeState(Pairs.successor(PAIR, 3, 1000).id()))
         .as("the node may have hidden an upgrade")
         .isFalse();
     assertThat(SignStates.readAll(signer.layout()).values())
@@ -157,14 +160,14 @@ class SignerRecoverTest {
   void onlyAKeyWithoutAPastCanBeDeclaredNew() {
     String declare = "signer recover --home %s --new-key --yes";
     cli.type(declare, signer.root()).exitsWith(ExitCode.DONE);
-    assertThat(signer.origin().tryInitializeState(ALPHA)).isTrue();
+    assertThat(signer.signingHistoryCompleteMarker().tryInitializeState(ALPHA)).isTrue();
     signer.disk().delete(signer.layout().signState(ALPHA, signer.readSettings().identity()));
     cli.type(declare, signer.root()).isRefused(ExitCode.NO, "--node");
   }
 
   @Test
   void aKeyFromElsewhereCannotBorrowTheOriginOfANewOne() throws Exception {
-    signer.origin().declareNew();
+    signer.signingHistoryCompleteMarker().declareNeverSigned();
     Path passphrase = directory.resolve("passphrase");
     HomeFiles.createFile(passphrase, "a passphrase\n", true);
     Path key = directory.resolve("old.key");

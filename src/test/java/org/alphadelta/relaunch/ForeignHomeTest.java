@@ -543,7 +543,7 @@ class ForeignHomeTest extends RelaunchScene {
               : head.committees().withChange(block.height(), next),
           head.anchor(),
           head.split(),
-          head.tree());
+          head.blockTree());
     }
   }
 

@@ -157,7 +157,7 @@ abstract class RelaunchScene {
     applyAlice().exitsWith(0);
     ChainId id =
         FoundingFile.read(file("founding"))
-            .signingChainId(InputFile.read(file("bob"), StopReport.CODEC));
+            .placeholderChainIdForSigning(InputFile.read(file("bob"), StopReport.CODEC));
     Application signed = Application.sign(id, bob, Optional.empty(), DisplayName.parse("bob"));
     Files.write(file("bob.json"), Json.write(ApplicationJson.of(id, signed)).toArray());
   }

@@ -285,8 +285,9 @@ class RelaunchTest extends RelaunchScene {
     AccountsCheck restart = new AccountsCheck(accounts);
     files.markValidated(accounts);
 
-    assertThat(restart.add(all).or(restart::checkFinalCount)).isEmpty();
-    assertThat(new AccountsCheck(new AccountsRoot(accounts.root(), 2)).add(all)).isPresent();
+    assertThat(restart.checkAndCount(all).or(restart::checkFinalCount)).isEmpty();
+    assertThat(new AccountsCheck(new AccountsRoot(accounts.root(), 2)).checkAndCount(all))
+        .isPresent();
     assertThat(files.hasValidatedAccounts(new AccountsRoot(accounts.root(), 2))).isFalse();
     assertThat(
             GenesisGenerator.check(

@@ -99,7 +99,7 @@ class SignerStopTest {
       throw new IOException(e);
     }
     SigningOrigin origin = new SigningOrigin(disk, home, SELF);
-    origin.declareNew();
+    origin.declareNeverSigned();
     assertThat(origin.tryInitializeState(PAIR.id())).isTrue();
     FileSignState.overwrite(disk, home, precommitted());
     new ChainDirectory(disk, home, PAIR.id()).createIfAbsent(PAIR);
@@ -201,10 +201,10 @@ class SignerStopTest {
         signer.root().resolve("one.key"), Actors.pair(1), Passphrase.of("a passphrase"));
     HeldKey.Source file = new HeldKey.InFile(Path.of("one.key"), Optional.of(passphrase));
     signer.write(new SignerSettings(NetworkId.TESTNET, List.of(new HeldKey(Actors.v(1), file))));
-    signer.origin().declareNew();
+    signer.signingHistoryCompleteMarker().declareNeverSigned();
     HeightMemory memory =
         HeightMemory.EMPTY
-            .withParentCommit(chains.alphaBlocks.getLast().certificate())
+            .forHeightAfter(chains.alphaBlocks.getLast().certificate())
             .with(own(VoteType.PRECOMMIT));
     OwnMessage later = new OwnMessage.OfVote(vote(VoteType.PREVOTE, 2, 1));
     FileSignState.overwrite(

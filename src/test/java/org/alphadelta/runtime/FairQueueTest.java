@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class FairQueueTest {
   private static final long MILLI = TimeUnit.MILLISECONDS.toNanos(1);
 
-  private final FairQueue<String> queue = new FairQueue<>(40, ProcessorDemand.constant(), 0);
+  private final FairQueue<String> queue = new FairQueue<>(40, ProcessorDemand.alwaysBusy(), 0);
   private long now;
 
   private Optional<String> next() {

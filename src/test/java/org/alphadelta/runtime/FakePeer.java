@@ -55,7 +55,7 @@ public final class FakePeer {
     this.heard = life.probe();
     this.to = to;
     this.connection = connect.apply(heard.getRef());
-    connection.standing().setCpuBudget(chargedNanos::addAndGet);
+    connection.standing().setCpuChargeCallback(chargedNanos::addAndGet);
   }
 
   /** Returns an outbound connection to a peer that has no genesis yet. */

@@ -13,7 +13,7 @@ class JournalLogTest {
 
   @Test
   void aFactInBothJournalsOfAMachineIsLoggedOnce() {
-    var isNews = JournalLog.oncePerFact(Histories.CODECS);
+    var isNews = JournalLog.createDuplicateFilter(Histories.CODECS);
 
     assertThat(Histories.stream("ratifier", Histories.ratifier())).isNotEmpty().allMatch(isNews);
     assertThat(Histories.linked("ratifier", Histories.ratifier(), 9_000))

@@ -17,12 +17,12 @@ class OpenStoresTest {
     OpenStores stores = new OpenStores();
     stores.add(header.chain(), store);
     stores.recordBlockTime(header.chain(), header);
-    assertThat(stores.blockMillis(header.chain(), 1)).isPresent();
+    assertThat(stores.findBlockTimeMillis(header.chain(), 1)).isPresent();
 
     stores.remove(store);
 
-    assertThat(stores.blockMillis(header.chain(), 2)).contains(header.timeMillis());
-    assertThat(stores.blockMillis(header.chain(), 1)).isEmpty();
-    assertThat(stores.blockMillis(chains.delta.chain(), 2)).isEmpty();
+    assertThat(stores.findBlockTimeMillis(header.chain(), 2)).contains(header.timeMillis());
+    assertThat(stores.findBlockTimeMillis(header.chain(), 1)).isEmpty();
+    assertThat(stores.findBlockTimeMillis(chains.delta.chain(), 2)).isEmpty();
   }
 }

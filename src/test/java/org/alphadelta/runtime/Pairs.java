@@ -142,8 +142,8 @@ public final class Pairs {
   public static NodeEnvironment ofNewKey(NodeEnvironment node) {
     node.keys()
         .map(keys -> new SigningOrigin(node.disk(), node.home(), keys.identity()))
-        .filter(origin -> !origin.isKnown())
-        .ifPresent(SigningOrigin::declareNew);
+        .filter(origin -> !origin.knowsAllSignatures())
+        .ifPresent(SigningOrigin::declareNeverSigned);
     return node;
   }
 

@@ -11,27 +11,27 @@ class ProcessorDemandTest {
 
   private long priceAfter(long pauseNanos) {
     nanos += pauseNanos;
-    return demand.priceNanos(100, 0.25);
+    return demand.budgetCostNanos(100, 0.25);
   }
 
   @Test
   void anIdleNodeGrantsAWholeCoreOrALargerShare() {
     assertThat(priceAfter(0)).isEqualTo(100);
-    assertThat(demand.priceNanos(100, 2)).isEqualTo(50);
+    assertThat(demand.budgetCostNanos(100, 2)).isEqualTo(50);
   }
 
   @Test
   void theShareAppliesDuringWorkAndForThreeTimesAsLong() {
-    demand.runWork(() -> assertThat(priceAfter(10)).isEqualTo(400));
+    demand.runConsensusWork(() -> assertThat(priceAfter(10)).isEqualTo(400));
     assertThat(priceAfter(29)).isEqualTo(400);
     assertThat(priceAfter(1)).isEqualTo(100);
   }
 
   @Test
   void oneChainDoesNotEndTheWorkOfAnother() {
-    demand.runWork(
+    demand.runConsensusWork(
         () -> {
-          demand.runWork(() -> {});
+          demand.runConsensusWork(() -> {});
           assertThat(priceAfter(10)).isEqualTo(400);
         });
   }
@@ -39,7 +39,7 @@ class ProcessorDemandTest {
   @Test
   void longWorkReservesAtMostASecond() {
     for (int i = 0; i < 3; i++) {
-      demand.runWork(() -> nanos += 60 * ProcessorDemand.MAX_RESERVED_NANOS);
+      demand.runConsensusWork(() -> nanos += 60 * ProcessorDemand.MAX_RESERVED_NANOS);
     }
     assertThat(priceAfter(ProcessorDemand.MAX_RESERVED_NANOS - 1)).isEqualTo(400);
     assertThat(priceAfter(1)).isEqualTo(100);
@@ -49,7 +49,7 @@ class ProcessorDemandTest {
   void failedWorkEndsToo() {
     assertThatThrownBy(
             () ->
-                demand.runWork(
+                demand.runConsensusWork(
                     () -> {
                       throw new IllegalStateException();
                     }))

@@ -38,7 +38,8 @@ class RepliesTest extends ActorSystemTest {
                           limit ->
                               results
                                   .getRef()
-                                  .tell(SpareCores.allMatch(items, item -> item < limit))));
+                                  .tell(
+                                      SpareCores.allMatchInParallel(items, item -> item < limit))));
       actor.receiveMessage().tell(List.of(1, 2, 3));
       assertThat(results.receiveSeveralMessages(2)).containsExactly(true, false);
     } finally {

@@ -36,7 +36,8 @@ class SignatureChecksTest {
             checked.incrementAndGet();
             return TestChains.VERIFIER.verify(key, message, signature);
           });
-  private final SignatureChecks checks = new SignatureChecks(verifier, ProcessorDemand.constant());
+  private final SignatureChecks checks =
+      new SignatureChecks(verifier, ProcessorDemand.alwaysBusy());
   private final BlockingQueue<SignatureChecks.Checked<SignedTransaction>> told =
       new ArrayBlockingQueue<>(100);
 
@@ -86,7 +87,7 @@ class SignatureChecksTest {
     SignatureChecks slow =
         new SignatureChecks(
             verifier,
-            ProcessorDemand.constant(),
+            ProcessorDemand.alwaysBusy(),
             () -> System.nanoTime() + worked.get(),
             worked::get);
     BiPredicate<Integer, SignatureVerifier> costly =
@@ -104,7 +105,7 @@ class SignatureChecksTest {
   void aPeerDoesNotPayForTimeInWhichTheThreadDidNotRun() throws InterruptedException {
     SignatureChecks stopped =
         new SignatureChecks(
-            verifier, ProcessorDemand.constant(), () -> 0, SignatureChecks::threadCpuNanos);
+            verifier, ProcessorDemand.alwaysBusy(), () -> 0, SignatureChecks::threadCpuNanos);
     BiPredicate<Integer, SignatureVerifier> preempted =
         (claim, with) -> {
           Uninterruptibles.sleepUninterruptibly(Duration.ofNanos(FairQueue.BURST_NANOS));
@@ -142,7 +143,7 @@ class SignatureChecksTest {
     AtomicLong now = new AtomicLong();
     AtomicLong worked = new AtomicLong();
     SignatureChecks timed =
-        new SignatureChecks(verifier, ProcessorDemand.constant(), now::get, worked::get);
+        new SignatureChecks(verifier, ProcessorDemand.alwaysBusy(), now::get, worked::get);
     long costNanos = FairQueue.BURST_NANOS * Runtime.getRuntime().availableProcessors();
     List<CompletableFuture<Thread>> threads =
         List.of(new CompletableFuture<>(), new CompletableFuture<>());

@@ -31,7 +31,7 @@ class WatchdogTest {
     for (int i = 0; i < samples; i++) {
       watchdog.sampleOperations();
     }
-    return watchdog.hang().map(Hang::level);
+    return watchdog.worstHang().map(Hang::level);
   }
 
   @Test
@@ -44,7 +44,7 @@ class WatchdogTest {
     assertThat(after(54)).hasValue(Hang.Level.STUCK);
     assertThat(after(1)).hasValue(Hang.Level.DEAD);
     assertThat(watchdog.whyStuck().orElseThrow()).contains("chains/").doesNotContain("srv");
-    assertThat(watchdog.hang().filter(Hang::isDead)).isPresent();
+    assertThat(watchdog.worstHang().filter(Hang::needsRestart)).isPresent();
     open.clear();
     assertThat(after(Watchdog.RECOVERY_SECONDS - 1)).isPresent();
     assertThat(after(1)).isEmpty();
@@ -65,7 +65,7 @@ class WatchdogTest {
     begin(Underway.beginActorWork("consensus-alpha"));
     begin(Underway.beginRemoteCall());
     assertThat(after(3_600)).isEmpty();
-    assertThat(watchdog.isBusy()).isFalse();
+    assertThat(watchdog.isDoingLongWork()).isFalse();
     assertThat(watchdog.takePastConditions())
         .extracting(past -> past.condition().code().label())
         .containsExactly("database-slow");
@@ -82,7 +82,7 @@ class WatchdogTest {
         Underway.beginDiskCall(HOME.currentPairFile()).close();
         assertThat(after(Watchdog.WORK_STUCK_SECONDS)).isEmpty();
       }
-      assertThat(watchdog.isBusy()).isTrue();
+      assertThat(watchdog.isDoingLongWork()).isTrue();
       Thread.ofPlatform().start(Underway::reportProgress).join();
       assertThat(after(1)).hasValue(Hang.Level.STUCK);
       assertThat(watchdog.whyStuck().orElseThrow()).contains("the copy");
@@ -93,7 +93,7 @@ class WatchdogTest {
 
   @Test
   void anActorThatCallsASlowDatabaseAgainAndAgainDoesNotHang() {
-    try (Underway message = Underway.beginMessage("consensus-alpha")) {
+    try (Underway message = Underway.beginMessageHandling("consensus-alpha")) {
       open.add(message);
       for (int second = 0; second < Watchdog.DEAD_SECONDS; second++) {
         Underway.beginRemoteCall().close();
@@ -184,7 +184,7 @@ class WatchdogTest {
     for (int second = 1; second <= 400; second++) {
       after(1);
       if (second == 400) {
-        watchdog.flushSlowness();
+        watchdog.queueOngoingSlownessAsCondition();
       }
       watchdog.takePastConditions().forEach(past -> parts.add(past.lastedMillis()));
     }

@@ -65,7 +65,7 @@ class MessageSerializerTest {
   void aLinkedEventComesBackWithItsRecord() throws NotSerializableException {
     HashLinked<?> linked =
         HashChain.start("governor")
-            .linkEvent(
+            .buildNextRecord(
                 new GovernorEvent.VoteCast(
                     Sha256.plain(Bytes.utf8("c")), Sha256.plain(Bytes.utf8("p")), Ballot.YES),
                 NodeEvents.codecs(),

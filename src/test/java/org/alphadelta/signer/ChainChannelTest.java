@@ -93,7 +93,7 @@ class ChainChannelTest {
     channel.reportChainLeft();
     connect();
     for (int epoch : List.of(PAGE, PAGE + 1, PAGE + 1)) {
-      CompletableFuture<Void> shown = channels.sendDepartureProofs();
+      CompletableFuture<Void> shown = channels.sendCommitteeExitProofs();
       answer.complete(new SignerMessage.State(FRESH, epoch));
       assertThat(shown).isCompleted();
     }

@@ -203,9 +203,9 @@ final class VotingReplay implements SpecReplay {
                 key ->
                     governance()
                         .readiness(upgrade.id(), key)
-                        .filter(report -> Approval.matches(upgrade.terms(), report))
+                        .filter(report -> Approval.reportsExpectedGenesis(upgrade.terms(), report))
                         .isPresent()),
-        "divergent", keys(Approval.divergentVoters(upgrade, governance())::contains));
+        "divergent", keys(Approval.votersReportingOtherGenesis(upgrade, governance())::contains));
   }
 
   private Map<String, Object> describe(ChangeProposal change) {

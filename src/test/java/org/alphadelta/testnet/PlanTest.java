@@ -31,7 +31,7 @@ class PlanTest {
     List<String> yes = first.supporters(approved.life().get(1).upgrade().orElseThrow());
 
     assertThat(approved.network().governors()).hasSize(governors);
-    assertThat(first.approves(yes)).isTrue();
+    assertThat(first.hasGovernorSupermajority(yes)).isTrue();
     assertThat(yes).hasSize(members - staying);
   }
 

@@ -101,14 +101,14 @@ class TestnetCommandTest {
     MissionDirectory local = MissionDirectory.local(directory);
     Path letter = Files.writeString(Files.createDirectory(local.root()).resolve("letter"), "dear");
 
-    assertThatThrownBy(() -> LocalDirectory.claim(local)).isInstanceOf(OperatorError.class);
+    assertThatThrownBy(() -> LocalDirectory.createAndLock(local)).isInstanceOf(OperatorError.class);
     assertThat(letter).exists();
   }
 
   @Test
   void aResetOnATakenPortDeletesNothing() throws Exception {
     MissionDirectory local = MissionDirectory.local(directory);
-    LocalDirectory.claim(local).close();
+    LocalDirectory.createAndLock(local).close();
     Path home = Files.createDirectory(local.home("v1"));
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       var outcome =
@@ -123,17 +123,17 @@ class TestnetCommandTest {
   @Test
   void aNetworkIsNotCreatedInsideAnother() throws Exception {
     MissionDirectory outer = MissionDirectory.local(directory);
-    LocalDirectory.claim(outer).close();
+    LocalDirectory.createAndLock(outer).close();
     MissionDirectory inner = MissionDirectory.local(outer.root());
 
-    assertThatThrownBy(() -> LocalDirectory.claim(inner)).isInstanceOf(OperatorError.class);
+    assertThatThrownBy(() -> LocalDirectory.createAndLock(inner)).isInstanceOf(OperatorError.class);
     assertThat(inner.root()).doesNotExist();
   }
 
   @Test
   void aResetSparesARunningNodeAndFollowsNoLink() throws Exception {
     Path letter = Files.writeString(directory.resolve("letter"), "dear");
-    try (LocalDirectory local = LocalDirectory.claim(MissionDirectory.local(directory))) {
+    try (LocalDirectory local = LocalDirectory.createAndLock(MissionDirectory.local(directory))) {
       Path home = Files.createDirectory(local.run().home("v1"));
       Files.createSymbolicLink(home.resolve("link"), directory);
       assertThat(terminal.type("testnet", "up", "--dir", directory).exitCode()).isEqualTo(2);

@@ -268,8 +268,8 @@ class CommandHabitsTest {
     Cli.Outcome help = new Cli().answering("").with(variable, value).run("status", "--help");
 
     assertThat(help.out().contains(ESCAPE)).isEqualTo(colours);
-    assertThat(new ProgressLine(terminal).isWatched()).isEqualTo(progress);
-    assertThat(new ProgressLine(script).isWatched()).isFalse();
+    assertThat(new ProgressLine(terminal).hasCapableTerminal()).isEqualTo(progress);
+    assertThat(new ProgressLine(script).hasCapableTerminal()).isFalse();
   }
 
   @Test

@@ -37,7 +37,7 @@ final class ChainStore extends SimStore {
   }
 
   @Override
-  public Optional<SplitProof> split() {
+  public Optional<SplitProof> splitProof() {
     return chain.split();
   }
 }

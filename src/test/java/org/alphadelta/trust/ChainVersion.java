@@ -118,7 +118,7 @@ record ChainVersion(ChainOrigin origin, NavigableMap<Long, Step> steps) {
 
   /** Returns the last block of each epoch that has ended. */
   List<Step> epochEnds() {
-    return steps.values().stream().filter(step -> step.header().endsEpoch()).toList();
+    return steps.values().stream().filter(step -> step.header().changesCommittee()).toList();
   }
 
   /** Returns the committee of each epoch. */

@@ -90,7 +90,7 @@ final class ImportTrial {
     node.environment()
         .trust()
         .get()
-        .certificates()
+        .undisputedCertificates()
         .forEach(one -> victim.assertTrue(one.activation(), "passes on a certificate of"));
     coverage.saw(target.inherits() ? "inherited before block 1" : "attested before block 1");
   }

@@ -137,7 +137,7 @@ final class JoinTrial {
       return false;
     }
     assertThat(node.runUntil(done, PATIENCE_TICKS / 10)).as("%s has finished", node).isTrue();
-    node.environment().trust().get().certificates().stream()
+    node.environment().trust().get().undisputedCertificates().stream()
         .filter(one -> !UpgradeCertificates.source(one).isLaterThan(goal.id()))
         .forEach(one -> victim.assertTrue(one.activation(), "passes on a certificate of"));
     adversary.coverage().saw(recent ? "joined with a recent pin" : "joined with an old pin");

@@ -208,7 +208,7 @@ final class NodeRun {
     new ChainDirectory(victim.disk(), DurableNode.HOME, pair.id()).createIfAbsent(pair);
     new ChainPointer(victim.disk(), DurableNode.HOME).pointAt(pair.id());
     store.tell(new GenesisStore.Hold(pair, attestations));
-    environment.trust().markPollPending(pair.id());
+    environment.trust().markCommitteePollPending(pair.id());
     store.tell(new GenesisStore.CatchUp(pair, configured));
     Optional<PairSnapshot> snapshot =
         new SnapshotFiles(victim.disk(), DurableNode.HOME).readDownloaded(pair.id());

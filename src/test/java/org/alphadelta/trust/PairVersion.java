@@ -35,7 +35,7 @@ record PairVersion(
   }
 
   boolean inherits() {
-    return pair.alpha().header().inherits();
+    return pair.alpha().header().inheritsAccounts();
   }
 
   PairVersion upTo(long alphaHeight, long deltaHeight) {

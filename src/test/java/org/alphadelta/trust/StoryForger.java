@@ -201,7 +201,7 @@ final class StoryForger {
             pair.committee(),
             pair.alpha().header().predecessor(),
             dice.between(2_000, 9_000));
-    return pair.alpha().header().inherits() || dice.chance(50)
+    return pair.alpha().header().inheritsAccounts() || dice.chance(50)
         ? other
         : GenesisGenerator.generatePair(
             pair.alpha().parameters(),

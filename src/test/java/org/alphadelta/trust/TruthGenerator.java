@@ -136,7 +136,7 @@ final class TruthGenerator {
   }
 
   static ChainOrigin origin(Genesis genesis, Supplier<ChainState> inherited) {
-    return genesis.header().inherits()
+    return genesis.header().inheritsAccounts()
         ? GenesisGenerator.origin(genesis, inherited.get().trees().getFirst())
         : GenesisGenerator.origin(genesis);
   }
@@ -156,13 +156,13 @@ final class TruthGenerator {
           Stream.generate(this::anyChange)
               .filter(
                   one ->
-                      ChangeRules.check(
+                      ChangeRules.checkApplicable(
                               one, alpha.committee(), alpha.state().governance().changes())
                           .isEmpty())
               .findFirst()
               .orElseThrow();
       change.incomingApplication().ifPresent(application -> unused.remove(application.key()));
-      if (pair.id().network() != NetworkId.MAINNET && !change.isRequest() && dice.chance(25)) {
+      if (pair.id().network() != NetworkId.MAINNET && !change.needsNoVotes() && dice.chance(25)) {
         // The change overtakes this proposal, whose Yes votes stay in the chain.
         propose(target(alpha.committee(), false, 7), movers());
       }
@@ -197,13 +197,13 @@ final class TruthGenerator {
     Committee before = alpha.committee();
     SortedSet<PublicKey> governors = before.keys(Role.GOVERNOR);
     include(
-        List.of(change.isRequest() ? change.member().orElseThrow() : governors.first()),
+        List.of(change.needsNoVotes() ? change.member().orElseThrow() : governors.first()),
         new Payload.ProposeChange(change));
     Hash id = openChange().id();
-    if (!change.isRequest()) {
+    if (!change.needsNoVotes()) {
       include(governors, new Payload.VoteOnChange(id, Ballot.YES));
     }
-    if (change.needsConfirmation()) {
+    if (change.needsNewcomerSyncProof()) {
       include(
           List.of(change.incomingApplication().orElseThrow().key()),
           new Payload.ConfirmSync(id, openChange().challenges().getLast()));

@@ -118,7 +118,7 @@ final class VerifierTrial {
   void certificateVerify() throws IOException {
     List<UpgradeCertificate> given =
         view.certificates().stream()
-            .filter(one -> !pin.pins().retires(one.source().chain()))
+            .filter(one -> !pin.pins().isBeforePinnedGeneration(one.source().chain()))
             .toList();
     boolean isTrue = given.stream().map(UpgradeCertificate::activation).allMatch(truth::contains);
     if (given.isEmpty() || (isTrue && !honest)) {

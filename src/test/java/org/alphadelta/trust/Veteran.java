@@ -183,7 +183,7 @@ final class Veteran {
     if (!victim.disk().list(DurableNode.HOME.rivalCertificates()).isEmpty()) {
       coverage.saw("kept a rival certificate");
     }
-    if (!victim.journal().state().contradictions().all().isEmpty()) {
+    if (!victim.journal().state().doubleAttestations().all().isEmpty()) {
       coverage.saw("journaled a second attestation");
     }
     HomeLayout home = victim.export(directory);
@@ -197,7 +197,8 @@ final class Veteran {
         new GenesisCache(new FileDisk(), home, any -> Optional.empty())
             .write(new CachedGenesis(last.pair(), List.of()));
       }
-      handover.run(settings.pins(), last.id(), Optional.empty(), Retention.STANDARD, 0);
+      handover.verifyAndArchiveOldChains(
+          settings.pins(), last.id(), Optional.empty(), Retention.STANDARD, 0);
       StartCheck.run(new FileDisk(), home);
       coverage.saw("handover");
     }

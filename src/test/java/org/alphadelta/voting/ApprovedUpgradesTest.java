@@ -29,7 +29,7 @@ class ApprovedUpgradesTest {
     assertThat(due(ApprovedUpgrades.NONE.withCertificates(List.of(CERTIFICATE)), 1)).isEmpty();
     ApprovedUpgrades both =
         ApprovedUpgrades.NONE.withApproved(PROPOSAL).withCertificates(List.of(CERTIFICATE));
-    assertThat(both.isProven(PROPOSAL)).isTrue();
+    assertThat(both.hasCertificateFor(PROPOSAL)).isTrue();
     assertThat(both.approvedCertificates()).containsExactly(CERTIFICATE);
     assertThat(due(both, 1)).containsExactly(CERTIFICATE);
   }

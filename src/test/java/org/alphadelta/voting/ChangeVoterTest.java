@@ -182,7 +182,7 @@ class ChangeVoterTest extends RestartedActorTest {
     assertSendsNothing();
 
     Pairs.include(chains, 8, confirmation);
-    assertThat(changes().get(own.id()).orElseThrow().awaitsConfirmation()).isFalse();
+    assertThat(changes().get(own.id()).orElseThrow().awaitsNewcomerSyncProof()).isFalse();
   }
 
   @Test

@@ -35,7 +35,7 @@ record DismissingKey(PublicKey publicKey, AtomicReference<String> code)
   }
 
   @Override
-  public List<String> awaitingApproval() {
+  public List<String> describeRequestsAwaitingApproval() {
     return List.of();
   }
 

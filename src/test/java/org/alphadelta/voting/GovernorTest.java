@@ -436,7 +436,7 @@ class GovernorTest extends RestartedActorTest {
   @Test
   void aRefusedYesAndAWarningGiveTheObstacleThatTheStoreReports() {
     observe();
-    Rejection why = GovernanceRejections.unusable("Junk");
+    Rejection why = GovernanceRejections.proposalYieldsNoGenesis("Junk");
     tracked().replyTo().tell(new GenesisStore.Obstacles(Map.of(proposal, why)));
 
     assertThat(((Governor.Warnings) next()).sentences())

@@ -436,7 +436,7 @@ final class ScriptedNode implements AutoCloseable {
     }
 
     @Override
-    public int changeCount(long height) {
+    public int countValidatorChangesUpTo(long height) {
       return committees().successors().headMap(height, true).size();
     }
 

@@ -96,7 +96,7 @@ class FrameReaderTest {
     for (Phase phase : Phase.values()) {
       if (!phase.accepts(kind)) {
         assertThat(afterHeader(phase, 40, kind))
-            .isEqualTo(new FrameRead.Broken(FrameRejections.notTaken(kind, phase)));
+            .isEqualTo(new FrameRead.Broken(FrameRejections.notAllowedInPhase(kind, phase)));
       }
     }
   }

@@ -162,7 +162,7 @@ final class AgeBench extends Benchmark {
     if (jobs.contains(Job.SECOND_BACKUP)) {
       jobs.add(Job.BACKUP);
     }
-    if (keep.filter(Files::exists).isPresent() && !isWritten()) {
+    if (keep.filter(Files::exists).isPresent() && !hasKeptAgedNetwork()) {
       throw OperatorError.usage(
           "--keep: " + keep.get() + " holds no network of these options. Choose a new directory.");
     }
@@ -173,7 +173,7 @@ final class AgeBench extends Benchmark {
     return directory.resolve("aged-" + blocks() + "-" + validators + "-" + transfers);
   }
 
-  private boolean isWritten() {
+  private boolean hasKeptAgedNetwork() {
     return keep.map(this::markerFile).filter(Files::exists).isPresent();
   }
 
@@ -189,7 +189,7 @@ final class AgeBench extends Benchmark {
     List<KeyPair> others = keys.subList(ACCOUNTS, keys.size());
     try (TemporaryFolder scratch = TemporaryFolder.create();
         LiveNetwork network =
-            isWritten()
+            hasKeptAgedNetwork()
                 ? LiveNetwork.open(keep.orElseThrow().toAbsolutePath())
                 : PlayedCommittee.found(
                     keep.orElse(scratch.path()).toAbsolutePath(),
@@ -206,9 +206,9 @@ final class AgeBench extends Benchmark {
   private Report measure(LiveNetwork network, AgedChains chains) throws IOException {
     LiveMember aged = network.members().getFirst();
     long growth = jobs.contains(Job.SECOND_BACKUP) ? blocks() / PARTS : 0;
-    if (!isWritten()) {
+    if (!hasKeptAgedNetwork()) {
       // A node refuses a home that has blocks but no journal.
-      measureStart(network, aged, 0, 0);
+      startNodeAndMeasureCpuSeconds(network, aged, 0, 0);
       network.stop(List.of(aged));
       say("writing " + blocks() + " blocks of each chain");
       chains.growBy(blocks() - growth);
@@ -230,11 +230,11 @@ final class AgeBench extends Benchmark {
 
     // Without a snapshot, a new node has to catch up block by block.
     Directories.delete(new HomeLayout(aged.home()).state());
-    double restart = measureStart(network, aged, height, 0);
+    double restart = startNodeAndMeasureCpuSeconds(network, aged, height, 0);
     Optional<BigDecimal> catchUp = measureIfSelected(Job.CATCH_UP, () -> measureCatchUp(network));
     if (jobs.contains(Job.JOIN)) {
       network.stop(List.of(aged));
-      measureStart(network, aged, height, height);
+      startNodeAndMeasureCpuSeconds(network, aged, height, height);
     }
     Path pins = network.directory().resolve("recent-pins.json");
     Files.deleteIfExists(pins);
@@ -274,7 +274,7 @@ final class AgeBench extends Benchmark {
    * Starts a node, and returns its CPU seconds when both chains have reached a height. Unless
    * {@code snapshotHeights} is 0, it then also waits for a snapshot.
    */
-  private static double measureStart(
+  private static double startNodeAndMeasureCpuSeconds(
       LiveNetwork network, LiveMember node, long height, long snapshotHeights) throws IOException {
     Files.writeString(
         new HomeLayout(node.home()).config(),
@@ -310,7 +310,7 @@ final class AgeBench extends Benchmark {
 
   private BigDecimal measureCatchUp(LiveNetwork network) throws IOException {
     LiveMember node = recreateObserver(network, "behind");
-    measureStart(network, node, 1, 0);
+    startNodeAndMeasureCpuSeconds(network, node, 1, 0);
     Consumption before = Consumption.of(network.pid(node));
     long from = sumOfHeights(node);
     awaitHeight(network, node, Math.min(blocks(), CAUGHT_UP_BLOCKS));
@@ -337,7 +337,7 @@ final class AgeBench extends Benchmark {
     LiveMember joiner = recreateObserver(network, "joiner");
 
     Files.copy(pins, new HomeLayout(joiner.home()).pins(), StandardCopyOption.REPLACE_EXISTING);
-    double seconds = measureStart(network, joiner, height, 0);
+    double seconds = startNodeAndMeasureCpuSeconds(network, joiner, height, 0);
     network.stop(List.of(joiner));
     return Rounded.to(1, seconds);
   }

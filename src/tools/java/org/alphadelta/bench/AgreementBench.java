@@ -128,7 +128,7 @@ final class AgreementBench extends Benchmark {
             + " s.");
     loaded.awaitProgress();
     if (phase.slowsDown) {
-      loaded.voteForDefaultInterval();
+      loaded.switchToDefaultIntervalByVote();
     }
     return phase.readers > 0
         ? new BalanceReaders(loaded.entryNodes().getFirst(), loaded.senders(), phase).measure()

@@ -34,7 +34,8 @@ record BalanceReaders(LiveMember node, Senders senders, Phase phase) {
     try (ExecutorService threads = Executors.newFixedThreadPool(phase.readers)) {
       List<Future<Integer>> counts =
           IntStream.range(0, phase.readers)
-              .mapToObj(client -> threads.submit(() -> countAnswers(client, paths, from)))
+              .mapToObj(
+                  client -> threads.submit(() -> queryUntilDeadlineAndCount(client, paths, from)))
               .toList();
       return new Report(
           Rounded.ratio(
@@ -42,7 +43,8 @@ record BalanceReaders(LiveMember node, Senders senders, Phase phase) {
     }
   }
 
-  private int countAnswers(int client, List<String> paths, long fromNanos) throws IOException {
+  private int queryUntilDeadlineAndCount(int client, List<String> paths, long fromNanos)
+      throws IOException {
     MonotonicClock clock = MonotonicClock.system();
     long end = fromNanos + Duration.ofSeconds(phase.run.seconds).toNanos();
     int count = 0;

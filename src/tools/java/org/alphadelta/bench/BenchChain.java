@@ -65,7 +65,7 @@ final class BenchChain {
   }
 
   /** Returns an Alpha genesis with so many funded accounts. */
-  static ChainOrigin origin(int accounts) {
+  static ChainOrigin genesisWithFundedAccounts(int accounts) {
     SortedMap<PublicKey, Account> all = new TreeMap<>();
     for (int i = 0; i < accounts; i++) {
       all.put(accountKey(i), new Account(BALANCE, 0));

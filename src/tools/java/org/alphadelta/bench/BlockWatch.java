@@ -45,11 +45,11 @@ final class BlockWatch implements AutoCloseable {
    * Waits for the node's next peer message. If it announces new blocks, returns true, after passing
    * them in order to clients that need them.
    */
-  boolean processNextMessage(LoadGenerator clients) throws IOException {
+  boolean awaitMessageAndDeliverNewBlocks(LoadGenerator clients) throws IOException {
     long before = height;
     if (peer.next() instanceof ChainStatus(ChainKind kind, long newest, var hash, var clock)
         && kind == chain.kind()) {
-      while (height < newest && clients.needsBlocks()) {
+      while (height < newest && clients.detectsCommitsFromBlocks()) {
         height++;
         String prefix = "/" + chain.network().label() + "/" + kind.label() + "/block/";
         String path = prefix + height + "?canonical=true";

@@ -11,19 +11,19 @@ final class CollectorWatch {
   private CollectorWatch() {}
 
   /** Returns the share of these processes in which the collector runs now. */
-  static double readShare(List<Long> pids) {
-    return (double) pids.stream().filter(CollectorWatch::isCollecting).count() / pids.size();
+  static double readFractionPruningState(List<Long> pids) {
+    return (double) pids.stream().filter(CollectorWatch::isPruningState).count() / pids.size();
   }
 
-  private static boolean isCollecting(long pid) {
+  private static boolean isPruningState(long pid) {
     try (Stream<Path> threads = Files.list(Path.of("/proc", String.valueOf(pid), "task"))) {
-      return threads.anyMatch(CollectorWatch::isCollector);
+      return threads.anyMatch(CollectorWatch::isPruningThread);
     } catch (IOException notLinux) {
       return false;
     }
   }
 
-  private static boolean isCollector(Path thread) {
+  private static boolean isPruningThread(Path thread) {
     try {
       return Files.readString(thread.resolve("comm")).startsWith("page-collector");
     } catch (IOException ended) {

@@ -145,7 +145,7 @@ final class FailoverBench extends Benchmark {
       missed = cluster.countMissedHeights(before, last);
     }
     kill.ifPresent(any -> cluster.start(holder));
-    PublicClients.Served served = clients.served();
+    PublicClients.Served served = clients.results();
     say(
         "%s %s: %s ms%s"
             .formatted(

@@ -102,7 +102,7 @@ final class FloorRound {
       if (!message.isGenuine(validators.get(message.sender()).publicKey(), verifier)) {
         throw new IllegalStateException("invalid signature from validator " + message.sender());
       }
-      applyMessage(message);
+      prevoteOrCountVote(message);
     }
   }
 
@@ -124,7 +124,7 @@ final class FloorRound {
     return 3 * count > 2 * validators.size();
   }
 
-  private void applyMessage(FloorMessage message) {
+  private void prevoteOrCountVote(FloorMessage message) {
     if (message.step() == Step.PROPOSE) {
       if (!FloorBlock.isSigned(message.block(), verifier)) {
         throw new IllegalStateException("invalid transaction signature in a block");
@@ -134,10 +134,10 @@ final class FloorRound {
     } else {
       votersOf(message.step()).add(message.sender());
     }
-    advance();
+    precommitOrCommitIfQuorum();
   }
 
-  private void advance() {
+  private void precommitOrCommitIfQuorum() {
     if (proposal.isEmpty()) {
       return;
     }

@@ -72,7 +72,7 @@ final class LoadGenerator implements AutoCloseable {
   private record Outstanding(Senders.Transfer transfer, long begun) {}
 
   /**
-   * The transfer counts and latencies since the last call of {@link #takeProgress}.
+   * The transfer counts and latencies since the last call of {@link #takeAndResetStats}.
    *
    * @param done the number of transfers that were committed
    * @param unsent the number of transfers that were skipped because the send queue was full or no
@@ -166,7 +166,7 @@ final class LoadGenerator implements AutoCloseable {
         List<SignedTransaction> due = awaitBatch(queue, gathering, entry);
         List<SignedTransaction> rejected = entry.send(due);
         rejected.forEach(this::onRefused);
-        if (entry.hasAwaitedBlocks()) {
+        if (entry.areLastSentTransactionsFinal()) {
           isAnswered = true;
           onCommitted(due.stream().filter(one -> !rejected.contains(one)).toList());
         }
@@ -225,7 +225,7 @@ final class LoadGenerator implements AutoCloseable {
     }
   }
 
-  boolean needsBlocks() {
+  boolean detectsCommitsFromBlocks() {
     return !isAnswered;
   }
 
@@ -258,7 +258,7 @@ final class LoadGenerator implements AutoCloseable {
     signing = false;
   }
 
-  synchronized Progress takeProgress() throws IOException {
+  synchronized Progress takeAndResetStats() throws IOException {
     if (failure.isPresent()) {
       throw new IOException(
           "a node cannot be reached: " + failure.get().getMessage(), failure.get());

@@ -114,7 +114,7 @@ record LoadedNetwork(
   }
 
   /** Gives warm validators the block interval of a real network. */
-  void voteForDefaultInterval() throws IOException {
+  void switchToDefaultIntervalByVote() throws IOException {
     // The command's old name, because comparisons run this class with the jars of earlier releases.
     String id =
         OperatorCommands.json(
@@ -146,8 +146,8 @@ record LoadedNetwork(
     }
   }
 
-  private double readCollectingShare() {
-    return CollectorWatch.readShare(validators.stream().map(network::pid).toList());
+  private double readFractionPruningState() {
+    return CollectorWatch.readFractionPruningState(validators.stream().map(network::pid).toList());
   }
 
   /** Measures the network with a fixed number of transfers in flight, or at a positive rate. */
@@ -165,9 +165,9 @@ record LoadedNetwork(
       } else {
         clients.startClosedLoop(load.window());
       }
-      for (int left = phase.collectionWait; left > 0 && readCollectingShare() < 0.5; left--) {
+      for (int left = phase.collectionWait; left > 0 && readFractionPruningState() < 0.5; left--) {
         watchBlocksFor(watch, clients, 1);
-        LoadGenerator.Progress unused = clients.takeProgress();
+        LoadGenerator.Progress unused = clients.takeAndResetStats();
       }
       Measured measured = measure(watch, clients, phase.run);
       drain(watch, clients);
@@ -192,7 +192,7 @@ record LoadedNetwork(
       if (clock.nanos() - begun > TIMEOUT.toNanos()) {
         throw new IOException("some transfers were never included in a block");
       }
-      watch.processNextMessage(clients);
+      watch.awaitMessageAndDeliverNewBlocks(clients);
     }
   }
 
@@ -202,10 +202,10 @@ record LoadedNetwork(
     List<LoadGenerator.Progress> stretches = new ArrayList<>();
     for (int left = run.warmUp; left > 0; left -= SAMPLE_SECONDS) {
       watchBlocksFor(watch, clients, Math.min(left, SAMPLE_SECONDS));
-      stretches.add(clients.takeProgress());
+      stretches.add(clients.takeAndResetStats());
       samples.add(sampleAsync());
     }
-    double collecting = readCollectingShare();
+    double collecting = readFractionPruningState();
     List<Integer> largest = new ArrayList<>();
     List<Integer> anonymous = new ArrayList<>();
     for (int left = run.seconds; left > 0; left -= SAMPLE_SECONDS) {
@@ -213,7 +213,7 @@ record LoadedNetwork(
       largest.add(Collections.max(readResidentMib()));
       anonymous.add((int) readMaxAnonymousMib());
     }
-    LoadGenerator.Progress progress = clients.takeProgress();
+    LoadGenerator.Progress progress = clients.takeAndResetStats();
     NetworkSample to = NetworkSample.of(network, validators);
     List<NetworkSample> taken = samples.stream().map(Futures::getUnchecked).toList();
     List<LoadResult> warmUp =
@@ -232,7 +232,7 @@ record LoadedNetwork(
         anonymous,
         warmUp.stream().map(LoadResult::txPerSecond).toList(),
         warmUp.stream().map(LoadResult::writtenBytesPerTx).toList(),
-        Rounded.to(2, (collecting + readCollectingShare()) / 2),
+        Rounded.to(2, (collecting + readFractionPruningState()) / 2),
         run.warmUp,
         run.seconds);
   }
@@ -334,7 +334,7 @@ record LoadedNetwork(
     long end = clock.nanos() + Duration.ofSeconds(seconds).toNanos();
     boolean atBlock = true;
     while (clock.nanos() - end < (atBlock ? 0 : LAST_BLOCK.toNanos())) {
-      atBlock = watch.processNextMessage(clients);
+      atBlock = watch.awaitMessageAndDeliverNewBlocks(clients);
     }
   }
 }

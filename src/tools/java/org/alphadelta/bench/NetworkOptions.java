@@ -167,7 +167,7 @@ final class NetworkOptions {
         LoadedNetwork.start(network, network.members(), java); // The first start writes the state.
         network.stop(network.members());
         if (!history().isEmpty()) {
-          history().write(network, all.subList(senders.size(), all.size()));
+          history().prefillValidatorStores(network, all.subList(senders.size(), all.size()));
         }
       }
       Files.move(draft, kept);

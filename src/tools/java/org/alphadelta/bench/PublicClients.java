@@ -46,37 +46,38 @@ final class PublicClients implements AutoCloseable {
         connection.setTimeout(TIMEOUT);
         while (!closed) {
           for (String path : READS) {
-            requireSuccess(path, connection.get(path));
+            requireSuccessThenPause(path, connection.get(path));
           }
           Optional<SignedTransaction> transfer =
               senders.nextTransfer().map(Senders.Transfer::signed);
           if (transfer.isPresent()) {
             String path = RestSubmitChannel.PATH;
-            requireSuccess(path, connection.post(path, transfer.get().canonical()));
+            requireSuccessThenPause(path, connection.post(path, transfer.get().canonical()));
             accepted.add(transfer.get().id());
           }
         }
       } catch (IOException e) {
         failures.add(node.name() + ": " + e.getMessage());
-        endRequest();
+        countRequestAndPause();
       }
     }
   }
 
-  private void requireSuccess(String path, RestConnection.Response response) throws IOException {
+  private void requireSuccessThenPause(String path, RestConnection.Response response)
+      throws IOException {
     if (response.status() / 100 != 2) {
       throw new IOException(
           path + " has the status " + response.status() + ": " + response.body().utf8());
     }
-    endRequest();
+    countRequestAndPause();
   }
 
-  private void endRequest() {
+  private void countRequestAndPause() {
     requests.incrementAndGet();
     Uninterruptibles.sleepUninterruptibly(PAUSE);
   }
 
-  Served served() {
+  Served results() {
     return new Served(requests.get(), List.copyOf(failures), List.copyOf(accepted));
   }
 

@@ -80,7 +80,7 @@ final class StateBench extends Benchmark {
 
   private Report measure(int count, Path home) {
     Map<Integer, BigDecimal> blocks = new TreeMap<>();
-    ChainOrigin origin = BenchChain.origin(count);
+    ChainOrigin origin = BenchChain.genesisWithFundedAccounts(count);
     try (LevelBlockStore store = LevelBlockStore.open(home)) {
       origin = store.initialize(origin);
       ChainHead head = ChainHead.genesis(origin);

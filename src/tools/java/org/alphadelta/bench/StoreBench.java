@@ -123,8 +123,9 @@ final class StoreBench extends Benchmark {
         case COLLECTOR ->
             measureStore(disk.path(), StoreHistory.FEW_STATES, StoreLoad.BLOCK_TRANSFERS);
         case NODE -> measureNode(disk.path(), memory.path());
-        case IDLE -> Map.of("disk_mb_per_day", measureGrowth(memory.path()));
-        case AGE -> Map.of("home_mb", ageHome(keep.orElseThrow().toAbsolutePath()));
+        case IDLE -> Map.of("disk_mb_per_day", measureIdleGrowthMbPerDay(memory.path()));
+        case AGE ->
+            Map.of("home_mb", addEmptyBlocksAndMeasureMb(keep.orElseThrow().toAbsolutePath()));
       };
     }
   }
@@ -134,7 +135,9 @@ final class StoreBench extends Benchmark {
   private StoreReport measureStore(Path folder, Retention retention, int first) throws IOException {
     try (StoreLoad load = new StoreLoad(folder, accounts, retention)) {
       boolean inCycles = job == Job.COLLECTOR;
-      return new StoreReport(load.append(first, inCycles), load.append(transfers, inCycles));
+      return new StoreReport(
+          load.appendTransfersAndMeasure(first, inCycles),
+          load.appendTransfersAndMeasure(transfers, inCycles));
     }
   }
 
@@ -191,7 +194,7 @@ final class StoreBench extends Benchmark {
                   done),
               Rounded.ratio(0, done, (double) (node.height(ChainKind.ALPHA) - height)));
       while (!clients.stopAndCheckDrained()) {
-        watch.processNextMessage(clients);
+        watch.awaitMessageAndDeliverNewBlocks(clients);
       }
       return writes;
     }
@@ -201,24 +204,25 @@ final class StoreBench extends Benchmark {
       throws IOException {
     long done = 0;
     while (done < least) {
-      watch.processNextMessage(clients);
-      done += clients.takeProgress().done();
+      watch.awaitMessageAndDeliverNewBlocks(clients);
+      done += clients.takeAndResetStats().done();
     }
     return done;
   }
 
   /** Returns millions of bytes a day. */
-  private BigDecimal measureGrowth(Path folder) throws IOException {
+  private BigDecimal measureIdleGrowthMbPerDay(Path folder) throws IOException {
     try (LiveNetwork network = createIdleNetwork(folder)) {
       appendEmptyBlocks(network, SETTLED_HEIGHT);
-      long before = compactStores(network);
+      long before = compactAndMeasureStoreBytes(network);
       appendEmptyBlocks(network, blocks);
-      return Rounded.to(1, (compactStores(network) - before) / 1e6 / blocks * BLOCKS_PER_DAY);
+      return Rounded.to(
+          1, (compactAndMeasureStoreBytes(network) - before) / 1e6 / blocks * BLOCKS_PER_DAY);
     }
   }
 
   /** Returns the lasting size. LevelDB also holds deleted records for a while. */
-  private static long compactStores(LiveNetwork network) {
+  private static long compactAndMeasureStoreBytes(LiveNetwork network) {
     long bytes = 0;
     for (ChainKind kind : ChainKind.values()) {
       try (LevelDatabase database =
@@ -231,7 +235,7 @@ final class StoreBench extends Benchmark {
   }
 
   /** Returns the home's size in millions of bytes. */
-  private BigDecimal ageHome(Path folder) throws IOException {
+  private BigDecimal addEmptyBlocksAndMeasureMb(Path folder) throws IOException {
     boolean isNew = Files.notExists(folder);
     try (LiveNetwork network = isNew ? createIdleNetwork(folder) : LiveNetwork.open(folder)) {
       LiveMember node = network.members().getFirst();

@@ -43,7 +43,7 @@ record StoreHistory(int transfers, boolean beforeCollection) {
    * Writes transfers among these accounts into the longest chain, and copies it to the other
    * validators.
    */
-  void write(LiveNetwork network, List<PublicKey> accounts) throws IOException {
+  void prefillValidatorStores(LiveNetwork network, List<PublicKey> accounts) throws IOException {
     List<Path> stores =
         network.members().stream()
             .map(member -> new HomeLayout(member.home()).blocks(network.pair(), ChainKind.ALPHA))

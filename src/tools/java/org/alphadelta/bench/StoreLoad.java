@@ -42,7 +42,7 @@ final class StoreLoad implements AutoCloseable {
     this.directory = directory;
     this.store = LevelBlockStore.open(directory, retention);
     this.blocks = new UnsignedBlocks(accounts);
-    this.head = ChainHead.genesis(store.initialize(BenchChain.origin(accounts)));
+    this.head = ChainHead.genesis(store.initialize(BenchChain.genesisWithFundedAccounts(accounts)));
   }
 
   /**
@@ -50,8 +50,8 @@ final class StoreLoad implements AutoCloseable {
    *
    * @param untilCollected whether to go on to the end of a collection, so that whole cycles count
    */
-  Stretch append(int least, boolean untilCollected) throws IOException {
-    long before = awaitWrittenBytes();
+  Stretch appendTransfersAndMeasure(int least, boolean untilCollected) throws IOException {
+    long before = awaitStableWrittenBytes();
     DoubleSummaryStatistics kept = new DoubleSummaryStatistics();
     int transfers = 0;
     int collections = 0;
@@ -63,7 +63,7 @@ final class StoreLoad implements AutoCloseable {
       head =
           blocks.append(head, store, new StoredAlphaView(head.origin(), store), 0, BLOCK_TRANSFERS);
       transfers += BLOCK_TRANSFERS;
-      collected = awaitCollector();
+      collected = awaitStatePruningIfRunning();
       collections += collected ? 1 : 0;
       if (head.height() % SAMPLE_BLOCKS == 0 || transfers == least) {
         kept.accept(
@@ -73,7 +73,7 @@ final class StoreLoad implements AutoCloseable {
     }
     return new Stretch(
         transfers,
-        Rounded.ratio(0, (double) (awaitWrittenBytes() - before), transfers),
+        Rounded.ratio(0, (double) (awaitStableWrittenBytes() - before), transfers),
         Rounded.to(0, kept.getAverage()),
         collections);
   }
@@ -81,7 +81,7 @@ final class StoreLoad implements AutoCloseable {
   /**
    * Returns whether a collection was running. Waiting makes it independent of the machine's load.
    */
-  private static boolean awaitCollector() {
+  private static boolean awaitStatePruningIfRunning() {
     Thread[] threads = new Thread[2 * Thread.activeCount()];
     Optional<Thread> collector =
         Arrays.stream(threads, 0, Thread.enumerate(threads))
@@ -92,7 +92,7 @@ final class StoreLoad implements AutoCloseable {
   }
 
   /** Returns what this process has written, as soon as the merges in the background have ended. */
-  private static long awaitWrittenBytes() throws IOException {
+  private static long awaitStableWrittenBytes() throws IOException {
     long self = ProcessHandle.current().pid();
     long written;
     do {

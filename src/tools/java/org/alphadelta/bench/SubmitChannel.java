@@ -24,7 +24,7 @@ interface SubmitChannel extends AutoCloseable {
   List<SignedTransaction> send(List<SignedTransaction> transactions) throws IOException;
 
   /** Returns whether all transactions that the last {@link #send} did not return are final. */
-  default boolean hasAwaitedBlocks() {
+  default boolean areLastSentTransactionsFinal() {
     return false;
   }
 

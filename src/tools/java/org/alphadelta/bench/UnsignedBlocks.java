@@ -31,7 +31,10 @@ final class UnsignedBlocks {
   private final long[] sequences;
   private int memoBytes = Senders.BYTES / 4;
 
-  /** Takes the number of accounts, which must be those of {@link BenchChain#origin}. */
+  /**
+   * Takes the number of accounts, which must be those of {@link
+   * BenchChain#genesisWithFundedAccounts}.
+   */
   UnsignedBlocks(int accounts) {
     this(IntStream.range(0, accounts).mapToObj(BenchChain::accountKey).toList());
   }

@@ -45,7 +45,7 @@ final class WaitingChannel implements SubmitChannel {
   }
 
   @Override
-  public boolean hasAwaitedBlocks() {
+  public boolean areLastSentTransactionsFinal() {
     return hasAwaited;
   }
 
@@ -73,7 +73,9 @@ final class WaitingChannel implements SubmitChannel {
       JsonNode result = inBatches ? answer.path("results").path(i) : answer;
       boolean isDone =
           result.hasNonNull("height")
-              || (hasAwaited ? pollInclusion(transactions.get(i)) : !result.hasNonNull("problem"));
+              || (hasAwaited
+                  ? awaitIncludedOrDropped(transactions.get(i))
+                  : !result.hasNonNull("problem"));
       if (!isDone) {
         refused.add(transactions.get(i));
       }
@@ -82,7 +84,7 @@ final class WaitingChannel implements SubmitChannel {
   }
 
   /** Waits while a transaction is pending, and returns whether it is then in a block. */
-  private boolean pollInclusion(SignedTransaction signed) throws IOException {
+  private boolean awaitIncludedOrDropped(SignedTransaction signed) throws IOException {
     String path =
         "/network/"
             + signed.transaction().chain().kind().label()

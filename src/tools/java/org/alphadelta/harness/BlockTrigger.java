@@ -61,8 +61,8 @@ public final class BlockTrigger implements AutoCloseable {
 
   /**
    * Starts a trigger, which triggers blocks by sending transfers. It sends nothing until {@link
-   * #runTo} or {@link #advanceTo} is called. It sends to the nodes round-robin and skips nodes that
-   * are down.
+   * #runTo} or {@link #advanceAndAwaitHeight} is called. It sends to the nodes round-robin and
+   * skips nodes that are down.
    */
   public static BlockTrigger start(ChainId chain, List<NodeHttpClient> nodes, Duration pause) {
     BlockTrigger trigger = new BlockTrigger(chain, nodes, pause);
@@ -91,7 +91,7 @@ public final class BlockTrigger implements AutoCloseable {
   }
 
   /** Drives the chain up to this height and returns when a node has reached it. */
-  public void advanceTo(long height) {
+  public void advanceAndAwaitHeight(long height) {
     runTo(height);
     if (!Waiting.until(PATIENCE, FAST, () -> reached.get() >= height)) {
       throw new MissionFailed(chain + " stalled at height " + reached + " on its way to " + height);

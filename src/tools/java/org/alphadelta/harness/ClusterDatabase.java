@@ -15,7 +15,7 @@ public interface ClusterDatabase extends AutoCloseable {
   static ClusterDatabase start() throws IOException {
     return Simulation.isActive()
         ? SimulatedDatabase.start()
-        : Postgres.start().outlastInterruption();
+        : Postgres.start().removeShutdownHook();
   }
 
   int port();
@@ -40,7 +40,7 @@ public interface ClusterDatabase extends AutoCloseable {
   void saveBaseBackup();
 
   /** Crashes the server, takes a snapshot of its disk for {@link #restore}, and starts it again. */
-  void saveDisk();
+  void crashAndSnapshotDisk();
 
   /** Restarts the server from the saved backup. The timeline stays, and the WAL moves back. */
   void restore();

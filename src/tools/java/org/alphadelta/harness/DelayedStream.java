@@ -65,7 +65,7 @@ final class DelayedStream extends OutputStream {
 
   private void send(byte[] bytes) throws IOException {
     try {
-      long left = uplink.send(bytes.length, clock.nanos());
+      long left = uplink.reserveDepartureNanos(bytes.length, clock.nanos());
       writes.put(new Write(left + delay.toNanos(), bytes));
       TimeUnit.NANOSECONDS.sleep(left - AHEAD_NANOS - clock.nanos());
     } catch (InterruptedException e) {

@@ -37,7 +37,7 @@ public record HomeSetup(Function<List<String>, JsonNode> adn) {
    * @param peers the peer ports of other nodes on the same host
    * @param more further options of {@code adn init}
    */
-  public String init(
+  public String createHome(
       Path home,
       NetworkId network,
       InetSocketAddress p2p,

@@ -63,7 +63,7 @@ public record LiveMember(
    */
   public Optional<JsonNode> ask(String path) {
     try {
-      return node.find(path);
+      return node.getIfFound(path);
     } catch (OperatorError silent) {
       return Optional.empty();
     }

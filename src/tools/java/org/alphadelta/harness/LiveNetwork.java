@@ -255,7 +255,7 @@ public final class LiveNetwork implements AutoCloseable {
     int p2p = ports.getFirst();
     int rest = ports.getLast();
     String address =
-        HomeSetup.QUIET.init(home, network, HomeSetup.loopback(p2p), rest, peers, more);
+        HomeSetup.QUIET.createHome(home, network, HomeSetup.loopback(p2p), rest, peers, more);
     return LiveMember.of(String.valueOf(home.getFileName()), home, p2p, rest, address);
   }
 
@@ -289,7 +289,7 @@ public final class LiveNetwork implements AutoCloseable {
    * Creates the home directory of an observer that has the genesis and listens on a validator's
    * ports. The other validators therefore dial it. That validator must not be started.
    */
-  public LiveMember createStandIn(LiveMember validator) {
+  public LiveMember createObserverOnPortsOf(LiveMember validator) {
     LiveMember observer =
         createHome(
             directory.resolve(validator.name() + "-observer"),
@@ -393,7 +393,7 @@ public final class LiveNetwork implements AutoCloseable {
    * Starts a node that creates the JVM's class-data archive when it exits gracefully, unless a
    * valid archive exists. The archive speeds up later node starts.
    */
-  public void startArchiveWriter(LiveMember member) {
+  public void startWritingClassDataArchive(LiveMember member) {
     start(member, launch.node(member.home(), true), Map.of());
   }
 
@@ -401,9 +401,9 @@ public final class LiveNetwork implements AutoCloseable {
    * Starts and stops the first node to create the class-data archive, which halves later start
    * times.
    */
-  public void archiveClasses() {
+  public void createClassDataArchive() {
     LiveMember first = members.getFirst();
-    startArchiveWriter(first);
+    startWritingClassDataArchive(first);
     if (!Waiting.until(PATIENCE, () -> first.status().isPresent())) {
       throw new IllegalStateException(
           "no response from " + first.name() + " within " + PATIENCE.toSeconds() + " s");

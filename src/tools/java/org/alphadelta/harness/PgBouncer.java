@@ -47,7 +47,8 @@ public record PgBouncer(Process process, int port) implements AutoCloseable {
             ignore_startup_parameters = %s
             """
                 .formatted(server, port, users, ignored));
-    List<String> command = Postgres.ownersCommand(PROGRAM, List.of("-q", settings.toString()));
+    List<String> command =
+        Postgres.commandAsPostgresUser(PROGRAM, List.of("-q", settings.toString()));
     return new PgBouncer(
         new ProcessBuilder(command)
             .redirectErrorStream(true)

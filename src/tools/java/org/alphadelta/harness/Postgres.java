@@ -100,11 +100,11 @@ public final class Postgres implements ClusterDatabase {
             lock_timeout = 1s
             log_min_messages = fatal
             """);
-    return server.outlastInterruption();
+    return server.removeShutdownHook();
   }
 
   /** Leaves the server to its {@link ExitGuard}, so that an interrupted run can still read it. */
-  Postgres outlastInterruption() {
+  Postgres removeShutdownHook() {
     Runtime.getRuntime().removeShutdownHook(atExit);
     return this;
   }
@@ -169,7 +169,7 @@ public final class Postgres implements ClusterDatabase {
   /** Returns a script that stops the server in this shutdown mode, and deletes its files. */
   private String removalScript(String mode) {
     List<String> stop = List.of("-D", dataDirectory(), "-m", mode, "stop");
-    return SystemCommand.quoted(ownersCommand(programs.resolve("pg_ctl"), stop))
+    return SystemCommand.quoted(commandAsPostgresUser(programs.resolve("pg_ctl"), stop))
         + "; "
         + SystemCommand.quoted(List.of("rm", "-rf", folder.toString()));
   }
@@ -191,7 +191,7 @@ public final class Postgres implements ClusterDatabase {
   }
 
   @Override
-  public synchronized void saveDisk() {
+  public synchronized void crashAndSnapshotDisk() {
     kill();
     SystemCommand.run(List.of("cp", "-aT", dataDirectory(), folder.resolve("saved").toString()));
     startServer();
@@ -231,7 +231,7 @@ public final class Postgres implements ClusterDatabase {
     standby.backUp(way, standby.folder.resolve("data"), "-R");
     standby.configure("");
     standby.startServer();
-    return standby.outlastInterruption();
+    return standby.removeShutdownHook();
   }
 
   @Override
@@ -281,7 +281,7 @@ public final class Postgres implements ClusterDatabase {
             .map(one -> one.getKey() + "=" + one.getValue())
             .toList();
     SystemCommand.run(
-        ownersCommand(
+        commandAsPostgresUser(
             Path.of("env"),
             words(
                 "%s %s -D %s -w -l %s start",
@@ -307,7 +307,7 @@ public final class Postgres implements ClusterDatabase {
 
   /** Runs a PostgreSQL program. For its arguments, see {@link Terminal#words}. */
   private void runAsOwner(String program, String line, Object... values) {
-    SystemCommand.run(ownersCommand(programs.resolve(program), words(line, values)));
+    SystemCommand.run(commandAsPostgresUser(programs.resolve(program), words(line, values)));
   }
 
   /** Returns the options with which a program connects to this port as the superuser. */
@@ -316,7 +316,7 @@ public final class Postgres implements ClusterDatabase {
   }
 
   /** Returns a command line that runs as the database user if this process is root. */
-  public static List<String> ownersCommand(Path program, List<String> arguments) {
+  public static List<String> commandAsPostgresUser(Path program, List<String> arguments) {
     List<String> command = words("%s %s", program, arguments);
     return SystemCommand.isRoot() ? words("runuser -u %s -- %s", USER, command) : command;
   }

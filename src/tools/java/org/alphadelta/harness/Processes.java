@@ -75,7 +75,7 @@ public final class Processes implements AutoCloseable {
     all.putAll(variables.getOrDefault(name, Map.of()));
     Process process = Launch.start(command, all, log);
     newest.put(name, process);
-    signals.guard(process);
+    signals.killWhenRunnerDies(process);
     started.put(name, StartedProcess.of(name, process.toHandle()));
     writeProcessFile();
     return process;

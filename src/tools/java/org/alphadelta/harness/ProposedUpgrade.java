@@ -86,7 +86,7 @@ public record ProposedUpgrade(
 
     LiveMember proposer = network.members().getFirst();
     BlockTrigger trigger = network.trigger(source.chain(ChainKind.ALPHA));
-    trigger.advanceTo(ChainTiming.DELTA_GATE + 1);
+    trigger.advanceAndAwaitHeight(ChainTiming.DELTA_GATE + 1);
     await("Alpha that accepts proposals", () -> proposer.newestHeight() > ChainTiming.DELTA_GATE);
     // Rounded up to a height that leaves out one proposer, see holdBeforeActivation.
     int members = network.members().size();

@@ -87,17 +87,17 @@ public final class Relay implements AutoCloseable {
     return forwarded.get();
   }
 
-  public synchronized void cut() {
+  public synchronized void holdAllTraffic() {
     cut = from -> true;
   }
 
   /** Cuts the connections that come from one address. */
-  public synchronized void cutFrom(String host) {
+  public synchronized void holdTrafficFrom(String host) {
     cut = from -> from.getHostAddress().equals(host);
   }
 
   /** Cuts the existing connections and accepts new ones, like a NAT that has lost its table. */
-  public synchronized void cutExistingConnections() {
+  public synchronized void stallExistingConnections() {
     dropped = Set.copyOf(open);
   }
 

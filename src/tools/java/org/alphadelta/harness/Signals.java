@@ -42,7 +42,7 @@ final class Signals implements AutoCloseable {
   }
 
   /** Guards a process until it exits. The system may then give its id to another one. */
-  synchronized void guard(Process process) {
+  synchronized void killWhenRunnerDies(Process process) {
     alive.add(process.pid());
     sendAlivePids();
     var unused = process.onExit().thenRun(() -> forget(process));

@@ -53,7 +53,7 @@ public record SignerSetup(Path directory, Function<List<String>, JsonNode> adn) 
    * Makes a stopped node listen for this signer on a free port, and returns the value of {@code
    * --node} for it. The node's private validator key must already be gone.
    */
-  public String connect(Path node) throws IOException {
+  public String configureNodeForSigner(Path node) throws IOException {
     HomeLayout home = new HomeLayout(node);
     String host = ConfigLoader.readOneOrDefault(home, Map.of(), ConfigKeys.P2P_HOST);
     int port =

@@ -118,22 +118,22 @@ public final class SimulatedDatabase implements ClusterDatabase {
     sessions.forEach(session -> session.hideDisconnectIfFrom(machine));
   }
 
-  Optional<Fate> fateOf(Request request) {
+  Optional<Fate> askFaultsForFate(Request request) {
     return List.copyOf(faults).stream().flatMap(one -> one.apply(request).stream()).findFirst();
   }
 
-  boolean holdsCommits() {
+  boolean isWaitingForStandby() {
     return !awaitedStandby.isEmpty();
   }
 
-  void countWrite() {
+  void recordWriteAndVacuumIfDue() {
     if (++writes % WRITES_PER_VACUUM == 0) {
       real.query("VACUUM (TRUNCATE false)");
     }
   }
 
   /** Returns the command that tells a real session this server's state. */
-  String stateCommand() {
+  String formatSetStateSql() {
     return "SET simulated.state = '"
         + String.join(
             ",",
@@ -222,7 +222,7 @@ public final class SimulatedDatabase implements ClusterDatabase {
   }
 
   @Override
-  public void saveDisk() {
+  public void crashAndSnapshotDisk() {
     restart();
     saveBaseBackup();
   }
@@ -247,7 +247,7 @@ public final class SimulatedDatabase implements ClusterDatabase {
         .forEach(SimulatedSession::end);
     load(dump.orElseThrow());
     identity++;
-    countWrite();
+    recordWriteAndVacuumIfDue();
   }
 
   /** The standby refuses connections until it is promoted. */
@@ -284,7 +284,7 @@ public final class SimulatedDatabase implements ClusterDatabase {
   /** Also works while the server is down. It notifies no session, and waits for no lock. */
   @Override
   public String query(String sql) {
-    return real.query(stateCommand() + ";" + sql);
+    return real.query(formatSetStateSql() + ";" + sql);
   }
 
   @Override

@@ -122,13 +122,13 @@ final class SimulatedSession {
             ? sql.equals("COMMIT")
             : !sql.startsWith("BEGIN") && WRITES.stream().anyMatch(sql::contains);
     Optional<Fate> fate =
-        server.fateOf(new SimulatedDatabase.Request(machine, hasSeat, sql, commits));
+        server.askFaultsForFate(new SimulatedDatabase.Request(machine, hasSeat, sql, commits));
     applyFault(fate, Mishap.LATE_REQUEST, Mishap.LOST_REQUEST);
     if (commits) {
       Uninterruptibles.sleepUninterruptibly(
           Duration.ofNanos(
               ThreadLocalRandom.current().nextLong(MIN_COMMIT_NANOS, MAX_COMMIT_NANOS)));
-      waitWhile(NEVER, server::holdsCommits);
+      waitWhile(NEVER, server::isWaitingForStandby);
     }
     if (sql.contains("UPDATE seat")) {
       // Each fenced write locks the seat's row until its transaction ends.
@@ -138,7 +138,7 @@ final class SimulatedSession {
     }
     List<PostgresMessage> answer = execute(request);
     if (commits) {
-      server.countWrite();
+      server.recordWriteAndVacuumIfDue();
     } else if (sql.startsWith("SET ")) {
       noteTimeouts(sql);
     }
@@ -183,7 +183,7 @@ final class SimulatedSession {
     // A transaction keeps the state of its start, because a failed one would refuse the command.
     List<PostgresMessage> all =
         new ArrayList<>(
-            isInTransaction ? List.of() : PostgresMessage.command(server.stateCommand()));
+            isInTransaction ? List.of() : PostgresMessage.command(server.formatSetStateSql()));
     int added = all.size();
     all.addAll(request);
     List<PostgresMessage> answer = new ArrayList<>();

@@ -131,7 +131,7 @@ public final class Terminal {
   }
 
   /** Returns a terminal whose adn commands go through a host. */
-  public Terminal through(Host next) {
+  public Terminal withHost(Host next) {
     return new Terminal(script, echo, launch, variables, new Route(next, route.launchers));
   }
 
@@ -140,12 +140,12 @@ public final class Terminal {
    * to the launcher of an installation, or to empty for this release. An installation gets the old
    * name of a renamed command, because it may know no other.
    */
-  public Terminal using(Function<List<String>, Optional<Path>> launchers) {
+  public Terminal withLaunchers(Function<List<String>, Optional<Path>> launchers) {
     return new Terminal(script, echo, launch, variables, new Route(route.host, launchers));
   }
 
   /** Returns a terminal with the build that runs this network. */
-  public Terminal on(NetworkId network) {
+  public Terminal withBuildFor(NetworkId network) {
     return network == NetworkId.MAINNET ? with("ADN_BUILD", network) : this;
   }
 
@@ -180,21 +180,21 @@ public final class Terminal {
     return Json.parse(type(line + " -o json", values).orThrow().out());
   }
 
-  public HomeSetup setup() {
+  public HomeSetup homeSetup() {
     return new HomeSetup(words -> adn("%s", words));
   }
 
   /** Starts an adn command in the background, under a name and with a log. */
   public Process start(Processes processes, String name, Path log, String line, Object... values) {
     List<String> words = words(line, values);
-    started(words, log);
+    logBackgroundStart(words, log);
     return processes.start(name, toProcessCommand(words), log);
   }
 
   /** Notes an adn command that the caller starts in the background itself. */
-  public void started(List<String> words, Path log) {
+  public void logBackgroundStart(List<String> words, Path log) {
     String output = SystemCommand.quoted(log.toString());
-    note(prefixVariables(formatCommand(words) + " >>" + output + " 2>&1 &"));
+    logWithoutRunning(prefixVariables(formatCommand(words) + " >>" + output + " 2>&1 &"));
   }
 
   /**
@@ -223,7 +223,7 @@ public final class Terminal {
   }
 
   /** Notes a command whose effect the caller brings about itself. */
-  public void note(String typed) {
+  public void logWithoutRunning(String typed) {
     echo.typed(typed);
     appendToScript(typed);
     echo.ended(new Outcome(typed, 0, "", ""));
@@ -246,7 +246,7 @@ public final class Terminal {
         route
             .launchers
             .apply(words)
-            .map(launcher -> words("%s %s", launcher, OldNames.restoreOld(words)))
+            .map(launcher -> words("%s %s", launcher, OldNames.toOldName(words)))
             .orElseGet(() -> words("adn %s", words)));
   }
 
@@ -255,7 +255,7 @@ public final class Terminal {
         route
             .launchers
             .apply(words)
-            .map(launcher -> launch.launcherCommand(launcher, OldNames.restoreOld(words)))
+            .map(launcher -> launch.launcherCommand(launcher, OldNames.toOldName(words)))
             .orElseGet(
                 () ->
                     variables.contains("ADN_BUILD=mainnet")

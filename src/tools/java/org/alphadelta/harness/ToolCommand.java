@@ -31,7 +31,7 @@ public abstract class ToolCommand extends HelpOptions implements Callable<Intege
 
   /** Prints a line of progress. */
   protected final void say(String line) {
-    spec.commandLine().getErr().println(Printable.line(line));
+    spec.commandLine().getErr().println(Printable.escapeLine(line));
     spec.commandLine().getErr().flush();
   }
 

@@ -21,7 +21,7 @@ final class Uplink {
   }
 
   /** Queues a packet, and returns the time at which it has left, in nanoseconds. */
-  synchronized long send(int bytes, long nowNanos) {
+  synchronized long reserveDepartureNanos(int bytes, long nowNanos) {
     if (kbit == 0) {
       return nowNanos;
     }

@@ -24,17 +24,17 @@ import org.alphadelta.harness.Terminal;
  * or compares something outside the history with its expected value.
  */
 record Inspector(Scene scene, Readings readings, RunLog log) {
-  <T> T awaitFact(String what, Function<Readings, Optional<T>> question) {
+  <T> T awaitCheckerAnswer(String what, Function<Readings, Optional<T>> question) {
     return scene.await(what, () -> scene.callOnHistoryThread(() -> question.apply(readings)));
   }
 
-  void checkReading(String id, Function<Readings, Optional<Readings.Reading>> question) {
-    Readings.Reading reading = awaitFact("the blocks for " + id, question);
+  void awaitAndRecordCheck(String id, Function<Readings, Optional<Readings.Reading>> question) {
+    Readings.Reading reading = awaitCheckerAnswer("the blocks for " + id, question);
     scene.recordInspection(id, reading.ok(), reading.detail());
   }
 
   /** Compares two values. {@code passed} is the detail if they are equal. */
-  void checkEquals(String id, Object found, Object expected, String passed) {
+  void recordEqualityCheck(String id, Object found, Object expected, String passed) {
     boolean ok = found.equals(expected);
     scene.recordInspection(id, ok, ok ? passed : "found " + found + ", expected " + expected);
   }
@@ -59,7 +59,7 @@ record Inspector(Scene scene, Readings readings, RunLog log) {
    * Checks something of several nodes. {@code passed} completes a sentence that begins with their
    * names.
    */
-  void checkAll(String id, List<String> nodes, Predicate<String> holds, String passed) {
+  void recordCheckOfAll(String id, List<String> nodes, Predicate<String> holds, String passed) {
     List<String> wrong = nodes.stream().filter(holds.negate()).toList();
     scene.recordInspection(
         id,
@@ -80,10 +80,10 @@ record Inspector(Scene scene, Readings readings, RunLog log) {
    * Checks that all nodes of the newest chains serve their genesis, and have the same newest
    * blocks.
    */
-  void checkAgreement(String step) {
+  void checkSameGenesisAndBlocks(String step) {
     PairName pair = scene.stage().pair();
     GenesisPairId id = scene.pair(pair);
-    checkAll(
+    recordCheckOfAll(
         step + ".genesis",
         nodesOn(pair),
         node -> awaitResponse(node, "/network/genesis/hash", PairJson.class).id().equals(id),
@@ -92,7 +92,8 @@ record Inspector(Scene scene, Readings readings, RunLog log) {
     for (ChainKind kind : ChainKind.values()) {
       ChainName chain = ChainName.of(pair, kind);
       long height = scene.height(chain);
-      checkReading(step + "." + kind, facts -> facts.checkAgreement(chain, height, nodesOn(pair)));
+      awaitAndRecordCheck(
+          step + "." + kind, facts -> facts.checkAgreement(chain, height, nodesOn(pair)));
     }
   }
 
@@ -103,11 +104,12 @@ record Inspector(Scene scene, Readings readings, RunLog log) {
   void checkBalances() {
     for (ChainKind kind : ChainKind.values()) {
       ChainName chain = ChainName.of(scene.stage().pair(), kind);
-      checkReading("audit.supply." + kind, facts -> facts.checkCreditsConserved(chain));
+      awaitAndRecordCheck("audit.supply." + kind, facts -> facts.checkCreditsConserved(chain));
       Readings.Audit books =
-          awaitFact("the state of " + chain.words(), facts -> facts.auditAccounts(chain));
+          awaitCheckerAnswer(
+              "the state of " + chain.words(), facts -> facts.snapshotAccounts(chain));
       List<String> nodes = nodesOn(chain.pair());
-      awaitFact(
+      awaitCheckerAnswer(
           chain.words() + " on " + nodes,
           facts -> facts.checkAgreement(chain, books.height(), nodes));
       ChainId id = scene.pair(chain.pair()).chain(kind);
@@ -120,7 +122,7 @@ record Inspector(Scene scene, Readings readings, RunLog log) {
                           new ChainProbe(scene.node(node).node(), id)
                               .accounts(books.owners(), books.height())
                               .equals(books.accounts())));
-      checkAll(
+      recordCheckOfAll(
           "audit.balances." + kind,
           nodes,
           node -> right.getOrDefault(node, false),

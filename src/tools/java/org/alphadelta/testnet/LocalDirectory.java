@@ -20,7 +20,7 @@ record LocalDirectory(MissionDirectory run, HomeLock lock) implements AutoClosea
   private static final String MARKER = "created-by-testnet-up";
 
   /** Creates or locks the directory. Fails with exit code 2 if it is in use or somebody else's. */
-  static LocalDirectory claim(MissionDirectory run) throws IOException {
+  static LocalDirectory createAndLock(MissionDirectory run) throws IOException {
     Path root = run.root();
     if (Files.isSymbolicLink(root)) {
       throw OperatorError.usage(root + " is a link. Choose another --dir.");

@@ -86,7 +86,7 @@ record LocalNetwork(
             SlowLinks.none(),
             List.of("--set", "adn.ledger.account-index=true"));
     StandIns standIns = StandIns.of(nodes);
-    List<Holder> holders = writeKeys(directory);
+    List<Holder> holders = writeFundedAccountKeys(directory);
     List<GenesisAccount> funded = standIns.fundedAccounts(Json.mapList(holders, Holder::key));
     List<String> notes = List.of();
     if (from.isPresent()) {
@@ -104,7 +104,8 @@ record LocalNetwork(
     return created;
   }
 
-  private static List<Holder> writeKeys(MissionDirectory directory) throws IOException {
+  private static List<Holder> writeFundedAccountKeys(MissionDirectory directory)
+      throws IOException {
     RecoveryPhrase phrase = RecoveryPhrase.parse(RecoveryPhrase.WELL_KNOWN);
     List<Holder> holders = new ArrayList<>();
     for (String name : HOLDERS) {
@@ -126,7 +127,7 @@ record LocalNetwork(
     // Ctrl-C needs no help here, because the next start replaces an unfinished network.
     Headroom room = new Headroom(directory.root().toAbsolutePath(), () -> false);
     List<String> notes = new ArrayList<>();
-    try (HomeState state = HomeState.read(home, room)) {
+    try (HomeState state = HomeState.openCopyOf(home, room)) {
       room.requireRoomForNodes(standIns.committee().size(), state.estimatedAccounts());
       StandIns.writeGenesis(
           directory.genesis(),

@@ -128,7 +128,7 @@ final class Mission implements Narrator {
   @Override
   public void beforeOperation(Operation operation, Scene scene) {
     if (operations == 0) {
-      inspector(scene).checkAgreement("agreement");
+      inspector(scene).checkSameGenesisAndBlocks("agreement");
     }
     String node = operation.node();
     List<String> members = scene.stage().committee().members();
@@ -173,7 +173,7 @@ final class Mission implements Narrator {
         case "propose" -> upgrade.orElseThrow().checkAfterVotes();
         case "activate" ->
             upgrade.orElseThrow().checkAfterActivation(directory.root().resolve("genesis1"));
-        case "join" -> check.checkAgreement("join");
+        case "join" -> check.checkSameGenesisAndBlocks("join");
         default -> {}
       }
       if (++operations == scenario.life().size()) {
@@ -219,13 +219,13 @@ final class Mission implements Narrator {
     Inspector check = inspector(scene);
     List<String> nodes = scene.stage().running();
     if (!keep) {
-      check.checkAll("stop", nodes, log::hasStoppedGracefully, "shut down gracefully");
+      check.recordCheckOfAll("stop", nodes, log::hasStoppedGracefully, "shut down gracefully");
     }
     upgrade.ifPresent(UpgradeChecks::checkJournalExplanations);
-    check.checkAll(
+    check.recordCheckOfAll(
         RunLog.JOURNALS,
-        List.copyOf(log.journals().keySet()),
-        node -> log.journals().getOrDefault(node, false),
+        List.copyOf(log.journalVerdictsByNode().keySet()),
+        node -> log.journalVerdictsByNode().getOrDefault(node, false),
         "have a verified journal");
   }
 }

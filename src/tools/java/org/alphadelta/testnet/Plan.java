@@ -98,7 +98,7 @@ final class Plan {
     }
     if (from == NetworkId.MAINNET) {
       lines.add("--from: " + from + " has no successor. Choose testnet or devnet.");
-    } else if (!Progression.allows(from, 0, to, to == from ? 1 : 0)) {
+    } else if (!Progression.allowsUpgrade(from, 0, to, to == from ? 1 : 0)) {
       lines.add("--to: found " + to + ", expected " + from + " or a network that follows it");
     }
     if (validators < MIN_VALIDATORS || validators > StandIns.MAX_VALIDATORS) {
@@ -119,7 +119,7 @@ final class Plan {
     Config edited =
         changeValidators
             ? withoutUpgradeOfMainnet(shipped)
-            : missionOverrides().withFallback(shipped);
+            : scenarioOverridesFromOptions().withFallback(shipped);
     String text = parseHocon("network.starts-as = " + from).withFallback(edited).root().render();
     return ChaosCatalog.builtIn().read(new ScenarioSource(name, text), Set.of(Mode.REAL));
   }
@@ -137,7 +137,7 @@ final class Plan {
    * One public validator votes Yes, and there are as many governors as the other Yes votes can
    * carry.
    */
-  private Config missionOverrides() {
+  private Config scenarioOverridesFromOptions() {
     int yes = validators - staying - 1;
     int governors =
         IntStream.range(yes, validators)

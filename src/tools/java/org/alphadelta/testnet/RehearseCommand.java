@@ -87,12 +87,12 @@ public final class RehearseCommand extends AdnCommand {
     StandIns.requireCount(validators);
     Path real = home.requireHome().root();
     Path base = parent.orElseGet(this::defaultTempDirectory).toAbsolutePath();
-    HomeState.requireApart(real, base.resolve(PREFIX));
+    HomeState.requireNoPathOverlap(real, base.resolve(PREFIX));
     NetworkId network = HomeState.readCurrentGenesis(real).id().network();
-    if (Progression.isFinal(network)) {
+    if (Progression.isNeverUpgraded(network)) {
       throw OperatorError.no("This home runs " + network + ", which cannot be upgraded.");
     }
-    context().requireBuildRuns(network);
+    context().requireBuildSupports(network);
     RehearsalReport report = rehearse(new Rehearsal.Request(real, id, params, validators), base);
     print(report.lines(), report);
     return report.passes() ? ExitCode.DONE : ExitCode.NO;

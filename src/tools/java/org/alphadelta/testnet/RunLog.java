@@ -51,7 +51,7 @@ final class RunLog {
   }
 
   /** Returns the commands that a signer's operator has had to approve since the last call. */
-  List<String> takeApproved() {
+  List<String> takeSignerApprovedCommands() {
     List<String> taken = List.copyOf(approved);
     approved.clear();
     return taken;
@@ -99,7 +99,7 @@ final class RunLog {
   }
 
   /** Returns for each machine whether the runner could verify its journal. */
-  Map<String, Boolean> journals() {
+  Map<String, Boolean> journalVerdictsByNode() {
     return journals;
   }
 }

@@ -49,7 +49,7 @@ final class RunsOption {
   MissionDirectory createRunDirectory(Plan plan, CliContext context) throws IOException {
     List<String> lines = new ArrayList<>(plan.listOptionErrors());
 
-    lines.addAll(obstacles(Optional.empty()));
+    lines.addAll(listReasonsDirectoryUnusable(Optional.empty()));
     requireNoErrors(lines);
     for (NetworkId network : plan.networks()) {
       if (network != NetworkId.MAINNET && !context.canRun(network)) {
@@ -67,11 +67,12 @@ final class RunsOption {
   /**
    * Fails with exit code 2 if another network runs here, which {@code stop} would no longer find.
    */
-  void requireFreeFor(MissionDirectory run) throws IOException {
-    requireNoErrors(obstacles(Optional.of(run)));
+  void requireNoOtherNetworkRunning(MissionDirectory run) throws IOException {
+    requireNoErrors(listReasonsDirectoryUnusable(Optional.of(run)));
   }
 
-  private List<String> obstacles(Optional<MissionDirectory> own) throws IOException {
+  private List<String> listReasonsDirectoryUnusable(Optional<MissionDirectory> own)
+      throws IOException {
     if (Files.exists(base) && !Files.isDirectory(base)) {
       return List.of("--dir: found a file at " + base + ", expected a directory or nothing");
     }

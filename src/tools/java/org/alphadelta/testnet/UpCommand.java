@@ -87,11 +87,12 @@ final class UpCommand extends AdnCommand {
   protected int run() throws IOException {
     MissionDirectory run = MissionDirectory.local(where.base());
     requireValidOptions(run);
-    try (LocalDirectory directory = LocalDirectory.claim(run)) {
+    try (LocalDirectory directory = LocalDirectory.createAndLock(run)) {
       Optional<LocalNetwork> existing = reset ? Optional.empty() : LocalNetwork.read(run);
-      LocalNetwork local = existing.isPresent() ? existing.get() : create(directory);
+      LocalNetwork local =
+          existing.isPresent() ? existing.get() : deleteAndCreateNetwork(directory);
       try (LiveNetwork network = LiveNetwork.open(run.root())) {
-        requireSame(local, network);
+        requireOptionsMatchExisting(local, network);
         run.linkAsLatest(where.base());
         progress().showActivity("Starting");
         UpReport report =
@@ -108,18 +109,19 @@ final class UpCommand extends AdnCommand {
     if (port.filter(chosen -> chosen < 1 || chosen > MAX_PORT).isPresent()) {
       throw OperatorError.usage("--port", port.get().toString(), "1 to " + MAX_PORT);
     }
-    context().requireBuildRuns(NetworkId.DEVNET);
-    where.requireFreeFor(run);
+    context().requireBuildSupports(NetworkId.DEVNET);
+    where.requireNoOtherNetworkRunning(run);
     if (from.isPresent()) {
       from = Optional.of(HomeFiles.requireHome(from.get()).root().toRealPath());
-      HomeState.requireApart(from.get(), run.root());
+      HomeState.requireNoPathOverlap(from.get(), run.root());
       HomeState.readCurrentGenesis(from.get()); // fails before a reset has deleted anything
     }
   }
 
-  private LocalNetwork create(LocalDirectory directory) throws IOException {
+  private LocalNetwork deleteAndCreateNetwork(LocalDirectory directory) throws IOException {
     if (Files.exists(directory.run().root().resolve(LocalNetwork.FILE))) {
-      confirmation.require(shell(), "This deletes the local network in " + directory.run() + ".");
+      confirmation.warnAndConfirm(
+          shell(), "This deletes the local network in " + directory.run() + ".");
     }
     progress().showActivity(from.isPresent() ? "Copying the balances" : "Creating the network");
     directory.stopNodes();
@@ -139,13 +141,15 @@ final class UpCommand extends AdnCommand {
         from);
   }
 
-  private void requireSame(LocalNetwork local, LiveNetwork network) {
-    requireSame("--validators", validators, Optional.of(local.validators()));
-    requireSame("--from", from.map(Path::toString), local.from());
-    requireSame("--port", port, Optional.of(network.members().getFirst().restPort()));
+  private void requireOptionsMatchExisting(LocalNetwork local, LiveNetwork network) {
+    requireOptionsMatchExisting("--validators", validators, Optional.of(local.validators()));
+    requireOptionsMatchExisting("--from", from.map(Path::toString), local.from());
+    requireOptionsMatchExisting(
+        "--port", port, Optional.of(network.members().getFirst().restPort()));
   }
 
-  private <T> void requireSame(String option, Optional<T> given, Optional<T> created) {
+  private <T> void requireOptionsMatchExisting(
+      String option, Optional<T> given, Optional<T> created) {
     if (given.isPresent() && !given.equals(created)) {
       throw OperatorError.usage(
           "The network in %s was created %s. Add --reset to replace it, or choose another --dir."

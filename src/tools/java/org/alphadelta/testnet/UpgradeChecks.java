@@ -71,7 +71,7 @@ record UpgradeChecks(
             "votes",
             "%s proposes to upgrade %s to %s at Alpha height %s"
                 .formatted(FIRST, check.generation(SOURCE), check.generation(TARGET), activation));
-    check.checkAll(
+    check.recordCheckOfAll(
         "votes.rebuilt",
         yesVoters().subList(1, yesVoters().size()),
         this::verifyRebuiltGenesis,
@@ -92,7 +92,7 @@ record UpgradeChecks(
   void checkAfterVotes() {
     String witness = voted.committee().members().getLast();
     long height = scene.height(ALPHA);
-    check.awaitFact(
+    check.awaitCheckerAnswer(
         "all votes on " + witness, facts -> facts.checkAgreement(ALPHA, height, List.of(witness)));
     TallyJson tally =
         check.awaitResponse(witness, "/v1/proposals/" + proposal.hex() + "/tally", TallyJson.class);
@@ -116,7 +116,7 @@ record UpgradeChecks(
             Quorum.governanceThreshold(governors.size()),
             yesVoters().size(),
             0);
-    check.checkEquals("votes.tally", found, expected, found);
+    check.recordEqualityCheck("votes.tally", found, expected, found);
     if (voted.isClustered(FIRST)) {
       Path standby = scene.machines(FIRST).getLast().home();
       scene.recordInspection(
@@ -125,8 +125,8 @@ record UpgradeChecks(
           "a standby machine checks that it can upgrade");
     }
     if (voted.hasSigner(FIRST)) {
-      List<String> approved = check.log().takeApproved();
-      check.checkAll(
+      List<String> approved = check.log().takeSignerApprovedCommands();
+      check.recordCheckOfAll(
           "signer.approvals",
           List.of("adn tx transfer", "adn proposal submit", "adn proposal vote"),
           command -> approved.stream().anyMatch(typed -> typed.startsWith(command)),
@@ -139,26 +139,26 @@ record UpgradeChecks(
    * files.
    */
   void checkAfterActivation(Path files) {
-    check.checkReading(
+    check.awaitAndRecordCheck(
         "split.activation",
         facts -> facts.checkActivation(ALPHA, activation, Optional.of(proposal)));
     if (!noVoters().isEmpty()) {
       checkOldChainsContinue(files);
     }
     check.log().beginStep("swap", yesVoters() + " have moved to " + check.generation(TARGET));
-    check.checkAgreement("swap");
-    check.checkReading(
+    check.checkSameGenesisAndBlocks("swap");
+    check.awaitAndRecordCheck(
         "swap.gate",
         facts ->
             facts.checkDeltaGate(NEW_DELTA, scene.stage().committee().deltaGate().orElseThrow()));
     if (isMainnetHandover()) {
-      check.checkAll(
+      check.recordCheckOfAll(
           "swap.handover",
           yesVoters(),
-          this::hasHandedOver,
+          this::verifyMainnetHandover,
           "exited once, run the mainnet build, and have the old chains in an archive");
     } else {
-      check.checkAll(
+      check.recordCheckOfAll(
           "swap.files",
           yesVoters(),
           this::awaitAndVerifySwap,
@@ -177,9 +177,9 @@ record UpgradeChecks(
           "cluster.complete", true, "all machines of " + FIRST + " are back in their cluster");
     }
     if (voted.hasSigner(FIRST)) {
-      check.checkEquals(
+      check.recordEqualityCheck(
           "signer.upgraded",
-          check.log().takeApproved(),
+          check.log().takeSignerApprovedCommands(),
           List.of(),
           FIRST + " signs on the new chains without another approval");
     }
@@ -188,13 +188,14 @@ record UpgradeChecks(
   private void checkOldChainsContinue(Path files) {
     for (ChainName chain : List.of(ALPHA, DELTA)) {
       long later =
-          check.awaitFact("the split of " + chain.words(), facts -> facts.findSplitHeight(chain))
+          check.awaitCheckerAnswer(
+                  "the split of " + chain.words(), facts -> facts.findSplitHeight(chain))
               + FURTHER;
-      check.awaitFact(
+      check.awaitCheckerAnswer(
           "more blocks of the old " + chain.words(),
           facts -> facts.checkAgreement(chain, later, noVoters()));
     }
-    check.checkAll(
+    check.recordCheckOfAll(
         "split.minority",
         noVoters(),
         node -> storesExactly(home(node), SOURCE),
@@ -221,7 +222,7 @@ record UpgradeChecks(
     return storesExactly(home(node), TARGET, SOURCE);
   }
 
-  private boolean hasHandedOver(String node) {
+  private boolean verifyMainnetHandover(String node) {
     long handovers =
         check.log().exits(node).stream()
             .filter(exit -> exit.detail().startsWith("exit code " + ExitCode.OTHER_BUILD))
@@ -261,9 +262,12 @@ record UpgradeChecks(
             : Maps.toMap(yesVoters(), scene::node);
     for (ChainName chain : noVoters().isEmpty() ? List.of(ALPHA, DELTA) : List.of(ALPHA)) {
       long last =
-          check.awaitFact("the split of " + chain.words(), facts -> facts.findSplitHeight(chain));
-      Hash hash = check.awaitFact("the last common block", facts -> facts.hash(chain, last));
-      check.checkAll(
+          check.awaitCheckerAnswer(
+              "the split of " + chain.words(), facts -> facts.findSplitHeight(chain));
+      Hash hash =
+          check.awaitCheckerAnswer(
+              "the last common block", facts -> facts.findBlockHash(chain, last));
+      check.recordCheckOfAll(
           "swap.old." + chain.kind(),
           List.copyOf(keepers.keySet()),
           node -> verifyServedBlock(Objects.requireNonNull(keepers.get(node)), chain, last, hash),
@@ -298,20 +302,22 @@ record UpgradeChecks(
   /** Runs at the end. */
   void checkJournalExplanations() {
     List<String> founders = voted.committee().members();
-    check.checkAll(
+    check.recordCheckOfAll(
         "journals.explained",
         scene.stage().running(),
         node ->
             founders.contains(node)
-                ? check.tryCommand("journal explain upgrade --home %s", firstJournalHome(node))
+                ? check.tryCommand(
+                        "journal explain upgrade --home %s", homeOfPreUpgradeJournal(node))
                     && check.tryCommand(
-                        "journal diff %s %s", firstJournalHome(FIRST), firstJournalHome(node))
-                : check.tryCommand("journal explain join --home %s", firstJournalHome(node)),
+                        "journal diff %s %s",
+                        homeOfPreUpgradeJournal(FIRST), homeOfPreUpgradeJournal(node))
+                : check.tryCommand("journal explain join --home %s", homeOfPreUpgradeJournal(node)),
         "explain the upgrade or their join, and agree on every fact");
   }
 
   /** Returns the home that has a node's first journal, which a handover moves to the archive. */
-  private Path firstJournalHome(String node) {
+  private Path homeOfPreUpgradeJournal(String node) {
     HomeLayout home = home(node);
     return (Files.exists(home.upgradeInfo()) ? home.archive() : home).root();
   }

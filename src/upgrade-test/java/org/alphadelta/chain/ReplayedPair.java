@@ -31,12 +31,12 @@ public final class ReplayedPair {
   }
 
   public void marked(ChainKind kind) {
-    state = state.withTerminalMark(kind);
+    state = state.withTerminalMarkWritten(kind);
   }
 
   public boolean isClosed() {
     state =
-        state.closeIfOver(
+        state.closedIfBothChainsEnded(
             lifecycle().hasLeftBothChains() ? Set.of(PairState.Fact.BOTH_DEPARTED) : Set.of());
     return state.hasLeft();
   }
@@ -54,7 +54,7 @@ public final class ReplayedPair {
     Optional<Consensus.StopAfter> early =
         kind == ChainKind.ALPHA
             ? state.alphaTerminalMark()
-            : state.deltaTerminalMark(heads.apply(kind));
+            : state.deltaTerminalMarkIfClosedElsewhere(heads.apply(kind));
     return Stream.concat(lifecycle().nextConsensusCommand(kind).stream(), early.stream())
         .filter(Consensus.StopAfter.class::isInstance)
         .map(stop -> ((Consensus.StopAfter) stop).height())

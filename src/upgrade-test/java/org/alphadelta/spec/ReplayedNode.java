@@ -82,7 +82,7 @@ final class ReplayedNode {
     new ChainDirectory(disk, HOME, SOURCE.id()).createIfAbsent(SOURCE);
     new ChainPointer(disk, HOME).pointAt(SOURCE.id());
     SigningOrigin origin = new SigningOrigin(disk, HOME, keys.identity());
-    origin.declareNew();
+    origin.declareNeverSigned();
     origin.tryInitializeState(SOURCE.id());
     for (ChainKind kind : ChainKind.values()) {
       new ParameterStore(disk, HOME).write(target.of(kind).parameters().canonical());
@@ -145,7 +145,7 @@ final class ReplayedNode {
 
   void writeMark(ChainKind kind) throws IOException, SafetyViolation {
     for (long limit : pair.limits(kind)) {
-      owner(SOURCE.id().chain(kind)).stopAfter(limit);
+      owner(SOURCE.id().chain(kind)).forbidSigningAbove(limit);
     }
   }
 
@@ -171,7 +171,7 @@ final class ReplayedNode {
   /** Validates the block after {@code head}, and signs it through the signing state. */
   VoteSignature precommit(ChainHead head, Block block, AlphaView alpha)
       throws IOException, SafetyViolation {
-    assertThat(BlockRules.check(head, block, alpha, TestChains.VERIFIER))
+    assertThat(BlockRules.validateAndExecute(head, block, alpha, TestChains.VERIFIER))
         .isInstanceOf(BlockVerdict.Valid.class);
     SigningOwner owner = owner(head.chain());
     PublicKey key = owner.keyFor(block.height(), head.committee()).orElseThrow();
@@ -194,7 +194,7 @@ final class ReplayedNode {
     var stores =
         new SourceAccounts.Stores(
             SOURCE.alpha(), chains.get(ALPHA), Optional.of(chains.get(DELTA)));
-    return SourceAccounts.find(target, kind, stores, TestChains.VERIFIER)
+    return SourceAccounts.readAndVerify(target, kind, stores, TestChains.VERIFIER)
         .map(found -> GenesisGenerator.origin(target.of(kind), found.tree()));
   }
 

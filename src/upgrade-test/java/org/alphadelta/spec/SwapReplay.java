@@ -236,7 +236,7 @@ final class SwapReplay implements SpecReplay {
     }
 
     @Override
-    public OptionalLong nextChangeAfter(long height) {
+    public OptionalLong nextCommitteeChangeAfter(long height) {
       return OptionalLong.empty();
     }
   }
@@ -314,7 +314,7 @@ final class SwapReplay implements SpecReplay {
   private boolean isValidAnchor(int anchor) {
     ReplayedChain delta = source.get(DELTA);
     return !delta.head().hasEnded()
-        && BlockRules.check(
+        && BlockRules.validateAndExecute(
                 delta.head(),
                 delta.build(anchoredAt(anchor), List.of()),
                 source.get(ALPHA).view(),
@@ -326,7 +326,7 @@ final class SwapReplay implements SpecReplay {
     ReplayedChain alpha = source.get(ALPHA);
     SplitProof claim = source.get(kind).claimSplit(realHeight(kind, height));
     SplitProof activation =
-        kind == ALPHA ? claim : alpha.split().orElse(alpha.claimSplit(alphaHeights.get(1)));
+        kind == ALPHA ? claim : alpha.splitProof().orElse(alpha.claimSplit(alphaHeights.get(1)));
     Optional<SplitProof> closing = kind == ALPHA ? Optional.empty() : Optional.of(claim);
     // A liar may also hide the rotation, to pass it off as the split.
     return Stream.of(alpha.changes(), List.<CommitteeChange>of())

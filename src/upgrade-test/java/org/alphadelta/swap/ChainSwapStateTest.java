@@ -156,7 +156,7 @@ class ChainSwapStateTest {
     ChainSwapState state = at(WORLD, "activated");
     state = decided(state, question(WORLD, "check obstructed"));
     assertThat(state.upgradeForStatus().orElseThrow().label()).isEqualTo("blocked");
-    assertThat(state.findDueUpgrade()).isPresent();
+    assertThat(state.findUpgradeReadyForNextStep()).isPresent();
 
     state = decided(state, question(WORLD, "check"));
 
@@ -275,26 +275,26 @@ class ChainSwapStateTest {
     ChainSwapState state = at(WORLD, "alpha-started");
     var command = new UpgradeProtocol.Activate(WORLD.sourceId(), rival);
 
-    assertThat(new SwapWork(old, network -> true).performWorkFor(state, command)).isPresent();
-    assertThat(new SwapWork(pinned, network -> true).performWorkFor(state, command)).isEmpty();
+    assertThat(new SwapWork(old, network -> true).performIoForCommand(state, command)).isPresent();
+    assertThat(new SwapWork(pinned, network -> true).performIoForCommand(state, command)).isEmpty();
   }
 
   @Test
   void handsOverOnlyAfterTheOldDeltaIsClosed() {
     ChainSwapState state = at(MAINNET, "alpha-genesis-verified");
-    assertThat(state.findDueUpgrade()).isEmpty();
+    assertThat(state.findUpgradeReadyForNextStep()).isEmpty();
     assertThat(state.decide(question(MAINNET, "place"))).isEqualTo(SwapDecision.nothing());
 
     state = decided(state, question(MAINNET, "close source"));
 
-    assertThat(state.findDueUpgrade()).isPresent();
+    assertThat(state.findUpgradeReadyForNextStep()).isPresent();
     assertThat(((SwapDecision.Decided) state.decide(question(MAINNET, "place"))).events())
         .hasOnlyElementsOfType(HandedOver.class)
         .hasSize(1);
     state = decided(state, question(MAINNET, "place"));
     assertThat(state.findLatestStarted()).isEmpty();
-    assertThat(state.isHandedOver()).isTrue();
-    assertThat(state.findDueUpgrade()).isEmpty();
+    assertThat(state.isHandedOverToMainnet()).isTrue();
+    assertThat(state.findUpgradeReadyForNextStep()).isEmpty();
   }
 
   @Test

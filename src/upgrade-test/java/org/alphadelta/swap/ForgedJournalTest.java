@@ -191,7 +191,7 @@ class ForgedJournalTest {
       chain = chain.stream().equals(record.stream()) ? chain : HashChain.start(record.stream());
       Canonical event = ((EventReading.Known) CODECS.decode(record)).event();
       for (Canonical each : change.apply(event)) {
-        HashLinked<Canonical> next = chain.linkEvent(each, CODECS, record.timeMillis());
+        HashLinked<Canonical> next = chain.buildNextRecord(each, CODECS, record.timeMillis());
         chain = chain.withRecord(next);
         forged.add(next.record());
       }

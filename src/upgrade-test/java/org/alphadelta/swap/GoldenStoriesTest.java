@@ -132,7 +132,7 @@ class GoldenStoriesTest {
     RecordSource joiner =
         RecordSource.of(List.of(first("genesis", new GenesisEvent.GenesisImported(target))));
     DecidedFacts.Both facts =
-        DecidedFacts.of(RecordSource.of(JournalBook.upgraded()), joiner, CODECS);
+        DecidedFacts.extractFromBoth(RecordSource.of(JournalBook.upgraded()), joiner, CODECS);
     assertThat(facts.second())
         .hasSize(1)
         .allSatisfy(
@@ -160,6 +160,6 @@ class GoldenStoriesTest {
   }
 
   private static JournalRecord first(String stream, Canonical event) {
-    return HashChain.start(stream).linkEvent(event, CODECS, 0).record();
+    return HashChain.start(stream).buildNextRecord(event, CODECS, 0).record();
   }
 }

@@ -327,7 +327,8 @@ final class JournalBook {
           };
       HashChain end = ends.getOrDefault(stream, HashChain.start(stream));
       HashLinked<Canonical> plain =
-          end.linkEvent(event, CODECS, millis, subject -> Optional.ofNullable(causes.get(subject)));
+          end.buildNextRecord(
+              event, CODECS, millis, subject -> Optional.ofNullable(causes.get(subject)));
       HashLinked<Canonical> next =
           blockMillis > 0 ? plain.withBlockTime(blockMillis, CODECS) : plain;
       ends.put(stream, end.withRecord(next));

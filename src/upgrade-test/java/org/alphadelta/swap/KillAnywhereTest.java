@@ -198,7 +198,7 @@ class KillAnywhereTest {
         .before()
         .forEach(
             (path, content) -> {
-              if (path.equals(new HomeLayout(HOME).signingOrigin())) {
+              if (path.equals(new HomeLayout(HOME).signingOriginFile())) {
                 assertThat(
                         CheckedFile.verifyAndStripHeader(files.getOrDefault(path, Bytes.EMPTY))
                             .orElseThrow()

@@ -271,8 +271,10 @@ class PreflightTest {
     }
 
     assertThat(AccountEstimate.of(blocks)).isBetween(9_500L, 10_500L);
-    assertThat(new SwapFiles(environment).totalStoreSpaceMib(WORLD.sourceId(), target)).isZero();
-    assertThat(new SwapFiles(environment).totalStoreSpaceMib(WORLD.sourceId(), WORLD.target))
+    assertThat(new SwapFiles(environment).estimateTotalStoreSpaceMib(WORLD.sourceId(), target))
+        .isZero();
+    assertThat(
+            new SwapFiles(environment).estimateTotalStoreSpaceMib(WORLD.sourceId(), WORLD.target))
         .isZero();
   }
 

@@ -29,7 +29,7 @@ public final class ReplayedSwap {
 
   public void handle(UpgradeProtocol.Command command) {
     SwapDecision decision =
-        work.performWorkFor(state, command)
+        work.performIoForCommand(state, command)
             .map(question -> state.decide(question, work.lastRetryTrigger()))
             .orElseGet(SwapDecision::nothing);
     if (decision instanceof SwapDecision.Decided(List<ChainSwapEvent> events)) {

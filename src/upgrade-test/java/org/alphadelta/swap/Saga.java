@@ -118,7 +118,7 @@ final class Saga {
 
   private void handle(Command command) {
     SwapDecision decision =
-        work.performWorkFor(state, command)
+        work.performIoForCommand(state, command)
             .map(question -> state.decide(question, work.lastRetryTrigger()))
             .orElseGet(SwapDecision::nothing);
     switch (decision) {
@@ -126,8 +126,8 @@ final class Saga {
       case SwapDecision.Contradicted both -> throw new AssertionError(both.sentence());
       case SwapDecision.Decided(List<ChainSwapEvent> events) when events.isEmpty() -> {
         if (command instanceof Retry) {
-          tell(work.retryPendingInstructions(state));
-          mailbox.addAll(work.resetPreflights(state));
+          tell(work.prepareNotificationsToResend(state));
+          mailbox.addAll(work.resetAndListPendingPreflights(state));
         }
       }
       case SwapDecision.Decided(List<ChainSwapEvent> events) -> persist(events);

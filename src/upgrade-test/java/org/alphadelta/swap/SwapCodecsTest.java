@@ -53,7 +53,7 @@ class SwapCodecsTest {
   void everyEventComesBackFromItsBytes() {
     HashChain chain = HashChain.start(ChainSwap.STREAM);
     for (ChainSwapEvent event : everyEvent()) {
-      JournalRecord record = chain.linkEvent(event, CODECS, 1).record();
+      JournalRecord record = chain.buildNextRecord(event, CODECS, 1).record();
 
       EventReading reading = CODECS.decode(record);
 
@@ -119,12 +119,14 @@ class SwapCodecsTest {
     boolean isLeaving = false;
     for (ChainSwapEvent event : ChainSwapStateTest.events(WORLD, SwapWorld.MIN_ALPHA_BLOCKS)) {
       check.checkEvent(
-          HashChain.start(ChainSwap.STREAM).linkEvent(event, CODECS, 1).record(), event, any -> {});
+          HashChain.start(ChainSwap.STREAM).buildNextRecord(event, CODECS, 1).record(),
+          event,
+          any -> {});
       isLeaving =
           event instanceof ChainSwapEvent.Activated
               || (isLeaving && !(event instanceof ChainSwapEvent.SourceClosed));
 
-      assertThat(check.unclosedSources()).hasSize(isLeaving ? 1 : 0);
+      assertThat(check.unclosedSourceChains()).hasSize(isLeaving ? 1 : 0);
     }
   }
 
@@ -134,10 +136,10 @@ class SwapCodecsTest {
     HashChain chain = HashChain.start(ChainSwap.STREAM);
     for (Canonical before : before()) {
       check.checkEvent(
-          HashChain.start("before").linkEvent(before, ALL, 1).record(), before, wrong::add);
+          HashChain.start("before").buildNextRecord(before, ALL, 1).record(), before, wrong::add);
     }
     for (ChainSwapEvent event : story) {
-      check.checkEvent(chain.linkEvent(event, CODECS, 1).record(), event, wrong::add);
+      check.checkEvent(chain.buildNextRecord(event, CODECS, 1).record(), event, wrong::add);
     }
     return wrong;
   }

@@ -156,7 +156,7 @@ final class SwapWorld {
             keys -> {
               var origin =
                   new SigningOrigin(environment.disk(), environment.home(), keys.identity());
-              origin.declareNew();
+              origin.declareNeverSigned();
               origin.tryInitializeState(sourceId());
             });
     pin(environment, target.alpha().parameters());

@@ -41,12 +41,12 @@ public final class Upgrades {
   }
 
   /** Returns the checks that the journal verifier applies to upgrade events. */
-  public static List<Supplier<SemanticCheck>> rules() {
+  public static List<Supplier<SemanticCheck>> journalChecks() {
     return List.of(() -> new SuccessionCheck(Ed25519.verifier()));
   }
 
   /** Returns the initial state of the event-sourced upgrade actor, for replaying its journal. */
-  public static List<Journaled<?, ?>> actors() {
+  public static List<Journaled<?, ?>> initialActorStates() {
     return List.of(ChainSwap.initialState());
   }
 
@@ -60,14 +60,14 @@ public final class Upgrades {
    *
    * @param runs tests whether this build can run a given network
    */
-  public static UpgradeProtocol.Upgrades succession(
+  public static UpgradeProtocol.Upgrades upgradeActorFactory(
       Journaling journaling, Predicate<NetworkId> runs) {
     return (node, environment) ->
         Optional.of(ChainSwap.create(node, environment, journaling, runs));
   }
 
   /** Returns the factory of a standby's upgrade actor. */
-  static UpgradeProtocol.Upgrades following(
+  static UpgradeProtocol.Upgrades standbyUpgradeActorFactory(
       UpgradeProtocol.Holder holder, Predicate<NetworkId> runs) {
     return (node, environment) -> Optional.of(StandbySwap.create(node, environment, holder, runs));
   }

@@ -94,7 +94,7 @@ public final class ChainSwap extends JournaledBehavior<Command, ChainSwapEvent, 
       Journaled<ChainSwapEvent, ChainSwapState> journal, Command command) {
     ChainSwapState state = journal.state();
     SwapDecision decision =
-        work.performWorkFor(state, command)
+        work.performIoForCommand(state, command)
             .map(toDecide -> state.decide(toDecide, work.lastRetryTrigger()))
             .orElseGet(SwapDecision::nothing);
     return switch (decision) {
@@ -108,7 +108,7 @@ public final class ChainSwap extends JournaledBehavior<Command, ChainSwapEvent, 
         throw new UnsafeState(contradicted.sentence());
       }
       case SwapDecision.Decided(List<ChainSwapEvent> events) when events.isEmpty() -> {
-        resendNotifications(state, command);
+        onCommandWithoutEvents(state, command);
         yield Effect().none();
       }
       case SwapDecision.Decided(List<ChainSwapEvent> events) ->
@@ -125,11 +125,11 @@ public final class ChainSwap extends JournaledBehavior<Command, ChainSwapEvent, 
    * Handles a command that produced no new events. The notifications that belong to the command are
    * sent to the node again, because it may have missed them.
    */
-  private void resendNotifications(ChainSwapState state, Command command) {
+  private void onCommandWithoutEvents(ChainSwapState state, Command command) {
     switch (command) {
       case Retry retry -> {
-        work.retryPendingInstructions(state).forEach(node::tell);
-        work.resetPreflights(state).forEach(context.getSelf()::tell);
+        work.prepareNotificationsToResend(state).forEach(node::tell);
+        work.resetAndListPendingPreflights(state).forEach(context.getSelf()::tell);
         scheduleRetry(state);
       }
       case Activate activate ->

@@ -106,7 +106,7 @@ public final class ChainSwapState {
    * Returns the oldest approved upgrade whose next step can be taken now, without waiting for a
    * block or a message.
    */
-  public Optional<Upgrade> findDueUpgrade() {
+  public Optional<Upgrade> findUpgradeReadyForNextStep() {
     return activatedUpgrades().stream()
         .filter(
             u ->
@@ -130,7 +130,7 @@ public final class ChainSwapState {
    */
   public Optional<Upgrade> findLatestStarted() {
     return activatedUpgrades().stream()
-        .filter(u -> u.step().isStarted())
+        .filter(u -> u.step().hasStartedTargetAlpha())
         .reduce((earlier, later) -> later);
   }
 
@@ -161,7 +161,7 @@ public final class ChainSwapState {
    * Returns whether this node has finished its part of an upgrade to mainnet. If so, the mainnet
    * build of adn must run this node's home directory from now on.
    */
-  public boolean isHandedOver() {
+  public boolean isHandedOverToMainnet() {
     return activatedUpgrades().stream().anyMatch(u -> u.step() == UpgradeStep.HANDED_OVER);
   }
 
@@ -194,7 +194,7 @@ public final class ChainSwapState {
     SwapRules rules = new SwapRules(this);
     return switch (rules.decide(command)) {
       case SwapDecision.Decided(List<ChainSwapEvent> events) ->
-          new SwapDecision.Decided(rules.withResumption(events, occasion));
+          new SwapDecision.Decided(rules.prependResumedIfUnblocked(events, occasion));
       case SwapDecision.Refused refused -> refused;
       case SwapDecision.Contradicted contradicted -> contradicted;
     };

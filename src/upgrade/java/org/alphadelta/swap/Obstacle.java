@@ -163,7 +163,7 @@ public record Obstacle(
   static Obstacle ofDiskFailure(HomeLayout home, DiskFailure failure) {
     return of(
         Kind.DISK_FAILED,
-        failure.operation() + " " + home.publicNameOf(failure.file()),
+        failure.operation() + " " + home.relativePathForDisplay(failure.file()),
         failure.kind().toString(),
         "a writable disk with free space and free inodes");
   }

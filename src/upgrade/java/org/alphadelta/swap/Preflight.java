@@ -182,7 +182,8 @@ public record Preflight(NodeEnvironment environment, int freeSpaceMib, boolean i
         environment
             .gateways()
             .fetch(
-                cid, failure -> details.add(failure.gateway() + " " + failure.fault().predicate()));
+                cid,
+                failure -> details.add(failure.gateway() + " " + failure.fault().description()));
     if (file.isEmpty()) {
       details.add(
           "the node asks its peers, and then the IPFS gateways in " + IpfsKeys.GATEWAYS.key());

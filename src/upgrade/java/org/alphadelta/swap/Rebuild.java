@@ -85,7 +85,7 @@ final class Rebuild {
         .map(Obstacle::ofInvalidGenesis)
         .or(() -> checkHash(ChainKind.ALPHA, pair.alpha().hash(), terms.alphaExpectedHash()))
         .or(() -> checkHash(ChainKind.DELTA, pair.delta().hash(), terms.deltaExpectedHash()))
-        .or(() -> pair.checkRulesKnown().map(Obstacle::ofUnknownRules))
+        .or(() -> pair.checkRulesVersionSupported().map(Obstacle::ofUnknownRules))
         .<RebuiltPair>map(RebuiltPair.Obstructed::new)
         .orElseGet(() -> new RebuiltPair.Ready(pair));
   }

@@ -77,7 +77,7 @@ record SigningFiles(NodeEnvironment environment) {
       if (origin.recoveryCutoffMillis() > 0) {
         return Optional.of(Obstacle.ofRecoveryNeeded(upgrade.target()));
       }
-      throw new StoreDamage(environment.home().signingOrigin(), 0, origin.recoveryAdvice());
+      throw new StoreDamage(environment.home().signingOriginFile(), 0, origin.recoveryAdvice());
     }
     // A crash may have come between a rename and the sync of its directory, so always sync.
     environment.disk().syncDirectory(environment.home().signing());

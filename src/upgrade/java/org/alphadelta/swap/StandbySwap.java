@@ -72,12 +72,12 @@ public final class StandbySwap {
           StandbySwap swap = new StandbySwap(node, environment, holder, runs);
           swap.files.deleteProbeFiles();
           node.tell(new UpgradeProtocol.Recovered(Optional.empty()));
-          swap.pollHolderJournal(Occasion.TIME);
+          swap.mirrorHoldersUpgradesIfDue(Occasion.TIME);
           timers.startTimerWithFixedDelay(new Retry(Occasion.TIME), POLL_INTERVAL);
           return Behaviors.receiveMessage(
               command -> {
                 if (command instanceof Retry(Occasion occasion)) {
-                  swap.pollHolderJournal(occasion);
+                  swap.mirrorHoldersUpgradesIfDue(occasion);
                 }
                 return Behaviors.same();
               });
@@ -94,7 +94,7 @@ public final class StandbySwap {
     return Journaled.findState(journal, ChainSwapState.class).orElse(ChainSwapState.EMPTY);
   }
 
-  private void pollHolderJournal(Occasion occasion) {
+  private void mirrorHoldersUpgradesIfDue(Occasion occasion) {
     ChainSwapState state = swapStateOf(holder.journal().get());
     boolean isDue = !isDone && (occasion != Occasion.TIME || ++polls % RETRY_POLLS == 0);
     if (!isDue && seen.equals(Optional.of(state))) {
@@ -129,7 +129,7 @@ public final class StandbySwap {
       return proposal.flatMap(one -> obstacleOf(work.runPreflight(upgrade.source(), one)));
     }
     node.tell(new UpgradeProtocol.RetireSource(upgrade.source(), upgrade.activationHeight()));
-    return upgrade.step().isStarted()
+    return upgrade.step().hasStartedTargetAlpha()
         ? openTargetChains(upgrade)
         : obstacleOf(work.storeCertificateAndRebuild(upgrade));
   }

@@ -85,12 +85,12 @@ public final class SuccessionCheck implements SemanticCheck {
     } else if (event instanceof ChainSwapEvent step) {
       recordBlockClaim(record.id(), step);
       checkStepOrder(step, wrong);
-      checkContent(step, wrong);
+      checkAndRecordEventContent(step, wrong);
     }
   }
 
   @Override
-  public void finish(Findings findings) {
+  public void checkAfterLastEvent(Findings findings) {
     for (Activated activated : activations.values()) {
       governance.compare(activated.certificate(), findings);
     }
@@ -107,7 +107,7 @@ public final class SuccessionCheck implements SemanticCheck {
   }
 
   @Override
-  public Set<Hash> unclosedSources() {
+  public Set<Hash> unclosedSourceChains() {
     return activations.values().stream()
         .filter(upgrade -> !closed.contains(upgrade.proposal()))
         .map(upgrade -> upgrade.source().alpha())
@@ -115,7 +115,7 @@ public final class SuccessionCheck implements SemanticCheck {
   }
 
   @Override
-  public List<BlockClaim> blockClaims() {
+  public List<BlockClaim> referencedBlocks() {
     return blocks;
   }
 
@@ -132,7 +132,7 @@ public final class SuccessionCheck implements SemanticCheck {
       case Activated e ->
           blocks.add(
               new BlockClaim(at, e.source().alpha(), ChainKind.ALPHA, e.height(), e.block())
-                  .fromProof());
+                  .asPossiblyNotStored());
       case AlphaStable e ->
           target.ifPresent(
               pair -> blocks.add(new BlockClaim(at, pair, ChainKind.ALPHA, e.height(), e.head())));
@@ -217,7 +217,7 @@ public final class SuccessionCheck implements SemanticCheck {
     };
   }
 
-  private void checkContent(ChainSwapEvent event, Consumer<String> wrong) {
+  private void checkAndRecordEventContent(ChainSwapEvent event, Consumer<String> wrong) {
     Optional<Activated> activation = Optional.ofNullable(activations.get(event.proposal()));
     switch (event) {
       case Activated e -> checkActivation(e, wrong);
@@ -289,7 +289,7 @@ public final class SuccessionCheck implements SemanticCheck {
     if (decision instanceof RatifierEvent.ProposalApproved approved) {
       checkEqual("approving block", approved.block(), e.block(), wrong);
     } else if (decision != null
-        || !(e.chosen() || e.certificate().terms().alphaHeader().inherits())) {
+        || !(e.chosen() || e.certificate().terms().alphaHeader().inheritsAccounts())) {
       wrong.accept(
           "proposal " + e.proposal() + " was activated, but the ratifier did not approve it");
     }

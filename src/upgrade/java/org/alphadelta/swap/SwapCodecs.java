@@ -25,7 +25,7 @@ import org.alphadelta.swap.ChainSwapEvent.SourceClosed;
  */
 public final class SwapCodecs {
   public static final List<EventCodec<?>> ALL =
-      EventCodec.allWithSubject(
+      EventCodec.allWithCorrelation(
           (ChainSwapEvent event) -> Correlation.upgrade(event.proposal()),
           List.of(
               new EventCodec<>(

@@ -100,7 +100,7 @@ public final class SwapFiles {
       }
       return check;
     } catch (DiskFailure failure) {
-      return new RebuiltPair.Obstructed(logDiskObstacle(failure));
+      return new RebuiltPair.Obstructed(logAndConvertToObstacle(failure));
     }
   }
 
@@ -110,7 +110,7 @@ public final class SwapFiles {
    * slow.
    */
   Optional<Obstacle> checkDiskSpace(GenesisPairId source, GenesisPair target) {
-    long stores = totalStoreSpaceMib(source, target);
+    long stores = estimateTotalStoreSpaceMib(source, target);
     if (stores == 0) {
       return Optional.empty();
     }
@@ -120,14 +120,14 @@ public final class SwapFiles {
   }
 
   /** Returns the disk space, in MiB, that the new chains need for accounts that are not listed. */
-  long totalStoreSpaceMib(GenesisPairId source, GenesisPair target) {
+  long estimateTotalStoreSpaceMib(GenesisPairId source, GenesisPair target) {
     return Stream.of(ChainKind.values())
-        .mapToLong(kind -> storeSpaceMib(source, target, kind))
+        .mapToLong(kind -> estimateStoreSpaceMib(source, target, kind))
         .sum();
   }
 
   /** Inherited accounts take space only on another volume, which no hard link can reach. */
-  private long storeSpaceMib(GenesisPairId source, GenesisPair target, ChainKind kind) {
+  private long estimateStoreSpaceMib(GenesisPairId source, GenesisPair target, ChainKind kind) {
     GenesisParameters parameters = target.of(kind).parameters();
     Path pages = new StoreFiles(environment.home().blocks(source, kind)).pages();
     boolean copies =
@@ -208,7 +208,7 @@ public final class SwapFiles {
   public void restoreMissingFiles(Upgrade upgrade) {
     storeCertificate(upgrade.requireCertificate());
     signing.identity().ifPresent(key -> signing.requireSignStates(upgrade, key));
-    restoreGenesis(upgrade)
+    rebuildAndWriteGenesisIfMissing(upgrade)
         .ifPresent(
             obstacle -> {
               throw new UnsafeState(
@@ -217,7 +217,7 @@ public final class SwapFiles {
                       + " is missing and cannot be rebuilt: "
                       + obstacle.sentence());
             });
-    advanceChainPointer(upgrade.target());
+    writeCurrentPairIfNewer(upgrade.target());
   }
 
   /**
@@ -233,7 +233,7 @@ public final class SwapFiles {
    * happen if the validator runs on several machines and a different machine carried out the
    * upgrade. Returns the obstacle, if any.
    */
-  private Optional<Obstacle> restoreGenesis(Upgrade upgrade) {
+  private Optional<Obstacle> rebuildAndWriteGenesisIfMissing(Upgrade upgrade) {
     if (directory(upgrade.target()).exists()) {
       return Optional.empty();
     }
@@ -304,7 +304,7 @@ public final class SwapFiles {
   public Optional<Obstacle> writeMainnetHandoverFiles(Upgrade upgrade) {
     try {
       storeCertificate(upgrade.requireCertificate());
-      Optional<Obstacle> missing = restoreGenesis(upgrade);
+      Optional<Obstacle> missing = rebuildAndWriteGenesisIfMissing(upgrade);
       if (missing.isPresent()) {
         return missing;
       }
@@ -315,7 +315,7 @@ public final class SwapFiles {
       }
       // Write chains/current last. Without upgrade-info.json, this build would refuse a current
       // pair on a network that it cannot run.
-      advanceChainPointer(upgrade.target());
+      writeCurrentPairIfNewer(upgrade.target());
       return Optional.empty();
     } catch (DiskFailure failure) {
       return Optional.of(toObstacleOrThrow(failure));
@@ -344,12 +344,12 @@ public final class SwapFiles {
       // longer be journaled.
       probe.run(1);
     } else {
-      advanceChainPointer(upgrade.target());
+      writeCurrentPairIfNewer(upgrade.target());
     }
     return Optional.empty();
   }
 
-  private void advanceChainPointer(GenesisPairId pair) {
+  private void writeCurrentPairIfNewer(GenesisPairId pair) {
     // Never set chains/current to an older pair. Certificates may already have led the node to a
     // later pair.
     pointer.pointAtUnless(to -> to.equals(pair) || to.isLaterThan(pair), pair);
@@ -369,10 +369,10 @@ public final class SwapFiles {
     if (failure.isSyncFailure()) {
       throw failure;
     }
-    return logDiskObstacle(failure);
+    return logAndConvertToObstacle(failure);
   }
 
-  private Obstacle logDiskObstacle(DiskFailure failure) {
+  private Obstacle logAndConvertToObstacle(DiskFailure failure) {
     LogCode.STORAGE_WRITE_FAILED.log("the upgrade cannot use the disk: {}", failure.getMessage());
     return Obstacle.ofDiskFailure(environment.home(), failure);
   }

@@ -32,7 +32,7 @@ record SwapRules(ChainSwapState state) {
   SwapDecision decide(SwapCommand command) {
     return switch (command) {
       case SwapCommand.Prepare c -> decidePreflight(c);
-      case SwapCommand.KeepSupported c -> dropUnsupported(c);
+      case SwapCommand.KeepSupported c -> decideDropsOfUnsupported(c);
       case SwapCommand.Activate c -> decideActivation(c);
       case SwapCommand.CheckGenesis c -> onGenesisChecked(c);
       case SwapCommand.Place c -> onTargetFilesWritten(c);
@@ -74,7 +74,7 @@ record SwapRules(ChainSwapState state) {
     };
   }
 
-  private SwapDecision dropUnsupported(SwapCommand.KeepSupported c) {
+  private SwapDecision decideDropsOfUnsupported(SwapCommand.KeepSupported c) {
     return new SwapDecision.Decided(
         state.unactivatedUpgrades().stream()
             .filter(u -> u.source().equals(c.source()) && !c.proposals().contains(u.proposal()))
@@ -86,7 +86,7 @@ record SwapRules(ChainSwapState state) {
    * Returns {@code events}, preceded by a {@link Resumed} event if the upgrade was blocked and the
    * first event shows that the blocked step has now succeeded.
    */
-  List<ChainSwapEvent> withResumption(List<ChainSwapEvent> events, Occasion occasion) {
+  List<ChainSwapEvent> prependResumedIfUnblocked(List<ChainSwapEvent> events, Occasion occasion) {
     Optional<ChainSwapEvent> resumed =
         events.stream()
             .findFirst()
@@ -152,7 +152,8 @@ record SwapRules(ChainSwapState state) {
                   case RebuiltPair.Ready ready ->
                       SwapDecision.of(
                           new AlphaGenesisVerified(c.proposal(), ready.pair().alpha().hash()));
-                  case RebuiltPair.Obstructed obstructed -> blockUpgrade(u, obstructed.obstacle());
+                  case RebuiltPair.Obstructed obstructed ->
+                      blockedEventIfObstacleIsNew(u, obstructed.obstacle());
                 })
         .orElseGet(SwapDecision::nothing);
   }
@@ -164,7 +165,7 @@ record SwapRules(ChainSwapState state) {
     }
     Upgrade u = upgrade.get();
     if (c.obstacle().isPresent()) {
-      return blockUpgrade(u, c.obstacle().get());
+      return blockedEventIfObstacleIsNew(u, c.obstacle().get());
     }
     if (!u.isMainnetHandover()) {
       return SwapDecision.of(new AlphaStarted(u.proposal(), u.target()));
@@ -199,7 +200,7 @@ record SwapRules(ChainSwapState state) {
    * Returns the event that marks an upgrade as blocked by {@code obstacle}. Returns no event if the
    * upgrade is already blocked by the same obstacle.
    */
-  private static SwapDecision blockUpgrade(Upgrade u, Obstacle obstacle) {
+  private static SwapDecision blockedEventIfObstacleIsNew(Upgrade u, Obstacle obstacle) {
     return u.obstacle().filter(obstacle::equals).isPresent()
         ? SwapDecision.nothing()
         : SwapDecision.of(

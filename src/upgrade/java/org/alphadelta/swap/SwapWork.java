@@ -106,7 +106,7 @@ final class SwapWork {
         state.findLatestStarted().filter(last -> !files.hasJoinedAfter(last));
     files.deleteProbeFiles();
     state.activatedUpgrades().forEach(files::writeAlphaTerminalMark);
-    if (!state.isHandedOver()) {
+    if (!state.isHandedOverToMainnet()) {
       running.ifPresent(files::restoreMissingFiles);
     }
     List<Notification> orders = new ArrayList<>();
@@ -120,7 +120,7 @@ final class SwapWork {
         }
       }
       if (upgrade.step() == UpgradeStep.HANDED_OVER) {
-        tryMainnetHandover(upgrade).ifPresent(orders::add);
+        tryWriteMainnetHandoverFiles(upgrade).ifPresent(orders::add);
       }
     }
     orders.add(statusNotification(state));
@@ -131,7 +131,7 @@ final class SwapWork {
    * Returns the notifications to resend to the node: instructions that have not taken effect yet,
    * and requests for missing files.
    */
-  List<Notification> retryPendingInstructions(ChainSwapState state) {
+  List<Notification> prepareNotificationsToResend(ChainSwapState state) {
     List<Notification> orders = new ArrayList<>();
     for (Upgrade upgrade : state.activatedUpgrades()) {
       if (!upgrade.sourceClosed()) {
@@ -143,7 +143,7 @@ final class SwapWork {
       } else if (upgrade.step() == UpgradeStep.DELTA_STARTED) {
         orders.add(new StartDelta(upgrade.target()));
       } else if (upgrade.step() == UpgradeStep.HANDED_OVER) {
-        tryMainnetHandover(upgrade).ifPresent(orders::add);
+        tryWriteMainnetHandoverFiles(upgrade).ifPresent(orders::add);
       }
     }
     state.unfinishedUpgrades().forEach(u -> orders.addAll(missingFileRequests(u)));
@@ -174,7 +174,7 @@ final class SwapWork {
    * Returns the {@link Prepare} requests of the upgrades that are not approved yet. The actor sends
    * them to itself on each retry, to check again that this machine could carry out those upgrades.
    */
-  List<Prepare> resetPreflights(ChainSwapState state) {
+  List<Prepare> resetAndListPendingPreflights(ChainSwapState state) {
     checked.clear();
     return pendingPreparations(state);
   }
@@ -206,7 +206,7 @@ final class SwapWork {
    * Does the file work and signature checks for an actor command. Returns the results as a {@link
    * SwapCommand} for {@link ChainSwapState} to decide, or empty if there is nothing to decide.
    */
-  Optional<SwapCommand> performWorkFor(ChainSwapState state, Command command) {
+  Optional<SwapCommand> performIoForCommand(ChainSwapState state, Command command) {
     return switch (command) {
       case Prepare c -> runPreflightIfDue(state, c);
       case Supported c -> {
@@ -219,7 +219,7 @@ final class SwapWork {
       case Activate c ->
           state.isActivatedBy(c.source(), c.certificate())
                   // Retired keys cannot dispute an upgrade that this validator has carried out.
-                  || (environment.pins().retires(c.source())
+                  || (environment.pins().isBeforePinnedGeneration(c.source())
                       && state.findActivatedFrom(c.source()).isPresent())
               ? Optional.empty()
               : Optional.of(
@@ -242,7 +242,7 @@ final class SwapWork {
       }
       case Retry c -> {
         occasion = c.occasion();
-        yield state.findDueUpgrade().map(this::performNextStep);
+        yield state.findUpgradeReadyForNextStep().map(this::performNextStep);
       }
     };
   }
@@ -263,7 +263,7 @@ final class SwapWork {
         case Activated e -> orders.add(retireSourceNotification(upgrade));
         case AlphaStarted e -> orders.add(startAlphaNotification(upgrade));
         case DeltaStarted e -> orders.add(new StartDelta(e.target()));
-        case HandedOver e -> tryMainnetHandover(upgrade).ifPresent(orders::add);
+        case HandedOver e -> tryWriteMainnetHandoverFiles(upgrade).ifPresent(orders::add);
         case Preflighted e -> {}
         case AlphaGenesisVerified e -> {}
         case AlphaStable e -> {}
@@ -285,7 +285,7 @@ final class SwapWork {
    * block or a message.
    */
   static boolean canContinueImmediately(ChainSwapState state, List<ChainSwapEvent> events) {
-    return state.findDueUpgrade().isPresent()
+    return state.findUpgradeReadyForNextStep().isPresent()
         && events.stream().noneMatch(e -> e instanceof Blocked);
   }
 
@@ -352,13 +352,13 @@ final class SwapWork {
   private Optional<Notification> prepareClosingBlockSearch(Upgrade upgrade) {
     return upgrade.isMainnetHandover()
             && upgrade.step() == UpgradeStep.ALPHA_GENESIS_VERIFIED
-            && upgrade.terms().alphaHeader().inherits()
+            && upgrade.terms().alphaHeader().inheritsAccounts()
             && storeCertificateAndRebuild(upgrade) instanceof RebuiltPair.Ready ready
         ? Optional.of(new UpgradeProtocol.FindClosing(ready.pair()))
         : Optional.empty();
   }
 
-  private Optional<Notification> tryMainnetHandover(Upgrade upgrade) {
+  private Optional<Notification> tryWriteMainnetHandoverFiles(Upgrade upgrade) {
     notHandedOver = files.writeMainnetHandoverFiles(upgrade);
     return notHandedOver.isPresent()
         ? Optional.empty()

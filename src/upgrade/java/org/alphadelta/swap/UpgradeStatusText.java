@@ -30,7 +30,7 @@ public final class UpgradeStatusText {
     }
     String target = upgrade.target().toString();
     boolean inherits =
-        upgrade.certificate().filter(c -> c.terms().alphaHeader().inherits()).isPresent();
+        upgrade.certificate().filter(c -> c.terms().alphaHeader().inheritsAccounts()).isPresent();
     String runs = inherits ? "runs as soon as it has its inherited accounts" : "is running";
     return switch (upgrade.step()) {
       case ANNOUNCED -> "The proposal is known but has not been checked yet.";

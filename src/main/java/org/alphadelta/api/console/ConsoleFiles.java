@@ -117,7 +117,7 @@ public final class ConsoleFiles {
 
   private static Optional<Bytes> read(String name) {
     if (name.equals(VerifierFiles.LIBRARIES)) {
-      return Optional.of(Bytes.utf8(VerifierFiles.readModule(name)));
+      return Optional.of(Bytes.utf8(VerifierFiles.readModuleWithIncludes(name)));
     }
     try (InputStream content = ConsoleFiles.class.getResourceAsStream(resourcePath(name))) {
       return content == null ? Optional.empty() : Optional.of(Bytes.of(content.readAllBytes()));

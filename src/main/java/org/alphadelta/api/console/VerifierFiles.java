@@ -48,7 +48,7 @@ public final class VerifierFiles {
   private VerifierFiles() {}
 
   /** Opens a route to local files if the saved page reads it, and returns others unchanged. */
-  public static HttpOperation openToSavedPage(HttpOperation route) {
+  public static HttpOperation withFileOriginIfNeeded(HttpOperation route) {
     return ROUTES.contains(route.contract().id()) ? route.withFileOriginAllowed() : route;
   }
 
@@ -71,7 +71,7 @@ public final class VerifierFiles {
   /**
    * Returns a module, with each of its {@code include} lines replaced by the file that it names.
    */
-  static String readModule(String name) {
+  static String readModuleWithIncludes(String name) {
     return INCLUDE
         .matcher(readResource(name.equals(LIBRARIES) ? WEBJARS : name))
         .replaceAll(line -> Matcher.quoteReplacement(readResource(line.group(1))));
@@ -82,7 +82,7 @@ public final class VerifierFiles {
     if (modules.containsKey(name)) {
       return;
     }
-    String source = readModule(name);
+    String source = readModuleWithIncludes(name);
     checkState(!BREAKS_OUT_OF_SCRIPT.matcher(source).find(), "%s cannot be embedded", name);
     modules.put(name, "<script type=\"text/plain\" id=\"" + name + "\">\n" + source + "</script>");
     IMPORT

@@ -53,7 +53,7 @@ final class ChainFeed {
     this.scope = scope;
     this.withProofs = withProofs;
     this.index = view.accountIndex().orElseThrow(FeedProblems::indexOff);
-    this.last = lastCountingHeight(view);
+    this.last = splitOrLatestHeight(view);
     this.position = from.equals(Position.END) ? Position.after(last) : from;
     if (Position.after(last).isBefore(position)) {
       throw FeedProblems.behind(view);
@@ -66,7 +66,7 @@ final class ChainFeed {
   }
 
   /** Returns the height of the newest block that counts. */
-  static long lastCountingHeight(LedgerView view) {
+  static long splitOrLatestHeight(LedgerView view) {
     return view.splitHeight().orElse(view.height());
   }
 
@@ -79,7 +79,7 @@ final class ChainFeed {
       return LongStream.empty();
     }
     LongStream found = index.heightsUpFrom(scope.owner(), first);
-    requireKept(first);
+    requireNotPruned(first);
     return found.takeWhile(height -> height <= last);
   }
 
@@ -94,7 +94,7 @@ final class ChainFeed {
   /**
    * Returns the number of transactions and signatures that were decoded, plus 10 for each block.
    */
-  int work() {
+  int decodingCost() {
     return work;
   }
 
@@ -133,9 +133,9 @@ final class ChainFeed {
 
   private void endAtIndexFloor() {
     isDrained = true;
-    Position floor = Position.after(index.floor());
+    Position floor = Position.after(index.highestUnindexedHeight());
     position = floor.isBefore(position) ? floor : position;
-    if (position.equals(Position.after(0)) && !view.genesis().header().inherits()) {
+    if (position.equals(Position.after(0)) && !view.genesis().header().inheritsAccounts()) {
       ready.add(balanceItem(0));
     }
   }
@@ -149,9 +149,9 @@ final class ChainFeed {
   }
 
   private void readBlockEntries(long height) {
-    BitSet newAccounts = index.newAccounts(height);
+    BitSet newAccounts = index.transfersCreatingAccounts(height);
     Optional<CommittedBlock> found = view.block(height);
-    requireKept(height);
+    requireNotPruned(height);
     CommittedBlock committed = found.orElseThrow();
     Block block = committed.block();
     int size = block.transactions().size();
@@ -210,14 +210,14 @@ final class ChainFeed {
         withProofs ? state.prove(key).map(StateProof::canonical) : Optional.empty());
   }
 
-  private void requireKept(long height) {
-    if (height <= index.floor()) {
+  private void requireNotPruned(long height) {
+    if (height <= index.highestUnindexedHeight()) {
       throw notKeptError();
     }
   }
 
   private ProblemException notKeptError() {
     return FeedProblems.notKept(
-        "the transfers of " + view.chain() + " up to block " + index.floor());
+        "the transfers of " + view.chain() + " up to block " + index.highestUnindexedHeight());
   }
 }

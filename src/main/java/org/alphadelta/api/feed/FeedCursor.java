@@ -95,7 +95,7 @@ public record FeedCursor(
   public static FeedCursor pastUpgrade(Scope scope, ChainId source, GenesisHeader target) {
     return scope.newestFirst()
         ? of(source, Position.END)
-        : of(target.chain(), target.inherits() ? Position.after(0) : Position.balance(0));
+        : of(target.chain(), target.inheritsAccounts() ? Position.after(0) : Position.balance(0));
   }
 
   public Position positionOn(ChainKind kind) {
@@ -109,7 +109,7 @@ public record FeedCursor(
   }
 
   /** Returns whether a chain has this cursor's network and generation. */
-  public boolean isIn(ChainId chain) {
+  public boolean matchesNetworkAndGeneration(ChainId chain) {
     return network == chain.network() && generation == chain.generation();
   }
 

@@ -54,7 +54,7 @@ final class FeedPage {
   FeedCursor startCursor() {
     if (scope.newestFirst()) {
       LedgerView alpha = requireView(pairs.getFirst(), ChainKind.ALPHA);
-      return alpha.splitProof().isPresent() && findChainBeforeSplit(pairs.getFirst()).isEmpty()
+      return alpha.splitProof().isPresent() && findChainNotYetSplit(pairs.getFirst()).isEmpty()
           ? addUpgradeEntry(alpha)
           : FeedCursor.of(alpha.chain(), Position.END);
     }
@@ -75,7 +75,7 @@ final class FeedPage {
       cursor =
           cursor.with(
               kind,
-              Position.balance(ChainFeed.lastCountingHeight(requireView(pairs.getFirst(), kind))));
+              Position.balance(ChainFeed.splitOrLatestHeight(requireView(pairs.getFirst(), kind))));
     }
     return cursor;
   }
@@ -83,7 +83,7 @@ final class FeedPage {
   FeedJson read(FeedCursor from, int limit, boolean withProofs) {
     GenesisPairId pair = requirePair(from);
     if (scope.newestFirst() && !pair.equals(pairs.getFirst())) {
-      requireFinished(pair);
+      requireSplitReached(pair);
     }
     List<ChainFeed> chains =
         scope.kinds().stream()
@@ -93,13 +93,13 @@ final class FeedPage {
                         .map(view -> new ChainFeed(view, scope, from.positionOn(kind), withProofs))
                         .stream())
             .toList();
-    boolean isDrained = mergeEntries(chains, from, limit);
+    boolean isDrained = fillPageInTimeOrder(chains, from, limit);
     FeedCursor reached = currentCursor(chains, from);
     if (!isDrained) {
       return toJson(reached, true);
     }
     try {
-      return finishGeneration(pair, chains, reached);
+      return buildLastPageOfGeneration(pair, chains, reached);
     } catch (ProblemException obstacle) {
       if (entries.isEmpty() && reached.equals(from)) {
         throw obstacle;
@@ -110,7 +110,7 @@ final class FeedPage {
   }
 
   /** Takes entries in the order of their blocks' times. Returns false if the page is full first. */
-  private boolean mergeEntries(List<ChainFeed> chains, FeedCursor from, int limit) {
+  private boolean fillPageInTimeOrder(List<ChainFeed> chains, FeedCursor from, int limit) {
     Comparator<ChainFeed> byTime = Comparator.comparingLong(ChainFeed::nextTimeMillis);
     int proofBytes = 0;
     while (entries.size() < limit && proofBytes < MAX_PROOF_BYTES && hasWorkBudget(chains)) {
@@ -132,7 +132,7 @@ final class FeedPage {
   }
 
   private static boolean hasWorkBudget(List<ChainFeed> chains) {
-    return chains.stream().mapToInt(ChainFeed::work).sum() < MAX_WORK
+    return chains.stream().mapToInt(ChainFeed::decodingCost).sum() < MAX_WORK
         || chains.stream().noneMatch(ChainFeed::needsBlock);
   }
 
@@ -145,7 +145,7 @@ final class FeedPage {
   }
 
   /** Ends a page that has everything that this node can give of a generation. */
-  private FeedJson finishGeneration(
+  private FeedJson buildLastPageOfGeneration(
       GenesisPairId pair, List<ChainFeed> chains, FeedCursor reached) {
     if (chains.size() < scope.kinds().size()) {
       throw FeedProblems.notOpen(scope.kinds().get(chains.size()));
@@ -195,7 +195,7 @@ final class FeedPage {
 
   private GenesisPairId requirePair(FeedCursor cursor) {
     for (GenesisPairId pair : pairs) {
-      if (cursor.isIn(pair.chain(ChainKind.ALPHA))) {
+      if (cursor.matchesNetworkAndGeneration(pair.chain(ChainKind.ALPHA))) {
         if (!pair.alpha().brief().equals(cursor.genesis())) {
           throw FeedProblems.otherGenesis(cursor, pair);
         }
@@ -208,19 +208,19 @@ final class FeedPage {
             ? cursor.generation() > running.generation()
             : cursor.network().isLaterThan(running.network());
     throw isLater
-        ? FeedProblems.notFollowed(cursor, running)
+        ? FeedProblems.upgradeNotFollowed(cursor, running)
         : FeedProblems.notKept("the chains of " + cursor.network() + " g" + cursor.generation());
   }
 
-  private void requireFinished(GenesisPairId pair) {
-    Optional<LedgerView> lagging = findChainBeforeSplit(pair);
+  private void requireSplitReached(GenesisPairId pair) {
+    Optional<LedgerView> lagging = findChainNotYetSplit(pair);
     if (lagging.isPresent()) {
       throw FeedProblems.behind(lagging.get());
     }
   }
 
   /** Returns a chain in the scope that has not reached its split on this node. */
-  private Optional<LedgerView> findChainBeforeSplit(GenesisPairId pair) {
+  private Optional<LedgerView> findChainNotYetSplit(GenesisPairId pair) {
     return scope.kinds().stream()
         .map(kind -> requireView(pair, kind))
         .filter(view -> view.splitProof().isEmpty())

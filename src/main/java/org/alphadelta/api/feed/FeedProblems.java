@@ -48,7 +48,7 @@ final class FeedProblems {
         "GET /v1/node/status shows what the node is waiting for.");
   }
 
-  static ProblemException notFollowed(FeedCursor cursor, GenesisPairId running) {
+  static ProblemException upgradeNotFollowed(FeedCursor cursor, GenesisPairId running) {
     return of(
         Status.UNAVAILABLE,
         "upgrade-not-followed",

@@ -9,7 +9,7 @@ import java.util.Optional;
 @FunctionalInterface
 public interface Awaitable {
   /** Begins to wait, without blocking. Nothing is held before this call. */
-  Wait begin();
+  Wait beginWait();
 
   /** A wait in progress. Its methods run on the request's thread. */
   interface Wait extends AutoCloseable {

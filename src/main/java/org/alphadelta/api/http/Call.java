@@ -222,7 +222,8 @@ public record Call(
           JsonNode value = json.path(e.field());
           String text = value.isTextual() ? value.textValue() : value.toString();
           String found = value.isMissingNode() ? "no field " + e.field() : truncate(text);
-          throw Problem.malformed(e.field(), found, Json.describe(field)).toException();
+          throw Problem.malformed(e.field(), found, Json.describeExpectedFormat(field))
+              .toException();
         }
       }
       throw Problem.malformed(

@@ -33,9 +33,9 @@ final class CallerConnections {
         List.copyOf(Maps.filterValues(callers, caller.name()::equals).keySet());
     boolean hasRoom = own.size() < limit(caller);
     for (int i = 0; i < own.size() && !hasRoom; i++) {
-      hasRoom = own.get(i).evict();
+      hasRoom = own.get(i).tryEvict();
     }
-    if (!hasRoom || !connection.markIdentified()) {
+    if (!hasRoom || !connection.tryMarkAsAdmin()) {
       return false;
     }
     callers.put(connection, caller.name());

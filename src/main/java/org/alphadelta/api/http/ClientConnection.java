@@ -117,7 +117,7 @@ final class ClientConnection extends SocketChannelEndPoint {
   /** Returns the client of a request with these forwarding headers. */
   Client resolveClient(Optional<String> forwardedFor, Optional<String> forwarded) {
     if (!isFromProxy && (forwardedFor.isPresent() || forwarded.isPresent())) {
-      gateway.reportUntrustedProxy(peer);
+      gateway.logUntrustedProxyOnce(peer);
     }
     return gateway.policy().proxies().resolveClient(peer, forwardedFor, forwarded);
   }
@@ -138,7 +138,7 @@ final class ClientConnection extends SocketChannelEndPoint {
    * Asks the request in progress to make room for another. A queued request gets status 503, and an
    * event stream ends. Any other request finishes within its deadlines.
    */
-  void dismiss() {
+  void cancelQueuedOrStreamingRequest() {
     synchronized (lock) {
       isDismissed = true;
       if (slot.activity() == Activity.QUEUED && worker != null) {
@@ -148,7 +148,7 @@ final class ClientConnection extends SocketChannelEndPoint {
   }
 
   /** Records that a response is being written, so that no other may be. */
-  void beginResponse() {
+  void markResponseStarted() {
     synchronized (lock) {
       isResponding = true;
     }
@@ -171,7 +171,7 @@ final class ClientConnection extends SocketChannelEndPoint {
   }
 
   /** Records that an admin token has been shown. Returns false if the connection is evicted. */
-  boolean markIdentified() {
+  boolean tryMarkAsAdmin() {
     synchronized (lock) {
       isIdentified = true;
       return !isEvicted;
@@ -179,7 +179,7 @@ final class ClientConnection extends SocketChannelEndPoint {
   }
 
   /** Returns whether {@link CallerConnections} limits this connection, in place of the port. */
-  boolean isIdentified() {
+  boolean hasShownAdminToken() {
     return isIdentified;
   }
 
@@ -207,7 +207,7 @@ final class ClientConnection extends SocketChannelEndPoint {
   /** Handles a request whose head has been read, then starts the wait for the next request. */
   void handle(Client sender, Work request) throws IOException {
     enterPhase(Phase.HANDLING);
-    chargeTo(sender);
+    setCurrentClient(sender);
     throttleReading();
     runInterruptibly(
         () -> {
@@ -216,12 +216,12 @@ final class ClientConnection extends SocketChannelEndPoint {
         });
     setActivity(Activity.AWAITING_CLIENT);
     if (isFromProxy) {
-      chargeTo(Client.remote(peer));
+      setCurrentClient(Client.remote(peer));
     }
     enterPhase(isOutputShutdown() ? Phase.CLOSING : Phase.IDLE);
   }
 
-  private void chargeTo(Client next) {
+  private void setCurrentClient(Client next) {
     client = next;
     slot = slot.withClient(next);
   }
@@ -266,7 +266,7 @@ final class ClientConnection extends SocketChannelEndPoint {
    * @return false for an admin request in progress, which is left alone, because status 503 says
    *     that nothing was done
    */
-  boolean evict() {
+  boolean tryEvict() {
     synchronized (lock) {
       if (isIdentified && phase != Phase.IDLE && phase != Phase.CLOSING) {
         return false;

@@ -93,8 +93,9 @@ final class ClientTimeShare {
     lock.lock();
     try {
       long now = clock.nanos();
-      long price = demand.priceNanos(Math.max(MIN_NANOS, workNanos), share);
-      nextNanos = now + bucket.charge(Math.min(price, LONGEST_NANOS - bucket.owedNanos(now)), now);
+      long price = demand.budgetCostNanos(Math.max(MIN_NANOS, workNanos), share);
+      nextNanos =
+          now + bucket.charge(Math.min(price, LONGEST_NANOS - bucket.requiredWaitNanos(now)), now);
     } finally {
       wakeFirstAndUnlock();
     }

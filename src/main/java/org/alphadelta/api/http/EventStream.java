@@ -102,7 +102,7 @@ public record EventStream(HttpGateway gateway, Exchange exchange) {
     } catch (InterruptedException e) {
       throw new InterruptedIOException("the connection was closed");
     }
-    if (exchange.pollInput()) {
+    if (exchange.detectInputOrDisconnect()) {
       throw new EOFException("the client has left the event stream");
     }
   }

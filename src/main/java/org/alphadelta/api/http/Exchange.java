@@ -100,7 +100,7 @@ final class Exchange {
   }
 
   /** Returns whether the client has disconnected or has sent more data. It does not block. */
-  boolean pollInput() throws IOException {
+  boolean detectInputOrDisconnect() throws IOException {
     return plaintext.fill(BufferUtil.allocate(1)) != 0;
   }
 
@@ -111,7 +111,7 @@ final class Exchange {
    */
   boolean detectAbandonment() throws IOException {
     discardBody();
-    boolean isAbandoned = pollInput();
+    boolean isAbandoned = detectInputOrDisconnect();
     if (isAbandoned) {
       body = BodyState.FAILED;
     }
@@ -321,7 +321,7 @@ final class Exchange {
   /** Writes content, and resets the connection if the client does not read it in time. */
   void write(Bytes content, boolean isLast) throws IOException {
     connection.setActivity(Activity.AWAITING_CLIENT);
-    connection.beginResponse();
+    connection.markResponseStarted();
     long deadline = CLOCK.nanos() + connection.deadlines().writeTimeout(content.length()).toNanos();
     byte[] bytes = content.toArray();
     int from = 0;

@@ -16,7 +16,7 @@ public final class Forwarding {
   private Forwarding() {}
 
   /** Returns the holder's answer to a call that this machine's port has admitted. */
-  public static Answer send(HolderPort holder, Call call) {
+  public static Answer forwardToHolder(HolderPort holder, Call call) {
     AdminRequest request =
         new AdminRequest(
             call.method().equals("HEAD") ? "GET" : call.method(),
@@ -62,12 +62,12 @@ public final class Forwarding {
    * Answers a standby's request from {@code routes}. The standby has checked the token and its
    * scope. Blocks.
    */
-  public static HolderPort.AdminResponse receive(
+  public static HolderPort.AdminResponse serveForwarded(
       RouteTable routes, AdminRequest request, RequestDeadline deadline) {
     Map<String, String> query = new TreeMap<>();
     request.query().forEach(one -> query.put(one.name(), one.value()));
     Answer answer =
-        dispatch(
+        runMatchingRoute(
             routes,
             new Call(
                 request.method(),
@@ -86,7 +86,7 @@ public final class Forwarding {
         answer.status().code(), answer.contentType(), answer.body());
   }
 
-  private static Answer dispatch(RouteTable routes, Call call) {
+  private static Answer runMatchingRoute(RouteTable routes, Call call) {
     if (!(routes.find(call.method(), call.segments()) instanceof RouteTable.Found.Route route)) {
       return RouteTable.notFound(call);
     }

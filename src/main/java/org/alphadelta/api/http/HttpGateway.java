@@ -84,7 +84,7 @@ public final class HttpGateway {
 
   /** Creates a gateway with the standard policy and without metrics. */
   public HttpGateway(RouteTable routes, Gate gate) {
-    this(routes, gate, ClientPolicy.STANDARD, Optional.empty(), ProcessorDemand.constant());
+    this(routes, gate, ClientPolicy.STANDARD, Optional.empty(), ProcessorDemand.alwaysBusy());
   }
 
   public HttpGateway(
@@ -103,7 +103,7 @@ public final class HttpGateway {
     MonotonicClock clock = MonotonicClock.system();
     this.turns = new Turns(new ClientTimeShare(share, demand, clock), clock);
     this.reading = new ClientTimeShare(share / READING_PART, demand, clock);
-    this.vital = new ClientTimeShare(share / VITAL_PART, ProcessorDemand.constant(), clock);
+    this.vital = new ClientTimeShare(share / VITAL_PART, ProcessorDemand.alwaysBusy(), clock);
   }
 
   ClientPolicy policy() {
@@ -116,7 +116,7 @@ public final class HttpGateway {
    *
    * @param headers returns the value of a request header by its name
    */
-  public Answer answerUnlimited(Call call, Function<String, Optional<String>> headers) {
+  public Answer serveWithoutRateLimits(Call call, Function<String, Optional<String>> headers) {
     Optional<Answer> refused = gate.findRefusal(headers.apply(gate.headerName()));
     if (refused.isPresent()) {
       return refused.get();
@@ -131,11 +131,12 @@ public final class HttpGateway {
             .orElse(call);
     Answer answer =
         routes.runHandler(route.operation(), identified.withPathParams(route.parameters()));
-    return WaitingRequests.awaitUnlimited(answer, headers.apply(WaitingRequests.PREFER));
+    return WaitingRequests.awaitOutcomeWithoutConnection(
+        answer, headers.apply(WaitingRequests.PREFER));
   }
 
   /** Logs the first sender of forwarding headers that may be the operator's own proxy. */
-  void reportUntrustedProxy(InetAddress peer) {
+  void logUntrustedProxyOnce(InetAddress peer) {
     if ((peer.isLoopbackAddress() || peer.isSiteLocalAddress())
         && !hasReportedProxy.getAndSet(true)) {
       LogCode.HTTP_UNTRUSTED_PROXY.log(
@@ -173,7 +174,7 @@ public final class HttpGateway {
 
   private Optional<EventStream.Sequel> sendFirstResponse(Exchange exchange) throws IOException {
     try {
-      Answer answer = waits.awaitOutcome(dispatchWithMetrics(exchange), exchange);
+      Answer answer = waits.awaitOutcomeIfRequested(runRouteWithMetrics(exchange), exchange);
       // An EventSource that reconnects would take an error status as final.
       boolean isReconnecting =
           exchange.header("Last-Event-ID").isPresent()
@@ -192,7 +193,7 @@ public final class HttpGateway {
    */
   EventStream.Sequel sendEvents(Exchange exchange, EventStream.Sequel at) throws IOException {
     try {
-      Answer part = dispatch(exchange, Optional.of(at.lastEventId()));
+      Answer part = authorizeAndRunRoute(exchange, Optional.of(at.lastEventId()));
       EventStream.Sequel next = part.sequel().orElse(at);
       if (!next.lastEventId().equals(at.lastEventId())) {
         exchange.write(part.body(), false);
@@ -203,15 +204,16 @@ public final class HttpGateway {
     }
   }
 
-  private Answer dispatchWithMetrics(Exchange exchange) throws IOException {
+  private Answer runRouteWithMetrics(Exchange exchange) throws IOException {
     long start = MonotonicClock.system().nanos();
-    Answer answer = dispatch(exchange, exchange.header("Last-Event-ID"));
+    Answer answer = authorizeAndRunRoute(exchange, exchange.header("Last-Event-ID"));
     long nanos = MonotonicClock.system().nanos() - start;
     metrics.ifPresent(http -> http.recordResponse(exchange.route(), answer.status().code(), nanos));
     return answer;
   }
 
-  private Answer dispatch(Exchange exchange, Optional<String> lastEventId) throws IOException {
+  private Answer authorizeAndRunRoute(Exchange exchange, Optional<String> lastEventId)
+      throws IOException {
     Optional<Answer> refused = gate.findRefusal(exchange.header(gate.headerName()));
     if (refused.isPresent()) {
       return refused.get();
@@ -259,7 +261,7 @@ public final class HttpGateway {
     ClientConnection connection = exchange.connection();
     return operation.isVital()
         ? serveHealthCheck(operation, whole, connection)
-        : turns.serve(
+        : turns.runRateLimited(
             connection.client(),
             connection::setActivity,
             turn -> runHandler(operation, whole.withTurn(turn), exchange));
@@ -268,9 +270,9 @@ public final class HttpGateway {
   private Answer runHandler(HttpOperation operation, Call call, Exchange exchange) {
     if (operation.method() == HttpOperation.Method.POST) {
       // From now on an eviction must not send a 503, which says that nothing was done.
-      exchange.connection().beginResponse();
+      exchange.connection().markResponseStarted();
     }
-    return limitLargeResponse(routes.runHandler(operation, call), exchange);
+    return reserveLargeResponseOrRefuse(routes.runHandler(operation, call), exchange);
   }
 
   private Answer serveHealthCheck(HttpOperation operation, Call call, ClientConnection connection)
@@ -304,7 +306,7 @@ public final class HttpGateway {
     }
     exchange.connection().setActivity(Activity.SERVED);
     Answer answer = routes.runHandler(operation, call);
-    return caller.isOwner() ? answer : limitLargeResponse(answer, exchange);
+    return caller.isOwner() ? answer : reserveLargeResponseOrRefuse(answer, exchange);
   }
 
   private static Call readBody(HttpOperation.Body body, Call call, Exchange exchange)
@@ -340,7 +342,7 @@ public final class HttpGateway {
         .toAnswer();
   }
 
-  private Answer limitLargeResponse(Answer answer, Exchange exchange) {
+  private Answer reserveLargeResponseOrRefuse(Answer answer, Exchange exchange) {
     return answer.body().length() <= LargeAnswers.BYTES || large.tryAcquire(exchange)
         ? answer
         : BUSY.toAnswer();

@@ -144,7 +144,7 @@ public record HttpOperation(
    * genesis had been replaced) to this route. With them, a client can query the chains that the
    * node ran before an upgrade.
    */
-  public HttpOperation withPairQueries() {
+  public HttpOperation withNetworkAndGenerationQueries() {
     return withGenerationQuery()
         .withQuery(
             "network", "A network that this node ran earlier. Default: the current network.");

@@ -37,7 +37,9 @@ final class RequestSlots {
       inProgress.stream()
           .filter(other -> !other.isDismissed())
           .forEach(other -> taken.put(other, other.slot()));
-      eviction.findVictim(taken, client.range()).ifPresent(ClientConnection::dismiss);
+      eviction
+          .findVictim(taken, client.range())
+          .ifPresent(ClientConnection::cancelQueuedOrStreamingRequest);
     }
     inProgress.add(connection);
     return true;

@@ -161,8 +161,8 @@ final class SlotConnector extends ServerConnector {
     ClientConnection opened = (ClientConnection) endPoint;
     ConnectionEviction limits = opened.isFromProxy() ? eviction.forProxy() : eviction;
     Map<ClientConnection, Slot> anonymous = slots();
-    anonymous.keySet().removeIf(ClientConnection::isIdentified);
-    limits.findVictim(anonymous, opened.slot().from()).ifPresent(ClientConnection::evict);
+    anonymous.keySet().removeIf(ClientConnection::hasShownAdminToken);
+    limits.findVictim(anonymous, opened.slot().from()).ifPresent(ClientConnection::tryEvict);
     super.onEndPointOpened(opened);
     admitted.release();
     if (isShutdown()) {

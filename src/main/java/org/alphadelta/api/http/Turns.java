@@ -42,7 +42,7 @@ final class Turns {
    *     served
    * @throws ProblemException if the request gets no turn
    */
-  <T> T serve(Client client, Consumer<Activity> activity, Function<Turn, T> handler) {
+  <T> T runRateLimited(Client client, Consumer<Activity> activity, Function<Turn, T> handler) {
     RequestTurn turn = new RequestTurn(client, activity);
     try {
       turn.acquire();

@@ -61,7 +61,7 @@ public final class WaitingRequests {
    * Returns the response to send in place of {@code first}, after waiting if the client asks and
    * may.
    */
-  Answer awaitOutcome(Answer first, Exchange exchange) throws IOException {
+  Answer awaitOutcomeIfRequested(Answer first, Exchange exchange) throws IOException {
     // A large response holds one of the few places in LargeAnswers.
     if (first.awaitable().isEmpty() || first.body().length() > LargeAnswers.BYTES) {
       return first;
@@ -95,13 +95,13 @@ public final class WaitingRequests {
     }
   }
 
-  /** Like {@link #awaitOutcome}, for a request that has not come over a connection. */
-  static Answer awaitUnlimited(Answer first, Optional<String> prefer) {
+  /** Like {@link #awaitOutcomeIfRequested}, for a request that has not come over a connection. */
+  static Answer awaitOutcomeWithoutConnection(Answer first, Optional<String> prefer) {
     long seconds = parseSeconds(prefer);
     if (first.awaitable().isEmpty() || seconds == 0) {
       return first;
     }
-    try (Awaitable.Wait wait = first.awaitable().get().begin()) {
+    try (Awaitable.Wait wait = first.awaitable().get().beginWait()) {
       wait.await(TimeUnit.SECONDS.toNanos(seconds));
       return responseAfterWait(wait, first, seconds);
     } catch (InterruptedException e) {
@@ -132,7 +132,7 @@ public final class WaitingRequests {
       most.removeFirst().end();
       count--;
     }
-    Awaitable.Wait wait = outcome.begin();
+    Awaitable.Wait wait = outcome.beginWait();
     waits.computeIfAbsent(client, any -> new ArrayList<>()).add(wait);
     count++;
     return Optional.of(wait);

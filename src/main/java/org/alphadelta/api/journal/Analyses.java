@@ -77,7 +77,8 @@ final class Analyses {
   /** All periods are cut from one result, so only a new event causes another read. */
   MissedJson pollMissedHeights(long sinceMillis, long untilMillis) {
     Map<String, Long> ends = journal.lastSequences();
-    WholeReads.Progress<MissedStory> progress = missed.poll(found -> isCurrent(found, ends));
+    WholeReads.Progress<MissedStory> progress =
+        missed.pollAndRerunIfOutdated(found -> isCurrent(found, ends));
     return new MissedJson(
         progress.state(),
         progress
@@ -96,12 +97,12 @@ final class Analyses {
   }
 
   JournalVerificationJson pollVerification() {
-    boolean isPartial = Streams.areOnlyOfMachines(journal.lastSequences().keySet());
+    boolean isPartial = Streams.areAllMachineStreams(journal.lastSequences().keySet());
     WholeReads.Progress<JournalVerdictJson> progress =
-        verification.poll(
+        verification.pollAndRerunIfOutdated(
             found ->
                 clock.nanos() - found.endedNanos() < VERDICT_LIFETIME.toNanos()
-                    && Streams.areOnlyOfMachines(found.ends().keySet()) == isPartial);
+                    && Streams.areAllMachineStreams(found.ends().keySet()) == isPartial);
     return new JournalVerificationJson(
         progress.state(), progress.read(), progress.result().map(WholeReads.Result::value));
   }
@@ -134,13 +135,13 @@ final class Analyses {
                             Call.truncate(name),
                             "one of " + Json.mapList(TOPICS, Topic::label))
                         .toException());
-    Question question = runOrRejectId(topic, id, () -> new Question(topic, id));
+    Question question = mapUsageErrorToBadRequest(topic, id, () -> new Question(topic, id));
     Map<String, Long> ends = journal.lastSequences();
     WholeReads.Progress<Explanation> progress =
         explanations
             .computeIfAbsent(
                 question, any -> reads.new Task<>(records -> explain(question, records)))
-            .poll(found -> isCurrent(found, ends));
+            .pollAndRerunIfOutdated(found -> isCurrent(found, ends));
     Explanation newest =
         progress.result().map(WholeReads.Result::value).orElse(new Explanation(List.of(), 0));
     return new ExplanationJson(
@@ -153,7 +154,7 @@ final class Analyses {
   /** Keeps the verdict and the newest sentences. */
   private Explanation explain(Question question, RecordSource records) {
     Story story =
-        runOrRejectId(
+        mapUsageErrorToBadRequest(
             question.topic(),
             question.id(),
             () -> question.answer(records, journal.codecs(), journal.blockTimes()));
@@ -170,7 +171,8 @@ final class Analyses {
   }
 
   /** Turns a mistake in an id into status 400. */
-  private static <T> T runOrRejectId(Topic topic, Optional<String> id, Supplier<T> work) {
+  private static <T> T mapUsageErrorToBadRequest(
+      Topic topic, Optional<String> id, Supplier<T> work) {
     try {
       return work.get();
     } catch (OperatorError mistake) {

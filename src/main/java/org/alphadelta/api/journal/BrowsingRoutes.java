@@ -134,8 +134,8 @@ public final class BrowsingRoutes {
                     Call.parseOrReject(
                         "cursor", text, "the cursor of a page", JournalCursor::parse));
     EventFilter filter = parseFilter(call);
-    requireReachable(parseNames(call, "stream"), ends);
-    given.ifPresent(cursor -> requireReachable(cursor.older().keySet(), ends));
+    requireStreamsAvailable(parseNames(call, "stream"), ends);
+    given.ifPresent(cursor -> requireStreamsAvailable(cursor.older().keySet(), ends));
     RecordSource records = journal.records();
     Map<String, Long> origin = Maps.transformValues(ends, end -> isForward ? 0L : end);
     SortedMap<String, Long> position = new TreeMap<>(origin);
@@ -143,7 +143,7 @@ public final class BrowsingRoutes {
         given.map(cursor -> seekToCursor(cursor, ends, records, position)).orElse(List.of());
     position.putAll(Maps.filterKeys(origin, diverged::contains));
     JournalCursor start = JournalCursor.at(position, records);
-    Map<String, Long> wanted = Maps.filterKeys(position, filter::includesWhenLimited);
+    Map<String, Long> wanted = Maps.filterKeys(position, filter::includesExceptUnrequestedAudit);
     Timeline timeline =
         isForward
             ? Timeline.forwardFrom(records, wanted, ends)
@@ -171,7 +171,7 @@ public final class BrowsingRoutes {
         JournalCursor.at(position, records).toString(),
         timeline.hasNext(),
         searched,
-        diverged.stream().anyMatch(filter::includesWhenLimited));
+        diverged.stream().anyMatch(filter::includesExceptUnrequestedAudit));
   }
 
   /**
@@ -185,7 +185,7 @@ public final class BrowsingRoutes {
       Map<String, Long> position) {
     ends.forEach(
         (stream, end) -> position.put(stream, Math.min(cursor.bookmarkOf(stream).sequence(), end)));
-    return cursor.divergedStreams(JournalCursor.at(position, records), journal.isShared());
+    return cursor.divergedStreams(JournalCursor.at(position, records), journal.isClusterJournal());
   }
 
   /** Unknown streams and types are allowed, and match nothing. */
@@ -244,7 +244,7 @@ public final class BrowsingRoutes {
     SortedMap<String, Long> ends = journal.lastSequences();
     Long last = ends.get(id.stream());
     if (last == null) {
-      requireReachable(Set.of(id.stream()), ends);
+      requireStreamsAvailable(Set.of(id.stream()), ends);
       String name = Call.truncate(id.stream());
       return Problem.of(Status.NOT_FOUND, "unknown-stream", name, "one of " + ends.keySet())
           .withDetail("The journal has no stream '" + name + "'.")
@@ -257,8 +257,8 @@ public final class BrowsingRoutes {
   }
 
   /** Fails with status 503 if one of these streams may exist in a database that is away. */
-  private static void requireReachable(Set<String> streams, Map<String, Long> ends) {
-    if (Streams.areOnlyOfMachines(ends.keySet()) && !ends.keySet().containsAll(streams)) {
+  private static void requireStreamsAvailable(Set<String> streams, Map<String, Long> ends) {
+    if (Streams.areAllMachineStreams(ends.keySet()) && !ends.keySet().containsAll(streams)) {
       throw new JournalUnavailable();
     }
   }

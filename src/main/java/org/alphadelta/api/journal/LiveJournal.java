@@ -39,13 +39,13 @@ public record LiveJournal(NodePort node, EventCodecs unnamed, JournalVerifier ve
   }
 
   @Override
-  public boolean isShared() {
+  public boolean isClusterJournal() {
     return node.journal().isShared();
   }
 
   @Override
   public SortedMap<String, Long> lastSequences() {
-    if (isShared()) {
+    if (isClusterJournal()) {
       await(
           node.journal().readStreams()); // the client may have seen newer events on another machine
     }
@@ -114,7 +114,7 @@ public record LiveJournal(NodePort node, EventCodecs unnamed, JournalVerifier ve
   public EventCodecs codecs() {
     EventCodecs named = unnamed.withNetwork(node.network());
     for (NodeFeed.Chain chain : node.feed().chains()) {
-      named = named.withPair(chain.pair());
+      named = named.withNetworkOfPair(chain.pair());
     }
     return named;
   }

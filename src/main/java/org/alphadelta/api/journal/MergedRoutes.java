@@ -83,7 +83,7 @@ public record MergedRoutes(
     all.add(
         HttpOperation.get("/console/merged", "Their events", call -> Answer.ok(search(call)))
             .withAnyQuery());
-    Supplier<MissedStory> story = Suppliers.memoize(this::joinIncidents);
+    Supplier<MissedStory> story = Suppliers.memoize(this::readIncidentsOfAllJournals);
     all.add(
         HttpOperation.get(
                 "/console/missed",
@@ -93,7 +93,7 @@ public record MergedRoutes(
     return all;
   }
 
-  private MissedStory joinIncidents() {
+  private MissedStory readIncidentsOfAllJournals() {
     return MissedStory.of(
         Json.mapList(
             journals.entrySet(),
@@ -144,7 +144,7 @@ public record MergedRoutes(
     int searched = 0;
     while (searched < Math.min(rest.size(), BrowsingRoutes.MAX_SEARCHED) && found.size() < limit) {
       Line line = rest.get(searched++);
-      if (filter.includesWhenLimited(line.firstCopy().item().at().stream())
+      if (filter.includesExceptUnrequestedAudit(line.firstCopy().item().at().stream())
           && line.matches(filter, () -> names)) {
         EventDetails details =
             new EventDetails(
@@ -153,7 +153,7 @@ public record MergedRoutes(
             new LineJson(
                 details.toListEntry(line.firstCopy().item(), false),
                 line.firstCopy().item().asRecord().isPresent() ? line.occurredMillis() : 0,
-                line.origins(),
+                line.journalNames(),
                 line.isDisputed()));
       }
     }

@@ -13,7 +13,7 @@ public interface ServedJournal {
   boolean isLive();
 
   /** Returns whether this process is a machine of a cluster. */
-  default boolean isShared() {
+  default boolean isClusterJournal() {
     return false;
   }
 

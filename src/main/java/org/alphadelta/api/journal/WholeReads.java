@@ -77,7 +77,7 @@ final class WholeReads {
      *
      * @throws java.util.concurrent.CompletionException once for each run that has failed
      */
-    Progress<T> poll(Predicate<Result<T>> isCurrent) {
+    Progress<T> pollAndRerunIfOutdated(Predicate<Result<T>> isCurrent) {
       startIfOutdated(isCurrent)
           .ifPresent(
               started ->

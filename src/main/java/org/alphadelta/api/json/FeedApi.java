@@ -135,7 +135,7 @@ public interface FeedApi {
           activation.timeMillis(),
           activation.upgrade().orElseThrow(),
           ChainIdJson.of(target.chain()),
-          target.inherits());
+          target.inheritsAccounts());
     }
   }
 

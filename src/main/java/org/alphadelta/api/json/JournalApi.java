@@ -29,7 +29,7 @@ public interface JournalApi {
           names.stream().filter(name -> !Streams.isOfMachine(name)).toList(),
           Optional.of(names.stream().filter(Streams::isOfMachine).toList())
               .filter(some -> !some.isEmpty()),
-          Streams.areOnlyOfMachines(names)
+          Streams.areAllMachineStreams(names)
               ? Optional.of(JournalUnavailable.LACKING)
               : Optional.empty());
     }

@@ -120,7 +120,9 @@ public interface JournalViewApi {
           story.incidents().size() - kept.size(),
           Json.mapList(
               story.journals(),
-              one -> new ReadJournalJson(one.origin(), one.validator(), one.knowsMisses())));
+              one ->
+                  new ReadJournalJson(
+                      one.origin(), one.validator(), one.hasMissedHeightsStream())));
     }
   }
 
@@ -158,7 +160,7 @@ public interface JournalViewApi {
           one.origin(),
           one.machine(),
           TimeSpanJson.of(one.span()),
-          one.role().explainsGaps(),
+          one.role().canPreventVoting(),
           one.sentence().text(),
           Json.mapList(one.events(), EventId::toString));
     }
@@ -211,7 +213,7 @@ public interface JournalViewApi {
           one.origin(),
           Json.mapList(one.meanwhile().observations(), ObservationJson::of),
           Json.mapList(one.meanwhile().unexplained(), TimeSpanJson::of),
-          one.remarks());
+          one.describeOmittedAndUnexplained());
     }
   }
 

@@ -226,8 +226,8 @@ public final class Json {
   }
 
   /** Describes the JSON form of a record's field, for error messages. */
-  public static String describe(RecordComponent field) {
-    return describe(
+  public static String describeExpectedFormat(RecordComponent field) {
+    return describeExpectedFormat(
         field.getType() == Optional.class
             ? Primitives.unwrap(
                 MAPPER.constructType(field.getGenericType()).containedType(0).getRawClass())
@@ -235,7 +235,7 @@ public final class Json {
   }
 
   /** Describes the JSON form of a scalar type, for error messages. */
-  public static String describe(Class<?> type) {
+  public static String describeExpectedFormat(Class<?> type) {
     if (type.isEnum()) {
       return Stream.of(type.getEnumConstants())
           .map(Object::toString)

@@ -192,12 +192,12 @@ public interface ValidatorApi {
               : Optional.empty(),
           change.rationale(),
           p.createdAtHeight(),
-          change.isRequest() ? Optional.empty() : Optional.of(p.votingEndsHeight()),
+          change.needsNoVotes() ? Optional.empty() : Optional.of(p.votingEndsHeight()),
           Json.mapList(
               p.votes(), v -> new ChangeVoteJson(address.apply(v.voter()), v.ballot(), v.height())),
           Optional.of(p.noticeEndsHeight()).filter(height -> height > 0),
           Json.mapList(p.confirmed(), address),
-          p.status() == ChangeStatus.OPEN && p.awaitsConfirmation(),
+          p.status() == ChangeStatus.OPEN && p.awaitsNewcomerSyncProof(),
           Optional.of(p.confirmedAtHeight()).filter(height -> height > 0),
           Optional.of(p.closedAtHeight()).filter(height -> height > 0),
           p.effectiveHeight());
@@ -254,7 +254,7 @@ public interface ValidatorApi {
       List<Address> unconfirmed) {
     public static ChangeTallyJson of(NetworkId network, ChangeProposal p, Committee committee) {
       SortedSet<PublicKey> governors = committee.keys(Role.GOVERNOR);
-      Optional<Integer> version = p.change().newVersion();
+      Optional<Integer> version = p.change().newRulesVersion();
       return new ChangeTallyJson(
           governors.size(),
           ChangeSchedule.votesNeeded(committee),
@@ -264,7 +264,7 @@ public interface ValidatorApi {
               .filter(key -> p.findVote(key).isEmpty())
               .map(key -> new Address(network, key))
               .toList(),
-          version.map(number -> ChangeSchedule.confirmationsNeeded(committee)),
+          version.map(number -> ChangeSchedule.confirmationsNeededForNewRules(committee)),
           committee.keys().stream()
               .filter(key -> version.isPresent() && !p.confirmed().contains(key))
               .map(key -> new Address(network, key))
@@ -297,11 +297,12 @@ public interface ValidatorApi {
       return new OutlookJson(
           outlook.next().size(),
           outlook.next().keys(Role.GOVERNOR).size(),
-          ChainApi.formatTolerance(Quorum.margin(outlook.countSeen(), outlook.next().size())),
+          ChainApi.formatTolerance(
+              Quorum.membersAboveQuorum(outlook.countRecentlySeenMembers(), outlook.next().size())),
           outlook.next().governorBound(),
           outlook.quorumSize(),
-          outlook.countSeen(),
-          outlook.hasQuorum(),
+          outlook.countRecentlySeenMembers(),
+          outlook.hasRecentlySeenQuorum(),
           Json.mapList(outlook.unseen(), key -> new Address(network, key)),
           outlook.lapsingChanges(),
           outlook.lapsingUpgrades());

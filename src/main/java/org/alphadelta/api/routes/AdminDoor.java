@@ -69,18 +69,19 @@ final class AdminDoor {
             new HttpOperation.Handler() {
               @Override
               public Answer handle(Call call) {
-                return checkScope(route, call).orElseGet(() -> dispatch(route, call));
+                return refuseIfUnauthorized(route, call)
+                    .orElseGet(() -> runQueryOrCommand(route, call));
               }
 
               @Override
               public Answer onMalformed(Call call, Problem problem) {
-                return checkScope(route, call)
+                return refuseIfUnauthorized(route, call)
                     .orElseGet(() -> refuseMalformed(route, call, problem));
               }
             });
   }
 
-  private Optional<Answer> checkScope(AdminRoute route, Call call) {
+  private Optional<Answer> refuseIfUnauthorized(AdminRoute route, Call call) {
     if (call.caller().filter(caller -> caller.isValid().getAsBoolean()).isEmpty()) {
       return Optional.of(AdminTokens.unauthorized());
     }
@@ -92,7 +93,7 @@ final class AdminDoor {
     return Optional.of(AdminTokens.outOfScope(caller, route.scope()).toAnswer());
   }
 
-  private Answer dispatch(AdminRoute route, Call call) {
+  private Answer runQueryOrCommand(AdminRoute route, Call call) {
     return switch (route) {
       case AdminRoute.Query query -> query.operation().handler().handle(call);
       case AdminRoute.Change change -> {
@@ -115,7 +116,7 @@ final class AdminDoor {
 
   private Answer journalRefusal(AdminRequested request, Problem problem) {
     Answer answer = problem.toAnswer();
-    writeJournal(List.of(request, buildOutcomeEvent(request, answer)), OUTCOME_TIMEOUT);
+    tryJournalDurably(List.of(request, buildOutcomeEvent(request, answer)), OUTCOME_TIMEOUT);
     return answer;
   }
 
@@ -128,7 +129,8 @@ final class AdminDoor {
     boolean actsFirst =
         command instanceof AdminCommand.RevokeToken || command instanceof AdminCommand.SetLogLevel;
     boolean isDurable =
-        writeJournal(List.of(request), actsFirst ? Duration.ZERO : call.deadline().remaining());
+        tryJournalDurably(
+            List.of(request), actsFirst ? Duration.ZERO : call.deadline().remaining());
     Answer answer =
         isDurable || actsFirst
             ? execute(call, parsed)
@@ -138,7 +140,7 @@ final class AdminDoor {
     boolean holdsSignature =
         command instanceof AdminCommand.SignApplication && answer.status() == Status.ACCEPTED;
     boolean isOutcomeDurable =
-        writeJournal(
+        tryJournalDurably(
             List.of(buildOutcomeEvent(request, answer)),
             holdsSignature ? HttpGateway.TIME_TO_BEGIN : OUTCOME_TIMEOUT);
     return holdsSignature && !isOutcomeDurable
@@ -206,7 +208,7 @@ final class AdminDoor {
   }
 
   /** Returns whether the events are durable within the timeout. They may still become so later. */
-  private boolean writeJournal(List<AdminEvent> events, Duration timeout) {
+  private boolean tryJournalDurably(List<AdminEvent> events, Duration timeout) {
     try {
       return Boolean.TRUE.equals(
           Uninterruptibles.getUninterruptibly(

@@ -87,7 +87,8 @@ public record AdminRoutes(NodePort node, Optional<HolderPort> holder, AccessRout
     return switch (route) {
       case AdminRoute.Query query ->
           new AdminRoute.Query(
-              query.scope(), query.operation().withHandler(call -> Forwarding.send(to, call)));
+              query.scope(),
+              query.operation().withHandler(call -> Forwarding.forwardToHolder(to, call)));
       case AdminRoute.Change change ->
           new AdminRoute.Change(
               change.scope(),
@@ -107,7 +108,7 @@ public record AdminRoutes(NodePort node, Optional<HolderPort> holder, AccessRout
         return stored;
       }
     }
-    return Forwarding.send(to, call);
+    return Forwarding.forwardToHolder(to, call);
   }
 
   /** Returns the routes that need the validator's keys or state. They run on this node. */
@@ -127,7 +128,7 @@ public record AdminRoutes(NodePort node, Optional<HolderPort> holder, AccessRout
                     .withRequestType(ProposalRequestJson.class),
                 AdminRoutes::parseProposal,
                 (proposal, deadline) ->
-                    submit(new Payload.SubmitProposal(proposal.terms()), deadline)),
+                    signAndSubmit(new Payload.SubmitProposal(proposal.terms()), deadline)),
             change(
                 Scope.GOVERN,
                 post(
@@ -137,13 +138,13 @@ public record AdminRoutes(NodePort node, Optional<HolderPort> holder, AccessRout
                     HttpOperation.Body.NONE),
                 call -> new AdminCommand.WithdrawProposal(call.pathHash("proposal")),
                 (withdrawal, deadline) ->
-                    submit(new Payload.WithdrawProposal(withdrawal.id()), deadline)),
+                    signAndSubmit(new Payload.WithdrawProposal(withdrawal.id()), deadline)),
             change(
                 Scope.PAY,
                 post("transfer", "/transfers", "Transfer credits", SMALL)
                     .withRequestType(TransferRequestJson.class),
                 this::parseTransfer,
-                this::submitTransfer),
+                this::signAndSubmitTransfer),
             change(
                 Scope.GOVERN,
                 post(
@@ -249,7 +250,7 @@ public record AdminRoutes(NodePort node, Optional<HolderPort> holder, AccessRout
         transfer.genesisHash());
   }
 
-  private Answer submit(Payload payload, RequestDeadline deadline) {
+  private Answer signAndSubmit(Payload payload, RequestDeadline deadline) {
     return awaitResponse(node.signAndSubmit(ChainKind.ALPHA, Draft.of(payload), deadline));
   }
 
@@ -257,7 +258,7 @@ public record AdminRoutes(NodePort node, Optional<HolderPort> holder, AccessRout
     return ChainRoutes.toResponse(await(result), any -> false);
   }
 
-  private Answer submitTransfer(AdminCommand.Transfer transfer, RequestDeadline deadline) {
+  private Answer signAndSubmitTransfer(AdminCommand.Transfer transfer, RequestDeadline deadline) {
     TransferPublic terms = transfer.terms();
     TransferPublic priced =
         transfer.hasMaxFee()
@@ -268,7 +269,7 @@ public record AdminRoutes(NodePort node, Optional<HolderPort> holder, AccessRout
     Draft draft = new Draft(transfer.genesis(), transfer.sender(), transfer.sequence(), priced);
     return ChainRoutes.toResponse(
         await(node.signAndSubmit(transfer.chain(), draft, deadline)),
-        id -> missedSplit(transfer.chain(), id));
+        id -> isTransactionAfterSplit(transfer.chain(), id));
   }
 
   private static long fee(TransferPublic transfer, LedgerView view) {
@@ -277,11 +278,11 @@ public record AdminRoutes(NodePort node, Optional<HolderPort> holder, AccessRout
   }
 
   /** Asks no actor, because the answer to an accepted transfer must not fail. */
-  private boolean missedSplit(ChainKind kind, Hash id) {
+  private boolean isTransactionAfterSplit(ChainKind kind, Hash id) {
     return node.feed().chains().reversed().stream()
         .filter(chain -> chain.wasCurrent() && chain.view().chain().kind() == kind)
         .limit(1)
-        .anyMatch(chain -> chain.view().missedSplit(id));
+        .anyMatch(chain -> chain.view().wasNotIncludedBySplit(id));
   }
 
   private TransferPublic parsePayload(TransferRequestJson transfer) {

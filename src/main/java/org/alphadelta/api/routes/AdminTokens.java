@@ -318,8 +318,8 @@ public final class AdminTokens implements HttpGateway.Gate {
   }
 
   /**
-   * Revokes a token durably, and leaves a note for {@link #journalRevocations}. The caller must
-   * hold the home's lock.
+   * Revokes a token durably, and leaves a note for {@link #journalOfflineRevocations}. The caller
+   * must hold the home's lock.
    *
    * @throws ProblemException if there is no such named token, or the file cannot be written
    */
@@ -351,7 +351,7 @@ public final class AdminTokens implements HttpGateway.Gate {
    * Journals what was revoked while the node was stopped, without waiting for the write. A crash
    * may journal a revocation twice, but cannot lose it.
    */
-  public synchronized void journalRevocations(
+  public synchronized void journalOfflineRevocations(
       Function<List<AdminEvent>, CompletionStage<Boolean>> journal) {
     List<AdminEvent> events = new ArrayList<>();
     for (Revocation note : unjournaled) {
@@ -367,13 +367,13 @@ public final class AdminTokens implements HttpGateway.Gate {
               .thenAccept(
                   isDurable -> {
                     if (isDurable) {
-                      forgetRevocations();
+                      clearJournaledRevocations();
                     }
                   });
     }
   }
 
-  private synchronized void forgetRevocations() {
+  private synchronized void clearJournaledRevocations() {
     unjournaled = List.of();
     var unused = storeAsync();
   }

@@ -86,7 +86,9 @@ final class BatchSubmission {
     }
     accepted.add(signed);
     return new BatchResultJson(
-        Optional.of(signed.id()), Optional.empty(), Json.trueOrAbsent(client.missedSplit(signed)));
+        Optional.of(signed.id()),
+        Optional.empty(),
+        Json.trueOrAbsent(client.isTransactionAfterSplit(signed)));
   }
 
   private static BatchResultJson refusal(Problem problem) {

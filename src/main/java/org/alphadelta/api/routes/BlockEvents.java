@@ -105,12 +105,12 @@ final class BlockEvents implements EventSource {
   @Override
   public void readInto(EventBatch batch) {
     for (ChainKind kind : ChainKind.values()) {
-      batch.beginNextSource();
+      batch.resetPerSourceSizeLimit();
       List<Followed> chains = chainsToStream(kind, batch.cursor());
       chains.stream()
           .filter(chain -> !batch.cursor().sources().contains(chain.source()))
           .forEach(chain -> batch.cursor().moveTo(chain.source(), chain.seen()));
-      for (int i = 0; i < chains.size() && readToEnd(chains.get(i), batch); i++) {
+      for (int i = 0; i < chains.size() && addUnsentBlocks(chains.get(i), batch); i++) {
         if (i < chains.size() - MAX_FOLLOWED_CHAINS) {
           batch.cursor().forget(chains.get(i).source());
         }
@@ -124,7 +124,8 @@ final class BlockEvents implements EventSource {
    */
   private List<Followed> chainsToStream(ChainKind kind, EventCursor cursor) {
     List<Chain> open = feed.chains().stream().filter(c -> c.view().chain().kind() == kind).toList();
-    OptionalLong oldest = cursor.sources().stream().flatMapToLong(name -> rank(kind, name)).min();
+    OptionalLong oldest =
+        cursor.sources().stream().flatMapToLong(name -> upgradeOrder(kind, name)).min();
     if (oldest.isEmpty()) {
       List<Chain> run = open.stream().filter(Chain::wasCurrent).toList();
       return run.stream()
@@ -133,7 +134,7 @@ final class BlockEvents implements EventSource {
           .toList();
     }
     return open.stream()
-        .filter(c -> rank(c.pair().network(), c.pair().generation()) >= oldest.getAsLong())
+        .filter(c -> upgradeOrder(c.pair().network(), c.pair().generation()) >= oldest.getAsLong())
         .map(
             chain ->
                 new Followed(
@@ -147,21 +148,21 @@ final class BlockEvents implements EventSource {
   }
 
   /** Returns the rank of the chain that a source names, or nothing if it is no such chain. */
-  private static LongStream rank(ChainKind kind, String source) {
+  private static LongStream upgradeOrder(ChainKind kind, String source) {
     Matcher name = SOURCE.matcher(source);
     return name.matches() && name.group(1).equals(kind.label())
         ? NetworkId.ofLabel(name.group(2)).stream()
-            .mapToLong(network -> rank(network, Digits.toLong(name.group(3))))
+            .mapToLong(network -> upgradeOrder(network, Digits.toLong(name.group(3))))
         : LongStream.empty();
   }
 
   /** Orders chains like {@link GenesisPairId#BY_SUCCESSION}. */
-  private static long rank(NetworkId network, long generation) {
+  private static long upgradeOrder(NetworkId network, long generation) {
     return generation - ((long) network.number() << Integer.SIZE);
   }
 
   /** Adds a chain's next blocks. Returns whether the client now has all of them. */
-  private boolean readToEnd(Followed chain, EventBatch batch) {
+  private boolean addUnsentBlocks(Followed chain, EventBatch batch) {
     int bytes = 0;
     for (long height = chain.seen() + 1; height <= chain.view().height(); height++) {
       if (bytes >= MAX_READ_BYTES) {

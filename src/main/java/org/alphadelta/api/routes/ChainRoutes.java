@@ -179,7 +179,7 @@ public record ChainRoutes(NodeClient client) {
   /** Returns the height of the next block that changes the committee, or else of the latest. */
   private static long nextChangeOrLatestHeight(LedgerView view, long height) {
     return LongStream.concat(
-            view.committeeChanges(view.changeCount(height), 1).stream()
+            view.committeeChanges(view.countValidatorChangesUpTo(height), 1).stream()
                 .mapToLong(change -> change.header().height()),
             view.splitHeight().stream().filter(split -> split > height))
         .findFirst()
@@ -245,7 +245,7 @@ public record ChainRoutes(NodeClient client) {
   }
 
   private Optional<Answer> findInAnyChain(Call call, Hash id, boolean withProof) {
-    return IndexUnavailable.firstOf(
+    return IndexUnavailable.firstFoundOrRethrow(
         client.viewsNewestFirst(call).map(view -> () -> findInChain(view, id, withProof)));
   }
 
@@ -261,7 +261,7 @@ public record ChainRoutes(NodeClient client) {
           Optional.of(
               TransactionStatusJson.pending(
                       TransactionJson.of(pending.transaction()), pending.remainingMillis())
-                  .withAfterSplit(client.missedSplit(pending.transaction())));
+                  .withAfterSplit(client.isTransactionAfterSplit(pending.transaction())));
       case TransactionFate.Dropped dropped ->
           Optional.of(TransactionStatusJson.dropped(dropped.reason()));
       case TransactionFate.Included included -> Optional.empty();

@@ -32,21 +32,21 @@ final class ChainSupply {
   }
 
   /** Does one step, and returns the newest recent result. */
-  synchronized Optional<SupplyJson> advanceCount(LedgerView view) {
+  synchronized Optional<SupplyJson> countNextAccounts(LedgerView view) {
     Optional<ChainState> begun = countedHeight.flatMap(view::state);
     long height = begun.isPresent() ? countedHeight.orElseThrow() : view.height();
     countedHeight = Optional.of(height);
     try {
       counter
           .continueCount(begun.orElseGet(view::state).trees().getFirst(), nodesPerStep)
-          .ifPresent(totals -> finishCount(view, height, totals));
+          .ifPresent(totals -> recordTotals(view, height, totals));
     } catch (IllegalArgumentException pruned) {
       countedHeight = Optional.empty();
     }
     return finished.filter(result -> view.height() - finishedAtHeight <= VALID_BLOCKS);
   }
 
-  private void finishCount(LedgerView view, long height, AccountTotals totals) {
+  private void recordTotals(LedgerView view, long height, AccountTotals totals) {
     ChainIdJson chain = ChainIdJson.of(view.chain());
     finished =
         Optional.of(

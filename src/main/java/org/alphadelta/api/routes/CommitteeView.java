@@ -65,7 +65,7 @@ record CommitteeView(LedgerView alpha, Set<PublicKey> seen, List<NodeStatus.Chai
   }
 
   /** Returns the margin that the status shows for a chain. */
-  int margin(LedgerView chain) {
+  int quorumMargin(LedgerView chain) {
     return chains.stream()
         .filter(one -> one.genesis().equals(chain.chain().genesis()))
         .mapToInt(NodeStatus.ChainProgress::quorumMargin)
@@ -103,7 +103,7 @@ record CommitteeView(LedgerView alpha, Set<PublicKey> seen, List<NodeStatus.Chai
   }
 
   /** Returns the outlook of a change on the chain, or empty if it is neither open nor scheduled. */
-  Optional<ChangeOutlook> outlook(ChangeProposal proposal) {
+  Optional<ChangeOutlook> predictEffect(ChangeProposal proposal) {
     return Optional.of(proposal)
         .filter(one -> one.status().isPending() && isPossible(one.change()))
         .map(
@@ -113,13 +113,13 @@ record CommitteeView(LedgerView alpha, Set<PublicKey> seen, List<NodeStatus.Chai
   }
 
   /** Returns the outlook of a new change, or empty if the chain would refuse the change. */
-  Optional<ChangeOutlook> outlook(ValidatorChange change) {
+  Optional<ChangeOutlook> predictEffect(ValidatorChange change) {
     return Optional.of(change.mapMemberKey(key -> changes().newestKey(key, committee())))
         .filter(this::isPossible)
         .map(one -> ChangeOutlook.of(one, alpha.state().governance(), committee(), seen));
   }
 
   private boolean isPossible(ValidatorChange change) {
-    return ChangeRules.check(change, committee(), changes()).isEmpty();
+    return ChangeRules.checkApplicable(change, committee(), changes()).isEmpty();
   }
 }

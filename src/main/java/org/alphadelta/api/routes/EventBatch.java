@@ -40,7 +40,7 @@ final class EventBatch {
   }
 
   /** Makes room for the next source. */
-  void beginNextSource() {
+  void resetPerSourceSizeLimit() {
     shareEnd = text.length() + SHARE_CHARS;
   }
 
@@ -59,7 +59,7 @@ final class EventBatch {
         return false;
       }
       if (next + 1 < count) {
-        cursor.moveWithin(source, item, next + 1);
+        cursor.markItemPartlySent(source, item, next + 1);
       } else {
         cursor.moveTo(source, item);
       }

@@ -97,7 +97,7 @@ final class EventCursor {
     seen.remove(partKey(source));
   }
 
-  void moveWithin(String source, Bookmark item, long part) {
+  void markItemPartlySent(String source, Bookmark item, long part) {
     seen.put(partKey(source), new Bookmark(part, item.history()));
   }
 

@@ -67,7 +67,7 @@ public final class EventRoutes {
     } else {
       for (EventSource source : chosen) {
         if (source.hasNewEvents(cursor)) {
-          batch.beginNextSource();
+          batch.resetPerSourceSizeLimit();
           source.readInto(batch);
         }
       }

@@ -33,7 +33,9 @@ final class Finality implements Awaitable.Wait {
 
   /** Returns the response to one accepted transaction, for whose block the client may wait. */
   static Answer awaitableResponse(NodeClient client, SignedTransaction accepted) {
-    var first = new AcceptedJson(accepted.id(), Json.trueOrAbsent(client.missedSplit(accepted)));
+    var first =
+        new AcceptedJson(
+            accepted.id(), Json.trueOrAbsent(client.isTransactionAfterSplit(accepted)));
     return Answer.accepted(first)
         .withAwaitable(
             () ->
@@ -116,7 +118,8 @@ final class Finality implements Awaitable.Wait {
     Optional<Long> height = stored.filter(at -> at <= view.height());
     return new AcceptedJson(
         id,
-        Json.trueOrAbsent(height.map(view::isAfterSplit).orElseGet(() -> view.missedSplit(id))),
+        Json.trueOrAbsent(
+            height.map(view::isAfterSplit).orElseGet(() -> view.wasNotIncludedBySplit(id))),
         height,
         exit.filter(left -> stored.isEmpty())
             .flatMap(TransactionWatch.Exit::drop)

@@ -57,7 +57,7 @@ public final class GovernanceRoutes {
             .withOperationId("listProposals", ProposalsJson.class)
             .withQuery(
                 "skip", "The number of most recently closed proposals to leave out. Default: 0.")
-            .withPairQueries(),
+            .withNetworkAndGenerationQueries(),
         proposalRoute("", "Get a proposal", (view, proposal) -> ProposalJson.of(proposal))
             .withOperationId("getProposal", ProposalJson.class),
         proposalRoute("/votes", "List a proposal's votes and readiness", GovernanceRoutes::votes)
@@ -74,7 +74,7 @@ public final class GovernanceRoutes {
                 "Get one of a proposal's two parameter files",
                 this::serveParameterFile)
             .withOperationId("getProposalParameters", ParameterFileJson.class)
-            .withPairQueries());
+            .withNetworkAndGenerationQueries());
   }
 
   private Answer serveProposals(Call call) {
@@ -109,7 +109,7 @@ public final class GovernanceRoutes {
           return Answer.ok(response.apply(alpha, requireProposal(alpha, id)));
         };
     return HttpOperation.get("/v1/proposals/{proposal}" + suffix, summary, handler)
-        .withPairQueries();
+        .withNetworkAndGenerationQueries();
   }
 
   private static Proposal requireProposal(LedgerView view, Hash id) {

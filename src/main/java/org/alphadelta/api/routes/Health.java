@@ -38,7 +38,7 @@ final class Health {
                 checkUpgradeNotBlocked(status),
                 checkMempool(status),
                 new CheckJson("journal", journalAnswered, journalAnswered ? "ok" : "no response")));
-    status.seat().map(Health::checkSeat).ifPresent(checks::add);
+    status.seat().map(Health::checkClusterHasSigner).ifPresent(checks::add);
     status.conditions().stream()
         .filter(one -> one.code() == ConditionCode.NODE_STUCK)
         .forEach(one -> checks.add(new CheckJson("responsive", false, one.sentence())));
@@ -53,7 +53,7 @@ final class Health {
     return Answer.of(ready ? Status.OK : Status.UNAVAILABLE, Answer.JSON, Json.write(json));
   }
 
-  private static CheckJson checkSeat(SeatStatus seat) {
+  private static CheckJson checkClusterHasSigner(SeatStatus seat) {
     return new CheckJson(
         "seat",
         seat.hasWorkingHolder() && seat.obstacle().isEmpty(),

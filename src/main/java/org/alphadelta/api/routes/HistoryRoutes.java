@@ -125,7 +125,7 @@ public record HistoryRoutes(NodeClient client) {
     List<SignerJson> rows = new ArrayList<>();
     newest.forEach(
         (id, member) -> {
-          String marks = String.join("", Json.mapList(columns, column -> column.mark(id)));
+          String marks = String.join("", Json.mapList(columns, column -> column.voteSymbol(id)));
           Address address = new Address(view.chain().network(), member.key());
           rows.add(
               new SignerJson(
@@ -150,11 +150,11 @@ public record HistoryRoutes(NodeClient client) {
 
   /** What this node knows about the votes for one block. See {@link SignerJson} for the marks. */
   private record Column(Committee members, Set<PublicKey> signers, Map<PublicKey, Boolean> voted) {
-    String mark(ValidatorId validator) {
-      return members.key(validator).map(this::markOfKey).orElse("-");
+    String voteSymbol(ValidatorId validator) {
+      return members.key(validator).map(this::voteSymbolOfKey).orElse("-");
     }
 
-    private String markOfKey(PublicKey validator) {
+    private String voteSymbolOfKey(PublicKey validator) {
       if (signers.contains(validator)) {
         return "s";
       }

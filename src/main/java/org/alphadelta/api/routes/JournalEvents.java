@@ -64,7 +64,7 @@ record JournalEvents(NodePort node, EventCodecs codecs) implements EventSource {
     if (!journal.isAvailable() && journal.ends().isEmpty()) {
       cursor.moveTo(UNPLACED, 1);
     }
-    moveToEnds(cursor, journal.ends());
+    skipToStreamEnds(cursor, journal.ends());
   }
 
   /** A subscriber waits during an outage, because a lacking stream would look like a lost one. */
@@ -72,7 +72,7 @@ record JournalEvents(NodePort node, EventCodecs codecs) implements EventSource {
     return node.journal().whole();
   }
 
-  private static void moveToEnds(EventCursor cursor, Map<String, HashChain> ends) {
+  private static void skipToStreamEnds(EventCursor cursor, Map<String, HashChain> ends) {
     ends.forEach((stream, end) -> cursor.moveTo(stream, Bookmark.of(end.sequence(), end.link())));
   }
 
@@ -112,7 +112,7 @@ record JournalEvents(NodePort node, EventCodecs codecs) implements EventSource {
     }
     if (!batch.wants(Topic.JOURNAL)) {
       // The audit has no events of the other topics, so they need not wait until it has been read.
-      moveToEnds(cursor, Maps.filterKeys(journal().ends(), Streams::isAudit));
+      skipToStreamEnds(cursor, Maps.filterKeys(journal().ends(), Streams::isAudit));
     }
     SortedMap<String, List<StoredEntry>> pages = new TreeMap<>();
     List<String> diverged = new ArrayList<>();
@@ -148,7 +148,7 @@ record JournalEvents(NodePort node, EventCodecs codecs) implements EventSource {
   private void addToBatch(RecordSource pages, EventBatch batch) {
     EventCodecs named = codecs.withNetwork(node.network());
     for (GenesisPairId pair : pairs()) {
-      named = named.withPair(pair);
+      named = named.withNetworkOfPair(pair);
     }
     Timeline timeline =
         Timeline.forwardFrom(
@@ -190,26 +190,27 @@ record JournalEvents(NodePort node, EventCodecs codecs) implements EventSource {
             record, known.eventTimeMillis().orElse(record.timeMillis()), known.sentence());
     return switch (known.event()) {
       case GovernorEvent.ProposalRecorded e ->
-          build.proposal(
+          build.proposalEvent(
               "submitted", e.proposal().id(), ProposalStatus.OPEN, e.proposal().createdAtHeight());
-      case GovernorEvent.TallyRecorded e -> build.tally(e);
+      case GovernorEvent.TallyRecorded e -> build.tallyEvent(e);
       case GovernorEvent.StatusRecorded e ->
-          build.proposal("ended", e.proposal(), e.status(), e.height());
+          build.proposalEvent("ended", e.proposal(), e.status(), e.height());
       case GovernorEvent.VoteRecorded e ->
-          build.vote(
+          build.voteEvent(
               e.proposal(),
               address(e.chain(), e.voter()),
               Optional.of(e.cast().ballot()),
               e.cast().height());
       case GovernorEvent.ReadinessRecorded e ->
-          build.vote(
+          build.voteEvent(
               e.proposal(),
               address(e.chain(), e.voter()),
               Optional.empty(),
               e.readiness().height());
       case RatifierEvent.ProposalApproved e ->
-          build.upgrade(Optional.of(e.proposal()), Optional.empty());
-      case GenesisEvent.GenesisAccepted e -> build.upgrade(Optional.empty(), Optional.of(e.pair()));
+          build.upgradeEvent(Optional.of(e.proposal()), Optional.empty());
+      case GenesisEvent.GenesisAccepted e ->
+          build.upgradeEvent(Optional.empty(), Optional.of(e.pair()));
       default -> toUpgradeStepEvent(build, known.event());
     };
   }
@@ -225,7 +226,7 @@ record JournalEvents(NodePort node, EventCodecs codecs) implements EventSource {
             about ->
                 about.subject() == Correlation.Subject.UPGRADE
                     && build.record().stream().equals(Streams.SUCCESSION))
-        .flatMap(about -> build.upgrade(Optional.of(about.id()), target));
+        .flatMap(about -> build.upgradeEvent(Optional.of(about.id()), target));
   }
 
   /** Returns a validator's address on the network of the chain with this Alpha genesis. */
@@ -236,7 +237,8 @@ record JournalEvents(NodePort node, EventCodecs codecs) implements EventSource {
 
   /** Builds the typed event of a record, with the record's time and sentence. */
   private record TypedEvents(JournalRecord record, long occurredMillis, String sentence) {
-    Optional<EventBatch.Event> proposal(String kind, Hash id, ProposalStatus status, long height) {
+    Optional<EventBatch.Event> proposalEvent(
+        String kind, Hash id, ProposalStatus status, long height) {
       return event(
           Topic.PROPOSAL,
           new ProposalEventJson(
@@ -251,7 +253,7 @@ record JournalEvents(NodePort node, EventCodecs codecs) implements EventSource {
               sentence));
     }
 
-    Optional<EventBatch.Event> tally(GovernorEvent.TallyRecorded e) {
+    Optional<EventBatch.Event> tallyEvent(GovernorEvent.TallyRecorded e) {
       return event(
           Topic.PROPOSAL,
           new ProposalEventJson(
@@ -266,7 +268,8 @@ record JournalEvents(NodePort node, EventCodecs codecs) implements EventSource {
               sentence));
     }
 
-    Optional<EventBatch.Event> vote(Hash id, Address voter, Optional<Ballot> ballot, long height) {
+    Optional<EventBatch.Event> voteEvent(
+        Hash id, Address voter, Optional<Ballot> ballot, long height) {
       String kind = ballot.isPresent() ? "ballot" : "readiness";
       return event(
           Topic.VOTE,
@@ -274,7 +277,7 @@ record JournalEvents(NodePort node, EventCodecs codecs) implements EventSource {
               kind, id, voter, ballot, height, record.timeMillis(), occurredMillis, sentence));
     }
 
-    Optional<EventBatch.Event> upgrade(Optional<Hash> id, Optional<GenesisPairId> target) {
+    Optional<EventBatch.Event> upgradeEvent(Optional<Hash> id, Optional<GenesisPairId> target) {
       String kind = EventCodecs.kindOf(record.manifest());
       String step = record.stream().equals(Streams.GENESIS) ? "genesis-" + kind : kind;
       return event(

@@ -46,7 +46,7 @@ record JournalPage(String stream, long from, List<JournalRecord> records) {
     int limit = (int) call.queryNumber("limit", DEFAULT_RECORDS, 1, MAX_RECORDS);
     List<String> streams = await(node.journal().readStreams());
     if (!streams.contains(stream)) {
-      if (Streams.areOnlyOfMachines(streams)) {
+      if (Streams.areAllMachineStreams(streams)) {
         throw new JournalUnavailable();
       }
       throw NodeClient.notFoundError("stream", stream, "one of " + String.join(", ", streams));

@@ -117,12 +117,12 @@ final class JsonSchemas {
   ObjectNode generateDefinitions() {
     ObjectNode definitions = builder.collectDefinitions(LOCATION);
     alternatives.addDefinitions(definitions);
-    definitions.forEachEntry((name, schema) -> nameConstants(name, (ObjectNode) schema));
+    definitions.forEachEntry((name, schema) -> addEnumConstantNames(name, (ObjectNode) schema));
     return definitions;
   }
 
   /** Puts an enum's name before its constants, because those of all enums share a scope in Go. */
-  private static void nameConstants(String name, ObjectNode schema) {
+  private static void addEnumConstantNames(String name, ObjectNode schema) {
     for (JsonNode label : schema.path("enum")) {
       String constant = CaseFormat.LOWER_HYPHEN.to(CaseFormat.UPPER_CAMEL, label.asText());
       schema.withArrayProperty("x-enum-varnames").add(name + constant);

@@ -75,12 +75,12 @@ record KeyRetention(
                 .filter(chain -> chain.nextCommittee().contains(key))
                 .map(KeyRetention::membershipReason),
             reasonIf(
-                !hasLeftDelta(key),
+                !hasLeftDeltaCommittee(key),
                 "delta",
                 "Delta has not made the change yet; keep the node running"),
             proposalReasons(key),
             reasonIf(
-                !hasAttested(key),
+                !owesNoGenesisAttestation(key),
                 "attestation",
                 "its attestation of the genesis is not stored; restart the node with this key, and see 'adn status'"),
             Stream.concat(Stream.of(alpha), delta.stream())
@@ -99,18 +99,22 @@ record KeyRetention(
     return own.subList(own.indexOf(key), own.size()).stream()
         .anyMatch(
             one ->
-                alpha.nextCommittee().contains(one) || changes().findExitChange(one).isPresent());
+                alpha.nextCommittee().contains(one)
+                    || changes().findChangeThatRemoved(one).isPresent());
   }
 
   /** Delta's committee does not tell, because Delta may not even have admitted the key yet. */
-  private boolean hasLeftDelta(PublicKey key) {
+  private boolean hasLeftDeltaCommittee(PublicKey key) {
     return delta.isPresent()
-        && changes().findExitChange(key).stream()
+        && changes().findChangeThatRemoved(key).stream()
             .allMatch(
-                end -> changes().deltaClosingHeight(end, delta.get().committees()).isPresent());
+                end ->
+                    changes()
+                        .lastDeltaHeightBeforeChange(end, delta.get().committees())
+                        .isPresent());
   }
 
-  private boolean hasAttested(PublicKey key) {
+  private boolean owesNoGenesisAttestation(PublicKey key) {
     return genesis
         .filter(
             served ->

@@ -119,7 +119,7 @@ public record MappingRoutes(NodeClient client) {
                 block,
                 state.root(),
                 split,
-                withProof ? view.changeCount(height) : 0)
+                withProof ? view.countValidatorChangesUpTo(height) : 0)
             .toEntryJson(proof, withProof));
   }
 

@@ -312,7 +312,7 @@ final class Metrics {
     return gauge(
         "adn_condition",
         "1 for each active condition, 0 for the others",
-        ConditionCode.inStatus(),
+        ConditionCode.codesShownInStatus(),
         code -> Labels.of("code", code.label(), "severity", code.severity().label()),
         code -> isActive.test(code) ? 1 : 0);
   }

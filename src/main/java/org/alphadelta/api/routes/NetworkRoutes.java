@@ -46,7 +46,7 @@ public record NetworkRoutes(NodeClient client) {
             .withResponseMediaType(ChainRoutes.BINARY)
             .withQuery("chain", CHAIN)
             .withQuery("canonical", "If true, the response is the canonical bytes instead of JSON.")
-            .withPairQueries(),
+            .withNetworkAndGenerationQueries(),
         HttpOperation.get("/network/genesis/hash", "Get the genesis hashes", this::serveGenesisHash)
             .withOperationId("getGenesisHash", PairJson.class, ChainIdJson.class)
             .withQuery("chain", CHAIN),

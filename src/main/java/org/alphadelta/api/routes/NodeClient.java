@@ -118,11 +118,14 @@ public final class NodeClient {
         .orElseThrow(() -> notOpenProblem(kind).toException());
   }
 
-  /** Returns {@link LedgerView#missedSplit} of a transaction's own chain. It asks no actor. */
-  boolean missedSplit(SignedTransaction signed) {
+  /**
+   * Returns {@link LedgerView#wasNotIncludedBySplit} of a transaction's own chain. It asks no
+   * actor.
+   */
+  boolean isTransactionAfterSplit(SignedTransaction signed) {
     return node.feed()
         .view(signed.transaction().chain())
-        .filter(view -> view.missedSplit(signed.id()))
+        .filter(view -> view.wasNotIncludedBySplit(signed.id()))
         .isPresent();
   }
 

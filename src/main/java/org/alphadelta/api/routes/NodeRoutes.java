@@ -95,7 +95,7 @@ public record NodeRoutes(NodePort node) {
   }
 
   private Answer serveLiveness() {
-    Optional<String> reason = node.hang().filter(Hang::isDead).map(Hang::sentence);
+    Optional<String> reason = node.findHang().filter(Hang::needsRestart).map(Hang::sentence);
     return reason.isEmpty()
         ? Answer.ok(new LiveJson(true, reason))
         : Answer.of(Status.UNAVAILABLE, Answer.JSON, Json.write(new LiveJson(false, reason)));

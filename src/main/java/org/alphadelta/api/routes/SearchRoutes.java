@@ -101,7 +101,10 @@ public record SearchRoutes(NodePort node) {
         .filter(id -> view.state().governance().proposal(id).isPresent())
         .ifPresent(id -> found.add(toMatchJson("proposal", view, id.hex(), false)));
     tryParse(() -> Address.parse(view.chain().network(), text).key())
-        .or(() -> tryParse(() -> PublicKey.ofHex(text)).filter(key -> isKnown(view, key)))
+        .or(
+            () ->
+                tryParse(() -> PublicKey.ofHex(text))
+                    .filter(key -> isUsedAccountOrValidator(view, key)))
         .map(key -> new Address(view.chain().network(), key))
         .ifPresent(
             address ->
@@ -121,7 +124,7 @@ public record SearchRoutes(NodePort node) {
   }
 
   /** Every hash looks like a key, so a key matches only if the chain knows it. */
-  private static boolean isKnown(LedgerView view, PublicKey key) {
+  private static boolean isUsedAccountOrValidator(LedgerView view, PublicKey key) {
     Account account = view.state().account(key);
     return account.balance() > 0
         || account.nextSequence() > 0
@@ -133,7 +136,9 @@ public record SearchRoutes(NodePort node) {
         .flatMap(id -> await(node.findTransactionFate(view.chain().kind(), id)))
         .filter(fate -> isInNoBlock || fate instanceof TransactionFate.Pending)
         .map(
-            fate -> toMatchJson("transaction", view, fate.id().hex(), view.missedSplit(fate.id())));
+            fate ->
+                toMatchJson(
+                    "transaction", view, fate.id().hex(), view.wasNotIncludedBySplit(fate.id())));
   }
 
   private static MatchJson toMatchJson(

@@ -43,7 +43,7 @@ public final class SupplyRoutes {
     return chains
         .asMap()
         .computeIfAbsent(view.chain(), chain -> new ChainSupply(NODES_PER_REQUEST))
-        .advanceCount(view)
+        .countNextAccounts(view)
         .map(Answer::ok)
         .orElseGet(SupplyRoutes::stillCounting);
   }

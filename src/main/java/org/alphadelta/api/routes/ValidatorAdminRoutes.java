@@ -92,12 +92,12 @@ record ValidatorAdminRoutes(NodeClient client) {
                 .withOperationId("voteOnValidatorChange", SubmittedChangeJson.class)
                 .withRequestType(ChangeVoteRequestJson.class),
             ValidatorAdminRoutes::parseVote,
-            this::vote),
+            this::submitVote),
         governanceRoute(
             post("/rotation", "Give this validator a new key", HttpOperation.Body.NONE)
                 .withOperationId("rotateKey", SubmittedChangeJson.class),
             call -> new AdminCommand.RotateKey(),
-            (rotation, deadline) -> rotateKey(deadline)),
+            (rotation, deadline) -> submitKeyRotation(deadline)),
         governanceRoute(
             post("/departure", "Take this validator out of the committee", SMALL)
                 .withOperationId("leaveCommittee", SubmittedChangeJson.class)
@@ -105,7 +105,7 @@ record ValidatorAdminRoutes(NodeClient client) {
             call ->
                 new AdminCommand.LeaveCommittee(
                     call.parseBody(DepartureRequestJson.class).force().orElse(false)),
-            this::leaveCommittee),
+            this::submitLeaveRequest),
         readOnly(
             HttpOperation.get(
                     "/v1/admin/validators/keys",
@@ -182,7 +182,8 @@ record ValidatorAdminRoutes(NodeClient client) {
     return DisplayName.parse(text)
         .orElseThrow(
             () ->
-                Problem.malformed("name", Call.truncate(text), Json.describe(DisplayName.class))
+                Problem.malformed(
+                        "name", Call.truncate(text), Json.describeExpectedFormat(DisplayName.class))
                     .toException());
   }
 
@@ -215,15 +216,15 @@ record ValidatorAdminRoutes(NodeClient client) {
         deadline);
   }
 
-  private SubmittedChangeJson vote(AdminCommand.VoteOnChange vote, RequestDeadline deadline) {
+  private SubmittedChangeJson submitVote(AdminCommand.VoteOnChange vote, RequestDeadline deadline) {
     Hash id = vote.id();
     CommitteeView view = CommitteeView.ofRunning(client);
     ChangeProposal proposal = view.requireChange(id);
     Optional<ChangeOutlook> outlook =
-        view.outlook(proposal).filter(one -> vote.ballot() == Ballot.YES);
+        view.predictEffect(proposal).filter(one -> vote.ballot() == Ballot.YES);
     // If the chain would refuse the vote anyway, its reason is the more useful one.
     if (proposal.awaitsVoteOf(currentKey(view), view.committee())) {
-      outlook.ifPresent(one -> requireQuorum(view, one, vote.isForced()));
+      outlook.ifPresent(one -> requireOnlineQuorumUnlessForced(view, one, vote.isForced()));
     }
     return response(
         view,
@@ -233,7 +234,7 @@ record ValidatorAdminRoutes(NodeClient client) {
         outlook);
   }
 
-  private SubmittedChangeJson rotateKey(RequestDeadline deadline) {
+  private SubmittedChangeJson submitKeyRotation(RequestDeadline deadline) {
     CommitteeView view = CommitteeView.ofRunning(client);
     PublicKey self = currentKey(view);
     if (requireKeys().findSignerIn(view.committee()).isEmpty()) {
@@ -249,15 +250,17 @@ record ValidatorAdminRoutes(NodeClient client) {
     return submitChange(view, new ValidatorChange.Rotate(self, next), deadline);
   }
 
-  private SubmittedChangeJson leaveCommittee(
+  private SubmittedChangeJson submitLeaveRequest(
       AdminCommand.LeaveCommittee command, RequestDeadline deadline) {
     CommitteeView view = CommitteeView.ofRunning(client);
     ValidatorChange leave = new ValidatorChange.Leave(currentKey(view));
-    view.outlook(leave).ifPresent(outlook -> requireQuorum(view, outlook, command.isForced()));
+    view.predictEffect(leave)
+        .ifPresent(outlook -> requireOnlineQuorumUnlessForced(view, outlook, command.isForced()));
     return submitChange(view, leave, deadline);
   }
 
-  private static void requireQuorum(CommitteeView view, ChangeOutlook outlook, boolean isForced) {
+  private static void requireOnlineQuorumUnlessForced(
+      CommitteeView view, ChangeOutlook outlook, boolean isForced) {
     if (!isForced) {
       outlook.checkQuorumSeen(view.network()).ifPresent(ValidatorAdminRoutes::throwRejection);
     }
@@ -287,7 +290,7 @@ record ValidatorAdminRoutes(NodeClient client) {
                                 + transaction
                                 + " while the validator's key or chain changed. Run `adn proposal list` to see its id.")));
     return response(
-        view, change.id(chain, self, sequence), transaction, change, view.outlook(change));
+        view, change.id(chain, self, sequence), transaction, change, view.predictEffect(change));
   }
 
   private Hash submitTransaction(Payload payload, RequestDeadline deadline) {

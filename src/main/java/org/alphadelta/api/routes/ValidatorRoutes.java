@@ -60,13 +60,13 @@ public record ValidatorRoutes(NodeClient client) {
             .withQuery("status", "Only the changes with this status, such as open or effective.")
             .withQuery("kind", "Only the changes of this kind, such as add or parameters.")
             .withQuery("skip", "The number of changes to leave out. Default: 0.")
-            .withPairQueries(),
+            .withNetworkAndGenerationQueries(),
         HttpOperation.get(
                 "/v1/validators/changes/{change}",
                 "Get a validator change with its tally and this node's quorum check",
                 this::serveChange)
             .withOperationId("getValidatorChange", ChangeDetailJson.class)
-            .withPairQueries());
+            .withNetworkAndGenerationQueries());
   }
 
   private Answer serveValidators(Call call) {
@@ -106,7 +106,7 @@ public record ValidatorRoutes(NodeClient client) {
     return new ChainValidatorsJson(
         ChainIdJson.of(chain.chain()),
         chain.height() + 1,
-        ChainApi.formatTolerance(view.margin(chain)),
+        ChainApi.formatTolerance(view.quorumMargin(chain)),
         chain.nextCommittee().governorBound(),
         Json.mapList(
             chain.nextCommittee().members(),
@@ -117,7 +117,7 @@ public record ValidatorRoutes(NodeClient client) {
                     member.role(),
                     new Address(network, member.id().firstKey()),
                     changes
-                        .findEntryChange(member.key())
+                        .findChangeThatAdded(member.key())
                         .flatMap(ChangeProposal::effectiveHeight)
                         .orElse(1L),
                     Optional.ofNullable(lastSeen.get(member.key())),
@@ -153,7 +153,10 @@ public record ValidatorRoutes(NodeClient client) {
     return Labeled.of(ChangeStatus.class, text)
         .orElseThrow(
             () ->
-                Problem.malformed("status", Call.truncate(text), Json.describe(ChangeStatus.class))
+                Problem.malformed(
+                        "status",
+                        Call.truncate(text),
+                        Json.describeExpectedFormat(ChangeStatus.class))
                     .toException());
   }
 
@@ -168,13 +171,14 @@ public record ValidatorRoutes(NodeClient client) {
             view.alpha().height(),
             ChangeJson.of(chain.network(), proposal),
             Optional.of(proposal)
-                .filter(one -> one.status() == ChangeStatus.OPEN && !one.change().isRequest())
+                .filter(one -> one.status() == ChangeStatus.OPEN && !one.change().needsNoVotes())
                 .map(one -> ChangeTallyJson.of(chain.network(), one, view.committee())),
-            view.outlook(proposal).map(outlook -> OutlookJson.of(chain.network(), outlook)),
+            view.predictEffect(proposal).map(outlook -> OutlookJson.of(chain.network(), outlook)),
             findSimilarlyNamed(proposal, chain.network()),
             delta.flatMap(one -> findDifferingDeltaParameters(one, proposal, view)),
             delta
-                .flatMap(one -> view.changes().deltaClosingHeight(proposal, one.committees()))
+                .flatMap(
+                    one -> view.changes().lastDeltaHeightBeforeChange(proposal, one.committees()))
                 .map(closing -> closing + 1)));
   }
 

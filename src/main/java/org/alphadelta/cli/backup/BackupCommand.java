@@ -60,7 +60,7 @@ public final class BackupCommand extends CommandGroup {
     @Override
     protected int run() throws IOException {
       progress().showActivity("Checking");
-      StoredBackup backup = StoredBackup.open(directory);
+      StoredBackup backup = StoredBackup.openAndVerify(directory);
       try (ScratchFolder scratch = new ScratchFolder(Files.createTempDirectory("adn"))) {
         backup
             .checkOnScratchCopy(scratch.path(), createHomeCheck(context()))
@@ -90,7 +90,7 @@ public final class BackupCommand extends CommandGroup {
       SyncedFiles.createPrivateDirectory(layout.root());
       try (HomeLock lock = HomeLock.acquire(layout)) {
         record Report(String ticket) {}
-        String ticket = MoveTicket.issue(layout, shell().random()).text();
+        String ticket = MoveTicket.readOrCreate(layout, shell().random()).text();
         print(ticket, new Report(ticket));
       }
       return ExitCode.DONE;

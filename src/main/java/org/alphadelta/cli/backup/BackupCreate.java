@@ -97,7 +97,7 @@ final class BackupCreate extends AdnCommand {
     Backup backup =
         new Backup(new FileDisk(), existing, origin, BackupCommand.createHomeCheck(context()));
     if (moveTo.isEmpty()) {
-      notifyRunningNode(existing);
+      askNodeToJournalBackup(existing);
       writeAndReport(
           backup,
           origin.clustered()
@@ -107,7 +107,7 @@ final class BackupCreate extends AdnCommand {
     }
     try (HomeLock lock = HomeFiles.lock(existing)) {
       backup.requireMovable();
-      confirmation.require(shell(), existing + " will be retired, and will sign no more.");
+      confirmation.warnAndConfirm(shell(), existing + " will be retired, and will sign no more.");
       writeAndReport(
           backup, existing + " is retired. Restore the backup in the new home within 24 hours.");
     }
@@ -115,7 +115,7 @@ final class BackupCreate extends AdnCommand {
   }
 
   /** Lets a running node journal the caller. A stuck node must not prevent its own backup. */
-  private void notifyRunningNode(HomeLayout existing) {
+  private void askNodeToJournalBackup(HomeLayout existing) {
     try {
       if (AdminFile.readIfRunning(existing).isPresent()) {
         AdminAccess.adminClient(existing.root(), shell())

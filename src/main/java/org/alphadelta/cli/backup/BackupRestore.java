@@ -58,14 +58,14 @@ final class BackupRestore extends AdnCommand {
           layout.root() + " is part of the backup. Choose another directory.");
     }
     progress().showActivity("Checking");
-    StoredBackup backup = StoredBackup.open(directory);
+    StoredBackup backup = StoredBackup.openAndVerify(directory);
     try (ScratchFolder scratch = new ScratchFolder(Files.createTempDirectory("adn"))) {
-      backup.requireCertified(scratch.path());
+      backup.requireValidCommitSignatures(scratch.path());
     }
     progress().erase();
     // Taking the lock creates files, so a first plan finds the reasons to refuse.
     if (!planRestore(backup, layout).pathsToQuarantine().isEmpty()) {
-      confirmation.require(
+      confirmation.warnAndConfirm(
           shell(),
           "The chains and the journal that are there will move to " + layout.quarantine() + ".");
     }

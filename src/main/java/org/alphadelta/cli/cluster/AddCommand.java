@@ -97,7 +97,7 @@ final class AddCommand extends AdnCommand {
     Database database = Database.ofValidator(config);
     requireFreeMachineName(database, validator);
 
-    Map<String, String> chosen = machineSettings(config.settings());
+    Map<String, String> chosen = buildNewMachineSettings(config.settings());
     List<Path> files =
         new ArrayList<>(
             List.of(
@@ -127,7 +127,7 @@ final class AddCommand extends AdnCommand {
       }
     }
     if (config.hasRemoteSigner()) {
-      chosen.putAll(signerSettings(config.settings()));
+      chosen.putAll(chooseSignerListenSettings(config.settings()));
     }
     chosen.putAll(others);
     String text = EditedConfig.withValues(Files.readString(own.config()), chosen);
@@ -155,8 +155,8 @@ final class AddCommand extends AdnCommand {
         "It holds the "
             + (config.hasRemoteSigner() ? "cluster" : "validator")
             + " key. Move it to that machine, and run 'adn start' there.");
-    Optional<String> signerNode = SignerTarget.of(added);
-    signerNode.map(SignerTarget::advice).ifPresent(lines::add);
+    Optional<String> signerNode = SignerTarget.findDialAddress(added);
+    signerNode.map(SignerTarget::formatDialAdvice).ifPresent(lines::add);
     record Report(String machine, String home, Optional<String> signerNode) {}
     print(lines, new Report(machine, created.toString(), signerNode));
     return ExitCode.DONE;
@@ -184,7 +184,7 @@ final class AddCommand extends AdnCommand {
    * Returns where the new machine listens for the signer, which is at its cluster address. On this
    * machine's host it needs another port, and only the operator knows which are free.
    */
-  private Map<String, String> signerSettings(Settings own) {
+  private Map<String, String> chooseSignerListenSettings(Settings own) {
     String host = SchemaCommand.parseAddress("--listen", listen).host();
     String port = RemoteSignerKeys.PORT.key();
     if (host.equals(own.get(ClusterKeys.HOST)) && !others.containsKey(port)) {
@@ -200,7 +200,7 @@ final class AddCommand extends AdnCommand {
   }
 
   /** Returns the new machine's name and addresses. Its peers include this machine. */
-  private Map<String, String> machineSettings(Settings own) {
+  private Map<String, String> buildNewMachineSettings(Settings own) {
     ListenAddress at = SchemaCommand.parseAddress("--listen", listen);
     Map<String, String> chosen = new LinkedHashMap<>();
     chosen.put(ClusterKeys.MACHINE.key(), machine);

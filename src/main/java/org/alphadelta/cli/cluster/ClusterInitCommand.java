@@ -120,16 +120,16 @@ final class ClusterInitCommand extends AdnCommand {
     boolean first;
     Migration migration;
     try (HomeLock lock = HomeFiles.lock(existing)) {
-      Optional<Bytes> certificate = readAuthority();
+      Optional<Bytes> certificate = readCaCertificate();
       Path kept = ClusterSettings.authorityFile(existing);
-      requireValidMembership(config);
+      requireValidMembershipSettings(config);
       Database database =
           new Database(
               ClusterSettings.of(config, authority.orElse(kept)), ClusterKey.lazyReader(config));
       first = isFirstMachine(database, validator);
       migration = new Migration(existing, database, validator);
       if (first) {
-        migration.requireOnlyMachine();
+        migration.requireNotYetClustered();
         migration.requireIntactHome();
       } else {
         // Whatever fails from here on, this home must not sign alone.
@@ -153,8 +153,8 @@ final class ClusterInitCommand extends AdnCommand {
             ? moved
                 + " now in the database. Create the other machines' homes with 'adn cluster add'."
             : "Start it with 'adn start'.");
-    Optional<String> signerNode = SignerTarget.of(config);
-    signerNode.map(SignerTarget::advice).ifPresent(lines::add);
+    Optional<String> signerNode = SignerTarget.findDialAddress(config);
+    signerNode.map(SignerTarget::formatDialAdvice).ifPresent(lines::add);
     record Report(
         String machine, ValidatorId validator, boolean first, Optional<String> signerNode) {}
     print(lines, new Report(machine, validator, first, signerNode));
@@ -194,7 +194,7 @@ final class ClusterInitCommand extends AdnCommand {
     return chosen;
   }
 
-  private Optional<Bytes> readAuthority() {
+  private Optional<Bytes> readCaCertificate() {
     return authority.map(
         file -> {
           try {
@@ -209,7 +209,7 @@ final class ClusterInitCommand extends AdnCommand {
   }
 
   /** A starting node retries a name that does not resolve. Here, it is a mistyped option. */
-  private static void requireValidMembership(NodeConfig config) {
+  private static void requireValidMembershipSettings(NodeConfig config) {
     try {
       ClusterSettings.membershipSettings(config.settings());
     } catch (OperatorError wrong) {

@@ -50,14 +50,14 @@ record ClusterReport(Overview overview, int unseen, boolean asynchronous) {
         problems.add(machine.name() + " is not ready");
       }
     }
-    describeUnseen().ifPresent(problems::add);
+    describeNeverConnectedMachines().ifPresent(problems::add);
     if (asynchronous) {
       problems.add("a failover of the database may lose signatures");
     }
     return problems;
   }
 
-  private Optional<String> describeUnseen() {
+  private Optional<String> describeNeverConnectedMachines() {
     return unseen == 0
         ? Optional.empty()
         : Optional.of(
@@ -66,7 +66,7 @@ record ClusterReport(Overview overview, int unseen, boolean asynchronous) {
                 unseen, ClusterKeys.MACHINES.key()));
   }
 
-  private List<String> listWarnings() {
+  private List<String> listDatabaseWarnings() {
     List<String> warnings = new ArrayList<>(overview.warnings());
     if (asynchronous) {
       warnings.add(SeatStatus.ASYNCHRONOUS);
@@ -99,7 +99,7 @@ record ClusterReport(Overview overview, int unseen, boolean asynchronous) {
   }
 
   /** Returns the only line that can be given without the database. {@code outage} says why. */
-  static String describeUnknown(String outage) {
+  static String describeDatabaseOutage(String outage) {
     return "Unknown whether the validator signs: "
         + endSentence(outage)
         + " A machine signs only while it can write to the database. See docs/runbooks/database.md.";
@@ -129,7 +129,7 @@ record ClusterReport(Overview overview, int unseen, boolean asynchronous) {
   private Table tabulateMachines() {
     Table table = new Table().row("Machine", "Blocks behind", "State");
     overview.machines().forEach(one -> table.row(one.name(), one.lag(), describeState(one)));
-    describeUnseen().ifPresent(clause -> table.row(clause + "."));
+    describeNeverConnectedMachines().ifPresent(clause -> table.row(clause + "."));
     return table;
   }
 
@@ -165,7 +165,7 @@ record ClusterReport(Overview overview, int unseen, boolean asynchronous) {
   }
 
   private Table tabulateDatabase() {
-    Table table = new Table().rows("Warning", listWarnings());
+    Table table = new Table().rows("Warning", listDatabaseWarnings());
     overview
         .replication()
         .missingStandbys()
@@ -236,7 +236,7 @@ record ClusterReport(Overview overview, int unseen, boolean asynchronous) {
         overview.signing().secondsAgo(),
         overview.whyNotSigning(),
         overview.replication().missingStandbys(),
-        listWarnings(),
+        listDatabaseWarnings(),
         Json.mapList(
             overview.takeovers(),
             t ->

@@ -55,7 +55,8 @@ final class ClusterStatusCommand extends AdnCommand {
         throw failure;
       }
       throw new OperatorError(
-          ExitCode.UNREACHABLE, ClusterReport.describeUnknown(String.join(" ", failure.lines())));
+          ExitCode.UNREACHABLE,
+          ClusterReport.describeDatabaseOutage(String.join(" ", failure.lines())));
     }
   }
 }

@@ -37,7 +37,7 @@ final class LeaveCommand extends AdnCommand {
     NodeConfig config = HomeFiles.loadConfig(existing, context());
     Database database = new Database(ClusterSettings.of(config), ClusterKey.lazyReader(config));
     ValidatorId validator = HomeFiles.readValidatorId(config);
-    confirmation.require(
+    confirmation.warnAndConfirm(
         shell(),
         "This machine will be the validator's only one. The other machines and this database can never sign for it again.");
     new Migration(existing, database, validator).moveIntoHome();

@@ -86,7 +86,7 @@ final class MoveCommand extends DatabaseCommand {
     now.seat().requireMovable();
     long polls = READY_TIMEOUT.dividedBy(POLL_INTERVAL);
     for (long poll = 0; poll < polls && whyNotReady(now).isPresent(); poll++) {
-      session.awaitChange(POLL_INTERVAL);
+      session.awaitSeatChange(POLL_INTERVAL);
       now = Overview.read(session.open(), heartbeats);
     }
     return now;
@@ -124,15 +124,15 @@ final class MoveCommand extends DatabaseCommand {
   private void moveSeat(Database database, MachineSession session, long epoch) throws SQLException {
     session.askForSeat(epoch);
     if (awaitSeat(session, seat -> seat.epoch() != epoch).epoch() == epoch) {
-      session.withdrawRequest();
+      session.withdrawSeatRequest();
       requireReady(database.readOverview());
       database.offerSeat(epoch, machine);
     }
     long taken = awaitSeat(session, seat -> !seat.holder().isEmpty()).epoch();
     // A machine may find only now that it lacks something, and give the seat back.
     long polls = READY_TIMEOUT.dividedBy(POLL_INTERVAL);
-    for (long poll = 0; poll < polls && session.isTakingOver(taken); poll++) {
-      session.awaitChange(POLL_INTERVAL);
+    for (long poll = 0; poll < polls && session.isHolderStillStarting(taken); poll++) {
+      session.awaitSeatChange(POLL_INTERVAL);
     }
     String holder = Database.readSeat(session.open()).holder();
     if (!holder.equals(machine)) {
@@ -150,7 +150,7 @@ final class MoveCommand extends DatabaseCommand {
   private static Seat awaitSeat(MachineSession session, Predicate<Seat> wanted)
       throws SQLException {
     Seat seat = Database.readSeat(session.open());
-    while (!wanted.test(seat) && session.awaitChange(HANDOFF_TIMEOUT)) {
+    while (!wanted.test(seat) && session.awaitSeatChange(HANDOFF_TIMEOUT)) {
       seat = Database.readSeat(session.open());
     }
     return seat;

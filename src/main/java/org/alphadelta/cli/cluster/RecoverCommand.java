@@ -71,7 +71,7 @@ final class RecoverCommand extends DatabaseCommand {
             .map(Overview.Machine::name)
             .toList();
     List<String> lines = new ArrayList<>();
-    if (look.isChecked()) {
+    if (look.isServerCheckedForRollback()) {
       lines.add("No signature is known to be missing.");
       silent.forEach(machine -> lines.add(machine + ": is not running"));
       if (!silent.isEmpty()) {
@@ -84,11 +84,11 @@ final class RecoverCommand extends DatabaseCommand {
     print(
         lines,
         new Report(
-            look.isChecked() ? Optional.empty() : Optional.of(UNCHECKED),
+            look.isServerCheckedForRollback() ? Optional.empty() : Optional.of(UNCHECKED),
             Map.of(),
             silent,
             Map.of()));
-    return look.isChecked() ? ExitCode.DONE : ExitCode.NO;
+    return look.isServerCheckedForRollback() ? ExitCode.DONE : ExitCode.NO;
   }
 
   private int reportPaused(Database database, HomeLayout home) throws SQLException {

@@ -30,16 +30,16 @@ final class TrustRecordsCommand extends DatabaseCommand {
   @Override
   int run(Database database, NodeConfig config) throws SQLException {
     OldRecords old = new OldRecords(database, config.home());
-    if (!old.exist()) {
+    if (!old.hasRowsWithoutMacs()) {
       print("all records have a MAC, so there is nothing to trust", new OldRecords.Trusted(0, 0));
       return ExitCode.DONE;
     }
-    if (old.wereTrusted() && !again) {
+    if (old.hasTrustMarker() && !again) {
       throw OperatorError.safetyStop(
           "This cluster's records already had MACs, and now they have none. Whoever removed them may have forged votes."
               + " Pass --again only if you have restored a backup from before the update yourself; see docs/runbooks/forged-records.md.");
     }
-    confirmation.require(
+    confirmation.warnAndConfirm(
         shell(),
         "The validator will act on every file and journal record that is now in the database, whoever wrote it.");
     OldRecords.Trusted trusted =

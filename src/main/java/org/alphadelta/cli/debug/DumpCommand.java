@@ -107,10 +107,10 @@ final class DumpCommand extends AdnCommand {
 
   @Override
   protected int run() throws IOException, InterruptedException {
-    if (out.filter(StandardOutput::isNamedBy).isPresent()) {
+    if (out.filter(StandardOutput::isDash).isPresent()) {
       StandardOutput.requireRedirected(shell());
     }
-    if (directory.isPresent() && !AdminAccess.isGuest(directory.get(), shell())) {
+    if (directory.isPresent() && !AdminAccess.hasOnlyTokenAccess(directory.get(), shell())) {
       HomeLayout home = HomeFiles.requireHome(directory.get());
       AdminAccess.authorizeCaller(home, shell(), Scope.OPERATE);
       return writeDump(
@@ -133,26 +133,28 @@ final class DumpCommand extends AdnCommand {
     Path file = out.orElse(Path.of("adn-" + node + "-" + STAMP.format(now) + ".zip"));
     String title =
         "A dump of " + directory.map(Path::toString).orElse("a node") + ", taken at " + now + ".";
-    if (StandardOutput.isNamedBy(file)) {
+    if (StandardOutput.isDash(file)) {
       try (ScratchFolder scratch = createScratch()) {
-        fillFolder(scratch.path(), title, contents);
+        collectPartsAndWriteReadme(scratch.path(), title, contents);
         StandardOutput.writeBytes(shell(), bytes -> zip(scratch.path(), bytes));
       }
       progress().erase();
-      addMissingRows(new Table()).lines().forEach(this::printNote);
+      addRowsForFailedParts(new Table()).lines().forEach(this::printNote);
       return ExitCode.DONE;
     }
     Files.createFile(file, SyncedFiles.mode("rw-------"));
     try (ScratchFolder scratch = ScratchFolder.createOnDiskOf(file);
         OutputStream bytes = Files.newOutputStream(file)) {
-      fillFolder(scratch.path(), title, contents);
+      collectPartsAndWriteReadme(scratch.path(), title, contents);
       zip(scratch.path(), bytes);
     } catch (IOException | RuntimeException e) {
       Files.deleteIfExists(file);
       throw e;
     }
     record Report(String archive, List<Missing> missing) {}
-    print(addMissingRows(new Table().row("archive", file)), new Report(file.toString(), missing));
+    print(
+        addRowsForFailedParts(new Table().row("archive", file)),
+        new Report(file.toString(), missing));
     return ExitCode.DONE;
   }
 
@@ -186,25 +188,25 @@ final class DumpCommand extends AdnCommand {
     }
   }
 
-  private void fillFolder(Path folder, String title, Contents contents)
+  private void collectPartsAndWriteReadme(Path folder, String title, Contents contents)
       throws IOException, InterruptedException {
     contents.collectIn(folder);
     Files.writeString(
         folder.resolve("README.txt"),
         lenientFormat(
             "%s\nRead its journal with 'adn journal show --file'.\n\n%s\n",
-            title, String.join("\n", addMissingRows(new Table()).lines())));
+            title, String.join("\n", addRowsForFailedParts(new Table()).lines())));
     showStep("Writing the archive");
   }
 
-  private Table addMissingRows(Table table) {
+  private Table addRowsForFailedParts(Table table) {
     missing.forEach(one -> table.row("missing", one.part() + ": " + one.reason()));
     return table;
   }
 
   /** A dump from a container has no terminal, but somebody waits for it. */
   private void showStep(String step) {
-    if (progress().isWatched()) {
+    if (progress().hasCapableTerminal()) {
       progress().showActivity(step);
     } else {
       printNote(step);
@@ -221,16 +223,17 @@ final class DumpCommand extends AdnCommand {
     tryCollectPart(
         folder.resolve("status.json"),
         to -> Files.writeString(to, admin.get("/v1/admin/status").toPrettyString()));
-    addJournal(new DumpedJournal.Writer(admin), folder.resolve(DumpedJournal.FOLDER));
+    collectJournalAndNames(new DumpedJournal.Writer(admin), folder.resolve(DumpedJournal.FOLDER));
     missing.add(
         new Missing(
             "the consensus logs, the journal's signature and the checks of the home",
             "only the node's user can collect them, with --home"));
   }
 
-  private void addJournal(DumpedJournal.Writer journal, Path exports) throws InterruptedException {
+  private void collectJournalAndNames(DumpedJournal.Writer journal, Path exports)
+      throws InterruptedException {
     tryCollectPart("journal events", exports, JOURNAL_TIMEOUT, journal::exportEvents);
-    tryCollectPart("the validators' names", exports, ANSWER_TIMEOUT, journal::writeNames);
+    tryCollectPart("the validators' names", exports, ANSWER_TIMEOUT, journal::writeValidatorNames);
   }
 
   private void collectFromHome(HomeLayout home, Path folder) throws InterruptedException {
@@ -256,14 +259,15 @@ final class DumpCommand extends AdnCommand {
     if (isMachine) {
       tryCollectPart(folder.resolve("cluster.txt"), commandOutputPart("cluster", "status", at));
     }
-    addJournal(journal, exports);
+    collectJournalAndNames(journal, exports);
     tryCollectPart(
         "the journal's signature",
         exports,
         JOURNAL_TIMEOUT,
         to -> journal.sign(to, home, context()));
     tryCollectPart(
-        folder.resolve("archive.jsonl"), to -> DumpedJournal.Writer.exportArchive(home, to));
+        folder.resolve("archive.jsonl"),
+        to -> DumpedJournal.Writer.exportPreMainnetJournal(home, to));
     tryCollectPart(folder.resolve("verify.txt"), commandOutputPart("journal", "verify", at));
   }
 

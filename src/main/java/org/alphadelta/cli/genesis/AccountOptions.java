@@ -46,7 +46,7 @@ final class AccountOptions {
   private boolean none;
 
   /** Returns whether the user has chosen. Fails with exit code 2 if the options contradict. */
-  boolean isChosen() {
+  boolean hasExplicitChoice() {
     long chosen =
         Stream.of(inherits, none, file.isPresent() || !accounts.isEmpty()).filter(c -> c).count();
     if (chosen > 1) {
@@ -57,7 +57,7 @@ final class AccountOptions {
 
   /** Returns whether the accounts are inherited. That is the default for a known source. */
   boolean inherits(boolean hasSource) {
-    return isChosen() ? inherits : hasSource;
+    return hasExplicitChoice() ? inherits : hasSource;
   }
 
   Optional<Path> file() {

@@ -118,8 +118,8 @@ public final class CertificateCommand extends AdnCommand {
     }
     SignatureVerifier verifier = new VerifiedSignatures(Ed25519.verifier());
     Trust trust = Trust.of(pinned.get()).withCertificates(certificates, verifier);
-    if (trust.findContradiction().isPresent()) {
-      Succession.Contradiction both = trust.findContradiction().get();
+    if (trust.findConflictingCertificates().isPresent()) {
+      Succession.Contradiction both = trust.findConflictingCertificates().get();
       throw OperatorError.safetyStop(
           lenientFormat(
               "%s, in %s and %s. %s Run 'adn genesis pin' on a node that you trust to decide between them.",
@@ -140,7 +140,7 @@ public final class CertificateCommand extends AdnCommand {
   }
 
   private int verifyAndPrint(List<UpgradeCertificate> all, Trust trust) {
-    Succession line = trust.succession();
+    Succession line = trust.upgradesFromPinnedGeneration();
     for (int i = 0; i < all.size(); i++) {
       if (!line.certificates().contains(all.get(i))) {
         throw OperatorError.no(
@@ -164,13 +164,13 @@ public final class CertificateCommand extends AdnCommand {
 
   /** Judges a certificate by the governors of its own generation, if the line reaches it. */
   private String describeRejection(UpgradeCertificate certificate, Trust trust) {
-    Succession line = trust.succession();
-    if (line.pinned().retires(certificate.source().chain())) {
+    Succession line = trust.upgradesFromPinnedGeneration();
+    if (line.pinned().isBeforePinnedGeneration(certificate.source().chain())) {
       return "it is of a generation before the pinned one. Leave it out, or use an older pin file.";
     }
     if (line.certificates().isEmpty()) {
       Optional<String> wrong =
-          WrongPins.explain(
+          WrongPins.describeMismatch(
               certificate.source().chain(),
               certificate.founders(),
               line.pinned(),
@@ -192,7 +192,7 @@ public final class CertificateCommand extends AdnCommand {
       case UpgradeVerdict.Refused refused -> refused.rejection().sentence();
       case UpgradeVerdict.Verified valid ->
           trust
-              .findExclusion(certificate.history())
+              .checkAgainstPinsAndOwnHistory(certificate.history())
               .map(Rejection::sentence)
               .orElse("the same upgrade was given twice");
     };

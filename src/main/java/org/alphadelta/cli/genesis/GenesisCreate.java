@@ -100,7 +100,7 @@ final class GenesisCreate extends AdnCommand {
   }
 
   private void requireAccountsChoice(Lineage place) {
-    if (!accounts.isChosen()
+    if (!accounts.hasExplicitChoice()
         && place.source().isPresent()
         && place.network() == NetworkId.MAINNET) {
       throw OperatorError.usage(
@@ -126,12 +126,12 @@ final class GenesisCreate extends AdnCommand {
       throws IOException {
     GenesisParameters alpha = buildParameters(place, ChainKind.ALPHA, committee, stored);
     GenesisParameters delta = buildParameters(place, ChainKind.DELTA, committee, stored);
-    Optional<GenesisPair> pair = generateValidPair(alpha, delta, place.predecessor());
+    Optional<GenesisPair> pair = validateAndGenerateIfComplete(alpha, delta, place.predecessor());
     place
         .source()
         .map(source -> source.findPeriodWarning(alpha))
         .orElseGet(() -> ShortPeriods.findWarning(Optional.empty(), alpha.chain()))
-        .ifPresent(warning -> confirmation.require(shell(), warning));
+        .ifPresent(warning -> confirmation.warnAndConfirm(shell(), warning));
     HomeFiles.createDirectories(out);
     if (chunks.isPresent()) {
       new FileTree(new FileDisk(), chunks.get().toAbsolutePath())
@@ -140,13 +140,15 @@ final class GenesisCreate extends AdnCommand {
     GenesisFolder.write(out, alpha, delta, pair);
     warnIfBalancesDropped(place, alpha.inherits());
     GovernorBound bound = committee.governorBound();
-    bound.warning(committee.size()).ifPresent(why -> printNote("warning: " + why + "."));
-    FewGovernors.note(committee.keys(Role.GOVERNOR).size()).ifPresent(this::printNote);
+    bound
+        .singleGovernorWarning(committee.size())
+        .ifPresent(why -> printNote("warning: " + why + "."));
+    FewGovernors.findWarning(committee.keys(Role.GOVERNOR).size()).ifPresent(this::printNote);
     printResult(alpha, delta, pair, compareWithSource(place, alpha, delta));
   }
 
   /** Returns the pair, or empty if it needs a predecessor that is not known yet. */
-  private static Optional<GenesisPair> generateValidPair(
+  private static Optional<GenesisPair> validateAndGenerateIfComplete(
       GenesisParameters alpha, GenesisParameters delta, Optional<Hash> predecessor) {
     boolean isComplete = predecessor.isPresent() || (alpha.generation() == 0 && !alpha.inherits());
     // Any hash will do as the predecessor for this validity check.
@@ -167,7 +169,7 @@ final class GenesisCreate extends AdnCommand {
             || place.network() == NetworkId.MAINNET;
     if (place.source().isPresent() && !inherits) {
       printNote("warning: an upgrade to this genesis drops all balances.");
-    } else if (place.source().isEmpty() && mayBeSuccessor && !accounts.isChosen()) {
+    } else if (place.source().isEmpty() && mayBeSuccessor && !accounts.hasExplicitChoice()) {
       printNote(
           "warning: this genesis has no accounts, so an upgrade to it drops all balances. Use"
               + " --from to keep the accounts, members and parameters of a running network.");
@@ -210,7 +212,7 @@ final class GenesisCreate extends AdnCommand {
             .row("delta.params", delta.cid())
             .rowIfPresent("alpha genesis", pair.map(p -> p.alpha().hash().hex()))
             .rowIfPresent("delta genesis", pair.map(p -> p.delta().hash().hex()))
-            .row("validators", GenesisText.describeSize(committee))
+            .row("validators", GenesisText.describeSizeAndFaultTolerance(committee))
             .row("governors", committee.governorBound().summary());
     if (changes.isPresent()) {
       changes.get().formatDifferences().forEach(table::row);

@@ -62,7 +62,8 @@ final class GenesisFields {
   }
 
   /** Returns the number of accounts and the supply, as far as they are known. */
-  static Map<String, String> totals(GenesisParameters chain, Optional<AccountTotals> totals) {
+  static Map<String, String> accountTotalFields(
+      GenesisParameters chain, Optional<AccountTotals> totals) {
     String otherwise = chain.inherits() ? "inherited" : "unknown";
     Optional<Long> count =
         totals.map(AccountTotals::accounts).or(() -> chain.stored().map(AccountsRoot::count));
@@ -121,7 +122,7 @@ final class GenesisFields {
               fields.put(prefix + "accounts_count", String.valueOf(accounts.count()));
             });
     parameters
-        .relaunch()
+        .relaunchSourceBlock()
         .ifPresent(
             old -> {
               fields.put(prefix + "restart_genesis", old.chain().genesis().hex());

@@ -132,7 +132,7 @@ final class GenesisFound extends AdnCommand {
     for (Path path : stopped) {
       reports.put(path, InputFile.read(path, StopReport.CODEC));
     }
-    Founders founders = Founders.verify(founding, applications, reports.values());
+    Founders founders = Founders.verifyApplications(founding, applications, reports.values());
     GenesisPair plain = founding.buildGenesis(founders::keyOf, Map.of());
     Optional<Member> own = founders.findOwnMember(plain.committee(), home, context());
     if (oldHome.isEmpty()) {
@@ -144,14 +144,14 @@ final class GenesisFound extends AdnCommand {
     progress().showActivity("Reading the old chains");
     Relaunch.Result result =
         new Relaunch(oldHome.get(), oldPins.orElseThrow(), reports)
-            .writeGenesis(founders, out, shell(), this::confirmRiskyPeriods);
+            .verifyChainsAndWriteGenesis(founders, out, shell(), this::confirmRiskyPeriods);
     printResult(result.genesis(), own, Optional.of(result));
     return ExitCode.DONE;
   }
 
   private void confirmRiskyPeriods(FoundingFile founding) {
     ShortPeriods.findWarning(Optional.empty(), founding.chain())
-        .ifPresent(warning -> confirmation.require(shell(), warning));
+        .ifPresent(warning -> confirmation.warnAndConfirm(shell(), warning));
   }
 
   private void printResult(GenesisPair pair, Optional<Member> own, Optional<Relaunch.Result> old) {
@@ -170,7 +170,8 @@ final class GenesisFound extends AdnCommand {
         table,
         new Report(
             out.toString(), id.network(), own.flatMap(Member::name), id.alpha(), id.delta(), ends));
-    FewGovernors.note(pair.committee().keys(Role.GOVERNOR).size()).ifPresent(this::printNote);
+    FewGovernors.findWarning(pair.committee().keys(Role.GOVERNOR).size())
+        .ifPresent(this::printNote);
     printNote("Ask every other founder directly for their hash. If all are equal to yours, run:");
     Path written = out.resolve(GenesisFolder.PAIR);
     printNote(

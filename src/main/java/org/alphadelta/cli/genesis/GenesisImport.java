@@ -94,7 +94,7 @@ final class GenesisImport extends AdnCommand {
   protected int run() throws IOException, ConfigException, KeyFileException {
     HomeLayout existing = home.requireHome();
     NodeConfig config = HomeFiles.loadConfig(existing, context());
-    context().requireBuildRuns(config.network());
+    context().requireBuildSupports(config.network());
     Pins pins = resolvePins(config);
     GenesisPair pair = InputFile.read(file, GenesisPair.CODEC);
     if (pair.id().network() != config.network()) {
@@ -104,7 +104,7 @@ final class GenesisImport extends AdnCommand {
               file, pair.id().network(), config.network()));
     }
     WrongPins.requireMatch(file, pair, pins, givenPins.orElse(existing.pins()));
-    Optional<Rejection> unknown = pair.checkRulesKnown();
+    Optional<Rejection> unknown = pair.checkRulesVersionSupported();
     if (unknown.isPresent()) {
       throw new OperatorError(ExitCode.WRONG_BUILD, file + ": " + unknown.get().message());
     }
@@ -119,7 +119,8 @@ final class GenesisImport extends AdnCommand {
           GenesisAccounts.of(pair, GenesisAccounts.stateFilesBeside(file), progress())
               .verifyAndCopy(Optional.of(new StateFiles(disk, existing.state())));
       if (!Files.exists(existing.pins())) {
-        HomeFiles.createFile(existing.pins(), PinFile.format(pins.withGenesis(pair.id())), false);
+        HomeFiles.createFile(
+            existing.pins(), PinFile.format(pins.withGenesisIfAbsent(pair.id())), false);
       }
       // Only the database knows what a clustered validator has signed.
       Optional<ValidatorId> signer = validator.filter(key -> !SharedRecords.isClustered(existing));
@@ -135,7 +136,7 @@ final class GenesisImport extends AdnCommand {
           !isOfUpgrade(pair) && signer.isPresent() && role.equals(Optional.of(Role.GOVERNOR));
       Optional<SignedAttestation> attestation =
           attests && !config.hasRemoteSigner()
-              ? HomeFiles.readKeys(config)
+              ? HomeFiles.readValidatorKeys(config)
                   .findSignerIn(pair.committee())
                   .flatMap(key -> attest(existing, pair, key))
               : Optional.empty();
@@ -186,7 +187,7 @@ final class GenesisImport extends AdnCommand {
   private static boolean arePinsEquivalent(Pins given, Pins own) {
     return own.genesis()
         .filter(given::matchesGeneration)
-        .map(given::withGenesis)
+        .map(given::withGenesisIfAbsent)
         .orElse(given)
         .equals(own);
   }
@@ -212,7 +213,7 @@ final class GenesisImport extends AdnCommand {
           case GenesisCache.Absent absent -> Optional.empty();
           case GenesisCache.Valid valid ->
               Optional.of(valid.genesis())
-                  .filter(held -> !mayHaveLapsed(layout, held))
+                  .filter(held -> !isUnprovenUpgradeGenesis(layout, held))
                   .map(held -> held.pair().id());
           case GenesisCache.Damaged damaged -> {
             printNote(
@@ -243,7 +244,7 @@ final class GenesisImport extends AdnCommand {
   }
 
   /** Returns whether this is the genesis of an upgrade of which the home holds no proof. */
-  private boolean mayHaveLapsed(HomeLayout layout, CachedGenesis held) {
+  private boolean isUnprovenUpgradeGenesis(HomeLayout layout, CachedGenesis held) {
     return isOfUpgrade(held.pair())
         && held.attestations().isEmpty()
         && new CertificateStore(disk, layout).readAll().isEmpty();
@@ -257,11 +258,13 @@ final class GenesisImport extends AdnCommand {
       NodeConfig config, GenesisPairId pair, ValidatorId validator) {
     HomeLayout layout = config.home();
     SigningOrigin origin = new SigningOrigin(disk, layout, validator);
-    if (!config.hasRemoteSigner() && !origin.isKnown() && !disk.exists(layout.genesisCache())) {
+    if (!config.hasRemoteSigner()
+        && !origin.knowsAllSignatures()
+        && !disk.exists(layout.genesisCache())) {
       printNote("note: " + origin.recoveryAdvice());
       return false;
     }
-    HomeFiles.findSigningOrigin(config).ifPresent(SigningOrigin::requireKnown);
+    HomeFiles.findSigningOrigin(config).ifPresent(SigningOrigin::requireAllSignaturesKnown);
     if (!origin.tryInitializeNodeStates(pair, config.hasRemoteSigner())) {
       throw OperatorError.safetyStop(origin.recoveryAdvice(pair));
     }

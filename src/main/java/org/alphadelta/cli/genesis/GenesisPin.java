@@ -75,12 +75,12 @@ final class GenesisPin extends AdnCommand {
     GenesisPair pair = proofs.client().pair();
     // Neither chain may be behind, or the pin would leave it to keys that have left the other.
     List<ProvenEntry> heads =
-        awaitsFirstBlock(client, pair)
+        isUpgradeWithoutBlocks(client, pair)
             ? List.of()
             : proofs
                 .client()
-                .repeatUntilStable(
-                    () -> Stream.of(ChainKind.values()).map(proofs::proveHead).toList());
+                .repeatUntilNoNewHistory(
+                    () -> Stream.of(ChainKind.values()).map(proofs::fetchProvenHead).toList());
     Map<ChainKind, BlockPin> blocks = new EnumMap<>(ChainKind.class);
     List<PinnedJson> shown = new ArrayList<>();
     for (ProvenEntry latest : heads) {
@@ -103,7 +103,7 @@ final class GenesisPin extends AdnCommand {
   }
 
   /** The chains of an upgrade can prove no state, and have no Delta, before they have blocks. */
-  private static boolean awaitsFirstBlock(NodeHttpClient client, GenesisPair pair) {
+  private static boolean isUpgradeWithoutBlocks(NodeHttpClient client, GenesisPair pair) {
     return pair.alpha().header().predecessor().isPresent()
         && client.get("/network/alpha/height/latest", HeadJson.class).height() == 0;
   }

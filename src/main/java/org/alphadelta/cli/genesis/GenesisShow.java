@@ -93,14 +93,14 @@ final class GenesisShow extends AdnCommand {
       if (pair.isEmpty()) {
         fields.putAll(GenesisFields.of(chain));
       }
-      fields.putAll(GenesisFields.totals(chain, totals.get(chains.indexOf(chain))));
+      fields.putAll(GenesisFields.accountTotalFields(chain, totals.get(chains.indexOf(chain))));
     }
     Committee committee = chains.getFirst().committee();
     fields.put("tolerates", ChainApi.formatTolerance(committee.toleratedFaults()));
     fields.put("governors", committee.governorBound().summary());
     committee
         .governorBound()
-        .warning(committee.size())
+        .singleGovernorWarning(committee.size())
         .ifPresent(why -> fields.put("warning", why));
     Table table = new GenesisText(chains, totals).toTable();
     chains.forEach(chain -> table.row(chain.kind() + ".params", chain.cid()));

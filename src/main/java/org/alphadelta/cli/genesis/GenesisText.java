@@ -29,7 +29,7 @@ import org.alphadelta.ledger.AccountTotals;
 record GenesisText(List<GenesisParameters> chains, List<Optional<AccountTotals>> totals) {
   private record Row(String label, String value) {}
 
-  static String describeSize(Committee committee) {
+  static String describeSizeAndFaultTolerance(Committee committee) {
     return committee.size()
         + ", faults tolerated: "
         + ChainApi.formatTolerance(committee.toleratedFaults());
@@ -78,7 +78,7 @@ record GenesisText(List<GenesisParameters> chains, List<Optional<AccountTotals>>
   private static List<Row> validatorRows(GenesisParameters chain) {
     Committee committee = chain.committee();
     List<Row> lines = new ArrayList<>();
-    lines.add(new Row("validators", describeSize(committee)));
+    lines.add(new Row("validators", describeSizeAndFaultTolerance(committee)));
     committee.members().stream()
         .map(
             member ->
@@ -91,13 +91,13 @@ record GenesisText(List<GenesisParameters> chains, List<Optional<AccountTotals>>
     lines.add(new Row("governors", committee.governorBound().summary()));
     committee
         .governorBound()
-        .warning(committee.size())
+        .singleGovernorWarning(committee.size())
         .ifPresent(why -> lines.add(new Row("warning", why)));
     return lines;
   }
 
   private static List<Row> relaunchRows(GenesisParameters chain) {
-    return chain.relaunch().stream()
+    return chain.relaunchSourceBlock().stream()
         .flatMap(
             old ->
                 Stream.of(
@@ -154,7 +154,8 @@ record GenesisText(List<GenesisParameters> chains, List<Optional<AccountTotals>>
       String label, ToLongFunction<GenesisParameters> blocks, String meaning) {
     long interval = chains.getFirst().chain().blockIntervalMillis();
     return valueRows(
-        label, one -> Quantities.formatBlocks(blocks.applyAsLong(one), interval) + meaning);
+        label,
+        one -> Quantities.formatBlocksWithDuration(blocks.applyAsLong(one), interval) + meaning);
   }
 
   private List<Row> valueRows(String label, Function<GenesisParameters, String> value) {

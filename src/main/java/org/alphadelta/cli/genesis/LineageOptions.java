@@ -120,7 +120,7 @@ final class LineageOptions {
     GenesisPairId id = source.pair().id();
     NetworkId target = network.orElse(id.network());
     int number = generation.orElse(target == id.network() ? id.generation() + 1 : 0);
-    if (!Progression.allows(id.network(), id.generation(), target, number)) {
+    if (!Progression.allowsUpgrade(id.network(), id.generation(), target, number)) {
       throw OperatorError.usage(
           lenientFormat(
               "%s g%s cannot be upgraded to %s g%s. Possible targets: %s.",

@@ -25,7 +25,7 @@ record RelaunchText(Relaunch.Result result) {
       if (Quorum.isConsensusQuorum(end.notStopped().size(), all)) {
         table.row("  warning", "those are a quorum, and can certify blocks that no founder sees");
       }
-      end.laterBlocks().forEach(block -> addLaterBlockRows(block, end, table));
+      end.laterBlocks().forEach(block -> addPossiblyFinalBlockRows(block, end, table));
       table.rowIfPresent("  warning", chain.behind());
       String advice = " without proof; ask its sender for the blocks before it";
       table.rowIfPresent(
@@ -40,7 +40,8 @@ record RelaunchText(Relaunch.Result result) {
     }
   }
 
-  private void addLaterBlockRows(DeadChain.LaterBlock block, DeadChain.End end, Table table) {
+  private void addPossiblyFinalBlockRows(
+      DeadChain.LaterBlock block, DeadChain.End end, Table table) {
     String chain = block.height() > end.height() ? "" : " of the upgrade's chain";
     table.row("  MAY BE FINAL", "block " + block.height() + chain + ", " + block.hash().hex());
     if (block.precommits().isEmpty()) {

@@ -49,7 +49,9 @@ public record UpgradeChanges(
     List<String> lines = new ArrayList<>(formatTable(row -> true));
     GovernorBound bound = GovernorBound.of(countGovernors(target));
     lines.add("governors of the target chain: " + bound.summary());
-    bound.warning(target.members().size()).ifPresent(why -> lines.add("warning: " + why));
+    bound
+        .singleGovernorWarning(target.members().size())
+        .ifPresent(why -> lines.add("warning: " + why));
     return lines;
   }
 
@@ -59,7 +61,12 @@ public record UpgradeChanges(
   }
 
   private List<String> formatTable(Predicate<Row> isShown) {
-    Table table = new Table().row("  (* differs)", "old: " + name(source), "new: " + name(target));
+    Table table =
+        new Table()
+            .row(
+                "  (* differs)",
+                "old: " + formatNetworkAndGeneration(source),
+                "new: " + formatNetworkAndGeneration(target));
     for (Row row : rows().stream().filter(isShown).toList()) {
       String name = (row.differs ? "* " : "  ") + row.name;
       if (row.remark.isEmpty()) {
@@ -71,14 +78,14 @@ public record UpgradeChanges(
     return table.lines();
   }
 
-  private static String name(PairSummary pair) {
+  private static String formatNetworkAndGeneration(PairSummary pair) {
     return pair.network() + " g" + pair.generation();
   }
 
   private List<Row> rows() {
     List<Row> rows = new ArrayList<>();
-    rows.addAll(totalRows("alpha.", source.alpha(), target.alpha()));
-    rows.addAll(totalRows("delta.", source.delta(), target.delta()));
+    rows.addAll(accountAndSupplyRows("alpha.", source.alpha(), target.alpha()));
+    rows.addAll(accountAndSupplyRows("delta.", source.delta(), target.delta()));
     rows.addAll(memberRows());
     for (Parameter one : Parameter.values()) {
       rows.addAll(parameterRows(one));
@@ -91,7 +98,7 @@ public record UpgradeChanges(
     return rows;
   }
 
-  private List<Row> totalRows(String prefix, Chain before, Chain after) {
+  private List<Row> accountAndSupplyRows(String prefix, Chain before, Chain after) {
     return List.of(
         totalRow(
             prefix + "accounts",

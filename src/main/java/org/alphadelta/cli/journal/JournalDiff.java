@@ -69,7 +69,7 @@ final class JournalDiff extends AdnCommand {
     int exitCode =
         ofA.hasOnlyMachineStreams() || ofB.hasOnlyMachineStreams()
             ? ExitCode.CANNOT_TELL
-            : printComparison(DecidedFacts.of(ofA, ofB, codecs));
+            : printComparison(DecidedFacts.extractFromBoth(ofA, ofB, codecs));
     int codeOfA = a.reportProblems(ofA, line -> printNote(one + ": " + line));
     int codeOfB = b.reportProblems(ofB, line -> printNote(other + ": " + line));
     return Journal.worseExitCode(Journal.worseExitCode(codeOfA, codeOfB), exitCode);
@@ -119,7 +119,7 @@ final class JournalDiff extends AdnCommand {
     mine.forEach(
         (about, fact) -> {
           Fact another = others.get(about);
-          if (another == null || another.isReplacedBy(fact)) {
+          if (another == null || another.mayBeSupersededBy(fact)) {
             lines.add("only " + location + ": " + describe(fact));
             events.add(fact.event().toString());
           }

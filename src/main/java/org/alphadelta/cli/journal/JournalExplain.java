@@ -100,7 +100,7 @@ final class JournalExplain extends AdnCommand {
   private Supplier<ValidatorNames> names = () -> ValidatorNames.NONE;
 
   @Override
-  protected ValidatorNames names() {
+  protected ValidatorNames validatorNames() {
     return names.get();
   }
 
@@ -124,7 +124,9 @@ final class JournalExplain extends AdnCommand {
     }
     names =
         Suppliers.memoize(
-            () -> ValidatorNames.mergeUndisputed(Json.mapList(journals, FollowedJournal::names)));
+            () ->
+                ValidatorNames.mergeUndisputed(
+                    Json.mapList(journals, FollowedJournal::validatorNames)));
     int exitCode = ExitCode.DONE;
     try {
       printAnswer(given.getFirst().home());
@@ -144,15 +146,15 @@ final class JournalExplain extends AdnCommand {
     Question question =
         new Question(topic, topic == Question.Topic.VALIDATOR ? id.map(this::resolveKeyHex) : id);
     if (topic == Question.Topic.MISSED) {
-      printIncidents();
+      printMissedHeightIncidents();
       return;
     }
     if (since.isPresent() || until.isPresent()) {
       throw OperatorError.usage(
           "Only the topic 'missed' takes --since and --until. Leave them out, or use 'adn journal show'.");
     }
-    Journal journal = journals.getFirst().withChecks(progress());
-    EventCodecs codecs = journals.getFirst().namingCodecs();
+    Journal journal = journals.getFirst().journalWithContinuityCheck(progress());
+    EventCodecs codecs = journals.getFirst().networkAwareCodecs();
     Optional<HomeLayout> home = directory.map(HomeFiles::requireHome);
     BlockTimes times = home.map(BlockTimes::of).orElse(BlockTimes.UNKNOWN);
     machine.ifPresent(journal::requireMachine);
@@ -196,7 +198,7 @@ final class JournalExplain extends AdnCommand {
             : "");
   }
 
-  private void printIncidents() {
+  private void printMissedHeightIncidents() {
     if (machine.isPresent()) {
       throw OperatorError.usage(
           "The topic 'missed' reads the events of all machines. Leave out --machine.");
@@ -236,7 +238,7 @@ final class JournalExplain extends AdnCommand {
   }
 
   private Optional<PublicKey> findKeyByName(String text) {
-    List<PublicKey> keys = names().keys(name -> name.text().equals(text));
+    List<PublicKey> keys = validatorNames().keys(name -> name.text().equals(text));
     if (keys.size() > 1) {
       throw OperatorError.usage(
           "Several validators have had the name " + text + ". Give one of their keys: " + keys);

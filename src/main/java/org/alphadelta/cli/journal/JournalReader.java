@@ -49,7 +49,7 @@ final class JournalReader {
     }
     return file.isPresent()
         ? Journal.ofExport(file.get())
-        : HomeJournal.openReachable(home.orElseThrow(), context);
+        : HomeJournal.openPossiblyIncomplete(home.orElseThrow(), context);
   }
 
   /**

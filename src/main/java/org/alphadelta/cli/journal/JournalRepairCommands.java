@@ -37,7 +37,7 @@ final class JournalRepairCommands {
     return Json.mapList(links, end -> new Link(end.stream(), end.sequence(), end.link()));
   }
 
-  private static List<String> formatLinks(List<HashChain> links) {
+  private static List<String> formatStreamHeads(List<HashChain> links) {
     Table table = new Table();
     links.forEach(end -> table.row(end.stream(), end.sequence(), end.link()));
     return table.lines();
@@ -71,14 +71,14 @@ final class JournalRepairCommands {
       print(
           anchor.newest().isEmpty()
               ? List.of("the anchor has no links")
-              : formatLinks(anchor.newest()),
+              : formatStreamHeads(anchor.newest()),
           json);
       return ExitCode.DONE;
     }
 
     private JournalAnchor confirmAndReset(HomeLayout layout) {
       try (HomeLock lock = HomeFiles.lock(home.requireHome())) {
-        confirmation.require(
+        confirmation.warnAndConfirm(
             shell(),
             "The journal will be accepted as it is now. Records that were lost or changed before can no longer be detected.");
         return new JournalRepair(new FileDisk(), layout).resetAnchor(Instant.now());
@@ -118,7 +118,7 @@ final class JournalRepairCommands {
       HomeLayout layout = home.requireHome();
       SharedRecords.requireNotClustered(layout);
       try (HomeLock lock = HomeFiles.lock(home.requireHome())) {
-        confirmation.require(
+        confirmation.warnAndConfirm(
             shell(),
             layout.journal()
                 + " will be moved to "
@@ -128,7 +128,7 @@ final class JournalRepairCommands {
                 + "the signing state are not changed.");
         JournalRepair.Retired retired =
             new JournalRepair(new FileDisk(), layout).quarantineJournal();
-        List<String> lines = new ArrayList<>(formatLinks(retired.links()));
+        List<String> lines = new ArrayList<>(formatStreamHeads(retired.links()));
         lines.add(
             retired
                 .kept()

@@ -60,7 +60,7 @@ final class JournalReplay extends JournalVerb {
 
   @Override
   protected int runOnJournal(Journal journal) {
-    context().actors().forEach(actor -> states.put(actor.chain().stream(), actor));
+    context().initialActorStates().forEach(actor -> states.put(actor.chain().stream(), actor));
     if (stream.filter(Streams::isOfMachine).isPresent()) {
       throw OperatorError.usage(
           "--stream: only the validator's streams can be replayed. Leave out the machine.");

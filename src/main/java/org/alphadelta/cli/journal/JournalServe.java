@@ -62,7 +62,7 @@ final class JournalServe extends AdnCommand {
     if (port > MAX_PORT) {
       throw OperatorError.usage("--port must be at most " + MAX_PORT + ".");
     }
-    try (HttpServer server = JournalServer.bind(buildRoutes(), port)) {
+    try (HttpServer server = JournalServer.bind(openJournalsAndBuildRoutes(), port)) {
       String url = "http://" + server + "/#/journal";
       print("Open " + url + " in a browser. Press Ctrl-C to stop.", Map.of("url", url));
       Thread.currentThread().join();
@@ -75,7 +75,7 @@ final class JournalServe extends AdnCommand {
     return ExitCode.DONE;
   }
 
-  private MergedRoutes buildRoutes() {
+  private MergedRoutes openJournalsAndBuildRoutes() {
     List<JournalSource> given = sources.list(context());
     List<String> problems = new ArrayList<>();
     List<FollowedJournal> journals = new ArrayList<>();
@@ -105,7 +105,7 @@ final class JournalServe extends AdnCommand {
     }
     problems.forEach(this::printNote);
     return new MergedRoutes(
-        served, lines, journals.stream().map(FollowedJournal::names).toList(), problems);
+        served, lines, journals.stream().map(FollowedJournal::validatorNames).toList(), problems);
   }
 
   /** Merges the newest events of each journal. */
@@ -121,7 +121,8 @@ final class JournalServe extends AdnCommand {
               progress());
       for (long place = 0; copies.hasNext(); place++) {
         Copy copy = copies.next();
-        (Streams.isAudit(copy.item().at().stream()) ? audit : others).add(place, copy);
+        (Streams.isAudit(copy.item().at().stream()) ? audit : others)
+            .addEvictingOldest(place, copy);
       }
       long dropped = others.dropped + audit.dropped;
       if (dropped > 0) {
@@ -150,7 +151,7 @@ final class JournalServe extends AdnCommand {
       this.freeBytes = maxBytes;
     }
 
-    private void add(long place, Copy copy) {
+    private void addEvictingOldest(long place, Copy copy) {
       copies.put(place, copy);
       freeBytes -= copy.estimatedBytes();
       while (freeBytes < 0) {

@@ -186,7 +186,7 @@ final class JournalShow extends AdnCommand {
     return format() == OutputFormat.JSON && nested && !follow;
   }
 
-  private boolean isMerged() {
+  private boolean hasSeveralJournals() {
     return journals.size() > 1;
   }
 
@@ -202,7 +202,8 @@ final class JournalShow extends AdnCommand {
                 ? findTailStart(count.get(), records, origin, streams, filter)
                 : Maps.toMap(streams, stream -> Math.max(0, from.orElse(1L) - 1));
     boolean goesOn =
-        readJournals(journal -> journal.read(filter::includes, start, progress()), merged, filter)
+        readAndEmitEvents(
+                journal -> journal.read(filter::includes, start, progress()), merged, filter)
             && merged.emitLinesUpTo(merged.lineCount())
             && Stream.concat(newest.stream(), future.stream()).allMatch(this::printEvent);
     if (hasOmittedAudit && format() != OutputFormat.JSON) {
@@ -230,14 +231,16 @@ final class JournalShow extends AdnCommand {
       int count, RecordSource records, Origin origin, List<String> streams, EventFilter filter) {
     Map<String, Long> ends = Maps.toMap(streams, records::readLastSequence);
     Timeline back =
-        Timeline.backwardFrom(records, Maps.filterKeys(ends, filter::includesWhenLimited));
+        Timeline.backwardFrom(
+            records, Maps.filterKeys(ends, filter::includesExceptUnrequestedAudit));
     Iterator<Copy> copies = origin.toCopies(back);
     int found = 0;
     while (found < count && copies.hasNext()) {
-      found += new Line(copies.next()).matches(filter, this::claimedNames) ? 1 : 0;
+      found += new Line(copies.next()).matches(filter, this::validatorNamesPerJournal) ? 1 : 0;
     }
     Map<String, Long> position = back.position();
-    position.replaceAll((stream, at) -> isMerged() ? Math.max(0, at - Timeline.PAGE) : at);
+    position.replaceAll(
+        (stream, at) -> hasSeveralJournals() ? Math.max(0, at - Timeline.PAGE) : at);
     hasOmittedAudit |=
         filter.types().isEmpty()
             && ends.entrySet().stream()
@@ -250,7 +253,7 @@ final class JournalShow extends AdnCommand {
     incidents = Optional.empty();
     Deque<Long> counts = new ArrayDeque<>(Collections.nCopies(POLLS_HELD, 0L));
     while (awaitNextPoll()
-        && readJournals(journal -> journal.poll(filter::includes, progress()), merged, filter)
+        && readAndEmitEvents(journal -> journal.poll(filter::includes, progress()), merged, filter)
         && merged.emitLinesUpTo(counts.remove())) {
       counts.add(merged.lineCount());
       incidents = Optional.empty();
@@ -258,29 +261,29 @@ final class JournalShow extends AdnCommand {
   }
 
   /** Returns false if the limit is reached or stdout is closed. */
-  private boolean readJournals(
+  private boolean readAndEmitEvents(
       Function<FollowedJournal, Iterator<Copy>> reading,
       MergedTimeline merged,
       EventFilter filter) {
     List<Iterator<Copy>> feeds = journals.stream().map(reading).toList();
-    return isMerged()
-        ? merged.merge(feeds)
+    return hasSeveralJournals()
+        ? merged.mergeAndEmitOverflow(feeds)
         : Iterators.all(feeds.getFirst(), copy -> printOrBuffer(new Line(copy), filter));
   }
 
   private boolean printOrBuffer(Line line, EventFilter filter) {
-    if (isMerged()
+    if (hasSeveralJournals()
         && firstFromFuture.isEmpty()
         && line.firstCopy().occurredMillis() > System.currentTimeMillis() + LATE_MILLIS) {
       firstFromFuture = Optional.of(line);
     }
-    if (!line.matches(filter, this::claimedNames)) {
+    if (!line.matches(filter, this::validatorNamesPerJournal)) {
       return true;
     }
     if (tail.isEmpty()) {
       return printEvent(line);
     }
-    if (!filter.includesWhenLimited(line.firstCopy().item().at().stream())) {
+    if (!filter.includesExceptUnrequestedAudit(line.firstCopy().item().at().stream())) {
       return !follow || printEvent(line); // it was written while the others were read
     }
     Deque<Line> kept = firstFromFuture.isPresent() ? future : newest;
@@ -308,19 +311,19 @@ final class JournalShow extends AdnCommand {
         Locale.ROOT,
         "%-24s  %s%-20s  %s%s%s",
         copy.item().asRecord().isPresent() ? Timeline.formatTime(line.occurredMillis()) : "",
-        isMerged() ? formatOrigins(line) + "  " : "",
+        hasSeveralJournals() ? formatJournalNames(line) + "  " : "",
         copy.item().at(),
         severity == Severity.INFO ? "" : mark,
         copy.item().sentence(copy.origin().codecs())
-            + describeMeanwhile(line).map(text -> " " + text).orElse(""),
-        line.origins().size() == 1 && lateMillis > LATE_MILLIS
+            + describeConcurrentObservations(line).map(text -> " " + text).orElse(""),
+        line.journalNames().size() == 1 && lateMillis > LATE_MILLIS
             ? " (Recorded " + Durations.format(lateMillis) + " later.)"
             : "");
   }
 
   /** The first name is that of the journal whose event id the line has. */
-  private String formatOrigins(Line line) {
-    List<String> origins = line.origins();
+  private String formatJournalNames(Line line) {
+    List<String> origins = line.journalNames();
     String all = "," + JournalSources.ALL;
     int width =
         journals.stream().mapToInt(journal -> journal.name().length()).max().orElse(0)
@@ -336,19 +339,20 @@ final class JournalShow extends AdnCommand {
 
     ObjectNode json =
         nested ? RecordJson.toDisplayJson(line) : RecordJson.toFlatJson(line, namesByKey);
-    describeMeanwhile(line).ifPresent(text -> json.put("meanwhile", text));
+    describeConcurrentObservations(line).ifPresent(text -> json.put("meanwhile", text));
     return json.toString();
   }
 
   /** For missed heights or a stall, returns what the nodes observed during that incident. */
-  private Optional<String> describeMeanwhile(Line line) {
+  private Optional<String> describeConcurrentObservations(Line line) {
     Optional<JournalRecord> gap =
         line.firstCopy()
             .item()
             .asRecord()
             .filter(
                 record ->
-                    MissedStory.reportsGap(line.firstCopy().origin().codecs().decode(record)));
+                    MissedStory.isMissOrStallEvent(
+                        line.firstCopy().origin().codecs().decode(record)));
     if (gap.isPresent() && incidents.isEmpty()) {
       long maxEvents = follow || last.isPresent() ? MissedStory.RECENT_EVENTS : Long.MAX_VALUE;
       incidents =
@@ -356,23 +360,23 @@ final class JournalShow extends AdnCommand {
               FollowedJournal.readIncidents(journals, maxEvents, progress()).indexByRecord());
     }
     return gap.map(record -> incidents.orElseThrow().get(record.link()))
-        .map(Incident::describeMeanwhile)
+        .map(Incident::describeConcurrentObservations)
         .filter(text -> !text.isEmpty());
   }
 
   @Override
-  protected ValidatorNames names() {
+  protected ValidatorNames validatorNames() {
     refreshNames();
     return agreedNames;
   }
 
-  private List<ValidatorNames> claimedNames() {
-    return journals.stream().map(FollowedJournal::names).toList();
+  private List<ValidatorNames> validatorNamesPerJournal() {
+    return journals.stream().map(FollowedJournal::validatorNames).toList();
   }
 
   private void refreshNames() {
-    if (!claimedNames.equals(claimedNames())) {
-      claimedNames = claimedNames();
+    if (!claimedNames.equals(validatorNamesPerJournal())) {
+      claimedNames = validatorNamesPerJournal();
       agreedNames = ValidatorNames.mergeUndisputed(claimedNames);
       namesByKey.clear();
       agreedNames.names().forEach((key, name) -> namesByKey.put(key.hex(), name.text()));

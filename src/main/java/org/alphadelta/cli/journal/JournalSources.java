@@ -50,7 +50,9 @@ final class JournalSources {
       byLocation.put(
           location(home),
           new JournalSource(
-              name(home), Optional.of(home), () -> HomeJournal.openReachable(home, context)));
+              name(home),
+              Optional.of(home),
+              () -> HomeJournal.openPossiblyIncomplete(home, context)));
     }
     for (Path file : files) {
       String name = name(file).replaceFirst("(?<=.)[.](jsonl?|zip)$", "");

@@ -40,7 +40,7 @@ abstract class JournalVerb extends AdnCommand {
   }
 
   @Override
-  protected final ValidatorNames names() {
+  protected final ValidatorNames validatorNames() {
     return names.get();
   }
 

@@ -107,12 +107,14 @@ record TypedTime(Instant now, Optional<ZoneId> localZone, Consumer<String> notes
     List<ZonedDateTime> moments =
         time == null
             ? List.of(day.atStartOfDay(zone))
-            : listMoments(day.atTime(LocalTime.parse(time.replaceFirst("^(?=.:)", "0"))), zone);
+            : listMatchingZonedTimes(
+                day.atTime(LocalTime.parse(time.replaceFirst("^(?=.:)", "0"))), zone);
     if (moments.isEmpty()) {
       throw zoneNeededError(
           subject + " does not exist in " + zone + ", because the clocks went forward.");
     }
-    Instant moment = chooseMoment(moments, suffix.filter(any -> given.isEmpty()), subject);
+    Instant moment =
+        requireUnambiguousInstant(moments, suffix.filter(any -> given.isEmpty()), subject);
     if (given.isEmpty()) {
       notes.accept(lenientFormat("%s in the zone %s is %s.", subject, zone, moment));
     }
@@ -138,14 +140,14 @@ record TypedTime(Instant now, Optional<ZoneId> localZone, Consumer<String> notes
   }
 
   /** Returns the moments at which a zone's clocks show this time: none, one or two. */
-  private static List<ZonedDateTime> listMoments(LocalDateTime time, ZoneId zone) {
+  private static List<ZonedDateTime> listMatchingZonedTimes(LocalDateTime time, ZoneId zone) {
     return zone.getRules().getValidOffsets(time).stream()
         .map(offset -> ZonedDateTime.ofStrict(time, offset, zone))
         .toList();
   }
 
   /** An abbreviation must be the local zone's at that moment, as {@code systemctl} prints it. */
-  private static Instant chooseMoment(
+  private static Instant requireUnambiguousInstant(
       List<ZonedDateTime> moments, Optional<String> abbreviation, String subject) {
     List<ZonedDateTime> meant =
         moments.stream()

@@ -65,9 +65,9 @@ public final class BlockDrop extends AdnCommand {
     LeftChains chains = new LeftChains(new FileDisk(), existing);
     HomeFiles.lock(existing).close(); // a running node is refused before anything else
     // The journal cannot be read under the lock. A source that has closed stays closed.
-    List<Stored> chosen = selectPairs(chains);
+    List<Stored> chosen = selectPairsToDrop(chains);
     Set<Hash> unclosed =
-        chosen.isEmpty() ? Set.of() : UnclosedSources.of(existing.root(), context());
+        chosen.isEmpty() ? Set.of() : UnclosedSources.readFromJournal(existing.root(), context());
     try (HomeLock lock = HomeFiles.lock(existing)) {
       for (Stored pair : chosen) {
         Optional<String> obstacle = chains.whyNotDroppable(pair, unclosed);
@@ -85,7 +85,7 @@ public final class BlockDrop extends AdnCommand {
     }
   }
 
-  private List<Stored> selectPairs(LeftChains chains) {
+  private List<Stored> selectPairsToDrop(LeftChains chains) {
     List<Stored> all = chains.listPairs();
     List<String> known = all.stream().map(BlockDrop::name).toList();
     for (String name : names) {
@@ -114,7 +114,7 @@ public final class BlockDrop extends AdnCommand {
     }
     long blocks = chosen.stream().mapToLong(chains::reclaimableBytes).sum();
     USERS.lines().forEach(this::printNote);
-    confirmation.require(
+    confirmation.warnAndConfirm(
         shell(),
         lenientFormat(
             "the blocks and state of %s will be deleted for good, which frees at least %s.",
@@ -132,7 +132,7 @@ public final class BlockDrop extends AdnCommand {
   private static long measureDiskBytes(HomeLayout home) {
     return Stream.of(home, home.archive())
         .flatMap(place -> Stream.of(place.chains(), place.state()))
-        .mapToLong(folder -> new FileTree(new FileDisk(), folder).diskBytes())
+        .mapToLong(folder -> new FileTree(new FileDisk(), folder).bytesDividedAmongHardLinks())
         .sum();
   }
 

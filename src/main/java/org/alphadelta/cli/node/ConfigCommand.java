@@ -78,11 +78,11 @@ public final class ConfigCommand extends CommandGroup {
     protected int run() throws ConfigException, KeyFileException {
       NodeConfig config = HomeFiles.loadConfig(home.requireHome(), context());
       List<PublicKey> remote =
-          config.hasRemoteSigner() ? HomeFiles.readRemotePublicKeys(config) : List.of();
+          config.hasRemoteSigner() ? HomeFiles.readRemoteSignerPublicKeys(config) : List.of();
       Pins pins = HomeFiles.readPins(config);
       for (GenesisSummary held : GenesisFiles.read(new FileDisk(), config.home()).pairs()) {
         Optional<String> wrong =
-            WrongPins.explain(held.pair(), held.committee(), pins, config.home().pins());
+            WrongPins.describeMismatch(held.pair(), held.committee(), pins, config.home().pins());
         if (pins.matchesGeneration(held.pair()) && wrong.isPresent()) {
           throw OperatorError.usage("The genesis in " + config.home() + ": " + wrong.get());
         }

@@ -214,7 +214,8 @@ public final class InitCommand extends AdnCommand {
           config.validatorFile(), PublicKeyFile.format(List.of(remote.get())), false);
     }
     if (validator.isPresent() && remote.isEmpty()) {
-      new SigningOrigin(new FileDisk(), created, new ValidatorId(validator.get())).declareNew();
+      new SigningOrigin(new FileDisk(), created, new ValidatorId(validator.get()))
+          .declareNeverSigned();
     }
     if (pinned.isPresent()) {
       HomeFiles.createFile(created.pins(), PinFile.format(pinned.get()), false);

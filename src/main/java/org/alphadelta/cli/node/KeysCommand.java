@@ -106,7 +106,7 @@ public final class KeysCommand extends CommandGroup {
             "--account, --path and --bip39-passphrase-file need --phrase-file.");
       }
       Passphrase passphrase = Passphrase.read(passphraseFile);
-      KeyFile.requireFree(file);
+      KeyFile.requireCreatable(file);
       KeyPair pair =
           phraseFile.isPresent()
               ? writePhraseAndDeriveKey(phraseFile.get())

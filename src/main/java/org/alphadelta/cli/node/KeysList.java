@@ -100,13 +100,14 @@ final class KeysList extends AdnCommand {
             false,
             List.of()));
     Map<PublicKey, Optional<Path>> files = readValidatorKeyFiles(config);
-    Map<PublicKey, List<KeyNeedJson>> verdicts = fetchKeyNeeds(config, files.size() > 1);
+    Map<PublicKey, List<KeyNeedJson>> verdicts = fetchReasonsToKeepKeys(config, files.size() > 1);
     files.forEach(
         (key, file) -> {
           List<KeyNeedJson> needs =
               new ArrayList<>(
                   Json.mapList(
-                      verdicts.getOrDefault(key, List.of()), need -> withHomePath(need, config)));
+                      verdicts.getOrDefault(key, List.of()),
+                      need -> fillInHomePlaceholder(need, config)));
           if (files.size() > 1
               && !config.hasRemoteSigner()
               && !config.home().validatorKeyFiles().readListedKeys().contains(key)) {
@@ -150,8 +151,8 @@ final class KeysList extends AdnCommand {
     return found;
   }
 
-  private Map<PublicKey, List<KeyNeedJson>> fetchKeyNeeds(NodeConfig config, boolean hasRotated)
-      throws IOException {
+  private Map<PublicKey, List<KeyNeedJson>> fetchReasonsToKeepKeys(
+      NodeConfig config, boolean hasRotated) throws IOException {
     Map<PublicKey, List<KeyNeedJson>> verdicts = new HashMap<>();
     try {
       AdminAccess.adminClient(config.home().root(), shell())
@@ -166,7 +167,7 @@ final class KeysList extends AdnCommand {
     return verdicts;
   }
 
-  private static KeyNeedJson withHomePath(KeyNeedJson need, NodeConfig config) {
+  private static KeyNeedJson fillInHomePlaceholder(KeyNeedJson need, NodeConfig config) {
     return new KeyNeedJson(
         need.code(), need.sentence().replace(KeyNeedJson.HOME_DIR, config.home().toString()));
   }

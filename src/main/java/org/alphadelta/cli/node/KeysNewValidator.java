@@ -78,7 +78,7 @@ final class KeysNewValidator extends AdnCommand {
 
   private static void createSignStates(HomeLayout layout, PublicKey key) {
     SigningOrigin origin = new SigningOrigin(new FileDisk(), layout, new ValidatorId(key));
-    origin.declareNew();
+    origin.declareNeverSigned();
     GenesisFiles.read(new FileDisk(), layout)
         .pairs()
         .forEach(known -> origin.tryInitializeState(known.pair()));

@@ -61,7 +61,7 @@ final class KeysRecover extends AdnCommand {
 
   @Override
   protected int run() throws KeyFileException, IOException {
-    KeyFile.requireFree(file);
+    KeyFile.requireCreatable(file);
     Passphrase passphrase = Passphrase.read(passphraseFile);
     String choice = derivation.describe();
     RecoveryPhrase phrase = readPhrase();

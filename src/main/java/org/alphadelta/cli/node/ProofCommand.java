@@ -134,7 +134,7 @@ public final class ProofCommand extends AdnCommand {
 
   private int searchForForks(GenesisPair pair) throws IOException {
     progress().showActivity("Comparing the histories");
-    ForkSearch.Result found = ForkSearch.of(pair, sources, context());
+    ForkSearch.Result found = ForkSearch.compareSources(pair, sources, context());
     SignatureVerifier verifier = new VerifiedSignatures(Ed25519.verifier());
     List<Fork> forks =
         Stream.of(ChainKind.values())
@@ -188,7 +188,7 @@ public final class ProofCommand extends AdnCommand {
                   lenientFormat(
                       "  %s  %s at height %s, round %s",
                       by.address(), by.misconduct(), by.height(), by.round())));
-      lines.add(fork.conclusion());
+      lines.add(fork.describeWhetherCulpritsSuffice());
       all.add(new Found(ChainIdJson.of(chain), one, other, named, fork.namesEnough()));
     }
     print(

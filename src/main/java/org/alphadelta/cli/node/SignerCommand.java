@@ -82,7 +82,7 @@ public final class SignerCommand extends CommandGroup {
     protected int run() throws IOException, ConfigException, KeyFileException {
       SignerHome remote = SignerHome.of(home.path());
       if (remote.exists()) {
-        return printSignerStatus(remote);
+        return printRemoteSignerStatus(remote);
       }
       record Report(String owner, @JsonUnwrapped Record signed) {}
       NodeConfig config = HomeFiles.loadConfig(home.requireHome(), context());
@@ -92,7 +92,7 @@ public final class SignerCommand extends CommandGroup {
               SharedRecords.readSigningState(
                   config.home(), context(), SignerCommand::listSigningEntries));
       SigningHold.of(layout).reason().ifPresent(reason -> printNote("note: " + reason));
-      HomeFiles.findSigningOrigin(config).ifPresent(this::printOriginNote);
+      HomeFiles.findSigningOrigin(config).ifPresent(this::printRecoveryAdviceIfNeeded);
       String owner =
           config.hasRemoteSigner() ? "signer" : config.isClustered() ? "database" : "home";
       Table table = new Table().row("owner", "the " + owner + " has the signing state");
@@ -100,8 +100,8 @@ public final class SignerCommand extends CommandGroup {
       return report.hasDamage() ? ExitCode.SAFETY_STOP : ExitCode.DONE;
     }
 
-    private void printOriginNote(SigningOrigin origin) {
-      if (!origin.isKnown()) {
+    private void printRecoveryAdviceIfNeeded(SigningOrigin origin) {
+      if (!origin.knowsAllSignatures()) {
         printNote("note: " + origin.recoveryAdvice());
       } else if (origin.recoveryCutoffMillis() > 0) {
         printNote(
@@ -114,8 +114,8 @@ public final class SignerCommand extends CommandGroup {
       }
     }
 
-    private int printSignerStatus(SignerHome remote) throws KeyFileException {
-      printOriginNote(remote.origin());
+    private int printRemoteSignerStatus(SignerHome remote) throws KeyFileException {
+      printRecoveryAdviceIfNeeded(remote.signingHistoryCompleteMarker());
       record Report(
           PublicKey linkKey,
           List<PublicKey> keys,

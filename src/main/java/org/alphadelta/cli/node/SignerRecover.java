@@ -77,7 +77,10 @@ final class SignerRecover extends AdnCommand {
             home.path(), nodes, pins, Duration.ofSeconds(waitSeconds), acceptsRisk, isNewKey);
     SignerRecovery.Result result =
         new SignerRecovery(
-                request, context(), progress(), warning -> confirmation.require(shell(), warning))
+                request,
+                context(),
+                progress(),
+                warning -> confirmation.warnAndConfirm(shell(), warning))
             .recoverSigningState();
     return printResult(result.states(), result.outcome());
   }

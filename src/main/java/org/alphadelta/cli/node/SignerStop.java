@@ -47,7 +47,7 @@ final class SignerStop extends AdnCommand {
 
   @Override
   protected int run() throws IOException, ConfigException, KeyFileException {
-    if (StandardOutput.isNamedBy(out)) {
+    if (StandardOutput.isDash(out)) {
       StandardOutput.requireRedirected(shell());
     } else if (Files.exists(out)) {
       throw OperatorError.usage(out + " exists. Give a new file with --out.");
@@ -55,8 +55,8 @@ final class SignerStop extends AdnCommand {
       throw OperatorError.usage(out + " is in no writable directory. Give another --out.");
     }
     FinalStop.Result result =
-        new FinalStop(context(), warning -> confirmation.require(shell(), warning))
-            .stopSigning(home.path());
+        new FinalStop(context(), warning -> confirmation.warnAndConfirm(shell(), warning))
+            .stopSigningAndBuildReport(home.path());
     return writeReport(result.report(), result.heads());
   }
 
@@ -71,7 +71,7 @@ final class SignerStop extends AdnCommand {
       printNote("note: the remote signer can still sign. Run this command on its directory too.");
     }
     byte[] content = report.canonical().toArray();
-    if (StandardOutput.isNamedBy(out)) {
+    if (StandardOutput.isDash(out)) {
       StandardOutput.writeBytes(shell(), bytes -> bytes.write(content));
       lines.forEach(this::printNote);
     } else {

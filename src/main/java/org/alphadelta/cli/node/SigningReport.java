@@ -48,8 +48,8 @@ final class SigningReport {
 
   private static void addRowsTo(Table table, SignRecord record) {
     String mark =
-        record.bar().isPresent()
-            ? describeBar(record.bar().get())
+        record.permanentBarReason().isPresent()
+            ? describeWhyBarred(record.permanentBarReason().get())
             : record.lastHeight().map(h -> "signs nothing above height " + h).orElse("none");
     table
         .row("chain", record.chain())
@@ -58,18 +58,18 @@ final class SigningReport {
         .row("  mark", mark);
   }
 
-  private static String describeBar(Bar bar) {
+  private static String describeWhyBarred(Bar bar) {
     return "never signs here again, because " + bar.reason();
   }
 
   /** Returns the watermark, or the state that stands in its place. */
   static String describeWatermark(SignRecord record) {
     return record
-        .bar()
-        .map(SigningReport::describeBar)
+        .permanentBarReason()
+        .map(SigningReport::describeWhyBarred)
         .orElseGet(
             () ->
-                record.isAtSigner()
+                record.isRemoteSignerStub()
                     ? describeLastSignature(record)
                     : record.watermark().describe());
   }
@@ -78,7 +78,7 @@ final class SigningReport {
     if (record.watermark().equals(Position.BARRED)) {
       return "unknown";
     }
-    if (record.isAtSigner()) {
+    if (record.isRemoteSignerStub()) {
       return "ask the remote signer, which owns the signing state";
     }
     if (record.watermark().equals(Position.NONE)) {
@@ -135,10 +135,10 @@ final class SigningReport {
     return new State(
         ChainIdJson.of(record.chain()),
         KeyJson.of(record.chain().network(), record.validator().firstKey()),
-        !at.equals(Position.BARRED) && !record.isAtSigner()
+        !at.equals(Position.BARRED) && !record.isRemoteSignerStub()
             ? Optional.of(new Watermark(at.height(), at.round(), at.step().label()))
             : Optional.empty(),
-        record.bar(),
+        record.permanentBarReason(),
         record.last().flatMap(SigningReport::signedBlockHash),
         record.last().map(last -> last.signature().bytes()),
         record.ordinal(),

@@ -63,10 +63,10 @@ public final class StatusCommand extends AdnCommand {
       return printStoppedStatus(HomeFiles.requireHome(home.get()));
     }
     NodeHttpClient node = nodeOption.adminOrPublicClient(shell());
-    home.ifPresent(own -> setNameSource(() -> NameLookup.readFromRunningHome(new HomeLayout(own))));
+    home.ifPresent(own -> setNameSource(() -> NameLookup.askNodeOrReadHome(new HomeLayout(own))));
     String path = nodeOption.home().isPresent() ? "/v1/admin/status" : "/v1/node/status";
     AtomicBoolean first = new AtomicBoolean(true);
-    Watch.pollUntil(
+    Watch.pollAndPrintChanges(
         status -> !watch,
         () -> node.get(path, StatusJson.class),
         StatusText::of,
@@ -77,7 +77,7 @@ public final class StatusCommand extends AdnCommand {
           print(
               StatusText.of(status),
               format() == OutputFormat.JSON
-                  ? JsonShape.of(
+                  ? JsonShape.mergeWithNullDefaults(
                       StatusJson.class, status, homeJsonFields(home.map(HomeLayout::new)))
                   : status);
         });
@@ -110,7 +110,7 @@ public final class StatusCommand extends AdnCommand {
     Optional<GenesisPairId> pair = new ChainPointer(new FileDisk(), home).read();
     NetworkId network = pair.map(GenesisPairId::network).orElse(config.network());
     String phase = use.isPresent() ? "starting or offline work" : "stopped";
-    List<ConditionJson> conditions = checkDisks(home, config, network);
+    List<ConditionJson> conditions = detectLowDiskSpace(home, config, network);
     record Report(NetworkId network, String phase, List<ConditionJson> conditions) {}
     Table table =
         StatusText.tabulateConditions(conditions)
@@ -122,7 +122,7 @@ public final class StatusCommand extends AdnCommand {
                 pair.map(GenesisPairId::toString).orElseGet(() -> describeMissingChains(home)));
     print(
         table,
-        JsonShape.of(
+        JsonShape.mergeWithNullDefaults(
             StatusJson.class,
             new Report(network, phase, conditions),
             homeJsonFields(Optional.of(home))));
@@ -136,7 +136,7 @@ public final class StatusCommand extends AdnCommand {
   }
 
   /** Checks the disks of a stopped node, because a full one may be why it has stopped. */
-  private static List<ConditionJson> checkDisks(
+  private static List<ConditionJson> detectLowDiskSpace(
       HomeLayout home, NodeConfig config, NetworkId network) {
     int warnBelowMib = config.settings().get(ConfigKeys.DISK_WARN);
     long now = InstantSource.system().millis();

@@ -49,7 +49,8 @@ final class StatusText {
         .ifPresent(
             scheduled ->
                 text.row(
-                    scheduled.activated() ? "split" : "scheduled", describeScheduled(scheduled)));
+                    scheduled.activated() ? "split" : "scheduled",
+                    describeScheduledUpgrade(scheduled)));
     status.chains().forEach(chain -> text.row(chain.chain().label(), describeChain(chain)));
     status.chains().stream()
         .filter(
@@ -57,7 +58,7 @@ final class StatusText {
                 chain.chain() == ChainKind.ALPHA
                     && chain.network() == status.network()
                     && chain.generation() == status.generation())
-        .forEach(alpha -> addGovernorRows(text, alpha));
+        .forEach(alpha -> addGovernorThresholdRows(text, alpha));
     status.upgrade().ifPresent(up -> text.row("upgrade", up.step() + ": " + up.sentence()));
     if (status.evidence() > 0) {
       text.row("evidence", status.evidence() + formatListIfAny(" against ", status.offenders()));
@@ -99,7 +100,7 @@ final class StatusText {
         .orElse(of);
   }
 
-  private static String describeScheduled(ScheduledJson upgrade) {
+  private static String describeScheduledUpgrade(ScheduledJson upgrade) {
     if (upgrade.activated()) {
       return "an upgrade took effect at height "
           + upgrade.activationHeight()
@@ -145,10 +146,10 @@ final class StatusText {
         + chain.tolerates();
   }
 
-  private static void addGovernorRows(Table text, ChainStatusJson alpha) {
+  private static void addGovernorThresholdRows(Table text, ChainStatusJson alpha) {
     GovernorBound bound = alpha.governorBound();
     text.row("governors", bound.summary())
-        .rowIfPresent("warning", bound.warning(alpha.committeeSize()));
+        .rowIfPresent("warning", bound.singleGovernorWarning(alpha.committeeSize()));
   }
 
   private static String formatListIfAny(String prefix, List<?> items) {

@@ -62,9 +62,9 @@ public final class TokenCommand extends CommandGroup {
   }
 
   /** Returns the home if no process holds it, so that a command can use the file of tokens. */
-  private static Optional<HomeLayout> findStoppedHome(HomeOption home, Shell shell)
+  private static Optional<HomeLayout> findStoppedHomeAndAuthorize(HomeOption home, Shell shell)
       throws IOException {
-    if (AdminAccess.isGuest(home.path(), shell)
+    if (AdminAccess.hasOnlyTokenAccess(home.path(), shell)
         || HomeLock.findHolder(home.requireHome()).isPresent()) {
       return Optional.empty();
     }
@@ -161,7 +161,7 @@ public final class TokenCommand extends CommandGroup {
 
     @Override
     protected int run() throws IOException {
-      Optional<HomeLayout> stopped = findStoppedHome(home, shell());
+      Optional<HomeLayout> stopped = findStoppedHomeAndAuthorize(home, shell());
       AdminTokensJson all =
           stopped.isPresent()
               ? AdminTokens.ofFile(stopped.get().adminTokens()).list()
@@ -172,13 +172,13 @@ public final class TokenCommand extends CommandGroup {
             one.name(),
             Joiner.on(",").join(one.scopes()),
             one.expires().orElse("never"),
-            describe(one));
+            formatNotes(one));
       }
       print(table, all);
       return ExitCode.DONE;
     }
 
-    private static String describe(AdminTokenJson token) {
+    private static String formatNotes(AdminTokenJson token) {
       List<String> notes = new ArrayList<>();
       if (token.expired()) {
         notes.add("expired");
@@ -212,7 +212,7 @@ public final class TokenCommand extends CommandGroup {
       String path = PATH + "/" + requireValidName(name) + "/revoke";
       Deadline deadline = new Deadline(PATIENCE_SECONDS);
       while (true) {
-        Optional<HomeLayout> stopped = findStoppedHome(home, shell());
+        Optional<HomeLayout> stopped = findStoppedHomeAndAuthorize(home, shell());
         try {
           print(
               "revoked " + name,

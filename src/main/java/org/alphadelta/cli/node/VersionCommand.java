@@ -34,15 +34,15 @@ public final class VersionCommand extends AdnCommand {
   private boolean verbose;
 
   /** Returns the line that {@code adn version} and {@code --version} print. */
-  public static String title(BuildInfo build) {
+  public static String formatVersionLine(BuildInfo build) {
     return lenientFormat(
         "adn %s (%s build, rules up to version %s)",
         build.version(), build.kind(), RulesVersion.newest());
   }
 
   /** Runs the command without options. It needs no codecs and no parser, which are slow to load. */
-  public static int printTitle(Shell shell, BuildInfo build) {
-    shell.out().println(title(build));
+  public static int printVersionLine(Shell shell, BuildInfo build) {
+    shell.out().println(formatVersionLine(build));
     return StandardOutput.exitCodeAfterOutputCheck(ExitCode.DONE, shell.out(), shell.err());
   }
 
@@ -50,7 +50,7 @@ public final class VersionCommand extends AdnCommand {
   protected int run() {
     BuildInfo build = context().build();
 
-    String title = title(build);
+    String title = formatVersionLine(build);
     if (!verbose && format() == OutputFormat.TEXT) {
       printLine(title);
       return ExitCode.DONE;

@@ -113,7 +113,7 @@ final class ProposalDraft extends ReviewingCommand {
     from.requireValidTerms(params, terms);
     TermsJson shown = TermsJson.of(terms);
     AccountCounts counts =
-        ProposedFiles.ofDirectory(params).accountCounts(from.node(), AccountCounts.BRIEF);
+        ProposedFiles.ofDirectory(params).createAccountCounter(from.node(), AccountCounts.BRIEF);
     ProposalReview review = ProposalReview.of(shown, from.chains(), next, counts);
     ObjectNode json = review.mergeIntoJson(ProposalText.toJson(shown));
     Path copy = file.resolveSibling(file.getFileName() + ".json");
@@ -143,7 +143,7 @@ final class ProposalDraft extends ReviewingCommand {
         lenientFormat(
             "note: chose the activation height %s. Submit the draft before height %s.",
             proposed.height(),
-            Quantities.formatHeight(
+            Quantities.formatHeightWithDistance(
                 proposed.submitBy(), now, OptionalLong.of(chain.blockIntervalMillis()))));
     return proposed.height();
   }

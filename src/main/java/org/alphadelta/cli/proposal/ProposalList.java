@@ -90,7 +90,7 @@ final class ProposalList extends AdnCommand {
         .nextSkip()
         .filter(skip -> skip <= limit)
         .ifPresent(skip -> upgrades.addAll(lookup.fetchProposals("", skip, limit)));
-    List<ChangeJson> changes = lookup.changeLookup().fetchNewest(limit);
+    List<ChangeJson> changes = lookup.changeLookup().fetchPendingAndRecent(limit);
     List<Row> all =
         Stream.concat(upgrades.stream().map(Row::of), changes.stream().map(Row::of))
             .sorted(Comparator.comparing(Row::closed).thenComparingLong(row -> -row.height()))
@@ -117,7 +117,7 @@ final class ProposalList extends AdnCommand {
   private Optional<CommitteeMemberJson> findOwnMember(ProposalLookup lookup) {
     return node.home().flatMap(home -> lookup.changeLookup().fetchValidators().alpha()).stream()
         .flatMap(alpha -> alpha.validators().stream())
-        .filter(member -> names().isOwn(member.key()))
+        .filter(member -> validatorNames().isOwn(member.key()))
         .findFirst();
   }
 
@@ -131,7 +131,7 @@ final class ProposalList extends AdnCommand {
     for (ProposalJson one : upgrades.proposals()) {
       if (one.status() == ProposalStatus.OPEN
           && upgrades.height() < one.votingEndsHeight()
-          && lookup.fetchView(one.proposalId(), "/votes", VotesJson.class).votes().stream()
+          && lookup.fetchSubresource(one.proposalId(), "/votes", VotesJson.class).votes().stream()
               .noneMatch(vote -> vote.cast().voter().equals(own.address()))) {
         ids.add(one.proposalId());
       }

@@ -39,7 +39,7 @@ abstract class ProposalRequest extends GovernanceCommand {
    * Returns the validator change with this id. An upgrade needs only the admin port, so a failure
    * of the public port is ignored.
    */
-  final Optional<ChangeDetailJson> findChange(Hash id) throws IOException {
+  final Optional<ChangeDetailJson> findValidatorChange(Hash id) throws IOException {
     try {
       return proposalLookup().changeLookup().find(id);
     } catch (OperatorError | ConfigException unread) {
@@ -53,23 +53,23 @@ abstract class ProposalRequest extends GovernanceCommand {
   }
 
   /** Returns the node's view of a transaction that it has accepted. */
-  final TransactionStatusJson awaitStatus(Hash transaction)
+  final TransactionStatusJson awaitTransactionStatus(Hash transaction)
       throws IOException, ConfigException, InterruptedException {
     progress().showActivity("Waiting for a block");
     NodeLink link = new NodeLink(this::publicClient, OperatorErrors::of);
     String path = "/network/alpha/transaction/" + transaction;
-    return awaitStatus(
+    return awaitTransactionStatus(
         transaction,
         shouldWait(),
         startDeadline(),
-        () -> link.sendRequest(node -> node.find(path, TransactionStatusJson.class)));
+        () -> link.sendRequest(node -> node.getIfFound(path, TransactionStatusJson.class)));
   }
 
   /**
    * Polls until the node knows a transaction, which a standby machine does only from the block. The
    * wait outlasts a restart.
    */
-  static TransactionStatusJson awaitStatus(
+  static TransactionStatusJson awaitTransactionStatus(
       Hash id,
       boolean needsBlock,
       Deadline deadline,
@@ -77,7 +77,7 @@ abstract class ProposalRequest extends GovernanceCommand {
       throws InterruptedException {
     do {
       Optional<TransactionStatusJson> found = deadline.tryRequest(lookup);
-      found.ifPresent(status -> requireCanStillCount(id, status));
+      found.ifPresent(status -> throwIfDroppedOrAfterSplit(id, status));
       if (found.isPresent() && (!needsBlock || found.get().height().isPresent())) {
         return found.get();
       }
@@ -87,7 +87,7 @@ abstract class ProposalRequest extends GovernanceCommand {
         "It may still be included, so check before you send it again.");
   }
 
-  private static void requireCanStillCount(Hash id, TransactionStatusJson status) {
+  private static void throwIfDroppedOrAfterSplit(Hash id, TransactionStatusJson status) {
     if (status.status() == TransactionStatus.AFTER_SPLIT) {
       throw OperatorError.no(
           "Transaction "
@@ -103,13 +103,13 @@ abstract class ProposalRequest extends GovernanceCommand {
   }
 
   /** Prints the id of a transaction that the node has accepted. */
-  final int printResult(Hash proposal, Hash transaction)
+  final int awaitIfAskedAndPrint(Hash proposal, Hash transaction)
       throws IOException, ConfigException, InterruptedException {
     Report report =
         new Report(
             Optional.of(proposal),
             transaction,
-            shouldWait() ? awaitStatus(transaction).height() : Optional.empty());
+            shouldWait() ? awaitTransactionStatus(transaction).height() : Optional.empty());
     print(report.line(), report);
     return ExitCode.DONE;
   }

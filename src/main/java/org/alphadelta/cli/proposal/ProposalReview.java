@@ -92,7 +92,7 @@ public record ProposalReview(
     ProposalReview plain = of(terms, PairSummary.ofRunning(source, counts), after);
     ProposalReview review =
         source.findPeriodWarning(target.alpha().parameters()).map(plain::withNote).orElse(plain);
-    return review.dropsBalances && !hasSupply(after)
+    return review.dropsBalances && !isSupplyKnown(after)
         ? review.withNote(
             "The new supply needs the proposal's 'state' directory, or more time. Run 'adn proposal"
                 + " show' with --home or --params.")
@@ -104,7 +104,7 @@ public record ProposalReview(
     return new ProposalReview(
         drops,
         Optional.of(UpgradeChanges.of(!drops, before, after)),
-        hasSupply(before)
+        isSupplyKnown(before)
             ? List.of()
             : List.of(
                 "The old supply needs a running node, or more time. 'adn proposal show' waits for"
@@ -112,7 +112,7 @@ public record ProposalReview(
         terms.rationale());
   }
 
-  private static boolean hasSupply(PairSummary pair) {
+  private static boolean isSupplyKnown(PairSummary pair) {
     return pair.alpha().supply().isPresent() && pair.delta().supply().isPresent();
   }
 

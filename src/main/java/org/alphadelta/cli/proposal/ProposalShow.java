@@ -87,7 +87,7 @@ final class ProposalShow extends ReviewingCommand {
   }
 
   private void showUpgrade(ProposalLookup proposals, Hash id) {
-    ProposalJson json = proposals.fetchView(id, "", ProposalJson.class);
+    ProposalJson json = proposals.fetchSubresource(id, "", ProposalJson.class);
     warnIfBalancesDropped(json.terms());
     boolean showsDeadlines = json.status() == ProposalStatus.OPEN && format() == OutputFormat.TEXT;
     List<String> fields =
@@ -95,13 +95,13 @@ final class ProposalShow extends ReviewingCommand {
             json,
             json.terms().successor(),
             showsDeadlines
-                ? proposals.fetchView(id, "/tally", TallyJson.class).height()
+                ? proposals.fetchSubresource(id, "/tally", TallyJson.class).height()
                 : Long.MAX_VALUE,
             showsDeadlines ? proposals.fetchBlockIntervalMillis() : OptionalLong.empty());
     progress().showActivity("Counting accounts");
-    ProposedFiles files = proposals.files(id, params, node.readableHome(shell()));
+    ProposedFiles files = proposals.parameterFileSources(id, params, node.readableHome(shell()));
     AccountCounts counts =
-        files.accountCounts(Optional.of(proposals.node()), AccountCounts.THOROUGH);
+        files.createAccountCounter(Optional.of(proposals.node()), AccountCounts.THOROUGH);
     ProposalReview review =
         ProposalReview.of(
             json.terms(), OptionalLong.of(json.createdAtHeight()), proposals, files, counts);
@@ -119,7 +119,7 @@ final class ProposalShow extends ReviewingCommand {
     }
     ProposedFiles files =
         ProposedFiles.ofDirectory(params.orElse(subject.toAbsolutePath().resolveSibling("")));
-    AccountCounts counts = files.accountCounts(from.node(), AccountCounts.BRIEF);
+    AccountCounts counts = files.createAccountCounter(from.node(), AccountCounts.BRIEF);
     ProposalReview review = ProposalReview.of(shown, from.chains(), files, counts);
     print(
         review.appendToLines(from.formatTerms(shown)),

@@ -81,20 +81,21 @@ final class ProposalSubmit extends ProposalRequest {
             pair ->
                 SourcePair.fetchUnverified(node.node(), pair, OptionalLong.empty())
                     .findPeriodWarning(target))
-        .ifPresent(warning -> confirmation.require(shell(), warning));
+        .ifPresent(warning -> confirmation.warnAndConfirm(shell(), warning));
     copyAccountsToHome(directory, contents.values());
     for (Map.Entry<Cid, Bytes> entry : contents.entrySet()) {
       admin.post("/v1/admin/parameters", "application/octet-stream", entry.getValue());
       printNote("uploaded parameter file " + entry.getKey());
     }
     Hash transaction =
-        admin.submit("/v1/admin/proposals", new ProposalRequestJson(terms.canonical()));
+        admin.postAndReturnId("/v1/admin/proposals", new ProposalRequestJson(terms.canonical()));
     printNote("submitted the proposal as transaction " + transaction);
-    TransactionStatusJson status = awaitStatus(transaction);
+    TransactionStatusJson status = awaitTransactionStatus(transaction);
     Optional<Hash> id = status.transaction().map(sent -> computeProposalId(terms, sent));
     Report report = new Report(id, transaction, status.height());
     ProposedFiles files = ProposedFiles.ofDirectory(directory);
-    AccountCounts counts = files.accountCounts(Optional.of(node.node()), AccountCounts.BRIEF);
+    AccountCounts counts =
+        files.createAccountCounter(Optional.of(node.node()), AccountCounts.BRIEF);
     ProposalReview review = ProposalReview.of(shown, OptionalLong.empty(), node, files, counts);
     String named = "proposal    " + id.map(Hash::hex).orElse("see 'adn proposal list'");
     print(review.appendToLines(List.of(named, report.line())), review.mergeIntoJson(report));

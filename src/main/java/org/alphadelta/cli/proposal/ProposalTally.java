@@ -58,10 +58,10 @@ final class ProposalTally extends AdnCommand {
     if (watches) {
       watchTally(proposals, proposal);
     } else if (listsVotes) {
-      VotesJson json = proposals.fetchView(proposal, "/votes", VotesJson.class);
-      print(ProposalText.formatVotes(json, names()), json);
+      VotesJson json = proposals.fetchSubresource(proposal, "/votes", VotesJson.class);
+      print(ProposalText.formatVotes(json, validatorNames()), json);
     } else {
-      TallyJson json = proposals.fetchView(proposal, "/tally", TallyJson.class);
+      TallyJson json = proposals.fetchSubresource(proposal, "/tally", TallyJson.class);
       print(ProposalText.formatTally(json, proposals.fetchBlockIntervalMillis()), json);
     }
     return ExitCode.DONE;
@@ -71,9 +71,9 @@ final class ProposalTally extends AdnCommand {
       throws IOException, InterruptedException {
     OptionalLong interval = proposals.fetchBlockIntervalMillis();
     AtomicBoolean isStored = new AtomicBoolean();
-    Watch.pollUntil(
+    Watch.pollAndPrintChanges(
         tally -> tally.filter(json -> json.status() == ProposalStatus.OPEN).isEmpty(),
-        () -> proposals.findView(proposal, "/tally", TallyJson.class),
+        () -> proposals.findSubresource(proposal, "/tally", TallyJson.class),
         tally -> tally.map(ProposalTally::watchedFields).orElse(List.of()),
         tally -> {
           tally.ifPresent(json -> print(ProposalText.formatTally(json, interval), json));
@@ -82,11 +82,11 @@ final class ProposalTally extends AdnCommand {
     if (!isStored.get()) {
       UpgradeCertificateJson done =
           proposals
-              .findUpgrade(proposal)
+              .findUpgradeCertificate(proposal)
               .orElseThrow(() -> proposals.missingProposalError(proposal));
       print(
           ProposalLookup.describeActivation(done),
-          JsonShape.of(
+          JsonShape.mergeWithNullDefaults(
               TallyJson.class,
               Map.of(
                   "proposal_id",

@@ -58,7 +58,9 @@ final class ProposalText {
     ObjectNode json = (ObjectNode) Json.toTree(proposal);
     for (String deadline : List.of("voting_ends_height", "activation_height")) {
       if (json.has(deadline)) {
-        json.put(deadline, Quantities.formatHeight(json.path(deadline).asLong(), now, interval));
+        json.put(
+            deadline,
+            Quantities.formatHeightWithDistance(json.path(deadline).asLong(), now, interval));
       }
     }
     return new Table()
@@ -104,12 +106,13 @@ final class ProposalText {
             "%s at height %s: voting ends %s, freeze %s, activation %s",
             t.status(),
             t.height(),
-            Quantities.formatHeight(t.votingEndsHeight(), now, interval),
+            Quantities.formatHeightWithDistance(t.votingEndsHeight(), now, interval),
             t.freezeHeight(),
-            Quantities.formatHeight(t.activationHeight(), now, interval)));
-    lines.add(formatElectorate("governors", t.governors()));
-    lines.add(formatElectorate("public", t.publics()));
-    lines.add(format("needed %s, missing %s, %s", t.needed(), t.missing(), describeOutlook(t)));
+            Quantities.formatHeightWithDistance(t.activationHeight(), now, interval)));
+    lines.add(formatVoteCounts("governors", t.governors()));
+    lines.add(formatVoteCounts("public", t.publics()));
+    lines.add(
+        format("needed %s, missing %s, %s", t.needed(), t.missing(), describeWhetherCanPass(t)));
     for (RuleJson rule : t.rules()) {
       String ok = rule.ok() ? "ok" : "no";
       lines.add(
@@ -123,12 +126,14 @@ final class ProposalText {
     lines.addAll(describeToleranceAfterSplit(t));
     GovernorBound bound = t.tolerates().newGovernorBound();
     lines.add("governors of the target chain: " + bound.summary());
-    bound.warning(t.tolerates().newMembers()).ifPresent(why -> lines.add("warning: " + why));
+    bound
+        .singleGovernorWarning(t.tolerates().newMembers())
+        .ifPresent(why -> lines.add("warning: " + why));
     t.stayers().forEach(validator -> lines.add(formatStayer(validator)));
     return lines;
   }
 
-  private static String describeOutlook(TallyJson tally) {
+  private static String describeWhetherCanPass(TallyJson tally) {
     if (tally.status() == ProposalStatus.APPROVED) {
       return "approved";
     }
@@ -166,7 +171,7 @@ final class ProposalText {
                 Quorum.agreementNeeded(t.stayingMembers())));
   }
 
-  private static String formatElectorate(String name, ElectorateJson e) {
+  private static String formatVoteCounts(String name, ElectorateJson e) {
     return format(
         "%-10s yes %s, no %s, abstain %s, not voted %s of %s",
         name, e.yes(), e.no(), e.abstain(), e.silent(), e.total());

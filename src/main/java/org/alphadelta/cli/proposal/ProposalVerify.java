@@ -114,7 +114,7 @@ final class ProposalVerify extends ReviewingCommand {
     warnIfBalancesDropped(shown);
     printTrustNotes(id, found.source().id());
     progress().showActivity("Verifying");
-    ProposedFiles files = lookup.files(id, params, node.home());
+    ProposedFiles files = lookup.parameterFileSources(id, params, node.home());
     GenesisPair rebuilt =
         rebuildGenesis(
             GatewayOption.readOrFetchParameters(
@@ -124,7 +124,7 @@ final class ProposalVerify extends ReviewingCommand {
             found.source());
     requireMatchesTerms(id, rebuilt, terms);
     progress().showActivity("Counting accounts");
-    AccountCounts counts = files.accountCounts(Optional.of(client), AccountCounts.THOROUGH);
+    AccountCounts counts = files.createAccountCounter(Optional.of(client), AccountCounts.THOROUGH);
     SourcePair source =
         new SourcePair(
             found.source(),
@@ -143,24 +143,24 @@ final class ProposalVerify extends ReviewingCommand {
    */
   private static Found proveProposal(Hash id, RemoteProofs running, ProposalLookup lookup) {
     StateKey key = Mappings.proposalKey(ChainKind.ALPHA, id);
-    Found first = new Found(running.client().pair(), running.prove(key));
+    Found first = new Found(running.client().pair(), running.fetchProvenEntry(key));
     Found at = first;
     while (at.proven().proof().value().isEmpty()) {
       Optional<GenesisPair> before =
           at.source().alpha().header().predecessor().flatMap(lookup::findEarlierPair);
       if (before.isEmpty()) {
-        if (lookup.findUpgrade(id).isPresent()) {
+        if (lookup.findUpgradeCertificate(id).isPresent()) {
           throw lookup.missingProposalError(id);
         }
         return first;
       }
-      at = new Found(before.get(), running.forPredecessor(before.get()).prove(key));
+      at = new Found(before.get(), running.forPredecessor(before.get()).fetchProvenEntry(key));
     }
     return at;
   }
 
   private void printTrustNotes(Hash id, GenesisPairId source) throws ConfigException {
-    if (PinFile.read(pins).filter(pinned -> pinned.retires(source)).isPresent()) {
+    if (PinFile.read(pins).filter(pinned -> pinned.isBeforePinnedGeneration(source)).isPresent()) {
       printNote(
           "note: the proposal is from before the pinned generation. Its id proves its terms,"
               + " but its status rests on keys that the pin file no longer trusts.");
@@ -192,12 +192,12 @@ final class ProposalVerify extends ReviewingCommand {
   private LightClient createLightClient(NodeHttpClient client) throws IOException, ConfigException {
     Optional<Path> home = node.home();
     if (home.isPresent()) {
-      return RemoteGenesis.createTrustingClient(
+      return RemoteGenesis.createClientTrustingGenesis(
           client, HomeGenesis.read(HomeFiles.requireHome(home.get()), context()));
     }
     return pins.isPresent()
         ? RemoteGenesis.verifyFromPins(client, pins.get())
-        : RemoteGenesis.createTrustingClient(client, RemoteGenesis.fetchPair(client));
+        : RemoteGenesis.createClientTrustingGenesis(client, RemoteGenesis.fetchPair(client));
   }
 
   private GenesisPair rebuildGenesis(

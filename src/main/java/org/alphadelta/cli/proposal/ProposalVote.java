@@ -69,11 +69,13 @@ final class ProposalVote extends ProposalRequest {
   protected int run() throws IOException, ConfigException, InterruptedException {
     NodeHttpClient admin = adminClient();
     Hash proposal = resolveProposalId(id);
-    Optional<ChangeDetailJson> change = findChange(proposal);
-    return change.isPresent() ? voteOnChange(change.get()) : voteOnUpgrade(admin, proposal);
+    Optional<ChangeDetailJson> change = findValidatorChange(proposal);
+    return change.isPresent()
+        ? confirmAndVoteOnChange(change.get())
+        : confirmAndVoteOnUpgrade(admin, proposal);
   }
 
-  private int voteOnChange(ChangeDetailJson before)
+  private int confirmAndVoteOnChange(ChangeDetailJson before)
       throws IOException, ConfigException, InterruptedException {
     Hash change = before.change().changeId();
     if (ballot == Ballot.ABSTAIN) {
@@ -82,22 +84,23 @@ final class ProposalVote extends ProposalRequest {
     if (ballot == Ballot.YES && before.change().status().isApproved()) {
       printNote("The change is approved already, and needs no more votes.");
       print(
-          ValidatorText.formatSummary(awaitChange(change, now -> true).change()),
-          JsonShape.of(Report.class, Map.of("proposal_id", change)));
+          ValidatorText.formatSummary(awaitChangeIncludedOrEffective(change, now -> true).change()),
+          JsonShape.mergeWithNullDefaults(Report.class, Map.of("proposal_id", change)));
       return ExitCode.DONE;
     }
     if (ballot == Ballot.YES && before.tally().isPresent()) {
-      ValidatorText.formatDetail(before).forEach(line -> printNote(names().nameAddressesIn(line)));
-      confirmation.require(
+      ValidatorText.formatDetail(before)
+          .forEach(line -> printNote(validatorNames().nameAddressesIn(line)));
+      confirmation.warnAndConfirm(
           shell(),
           "A Yes cannot be taken back. It agrees to "
-              + names().nameFullAddressesIn(before.change().summary())
+              + validatorNames().nameFullAddressesIn(before.change().summary())
               + ".");
     }
-    return castChangeVote(change);
+    return sendAndAwaitChangeVote(change);
   }
 
-  private int castChangeVote(Hash change)
+  private int sendAndAwaitChangeVote(Hash change)
       throws IOException, ConfigException, InterruptedException {
     SubmittedChangeJson sent =
         sendChangeRequest(
@@ -110,7 +113,7 @@ final class ProposalVote extends ProposalRequest {
                 .map(vote -> vote.height())
                 .findFirst();
     ChangeJson after =
-        awaitChange(
+        awaitChangeIncludedOrEffective(
                 change, now -> counted.apply(now).isPresent() || now.status() != ChangeStatus.OPEN)
             .change();
     Optional<Long> height = counted.apply(after);
@@ -125,20 +128,20 @@ final class ProposalVote extends ProposalRequest {
     return ExitCode.DONE;
   }
 
-  private int voteOnUpgrade(NodeHttpClient admin, Hash proposal)
+  private int confirmAndVoteOnUpgrade(NodeHttpClient admin, Hash proposal)
       throws IOException, ConfigException, InterruptedException {
     if (ballot == Ballot.YES) {
-      showChanges(proposal);
-      confirmation.require(
+      printUpgradeReview(proposal);
+      confirmation.warnAndConfirm(
           shell(),
           "A Yes vote cannot be changed. If proposal "
               + proposal
               + " is approved, this validator leaves its current chain at the activation height.");
     } else {
-      tryLoadConfig().flatMap(SentryAdvice::forStaying).ifPresent(this::printNote);
+      tryLoadConfig().flatMap(SentryAdvice::findStayBehindWarning).ifPresent(this::printNote);
     }
-    return printResult(
-        proposal, admin.submit("/v1/admin/votes", new VoteRequestJson(proposal, ballot)));
+    return awaitIfAskedAndPrint(
+        proposal, admin.postAndReturnId("/v1/admin/votes", new VoteRequestJson(proposal, ballot)));
   }
 
   /**
@@ -154,12 +157,12 @@ final class ProposalVote extends ProposalRequest {
   }
 
   /** A vote needs only the admin port, so a failure of the public port is only a warning. */
-  private void showChanges(Hash proposal) throws IOException {
+  private void printUpgradeReview(Hash proposal) throws IOException {
     ProposalLookup node;
     TermsJson terms;
     try {
       node = proposalLookup();
-      terms = node.fetchView(proposal, "", ProposalJson.class).terms();
+      terms = node.fetchSubresource(proposal, "", ProposalJson.class).terms();
     } catch (OperatorError | ConfigException unread) {
       printNote(
           "warning: cannot tell whether this proposal drops all balances: "
@@ -169,22 +172,23 @@ final class ProposalVote extends ProposalRequest {
     ProposalReview.droppedBalancesWarning(terms).ifPresent(this::printNote);
     tryLoadConfig()
         .flatMap(
-            config -> SentryAdvice.forLeaving(config, terms.targetNetwork(), context()::canRun))
+            config ->
+                SentryAdvice.findYesVoteWarning(config, terms.targetNetwork(), context()::canRun))
         .ifPresent(this::printNote);
     progress().showActivity("Counting accounts");
     ProposedFiles files =
-        node.files(
+        node.parameterFileSources(
             proposal,
             Optional.empty(),
-            Optional.of(home()).filter(path -> !AdminAccess.isGuest(path, shell())));
+            Optional.of(home()).filter(path -> !AdminAccess.hasOnlyTokenAccess(path, shell())));
     boolean asks = !confirmation.isGiven() && shell().terminal().isPresent();
     AccountCounts counts =
-        files.accountCounts(
+        files.createAccountCounter(
             Optional.of(node.node()), asks ? AccountCounts.THOROUGH : AccountCounts.BRIEF);
     List<String> lines =
         ProposalReview.of(terms, OptionalLong.empty(), node, files, counts)
             .appendToLines(List.of());
     progress().erase();
-    lines.forEach(line -> printNote(names().nameAddressesIn(line)));
+    lines.forEach(line -> printNote(validatorNames().nameAddressesIn(line)));
   }
 }

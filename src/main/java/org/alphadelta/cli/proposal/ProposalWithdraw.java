@@ -27,15 +27,15 @@ final class ProposalWithdraw extends ProposalRequest {
   protected int run() throws IOException, ConfigException, InterruptedException {
     NodeHttpClient admin = adminClient();
     Hash proposal = resolveProposalId(id);
-    if (findChange(proposal).isPresent()) {
+    if (findValidatorChange(proposal).isPresent()) {
       throw OperatorError.usage(
           "Its proposer withdraws a validator change with 'adn proposal vote "
               + proposal.brief()
               + " no'.");
     }
-    confirmation.require(
+    confirmation.warnAndConfirm(
         shell(), "Proposal " + proposal + " cannot be reopened once it is withdrawn.");
-    return printResult(
-        proposal, admin.submit("/v1/admin/proposals/" + proposal + "/withdraw", Map.of()));
+    return awaitIfAskedAndPrint(
+        proposal, admin.postAndReturnId("/v1/admin/proposals/" + proposal + "/withdraw", Map.of()));
   }
 }

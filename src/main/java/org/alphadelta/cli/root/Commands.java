@@ -99,13 +99,13 @@ public final class Commands {
   /** Returns a tree with only the given commands. */
   public static CommandLine of(CliContext context, List<Object> commands) {
     CommandLine root = new CommandLine(new RootCommand(context));
-    commands.forEach(command -> add(root, command));
-    setVersion(root, VersionCommand.title(context.build()));
+    commands.forEach(command -> addOrMergeSubcommand(root, command));
+    addVersionOptionRecursively(root, VersionCommand.formatVersionLine(context.build()));
     return configure(root, context.shell());
   }
 
   /** Adds a command. A second group of the same name gives its verbs to the first. */
-  private static void add(CommandLine root, Object command) {
+  private static void addOrMergeSubcommand(CommandLine root, Object command) {
     if (command instanceof CommandLine group
         && root.getSubcommands().get(group.getCommandName()) instanceof CommandLine first) {
       group.getSubcommands().forEach(first::addSubcommand);
@@ -118,12 +118,12 @@ public final class Commands {
   public static CommandLine buildTool(Shell shell, BuildInfo build, Object command) {
     CommandLine tool = new CommandLine(command);
     tool.setCommandName("adn " + tool.getCommandName());
-    setVersion(tool, VersionCommand.title(build));
+    addVersionOptionRecursively(tool, VersionCommand.formatVersionLine(build));
     return configure(tool, shell);
   }
 
   /** Gives every command the option {@code --version}. Only the top-level help lists it. */
-  private static void setVersion(CommandLine command, String version) {
+  private static void addVersionOptionRecursively(CommandLine command, String version) {
     CommandSpec spec = command.getCommandSpec().version(version);
     if (spec.findOption("--version") == null) {
       spec.addOption(
@@ -133,7 +133,7 @@ public final class Commands {
               .description("Show the version and exit.")
               .build());
     }
-    command.getSubcommands().values().forEach(below -> setVersion(below, version));
+    command.getSubcommands().values().forEach(below -> addVersionOptionRecursively(below, version));
   }
 
   private static Map<String, Supplier<Object>> factoriesByName(String verb) {
@@ -183,7 +183,7 @@ public final class Commands {
   private static int execute(ParseResult parsed) {
     for (ParseResult at = parsed; at != null; at = at.subcommand()) {
       for (OptionSpec option : at.matchedOptions()) {
-        requireUsableOut(at.commandSpec(), option);
+        throwIfOutDashUnsupported(at.commandSpec(), option);
         Class<?> type = Primitives.wrap(option.auxiliaryTypes()[0]);
         if (Number.class.isAssignableFrom(type) && !option.longestName().endsWith("-seed")) {
           requireNotNegative(at.commandSpec(), option);
@@ -196,7 +196,7 @@ public final class Commands {
   }
 
   /** Keeps {@code --out -} from creating a directory of that name. */
-  private static void requireUsableOut(CommandSpec command, OptionSpec option) {
+  private static void throwIfOutDashUnsupported(CommandSpec command, OptionSpec option) {
     if (option.longestName().equals("--out")
         && option.stringValues().contains("-")
         && !option.paramLabel().equals(StandardOutput.FILE_OR_DASH)) {
@@ -251,7 +251,7 @@ public final class Commands {
                             "'" + text + "' is not " + BlockPeriod.EXPECTED)));
     root.registerConverter(URI.class, Commands::parseUrl);
     root.registerConverter(Path.class, Commands::parsePath);
-    root.registerConverter(String.class, Commands::requireIntactText);
+    root.registerConverter(String.class, Commands::requireValidEncoding);
     root.registerConverter(
         DerivationPath.class,
         text ->
@@ -270,7 +270,7 @@ public final class Commands {
   }
 
   /** Refuses text that may not be what the user gave. Every option that takes text passes here. */
-  private static String requireIntactText(String text) {
+  private static String requireValidEncoding(String text) {
     Optional<String> problem = ProcessText.findEncodingProblem(text);
     if (problem.isPresent()) {
       throw new TypeConversionException(problem.get());
@@ -288,7 +288,7 @@ public final class Commands {
 
   /** Parses a path. Fails if the character set of the process's locale cannot encode it. */
   private static Path parsePath(String text) {
-    if (ProcessText.isDamaged(text)) {
+    if (ProcessText.hasEncodingLoss(text)) {
       throw new TypeConversionException(ProcessText.findEncodingProblem(text).orElseThrow());
     }
     try {

@@ -60,7 +60,7 @@ public final class SignerAddKey extends AdnCommand {
   }
 
   private static boolean hasNeverSigned(SignerHome home) {
-    return home.origin().isKnown()
+    return home.signingHistoryCompleteMarker().knowsAllSignatures()
         && SignStates.readAll(home.layout()).values().stream()
             .allMatch(state -> state.watermark().height() == 0);
   }

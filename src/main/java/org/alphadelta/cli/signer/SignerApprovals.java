@@ -69,7 +69,7 @@ public final class SignerApprovals extends AdnCommand {
       lines.add("no request awaits approval");
     }
     report.approvals().forEach(one -> lines.addAll(List.of(one.heading(), "  " + one.text())));
-    lines.replaceAll(SignerNames.of(directory.requireHome())::nameFullAddressesIn);
+    lines.replaceAll(SignerNames.readValidatorNames(directory.requireHome())::nameFullAddressesIn);
     print(lines, report);
     return ExitCode.DONE;
   }

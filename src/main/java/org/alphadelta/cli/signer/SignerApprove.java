@@ -98,16 +98,17 @@ public final class SignerApprove extends AdnCommand {
                     () -> SignerApprovals.requirePendingRequest(approvals, id.orElseThrow()));
     // The signer has checked this for its own requests, with the certificate that the node showed.
     if (permission.chains().isPresent() && id.isEmpty()) {
-      ServedChains.requireStartable(home, permission.chains().get(), certificate.stream().toList());
+      ServedChains.requireSigningHistoryKnown(
+          home, permission.chains().get(), certificate.stream().toList());
     }
-    ValidatorNames known = SignerNames.of(home);
+    ValidatorNames known = SignerNames.readValidatorNames(home);
     permission
         .upgrade()
         .ifPresent(
             upgrade ->
                 UpgradeReview.describe(home, upgrade)
                     .forEach(line -> printNote(known.nameFullAddressesIn(line))));
-    confirmation.require(
+    confirmation.warnAndConfirm(
         shell(), "You are approving: " + known.nameFullAddressesIn(permission.sentence()));
     if (dismissed.isEmpty() && approvals.findDismissed(permission.id()).isPresent()) {
       throw OperatorError.no(
@@ -126,7 +127,8 @@ public final class SignerApprove extends AdnCommand {
     GenesisPair pair = InputFile.read(file, GenesisPair.CODEC);
     throwIfRejected(
         file,
-        ChainAdmission.check(pair.id(), home.readSettings().network(), home.readChains())
+        ChainAdmission.whyCannotServeGenesis(
+                pair.id(), home.readSettings().network(), home.readChains())
             .or(() -> GenesisGenerator.check(pair)));
     return Permission.forGenesis(pair.id());
   }
@@ -136,7 +138,8 @@ public final class SignerApprove extends AdnCommand {
     UpgradeCertificate certificate = CertificateCommand.read(file);
     throwIfRejected(
         file,
-        ChainAdmission.check(certificate, home.readSettings().network(), home.readChains())
+        ChainAdmission.whyCannotFollowUpgrade(
+                certificate, home.readSettings().network(), home.readChains())
             .or(() -> ChainAdmission.verify(certificate)));
     return certificate;
   }

@@ -95,12 +95,12 @@ public final class SignerInit extends AdnCommand {
           given.isPresent() ? given.get() : loader.store(KeyPair.generate(shell().random()));
       if (given.isEmpty() || isNewKey) {
         new SigningOrigin(home.disk(), home.layout(), new ValidatorId(key.publicKey()))
-            .declareNew();
+            .declareNeverSigned();
       }
       home.write(new SignerSettings(network.id(), List.of(key)));
     }
-    if (!home.origin().isKnown()) {
-      printNote("note: " + home.origin().recoveryAdvice());
+    if (!home.signingHistoryCompleteMarker().knowsAllSignatures()) {
+      printNote("note: " + home.signingHistoryCompleteMarker().recoveryAdvice());
     }
     printResult(home);
     return ExitCode.DONE;
@@ -127,11 +127,11 @@ public final class SignerInit extends AdnCommand {
       throws IOException, KeyFileException {
     HomeLayout layout = node.home();
     try (HomeLock lock = HomeFiles.lock(node.home())) {
-      List<Signer> pairs = HomeFiles.readKeys(node).all();
+      List<Signer> pairs = HomeFiles.readValidatorKeys(node).all();
       List<SigningFolder.Entry> signed = requireMovableState(node, layout);
       var origin =
           new SigningOrigin(home.disk(), layout, new ValidatorId(pairs.getFirst().publicKey()));
-      origin.requireKnown();
+      origin.requireAllSignaturesKnown();
       if (given.isPresent()
           && pairs.stream().noneMatch(pair -> pair.publicKey().equals(given.get().publicKey()))) {
         throw OperatorError.usage(
@@ -139,7 +139,7 @@ public final class SignerInit extends AdnCommand {
             "the key " + given.get().publicKey().hex(),
             "a key of " + layout.root());
       }
-      confirmation.require(
+      confirmation.warnAndConfirm(
           shell(),
           "The validator's private keys will be deleted from "
               + layout.root()
@@ -150,12 +150,12 @@ public final class SignerInit extends AdnCommand {
         boolean isGiven = given.filter(key -> key.publicKey().equals(pair.publicKey())).isPresent();
         keys.add(isGiven ? given.orElseThrow() : loader.store(pair));
       }
-      copyState(layout, signed, home);
+      copySigningStateAndCommittees(layout, signed, home);
       SigningOrigin moved = origin.copySuspendedTo(home.layout());
       SignerSettings settings = new SignerSettings(network.id(), keys);
       home.write(settings);
-      origin.revoke();
-      moved.resume();
+      origin.deleteFile();
+      moved.clearSuspended();
       SignStates.readAll(layout)
           .values()
           .forEach(
@@ -168,8 +168,8 @@ public final class SignerInit extends AdnCommand {
   }
 
   /** The newest committees come along, so that keys that have left cannot mislead the signer. */
-  private static void copyState(HomeLayout node, List<SigningFolder.Entry> signed, SignerHome to)
-      throws IOException {
+  private static void copySigningStateAndCommittees(
+      HomeLayout node, List<SigningFolder.Entry> signed, SignerHome to) throws IOException {
     for (SigningFolder.Entry entry : signed) {
       new AtomicFile(to.disk(), to.layout().signing().resolve(entry.path().getFileName()))
           .replace(Bytes.of(Files.readAllBytes(entry.path())));

@@ -67,7 +67,7 @@ public final class SignerLogCommand extends AdnCommand {
             ? List.of("the record is empty")
             : lines.stream()
                 .map(Line::format)
-                .map(SignerNames.of(directory.requireHome())::nameFullAddressesIn)
+                .map(SignerNames.readValidatorNames(directory.requireHome())::nameFullAddressesIn)
                 .toList(),
         new Report(lines));
     return ExitCode.DONE;

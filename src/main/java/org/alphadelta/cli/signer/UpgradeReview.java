@@ -27,19 +27,19 @@ final class UpgradeReview {
     if (!served.contains(upgrade.source())) {
       lines.add(
           "warning: this signer does not know the source chain, so anybody could have made this up. Compare the genesis hashes with a source that you trust.");
-      lines.addAll(describeMembers(upgrade));
+      lines.addAll(describeTargetCommittee(upgrade));
       return lines;
     }
     Optional<SignerComparison> sides = SignerComparison.read(home, upgrade);
     if (sides.isPresent()) {
       lines.addAll(
           UpgradeChanges.of(
-                  upgrade.terms().alphaHeader().inherits(),
+                  upgrade.terms().alphaHeader().inheritsAccounts(),
                   sides.get().before(),
                   sides.get().after())
               .formatTable());
     } else {
-      lines.addAll(describeMembers(upgrade));
+      lines.addAll(describeTargetCommittee(upgrade));
     }
     lines.add(
         sides.filter(SignerComparison::hasTargetGenesis).isPresent()
@@ -49,7 +49,7 @@ final class UpgradeReview {
   }
 
   /** The terms name the new committee, so a node cannot hide it by withholding a genesis. */
-  private static List<String> describeMembers(ShownUpgrade upgrade) {
+  private static List<String> describeTargetCommittee(ShownUpgrade upgrade) {
     return upgrade.terms().successor().members().stream()
         .map(
             member ->

@@ -104,7 +104,8 @@ public abstract class GovernanceCommand extends AdnCommand {
    * Waits until the chain's record of a validator change satisfies {@code included} or, with {@code
    * --wait}, until the change is effective. Fails with exit code 4 at the time limit.
    */
-  protected final ChangeDetailJson awaitChange(Hash id, Predicate<ChangeJson> included)
+  protected final ChangeDetailJson awaitChangeIncludedOrEffective(
+      Hash id, Predicate<ChangeJson> included)
       throws IOException, ConfigException, InterruptedException {
     ChangeLookup lookup = new ChangeLookup(publicClient());
     Predicate<ChangeDetailJson> isDone =
@@ -125,7 +126,7 @@ public abstract class GovernanceCommand extends AdnCommand {
   /** Prints a change once a block has it, so that the next command can rely on it. */
   final ChangeDetailJson awaitAndPrintChange(Hash id)
       throws IOException, ConfigException, InterruptedException {
-    ChangeDetailJson detail = awaitChange(id, change -> true);
+    ChangeDetailJson detail = awaitChangeIncludedOrEffective(id, change -> true);
     print(ValidatorText.formatDetail(detail), detail);
     return detail;
   }

@@ -88,7 +88,7 @@ final class ValidatorApply extends AdnCommand {
                     Bytes.EMPTY,
                     ApplicationJson.class);
     String text = Json.toTree(application).toPrettyString();
-    Optional<Path> target = out.filter(file -> !StandardOutput.isNamedBy(file));
+    Optional<Path> target = out.filter(file -> !StandardOutput.isDash(file));
     if (target.isPresent()) {
       HomeFiles.createFile(target.get(), text + "\n", false);
     }
@@ -111,7 +111,7 @@ final class ValidatorApply extends AdnCommand {
     // A relaunch takes its defaults from the old chains, which only 'adn genesis found' reads.
     ShortPeriods.findWarning(Optional.empty(), file.chain())
         .filter(any -> file.relaunch().isEmpty())
-        .ifPresent(warning -> confirmation.require(shell(), warning));
+        .ifPresent(warning -> confirmation.warnAndConfirm(shell(), warning));
     return new FounderApplication(file, home, context()).sign(name, stopped);
   }
 }

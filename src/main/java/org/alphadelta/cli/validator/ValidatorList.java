@@ -33,7 +33,7 @@ final class ValidatorList extends AdnCommand {
     print(
         parameters
             ? ValidatorText.tabulateParameters(all)
-            : ValidatorText.tabulateValidators(all, names()),
+            : ValidatorText.tabulateValidators(all, validatorNames()),
         all);
     return ExitCode.DONE;
   }

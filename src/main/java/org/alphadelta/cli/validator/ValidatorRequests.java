@@ -44,10 +44,10 @@ final class ValidatorRequests {
 
     @Override
     protected int run() throws IOException, ConfigException, InterruptedException {
-      confirmation.require(
+      confirmation.warnAndConfirm(
           shell(),
           "The current key can never be a validator of this chain again. Its credits stay in its account.");
-      awaitAndPrintChange(sendWhenApproved());
+      awaitAndPrintChange(retryUntilSignerApproves());
       printNote(
           "Back up the new key now, with validator.pub or a remote signer's signer.conf. The old key alone can no longer run this validator.");
       printNote("Keep the old key until 'adn keys list' says that it is safe to destroy.");
@@ -58,7 +58,8 @@ final class ValidatorRequests {
      * Waits for a remote signer's operator. The node learns of the approval only by asking for the
      * signature again, so each attempt is a request of its own.
      */
-    private Hash sendWhenApproved() throws IOException, ConfigException, InterruptedException {
+    private Hash retryUntilSignerApproves()
+        throws IOException, ConfigException, InterruptedException {
       Set<String> shown = new HashSet<>();
       Deadline deadline = startDeadline();
       int polls = 0;
@@ -105,7 +106,7 @@ final class ValidatorRequests {
 
     @Override
     protected int run() throws IOException, ConfigException, InterruptedException {
-      confirmation.require(
+      confirmation.warnAndConfirm(
           shell(),
           "Leaving cannot be taken back, and this key can never be a validator of this chain again.");
       Hash id =

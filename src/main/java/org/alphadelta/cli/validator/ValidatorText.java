@@ -43,9 +43,11 @@ public final class ValidatorText {
     ChainValidatorsJson alpha = all.alpha().get();
     List<CommitteeMemberJson> members = alpha.validators();
     long governors = members.stream().filter(member -> member.role() == Role.GOVERNOR).count();
-    String size = describeSize(members.size(), governors, alpha.tolerates());
+    String size = describeCommitteeSize(members.size(), governors, alpha.tolerates());
     Table table = new Table().row("Alpha height " + alpha.height() + ": " + size);
-    addGovernorRows(new Table(), alpha.governorBound(), members.size()).lines().forEach(table::row);
+    addGovernorThresholdRows(new Table(), alpha.governorBound(), members.size())
+        .lines()
+        .forEach(table::row);
     members.forEach(
         one -> table.row("  " + names.format(one.address()), one.role(), describeActivity(one)));
     if (all.delta()
@@ -91,7 +93,7 @@ public final class ValidatorText {
             : ", first key " + member.identity().brief());
   }
 
-  private static String describeSize(long members, long governors, String tolerates) {
+  private static String describeCommitteeSize(long members, long governors, String tolerates) {
     return Quantities.formatCount(members, "validator")
         + ", "
         + Quantities.formatCount(governors, "governor")
@@ -99,8 +101,10 @@ public final class ValidatorText {
         + tolerates;
   }
 
-  private static Table addGovernorRows(Table table, GovernorBound bound, int members) {
-    return table.row("governors", bound.summary()).rowIfPresent("warning", bound.warning(members));
+  private static Table addGovernorThresholdRows(Table table, GovernorBound bound, int members) {
+    return table
+        .row("governors", bound.summary())
+        .rowIfPresent("warning", bound.singleGovernorWarning(members));
   }
 
   /** Returns one line for a list of changes. */
@@ -152,7 +156,7 @@ public final class ValidatorText {
     }
     table.rowIfPresent(
         "newcomer", change.confirmedAtHeight().map(at -> "was in sync at Alpha height " + at));
-    detail.outlook().ifPresent(outlook -> addOutlookRows(change, outlook, table));
+    detail.outlook().ifPresent(outlook -> addPredictedEffectRows(change, outlook, table));
     for (Address other : detail.namesakes()) {
       table.row("warning", "the newcomer is not the former validator " + other);
     }
@@ -187,15 +191,16 @@ public final class ValidatorText {
   }
 
   /** Describes the committee that a change would leave, and the proposals that would lapse. */
-  private static void addOutlookRows(ChangeJson change, OutlookJson outlook, Table table) {
+  private static void addPredictedEffectRows(ChangeJson change, OutlookJson outlook, Table table) {
     boolean changesMembers = change.parameters().isEmpty();
     if (changesMembers) {
       table.row(
-          "afterwards", describeSize(outlook.members(), outlook.governors(), outlook.tolerates()));
+          "afterwards",
+          describeCommitteeSize(outlook.members(), outlook.governors(), outlook.tolerates()));
       String quorum =
           lenientFormat(
               "a block needs %s; this node has seen %s lately", outlook.needed(), outlook.seen());
-      addGovernorRows(table, outlook.governorBound(), outlook.members())
+      addGovernorThresholdRows(table, outlook.governorBound(), outlook.members())
           .row("quorum", quorum + (outlook.quorum() ? "" : ", so THE CHAINS WOULD STALL"))
           .rows("not seen", outlook.unseen());
     }
@@ -230,7 +235,10 @@ public final class ValidatorText {
     OptionalLong interval = OptionalLong.of(inForce.blockIntervalMillis());
     return change
         .noticeEndsHeight()
-        .map(end -> "until Alpha height " + Quantities.formatHeight(end, detail.height(), interval))
+        .map(
+            end ->
+                "until Alpha height "
+                    + Quantities.formatHeightWithDistance(end, detail.height(), interval))
         .or(
             () ->
                 Optional.of(

@@ -100,7 +100,7 @@ final class AccountExport extends AdnCommand {
       ChainState state = readState(store, pair.of(chain), at);
       progress().erase();
       store
-          .split()
+          .splitProof()
           .filter(split -> split.isBefore(at))
           .ifPresent(
               split ->

@@ -134,7 +134,7 @@ final class AccountHistory extends AdnCommand {
     return ExitCode.DONE;
   }
 
-  private Scope scope() {
+  private Scope feedScope() {
     return new Scope(address.orElseThrow().key(), chain, newestFirst);
   }
 
@@ -152,8 +152,8 @@ final class AccountHistory extends AdnCommand {
 
   private boolean isCursor(String text) {
     return text.contains(FeedCursor.SUFFIX)
-        ? CountedCursor.parse(text, scope()).isPresent()
-        : FeedCursor.parse(text, scope()).isPresent();
+        ? CountedCursor.parse(text, feedScope()).isPresent()
+        : FeedCursor.parse(text, feedScope()).isPresent();
   }
 
   /** Prints some entries, or reports why a follower must wait. Returns whether to go on at once. */
@@ -213,12 +213,12 @@ final class AccountHistory extends AdnCommand {
       chains = Optional.of(new ProvenChains(link, pins));
     }
     ProvenChains trusted = chains.get();
-    trusted.refresh();
+    trusted.reconnectAndFollowUpgrade();
     GenesisPairId pair = trusted.pair().id();
     try {
-      return printReconciled(new FeedCheck(trusted, scope()), link);
+      return verifyTotalsThenPrint(new FeedCheck(trusted, feedScope()), link);
     } catch (OperatorError failure) {
-      trusted.refresh();
+      trusted.reconnectAndFollowUpgrade();
       if (pair.equals(trusted.pair().id())) {
         throw failure;
       }
@@ -231,7 +231,7 @@ final class AccountHistory extends AdnCommand {
    * Holds the lines back until they add up, so that no printed cursor lies beyond a hidden entry. A
    * list that runs backwards cannot wait, because a pruned node never reaches its end.
    */
-  private boolean printReconciled(FeedCheck check, NodeLink link) throws IOException {
+  private boolean verifyTotalsThenPrint(FeedCheck check, NodeLink link) throws IOException {
     FileBackedOutputStream held = new FileBackedOutputStream(MAX_HELD_BYTES);
     try {
       boolean more =

@@ -150,7 +150,8 @@ final class AccountShow extends AdnCommand {
                 trusted.isPresent(),
                 fetchBalance(client, trusted, ChainKind.ALPHA),
                 fetchBalance(client, trusted, ChainKind.DELTA));
-    Report report = trusted.map(proofs -> proofs.client().repeatUntilStable(ask)).orElseGet(ask);
+    Report report =
+        trusted.map(proofs -> proofs.client().repeatUntilNoNewHistory(ask)).orElseGet(ask);
     print(toTable(report), report);
     warnIfOutdated(Stream.concat(report.alpha().stream(), report.delta().stream()).toList());
     return report.alpha().isPresent() && report.delta().isPresent()
@@ -208,7 +209,7 @@ final class AccountShow extends AdnCommand {
             balance.header().map(Header::hash),
             time,
             age,
-            balance.isUpgraded()));
+            balance.isFromUpgradedChain()));
   }
 
   private Table toTable(Report report) {

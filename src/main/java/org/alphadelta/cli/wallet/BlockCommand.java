@@ -94,7 +94,7 @@ public final class BlockCommand extends CommandGroup {
       progress().showActivity("Verifying the block");
       ChainId running = chains.runningChain(chain);
       ProvenChain proven =
-          chains.prove(
+          chains.fetchProvenHead(
               generation
                   .filter(number -> number != running.generation())
                   .map(
@@ -106,7 +106,7 @@ public final class BlockCommand extends CommandGroup {
                               claimed.header().chain().genesisHash()))
                   .orElse(running));
       long height = block.equals("latest") ? proven.head().height() : claimed.header().height();
-      CommittedBlock found = proven.proveBlock(height);
+      CommittedBlock found = proven.fetchProvenBlock(height);
       if (!List.of("latest", Long.toString(height), found.block().hash().hex()).contains(block)) {
         throw proven
             .reader()

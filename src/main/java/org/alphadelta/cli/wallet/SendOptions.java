@@ -68,7 +68,7 @@ final class SendOptions {
   }
 
   /** Starts the time limit. */
-  PaymentChecks startPaymentChecks(ProvenChains chains, Payer payer, Shell shell) {
+  PaymentChecks createPaymentChecks(ProvenChains chains, Payer payer, Shell shell) {
     return PaymentChecks.of(
         new Delivery(
             new OutcomeProver(chains, inclusion.startDeadline()),

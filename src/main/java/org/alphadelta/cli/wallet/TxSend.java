@@ -41,13 +41,13 @@ final class TxSend extends AdnCommand {
     SignedTransaction signed = SignedFile.read(file);
     progress().showActivity("Waiting for the node");
     ProvenChains chains = sending.connect(node, context());
-    TransactionReport report = send(chains, signed);
+    TransactionReport report = sendUnlessAlreadyIncluded(chains, signed);
     TransactionText shown = new TransactionText(report);
-    print(shown.toTable(chains.isPinned()), shown.toJson(chains.isPinned()));
+    print(shown.toTable(chains.hasPinFile()), shown.toJson(chains.hasPinFile()));
     return report.exitCode();
   }
 
-  private TransactionReport send(ProvenChains chains, SignedTransaction signed)
+  private TransactionReport sendUnlessAlreadyIncluded(ProvenChains chains, SignedTransaction signed)
       throws InterruptedException {
     Transaction transaction = signed.transaction();
     TransactionLookup lookup = new TransactionLookup(chains);
@@ -64,6 +64,6 @@ final class TxSend extends AdnCommand {
       }
     }
     Payer payer = new Payer.Local(chains, transaction.sender(), same -> signed);
-    return sending.startPaymentChecks(chains, payer, shell()).sendUnlessDecided(transaction);
+    return sending.createPaymentChecks(chains, payer, shell()).sendUnlessOutcomeKnown(transaction);
   }
 }

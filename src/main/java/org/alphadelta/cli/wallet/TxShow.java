@@ -99,7 +99,7 @@ final class TxShow extends AdnCommand {
     TransactionReport report =
         inclusion.shouldWait() && found.report().content().isPresent()
             ? awaitOutcome(found.report().content().get(), prover)
-            : verifyClaim(found, prover);
+            : proveStatusIfNeeded(found, prover);
     if (report.status().isEmpty()) {
       printNote("note: " + chains.node() + " has no record of this transaction.");
     }
@@ -159,30 +159,31 @@ final class TxShow extends AdnCommand {
               .deadline()
               .tryRequest(
                   () -> {
-                    prover.chains().refresh();
+                    prover.chains().reconnectAndFollowUpgrade();
                     return prover.proveOutcome(transaction);
                   });
       if (outcome.isPresent()) {
-        return Verdicts.toLookupReport(transaction, outcome.get());
+        return Verdicts.toReportAllowingKeyConflict(transaction, outcome.get());
       }
     } while (prover.deadline().awaitNextPoll());
     throw Delivery.outcomeUnknownError(prover, transaction);
   }
 
   /** Without pins, the node's word on a block is enough. A drop is final only with proof. */
-  private TransactionReport verifyClaim(TransactionLookup.Found found, OutcomeProver prover) {
+  private TransactionReport proveStatusIfNeeded(
+      TransactionLookup.Found found, OutcomeProver prover) {
     TransactionReport claim = found.report();
     Optional<Long> height = claim.status().flatMap(TransactionReport.Status::height);
     if (height.isPresent()) {
       return wantsProof()
           ? Verdicts.toReport(
               OutcomeProver.proveInclusion(
-                  prover.chains().prove(found.chain()), height.get(), claim.id()))
+                  prover.chains().fetchProvenHead(found.chain()), height.get(), claim.id()))
           : claim;
     }
     Supplier<Optional<TxOutcome>> outcome = () -> claim.content().flatMap(prover::proveOutcome);
     return (wantsProof() ? outcome.get() : prover.deadline().tryRequest(outcome))
-        .map(end -> Verdicts.toLookupReport(claim.content().orElseThrow(), end))
+        .map(end -> Verdicts.toReportAllowingKeyConflict(claim.content().orElseThrow(), end))
         .orElse(claim);
   }
 

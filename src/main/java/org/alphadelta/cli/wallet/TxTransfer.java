@@ -75,13 +75,13 @@ final class TxTransfer extends AdnCommand {
     order.requireNetwork(chains.runningChain(order.chain()), chains.node());
     Payment payment =
         new Payment(
-            sending.startPaymentChecks(chains, payer.apply(chains), shell()),
+            sending.createPaymentChecks(chains, payer.apply(chains), shell()),
             order,
             payload,
             key::lock);
     TransactionReport report = sequence.isPresent() ? payment.pay(sequence.get()) : payment.pay();
     TransactionText shown = new TransactionText(report);
-    print(shown.toTable(chains.isPinned()), shown.toJson(chains.isPinned()));
+    print(shown.toTable(chains.hasPinFile()), shown.toJson(chains.hasPinFile()));
     return report.exitCode();
   }
 
@@ -94,6 +94,7 @@ final class TxTransfer extends AdnCommand {
   private Function<ProvenChains, Payer> prepareValidatorPayer(Payload.TransferPublic payload)
       throws IOException, ConfigException, KeyFileException {
     NodeLink admin = new NodeLink(() -> node.adminOrPublicClient(shell()), OperatorErrors::of);
-    return ValidatorPayers.prepare(admin, node.home().orElseThrow(), from, payload, context());
+    return ValidatorPayers.loadKeysForPayerFactory(
+        admin, node.home().orElseThrow(), from, payload, context());
   }
 }

@@ -91,7 +91,7 @@ final class HolderInbox {
         .name("forwarded-request")
         .start(
             () -> {
-              Outcome outcome = executeUpload(order, upload);
+              Outcome outcome = decodeAndExecuteRequest(order, upload);
               if (outcome instanceof HolderPort.AdminResponse response) {
                 link.send(from, new RequestAnswered(order.id(), response));
               } else if (outcome.equals(Unanswered.NO_HOLDER)) {
@@ -100,7 +100,7 @@ final class HolderInbox {
             });
   }
 
-  private Outcome executeUpload(ExecuteRequest order, Upload upload) {
+  private Outcome decodeAndExecuteRequest(ExecuteRequest order, Upload upload) {
     Binding now = binding.get();
     Optional<AdminRequest> request =
         Codec.forType(AdminRequest.class).decode(Bytes.join(upload.parts())).toOptional();
@@ -115,7 +115,7 @@ final class HolderInbox {
   }
 
   /** Executes a request of this machine's own port on the calling thread, if it holds the seat. */
-  Outcome executeOwn(AdminRequest request, RequestDeadline deadline) {
+  Outcome executeLocalRequestIfHolder(AdminRequest request, RequestDeadline deadline) {
     Binding now = binding.get();
     return now == null ? Unanswered.NO_HOLDER : executeIfHolder(now, request, deadline);
   }

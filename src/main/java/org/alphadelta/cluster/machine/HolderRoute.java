@@ -60,7 +60,7 @@ final class HolderRoute implements HolderPort {
   public Outcome forward(AdminRequest request, RequestDeadline deadline) {
     try {
       while (!deadline.hasPassed()) {
-        Outcome outcome = inbox.executeOwn(request, deadline);
+        Outcome outcome = inbox.executeLocalRequestIfHolder(request, deadline);
         MachineView own = machine.view();
         Optional<ListenAddress> holder = statuses.findHolder(own);
         if (outcome.equals(Unanswered.NO_HOLDER) && holder.isPresent()) {

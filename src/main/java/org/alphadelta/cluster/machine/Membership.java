@@ -158,7 +158,7 @@ public final class Membership implements MachineLink {
       machine.publishOwnEntry(new MachinePort.Listed(self, !members.isEmpty()));
       JoinRule rule = new JoinRule(self, machine.runningMachines());
       if (cluster.state().members().isEmpty()) {
-        join(cluster, rule.seeds());
+        joinIfSeedsChanged(cluster, rule.seeds());
       }
       health.recordPoll(rule, members);
       Thread.sleep(POLL_INTERVAL);
@@ -169,7 +169,7 @@ public final class Membership implements MachineLink {
     }
   }
 
-  private void join(Cluster cluster, List<ListenAddress> seeds) {
+  private void joinIfSeedsChanged(Cluster cluster, List<ListenAddress> seeds) {
     if (!seeds.equals(asked)) {
       asked = seeds;
       cluster

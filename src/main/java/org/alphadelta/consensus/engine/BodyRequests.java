@@ -39,12 +39,12 @@ final class BodyRequests {
   private int started;
 
   /** Ends the searches for all other blocks. */
-  void retain(Predicate<Hash> needed) {
+  void retainNeededSearches(Predicate<Hash> needed) {
     searches.removeIf(search -> !needed.test(search.value));
   }
 
   /** Notes that consensus needs a body. Returns a request unless one is outstanding. */
-  Optional<Request> requestIfIdle(Hash value, List<PublicKey> holders, Driver driver) {
+  Optional<Request> nextRequestIfNonePending(Hash value, List<PublicKey> holders, Driver driver) {
     Search search = findOrStartSearch(value);
     search.holders.addAll(holders);
     driver.setup.self().ifPresent(search.holders::remove);

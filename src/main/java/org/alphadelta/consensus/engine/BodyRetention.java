@@ -38,7 +38,7 @@ final class BodyRetention {
    * Returns the blocks that have reserved room, at most four. Only they are requested and
    * validated.
    */
-  static Set<Hash> reservedBlocks(HeightState height) {
+  static Set<Hash> blocksNeededNow(HeightState height) {
     Driver driver = height.driver;
     Set<Hash> reserved = new TreeSet<>();
     driver.round().locked().ifPresent(locked -> reserved.add(locked.value()));
@@ -98,9 +98,9 @@ final class BodyRetention {
   /** Returns those of the bodies that are of no use or do not fit. */
   private static Set<Hash> surplusBlocks(HeightState height, SortedMap<Hash, Bytes> bodies) {
     SortedMap<Hash, Bytes> rest = new TreeMap<>(bodies);
-    rest.keySet().removeAll(reservedBlocks(height));
+    rest.keySet().removeAll(blocksNeededNow(height));
     int room = BLOCK_BYTES;
-    for (Hash value : rest.isEmpty() ? List.<Hash>of() : rankSpareBlocks(height)) {
+    for (Hash value : rest.isEmpty() ? List.<Hash>of() : rankBlocksNeededLater(height)) {
       Bytes body = rest.get(value);
       if (body != null && body.length() <= room) {
         room -= body.length();
@@ -116,7 +116,7 @@ final class BodyRetention {
    * can precommit, so the prevotes rank those blocks. Before them comes the lock of this
    * validator's signing state, which is older than the driver's if a precommit was never signed.
    */
-  private static List<Hash> rankSpareBlocks(HeightState height) {
+  private static List<Hash> rankBlocksNeededLater(HeightState height) {
     VoteKeeper votes = height.driver.votes;
     Map<Hash, Long> prevotes = new LinkedHashMap<>();
     for (int round : votes.rounds().reversed()) {

@@ -52,7 +52,8 @@ final class DepartedKeys {
     if (lastHeights.isEmpty()) {
       return found;
     }
-    Iterator<Evidence> accused = unverifiedEvidenceIn(message).filter(this::isNew).iterator();
+    Iterator<Evidence> accused =
+        unverifiedEvidenceIn(message).filter(this::isUnreportedAndWithinLimit).iterator();
     while (accused.hasNext()) {
       Evidence evidence = accused.next();
       if (!evidence.verify(chain, verifier)) {
@@ -66,7 +67,7 @@ final class DepartedKeys {
     return found;
   }
 
-  private boolean isNew(Evidence evidence) {
+  private boolean isUnreportedAndWithinLimit(Evidence evidence) {
     SortedSet<Bytes> known =
         reported.getOrDefault(evidence.offender(), Collections.emptySortedSet());
     return known.size() < Evidence.MAX_PER_OFFENDER && !known.contains(evidence.deduplicationKey());

@@ -72,11 +72,11 @@ final class DriverRunner {
     this.signer = signer;
   }
 
-  void sendOwnThrough(Consumer<Effect.Broadcast> sender) {
+  void setOwnMessageSender(Consumer<Effect.Broadcast> sender) {
     outlet = sender;
   }
 
-  void beginInput(EngineInput input) {
+  void resetEffectsForInput(EngineInput input) {
     // Input from a peer or a remote signer may yet show a foreign use of this validator's key.
     sendsAtOnce =
         !signsRemotely
@@ -114,7 +114,7 @@ final class DriverRunner {
     while (!height.outputs.isEmpty()) {
       perform(height, height.outputs.removeFirst());
     }
-    if (height.repairDeferred && !height.isClosed() && !isIdle(height)) {
+    if (height.repairDeferred && !height.isClosed() && !awaitsFirstMessageOfRound(height)) {
       startRepairTimer(height, height.currentRound());
     }
   }
@@ -147,7 +147,7 @@ final class DriverRunner {
                   height.number,
                   o.round(),
                   !config.skipsBlockInterval(height.number)
-                      && silent.shouldSkipEarlierProposers(height, o.round())));
+                      && silent.areAllEarlierProposersSkipped(height, o.round())));
       case DriverOutput.Arm o ->
           startRoundTimer(height, new Timeout(height.number, o.round(), o.kind()));
       case DriverOutput.EnteredRound o -> {
@@ -187,7 +187,7 @@ final class DriverRunner {
   /**
    * Takes an expired timer, and returns whether it was zero but the proposer has appeared since.
    */
-  boolean tryUndoProposerSkip(HeightState height, Timeout timeout) {
+  boolean tryResumeWaitForProposer(HeightState height, Timeout timeout) {
     if (!height.cutShort.equals(Optional.of(timeout))) {
       return false;
     }
@@ -201,15 +201,15 @@ final class DriverRunner {
    */
   private void startRepairTimer(HeightState height, int round) {
     long usual = config.timeoutsAt(height).millis(TimeoutKind.REPAIR, round);
-    long idle = config.timeoutsAt(height).idleMillis(round);
-    height.repairDeferred = idle > usual && isIdle(height);
+    long idle = config.timeoutsAt(height).proposalQueryDelayMillis(round);
+    height.repairDeferred = idle > usual && awaitsFirstMessageOfRound(height);
     emit(
         new Effect.Schedule(
             new Timeout(height.number, round, TimeoutKind.REPAIR),
             height.repairDeferred ? idle : usual));
   }
 
-  private static boolean isIdle(HeightState height) {
+  private static boolean awaitsFirstMessageOfRound(HeightState height) {
     return height.driver.round().step() == Step.PROPOSE
         && height.bodies.isEmpty()
         && height.driver.votes.rounds().stream().allMatch(round -> round < height.currentRound())
@@ -278,7 +278,7 @@ final class DriverRunner {
 
   private void propose(HeightState height, DriverOutput.Propose o)
       throws IOException, SafetyViolation {
-    syncBeforeSigning(true); // consensus rule 23
+    syncLogBeforeSigning(true); // consensus rule 23
     BlockProposal proposal =
         new BlockProposal(height.number, o.round(), o.value(), o.validRound(), height.ownKey());
     Optional<PolkaCertificate> polka =
@@ -294,7 +294,7 @@ final class DriverRunner {
     if (o.value().isPresent() && unsyncedBody && mustSyncPrevotedBlocks(height)) {
       syncLog();
     }
-    syncBeforeSigning(isLockingVote(o)); // consensus rule 19
+    syncLogBeforeSigning(isLockingVote(o)); // consensus rule 19
     Vote vote = new Vote(o.type(), height.number, o.round(), o.value(), height.ownKey());
     Optional<PolkaCertificate> polka =
         o.value().flatMap(value -> height.driver.newestPolka(o.round(), value));
@@ -326,7 +326,7 @@ final class DriverRunner {
    * @param everything true to flush if any entry is not on disk yet; false to flush only if one of
    *     this validator's own messages is not
    */
-  private void syncBeforeSigning(boolean everything) throws IOException {
+  private void syncLogBeforeSigning(boolean everything) throws IOException {
     if (signsRemotely && !unsyncedBody) {
       return; // the signer stores the lock, and no block is dropped before it has been recalled
     }
@@ -360,7 +360,7 @@ final class DriverRunner {
    */
   void recordOwnMessage(HeightState height, OwnMessage message) throws IOException {
     height.recordOwnMessage(message);
-    append(new LogEntry.Own(message));
+    appendToLog(new LogEntry.Own(message));
     unsyncedOwn = true;
     stepAndQueueOutputs(height, new DriverInput.OwnSigned(message));
   }
@@ -369,13 +369,13 @@ final class DriverRunner {
    * Starts the log for a new height. The previous block is durable, so the previous height's log
    * entries need not be synced.
    */
-  void startHeight(long height) throws IOException {
+  void startLogForHeight(long height) throws IOException {
     log.startHeight(height);
     bytesSinceCheckpoint = 0;
     unsyncedOwn = false;
   }
 
-  void append(LogEntry entry) throws IOException {
+  void appendToLog(LogEntry entry) throws IOException {
     log.append(entry);
     countTowardsCheckpoint(entry);
     unsynced = true;
@@ -403,25 +403,26 @@ final class DriverRunner {
   }
 
   /** Keeps an open height within its bounds, between two inputs (consensus rules 33 to 35). */
-  void prune(HeightState height) throws IOException {
+  void pruneBodiesAndCompactLog(HeightState height) throws IOException {
     if (height.bodies.size() > 1) {
       for (Hash value : BodyRetention.blocksToDrop(height)) {
         dropBody(height, value);
       }
     }
     if (bytesSinceCheckpoint >= CHECKPOINT_BYTES
-        || height.currentRound() - height.driver.votes.firstRound() >= 2 * RecentRounds.KEPT) {
-      writeCheckpoint(height);
+        || height.currentRound() - height.driver.votes.firstUnprunedRound()
+            >= 2 * RecentRounds.KEPT) {
+      compactLogToCheckpoint(height);
     }
   }
 
   void dropBody(HeightState height, Hash value) throws IOException {
-    append(new LogEntry.BodyDropped(value));
+    appendToLog(new LogEntry.BodyDropped(value));
     height.dropBody(value);
   }
 
   /** The height continues from the checkpoint, so a replay reaches the same state. */
-  private void writeCheckpoint(HeightState height) throws IOException {
+  private void compactLogToCheckpoint(HeightState height) throws IOException {
     LogEntry.RoundCheckpoint checkpoint = height.toCheckpoint();
     height.restore(checkpoint);
     List<LogEntry> entries = new ArrayList<>();

@@ -99,21 +99,21 @@ public final class Engine {
     if (stopped) {
       return List.of();
     }
-    runner.beginInput(input);
+    runner.resetEffectsForInput(input);
     try {
       dispatch(input);
       pollRemoteSigner();
-      current.ifPresent(this::decideFromRecalledCommit);
+      current.ifPresent(this::decideIfSignerHasCommit);
       if (current.isPresent() && !current.get().isClosed()) {
         current.get().awaitsSigner = awaitsSigner();
-        runner.prune(current.get());
+        runner.pruneBodiesAndCompactLog(current.get());
       }
       requestBodiesAndValidation();
       return runner.syncAndCollectEffects();
     } catch (SafetyViolation e) {
-      return stop(e.reason(), /* isOfStorage= */ false);
+      return enterSafetyStop(e.reason(), /* isOfStorage= */ false);
     } catch (IOException e) {
-      return stop(
+      return enterSafetyStop(
           "cannot read or write the consensus log or the signing state; check the disk: "
               + e.getMessage(),
           /* isOfStorage= */ true);
@@ -125,8 +125,8 @@ public final class Engine {
    * instead of returning it. One input can cause several signatures, and a proposal need not wait
    * for the syncs of its prevote. {@code sender} must give the engine no input.
    */
-  public void sendOwnThrough(Consumer<Effect.Broadcast> sender) {
-    runner.sendOwnThrough(sender);
+  public void setOwnMessageSender(Consumer<Effect.Broadcast> sender) {
+    runner.setOwnMessageSender(sender);
   }
 
   public ChainId chain() {
@@ -169,7 +169,7 @@ public final class Engine {
    * Returns the proposers whose blocks are due: of this round and the next, or of a later height's
    * first round.
    */
-  public List<PublicKey> dueProposers(long at) {
+  public List<PublicKey> upcomingProposers(long at) {
     return current
         .map(
             height ->
@@ -214,7 +214,7 @@ public final class Engine {
    * A recalled commit certificate needs only its block, which the ledger then validates. Counted
    * one by one, its precommits could lose to an equivocator's other vote.
    */
-  private void decideFromRecalledCommit(HeightState height) {
+  private void decideIfSignerHasCommit(HeightState height) {
     if (!height.isClosed()
         && height
             .recalledCommit
@@ -225,9 +225,9 @@ public final class Engine {
     }
   }
 
-  private List<Effect> stop(String reason, boolean isOfStorage) {
+  private List<Effect> enterSafetyStop(String reason, boolean isOfStorage) {
     stopped = true;
-    voteGaps().ifPresent(VoteGaps::abandon);
+    voteGaps().ifPresent(VoteGaps::stopReportingGaps);
     return List.of(new Effect.SafetyStop(reason, isOfStorage));
   }
 
@@ -236,7 +236,7 @@ public final class Engine {
       case EngineInput.StartHeight in -> startHeight(in);
       case EngineInput.StopAfter in -> {
         if (signer.isPresent()) {
-          signer.get().stopAfter(in.height());
+          signer.get().forbidSigningAbove(in.height());
         }
         // A validator that had stayed after an upgrade may be at a later height when it follows.
         current.filter(height -> height.number > in.height()).ifPresent(HeightState::close);
@@ -296,21 +296,21 @@ public final class Engine {
     current = Optional.of(height);
     replay.replayHeight(height);
     revalidateLoggedBlocks(height);
-    startPauseTimer(height);
+    startMinBlockIntervalTimer(height);
     if (height.decision.isPresent()) {
       runner.closeAndEmitDecision(height);
     } else if (self.isPresent()
-        && !signer.get().hasSigned()
-        && !height.hasEnoughAnswers(self.get())) {
-      height.enterExchanging();
-      runner.append(new LogEntry.Acting(false));
+        && !signer.get().hasSignedSinceStart()
+        && !height.hasEnoughAnswersToSign(self.get())) {
+      height.enterStartupVoteExchange();
+      runner.appendToLog(new LogEntry.Acting(false));
       runner.applyInput(height, new DriverInput.Act(false));
       broadcastHeightQuery(height);
     } else {
-      if (self.isPresent() && !signer.get().needsPolling() && silent.pollKeepAliveDue()) {
+      if (self.isPresent() && !signer.get().needsPolling() && silent.markKeepAliveSentIfDue()) {
         broadcastHeightQuery(height);
       }
-      height.enterPausing();
+      height.enterBlockIntervalPause();
       startRoundsIfPauseOver(height);
     }
     for (EngineInput.Receive kept : nextHeight.drain(in.height())) {
@@ -323,7 +323,7 @@ public final class Engine {
    * of the height, when the previous block is known to be final. No message can move that moment
    * earlier. {@code docs/background/consensus.md} derives the bound on the block rate.
    */
-  private void startPauseTimer(HeightState height) {
+  private void startMinBlockIntervalTimer(HeightState height) {
     if (config.timeoutsAt(height).pauseMillis() == 0) {
       height.markPauseElapsed();
     } else if (!height.isPauseOver()) {
@@ -346,7 +346,7 @@ public final class Engine {
       }
       // Before the first round, prevotes count only towards a round skip. As a certificate, they
       // also make the driver request the block and keep the polka for later rounds.
-      runner.append(new LogEntry.PolkaReceived(polka.get()));
+      runner.appendToLog(new LogEntry.PolkaReceived(polka.get()));
       runner.applyInput(height, new DriverInput.PolkaSeen(polka.get()));
     }
     startRounds(height);
@@ -357,11 +357,11 @@ public final class Engine {
    * were due before a restart but never signed, and then runs the current round.
    */
   private void startRounds(HeightState height) throws IOException, SafetyViolation {
-    height.enterActing();
+    height.enterActivePhase();
     boolean resumed = height.driver.round().round().isPresent();
     height.outputs.addAll(height.unsigned);
     height.unsigned.clear();
-    runner.append(new LogEntry.Acting(true));
+    runner.appendToLog(new LogEntry.Acting(true));
     runner.applyInput(height, new DriverInput.Act(true));
     if (resumed) {
       OwnMessages.rebroadcastEffects(height).forEach(runner::emit);
@@ -377,11 +377,11 @@ public final class Engine {
       Hash value = body.getKey();
       if (height.driver.hasValidationResult(value) && !height.driver.isValid(value)) {
         runner.dropBody(height, value);
-        runner.append(new LogEntry.BodyReceived(value, body.getValue()));
+        runner.appendToLog(new LogEntry.BodyReceived(value, body.getValue()));
         height.bodies.put(value, body.getValue());
       }
       if (!height.driver.hasValidationResult(value)
-          && BodyRetention.reservedBlocks(height).contains(value)) {
+          && BodyRetention.blocksNeededNow(height).contains(value)) {
         runner.emit(height.startValidation(value));
       }
     }
@@ -398,8 +398,8 @@ public final class Engine {
     } else {
       validator.onMessage(height, in, nextHeight);
       if (height.isInPhase(HeightState.Phase.EXCHANGING)
-          && height.hasEnoughAnswers(height.ownKey())) {
-        height.enterPausing();
+          && height.hasEnoughAnswersToSign(height.ownKey())) {
+        height.enterBlockIntervalPause();
       }
       startRoundsIfPauseOver(height);
     }
@@ -416,7 +416,7 @@ public final class Engine {
     }
     HeightState height = open.get();
     if (timeout.kind() == TimeoutKind.FETCH) {
-      height.requests.retain(height::shouldFetchBody);
+      height.requests.retainNeededSearches(height::shouldFetchBody);
       height
           .requests
           .onTimeout(timeout.round(), height.driver)
@@ -430,11 +430,11 @@ public final class Engine {
       height.markPauseElapsed();
       startRoundsIfPauseOver(height);
     } else if (timeout.kind() == TimeoutKind.REPAIR) {
-      repairStalledRound(height);
-    } else if (runner.tryUndoProposerSkip(height, timeout)) {
+      rebroadcastAndQueryPeers(height);
+    } else if (runner.tryResumeWaitForProposer(height, timeout)) {
       runner.scheduleTimeout(height, timeout.kind(), timeout.round());
     } else if (height.isInPhase(HeightState.Phase.ACTING) && height.driver.awaitsTimeout(timeout)) {
-      runner.append(new LogEntry.Elapsed(timeout));
+      runner.appendToLog(new LogEntry.Elapsed(timeout));
       runner.applyInput(height, new DriverInput.Elapsed(timeout));
     }
   }
@@ -459,11 +459,11 @@ public final class Engine {
    * Handles a stalled round. Messages may have been lost, so it resends this validator's messages
    * and asks peers for theirs.
    */
-  private void repairStalledRound(HeightState height) {
+  private void rebroadcastAndQueryPeers(HeightState height) {
     signer.ifPresent(SigningOwner::onRoundStalled);
     if (height.isInPhase(HeightState.Phase.ACTING)) {
       OwnMessages.rebroadcastEffectsWithoutBody(height).forEach(runner::emit);
-      height.driver.missingValues().forEach(height::recordMissingBlock);
+      height.driver.neededUnvalidatedBlocks().forEach(height::recordMissingBlock);
     }
     broadcastHeightQuery(height);
   }
@@ -480,7 +480,8 @@ public final class Engine {
    * peer is connected, and waiting for the resend timer would be slow.
    */
   private void onPeerConnected(HeightState height, PeerIdentity peer) {
-    if (height.hasOpenQuery() && peer.validator().filter(height.committee::contains).isPresent()) {
+    if (height.hasOpenHeightQuery()
+        && peer.validator().filter(height.committee::contains).isPresent()) {
       runner.emit(new Effect.Send(peer, new ConsensusMessage.HeightQuery(height.number)));
     }
   }
@@ -496,7 +497,7 @@ public final class Engine {
       return;
     }
     HeightState height = acting.get();
-    runner.append(new LogEntry.Built(in.round(), in.value(), in.body()));
+    runner.appendToLog(new LogEntry.Built(in.round(), in.value(), in.body()));
     height.bodies.put(in.value(), in.body());
     runner.applyInput(height, new DriverInput.Built(in.round(), in.value()));
   }
@@ -508,7 +509,7 @@ public final class Engine {
             .filter(height -> !height.driver.hasValidationResult(in.value()));
     if (awaiting.isPresent()) {
       HeightState height = awaiting.get();
-      runner.append(new LogEntry.Judged(in.value(), in.refusal().isEmpty()));
+      runner.appendToLog(new LogEntry.Judged(in.value(), in.refusal().isEmpty()));
       runner.applyInput(height, new DriverInput.Validated(in.value(), Validity.of(in.refusal())));
     }
   }
@@ -540,18 +541,18 @@ public final class Engine {
   private void requestBodiesAndValidation(HeightState height) {
     height.missing.forEach(
         (Hash value, List<PublicKey> holders) -> {
-          if (!BodyRetention.reservedBlocks(height).contains(value)) {
+          if (!BodyRetention.blocksNeededNow(height).contains(value)) {
             return;
           }
           if (height.shouldFetchBody(value)) {
-            height.requests.retain(height::shouldFetchBody);
+            height.requests.retainNeededSearches(height::shouldFetchBody);
             height
                 .requests
-                .requestIfIdle(value, holders, height.driver)
+                .nextRequestIfNonePending(value, holders, height.driver)
                 .ifPresent(request -> runner.requestBody(height, request));
           } else if (height.bodies.containsKey(value)
               && !height.driver.hasValidationResult(value)
-              && height.needsValidation(value)) {
+              && height.isValidationRequestDue(value)) {
             runner.emit(height.startValidation(value));
           }
         });

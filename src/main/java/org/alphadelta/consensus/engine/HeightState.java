@@ -172,7 +172,7 @@ final class HeightState {
   }
 
   boolean isBodyMissing(Hash value) {
-    return !bodies.containsKey(value) && BodyRetention.reservedBlocks(this).contains(value);
+    return !bodies.containsKey(value) && BodyRetention.blocksNeededNow(this).contains(value);
   }
 
   void dropBody(Hash value) {
@@ -245,7 +245,7 @@ final class HeightState {
    * Enters the EXCHANGING phase after the write-ahead log has been replayed. In that phase, the
    * node signs nothing until enough committee members have sent the votes that they hold.
    */
-  void enterExchanging() {
+  void enterStartupVoteExchange() {
     changePhase(Phase.REPLAYING, Phase.EXCHANGING);
   }
 
@@ -253,12 +253,12 @@ final class HeightState {
    * Enters the PAUSING phase. This follows either the replay of the write-ahead log or the start-up
    * exchange of votes with other validators.
    */
-  void enterPausing() {
+  void enterBlockIntervalPause() {
     changePhase(phase == Phase.EXCHANGING ? phase : Phase.REPLAYING, Phase.PAUSING);
   }
 
   /** Enters the ACTING phase, in which the node runs consensus rounds. */
-  void enterActing() {
+  void enterActivePhase() {
     changePhase(Phase.PAUSING, Phase.ACTING);
   }
 
@@ -302,7 +302,7 @@ final class HeightState {
    * Returns whether this node has asked its peers for their votes at this height, and their
    * responses are still useful.
    */
-  boolean hasOpenQuery() {
+  boolean hasOpenHeightQuery() {
     return answering.isPresent() && !isClosed();
   }
 
@@ -310,7 +310,7 @@ final class HeightState {
    * Records that a peer has answered this node's request for the votes of this height. Returns
    * false if no such request was sent or the peer has already answered.
    */
-  boolean tryAcceptAnswer(PeerIdentity peer) {
+  boolean tryAcceptHeightAnswer(PeerIdentity peer) {
     return answering.filter(peers -> peers.add(peer.name())).isPresent()
         && limits.tryAdmitAnswer(peer);
   }
@@ -324,7 +324,7 @@ final class HeightState {
    * Returns whether to request validation of a block now. That is the case if validation has not
    * been requested in this round, or if a quorum has voted for the block since the last request.
    */
-  boolean needsValidation(Hash value) {
+  boolean isValidationRequestDue(Hash value) {
     ValidationRequest before = validating.get(value);
     return before == null
         || before.round() < currentRound()
@@ -333,7 +333,8 @@ final class HeightState {
 
   /**
    * Returns the effect that asks for a block to be validated. Remembers the current round, so that
-   * {@link #needsValidation} can tell when to ask again. The block's body must have been received.
+   * {@link #isValidationRequestDue} can tell when to ask again. The block's body must have been
+   * received.
    */
   Effect.ValidateBlock startValidation(Hash value) {
     Bytes body = bodies.get(value);
@@ -355,7 +356,7 @@ final class HeightState {
    * rounds count against a quota and are dropped beyond it. Other messages have no quota (consensus
    * rule 13).
    */
-  boolean tryAdmitVote(PeerIdentity peer, PublicKey author, int of) {
+  boolean tryAdmitVoteWithinQuota(PeerIdentity peer, PublicKey author, int of) {
     return !driver.round().isFutureRound(of) || limits.tryAdmitFutureVote(peer, author);
   }
 
@@ -386,7 +387,7 @@ final class HeightState {
   }
 
   /** Records that a validator has answered this node's request for the votes of this height. */
-  void recordAnswer(PublicKey validator) {
+  void recordHeightAnswerFrom(PublicKey validator) {
     if (committee.contains(validator) || answered.size() < committee.size() + MAX_OUTSIDERS) {
       answered.add(validator);
     }
@@ -396,7 +397,7 @@ final class HeightState {
    * After a start, this node asks other validators for their votes before it signs anything.
    * Returns whether the given validator's answer to that request is still missing.
    */
-  boolean awaitsAnswer(PublicKey validator) {
+  boolean awaitsHeightAnswerFrom(PublicKey validator) {
     return (isInPhase(Phase.EXCHANGING) || isInPhase(Phase.OVERTAKEN))
         && !answered.contains(validator);
   }
@@ -406,7 +407,7 @@ final class HeightState {
    * (consensus rule 25). Returns whether enough have answered: more than a third of the committee,
    * or nobody if this validator is the only member.
    */
-  boolean hasEnoughAnswers(PublicKey self) {
+  boolean hasEnoughAnswersToSign(PublicKey self) {
     long others = answered.stream().filter(k -> !k.equals(self) && committee.contains(k)).count();
     return committee.size() == 1 || Quorum.exceedsOneThird(others, committee.size());
   }

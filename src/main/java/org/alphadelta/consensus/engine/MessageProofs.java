@@ -44,7 +44,7 @@ record MessageProofs(ChainId chain, SignatureVerifier verifier) {
                 p.height() != height.number
                     || proposal.validRound().filter(vr -> vr == p.round()).isEmpty()
                     || !p.value().equals(proposal.value()))
-        .map(p -> ConsensusRejections.foreignCertificate());
+        .map(p -> ConsensusRejections.polkaMismatchesProposal());
   }
 
   Optional<Rejection> checkSignatures(HeightState height, SignedProposal signed) {

@@ -106,7 +106,7 @@ final class MessageValidator {
       return;
     }
     boolean mine = isOwnKey(vote.validator());
-    if (mine ? isForgottenOwn(height, vote) : !tryAdmitUsefulVote(height, peer, vote)) {
+    if (mine ? isOwnVoteOfPrunedRound(height, vote) : !tryAdmitUsefulVote(height, peer, vote)) {
       return;
     }
     if (!proofs.hasValidSignature(signed)) {
@@ -123,7 +123,7 @@ final class MessageValidator {
       }
     }
     height.recordIfDoubleVote(vote);
-    runner.append(new LogEntry.VoteReceived(signed));
+    runner.appendToLog(new LogEntry.VoteReceived(signed));
     runner.applyInput(height, new DriverInput.VoteSeen(signed));
   }
 
@@ -132,13 +132,13 @@ final class MessageValidator {
    * votes are dropped without verifying their signatures.
    */
   private static boolean tryAdmitUsefulVote(HeightState height, PeerIdentity peer, Vote vote) {
-    return height.driver.isUseful(vote)
+    return height.driver.canAffectQuorum(vote)
         && !height.isRedundantDoubleVote(vote)
-        && height.tryAdmitVote(peer, vote.validator(), vote.round());
+        && height.tryAdmitVoteWithinQuota(peer, vote.validator(), vote.round());
   }
 
   /** A vote before this validator's last round cannot contradict its signing state. */
-  private static boolean isForgottenOwn(HeightState height, Vote vote) {
+  private static boolean isOwnVoteOfPrunedRound(HeightState height, Vote vote) {
     return !height.driver.votes.wouldKeep(vote)
         && !height.own.isEmpty()
         && vote.round() < height.own.getLast().position().round();
@@ -177,7 +177,7 @@ final class MessageValidator {
         }
       }
       SignedProposal proven = proofs.withKnownPolka(height, signed);
-      runner.append(new LogEntry.ProposalReceived(proven));
+      runner.appendToLog(new LogEntry.ProposalReceived(proven));
       runner.applyInput(height, new DriverInput.ProposalSeen(proven));
     } else if (held && signed.polka().isPresent()) {
       // The first copy may have come from a member that had removed the polka.
@@ -208,7 +208,7 @@ final class MessageValidator {
                     new SignedVote(certificate.prevoteOf(one.validator()), one.signature())));
       }
     }
-    runner.append(new LogEntry.PolkaReceived(certificate));
+    runner.appendToLog(new LogEntry.PolkaReceived(certificate));
     runner.applyInput(height, new DriverInput.PolkaSeen(certificate));
   }
 
@@ -222,7 +222,7 @@ final class MessageValidator {
       reportPeerFault(peer, ConsensusRejections.bodyMismatch(value));
       return;
     }
-    runner.append(new LogEntry.BodyReceived(value, body));
+    runner.appendToLog(new LogEntry.BodyReceived(value, body));
     height.bodies.put(value, body);
     if (needed) {
       runner.emit(height.startValidation(value));
@@ -270,7 +270,7 @@ final class MessageValidator {
             : new ConsensusMessage.HeightAnswer(
                 asked, List.of(), selectBufferedVotes(height, peer, next, asked), List.of());
     runner.emit(new Effect.Send(peer, answer));
-    if (peer.validator().filter(height::awaitsAnswer).isPresent()) {
+    if (peer.validator().filter(height::awaitsHeightAnswerFrom).isPresent()) {
       // The peer may not have been connected when this node sent its query.
       runner.emit(new Effect.Send(peer, new ConsensusMessage.HeightQuery(height.number)));
     }
@@ -286,7 +286,7 @@ final class MessageValidator {
     Predicate<SignedVote> own =
         vote -> peer.validator().filter(vote.vote().validator()::equals).isPresent();
     return Stream.concat(votes.stream().filter(own), votes.stream().filter(own.negate()))
-        .filter(vote -> next.maySign(vote.vote().validator(), height.committee))
+        .filter(vote -> next.isMemberOrJoining(vote.vote().validator(), height.committee))
         .limit(MAX_WAITING_VOTES)
         .filter(proofs::hasValidSignature)
         .toList();
@@ -300,7 +300,7 @@ final class MessageValidator {
   private void onHeightAnswer(
       HeightState height, PeerIdentity peer, ConsensusMessage.HeightAnswer answer)
       throws IOException, SafetyViolation {
-    if (!height.tryAcceptAnswer(peer)) {
+    if (!height.tryAcceptHeightAnswer(peer)) {
       return;
     }
     int size = answer.votes().size();
@@ -329,7 +329,7 @@ final class MessageValidator {
         onPolka(height, peer, polka);
       }
     }
-    peer.validator().ifPresent(height::recordAnswer);
+    peer.validator().ifPresent(height::recordHeightAnswerFrom);
   }
 
   private boolean isOwnKey(PublicKey key) {

@@ -44,14 +44,14 @@ final class NextHeightBuffer {
   }
 
   /** Returns whether a key may be a member at the height after the one of this committee. */
-  boolean maySign(PublicKey key, Committee committee) {
+  boolean isMemberOrJoining(PublicKey key, Committee committee) {
     return committee.contains(key) || joining.contains(key);
   }
 
   /** Buffers a message if its sender is authenticated, and is a member or about to become one. */
   void offer(EngineInput.Receive in, Committee committee) {
-    if (in.peer().validator().filter(key -> maySign(key, committee)).isEmpty()
-        || !isWorthKeeping(in.message())) {
+    if (in.peer().validator().filter(key -> isMemberOrJoining(key, committee)).isEmpty()
+        || !isProposalVoteOrPolka(in.message())) {
       return;
     }
     PublicKey sender = in.peer().validator().orElseThrow();
@@ -120,7 +120,7 @@ final class NextHeightBuffer {
     kept.values().forEach(here -> here.removeIf(in -> in.peer().name().equals(peer)));
   }
 
-  private static boolean isWorthKeeping(ConsensusMessage message) {
+  private static boolean isProposalVoteOrPolka(ConsensusMessage message) {
     return switch (message) {
       case ConsensusMessage.ProposalMessage m -> true;
       case ConsensusMessage.VoteMessage m -> true;

@@ -47,7 +47,7 @@ final class Replay {
               + "). Refusing to sign; see docs/monitoring/damage.md");
     }
     if (log.height() < height.number) {
-      runner.startHeight(height.number);
+      runner.startLogForHeight(height.number);
     } else {
       ConsensusLog.Entries entries = log.entries();
       for (Optional<LogEntry> entry = entries.next(); entry.isPresent(); entry = entries.next()) {
@@ -59,7 +59,8 @@ final class Replay {
       Optional<OwnMessage> missing =
           signer
               .get()
-              .startHeight(height.number, height.own, height.forgottenOwn + height.own.size());
+              .reconcileLogAtHeightStart(
+                  height.number, height.own, height.forgottenOwn + height.own.size());
       if (missing.isPresent()) {
 
         runner.recordOwnMessage(height, missing.get());
@@ -75,7 +76,7 @@ final class Replay {
   private static Validity toValidity(LogEntry.Judged entry) {
     return entry.valid()
         ? new Validity.Valid()
-        : new Validity.Invalid(ConsensusRejections.refusedBefore(entry.value()));
+        : new Validity.Invalid(ConsensusRejections.invalidBeforeRestart(entry.value()));
   }
 
   private void replayEntry(HeightState height, LogEntry entry) throws IOException, SafetyViolation {
@@ -128,7 +129,9 @@ final class Replay {
     }
     boolean skipsRounds = false;
     for (OwnMessage own : memory.messages()) {
-      if (height.own.contains(own) || isForgotten(height, own) || lacksPolka(height, own)) {
+      if (height.own.contains(own)
+          || isOfPrunedRound(height, own)
+          || isReproposalWithoutPolka(height, own)) {
         continue;
       }
       if (!acceptOrReportWithheld(proofs.checkOwnMessage(height, own))) {
@@ -162,18 +165,20 @@ final class Replay {
   }
 
   /** Of a forgotten round, only a precommit that restores a newer lock still matters. */
-  private static boolean isForgotten(HeightState height, OwnMessage own) {
+  private static boolean isOfPrunedRound(HeightState height, OwnMessage own) {
     Position at = own.position();
     boolean locks =
         at.step() == SigningStep.PRECOMMIT
             && own instanceof OwnMessage.OfVote(SignedVote signed)
             && signed.vote().value().isPresent()
             && height.driver.round().locked().filter(lock -> lock.round() >= at.round()).isEmpty();
-    return at.height() == height.number && at.round() < height.driver.votes.firstRound() && !locks;
+    return at.height() == height.number
+        && at.round() < height.driver.votes.firstUnprunedRound()
+        && !locks;
   }
 
   /** A re-proposal must carry its polka, and the signer keeps only that of the lock. */
-  private static boolean lacksPolka(HeightState height, OwnMessage own) {
+  private static boolean isReproposalWithoutPolka(HeightState height, OwnMessage own) {
     return own instanceof OwnMessage.OfProposal again
         && again
             .proposal()
@@ -184,7 +189,7 @@ final class Replay {
 
   private void logAndApply(HeightState height, LogEntry entry) throws IOException, SafetyViolation {
     if (!height.isClosed()) {
-      runner.append(entry);
+      runner.appendToLog(entry);
       replayEntry(height, entry);
     }
   }

@@ -132,7 +132,7 @@ final class SilentMembers {
   }
 
   /** Returns whether no round before this one has waited for its proposer. */
-  boolean shouldSkipEarlierProposers(HeightState height, int round) {
+  boolean areAllEarlierProposersSkipped(HeightState height, int round) {
     return IntStream.range(0, round).allMatch(earlier -> shouldSkipProposer(height, earlier));
   }
 
@@ -140,7 +140,7 @@ final class SilentMembers {
    * Returns whether this validator must send a height query now, so that the others keep waiting
    * for it. That is due after half of the silence that they allow, and then counts as done.
    */
-  boolean pollKeepAliveDue() {
+  boolean markKeepAliveSentIfDue() {
     boolean due =
         current.height - spoke.height > SILENT_HEIGHTS / 2
             && startMillis - spoke.endMillis >= SILENT_MILLIS / 2;

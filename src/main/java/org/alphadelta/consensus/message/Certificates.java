@@ -30,7 +30,7 @@ public final class Certificates {
       Committee committee,
       SignatureVerifier verifier) {
     List<SignedVote> votes = certificate.votes().toList();
-    return checkSigners(certificate.signatures(), committee)
+    return checkMembershipAndQuorum(certificate.signatures(), committee)
         .or(() -> checkSignatures(votes, chain, verifier));
   }
 
@@ -47,11 +47,11 @@ public final class Certificates {
       SignatureVerifier verifier,
       Predicate<SignedVote> held) {
     List<SignedVote> unknown = certificate.votes().filter(held.negate()).toList();
-    return checkSigners(certificate.signatures(), committee)
+    return checkMembershipAndQuorum(certificate.signatures(), committee)
         .or(() -> checkSignatures(unknown, chain, verifier));
   }
 
-  private static Optional<Rejection> checkSigners(
+  private static Optional<Rejection> checkMembershipAndQuorum(
       List<VoteSignature> signatures, Committee committee) {
     for (VoteSignature one : signatures) {
       if (!committee.contains(one.validator())) {

@@ -58,7 +58,7 @@ public final class ConsensusRejections {
         "a round before the proposal's round " + round);
   }
 
-  public static Rejection foreignCertificate() {
+  public static Rejection polkaMismatchesProposal() {
     return Rejection.of(
         "foreign-certificate",
         "The polka certificate does not match the proposal's height, valid round " + "and block.");
@@ -69,7 +69,7 @@ public final class ConsensusRejections {
         "body-mismatch", "The received body does not belong to block " + value + ".");
   }
 
-  public static Rejection refusedBefore(Object value) {
+  public static Rejection invalidBeforeRestart(Object value) {
     return Rejection.of(
         "refused-before",
         "Block "
@@ -94,13 +94,13 @@ public final class ConsensusRejections {
             + ".");
   }
 
-  public static Rejection barred(ChainId chain, String reason) {
+  public static Rejection signingBarred(ChainId chain, String reason) {
     return Rejection.of(
         "sign-barred",
         "This validator never signs on " + chain + " again, because " + reason + ".");
   }
 
-  public static Rejection otherContent(Position position) {
+  public static Rejection conflictsWithSignedMessage(Position position) {
     return Rejection.of(
         "sign-other-content",
         "Refusing to sign at height/round/step "
@@ -108,7 +108,7 @@ public final class ConsensusRejections {
             + ", because a different message was already signed there.");
   }
 
-  public static Rejection pastMark(long height, long lastHeight) {
+  public static Rejection aboveLastSigningHeight(long height, long lastHeight) {
     return Rejection.of(
         "sign-past-mark",
         lenientFormat(
@@ -116,7 +116,7 @@ public final class ConsensusRejections {
             height, lastHeight));
   }
 
-  public static Rejection secondKey(long height, PublicKey key) {
+  public static Rejection heightSignedByOtherKey(long height, PublicKey key) {
     return Rejection.of(
         "sign-second-key",
         "Refusing to sign height "

@@ -147,7 +147,7 @@ public final class Driver {
    * Returns whether counting this vote can still change anything. It cannot once a quorum has cast
    * the same type of vote for the same block (or nil) in that round.
    */
-  public boolean isUseful(Vote vote) {
+  public boolean canAffectQuorum(Vote vote) {
     return votes.wouldKeep(vote) && !votes.hasQuorumFor(vote.type(), vote.round(), vote.value());
   }
 
@@ -172,7 +172,7 @@ public final class Driver {
   }
 
   public boolean wouldKeep(BlockProposal proposal) {
-    return proposal.round() >= votes.firstRound()
+    return proposal.round() >= votes.firstUnprunedRound()
         && proposals.wouldKeep(proposal, hasQuorumInRound(proposal.round(), proposal.value()));
   }
 
@@ -212,7 +212,7 @@ public final class Driver {
    */
   public boolean wantsPolka(int of, Hash value) {
     return !knowsPolka(of, value)
-        && (of >= votes.firstRound()
+        && (of >= votes.firstUnprunedRound()
             || knownPolkas().allMatch(known -> known.round() < of)
             || proposals
                 .all()
@@ -231,7 +231,7 @@ public final class Driver {
    * Returns the blocks that consensus is waiting for: those that are proposed in this round or have
    * a quorum, but are not validated yet. Each comes with the validators that should have its body.
    */
-  public List<DriverOutput.MissingValue> missingValues() {
+  public List<DriverOutput.MissingValue> neededUnvalidatedBlocks() {
     List<DriverOutput.MissingValue> found = new ArrayList<>();
     for (VoteType type : VoteType.values()) {
       for (RoundValue quorum : votes.quorums(type)) {
@@ -240,7 +240,7 @@ public final class Driver {
         }
       }
     }
-    polkas.headMap(votes.firstRound()).values().stream()
+    polkas.headMap(votes.firstUnprunedRound()).values().stream()
         .flatMap(List::stream)
         .filter(polka -> !hasValidationResult(polka.value()))
         .forEach(

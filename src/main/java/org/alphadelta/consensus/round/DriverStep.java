@@ -54,7 +54,7 @@ public final class DriverStep {
       return; // consensus rule 12
     }
     switch (input) {
-      case DriverInput.Act in -> onAct(in.acting());
+      case DriverInput.Act in -> startOrSuspendRounds(in.acting());
       case DriverInput.ProposalSeen in -> onProposal(in.proposal());
       case DriverInput.VoteSeen in -> {
         addVote(in.vote());
@@ -71,7 +71,7 @@ public final class DriverStep {
     }
   }
 
-  private void onAct(boolean act) {
+  private void startOrSuspendRounds(boolean act) {
     acting = act;
     if (!act) {
       return;
@@ -113,7 +113,7 @@ public final class DriverStep {
           .ifPresent(e -> outputs.add(new DriverOutput.EvidenceFound(e)));
       proposals = proposals.with(signed, state.round());
       if (state.isCurrent(proposal.round())) {
-        reportIfMissing(proposal.value(), List.of(proposal.proposer()));
+        requestBlockIfUnvalidated(proposal.value(), List.of(proposal.proposer()));
       }
     }
     applyEnabledRules();
@@ -129,12 +129,12 @@ public final class DriverStep {
   private void onThreshold(Threshold threshold) {
     switch (threshold) {
       case Threshold.PolkaValue t -> {
-        reportIfMissing(t.value(), voters(VoteType.PREVOTE, t.round(), t.value()));
+        requestBlockIfUnvalidated(t.value(), voters(VoteType.PREVOTE, t.round(), t.value()));
         toDriver().findPolka(t.round(), t.value()).ifPresent(this::storePolka);
-        markPolkaIfCurrent(t.round());
+        flagNewPolkaIfCurrentRound(t.round());
       }
       case Threshold.PrecommitValue t ->
-          reportIfMissing(t.value(), voters(VoteType.PRECOMMIT, t.round(), t.value()));
+          requestBlockIfUnvalidated(t.value(), voters(VoteType.PRECOMMIT, t.round(), t.value()));
       case Threshold.PolkaNil t -> {}
       case Threshold.PolkaAny t -> {}
       case Threshold.PrecommitAny t -> {}
@@ -142,15 +142,15 @@ public final class DriverStep {
     }
   }
 
-  private void markPolkaIfCurrent(int polkaRound) {
+  private void flagNewPolkaIfCurrentRound(int polkaRound) {
     polkaIsNew |= state.isCurrent(polkaRound);
   }
 
   private void onPolka(PolkaCertificate certificate) {
     storePolka(certificate);
     certificate.votes().forEach(this::addVote);
-    markPolkaIfCurrent(certificate.round());
-    reportIfMissing(
+    flagNewPolkaIfCurrentRound(certificate.round());
+    requestBlockIfUnvalidated(
         certificate.value(),
         certificate.signatures().stream().map(VoteSignature::validator).toList());
     applyEnabledRules();
@@ -171,7 +171,7 @@ public final class DriverStep {
   private void onOwnMessage(OwnMessage message) {
     switch (message) {
       case OwnMessage.OfProposal own -> {
-        state = state.withOwnMessage(own.proposal());
+        state = state.restoreFromOwnMessage(own.proposal());
         if (toDriver().wouldKeep(own.proposal())) {
           SignedProposal signed =
               new SignedProposal(own.proposal(), own.signature(), polkaFor(own.proposal()));
@@ -179,7 +179,7 @@ public final class DriverStep {
         }
       }
       case OwnMessage.OfVote own -> {
-        state = state.withOwnMessage(own.signed().vote());
+        state = state.restoreFromOwnMessage(own.signed().vote());
         addVote(own.signed());
       }
     }
@@ -282,7 +282,8 @@ public final class DriverStep {
     outputs.add(new DriverOutput.EnteredRound(round));
     proposals
         .inRound(round)
-        .forEach(p -> reportIfMissing(p.proposal().value(), List.of(p.proposal().proposer())));
+        .forEach(
+            p -> requestBlockIfUnvalidated(p.proposal().value(), List.of(p.proposal().proposer())));
   }
 
   private CommitCertificate buildCommitCertificate(RoundOutput.Decide o) {
@@ -293,7 +294,7 @@ public final class DriverStep {
         Driver.toSignatures(votes.votesFor(VoteType.PRECOMMIT, o.round(), o.value())));
   }
 
-  private void reportIfMissing(Hash value, List<PublicKey> holders) {
+  private void requestBlockIfUnvalidated(Hash value, List<PublicKey> holders) {
     if (!validity.containsKey(value)) {
       outputs.add(new DriverOutput.MissingValue(value, holders));
     }

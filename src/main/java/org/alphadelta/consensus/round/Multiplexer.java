@@ -88,7 +88,7 @@ public final class Multiplexer {
       if (driver.validity.get(quorum.value()) instanceof Validity.Invalid(Rejection reason)) {
         invalid.add(new DriverOutput.QuorumForInvalid(quorum.round(), quorum.value(), reason));
       } else if (driver.isValid(quorum.value())
-          && (quorum.round() < votes.firstRound()
+          && (quorum.round() < votes.firstUnprunedRound()
               || proposals.hasProposalFor(quorum.round(), quorum.value()))) {
         return new Result(
             Optional.of(new RoundInput.ProposalAndPrecommitQuorum(quorum.round(), quorum.value())),

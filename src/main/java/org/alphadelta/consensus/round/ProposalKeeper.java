@@ -66,7 +66,7 @@ public record ProposalKeeper(SortedMap<Integer, List<SignedProposal>> rounds) {
     here.add(proposal);
     more.put(round, List.copyOf(here));
     if (currentRound.filter(r -> round <= r).isEmpty()) {
-      dropLowestFuture(more, proposal.proposal().proposer(), currentRound);
+      dropExcessFutureRound(more, proposal.proposal().proposer(), currentRound);
     }
     return new ProposalKeeper(more);
   }
@@ -80,7 +80,7 @@ public record ProposalKeeper(SortedMap<Integer, List<SignedProposal>> rounds) {
         : Optional.empty();
   }
 
-  private static void dropLowestFuture(
+  private static void dropExcessFutureRound(
       SortedMap<Integer, List<SignedProposal>> rounds,
       PublicKey proposer,
       Optional<Integer> currentRound) {

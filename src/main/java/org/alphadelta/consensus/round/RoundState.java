@@ -94,7 +94,7 @@ public record RoundState(
           when s == PROPOSE && isPastRound(in.validRound()) -> // L28
           prevoteNil(); // L32
       case Arm(Step s, RoundInput.Elapsed(Timeout t))
-          when s == PROPOSE && isRunning(t, TimeoutKind.PROPOSE) -> // L57
+          when s == PROPOSE && isCurrentTimeout(t, TimeoutKind.PROPOSE) -> // L57
           prevoteNil(); // L59
 
       case Arm(Step s, RoundInput.PolkaAny in) when s == PREVOTE && !prevoteArmed ->
@@ -105,7 +105,7 @@ public record RoundState(
           transitionTo(withValid(valueInCurrentRound(in.value())));
       case Arm(Step s, RoundInput.PolkaNil in) when s == PREVOTE -> precommitNil(); // L44
       case Arm(Step s, RoundInput.Elapsed(Timeout t))
-          when s == PREVOTE && isRunning(t, TimeoutKind.PREVOTE) -> // L61
+          when s == PREVOTE && isCurrentTimeout(t, TimeoutKind.PREVOTE) -> // L61
           precommitNil();
 
       case Arm(Step s, RoundInput.PrecommitAny in) when !precommitArmed && round.isPresent() ->
@@ -115,7 +115,7 @@ public record RoundState(
       case Arm(Step s, RoundInput.Skip in) when isFutureRound(in.round()) ->
           skipToRound(in.round()); // L55
       case Arm(Step s, RoundInput.Elapsed(Timeout t))
-          when isRunning(t, TimeoutKind.PRECOMMIT) && t.round() < Integer.MAX_VALUE -> // L65
+          when isCurrentTimeout(t, TimeoutKind.PRECOMMIT) && t.round() < Integer.MAX_VALUE -> // L65
           skipToRound(t.round() + 1);
 
       case Arm(Step s, RoundInput.LatePolka in)
@@ -132,7 +132,7 @@ public record RoundState(
    * signed the given vote. This recovers the state if a crash lost the inputs that led to the vote
    * (consensus rule 24).
    */
-  RoundState withOwnMessage(Vote own) {
+  RoundState restoreFromOwnMessage(Vote own) {
     RoundState there = isFutureRound(own.round()) ? withNewRound(own.round()) : this;
     if (there.round.filter(r -> own.round() < r).isPresent()) {
       // A remote signer may report a lock after the node has left its round.
@@ -154,7 +154,7 @@ public record RoundState(
    * Returns the state advanced to the round of a proposal that this validator signed. This recovers
    * the round if a crash lost the inputs that led to the proposal.
    */
-  RoundState withOwnMessage(BlockProposal own) {
+  RoundState restoreFromOwnMessage(BlockProposal own) {
     return isFutureRound(own.round()) ? withNewRound(own.round()) : this;
   }
 
@@ -195,7 +195,7 @@ public record RoundState(
    * Returns whether the timer is of this kind and belongs to the current height and round
    * (consensus rule 11).
    */
-  private boolean isRunning(Timeout timeout, TimeoutKind kind) {
+  private boolean isCurrentTimeout(Timeout timeout, TimeoutKind kind) {
     return timeout.kind() == kind && timeout.height() == height && isCurrent(timeout.round());
   }
 

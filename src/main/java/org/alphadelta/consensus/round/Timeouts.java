@@ -83,12 +83,12 @@ public record Timeouts(
    * Returns how many milliseconds a round may lack a proposal before a node asks its peers for it.
    * That leaves the answer as much time as a vote has, before the propose timeout.
    */
-  public long idleMillis(int round) {
+  public long proposalQueryDelayMillis(int round) {
     return millis(TimeoutKind.PROPOSE, round) - prevoteMillis;
   }
 
   /** Returns the longest time for which timers keep a validator from voting, up to this round. */
-  public long betweenVotesMillis(int round) {
+  public long maxWaitBetweenVotesMillis(int round) {
     long beforeRound = round == 0 ? pauseMillis : millis(TimeoutKind.PRECOMMIT, round - 1);
     return beforeRound + millis(TimeoutKind.PROPOSE, round);
   }

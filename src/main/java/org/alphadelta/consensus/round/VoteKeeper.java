@@ -123,9 +123,9 @@ public final class VoteKeeper {
     SortedMap<Integer, RoundVotes> more = new TreeMap<>(rounds);
     more.put(vote.round(), crossed.map(counted::withFired).orElse(counted));
     if (isLater(vote.round(), currentRound)) {
-      dropLowestFuture(more, vote.validator(), weight, currentRound);
+      dropExcessFutureRound(more, vote.validator(), weight, currentRound);
     } else if (vote.round() < firstRound) {
-      lastForgottenLock(vote.validator())
+      lastLockInPrunedRounds(vote.validator())
           .filter(old -> !hasQuorumFor(old.type(), old.round(), old.value()))
           .ifPresent(old -> dropVotes(more, old.round(), old.validator(), weight));
     }
@@ -133,7 +133,7 @@ public final class VoteKeeper {
         new VoteKeeper(weights, total, more, firstRound), true, crossed, Optional.empty());
   }
 
-  public int firstRound() {
+  public int firstUnprunedRound() {
     return firstRound;
   }
 
@@ -143,12 +143,12 @@ public final class VoteKeeper {
   public boolean wouldKeep(Vote vote) {
     return vote.round() >= firstRound
         || (isLockingVote(vote)
-            && lastForgottenLock(vote.validator())
+            && lastLockInPrunedRounds(vote.validator())
                 .filter(last -> last.round() > vote.round())
                 .isEmpty());
   }
 
-  private Optional<Vote> lastForgottenLock(PublicKey validator) {
+  private Optional<Vote> lastLockInPrunedRounds(PublicKey validator) {
     return rounds.headMap(firstRound).values().stream()
         .flatMap(votes -> votes.precommits().findVote(validator).stream())
         .map(SignedVote::vote)
@@ -351,7 +351,7 @@ public final class VoteKeeper {
    * Drops a validator's votes in its lowest future round if it has voted in too many future rounds
    * (consensus rule 13).
    */
-  private static void dropLowestFuture(
+  private static void dropExcessFutureRound(
       SortedMap<Integer, RoundVotes> rounds,
       PublicKey validator,
       long weight,

@@ -46,7 +46,7 @@ public record HeightMemory(
   }
 
   /** Returns the memory of the height that follows a certified block. */
-  public HeightMemory withParentCommit(CommitCertificate parent) {
+  public HeightMemory forHeightAfter(CommitCertificate parent) {
     HeightMemory kept = forHeight(parent.height() + 1);
     return new HeightMemory(kept.messages, kept.lock, kept.roundVotes, Optional.of(parent));
   }
@@ -97,7 +97,7 @@ public record HeightMemory(
    * Returns whether a message is a proposal that was chosen without knowledge of the lock (paper
    * line 16).
    */
-  public boolean isOutdatedProposal(OwnMessage message) {
+  public boolean isProposalIgnoringLock(OwnMessage message) {
     return message instanceof OwnMessage.OfProposal own
         && lock.filter(polka -> polka.height() == own.proposal().height())
             .filter(polka -> polka.round() > own.proposal().validRound().orElse(-1))

@@ -50,7 +50,7 @@ public final class MessageSigner implements SigningOwner {
   }
 
   @Override
-  public boolean hasSigned() {
+  public boolean hasSignedSinceStart() {
     return signed;
   }
 
@@ -63,7 +63,7 @@ public final class MessageSigner implements SigningOwner {
     if (record.isEmpty()) {
       record = state.load();
       record.ifPresent(gaps::onStateLoaded);
-      resumes = record.filter(SignRecord::isAtStartOfHeight).isPresent();
+      resumes = record.filter(SignRecord::isRaisedToStartOfHeight).isPresent();
     }
     SignRecord found =
         record.orElseThrow(
@@ -83,9 +83,9 @@ public final class MessageSigner implements SigningOwner {
   }
 
   @Override
-  public void stopAfter(long height) throws IOException, SafetyViolation {
+  public void forbidSigningAbove(long height) throws IOException, SafetyViolation {
     updateAndStoreRecord(before -> before.withTerminalMark(height));
-    gaps.endAfter(height);
+    gaps.ignoreHeightsAbove(height);
   }
 
   void updateAndStoreRecord(UnaryOperator<SignRecord> change) throws IOException, SafetyViolation {
@@ -107,12 +107,14 @@ public final class MessageSigner implements SigningOwner {
             : keys.findSignerIn(committee)
                 .filter(key -> !(key instanceof MissingKey))
                 .map(Signer::publicKey);
-    return named.isEmpty() || loadRecord().isPastMark(height) ? Optional.empty() : named;
+    return named.isEmpty() || loadRecord().isAboveLastSigningHeight(height)
+        ? Optional.empty()
+        : named;
   }
 
   @Override
   public boolean mayLackOwnMessages(long height) throws IOException, SafetyViolation {
-    return loadRecord().isRaisedWithin(height);
+    return loadRecord().isWatermarkRaisedWithinHeight(height);
   }
 
   @Override
@@ -168,10 +170,10 @@ public final class MessageSigner implements SigningOwner {
    * @return the last signed message if the log lacks it, or empty if nothing needs restoring
    */
   @Override
-  public Optional<OwnMessage> startHeight(long height, List<OwnMessage> logged, long count)
-      throws IOException, SafetyViolation {
+  public Optional<OwnMessage> reconcileLogAtHeightStart(
+      long height, List<OwnMessage> logged, long count) throws IOException, SafetyViolation {
     SignRecord here = loadRecord();
-    if (here.isAtSigner()) {
+    if (here.isRemoteSignerStub()) {
       throw new SafetyViolation(
           "a remote signer owns the signing state of "
               + chain

@@ -82,8 +82,8 @@ final class RemoteSigning implements SigningOwner {
   }
 
   @Override
-  public Optional<OwnMessage> startHeight(long next, List<OwnMessage> logged, long count)
-      throws IOException, SafetyViolation {
+  public Optional<OwnMessage> reconcileLogAtHeightStart(
+      long next, List<OwnMessage> logged, long count) throws IOException, SafetyViolation {
     stub.loadRecord()
         .last()
         .ifPresent(this::reconcileSeenSignature); // from the time before the signer
@@ -110,7 +110,7 @@ final class RemoteSigning implements SigningOwner {
   }
 
   @Override
-  public boolean hasSigned() {
+  public boolean hasSignedSinceStart() {
     return signed;
   }
 
@@ -135,11 +135,11 @@ final class RemoteSigning implements SigningOwner {
   }
 
   @Override
-  public void stopAfter(long last) throws IOException, SafetyViolation {
+  public void forbidSigningAbove(long last) throws IOException, SafetyViolation {
     stub.updateAndStoreRecord(record -> record.toRemoteSignerStub().withTerminalMark(last));
     due.keySet().removeIf(position -> position.height() > last);
     channel.reportChainLeft();
-    gaps.endAfter(last);
+    gaps.ignoreHeightsAbove(last);
   }
 
   @Override
@@ -157,7 +157,7 @@ final class RemoteSigning implements SigningOwner {
     List<OwnMessage> messages = new ArrayList<>();
     try {
       pollSignatures(messages);
-      pollRecalledState();
+      pollSigningStateReply();
       sendDueRequests();
     } catch (SignerUnavailable | SignerRefused failure) {
       abandonOpenRequests();
@@ -187,7 +187,7 @@ final class RemoteSigning implements SigningOwner {
     }
   }
 
-  private void pollRecalledState() {
+  private void pollSigningStateReply() {
     Optional<SignRecord> state = recall.flatMap(sent -> sent.reply().poll());
     if (state.isPresent()) {
       if (recall.orElseThrow().shown().equals(unexplained)) {
@@ -215,7 +215,7 @@ final class RemoteSigning implements SigningOwner {
         return;
       }
       if (wanted.position().height() <= recalled.finalHeight()
-          || recalled.isOutdatedProposal(wanted.message())) {
+          || recalled.isProposalIgnoringLock(wanted.message())) {
         continue;
       }
       SignRequest request = toNilIfLocked(wanted);

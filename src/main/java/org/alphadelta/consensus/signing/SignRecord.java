@@ -29,7 +29,7 @@ import org.alphadelta.core.codec.FieldType;
  *   <li>Signing at the watermark's height with another key than the last one is refused.
  *   <li>{@link #withRaisedWatermark} raises the watermark without a signature.
  *   <li>{@link #withTerminalMark} sets or lowers the terminal mark.
- *   <li>A record with a {@link #bar} refuses everything, and keeps a bar for ever.
+ *   <li>A record with a {@link #permanentBarReason} refuses everything, and keeps a bar for ever.
  * </ul>
  *
  * @param last the last signed message; absent before the first signature and after the operator
@@ -96,23 +96,23 @@ public record SignRecord(
    * Returns whether the operator has raised the watermark (the position up to which signing is
    * refused) and nothing has been signed since.
    */
-  public boolean isRaised() {
-    return last.isEmpty() && !watermark.equals(Position.NONE) && !isAtSigner();
+  public boolean isWatermarkRaisedByOperator() {
+    return last.isEmpty() && !watermark.equals(Position.NONE) && !isRemoteSignerStub();
   }
 
   /**
    * Returns why the validator never signs on this chain again, if so. Ask this before you show the
    * watermark or the terminal mark, or count with them, because they also store the bar.
    */
-  public Optional<Bar> bar() {
+  public Optional<Bar> permanentBarReason() {
     return watermark.equals(Position.BARRED)
         ? Optional.of(Bar.RECOVERED_LATER)
         : lastHeight.filter(mark -> mark == 0).map(mark -> Bar.STOPPED);
   }
 
   /** Returns whether the operator has put the watermark before the first message of a height. */
-  boolean isAtStartOfHeight() {
-    return isRaised() && watermark.step() == SigningStep.NONE;
+  boolean isRaisedToStartOfHeight() {
+    return isWatermarkRaisedByOperator() && watermark.step() == SigningStep.NONE;
   }
 
   /**
@@ -120,18 +120,19 @@ public record SignRecord(
    * validator's keys. The signature inside {@code wanted} is ignored.
    */
   public SigningVerdict checkSigning(OwnMessage wanted) {
-    if (bar().isPresent()) {
-      return new SigningVerdict.Refused(ConsensusRejections.barred(chain, bar().get().reason()));
+    if (permanentBarReason().isPresent()) {
+      return new SigningVerdict.Refused(
+          ConsensusRejections.signingBarred(chain, permanentBarReason().get().reason()));
     }
     Position position = wanted.position();
     if (position.height() == watermark.height()
         && last.filter(signed -> !signed.author().equals(wanted.author())).isPresent()) {
       return new SigningVerdict.Refused(
-          ConsensusRejections.secondKey(position.height(), wanted.author()));
+          ConsensusRejections.heightSignedByOtherKey(position.height(), wanted.author()));
     }
-    if (isPastMark(position.height())) {
+    if (isAboveLastSigningHeight(position.height())) {
       return new SigningVerdict.Refused(
-          ConsensusRejections.pastMark(position.height(), lastHeight.orElseThrow()));
+          ConsensusRejections.aboveLastSigningHeight(position.height(), lastHeight.orElseThrow()));
     }
     int order = position.compareTo(watermark);
     if (order > 0) {
@@ -142,7 +143,7 @@ public record SignRecord(
     }
     return last.get().hasSameContent(wanted)
         ? new SigningVerdict.Repeat(last.get().signature())
-        : new SigningVerdict.Refused(ConsensusRejections.otherContent(position));
+        : new SigningVerdict.Refused(ConsensusRejections.conflictsWithSignedMessage(position));
   }
 
   /**
@@ -158,8 +159,10 @@ public record SignRecord(
    * Returns whether the watermark was raised to a position inside this height, and nothing has been
    * signed since. The key's earlier votes at that height are then known only to its peers.
    */
-  public boolean isRaisedWithin(long height) {
-    return isRaised() && watermark.height() == height && watermark.round() != Integer.MAX_VALUE;
+  public boolean isWatermarkRaisedWithinHeight(long height) {
+    return isWatermarkRaisedByOperator()
+        && watermark.height() == height
+        && watermark.round() != Integer.MAX_VALUE;
   }
 
   /** Returns the stub that a node keeps in place of a state that its remote signer owns. */
@@ -168,7 +171,7 @@ public record SignRecord(
   }
 
   /** Returns whether this is only a stub, because a remote signer owns the state. */
-  public boolean isAtSigner() {
+  public boolean isRemoteSignerStub() {
     return watermark.equals(Position.AT_SIGNER);
   }
 
@@ -177,7 +180,7 @@ public record SignRecord(
   }
 
   /** Returns whether the height is above the last height at which this key may ever sign. */
-  boolean isPastMark(long height) {
+  boolean isAboveLastSigningHeight(long height) {
     return lastHeight.filter(last -> height > last).isPresent();
   }
 
@@ -244,7 +247,7 @@ public record SignRecord(
    * raised, so that it continues after the signatures that it has forgotten there. A record without
    * a memory stays as it is, because it may have the only copy of its last message.
    */
-  public SignRecord withoutRecallableLastMessage() {
+  public SignRecord withoutLastMessageIfInMemory() {
     return memory.messages().isEmpty()
         ? this
         : new SignRecord(

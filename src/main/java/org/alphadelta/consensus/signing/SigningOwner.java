@@ -55,7 +55,7 @@ public sealed interface SigningOwner permits MessageSigner, RemoteSigning {
    * @return the last signed message, if the owner has it at hand and the log lacks it
    * @throws SafetyViolation if the log lacks more than the owner can supply
    */
-  Optional<OwnMessage> startHeight(long height, List<OwnMessage> logged, long count)
+  Optional<OwnMessage> reconcileLogAtHeightStart(long height, List<OwnMessage> logged, long count)
       throws IOException, SafetyViolation;
 
   /** Signs a message of the current height. Requests must come in signing order. */
@@ -64,7 +64,7 @@ public sealed interface SigningOwner permits MessageSigner, RemoteSigning {
   /**
    * Returns whether this process has obtained a new signature since it started (consensus rule 25).
    */
-  boolean hasSigned();
+  boolean hasSignedSinceStart();
 
   /**
    * Compares a valid signature of this validator from the network with the signing state. Its key
@@ -79,7 +79,7 @@ public sealed interface SigningOwner permits MessageSigner, RemoteSigning {
   boolean mayLackOwnMessages(long height) throws IOException, SafetyViolation;
 
   /** Durably ends all signing above a height, at which the validator has left the chain. */
-  void stopAfter(long height) throws IOException, SafetyViolation;
+  void forbidSigningAbove(long height) throws IOException, SafetyViolation;
 
   /**
    * Returns what the owner has sent since the last call. Its messages may be of earlier heights,

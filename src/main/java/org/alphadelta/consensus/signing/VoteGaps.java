@@ -42,9 +42,9 @@ public final class VoteGaps {
   /** Takes the owner's signing state, which answers all requests so far. */
   void onStateLoaded(SignRecord state) {
     Position at = state.watermark();
-    if (state.isAtSigner() || state.bar().isPresent()) {
-      abandon();
-    } else if (!state.isRaised()) {
+    if (state.isRemoteSignerStub() || state.permanentBarReason().isPresent()) {
+      stopReportingGaps();
+    } else if (!state.isWatermarkRaisedByOperator()) {
       boolean hasVote = at.compareTo(new Position(at.height(), 0, SigningStep.PREVOTE)) >= 0;
       if (hasVote && !open.isOver() && open.last() < at.height() && at.height() <= requested) {
         reportClosedGap(open.first(), open.last()); // only the answer to the next vote was lost
@@ -57,7 +57,7 @@ public final class VoteGaps {
     } else {
       hidden = at.height();
     }
-    state.lastHeight().ifPresent(this::endAfter);
+    state.lastHeight().ifPresent(this::ignoreHeightsAbove);
     isKnown = true;
     requested = 0;
   }
@@ -96,13 +96,13 @@ public final class VoteGaps {
     queued = height;
   }
 
-  void endAfter(long height) {
+  void ignoreHeightsAbove(long height) {
     lastHeight = Math.min(lastHeight, height);
   }
 
   /** The signing state is in doubt, so nothing more follows from it. */
-  public void abandon() {
-    endAfter(0);
+  public void stopReportingGaps() {
+    ignoreHeightsAbove(0);
     withdrawOpenGap();
   }
 

@@ -97,7 +97,7 @@ public record BlockTree(
   }
 
   /** Returns whether this is the tree of all blocks before that header. */
-  public boolean precedes(Header header) {
+  public boolean matchesAncestorRoot(Header header) {
     return height == header.height() - 1 && root().equals(header.ancestorRoot());
   }
 }

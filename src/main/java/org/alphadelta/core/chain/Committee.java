@@ -56,7 +56,7 @@ public record Committee(
     for (Member member : members) {
       if (member.name().isPresent()) {
         DisplayName name = member.name().get();
-        DisplayName other = seen.put(name.skeleton(), name);
+        DisplayName other = seen.put(name.normalizeLookalikes(), name);
         if (other != null) {
           throw new IllegalArgumentException(
               "the names " + other + " and " + name + " look alike, so change one");

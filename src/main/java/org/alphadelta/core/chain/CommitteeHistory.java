@@ -52,7 +52,7 @@ public record CommitteeHistory(
   }
 
   /** Returns the history without the changes in blocks at or above a height. */
-  public CommitteeHistory truncatedBefore(long height) {
+  public CommitteeHistory withoutChangesFrom(long height) {
     NavigableMap<PublicKey, Long> gone = new TreeMap<>(departed);
     gone.values().removeIf(last -> last >= height);
     return new CommitteeHistory(

@@ -29,12 +29,12 @@ public record DisplayName(String text) {
   /** The words that output has in place of a validator, or beside it. */
   private static final List<String> RESERVED =
       Stream.of("none", "unknown", "you", "this-node", "removed", "governor", "public")
-          .map(DisplayName::skeleton)
+          .map(DisplayName::normalizeLookalikes)
           .toList();
 
   private static final List<String> ADDRESS_STARTS =
       Stream.of(NetworkId.values())
-          .map(network -> skeleton(network.addressPrefix() + "1"))
+          .map(network -> normalizeLookalikes(network.addressPrefix() + "1"))
           .toList();
 
   /**
@@ -50,7 +50,7 @@ public record DisplayName(String text) {
               + MAX_LENGTH
               + " lower-case letters, digits and inner hyphens, and begins with a letter");
     }
-    String skeleton = skeleton(text);
+    String skeleton = normalizeLookalikes(text);
     if (ADDRESS_STARTS.stream().anyMatch(skeleton::startsWith) || ID.matcher(text).matches()) {
       throw new IllegalArgumentException(
           "the name " + text + " looks like an address or an id, so choose another");
@@ -73,15 +73,15 @@ public record DisplayName(String text) {
    * alike.
    */
   public boolean resembles(DisplayName other) {
-    return skeleton().equals(other.skeleton());
+    return normalizeLookalikes().equals(other.normalizeLookalikes());
   }
 
-  String skeleton() {
-    return skeleton(text);
+  String normalizeLookalikes() {
+    return normalizeLookalikes(text);
   }
 
   /** Maps look-alikes to one spelling, like the skeleton of Unicode TS 39, section 4. */
-  private static String skeleton(String text) {
+  private static String normalizeLookalikes(String text) {
     StringBuilder skeleton = new StringBuilder();
     for (int i = 0; i < text.length(); i++) {
       switch (text.charAt(i)) {

@@ -69,7 +69,7 @@ public record GenesisHeader(
    * Returns whether the chain starts from the accounts of its predecessor. Block 1 then names their
    * root in {@link Header#inherited}.
    */
-  public boolean inherits() {
+  public boolean inheritsAccounts() {
     return stateRoot.equals(INHERITED);
   }
 
@@ -78,7 +78,7 @@ public record GenesisHeader(
    * 30). These are the Alpha blocks for which Delta waits in an upgrade. They accept no proposal,
    * so they are part of no period of governance.
    */
-  public long quickBlocks() {
+  public long initialBlocksWithoutInterval() {
     return kind == ChainKind.ALPHA && predecessor.isPresent()
         ? Math.min(deltaMinAlphaBlocks, MAX_QUICK_BLOCKS)
         : 0;

@@ -26,7 +26,7 @@ public record GovernorBound(int governors, int takeOver, int block) {
   }
 
   /** Returns a warning if one governor owns a committee that has other validators too. */
-  public Optional<String> warning(int validators) {
+  public Optional<String> singleGovernorWarning(int validators) {
     return takeOver == 1 && validators > 1
         ? Optional.of(
             "one governor owns the committee: its key alone can remove every other validator")

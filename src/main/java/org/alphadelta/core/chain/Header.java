@@ -19,7 +19,8 @@ import org.alphadelta.core.codec.Field;
  *     Alpha, and in its closing block on Delta
  * @param anchor the Alpha block that this block refers to; present only for Delta
  * @param inherited the root of the accounts tree that the chain took over from its predecessor;
- *     present exactly in block 1 of a chain that {@linkplain GenesisHeader#inherits inherits}
+ *     present exactly in block 1 of a chain that {@linkplain GenesisHeader#inheritsAccounts
+ *     inherits}
  * @param epoch the number of earlier blocks that changed the committee. It keeps anybody from
  *     omitting a change from a history, or inserting one.
  * @param ancestorRoot the root of the {@link BlockTree} of all earlier blocks
@@ -68,12 +69,12 @@ public record Header(
   }
 
   /** Returns whether this block is the last of its committee: a validator change or a split. */
-  public boolean endsEpoch() {
+  public boolean changesCommittee() {
     return !nextCommittee.equals(committee);
   }
 
   public int nextEpoch() {
-    return endsEpoch() ? epoch + 1 : epoch;
+    return changesCommittee() ? epoch + 1 : epoch;
   }
 
   /** Returns the block hash, which votes and certificates refer to. */

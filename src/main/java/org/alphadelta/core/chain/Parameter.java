@@ -61,7 +61,7 @@ public enum Parameter {
       case BLOCK_INTERVAL_MILLIS, MIN_BLOCK_INTERVAL_MILLIS ->
           Quantities.formatNumber(value) + " ms";
       case VOTING_PERIOD, NOTICE, FREEZE, HORIZON, RESUBMISSION_PAUSE ->
-          Quantities.formatPeriod(value, alphaIntervalMillis);
+          Quantities.formatBlocksWithHours(value, alphaIntervalMillis);
       case TRANSFER_FEE, MEMO_BYTE_FEE, NEW_ACCOUNT_FEE -> Quantities.formatCredits(value);
       case MAX_BLOCK_BYTES -> Quantities.formatCount(value, "byte");
       case RULES_VERSION -> Long.toString(value);

@@ -144,7 +144,7 @@ public record ValidatorNames(
   }
 
   /** Returns whether {@link #nameAddressesIn} could change the text, whatever the names are. */
-  public static boolean hasAddress(String text) {
+  public static boolean textContainsAddress(String text) {
     return ADDRESS.matcher(text).find();
   }
 

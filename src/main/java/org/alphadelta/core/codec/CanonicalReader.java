@@ -51,7 +51,7 @@ public final class CanonicalReader {
   public static int firstFieldLength(Bytes message) {
     CanonicalReader reader = new CanonicalReader(message);
     reader.readVarint("message", message.length());
-    return reader.readDelimitedEnd("message", message.length());
+    return reader.readLengthAsEndOffset("message", message.length());
   }
 
   /** Returns the number of bytes read so far. */
@@ -108,7 +108,7 @@ public final class CanonicalReader {
   }
 
   /** Reads a length prefix and returns the offset at which its value ends. */
-  int readDelimitedEnd(String type, int end) {
+  int readLengthAsEndOffset(String type, int end) {
     int start = at;
     long length = readVarint(type, end);
     if (length < 0 || length > end - at) {

@@ -26,7 +26,7 @@ public final class CanonicalWriter {
     if (value < 0) {
       throw new UnsafeState("field " + field + " must not be negative, found " + value);
     }
-    advanceToField(field);
+    enforceAscendingFieldOrder(field);
     if (value != 0) {
       writeTag(field, CanonicalReader.VARINT);
       writeVarint(value);
@@ -36,7 +36,7 @@ public final class CanonicalWriter {
 
   /** Writes a byte string, or nothing if it is empty. */
   public CanonicalWriter bytes(int field, Bytes value) {
-    advanceToField(field);
+    enforceAscendingFieldOrder(field);
     if (!value.isEmpty()) {
       writeDelimited(field, value);
     }
@@ -54,14 +54,14 @@ public final class CanonicalWriter {
 
   /** Writes one element of a repeated bytes field, even if it is empty. */
   public CanonicalWriter element(int field, Bytes value) {
-    advanceToField(field);
+    enforceAscendingFieldOrder(field);
     writeDelimited(field, value);
     return this;
   }
 
   /** Writes a nested message directly into this buffer. */
   <V> void writeNested(int field, V value, Codec<V> codec) {
-    advanceToField(field);
+    enforceAscendingFieldOrder(field);
     writeTag(field, CanonicalReader.LENGTH_DELIMITED);
     // Most values are shorter than 128 bytes, so reserve one byte for the length. Shift the value
     // afterwards if its length needs more bytes.
@@ -76,7 +76,7 @@ public final class CanonicalWriter {
       buffer[start - 1] = (byte) length;
       return;
     }
-    int more = varintBytes(length) - 1;
+    int more = varintSizeBytes(length) - 1;
     ensureCapacity(more);
     System.arraycopy(buffer, start, buffer, start + more, length);
     size = start - 1;
@@ -94,7 +94,7 @@ public final class CanonicalWriter {
     return Bytes.copyOfPrefix(buffer, size);
   }
 
-  private void advanceToField(int field) {
+  private void enforceAscendingFieldOrder(int field) {
     if (field < lastField) {
       throw new UnsafeState("field " + field + " must be written before field " + lastField);
     }
@@ -122,11 +122,11 @@ public final class CanonicalWriter {
   }
 
   /** Returns the size of a field with a number below 16 and a positive {@code length}. */
-  public static int delimitedBytes(int length) {
-    return 1 + varintBytes(length) + length;
+  public static int delimitedFieldSizeBytes(int length) {
+    return 1 + varintSizeBytes(length) + length;
   }
 
-  private static int varintBytes(int value) {
+  private static int varintSizeBytes(int value) {
     return (Integer.SIZE - Integer.numberOfLeadingZeros(value) + 6) / 7;
   }
 

@@ -72,7 +72,7 @@ public abstract class Codec<T> {
 
   /** Reads a length and then a nested message, to which this type's size limit applies too. */
   final T readNested(CanonicalReader in, String owner, int outerEnd) {
-    int end = in.readDelimitedEnd(owner, outerEnd);
+    int end = in.readLengthAsEndOffset(owner, outerEnd);
     if (end - in.position() > cap) {
       throw new CanonicalReader.Refused(DecodingRejection.tooLarge(type, end - in.position(), cap));
     }

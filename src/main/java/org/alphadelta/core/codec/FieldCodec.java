@@ -80,7 +80,7 @@ abstract class FieldCodec<T, V> {
    * Returns this field's value after the whole message has been read. {@code read} is the last
    * result of {@link #read}, or null if the field did not occur.
    */
-  abstract V finishValue(CanonicalReader in, String type, @Nullable Object read);
+  abstract V decodedValueOrDefault(CanonicalReader in, String type, @Nullable Object read);
 
   abstract void write(CanonicalWriter out, T value);
 
@@ -142,7 +142,7 @@ abstract class FieldCodec<T, V> {
 
     @Override
     @SuppressWarnings("unchecked")
-    V finishValue(CanonicalReader in, String owner, @Nullable Object read) {
+    V decodedValueOrDefault(CanonicalReader in, String owner, @Nullable Object read) {
       return read == null ? type.valueIfAbsent(in, owner, number) : (V) read;
     }
 
@@ -162,7 +162,7 @@ abstract class FieldCodec<T, V> {
 
     @Override
     @SuppressWarnings("unchecked")
-    Optional<V> finishValue(CanonicalReader in, String owner, @Nullable Object read) {
+    Optional<V> decodedValueOrDefault(CanonicalReader in, String owner, @Nullable Object read) {
       return Optional.ofNullable((V) read);
     }
 
@@ -208,7 +208,7 @@ abstract class FieldCodec<T, V> {
 
     @Override
     @SuppressWarnings("unchecked")
-    List<V> finishValue(CanonicalReader in, String owner, @Nullable Object read) {
+    List<V> decodedValueOrDefault(CanonicalReader in, String owner, @Nullable Object read) {
       return read == null ? List.of() : (List<V>) read;
     }
 
@@ -259,7 +259,7 @@ abstract class FieldCodec<T, V> {
 
     @Override
     @SuppressWarnings("unchecked")
-    V finishValue(CanonicalReader in, String owner, @Nullable Object read) {
+    V decodedValueOrDefault(CanonicalReader in, String owner, @Nullable Object read) {
       if (read == null) {
         throw in.layoutError(
             owner,

@@ -148,12 +148,12 @@ public abstract class FieldType<V> {
 
     @Override
     Bytes read(CanonicalReader in, String type, int field, int end) {
-      return in.readBytes(readNonEmptyEnd(in, type, field, end));
+      return in.readBytes(readNonZeroLengthAsEndOffset(in, type, field, end));
     }
 
     @Override
     Bytes readElement(CanonicalReader in, String type, int field, int end) {
-      return in.readBytes(in.readDelimitedEnd(type, end));
+      return in.readBytes(in.readLengthAsEndOffset(type, end));
     }
 
     @Override
@@ -179,12 +179,12 @@ public abstract class FieldType<V> {
 
     @Override
     String read(CanonicalReader in, String type, int field, int end) {
-      return in.readText(type, readNonEmptyEnd(in, type, field, end));
+      return in.readText(type, readNonZeroLengthAsEndOffset(in, type, field, end));
     }
 
     @Override
     String readElement(CanonicalReader in, String type, int field, int end) {
-      return in.readText(type, in.readDelimitedEnd(type, end));
+      return in.readText(type, in.readLengthAsEndOffset(type, end));
     }
 
     @Override
@@ -290,9 +290,10 @@ public abstract class FieldType<V> {
    * Reads the length prefix of a bytes or string field and returns the offset at which the value
    * ends. A length of zero is rejected, because the canonical encoding omits empty fields.
    */
-  private static int readNonEmptyEnd(CanonicalReader in, String type, int field, int end) {
+  private static int readNonZeroLengthAsEndOffset(
+      CanonicalReader in, String type, int field, int end) {
     int start = in.position();
-    int stop = in.readDelimitedEnd(type, end);
+    int stop = in.readLengthAsEndOffset(type, end);
     if (stop == in.position()) {
       throw in.layoutError(type, start, "an empty field " + field, "empty fields to be omitted");
     }

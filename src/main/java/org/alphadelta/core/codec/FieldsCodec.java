@@ -82,7 +82,7 @@ final class FieldsCodec<T> extends Codec<T> {
       read[index] = field.read(in, type(), last, end, read[index]);
     }
     for (int i = 0; i < read.length; i++) {
-      read[i] = fields[i].finishValue(in, type(), read[i]);
+      read[i] = fields[i].decodedValueOrDefault(in, type(), read[i]);
     }
     return constructor.apply(read);
   }

@@ -60,7 +60,7 @@ final class RecordCall<A, R> implements Function<A, R> {
   public R apply(A argument) {
     MethodHandle handle = linked;
     try {
-      return (R) (handle == null ? link() : handle).invokeExact(argument);
+      return (R) (handle == null ? resolveMethodHandle() : handle).invokeExact(argument);
     } catch (RuntimeException | Error e) {
       throw e;
     } catch (Throwable e) {
@@ -68,7 +68,7 @@ final class RecordCall<A, R> implements Function<A, R> {
     }
   }
 
-  private MethodHandle link() throws ReflectiveOperationException {
+  private MethodHandle resolveMethodHandle() throws ReflectiveOperationException {
     MethodHandle handle =
         target
             .find(MethodHandles.privateLookupIn(record, MethodHandles.lookup()))

@@ -41,7 +41,7 @@ public record Condition(
   public record Figure(String name, long value) {}
 
   public Condition {
-    sentence = Printable.line(sentence);
+    sentence = Printable.escapeLine(sentence);
     numbers = List.copyOf(numbers);
     validators = List.copyOf(validators);
   }

@@ -494,33 +494,33 @@ public enum ConditionCode implements Labeled {
   }
 
   /** Returns the codes that the status, the metrics and the alerts show. */
-  public static List<ConditionCode> inStatus() {
-    return Stream.of(values()).filter(ConditionCode::isInStatus).toList();
+  public static List<ConditionCode> codesShownInStatus() {
+    return Stream.of(values()).filter(ConditionCode::isShownInStatus).toList();
   }
 
   /**
    * Returns false for a condition that only the journal and the log record. Such a condition is
    * over when the node notices it, or needs no action by itself, but may explain a missed height.
    */
-  public boolean isInStatus() {
+  public boolean isShownInStatus() {
     return !JOURNAL_ONLY.contains(this);
   }
 
   /**
    * Returns how long the cause must last before the journal and the log record it. That is {@link
-   * #startsAfter}, unless the cause makes signing impossible from its first moment.
+   * #delayBeforeRaising}, unless the cause makes signing impossible from its first moment.
    */
-  public Duration journaledAfter() {
-    return JOURNALED_AT_ONCE.contains(this) ? Duration.ZERO : startsAfter();
+  public Duration delayBeforeJournaling() {
+    return JOURNALED_AT_ONCE.contains(this) ? Duration.ZERO : delayBeforeRaising();
   }
 
   /** Returns how long the cause must last without a break before the condition starts. */
-  public Duration startsAfter() {
+  public Duration delayBeforeRaising() {
     return Duration.ofSeconds(startSeconds);
   }
 
   /** Returns how long the cause must be gone before the condition ends. */
-  public Duration endsAfter() {
+  public Duration delayBeforeClearing() {
     return Duration.ofSeconds(endSeconds);
   }
 

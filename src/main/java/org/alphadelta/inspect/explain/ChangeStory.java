@@ -86,25 +86,25 @@ public final class ChangeStory {
         .map(ChangeEffective::change)
         .forEachOrdered(
             change -> {
-              if (concerns(change, keys)) {
+              if (affectsAnyKey(change, keys)) {
                 affectedKeys(change).forEach(keys::add);
               }
             });
     Set<Hash> changes = new TreeSet<>();
     all.events(ChangeProposed.class).stream()
-        .filter(one -> concerns(one.change(), keys))
+        .filter(one -> affectsAnyKey(one.change(), keys))
         .forEach(one -> changes.add(one.id()));
     return all.buildStory(
         one ->
             one.change().filter(changes::contains).isPresent()
                 || switch (one.event()) {
-                  case ChangeRequested e -> concerns(e.change(), keys);
-                  case RequestAbandoned e -> concerns(e.change(), keys);
+                  case ChangeRequested e -> affectsAnyKey(e.change(), keys);
+                  case RequestAbandoned e -> affectsAnyKey(e.change(), keys);
                   case ChangeEvent other -> false;
                 });
   }
 
-  private static boolean concerns(ValidatorChange change, Set<PublicKey> keys) {
+  private static boolean affectsAnyKey(ValidatorChange change, Set<PublicKey> keys) {
     return affectedKeys(change).anyMatch(keys::contains);
   }
 
@@ -124,7 +124,7 @@ public final class ChangeStory {
   private Story buildStory(Predicate<RecordedChange> belongs) {
     Story.Draft draft = new Story.Draft(codecs);
     recorded.stream().filter(belongs).forEach(one -> draft.addSentence(one.record()));
-    citeRequests(
+    addAdminRequestSentences(
         recorded.stream()
             .filter(belongs)
             .flatMap(one -> one.change().stream())
@@ -132,16 +132,17 @@ public final class ChangeStory {
         draft);
     recorded.reversed().stream()
         .filter(belongs)
-        .filter(one -> findVerdict(one.event()).isPresent())
+        .filter(one -> describeResultingStatus(one.event()).isPresent())
         .findFirst()
         .ifPresent(
             last ->
-                draft.prependSentence(findVerdict(last.event()).orElseThrow(), last.record().id()));
+                draft.prependSentence(
+                    describeResultingStatus(last.event()).orElseThrow(), last.record().id()));
     return draft.toStory();
   }
 
   /** Release 0.3.0 wrote the requests to the stream {@code node}. */
-  private void citeRequests(Set<Hash> changes, Story.Draft draft) {
+  private void addAdminRequestSentences(Set<Hash> changes, Story.Draft draft) {
     CitedRequests requests = new CitedRequests(draft);
     Timeline.of(source, List.of(Streams.NODE, Streams.AUDIT))
         .forEachEvent(
@@ -149,27 +150,28 @@ public final class ChangeStory {
             (record, event) -> {
               if (event instanceof AdminEvent request
                   && request.proposal().filter(changes::contains).isPresent()) {
-                requests.cite(record, request);
+                requests.addSentenceOrCountOmitted(record, request);
               }
             });
-    requests.addOmittedCount();
+    requests.addOmittedCountSentence();
   }
 
   /** Returns the state in which an event leaves its change, if it alters that state. */
-  private static Optional<String> findVerdict(ChangeEvent event) {
+  private static Optional<String> describeResultingStatus(ChangeEvent event) {
     return switch (event) {
-      case ChangeProposed e -> formatVerdict(e.id(), "was proposed at height " + e.height());
+      case ChangeProposed e -> formatStatusSentence(e.id(), "was proposed at height " + e.height());
       case ChangeEvent.ChangeScheduled e ->
-          formatVerdict(e.id(), "is approved for height " + e.effectiveHeight());
-      case ChangeEvent.ChangeClosed e -> formatVerdict(e.id(), "ended as " + e.status());
+          formatStatusSentence(e.id(), "is approved for height " + e.effectiveHeight());
+      case ChangeEvent.ChangeClosed e -> formatStatusSentence(e.id(), "ended as " + e.status());
       case ChangeEffective e ->
-          formatVerdict(e.id(), "is in effect on Alpha, and not yet on Delta");
-      case ChangeEvent.DeltaFollowed e -> formatVerdict(e.id(), "is in effect on both chains");
+          formatStatusSentence(e.id(), "is in effect on Alpha, and not yet on Delta");
+      case ChangeEvent.DeltaFollowed e ->
+          formatStatusSentence(e.id(), "is in effect on both chains");
       case ChangeEvent other -> Optional.empty();
     };
   }
 
-  private static Optional<String> formatVerdict(Hash id, String state) {
+  private static Optional<String> formatStatusSentence(Hash id, String state) {
     return Optional.of("Change " + id.brief() + " " + state + ".");
   }
 }

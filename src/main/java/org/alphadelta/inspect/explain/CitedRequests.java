@@ -24,7 +24,7 @@ final class CitedRequests {
     this.draft = draft;
   }
 
-  void cite(JournalRecord record, AdminEvent event) {
+  void addSentenceOrCountOmitted(JournalRecord record, AdminEvent event) {
     boolean isAccepted = event instanceof AdminEvent.AdminOutcome outcome && outcome.isAccepted();
     if ((isAccepted ? ++accepted : ++others) <= MAX_OF_A_KIND) {
       draft.addSentence(record);
@@ -35,7 +35,7 @@ final class CitedRequests {
   }
 
   /** Says how many events were not cited, if any. */
-  void addOmittedCount() {
+  void addOmittedCountSentence() {
     lastOmitted.ifPresent(
         last ->
             draft.addSentence(

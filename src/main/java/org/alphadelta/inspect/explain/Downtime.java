@@ -64,7 +64,7 @@ final class Downtime {
                 + Timeline.formatTime(codecs.occurredMillis(record))
                 + (pendingStarts > 1 ? " (started " + pendingStarts + " times)" : "")
                 + ". Previous run: "
-                + started.previousRun()
+                + started.describePreviousStop()
                 + ".";
         pendingStart =
             Optional.of(
@@ -89,7 +89,7 @@ final class Downtime {
    * Adds the restarts and takeovers since the last event that was explained. Returns whether the
    * node has restarted.
    */
-  boolean flushRestarts() {
+  boolean addPendingRestartSentences() {
     boolean any = pendingStart.isPresent();
     pendingLoss.ifPresent(draft::addSentence);
     pendingLoss = Optional.empty();

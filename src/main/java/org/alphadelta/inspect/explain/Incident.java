@@ -92,7 +92,8 @@ public record Incident(
         Meanwhile.NOTHING);
   }
 
-  static Incident unrecorded(String origin, TimeSpan span, String why, List<EventId> events) {
+  static Incident ofUnrecordedPeriod(
+      String origin, TimeSpan span, String why, List<EventId> events) {
     return of(
         Kind.UNRECORDED,
         origin,
@@ -102,14 +103,14 @@ public record Incident(
         Set.of());
   }
 
-  Incident withMeanwhile(Meanwhile found) {
+  Incident withConcurrentObservations(Meanwhile found) {
     return new Incident(kind, origin, span, validator, heights, sentence, links, found);
   }
 
   /**
    * Returns the sentences that follow the observations: what is left out, and what is unexplained.
    */
-  public List<String> remarks() {
+  public List<String> describeOmittedAndUnexplained() {
     List<String> remarks = new ArrayList<>();
     if (meanwhile.omitted() > 0) {
       remarks.add("'adn journal show' has " + meanwhile.omitted() + " more from this time.");
@@ -119,7 +120,7 @@ public record Incident(
   }
 
   /** Returns the observations in one line, for a list that has their events too. */
-  public String describeMeanwhile() {
+  public String describeConcurrentObservations() {
     String observed =
         meanwhile.observations().stream()
             .filter(one -> one.role() != Observation.Role.CONTEXT)

@@ -99,17 +99,17 @@ final class IncidentJoiner {
   /** Returns the incidents in the order of their beginnings. */
   static List<Incident> join(List<ObservedJournal> journals) {
     IncidentJoiner joiner = new IncidentJoiner(journals);
-    journals.forEach(journal -> joiner.addStretches(journal, Kind.MISSED));
-    joiner.addStalls();
-    journals.forEach(journal -> joiner.addStretches(journal, Kind.ABSENT));
+    journals.forEach(journal -> joiner.addMissedHeightIncidents(journal, Kind.MISSED));
+    joiner.addStallIncidents();
+    journals.forEach(journal -> joiner.addMissedHeightIncidents(journal, Kind.ABSENT));
     List<Incident> all = new ArrayList<>(joiner.attachObservations(joiner.gaps));
-    all.addAll(joiner.attachObservations(joiner.findInterruptions()));
+    all.addAll(joiner.attachObservations(joiner.findFaultsOutsideIncidents()));
     journals.forEach(journal -> all.addAll(journal.unrecorded));
     all.sort(Comparator.comparingLong(one -> one.span().fromMillis()));
     return all;
   }
 
-  private Subject subjectOf(Observation observation) {
+  private Subject observerOf(Observation observation) {
     return Objects.requireNonNull(subjects.get(observation.origin()));
   }
 
@@ -120,7 +120,7 @@ final class IncidentJoiner {
   /**
    * An event that sums up stretches must not swallow the outages within it, so it has its own lane.
    */
-  private void addStretches(ObservedJournal journal, Kind kind) {
+  private void addMissedHeightIncidents(ObservedJournal journal, Kind kind) {
     record Lane(Subject subject, boolean isUnbroken) {}
     Map<Lane, List<Stretch>> lanes = new LinkedHashMap<>();
     for (Stretch one : journal.stretches) {
@@ -211,19 +211,22 @@ final class IncidentJoiner {
   /**
    * A stall begins with the last block, so all nodes that see the same one give it the same time.
    */
-  private void addStalls() {
+  private void addStallIncidents() {
     Stream<Observation> stalls =
         observations.stream()
             .filter(one -> one.label().equals(ConditionCode.CHAIN_STALLED.label()))
-            .filter(one -> !reportedTimesOf(subjectOf(one)).encloses(one.span().range()));
+            .filter(one -> !reportedTimesOf(observerOf(one)).encloses(one.span().range()));
     for (List<Observation> group : groupByBeginning(stalls)) {
       gaps.add(
-          toDraft(Kind.STALLED, group, "blocks stopped arriving" + describePlaces(group) + "."));
+          toDraft(
+              Kind.STALLED,
+              group,
+              "blocks stopped arriving" + describeObservingNodes(group) + "."));
     }
   }
 
   /** Faults that begin together are one incident, such as a power cut of all machines. */
-  private List<Draft> findInterruptions() {
+  private List<Draft> findFaultsOutsideIncidents() {
     List<Draft> found = new ArrayList<>();
     Stream<Observation> untold =
         observations.stream()
@@ -235,15 +238,15 @@ final class IncidentJoiner {
           toDraft(
               Kind.INTERRUPTED,
               group,
-              "an interruption" + describePlaces(group) + " (" + labels + ")."));
+              "an interruption" + describeObservingNodes(group) + " (" + labels + ")."));
     }
     return found;
   }
 
-  private static String describePlaces(List<Observation> group) {
+  private static String describeObservingNodes(List<Observation> group) {
     String places =
         group.stream()
-            .map(Observation::place)
+            .map(Observation::describeObservingNode)
             .filter(place -> !place.isEmpty())
             .distinct()
             .sorted()
@@ -280,7 +283,7 @@ final class IncidentJoiner {
     Set<Hash> links = group.stream().map(Observation::link).collect(Collectors.toSet());
     return new Draft(
         Incident.of(kind, first.origin(), span, text, events, links),
-        subjectOf(first),
+        observerOf(first),
         true,
         group.stream().map(Observation::origin).collect(Collectors.toSet()));
   }
@@ -303,16 +306,19 @@ final class IncidentJoiner {
                   later.stream().takeWhile(one -> time.contains(one.earliestMillis())))
               .filter(one -> isShownWith(draft, one))
               .toList();
-      all.add(draft.incident().withMeanwhile(selectObservations(draft, beside)));
+      all.add(
+          draft
+              .incident()
+              .withConcurrentObservations(selectObservationsAndMarkShown(draft, beside)));
     }
     return all;
   }
 
   private boolean isShownWith(Draft draft, Observation one) {
     Incident incident = draft.incident();
-    boolean overlaps = one.span().impactRange().isConnected(incident.span().range());
-    boolean isOwn = subjectOf(one).equals(draft.subject());
-    boolean mayBeSentry = subjectOf(one).validator().isEmpty();
+    boolean overlaps = one.span().affectedBlockTimeRange().isConnected(incident.span().range());
+    boolean isOwn = observerOf(one).equals(draft.subject());
+    boolean mayBeSentry = observerOf(one).validator().isEmpty();
     return switch (incident.kind()) {
       // Had a killed node still run after its last record, it would have recorded this gap.
       case MISSED, ABSENT ->
@@ -320,7 +326,7 @@ final class IncidentJoiner {
               ? overlaps || one.earliestMillis() < incident.span().untilMillis()
               : overlaps
                   && (mayBeSentry
-                      ? one.role().explainsGaps()
+                      ? one.role().canPreventVoting()
                       : one.role() == Observation.Role.FAULT);
       case STALLED ->
           overlaps
@@ -331,9 +337,9 @@ final class IncidentJoiner {
     };
   }
 
-  private boolean concerns(Draft draft, Observation one) {
+  private boolean canAffectIncidentSubject(Draft draft, Observation one) {
     if (draft.incident().kind() != Kind.STALLED) {
-      return subjectOf(one).equals(draft.subject());
+      return observerOf(one).equals(draft.subject());
     }
     ObservedJournal observer = Objects.requireNonNull(byOrigin.get(one.origin()));
     return draft.reporters().stream()
@@ -342,24 +348,27 @@ final class IncidentJoiner {
   }
 
   /** Shows each kind of context once. If there are too many, other nodes and context give way. */
-  private Incident.Meanwhile selectObservations(Draft draft, List<Observation> beside) {
+  private Incident.Meanwhile selectObservationsAndMarkShown(Draft draft, List<Observation> beside) {
     Set<List<String>> kinds = new HashSet<>();
     List<Observation> kept = new ArrayList<>();
     Comparator<Observation> order =
-        Comparator.comparing((Observation one) -> !concerns(draft, one))
+        Comparator.comparing((Observation one) -> !canAffectIncidentSubject(draft, one))
             .thenComparing(Observation::role);
     for (Observation one : beside.stream().sorted(order).toList()) {
-      if (kinds.add(List.of(one.place(), one.label())) || one.role() != Observation.Role.CONTEXT) {
+      if (kinds.add(List.of(one.describeObservingNode(), one.label()))
+          || one.role() != Observation.Role.CONTEXT) {
         kept.add(one);
       }
     }
     List<Observation> shown = sortByBeginning(kept.stream().limit(MAX_OBSERVATIONS));
-    shown.stream().filter(one -> concerns(draft, one)).forEach(one -> toldRecords.add(one.link()));
+    shown.stream()
+        .filter(one -> canAffectIncidentSubject(draft, one))
+        .forEach(one -> toldRecords.add(one.link()));
     return new Incident.Meanwhile(
-        shown, kept.size() - shown.size(), findUnexplained(draft, beside));
+        shown, kept.size() - shown.size(), findUnexplainedSpans(draft, beside));
   }
 
-  private List<TimeSpan> findUnexplained(Draft draft, List<Observation> beside) {
+  private List<TimeSpan> findUnexplainedSpans(Draft draft, List<Observation> beside) {
     TimeSpan span = draft.incident().span();
     // Only its own journal could explain another validator's absence.
     if (draft.incident().kind() == Kind.INTERRUPTED || !subjects.containsValue(draft.subject())) {
@@ -371,8 +380,8 @@ final class IncidentJoiner {
       boolean isAftermath =
           one.label().equals(ConditionCode.NODE_BEHIND.label())
               && explained.contains(one.span().fromMillis());
-      if (concerns(draft, one) && (one.role().explainsGaps() || isAftermath)) {
-        explained.add(one.widestImpactRange());
+      if (canAffectIncidentSubject(draft, one) && (one.role().canPreventVoting() || isAftermath)) {
+        explained.add(one.widestAffectedTimeRange());
       }
     }
     if (explained.isEmpty()) {

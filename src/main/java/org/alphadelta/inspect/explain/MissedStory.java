@@ -69,7 +69,7 @@ public record MissedStory(List<ObservedJournal> journals, List<Incident> inciden
       boolean isEarlier = (since > 0 ? since : until) < begins;
       if (isEarlier && journal.unrecorded.stream().noneMatch(one -> one.span().fromMillis() == 0)) {
         kept.addFirst(
-            Incident.unrecorded(
+            Incident.ofUnrecordedPeriod(
                 journal.origin(),
                 new TimeSpan(0, journal.beginsMillis()),
                 "the journal had not begun.",
@@ -80,7 +80,7 @@ public record MissedStory(List<ObservedJournal> journals, List<Incident> inciden
   }
 
   /** Returns whether an event reports missed heights, an absence or a stall. */
-  public static boolean reportsGap(EventReading reading) {
+  public static boolean isMissOrStallEvent(EventReading reading) {
     return reading instanceof EventReading.Known known
         && (known.event() instanceof DutyEvent
             || (known.event() instanceof NodeEvent.ConditionStarted started
@@ -134,7 +134,7 @@ public record MissedStory(List<ObservedJournal> journals, List<Incident> inciden
 
   private Optional<String> summarizeMisses(ObservedJournal journal) {
     boolean isAlone = journal.origin().isEmpty();
-    if (!journal.knowsMisses()) {
+    if (!journal.hasMissedHeightsStream()) {
       return Optional.of(
           "Whether "
               + (isAlone ? "this validator" : journal.origin())
@@ -193,7 +193,8 @@ public record MissedStory(List<ObservedJournal> journals, List<Incident> inciden
       one.meanwhile().observations().stream()
           .map(Observation::sentence)
           .forEach(seen -> all.add(new Story.Sentence("  " + seen.text(), seen.events())));
-      one.remarks().forEach(remark -> all.add(new Story.Sentence("  " + remark, List.of())));
+      one.describeOmittedAndUnexplained()
+          .forEach(remark -> all.add(new Story.Sentence("  " + remark, List.of())));
     }
     if (endsMillis() > 0) {
       String ends =

@@ -39,7 +39,7 @@ public record Observation(
     /** It may be a mere effect of the gap. */
     CONTEXT;
 
-    public boolean explainsGaps() {
+    public boolean canPreventVoting() {
       return this == FAULT || this == OBSTACLE;
     }
 
@@ -49,7 +49,7 @@ public record Observation(
   }
 
   /** Returns the journal's name and the machine, as far as they are needed. */
-  String place() {
+  String describeObservingNode() {
     return machine
         .map(
             name ->
@@ -59,15 +59,15 @@ public record Observation(
         .orElse(origin);
   }
 
-  /** Like {@link TimeSpan#impactRange}, from {@link #earliestMillis} on. */
-  Range<Long> widestImpactRange() {
-    return new TimeSpan(earliestMillis, span.untilMillis()).impactRange();
+  /** Like {@link TimeSpan#affectedBlockTimeRange}, from {@link #earliestMillis} on. */
+  Range<Long> widestAffectedTimeRange() {
+    return new TimeSpan(earliestMillis, span.untilMillis()).affectedBlockTimeRange();
   }
 
   /** Returns a few words, such as "node-paused on v2 for 57 s". */
   String brief() {
     return label
-        + (place().isEmpty() ? "" : " on " + place())
+        + (describeObservingNode().isEmpty() ? "" : " on " + describeObservingNode())
         + (span.isOpen() || span.lengthMillis() < 1_000
             ? ""
             : " for " + Durations.format(span.lengthMillis()));
@@ -75,7 +75,11 @@ public record Observation(
 
   public Story.Sentence sentence() {
     return new Story.Sentence(
-        span + (place().isEmpty() ? "" : ", on " + place()) + ": " + text, events);
+        span
+            + (describeObservingNode().isEmpty() ? "" : ", on " + describeObservingNode())
+            + ": "
+            + text,
+        events);
   }
 
   Observation endingAt(long millis, String remark, EventId end) {
@@ -105,7 +109,7 @@ public record Observation(
   }
 
   /** Returns this observation as one of a machine that was not expected to sign. */
-  Observation asStandby() {
+  Observation downgradeForStandby() {
     return new Observation(
         origin,
         machine,

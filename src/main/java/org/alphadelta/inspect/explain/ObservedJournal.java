@@ -147,7 +147,7 @@ public final class ObservedJournal {
       journal.new NodeStream(Streams.NODE).read(source, maxEvents);
     } else {
       journal.unrecorded.add(
-          Incident.unrecorded(
+          Incident.ofUnrecordedPeriod(
               origin,
               new TimeSpan(journal.beginsMillis, TimeSpan.OPEN),
               source.hasOnlyMachineStreams()
@@ -156,11 +156,12 @@ public final class ObservedJournal {
               List.of()));
     }
     if (streams.contains(Streams.SUCCESSION)) {
-      journal.readUpgrades(source, maxEvents);
+      journal.addUpgradeObservations(source, maxEvents);
     }
-    journal.observations.replaceAll(journal::narrowKillTime);
-    journal.observations.replaceAll(one -> journal.wasOnStandby(one) ? one.asStandby() : one);
-    journal.addVacantSeat();
+    journal.observations.replaceAll(journal::clampToLastKnownAlive);
+    journal.observations.replaceAll(
+        one -> journal.wasOnStandby(one) ? one.downgradeForStandby() : one);
+    journal.addIncidentIfSeatVacant();
     if (journal.knowsMisses) { // the takeovers say who held the seat
       journal.observations.removeIf(
           one -> one.label().equals(ConditionCode.NO_SEAT.label()) && journal.wasOnStandby(one));
@@ -178,7 +179,7 @@ public final class ObservedJournal {
   }
 
   /** Returns false if the stream that records missed heights could not be read. */
-  public boolean knowsMisses() {
+  public boolean hasMissedHeightsStream() {
     return knowsMisses;
   }
 
@@ -197,28 +198,28 @@ public final class ObservedJournal {
    * reverse proves nothing, because new chains may wait for a validator that is late.
    */
   boolean canCauseStallOf(ObservedJournal other, long millis) {
-    List<ChainId> own = listChainsAt(millis);
-    List<ChainId> others = other.listChainsAt(millis);
+    List<ChainId> own = listChainsJoinedBy(millis);
+    List<ChainId> others = other.listChainsJoinedBy(millis);
     return own.isEmpty()
         || others.isEmpty()
         || others.contains(Collections.max(own, ChainId.BY_SUCCESSION));
   }
 
-  private List<ChainId> listChainsAt(long millis) {
+  private List<ChainId> listChainsJoinedBy(long millis) {
     return List.copyOf(Maps.filterValues(joinedMillis, joined -> joined <= millis).keySet());
   }
 
-  private static long countOlder(RecordSource source, String stream, long maxEvents) {
+  private static long countEventsToSkip(RecordSource source, String stream, long maxEvents) {
     return maxEvents == Long.MAX_VALUE
         ? 0
         : Math.max(0, source.readLastSequence(stream) - maxEvents);
   }
 
   /** Goes by the events' names, because the mainnet build lacks their classes. */
-  private void readUpgrades(RecordSource source, long maxEvents) {
+  private void addUpgradeObservations(RecordSource source, long maxEvents) {
     Optional<Observation> open = Optional.empty();
     Map<String, Long> start =
-        Map.of(Streams.SUCCESSION, countOlder(source, Streams.SUCCESSION, maxEvents));
+        Map.of(Streams.SUCCESSION, countEventsToSkip(source, Streams.SUCCESSION, maxEvents));
     for (var records = Timeline.forwardFrom(source, start, Map.of()).records().iterator();
         records.hasNext(); ) {
       JournalRecord record = records.next();
@@ -247,7 +248,7 @@ public final class ObservedJournal {
   }
 
   /** A machine that was killed had still run at its last record as the holder. */
-  private Observation narrowKillTime(Observation one) {
+  private Observation clampToLastKnownAlive(Observation one) {
     return one.machine()
         .map(name -> timesAsHolder.get(name).lower(one.span().fromMillis()))
         .filter(alive -> alive > one.earliestMillis())
@@ -265,7 +266,7 @@ public final class ObservedJournal {
   }
 
   /** Only a holder records missed heights, so machines that run without one know of none yet. */
-  private void addVacantSeat() {
+  private void addIncidentIfSeatVacant() {
     Entry loss =
         takeoversByTime.isEmpty()
             ? null
@@ -275,7 +276,7 @@ public final class ObservedJournal {
             .anyMatch(
                 one -> one.span().isOpen() && one.label().equals(ConditionCode.NO_SEAT.label()))) {
       unrecorded.add(
-          Incident.unrecorded(
+          Incident.ofUnrecordedPeriod(
               origin,
               new TimeSpan(loss.millis(), TimeSpan.OPEN),
               "no machine has taken the seat. Only the next holder can tell which heights were missed.",
@@ -317,7 +318,7 @@ public final class ObservedJournal {
     }
 
     private void read(RecordSource source, long maxEvents) {
-      long older = countOlder(source, name, maxEvents);
+      long older = countEventsToSkip(source, name, maxEvents);
       if (older > 0) {
         unread =
             Optional.of(
@@ -327,8 +328,8 @@ public final class ObservedJournal {
       }
       Timeline.forwardFrom(source, Map.of(name, older), Map.of()).forEachRemaining(this::readItem);
       endsMillis = Math.max(endsMillis, lastAliveMillis());
-      endUnreadPeriod(TimeSpan.OPEN);
-      endOldRelease(TimeSpan.OPEN);
+      closeUnreadPeriodAsUnrecorded(TimeSpan.OPEN);
+      closeOldReleaseAsUnrecorded(TimeSpan.OPEN);
       observations.addAll(conditions.values());
       stop.ifPresent(observations::add);
     }
@@ -344,8 +345,8 @@ public final class ObservedJournal {
           && known.event() instanceof NodeEvent event) {
         JournalRecord record = item.asRecord().orElseThrow();
         Entry entry = new Entry(item.at(), record, known.sentence(), codecs.occurredMillis(record));
-        endUnreadPeriod(entry.millis());
-        trackOldRelease(event, entry);
+        closeUnreadPeriodAsUnrecorded(entry.millis());
+        openOrCloseOldReleasePeriod(event, entry);
         interpretEvent(event, entry);
         if (last.isEmpty()) {
           beginsMillis =
@@ -362,34 +363,34 @@ public final class ObservedJournal {
 
     private void interpretEvent(NodeEvent event, Entry entry) {
       switch (event) {
-        case DutyEvent duty -> addStretch(duty, entry);
-        case HomeEvent home -> addHomeEvent(home, entry);
+        case DutyEvent duty -> addMissedHeightRange(duty, entry);
+        case HomeEvent home -> onHomeEvent(home, entry);
         case NodeEvent.SignStateCreated created -> {
           validator = Optional.of(new Address(created.chain().network(), created.key().firstKey()));
           if (created.chain().kind() == ChainKind.ALPHA) {
             joinedMillis.putIfAbsent(created.chain(), entry.millis());
           }
         }
-        case NodeEvent.SignStateRaised raised -> addWatermark(raised, entry);
+        case NodeEvent.SignStateRaised raised -> onWatermarkRaised(raised, entry);
         case NodeEvent.JournalBegan began -> {
           if (!began.before().isEmpty()) {
-            addUnrecorded(
+            addUnrecordedPeriod(
                 0,
                 entry.millis(),
                 "the node had another journal, which this one replaced. After a handover to mainnet, that journal is in the home's archive/, and in archive.jsonl of a dump.",
                 entry.id());
           }
         }
-        case NodeEvent.NodeStarted started -> startRun(started, entry);
-        case NodeEvent.SeatTaken taken -> startTerm(taken, entry);
+        case NodeEvent.NodeStarted started -> onNodeStarted(started, entry);
+        case NodeEvent.SeatTaken taken -> onSeatTaken(taken, entry);
         case NodeEvent.NodeStopped stopped ->
-            endRun(
+            openDowntimeObservation(
                 "stopped",
                 codecs.severity(entry.record()) == Severity.INFO ? Role.OBSTACLE : Role.FAULT,
                 entry);
         case NodeEvent.SeatLost lost -> onSeatLost(lost, entry);
-        case NodeEvent.ConditionStarted started -> startCondition(started, entry);
-        case NodeEvent.ConditionEnded ended -> endCondition(ended, entry);
+        case NodeEvent.ConditionStarted started -> onConditionStarted(started, entry);
+        case NodeEvent.ConditionEnded ended -> onConditionEnded(ended, entry);
         case NodeEvent.ConditionChanged changed -> {}
         case NodeEvent.SignStateEnded ended -> {}
         case NodeEvent.AccountsInherited inherited -> {}
@@ -397,7 +398,7 @@ public final class ObservedJournal {
       }
     }
 
-    private void addStretch(DutyEvent duty, Entry entry) {
+    private void addMissedHeightRange(DutyEvent duty, Entry entry) {
       Stretch stretch =
           new Stretch(
               duty,
@@ -410,7 +411,7 @@ public final class ObservedJournal {
       }
     }
 
-    private void addHomeEvent(HomeEvent home, Entry entry) {
+    private void onHomeEvent(HomeEvent home, Entry entry) {
       Role role =
           home.mayHaveLostEvents() || home instanceof HomeEvent.Recovered
               ? Role.NOTABLE
@@ -423,19 +424,19 @@ public final class ObservedJournal {
               entry.millis(),
               entry.sentence()));
       if (home instanceof HomeEvent.Restored restored) {
-        addUnrecorded(
+        addUnrecordedPeriod(
             restored.backupMillis(),
             entry.millis(),
             "any events between the backup and its restore are lost.",
             entry.id());
       } else if (home.mayHaveLostEvents()) {
-        addUnrecorded(
+        addUnrecordedPeriod(
             lastAliveMillis(),
             entry.millis(),
             "events may be lost. " + entry.sentence(),
             entry.id());
       } else if (home instanceof HomeEvent.Recovered) {
-        addUnrecorded(
+        addUnrecordedPeriod(
             lastAliveMillis(),
             entry.millis(),
             "the signing state was recovered, so misses before that may have no record.",
@@ -443,12 +444,12 @@ public final class ObservedJournal {
       }
     }
 
-    private void addWatermark(NodeEvent.SignStateRaised raised, Entry entry) {
+    private void onWatermarkRaised(NodeEvent.SignStateRaised raised, Entry entry) {
       if (!raised.isForEver()) {
         observations.add(
             newObservation(
                 "watermark-raised", Role.OBSTACLE, entry, entry.millis(), entry.sentence()));
-        addUnrecorded(
+        addUnrecordedPeriod(
             entry.millis(),
             entry.millis(),
             "the watermark of "
@@ -460,7 +461,7 @@ public final class ObservedJournal {
       }
     }
 
-    private void startRun(NodeEvent.NodeStarted started, Entry entry) {
+    private void onNodeStarted(NodeEvent.NodeStarted started, Entry entry) {
       if (!Streams.isOfMachine(name)) {
         machine = Optional.empty();
       }
@@ -477,7 +478,7 @@ public final class ObservedJournal {
                 entry.millis(),
                 "The node started, and this journal has no earlier run."));
       } else if (last.isPresent() && stop.isEmpty()) {
-        addUnrecordedEnd(
+        addUncleanStopObservation(
             "unclean-restart",
             entry,
             "The node started again."
@@ -486,32 +487,32 @@ public final class ObservedJournal {
                 + Timeline.formatTime(lastAliveMillis())
                 + ".");
       }
-      resumeAt(entry, repairs);
+      closePreviousRunObservations(entry, repairs);
       awaitsFirstSeat = true;
     }
 
-    private void startTerm(NodeEvent.SeatTaken taken, Entry entry) {
+    private void onSeatTaken(NodeEvent.SeatTaken taken, Entry entry) {
       machine = Optional.empty();
       if (stop.isPresent()) {
         observations.add(
             newObservation("takeover", Role.NOTABLE, entry, entry.millis(), entry.sentence()));
       } else if (!awaitsFirstSeat) {
-        addUnrecordedEnd("takeover", entry, entry.sentence());
+        addUncleanStopObservation("takeover", entry, entry.sentence());
       }
-      resumeAt(entry, "");
+      closePreviousRunObservations(entry, "");
       awaitsFirstSeat = false;
       machine = Optional.of(taken.machine());
       takeoversByTime.put(entry.millis(), taken);
     }
 
-    private void addUnrecordedEnd(String label, Entry next, String text) {
+    private void addUncleanStopObservation(String label, Entry next, String text) {
       observations.add(
           newObservation(label, Role.FAULT, next, next.millis(), text)
               .withEarliestMillis(lastAliveMillis()));
     }
 
-    private void resumeAt(Entry entry, String remark) {
-      last.ifPresent(this::cutConditionsAt);
+    private void closePreviousRunObservations(Entry entry, String remark) {
+      last.ifPresent(this::closeOpenConditionsAt);
       stop.ifPresent(since -> observations.add(since.endingAt(entry.millis(), remark, entry.id())));
       stop = Optional.empty();
       start = Optional.of(entry);
@@ -524,16 +525,16 @@ public final class ObservedJournal {
         observations.add(
             newObservation("seat-lost", Role.CONTEXT, entry, entry.millis(), entry.sentence()));
       } else {
-        endRun("seat-lost", Role.OBSTACLE, entry);
+        openDowntimeObservation("seat-lost", Role.OBSTACLE, entry);
       }
     }
 
-    private void endRun(String label, Role role, Entry entry) {
-      cutConditionsAt(entry);
+    private void openDowntimeObservation(String label, Role role, Entry entry) {
+      closeOpenConditionsAt(entry);
       stop = Optional.of(newObservation(label, role, entry, TimeSpan.OPEN, entry.sentence()));
     }
 
-    private void startCondition(NodeEvent.ConditionStarted started, Entry entry) {
+    private void onConditionStarted(NodeEvent.ConditionStarted started, Entry entry) {
       if (Streams.isOfMachine(name)) {
         ofMachines.add(started);
       } else if (ofMachines.contains(started)) {
@@ -553,7 +554,7 @@ public final class ObservedJournal {
     }
 
     /** The length is the measured one, because the wall clock may have jumped since the start. */
-    private void endCondition(NodeEvent.ConditionEnded ended, Entry entry) {
+    private void onConditionEnded(NodeEvent.ConditionEnded ended, Entry entry) {
       Observation open = conditions.remove(ended.key());
       if (open != null) {
         long until =
@@ -563,7 +564,7 @@ public final class ObservedJournal {
     }
 
     /** A condition is known to have lasted only until the last record of its run. */
-    private void cutConditionsAt(Entry end) {
+    private void closeOpenConditionsAt(Entry end) {
       for (Observation open : conditions.values()) {
         observations.add(
             open.endingAt(end.record().timeMillis(), " It may have lasted longer.", end.id()));
@@ -589,28 +590,29 @@ public final class ObservedJournal {
           entry.record().link());
     }
 
-    private void trackOldRelease(NodeEvent event, Entry entry) {
+    private void openOrCloseOldReleasePeriod(NodeEvent event, Entry entry) {
       if (event instanceof NodeEvent.Informational) {
         hasInformational = true;
         // The events about a home precede the start of the run that writes them.
-        endOldRelease((event instanceof HomeEvent ? entry : start.orElse(entry)).millis());
+        closeOldReleaseAsUnrecorded(
+            (event instanceof HomeEvent ? entry : start.orElse(entry)).millis());
       } else if (event instanceof NodeEvent.NodeStarted started) {
         if (hasInformational || !started.version().equals(RELEASE_WITHOUT_MISSES)) {
-          endOldRelease(entry.millis());
+          closeOldReleaseAsUnrecorded(entry.millis());
         } else if (oldRelease.isEmpty()) {
           oldRelease = Optional.of(entry);
         }
       } else if (event instanceof NodeEvent.SeatTaken && !awaitsFirstSeat) {
-        endOldRelease(entry.millis());
+        closeOldReleaseAsUnrecorded(entry.millis());
       }
     }
 
-    private void endOldRelease(long millis) {
+    private void closeOldReleaseAsUnrecorded(long millis) {
       oldRelease
           .filter(at -> at.millis() < millis)
           .ifPresent(
               at ->
-                  addUnrecorded(
+                  addUnrecordedPeriod(
                       at.millis(),
                       millis,
                       "the node reported version 0.2.0. If that was the published release, it recorded no missed heights.",
@@ -618,19 +620,20 @@ public final class ObservedJournal {
       oldRelease = Optional.empty();
     }
 
-    private void endUnreadPeriod(long millis) {
+    private void closeUnreadPeriodAsUnrecorded(long millis) {
       unread.ifPresent(
           why ->
               unrecorded.add(
-                  Incident.unrecorded(
+                  Incident.ofUnrecordedPeriod(
                       origin, new TimeSpan(lastAliveMillis(), millis), why.text(), why.events())));
       unread = Optional.empty();
     }
 
     /** A machine's stream has no missed heights that it could lose. */
-    private void addUnrecorded(long from, long until, String why, EventId event) {
+    private void addUnrecordedPeriod(long from, long until, String why, EventId event) {
       if (!Streams.isOfMachine(name)) {
-        unrecorded.add(Incident.unrecorded(origin, new TimeSpan(from, until), why, List.of(event)));
+        unrecorded.add(
+            Incident.ofUnrecordedPeriod(origin, new TimeSpan(from, until), why, List.of(event)));
       }
     }
   }

@@ -82,14 +82,14 @@ public final class ProposalStory {
     story.addClosingSentences();
     story.addAdvice();
     story.prependVerdict();
-    story.requests.addOmittedCount();
+    story.requests.addOmittedCountSentence();
     return story.draft.toStory();
   }
 
   /** Returns the id of the proposal that the journal mentions last, if any. */
   static Optional<Hash> findNewestProposal(RecordSource source) {
     return findLastId(
-        Timeline.records(source)
+        Timeline.recordsWithoutAudit(source)
             .flatMap(
                 record -> record.correlation().filter(Correlation::isAboutAProposal).stream()));
   }
@@ -100,12 +100,16 @@ public final class ProposalStory {
    */
   static Optional<Hash> findNewestUpgrade(RecordSource source) {
     return findLastId(
-        Timeline.records(source)
+        Timeline.recordsWithoutAudit(source)
             .flatMap(
-                record -> record.correlation().filter(of -> showsUpgrade(record, of)).stream()));
+                record ->
+                    record
+                        .correlation()
+                        .filter(of -> isApprovalOrUpgradeStep(record, of))
+                        .stream()));
   }
 
-  private static boolean showsUpgrade(JournalRecord record, Correlation of) {
+  private static boolean isApprovalOrUpgradeStep(JournalRecord record, Correlation of) {
     return of.subject() == Correlation.Subject.UPGRADE
         ? !hasKind(record, "dropped")
         : hasKind(record, "proposal-approved");
@@ -136,7 +140,7 @@ public final class ProposalStory {
     } else if (record.stream().equals(Streams.GENESIS)
         && codecs.decode(record) instanceof EventReading.Known known
         && known.event() instanceof GenesisEvent.GenesisAccepted accepted
-        && isTarget(accepted.pair())) {
+        && isProposedGenesis(accepted.pair())) {
       joined = Optional.of(record.id());
     } else if ((record.stream().equals(Streams.NODE) || Streams.isAudit(record.stream()))
         && codecs.decode(record) instanceof EventReading.Known known
@@ -145,16 +149,17 @@ public final class ProposalStory {
       if (event instanceof AdminEvent request
           && request.proposal().equals(Optional.of(id))
           && draft.lastCitedEvent().isPresent()) {
-        requests.cite(record, request);
+        requests.addSentenceOrCountOmitted(record, request);
       }
-      if (event instanceof NodeEvent.AccountsInherited inherited && isTarget(inherited.pair())) {
-        downtime.flushRestarts();
+      if (event instanceof NodeEvent.AccountsInherited inherited
+          && isProposedGenesis(inherited.pair())) {
+        downtime.addPendingRestartSentences();
         draft.addSentence(record);
       }
     }
   }
 
-  private boolean isTarget(GenesisPairId pair) {
+  private boolean isProposedGenesis(GenesisPairId pair) {
     return proposal
         .filter(p -> p.proposal().terms().alphaExpectedHash().equals(pair.alpha()))
         .isPresent();
@@ -168,13 +173,14 @@ public final class ProposalStory {
   private void onProposalRecord(JournalRecord record, Correlation.Subject subject) {
     EventReading reading = codecs.decode(record);
     // A status record accompanies the decision, so it does not count as separate activity.
-    boolean followsStart = !hasKind(record, "status-recorded") && downtime.flushRestarts();
+    boolean followsStart =
+        !hasKind(record, "status-recorded") && downtime.addPendingRestartSentences();
     if (reading instanceof EventReading.Known known
         && known.event() instanceof GovernorEvent event) {
       onGovernorEvent(record, event);
     } else if (reading instanceof EventReading.Known known
         && known.event() instanceof RatifierEvent event) {
-      addVotes();
+      addPendingVoteSentences();
       downtime.noteIfDownAtDecision(record, event, known.blockMillis(), followsStart);
       onDecision(record, event);
     } else if (subject == Correlation.Subject.UPGRADE) {
@@ -201,7 +207,7 @@ public final class ProposalStory {
         draft.addSentence(record);
       }
       case GovernorEvent.Own e -> draft.addSentence(record);
-      case GovernorEvent.ReadinessRecorded e -> onReadinessRecorded(record, e);
+      case GovernorEvent.ReadinessRecorded e -> addSentencesIfGenesisDiffers(record, e);
       case GovernorEvent.TallyRecorded e -> {}
       case GovernorEvent.StatusRecorded e -> {}
     }
@@ -212,9 +218,10 @@ public final class ProposalStory {
    * report states the genesis hashes that the validator computed, and these should equal the hashes
    * in the proposal.
    */
-  private void onReadinessRecorded(JournalRecord record, GovernorEvent.ReadinessRecorded event) {
+  private void addSentencesIfGenesisDiffers(
+      JournalRecord record, GovernorEvent.ReadinessRecorded event) {
     if (proposal
-        .filter(p -> !Approval.matches(p.proposal().terms(), event.readiness()))
+        .filter(p -> !Approval.reportsExpectedGenesis(p.proposal().terms(), event.readiness()))
         .isPresent()) {
       draft.addSentence(record);
       draft.addSentence(
@@ -269,7 +276,7 @@ public final class ProposalStory {
         + ".";
   }
 
-  private void addVotes() {
+  private void addPendingVoteSentences() {
     for (Role role : Role.values()) {
       for (Ballot ballot : Ballot.values()) {
         List<String> voters = new ArrayList<>();
@@ -305,9 +312,9 @@ public final class ProposalStory {
 
   private void addClosingSentences() {
     if (decision.isEmpty() || blocked.isPresent()) {
-      downtime.flushRestarts();
+      downtime.addPendingRestartSentences();
     }
-    addVotes(); // a node that catches up may record them after the decision
+    addPendingVoteSentences(); // a node that catches up may record them after the decision
     if (decision.isEmpty() && activated.isPresent()) {
       draft.addSentence(
           "This node never executed the activation block. It relied on the upgrade certificate.",
@@ -353,7 +360,7 @@ public final class ProposalStory {
           decidedAt.orElseThrow());
     } else if (decision.isPresent() || activated.isPresent()) {
       draft.prependSentence(
-          name + " was approved. " + describeOutcome(),
+          name + " was approved. " + describeOwnUpgradeProgress(),
           Stream.of(
                   own.map(Vote::at),
                   decidedAt.or(() -> activated),
@@ -370,7 +377,7 @@ public final class ProposalStory {
     }
   }
 
-  private String describeOutcome() {
+  private String describeOwnUpgradeProgress() {
     if (finished.isPresent()) {
       return hasKind(finished.get(), "completed")
           ? "This node has completed the upgrade."

@@ -146,7 +146,7 @@ public record Question(Topic topic, Optional<String> id) {
       return Optional.of(Hash.ofHex(digits));
     }
     List<Hash> found =
-        Timeline.records(source)
+        Timeline.recordsWithoutAudit(source)
             .flatMap(record -> record.correlation().stream())
             .map(Correlation::id)
             .filter(hash -> hash.hex().startsWith(digits))

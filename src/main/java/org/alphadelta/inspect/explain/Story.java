@@ -56,9 +56,9 @@ public record Story(List<Sentence> sentences) {
             codecs,
             (record, event) -> {
               if (event instanceof GenesisEvent genesis) {
-                named[0] = named[0].withPair(genesis.pair());
+                named[0] = named[0].withNetworkOfPair(genesis.pair());
               } else if (event instanceof PairStarted started) {
-                named[0] = named[0].withPair(started.target());
+                named[0] = named[0].withNetworkOfPair(started.target());
               }
             });
     return named[0];

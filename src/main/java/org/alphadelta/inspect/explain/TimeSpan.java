@@ -48,7 +48,7 @@ public record TimeSpan(long fromMillis, long untilMillis) {
   }
 
   /** Returns the times of the blocks that an obstacle during this span can have cost. */
-  Range<Long> impactRange() {
+  Range<Long> affectedBlockTimeRange() {
     return Range.closed(fromMillis - LEAD_MILLIS, rangeWithMargin().upperEndpoint());
   }
 

@@ -43,7 +43,7 @@ public record AkkaKey(int stream, long sequence, int mapping) {
   }
 
   /** Returns whether these bytes are the key of a stream's name, counter or record. */
-  static boolean isWrittenByNode(byte[] bytes) {
+  static boolean isNameCounterOrRecordKey(byte[] bytes) {
     if (bytes.length != BYTES) {
       return false;
     }

@@ -43,7 +43,7 @@ public record EventFilter(
    * Like {@link #includes}, for a view of limited size. It has the audit only if this filter names
    * that stream or one of its types, so that routine requests push no incident out of it.
    */
-  public boolean includesWhenLimited(String stream) {
+  public boolean includesExceptUnrequestedAudit(String stream) {
     return includes(stream)
         && (!Streams.isAudit(stream)
             || !streams.isEmpty()
@@ -58,7 +58,7 @@ public record EventFilter(
   boolean isUrgentEnough(Timeline.Item item, EventCodecs codecs) {
     return severity == Severity.INFO
         || item.asRecord()
-            .map(record -> codecs.troubleSeverity(record).compareTo(severity) <= 0)
+            .map(record -> codecs.severityOfUnderlyingTrouble(record).compareTo(severity) <= 0)
             .orElse(true);
   }
 

@@ -41,7 +41,7 @@ public final class EventJson {
   }
 
   /** Like {@link #of}, but 64-bit numbers are JSON numbers unless they are {@link Credits}. */
-  static JsonNode withNumbers(Object value) {
+  static JsonNode renderWithNumericLongs(Object value) {
     return render(value, true);
   }
 

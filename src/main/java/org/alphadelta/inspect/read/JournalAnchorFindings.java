@@ -33,7 +33,7 @@ public final class JournalAnchorFindings {
    * the journal. If the node is running, call this before reading the journal. Otherwise the file
    * could name a record that was written after the journal was read.
    */
-  public static Comparison readAnchor(HomeLayout home) {
+  public static Comparison readAnchorForComparison(HomeLayout home) {
     Finding problem;
     try {
       Optional<JournalAnchor> anchor = StoredJournalAnchor.read(home);

@@ -67,7 +67,8 @@ public record JournalFiles(
           entry
               .value()
               .map(name -> new String(name, StandardCharsets.UTF_8))
-              .filter(name -> Streams.isKnown(name) && AkkaKey.isWrittenByNode(entry.key()))
+              .filter(
+                  name -> Streams.isKnown(name) && AkkaKey.isNameCounterOrRecordKey(entry.key()))
               .ifPresent(name -> numbers.putIfAbsent(name, AkkaKey.of(entry.key()).mapping()));
           return true;
         });

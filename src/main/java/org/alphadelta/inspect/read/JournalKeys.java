@@ -56,7 +56,7 @@ final class JournalKeys implements LevelFiles.Entries {
       reportStrayKey(file, offset, bytes, "is marked as deleted, but the node never deletes a key");
       return;
     }
-    if (!AkkaKey.isWrittenByNode(bytes)) {
+    if (!AkkaKey.isNameCounterOrRecordKey(bytes)) {
       reportStrayKey(file, offset, bytes, "is not the key of a stream's name, counter or record");
       return;
     }
@@ -105,9 +105,9 @@ final class JournalKeys implements LevelFiles.Entries {
   }
 
   /** Returns the keys that the node would not have written. Call this after the scan. */
-  List<LevelFiles.Damage> damages() {
+  List<LevelFiles.Damage> findKeyInconsistencies() {
     List<LevelFiles.Damage> found = new ArrayList<>(stray);
-    checkNames(found);
+    checkStreamIdMap(found);
     counters.forEach(
         (number, counter) -> {
           long last = valueOrZero(lastRecords, number);
@@ -129,7 +129,7 @@ final class JournalKeys implements LevelFiles.Entries {
     return found;
   }
 
-  private void checkNames(List<LevelFiles.Damage> found) {
+  private void checkStreamIdMap(List<LevelFiles.Damage> found) {
     Map<String, Integer> numbers = new HashMap<>();
     names.forEach(
         (number, name) -> {
@@ -153,7 +153,7 @@ final class JournalKeys implements LevelFiles.Entries {
    * Returns the streams without records that this version does not know. Akka names a stream before
    * its first record, so a later version may have left them. They do not affect a replay.
    */
-  List<LevelFiles.Damage> unknownStreams() {
+  List<LevelFiles.Damage> findUnknownEmptyStreams() {
     return names.entrySet().stream()
         .filter(entry -> !lastRecords.containsKey(entry.getKey()))
         .map(Map.Entry::getValue)

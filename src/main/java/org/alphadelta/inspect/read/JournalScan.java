@@ -44,7 +44,7 @@ public final class JournalScan implements LevelFiles.Entries {
    * Scans a journal as a start does: the audit from its anchored record on, and every other stream
    * in full. The cost therefore does not grow with the number of admin requests.
    */
-  public LevelFiles.Report runForStart(Path journal) {
+  public LevelFiles.Report scanSkippingOldAudit(Path journal) {
     long anchored = anchor.findEnd(Streams.AUDIT).map(HashChain::sequence).orElse(0L);
     skipped =
         (anchored > 1 ? findAuditStreamNumber(journal) : Optional.<Integer>empty())
@@ -70,7 +70,7 @@ public final class JournalScan implements LevelFiles.Entries {
   public void accept(Path file, long offset, long change, byte[] name, Optional<byte[]> value) {
     keys.accept(file, offset, change, name, value);
     if (value.isEmpty()
-        || !AkkaKey.isWrittenByNode(name)
+        || !AkkaKey.isNameCounterOrRecordKey(name)
         || skipped.filter(range -> range.contains(name)).isPresent()) {
       return;
     }
@@ -88,7 +88,7 @@ public final class JournalScan implements LevelFiles.Entries {
   }
 
   /** Returns the event types that the scan has met, sorted. */
-  public List<String> manifests() {
+  public List<String> seenEventTypes() {
     return List.copyOf(manifests);
   }
 
@@ -101,9 +101,9 @@ public final class JournalScan implements LevelFiles.Entries {
    * Returns the problems that the scan found, such as missing records or a broken hash chain, each
    * with its file and offset. Call this after the scan.
    */
-  public List<LevelFiles.Damage> damages(Path journal) {
+  public List<LevelFiles.Damage> collectDamages(Path journal) {
     List<LevelFiles.Damage> found = new ArrayList<>(damages);
-    found.addAll(keys.damages());
+    found.addAll(keys.findKeyInconsistencies());
     streams.forEach(
         (number, stream) -> {
           String expected = keys.streamName(number);

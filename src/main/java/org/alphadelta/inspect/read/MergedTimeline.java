@@ -85,7 +85,7 @@ public final class MergedTimeline {
     }
 
     /** Events of 0.2.0 have only the time of recording. */
-    private boolean hasOwnTime() {
+    private boolean hasSeparateEventTime() {
       return occurredMillis != recordedMillis();
     }
 
@@ -111,15 +111,15 @@ public final class MergedTimeline {
 
     /** Returns the event's Unix time, from a copy that has a block time if there is one. */
     public long occurredMillis() {
-      return findCopyWithOwnTime().orElse(firstCopy()).occurredMillis();
+      return findCopyWithEventTime().orElse(firstCopy()).occurredMillis();
     }
 
-    private Optional<Copy> findCopyWithOwnTime() {
-      return copies.stream().filter(Copy::hasOwnTime).findFirst();
+    private Optional<Copy> findCopyWithEventTime() {
+      return copies.stream().filter(Copy::hasSeparateEventTime).findFirst();
     }
 
     /** Returns the journals' names, beginning with that of {@link #firstCopy}. */
-    public List<String> origins() {
+    public List<String> journalNames() {
       return copies.stream().map(copy -> copy.origin().name()).toList();
     }
 
@@ -151,8 +151,8 @@ public final class MergedTimeline {
     private boolean agrees(Claim other, Copy copy) {
 
       return claim.equals(other)
-          && (line.findCopyWithOwnTime().isEmpty()
-              || !copy.hasOwnTime()
+          && (line.findCopyWithEventTime().isEmpty()
+              || !copy.hasSeparateEventTime()
               || line.occurredMillis() == copy.occurredMillis());
     }
   }
@@ -175,7 +175,7 @@ public final class MergedTimeline {
   public static List<Line> mergeAll(List<Iterator<Copy>> journals) {
     List<Line> all = new ArrayList<>();
     MergedTimeline merged = new MergedTimeline(all::add);
-    merged.merge(journals);
+    merged.mergeAndEmitOverflow(journals);
     merged.emitLinesUpTo(merged.lineCount());
     return all;
   }
@@ -184,14 +184,14 @@ public final class MergedTimeline {
    * Reads journals to their ends, and passes on what the window cannot hold. Returns false if
    * stopped.
    */
-  public boolean merge(List<Iterator<Copy>> journals) {
+  public boolean mergeAndEmitOverflow(List<Iterator<Copy>> journals) {
     Iterator<Copy> copies =
         Iterators.mergeSorted(
             journals,
             Comparator.comparingLong(Copy::occurredMillis)
                 .thenComparing(copy -> copy.origin().name()));
     while (copies.hasNext()) {
-      add(copies.next());
+      mergeIntoLineOrAppend(copies.next());
       while (bytes > WINDOW_BYTES) {
         Waiting oldest = window.removeFirst();
         bySubject.remove(oldest.claim().subject(), oldest);
@@ -222,14 +222,14 @@ public final class MergedTimeline {
         .allMatch(output);
   }
 
-  private void add(Copy copy) {
+  private void mergeIntoLineOrAppend(Copy copy) {
     bytes += copy.estimatedBytes();
-    Claim claim = claimOf(copy);
+    Claim claim = toSubjectAndContent(copy);
     List<Waiting> related = bySubject.get(claim.subject());
     for (Waiting other : related) {
       if (other.number() >= released
           && other.agrees(claim, copy)
-          && !other.line().origins().contains(copy.origin().name())) {
+          && !other.line().journalNames().contains(copy.origin().name())) {
         other.line().copies.add(copy);
         return;
       }
@@ -241,14 +241,16 @@ public final class MergedTimeline {
         fresh.line().isDisputed = true;
       }
     }
-    if (related.stream().filter(one -> one.line().origins().contains(copy.origin().name())).count()
+    if (related.stream()
+            .filter(one -> one.line().journalNames().contains(copy.origin().name()))
+            .count()
         < MAX_REPEATS) {
       related.add(fresh);
     }
     window.add(fresh);
   }
 
-  private static Claim claimOf(Copy copy) {
+  private static Claim toSubjectAndContent(Copy copy) {
     Origin origin = copy.origin();
     EventId id = copy.item().at();
     if (!(copy.item() instanceof Timeline.Recorded recorded)) {

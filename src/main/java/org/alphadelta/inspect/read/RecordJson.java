@@ -51,12 +51,12 @@ public final class RecordJson {
     ObjectNode json =
         toDisplayJson(recorded.record(), codecs).put("stream", recorded.at().stream());
     recorded.cause().ifPresent(cause -> json.put("cause", cause.toString()));
-    return putOccurred(json, codecs.occurredMillis(recorded.record()))
+    return putEventTime(json, codecs.occurredMillis(recorded.record()))
         .put("type", EventCodecs.kindOf(recorded.record().manifest()))
         .put("severity", recorded.severity(codecs).label());
   }
 
-  private static ObjectNode putOccurred(ObjectNode json, long millis) {
+  private static ObjectNode putEventTime(ObjectNode json, long millis) {
     return json.put("occurred", Timeline.formatTime(millis))
         .put("occurred_millis", Long.toString(millis));
   }
@@ -67,7 +67,7 @@ public final class RecordJson {
     ObjectNode json =
         switch (copy.item()) {
           case Timeline.Recorded recorded ->
-              putOccurred(toDisplayJson(recorded, copy.origin().codecs()), line.occurredMillis());
+              putEventTime(toDisplayJson(recorded, copy.origin().codecs()), line.occurredMillis());
           case Timeline.Skipped(EventId at, long last, String why) ->
               JsonNodeFactory.instance
                   .objectNode()
@@ -78,7 +78,7 @@ public final class RecordJson {
         };
     return json.put("severity", line.severity().label())
         .put("origin", copy.origin().name())
-        .put("origins", String.join(",", new TreeSet<>(line.origins())))
+        .put("origins", String.join(",", new TreeSet<>(line.journalNames())))
         .put("disputed", line.isDisputed());
   }
 
@@ -98,7 +98,7 @@ public final class RecordJson {
       case Timeline.Recorded(EventId at, JournalRecord record) -> {
         json.put("time_millis", record.timeMillis()).put("occurred_millis", line.occurredMillis());
         if (line.firstCopy().origin().codecs().decode(record) instanceof EventReading.Known known) {
-          json.set("event", EventJson.withNumbers(known.event()));
+          json.set("event", EventJson.renderWithNumericLongs(known.event()));
         }
       }
       case Timeline.Skipped skipped -> json.put("last", skipped.last());

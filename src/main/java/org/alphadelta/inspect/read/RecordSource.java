@@ -33,7 +33,7 @@ public interface RecordSource {
 
   /** Without its database, or before its first holder, a cluster has only its machines' streams. */
   default boolean hasOnlyMachineStreams() {
-    return Streams.areOnlyOfMachines(allStreams());
+    return Streams.areAllMachineStreams(allStreams());
   }
 
   /** Returns the own streams of one machine of a cluster, as a journal by itself. */

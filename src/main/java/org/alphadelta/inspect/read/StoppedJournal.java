@@ -74,13 +74,13 @@ public record StoppedJournal(RecordSource source, LevelFiles.Report files, List<
    * Returns the problems in the journal's LevelDB files. The list also includes any difference
    * between the journal and the record hashes saved in {@code signing/journal.anchor}.
    */
-  public List<Finding> findings(HomeLayout home) {
+  public List<Finding> findFileAndAnchorProblems(HomeLayout home) {
     List<Finding> findings = new ArrayList<>(damages());
     files.torn().forEach(torn -> findings.add(Finding.of(torn)));
     if (OtherPrograms.haveOpen(directory(home))) {
       findings.add(Finding.ofOpenDatabase(directory(home)));
     }
-    findings.addAll(JournalAnchorFindings.readAnchor(home).compareWith(source));
+    findings.addAll(JournalAnchorFindings.readAnchorForComparison(home).compareWith(source));
     return findings;
   }
 
@@ -102,8 +102,9 @@ public record StoppedJournal(RecordSource source, LevelFiles.Report files, List<
     List<Finding> found = new ArrayList<>();
     // Keys that are missing because a file is damaged would only repeat that damage.
     if (files.damages().isEmpty()) {
-      keys.damages().forEach(key -> found.add(Finding.of(Finding.Kind.WRONG, key)));
-      keys.unknownStreams().forEach(key -> found.add(Finding.of(Finding.Kind.UNKNOWN, key)));
+      keys.findKeyInconsistencies().forEach(key -> found.add(Finding.of(Finding.Kind.WRONG, key)));
+      keys.findUnknownEmptyStreams()
+          .forEach(key -> found.add(Finding.of(Finding.Kind.UNKNOWN, key)));
     }
     return new StoppedJournal(keys.toRecordSource(directory), files, found);
   }

@@ -141,7 +141,7 @@ public final class Timeline implements Iterator<Timeline.Item> {
   }
 
   /** Returns every readable record outside the audit, oldest first. */
-  public static Stream<JournalRecord> records(RecordSource source) {
+  public static Stream<JournalRecord> recordsWithoutAudit(RecordSource source) {
     return withoutAudit(source).records();
   }
 
@@ -205,7 +205,8 @@ public final class Timeline implements Iterator<Timeline.Item> {
       Cursor chosen = next;
       Optional<Cursor> sooner =
           open.stream()
-              .filter(other -> isForward ? other.holdsCauseOf(chosen) : other.isCausedBy(chosen))
+              .filter(
+                  other -> isForward ? other.hasUnreadCauseOf(chosen) : other.isCausedBy(chosen))
               .findFirst();
       if (sooner.isEmpty()) {
         break;
@@ -256,7 +257,7 @@ public final class Timeline implements Iterator<Timeline.Item> {
       return items.element().cause();
     }
 
-    private boolean holdsCauseOf(Cursor other) {
+    private boolean hasUnreadCauseOf(Cursor other) {
       EventId first = items.element().at();
       return other
           .nextCause()

@@ -18,7 +18,7 @@ public record BlockClaim(
   }
 
   /** Returns this claim for an event that may rest on a proof from a peer. */
-  public BlockClaim fromProof() {
+  public BlockClaim asPossiblyNotStored() {
     return new BlockClaim(at, alpha, kind, height, block, false);
   }
 }

@@ -73,7 +73,7 @@ final class ChainFacts {
   ChainFacts(RecordedGovernance governance, Hash chain) {
     this.governance = governance;
     this.chain = chain;
-    this.last = governance.lastEvents().getOrDefault(chain, new EventId(Streams.GOVERNOR, 1));
+    this.last = governance.lastEventByChain().getOrDefault(chain, new EventId(Streams.GOVERNOR, 1));
     for (ProposalFacts facts : governance.all()) {
       facts.recorded.ifPresent(this::addRecordedFact);
       facts.votes.values().forEach(this::addRecordedFact);
@@ -131,7 +131,7 @@ final class ChainFacts {
    *
    * @param raised the height of a raised watermark; a restored journal may lack votes up to there
    */
-  void checkOwnVotes(
+  void checkOwnVotesAreJournaled(
       GovernanceState state, Set<PublicKey> own, long raised, BiConsumer<EventId, String> report) {
     state
         .votes()

@@ -23,7 +23,7 @@ import org.alphadelta.journal.JournalRecord;
 
 /**
  * Checks the journal stream {@code validators}. The steps of each change must be in a possible
- * order, and {@link #compareAlpha} holds them against the chain.
+ * order, and {@link #compareWithAlphaState} holds them against the chain.
  */
 final class ChangeCheck implements SemanticCheck {
 
@@ -71,7 +71,7 @@ final class ChangeCheck implements SemanticCheck {
   /**
    * Compares the events of one chain with its stored state. The journal may be behind that state.
    */
-  void compareAlpha(
+  void compareWithAlphaState(
       Hash chain,
       ValidatorChanges changes,
       CommitteeHistory committees,
@@ -104,7 +104,7 @@ final class ChangeCheck implements SemanticCheck {
   /**
    * Compares the closing blocks of one chain with {@code delta}, the committees that Delta stores.
    */
-  void compareDelta(
+  void compareWithDeltaCommittees(
       Hash chain,
       ValidatorChanges changes,
       CommitteeHistory delta,
@@ -115,7 +115,7 @@ final class ChangeCheck implements SemanticCheck {
       if (event.chain().equals(chain)) {
         changes
             .get(event.id())
-            .flatMap(change -> changes.deltaClosingHeight(change, delta))
+            .flatMap(change -> changes.lastDeltaHeightBeforeChange(change, delta))
             .ifPresentOrElse(
                 height -> {
                   if (height != event.closingHeight()) {

@@ -81,7 +81,7 @@ public final class CompletenessCheck implements SemanticCheck {
   }
 
   @Override
-  public void finish(Findings findings) {
+  public void checkAfterLastEvent(Findings findings) {
     if (isStreamMissing(Streams.NODE) && !source.hasOnlyMachineStreams()) {
       findings.add(
           missingStreamFinding(Finding.Kind.ROLLED_BACK, Streams.NODE, "every journal has it"));

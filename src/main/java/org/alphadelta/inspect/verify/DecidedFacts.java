@@ -70,12 +70,14 @@ public final class DecidedFacts {
      * That is so if the voter could still change this vote and {@code other} was cast at a later
      * height. The two journals may then differ without contradicting each other.
      */
-    public boolean isReplacedBy(Fact other) {
+    public boolean mayBeSupersededBy(Fact other) {
       return !isFinal && height < other.height;
     }
 
     public boolean contradicts(Fact other) {
-      return !content.equals(other.content) && !isReplacedBy(other) && !other.isReplacedBy(this);
+      return !content.equals(other.content)
+          && !mayBeSupersededBy(other)
+          && !other.mayBeSupersededBy(this);
     }
 
     private Fact asFinal() {
@@ -91,16 +93,16 @@ public final class DecidedFacts {
 
   private DecidedFacts(RecordSource source, EventCodecs codecs) {
     this.codecs = codecs;
-    Timeline.records(source).forEachOrdered(this::onRecord);
+    Timeline.recordsWithoutAudit(source).forEachOrdered(this::onRecord);
   }
 
-  public static Both of(RecordSource one, RecordSource other, EventCodecs codecs) {
+  public static Both extractFromBoth(RecordSource one, RecordSource other, EventCodecs codecs) {
     DecidedFacts first = new DecidedFacts(one, codecs);
     DecidedFacts second = new DecidedFacts(other, codecs);
-    return new Both(first.facts, second.facts, first.disagreements(second));
+    return new Both(first.facts, second.facts, first.findDifferingOwnVotes(second));
   }
 
-  private List<Disagreement> disagreements(DecidedFacts other) {
+  private List<Disagreement> findDifferingOwnVotes(DecidedFacts other) {
     return Stream.concat(ownVotes.keySet().stream(), other.ownVotes.keySet().stream())
         .distinct()
         .map(id -> new Disagreement(id, ownVote(id), other.ownVote(id)))
@@ -114,7 +116,7 @@ public final class DecidedFacts {
   }
 
   /** Notes this validator's votes, also those that were signed elsewhere and only seen on chain. */
-  private void trackOwnVotes(JournalRecord record, Object event) {
+  private void recordOwnKeysAndVotes(JournalRecord record, Object event) {
     if (event instanceof NodeEvent.SignStateCreated e) {
       ownKeys.add(e.key().firstKey());
     } else if (event instanceof ChangeEvent.ChangeEffective e
@@ -133,7 +135,7 @@ public final class DecidedFacts {
   private void onRecord(JournalRecord record) {
     Object event =
         codecs.decode(record) instanceof EventReading.Known known ? known.event() : record;
-    trackOwnVotes(record, event);
+    recordOwnKeysAndVotes(record, event);
     switch (event) {
       case GovernorEvent e -> onGovernorEvent(record, e);
       case RatifierEvent e -> addDecision(record, e);

@@ -42,7 +42,7 @@ final class EvidenceCheck implements SemanticCheck {
   }
 
   @Override
-  public void finish(Findings findings) {
+  public void checkAfterLastEvent(Findings findings) {
     departures.forEach(
         event ->
             findings.addUnchecked(

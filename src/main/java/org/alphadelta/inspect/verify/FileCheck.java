@@ -67,9 +67,9 @@ public final class FileCheck {
         .filter(OtherPrograms::haveOpen)
         .map(Finding::ofOpenDatabase)
         .forEach(findings::add);
-    files.checkChains(store -> store.audit(isVouchedFor));
+    files.checkStoresAndSigningFiles(store -> store.audit(isVouchedFor));
     files.torn.forEach(torn -> findings.add(Finding.of(torn)));
-    files.checkRestorableFiles();
+    files.checkGenesisAndParameterFiles();
     return findings;
   }
 
@@ -77,19 +77,20 @@ public final class FileCheck {
   public static List<Finding> checkRunningHome(HomeLayout home) {
     List<Finding> findings = new ArrayList<>();
     FileCheck files = new FileCheck(home, damage -> findings.add(Finding.of(damage)));
-    SigningCheck.runBesideNode(home, files.genesis, files.found);
+    SigningCheck.runWithoutConsensusLogs(home, files.genesis, files.found);
     files.view.databases().stream()
         .forEach(store -> LevelFiles.checkTables(store).damages().forEach(files::reportDamage));
     files
         .view
         .stores()
-        .forEach(store -> store.auditFiles(file -> false).forEach(files::reportDamage));
-    files.checkRestorableFiles();
+        .forEach(
+            store -> store.auditFilesOutsideLevelDb(file -> false).forEach(files::reportDamage));
+    files.checkGenesisAndParameterFiles();
     return findings;
   }
 
   /** Checks the files that a node restores or fetches again by itself. */
-  private void checkRestorableFiles() {
+  private void checkGenesisAndParameterFiles() {
     genesis.faults().forEach(fault -> found.accept(new StoreDamage(fault.file(), 0, fault.what())));
     ParameterStore.findDamage(disk, home).forEach(found);
     for (GenesisSummary pair : genesis.pairs()) {
@@ -112,7 +113,7 @@ public final class FileCheck {
    * Returns the result of checking the home's genesis files. Damage to these files is reported here
    * and not with the other damage, because the caller can restore them.
    */
-  public GenesisFiles genesis() {
+  public GenesisFiles checkedGenesisFiles() {
     return genesis;
   }
 
@@ -124,22 +125,22 @@ public final class FileCheck {
    */
   public List<String> checkJournal() {
     JournalScan scan = new JournalScan(readJournalAnchor());
-    return reportScan(scan, LevelFiles.checkAll(home.journal(), scan));
+    return reportDamageAndListEventTypes(scan, LevelFiles.checkAll(home.journal(), scan));
   }
 
   /** Like {@link #checkJournal}, but checks the audit only from its anchored record on. */
   public List<String> checkJournalForStart() {
     JournalScan scan = new JournalScan(readJournalAnchor());
-    return reportScan(scan, scan.runForStart(home.journal()));
+    return reportDamageAndListEventTypes(scan, scan.scanSkippingOldAudit(home.journal()));
   }
 
-  private List<String> reportScan(JournalScan scan, LevelFiles.Report files) {
+  private List<String> reportDamageAndListEventTypes(JournalScan scan, LevelFiles.Report files) {
     files.damages().forEach(this::reportDamage);
     if (files.damages().isEmpty()) {
-      scan.damages(home.journal()).forEach(this::reportDamage);
+      scan.collectDamages(home.journal()).forEach(this::reportDamage);
     }
     torn.addAll(files.torn());
-    return scan.manifests();
+    return scan.seenEventTypes();
   }
 
   /**
@@ -147,9 +148,9 @@ public final class FileCheck {
    * saved in {@code signing/journal.anchor}. This detects a shortened or rewritten journal. The
    * full hash chain is verified later, when the actors replay the journal.
    */
-  public static void checkSharedJournal(
+  public static void compareSharedJournalWithAnchor(
       HomeLayout home, RecordSource records, Consumer<StoreDamage> found) {
-    JournalAnchorFindings.readAnchor(home).compareWith(records).stream()
+    JournalAnchorFindings.readAnchorForComparison(home).compareWith(records).stream()
         .map(finding -> new StoreDamage(home.journalAnchor(), 0, finding.sentence()))
         .forEach(found);
   }
@@ -158,7 +159,7 @@ public final class FileCheck {
    * Checks every chain's block store and consensus log, the signing states, the attestations and
    * the certificates.
    */
-  public void checkChains(Function<StoreFiles, LevelFiles.Report> look) {
+  public void checkStoresAndSigningFiles(Function<StoreFiles, LevelFiles.Report> look) {
     for (StoreFiles store : view.stores()) {
       LevelFiles.Report files = look.apply(store);
       files.damages().forEach(this::reportDamage);
@@ -198,6 +199,7 @@ public final class FileCheck {
   private boolean hasNeverRun() {
     return disk.list(home.journal()).isEmpty()
         && home.pairNames(disk).stream()
-            .noneMatch(name -> new FileTree(disk, home.chains().resolve(name)).isUsed());
+            .noneMatch(
+                name -> new FileTree(disk, home.chains().resolve(name)).existsAndIsNotEmptyMount());
   }
 }

@@ -41,13 +41,13 @@ final class GenesisCheck implements SemanticCheck {
         case GenesisEvent.GenesisImported e -> checkOnePerGeneration(pairs, e.pair(), wrong);
         case GenesisEvent.GenesisAccepted e -> {
           checkOnePerGeneration(pairs, e.pair(), wrong);
-          checkAcceptance(e, wrong);
+          checkAttestationsAndQuorum(e, wrong);
         }
         case GenesisEvent.GenesisAttested e -> {
           checkOnePerGeneration(attested, e.pair(), wrong);
           checkAttestation(e.attestation(), e.pair(), wrong);
         }
-        case GenesisEvent.AttestedTwice e -> checkDoubleAttestation(e, wrong);
+        case GenesisEvent.AttestedTwice e -> checkDoubleAttestationEvidence(e, wrong);
         case GenesisEvent.CacheQuarantined e -> {}
       }
     }
@@ -58,7 +58,8 @@ final class GenesisCheck implements SemanticCheck {
     return Set.copyOf(pairs.values());
   }
 
-  private void checkAcceptance(GenesisEvent.GenesisAccepted event, Consumer<String> wrong) {
+  private void checkAttestationsAndQuorum(
+      GenesisEvent.GenesisAccepted event, Consumer<String> wrong) {
     Set<PublicKey> governors = new TreeSet<>();
     for (SignedAttestation attestation : event.attestations()) {
       PublicKey governor = attestation.attestation().governor();
@@ -75,7 +76,8 @@ final class GenesisCheck implements SemanticCheck {
     }
   }
 
-  private void checkDoubleAttestation(GenesisEvent.AttestedTwice event, Consumer<String> wrong) {
+  private void checkDoubleAttestationEvidence(
+      GenesisEvent.AttestedTwice event, Consumer<String> wrong) {
     if (!event.evidence().verify(verifier)) {
       wrong.accept("the two attestations in the evidence do not contradict each other");
     }

@@ -52,11 +52,11 @@ final class GovernorCheck implements SemanticCheck {
   public void checkEvent(JournalRecord record, Canonical event, Consumer<String> wrong) {
     if (event instanceof GovernorEvent governor) {
       switch (governor) {
-        case ProposalRecorded e -> checkProposal(e, wrong);
+        case ProposalRecorded e -> checkProposalRecordedOnce(e, wrong);
         case VoteRecorded e -> checkVote(e, wrong);
-        case ReadinessRecorded e -> checkReadiness(e, wrong);
+        case ReadinessRecorded e -> checkReadinessRecordedOnce(e, wrong);
         case TallyRecorded e -> checkTally(e, wrong);
-        case StatusRecorded e -> checkStatus(e, wrong);
+        case StatusRecorded e -> checkProposalClosedOnce(e, wrong);
         case VoteCast e -> checkOwnVote(e, wrong);
         case YesDismissed e -> {
           checkProposalKnown(e, e.proposal(), wrong);
@@ -75,7 +75,7 @@ final class GovernorCheck implements SemanticCheck {
     }
   }
 
-  private void checkProposal(ProposalRecorded e, Consumer<String> wrong) {
+  private void checkProposalRecordedOnce(ProposalRecorded e, Consumer<String> wrong) {
     Hash id = e.proposal().id();
     reportUnless(
         before.factsOf(id).recorded.isEmpty(),
@@ -113,7 +113,7 @@ final class GovernorCheck implements SemanticCheck {
     }
   }
 
-  private void checkReadiness(ReadinessRecorded e, Consumer<String> wrong) {
+  private void checkReadinessRecordedOnce(ReadinessRecorded e, Consumer<String> wrong) {
     boolean isFirst = !checkProposalKnown(e, e.proposal(), wrong).ready.containsKey(e.voter());
     reportUnless(isFirst, wrong, "the readiness of " + e.voter() + " is recorded twice");
   }
@@ -139,7 +139,7 @@ final class GovernorCheck implements SemanticCheck {
     return lenientFormat("%s yes, %s no, %s abstain", count.yes(), count.no(), count.abstain());
   }
 
-  private void checkStatus(StatusRecorded e, Consumer<String> wrong) {
+  private void checkProposalClosedOnce(StatusRecorded e, Consumer<String> wrong) {
     boolean isOpen = checkProposalKnown(e, e.proposal(), wrong).status.isEmpty();
     reportUnless(
         e.status() != ProposalStatus.OPEN, wrong, "a proposal's status changes back to open");

@@ -133,7 +133,7 @@ final class HomeComparison implements SemanticCheck {
     }
     if (event instanceof GovernorEvent.StatusRecorded end
         && end.status() != ProposalStatus.APPROVED) {
-      forgetParameterFiles(end.proposal());
+      stopExpectingParameterFiles(end.proposal());
     }
     if (event instanceof NodeEvent.AccountsInherited accounts) {
       inherited.add(accounts.chain());
@@ -157,7 +157,7 @@ final class HomeComparison implements SemanticCheck {
   /**
    * Compares the events' times with the headers that a store has. Other checks report lost blocks.
    */
-  private void compareTimes(Hash alpha, HeldChain held, Findings findings) {
+  private void compareEventTimesWithHeaders(Hash alpha, HeldChain held, Findings findings) {
     List<TimeClaim> own =
         times.stream().filter(claim -> claim.block().kind() == held.kind()).toList();
     for (List<TimeClaim> page : Lists.partition(own, MAX_HEADERS)) {
@@ -184,12 +184,12 @@ final class HomeComparison implements SemanticCheck {
   }
 
   private void checkAdmittedByPins(GenesisPairId pair, Consumer<String> wrong) {
-    if (pins.isPresent() && !pins.get().admits(pair)) {
+    if (pins.isPresent() && !pins.get().isCompatibleWithPinnedGenesis(pair)) {
       wrong.accept("the node accepted " + pair + ", but the pin file names another genesis");
     }
   }
 
-  private void forgetParameterFiles(Hash proposal) {
+  private void stopExpectingParameterFiles(Hash proposal) {
     Stream.ofNullable(needed.remove(proposal))
         .flatMap(HomeComparison::parameterFilesOf)
         .filter(
@@ -208,12 +208,12 @@ final class HomeComparison implements SemanticCheck {
    * Returns whether the node keeps a proposal's parameter files. Of the proposals of chains that it
    * has left, it needs only the one whose chains it has run.
    */
-  private boolean keepsFiles(GovernorEvent.ProposalRecorded recorded) {
+  private boolean shouldHaveParameterFiles(GovernorEvent.ProposalRecorded recorded) {
     if (isShared && !hasPair(recorded.chain())) {
       return false; // another machine had them
     }
     return !hasLeftChain(recorded.chain())
-        || (governance.factsOf(recorded.proposal().id()).isComplete()
+        || (governance.factsOf(recorded.proposal().id()).hasSubmissionAndApproval()
             && hasPair(recorded.proposal().terms().alphaExpectedHash()));
   }
 
@@ -252,11 +252,11 @@ final class HomeComparison implements SemanticCheck {
    * journal refers to.
    */
   void compareWithHome(List<SemanticCheck> others, Findings findings) {
-    List<BlockClaim> claims = others.stream().flatMap(c -> c.blockClaims().stream()).toList();
+    List<BlockClaim> claims = others.stream().flatMap(c -> c.referencedBlocks().stream()).toList();
     runReportingDamage(
         findings,
         () -> {
-          if (isArchive()) {
+          if (isPreMainnetArchive()) {
             findings.addUnchecked(
                 new EventId(Streams.NODE, 1),
                 "an archive has no signing state; that stays in the node's home");
@@ -284,7 +284,7 @@ final class HomeComparison implements SemanticCheck {
     CertificateStore store = new CertificateStore(new ReadOnlyDisk(), home);
     Stream.concat(
             needed.values().stream()
-                .filter(this::keepsFiles)
+                .filter(this::shouldHaveParameterFiles)
                 .flatMap(HomeComparison::parameterFilesOf)
                 .filter(parameters::contains)
                 .map(home::parameters),
@@ -300,7 +300,7 @@ final class HomeComparison implements SemanticCheck {
       if (new ChainDirectory(new ReadOnlyDisk(), home, pair.pair()).isDropped()) {
         findings.addUnchecked(
             governance
-                .lastEvents()
+                .lastEventByChain()
                 .getOrDefault(pair.pair().alpha(), new EventId(Streams.GENESIS, 1)),
             "the blocks of " + pair.pair() + " were dropped, so no event was compared with them");
       } else {
@@ -313,7 +313,7 @@ final class HomeComparison implements SemanticCheck {
         .forEach(
             claim -> reportMissingPair(claim.at(), claim.alpha(), claim.wasStored(), findings));
     governance
-        .lastEvents()
+        .lastEventByChain()
         .forEach(
             (chain, at) -> {
               if (!hasPair(chain)) {
@@ -323,7 +323,7 @@ final class HomeComparison implements SemanticCheck {
   }
 
   /** A handover to mainnet moves the journal to a home without keys and signing state. */
-  private boolean isArchive() {
+  private boolean isPreMainnetArchive() {
     return !Files.exists(home.nodeKey())
         && new SigningFolder(home).readEntries().isEmpty()
         && new CertificateStore(new ReadOnlyDisk(), home)
@@ -377,7 +377,9 @@ final class HomeComparison implements SemanticCheck {
     Optional<Trust> trust =
         pins.map(pinned -> new TrustStore(disk, home, pinned, Ed25519.verifier()).get());
     for (UpgradeCertificate certificate : new CertificateStore(disk, home).readAll()) {
-      if (trust.flatMap(known -> known.findExclusion(certificate.history())).isEmpty()) {
+      if (trust
+          .flatMap(known -> known.checkAgainstPinsAndOwnHistory(certificate.history()))
+          .isEmpty()) {
         governance.compare(certificate, findings);
       }
     }
@@ -421,12 +423,12 @@ final class HomeComparison implements SemanticCheck {
     for (RecordedEvent<VoteRecorded> vote : votes) {
       // The committees above the stored blocks are unknown, and so is the vote's block.
       if (vote.event().cast().height() <= heldAlpha.height() + 1) {
-        ProposalFacts.checkVoter(vote, committees.at(vote.event().cast().height()), findings);
+        ProposalFacts.checkVoterRole(vote, committees.at(vote.event().cast().height()), findings);
       }
       checkVoteInBlock(vote, alphaBlocks, heldAlpha, findings);
     }
-    changes.compareAlpha(chain, state.changes(), committees, heldAlpha, findings);
-    changes.compareDelta(
+    changes.compareWithAlphaState(chain, state.changes(), committees, heldAlpha, findings);
+    changes.compareWithDeltaCommittees(
         chain,
         state.changes(),
         StoredBlocks.readCommittees(heldDelta.store(), pair.committee()),
@@ -441,8 +443,8 @@ final class HomeComparison implements SemanticCheck {
       Map<Long, Hash> hashes =
           StoredBlocks.readHashes(
               held.store(), own.stream().map(BlockClaim::height).collect(Collectors.toSet()));
-      own.forEach(claim -> checkBlockClaim(claim, hashes, held, findings));
-      compareTimes(chain, held, findings);
+      own.forEach(claim -> checkReferencedBlockHash(claim, hashes, held, findings));
+      compareEventTimesWithHeaders(chain, held, findings);
     }
     ChainFacts facts = new ChainFacts(governance, chain);
     facts.compare(state, heldAlpha, findings);
@@ -452,11 +454,11 @@ final class HomeComparison implements SemanticCheck {
         .filter(
             id ->
                 signing.isOriginalJournal()
-                    && !signing.isAtSigner(pair.pair().chain(ChainKind.ALPHA)))
-        .map(id -> signing.raisedHeight(pair.pair().chain(ChainKind.ALPHA), id))
+                    && !signing.isStateAtRemoteSigner(pair.pair().chain(ChainKind.ALPHA)))
+        .map(id -> signing.raisedWatermarkHeight(pair.pair().chain(ChainKind.ALPHA), id))
         .ifPresent(
             raised ->
-                facts.checkOwnVotes(
+                facts.checkOwnVotesAreJournaled(
                     state, own, raised, isShared ? findings::addUnchecked : findings::addWrong));
   }
 
@@ -505,7 +507,7 @@ final class HomeComparison implements SemanticCheck {
                     "block " + approved.height() + " does not contain the recorded approval"));
   }
 
-  private static void checkBlockClaim(
+  private static void checkReferencedBlockHash(
       BlockClaim claim, Map<Long, Hash> hashes, HeldChain held, Findings findings) {
     Optional<Hash> block = Optional.ofNullable(hashes.get(claim.height()));
     String name = claim.kind() + " block " + claim.height();

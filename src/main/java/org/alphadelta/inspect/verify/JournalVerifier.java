@@ -86,7 +86,7 @@ public final class JournalVerifier {
     all.checks.add(comparison);
     all.verifyStreams(source);
     comparison.compareWithHome(all.checks, all.findings);
-    all.checkChainPointer(home);
+    all.compareChainPointerWithJournal(home);
     return all.toReport(source);
   }
 
@@ -96,7 +96,7 @@ public final class JournalVerifier {
    * node started in its own upgrades. It also has each pair in {@code accepted} (the node fetched
    * or imported its genesis) that is newer than all of those.
    */
-  private static Set<GenesisPairId> mergePossiblePairs(
+  private static Set<GenesisPairId> keepUpgradedAndNewerPairs(
       Set<GenesisPairId> accepted, Set<GenesisPairId> upgraded) {
     return Stream.concat(
             upgraded.stream(),
@@ -133,20 +133,20 @@ public final class JournalVerifier {
       for (String stream : source.allStreams()) {
         new StreamWalk(stream).verifyStream(source);
       }
-      checks.forEach(check -> check.finish(findings));
+      checks.forEach(check -> check.checkAfterLastEvent(findings));
     }
 
     private VerificationReport toReport(RecordSource source) {
       return new VerificationReport(source.allStreams().size(), events, findings.all());
     }
 
-    private void checkChainPointer(HomeLayout home) {
+    private void compareChainPointerWithJournal(HomeLayout home) {
 
       Set<GenesisPairId> running =
           checks.stream()
               .map(SemanticCheck::possiblyRunningPairs)
               .filter(pairs -> !pairs.isEmpty())
-              .reduce(Set.of(), JournalVerifier::mergePossiblePairs);
+              .reduce(Set.of(), JournalVerifier::keepUpgradedAndNewerPairs);
       try {
         new ChainPointer(new ReadOnlyDisk(), home)
             .read()

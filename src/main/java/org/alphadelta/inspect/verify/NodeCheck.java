@@ -42,13 +42,13 @@ final class NodeCheck implements SemanticCheck {
       }
       before = Optional.of(next);
     }
-    if (event instanceof NodeEvent.OfCondition next && !tryApplyCondition(next)) {
+    if (event instanceof NodeEvent.OfCondition next && !tryUpdateActiveConditions(next)) {
       wrong.accept("a condition must start once, before it changes or ends");
     }
     if (event instanceof NodeEvent.AccountsInherited next) {
       blocks.add(
           new BlockClaim(record.id(), next.provenOn(), next.kind(), next.height(), next.block())
-              .fromProof());
+              .asPossiblyNotStored());
       if (!inherited.computeIfAbsent(next.chain(), first -> next.root()).equals(next.root())) {
         wrong.accept(next.chain() + " has inherited two different accounts trees");
       }
@@ -56,11 +56,11 @@ final class NodeCheck implements SemanticCheck {
   }
 
   @Override
-  public List<BlockClaim> blockClaims() {
+  public List<BlockClaim> referencedBlocks() {
     return blocks;
   }
 
-  private boolean tryApplyCondition(NodeEvent.OfCondition event) {
+  private boolean tryUpdateActiveConditions(NodeEvent.OfCondition event) {
     return switch (event) {
       case NodeEvent.ConditionStarted started -> conditions.add(event.key());
       case NodeEvent.ConditionChanged changed -> conditions.contains(event.key());

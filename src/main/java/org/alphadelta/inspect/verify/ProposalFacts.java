@@ -76,7 +76,7 @@ final class ProposalFacts {
   /**
    * Returns whether both the submission and the approval are recorded, and so all votes must be.
    */
-  boolean isComplete() {
+  boolean hasSubmissionAndApproval() {
     return recorded.isPresent() && status.isPresent() && !hasFailed();
   }
 
@@ -91,7 +91,7 @@ final class ProposalFacts {
   }
 
   /** Reports a voter that lacks its recorded role in the committee. Returns whether it has it. */
-  static boolean checkVoter(
+  static boolean checkVoterRole(
       RecordedEvent<VoteRecorded> vote, Committee committee, Findings findings) {
     VoteRecorded cast = vote.event();
     boolean isMember = committee.role(cast.voter()).equals(Optional.of(cast.role()));
@@ -106,9 +106,9 @@ final class ProposalFacts {
   /**
    * Checks that the votes justify an approval. The thresholds depend on the whole committee, which
    * is reconstructed as the Yes voters plus the validators that stay on the old chain. Requires
-   * {@link #isComplete}.
+   * {@link #hasSubmissionAndApproval}.
    */
-  void checkApproval(RecordedEvent<ProposalApproved> approval, Findings findings) {
+  void checkVotesJustifyApproval(RecordedEvent<ProposalApproved> approval, Findings findings) {
     Committee stayers = approval.event().stayers();
     List<Member> members = new ArrayList<>(stayers.members());
     SortedSet<PublicKey> yes = new TreeSet<>();
@@ -116,7 +116,7 @@ final class ProposalFacts {
     for (RecordedEvent<VoteRecorded> vote : votes.values()) {
       VoteRecorded cast = vote.event();
       if (cast.cast().ballot() != Ballot.YES) {
-        isConsistent &= checkVoter(vote, stayers, findings);
+        isConsistent &= checkVoterRole(vote, stayers, findings);
       } else if (stayers.contains(cast.voter())) {
         isConsistent = false;
         findings.addWrong(
@@ -130,7 +130,7 @@ final class ProposalFacts {
       }
     }
     if (isConsistent) {
-      recountVotes(
+      recheckApprovalRules(
           approval.event(),
           Committee.of(members),
           yes,
@@ -138,7 +138,7 @@ final class ProposalFacts {
     }
   }
 
-  private void recountVotes(
+  private void recheckApprovalRules(
       ProposalApproved approved,
       Committee committee,
       SortedSet<PublicKey> yes,
@@ -150,7 +150,9 @@ final class ProposalFacts {
       committed.removeIf(
           key ->
               Optional.ofNullable(ready.get(key))
-                  .filter(journaled -> Approval.matches(terms, journaled.event().readiness()))
+                  .filter(
+                      journaled ->
+                          Approval.reportsExpectedGenesis(terms, journaled.event().readiness()))
                   .isEmpty());
     }
     Approval counted = Approval.of(terms, committee, yes, committed);
@@ -204,7 +206,7 @@ final class ProposalFacts {
       Optional<Hash> certified = Optional.ofNullable(signed.remove(vote.event().voter()));
       Optional<Hash> claimed =
           cast.ballot() == Ballot.YES ? Optional.of(cast.transaction()) : Optional.empty();
-      if (checkVoter(vote, certificate.committee(), findings) && !certified.equals(claimed)) {
+      if (checkVoterRole(vote, certificate.committee(), findings) && !certified.equals(claimed)) {
         findings.addWrong(
             vote.at(),
             lenientFormat(
@@ -212,7 +214,7 @@ final class ProposalFacts {
                 cast.ballot(), vote.event().voter()));
       }
     }
-    if (isComplete() && !signed.isEmpty()) {
+    if (hasSubmissionAndApproval() && !signed.isEmpty()) {
       findings.addWrong(
           status.orElseThrow().at(),
           "the journal lacks Yes votes that the upgrade certificate contains, from "

@@ -101,7 +101,7 @@ final class RatifierCheck implements SemanticCheck {
   }
 
   @Override
-  public void finish(Findings findings) {
+  public void checkAfterLastEvent(Findings findings) {
     for (ProposalFacts facts : before.all()) {
       facts.approval().ifPresent(approval -> checkApproval(facts, approval, findings));
     }
@@ -109,8 +109,8 @@ final class RatifierCheck implements SemanticCheck {
 
   private void checkApproval(
       ProposalFacts facts, RecordedEvent<ProposalApproved> approval, Findings findings) {
-    if (facts.isComplete()) {
-      facts.checkApproval(approval, findings);
+    if (facts.hasSubmissionAndApproval()) {
+      facts.checkVotesJustifyApproval(approval, findings);
     } else if (hasHome) {
       findings.addUnchecked(
           approval.at(), "stream governor ends before the votes that justify this approval");
@@ -122,7 +122,7 @@ final class RatifierCheck implements SemanticCheck {
   }
 
   @Override
-  public List<BlockClaim> blockClaims() {
+  public List<BlockClaim> referencedBlocks() {
     return blocks;
   }
 }

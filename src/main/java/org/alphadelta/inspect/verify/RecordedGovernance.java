@@ -76,7 +76,7 @@ public final class RecordedGovernance {
   }
 
   /** Returns the last event that was read from the blocks of each Alpha chain, by genesis hash. */
-  Map<Hash, EventId> lastEvents() {
+  Map<Hash, EventId> lastEventByChain() {
     return lastEvents;
   }
 

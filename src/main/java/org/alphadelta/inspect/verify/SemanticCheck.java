@@ -26,7 +26,7 @@ public interface SemanticCheck {
   default void onBlockTime(EventId at, FromBlock.Place block, long millis) {}
 
   /** Runs the checks that need the whole journal. Called after the last event. */
-  default void finish(Findings findings) {}
+  default void checkAfterLastEvent(Findings findings) {}
 
   /**
    * Returns the chain pairs that the node may be running, according to the journal events that this
@@ -41,7 +41,7 @@ public interface SemanticCheck {
    * Returns the Alpha genesis hashes of the chains that this validator has begun to leave, and
    * whose closing block it has not recorded.
    */
-  default Set<Hash> unclosedSources() {
+  default Set<Hash> unclosedSourceChains() {
     return Set.of();
   }
 
@@ -49,7 +49,7 @@ public interface SemanticCheck {
    * Returns the blocks that are mentioned in the journal events that this check has seen. The
    * verifier compares them with the home's block stores.
    */
-  default List<BlockClaim> blockClaims() {
+  default List<BlockClaim> referencedBlocks() {
     return List.of();
   }
 

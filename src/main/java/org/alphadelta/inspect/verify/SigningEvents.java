@@ -64,11 +64,11 @@ final class SigningEvents {
     switch (event) {
       case NodeEvent.Informational e -> {}
       case NodeEvent.SignStateCreated e ->
-          recordSignState(at, e.chain(), e.key(), 0, Optional.empty());
+          mergeExpectedSignState(at, e.chain(), e.key(), 0, Optional.empty());
       case NodeEvent.SignStateRaised e ->
-          recordSignState(at, e.chain(), e.key(), e.height(), Optional.empty());
+          mergeExpectedSignState(at, e.chain(), e.key(), e.height(), Optional.empty());
       case NodeEvent.SignStateEnded e ->
-          recordSignState(at, e.chain(), e.key(), 0, Optional.of(e.lastHeight()));
+          mergeExpectedSignState(at, e.chain(), e.key(), 0, Optional.of(e.lastHeight()));
       case NodeEvent.NodeStopped e -> stopped = Optional.of(at);
       case NodeEvent.NodeStarted e -> stopped = Optional.empty();
       case NodeEvent.JournalBegan e -> isFirst = e.before().isEmpty();
@@ -79,7 +79,7 @@ final class SigningEvents {
     }
   }
 
-  private void recordSignState(
+  private void mergeExpectedSignState(
       EventId at, ChainId chain, ValidatorId validator, long raised, Optional<Long> lastHeight) {
     states.merge(
         home.signState(chain, validator),
@@ -102,18 +102,18 @@ final class SigningEvents {
   /**
    * Returns whether a signer owns the state. Its node is rebuilt or restored without a watermark.
    */
-  boolean isAtSigner(ChainId chain) {
+  boolean isStateAtRemoteSigner(ChainId chain) {
     return new SigningFolder(home)
         .readEntries().stream()
             .anyMatch(
                 entry ->
                     entry instanceof SigningFolder.State state
                         && state.record().chain().equals(chain)
-                        && state.record().isAtSigner());
+                        && state.record().isRemoteSignerStub());
   }
 
   /** Returns the height up to which an operator has raised a watermark, or 0. */
-  long raisedHeight(ChainId chain, ValidatorId validator) {
+  long raisedWatermarkHeight(ChainId chain, ValidatorId validator) {
     return Optional.ofNullable(states.get(home.signState(chain, validator)))
         .map(Known::raised)
         .orElse(0L);

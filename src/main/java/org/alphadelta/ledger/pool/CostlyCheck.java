@@ -38,7 +38,7 @@ public sealed interface CostlyCheck {
   record OfTerms(ChainId chain, ProposalTerms terms) implements CostlyCheck {
     @Override
     public Optional<Rejection> run(SignatureVerifier verifier) {
-      return ProposalRules.checkForm(terms, chain);
+      return ProposalRules.checkTargetAndGenesisHeaders(terms, chain);
     }
   }
 

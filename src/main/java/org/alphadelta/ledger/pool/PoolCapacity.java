@@ -79,7 +79,11 @@ final class PoolCapacity {
       return Optional.empty();
     }
     return checkBelowLimit("transactions of this sender", queue.size(), MAX_PER_SENDER)
-        .or(() -> governs ? checkGovernance(queue.governanceCount()) : checkTransfer(source));
+        .or(
+            () ->
+                governs
+                    ? checkRoomForGovernance(queue.governanceCount())
+                    : checkRoomForTransfer(source));
   }
 
   /** Returns whether this many more transfers fit the source's quota, and evict nothing. */
@@ -90,18 +94,18 @@ final class PoolCapacity {
             && (!isRemote(source) || remote + count <= remoteLimit());
   }
 
-  private Optional<Rejection> checkGovernance(int ofSender) {
+  private Optional<Rejection> checkRoomForGovernance(int ofSender) {
     int room = ofSender < RESERVED_GOVERNANCE ? MAX_GOVERNANCE : MAX_GOVERNANCE / 2;
     return checkBelowLimit(
             "governance transactions of this sender", ofSender, MAX_GOVERNANCE_PER_SENDER)
         .or(() -> checkBelowLimit("governance transactions", governance, room));
   }
 
-  private Optional<Rejection> checkTransfer(Source source) {
+  private Optional<Rejection> checkRoomForTransfer(Source source) {
     if (!stuckTransfers(source.share()).isEmpty()) {
       return Optional.empty();
     }
-    return checkQuota(source, List.of())
+    return checkClientQuota(source, List.of())
         .or(
             () ->
                 mustEvict(source) && evictableTransfers(source.share()).isEmpty()
@@ -113,7 +117,7 @@ final class PoolCapacity {
    * Returns a rejection if the source is a client whose quota has no room for one more transfer,
    * after it has taken over the {@code earlier} ones from peers.
    */
-  Optional<Rejection> checkQuota(Source source, List<PooledTransaction> earlier) {
+  Optional<Rejection> checkClientQuota(Source source, List<PooledTransaction> earlier) {
     if (source.equals(Source.LOCAL)) {
       long bytes = localBytes;
       for (PooledTransaction one : earlier) {
@@ -157,19 +161,19 @@ final class PoolCapacity {
   /** Returns a view of the transfers that a newcomer of this share may evict, newest first. */
   Collection<PooledTransaction> evictableTransfers(Share newcomer) {
     int held = transfersOf(newcomer).size();
-    long wanted = weight(newcomer.kind(), held + 1, held == 0 ? 1 : 0);
+    long wanted = evictionWeight(newcomer.kind(), held + 1, held == 0 ? 1 : 0);
     return largestShare()
-        .filter(share -> weight(share.kind(), transfersOf(share).size(), 0) > wanted)
+        .filter(share -> evictionWeight(share.kind(), transfersOf(share).size(), 0) > wanted)
         .<Collection<PooledTransaction>>map(share -> transfersOf(share).reversed())
         .orElse(List.of());
   }
 
-  void clearStuck() {
+  void clearStuckMarks() {
     stuck.clear();
   }
 
   /** Lets a transfer give way, after those that are stuck already. */
-  void addStuck(PooledTransaction one) {
+  void markEvictableAsStuck(PooledTransaction one) {
     stuck.computeIfAbsent(one.source().share(), first -> new LinkedHashSet<>()).add(one);
   }
 
@@ -184,13 +188,13 @@ final class PoolCapacity {
           shares.entrySet().stream()
               .max(
                   Comparator.comparingLong(
-                      one -> weight(one.getKey().kind(), one.getValue().size(), 0)))
+                      one -> evictionWeight(one.getKey().kind(), one.getValue().size(), 0)))
               .map(Map.Entry::getKey);
     }
     return largest;
   }
 
-  private long weight(Share.Kind kind, long transfers, int newHolders) {
+  private long evictionWeight(Share.Kind kind, long transfers, int newHolders) {
     return switch (kind) {
       case VALIDATOR -> transfers;
       case CONFIGURED, UNTRUSTED -> transfers * (holders.count(kind) + newHolders);
@@ -210,12 +214,12 @@ final class PoolCapacity {
     return countNonLocalTransfers() + local + governance;
   }
 
-  int countOfClients() {
+  int countClientTransfers() {
     return remote + own + local;
   }
 
   /** Returns the number of transfers in the largest shares of this many validators. */
-  int countOfLargestValidators(int validators) {
+  int countTransfersOfTopValidators(int validators) {
     return shares.entrySet().stream()
         .filter(one -> one.getKey().kind() == Share.Kind.VALIDATOR)
         .map(one -> one.getValue().size())
@@ -224,7 +228,7 @@ final class PoolCapacity {
         .reduce(0, Integer::sum);
   }
 
-  Optional<FullPool> fullness() {
+  Optional<FullPool> usageIfNearlyFull() {
     int remoteRoom = Math.min(remoteLimit(), most - own) - remote;
     int localRoom = localLimit(localBytes) - local;
     if (Math.min(remoteRoom, localRoom) > 0 && countNonLocalTransfers() < most - most / 4) {
@@ -238,7 +242,7 @@ final class PoolCapacity {
         shares.keySet().stream()
             .map(share -> new FullPool(countAll(), share, transfersOf(share).size(), clientRoom))
             .reduce(
-                new FullPool(countAll(), Source.LOCAL.share(), countOfClients(), clientRoom),
+                new FullPool(countAll(), Source.LOCAL.share(), countClientTransfers(), clientRoom),
                 (one, other) -> one.ofLargest() > other.ofLargest() ? one : other));
   }
 

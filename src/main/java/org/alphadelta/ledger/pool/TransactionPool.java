@@ -142,7 +142,7 @@ public final class TransactionPool {
   public void setProposes(boolean now) {
     proposes = now;
     if (proposes) {
-      capacity.clearStuck();
+      capacity.clearStuckMarks();
     }
   }
 
@@ -151,25 +151,25 @@ public final class TransactionPool {
    * order, and each sender's last one first. It replaces the earlier list. A node that proposes
    * ignores it.
    */
-  public void setStuck(List<PublicKey> senders) {
-    capacity.clearStuck();
+  public void markSendersEvictable(List<PublicKey> senders) {
+    capacity.clearStuckMarks();
     for (PublicKey sender : senders) {
-      queueOf(sender).waiting().forEach(this::addStuck);
+      queueOf(sender).waiting().forEach(this::markEvictable);
     }
   }
 
-  /** Lets one more pending transfer give way, until the next {@link #setStuck}. */
-  public void addStuck(SignedTransaction signed) {
+  /** Lets one more pending transfer give way, until the next {@link #markSendersEvictable}. */
+  public void markEvictable(SignedTransaction signed) {
     queueOf(signed.transaction().sender())
         .at(signed.transaction().sequence())
-        .ifPresent(this::addStuck);
+        .ifPresent(this::markEvictable);
   }
 
-  private void addStuck(PooledTransaction one) {
+  private void markEvictable(PooledTransaction one) {
     if (!proposes
         && !one.isGovernance()
         && !isExemptFromEviction(queueOf(one.signed().transaction().sender()))) {
-      capacity.addStuck(one);
+      capacity.markEvictableAsStuck(one);
     }
   }
 
@@ -181,18 +181,18 @@ public final class TransactionPool {
    * Returns the number of pending transactions without the shares that dishonest validators may
    * have filled.
    */
-  public int credibleSize() {
+  public int sizeWithoutLargestValidatorShares() {
     return size()
-        - capacity.countOfLargestValidators(Math.max(1, next.committee().toleratedFaults()));
+        - capacity.countTransfersOfTopValidators(Math.max(1, next.committee().toleratedFaults()));
   }
 
   public boolean hasTransfersOfClients() {
-    return capacity.countOfClients() > 0;
+    return capacity.countClientTransfers() > 0;
   }
 
   /** Returns empty while the mempool has ample room. */
-  public Optional<FullPool> fullness() {
-    return capacity.fullness();
+  public Optional<FullPool> usageIfNearlyFull() {
+    return capacity.usageIfNearlyFull();
   }
 
   /**
@@ -215,7 +215,7 @@ public final class TransactionPool {
     }
     Account account = queue.accountAfterPending(state.account(transaction.sender()));
     Optional<Rejection> refused =
-        TransactionRules.checkForm(signed, signed.size(), next.chain(), account);
+        TransactionRules.checkChainSizeAndSequence(signed, signed.size(), next.chain(), account);
     if (refused.isEmpty()) {
       refused = capacity.check(!signed.isTransfer(), queue, source);
     }
@@ -235,12 +235,12 @@ public final class TransactionPool {
               ? checkNonce(transaction.sender(), transfer.nonce())
               : Optional.empty();
       if (refused.isEmpty()) {
-        refused = checkHeight(transfer, source);
+        refused = checkExpiry(transfer, source);
       }
       if (refused.isEmpty()) {
         refused = TransactionRules.checkFeeAndBalance(account, transfer, worstCaseFee(transfer));
       }
-      return refused.isEmpty() ? checkRecipient(transaction) : refused;
+      return refused.isEmpty() ? checkRecipientOverflow(transaction) : refused;
     }
     return evaluateGovernance(transaction) instanceof GovernanceOutcome.Refused refused
         ? Optional.of(refused.rejection())
@@ -262,7 +262,7 @@ public final class TransactionPool {
   /**
    * Runs after the check of the sequence number, so an executed transfer never counts as expired.
    */
-  private Optional<Rejection> checkHeight(Payload.TransferPublic transfer, Source source) {
+  private Optional<Rejection> checkExpiry(Payload.TransferPublic transfer, Source source) {
     if (transfer.isExpiredAt(next.height())) {
       return Optional.of(LedgerRejections.expired(transfer.lastValidHeight()));
     }
@@ -276,7 +276,7 @@ public final class TransactionPool {
    * Checks that a transfer does not overflow the recipient's balance, which may have grown since
    * the transfer arrived.
    */
-  private Optional<Rejection> checkRecipient(Transaction transaction) {
+  private Optional<Rejection> checkRecipientOverflow(Transaction transaction) {
     return transaction.payload() instanceof Payload.TransferPublic transfer
             && !transfer.recipient().equals(transaction.sender())
         ? TransactionRules.checkOverflow(state.account(transfer.recipient()), transfer.amount())
@@ -301,7 +301,7 @@ public final class TransactionPool {
     GovernanceState before = governance;
     List<Check> checks = new ArrayList<>();
     List<PooledTransaction> held = new ArrayList<>();
-    boolean interact = mayInteract(batch, source);
+    boolean interact = mayAffectEachOther(batch, source);
     for (SignedTransaction signed : batch) {
       Check check = check(signed, source);
       checks.add(check);
@@ -315,7 +315,7 @@ public final class TransactionPool {
   }
 
   /** Transfers of different senders affect each other only through the room that they take. */
-  private boolean mayInteract(List<SignedTransaction> batch, Source source) {
+  private boolean mayAffectEachOther(List<SignedTransaction> batch, Source source) {
     Set<PublicKey> senders = new LinkedHashSet<>(2 * batch.size());
     long bytes = 0;
     for (SignedTransaction signed : batch) {
@@ -331,7 +331,7 @@ public final class TransactionPool {
   public Check add(SignedTransaction signed, Source source, SignatureVerifier verifier) {
     Check check = check(signed, source);
     if (!(check instanceof Check.Applies)) {
-      return claimIfKnown(signed, source, check);
+      return moveToClientQuotaIfPending(signed, source, check);
     }
     for (CostlyCheck step : CostlyCheck.of(signed, next.committee())) {
       Optional<Rejection> invalid = step.run(verifier);
@@ -339,36 +339,37 @@ public final class TransactionPool {
         return new Check.Refused(invalid.get());
       }
     }
-    return admit(signed, source, check);
+    return makeRoomAndInsert(signed, source, check);
   }
 
   /** Adds a transaction that has passed its {@link CostlyCheck}s, if it still applies. */
   public Check addVerified(SignedTransaction signed, Source source) {
     Check check = check(signed, source);
     return check instanceof Check.Applies
-        ? admit(signed, source, check)
-        : claimIfKnown(signed, source, check);
+        ? makeRoomAndInsert(signed, source, check)
+        : moveToClientQuotaIfPending(signed, source, check);
   }
 
   /**
    * Accepts a transfer that is already pending from a client too. Returns the result of its check,
    * or a refusal if the client's quota has no room for it.
    */
-  public Check claimIfKnown(SignedTransaction signed, Source source, Check check) {
+  public Check moveToClientQuotaIfPending(SignedTransaction signed, Source source, Check check) {
     Transaction transaction = signed.transaction();
     List<PooledTransaction> claimed =
         check instanceof Check.Known
                 && queueOf(transaction.sender()).at(transaction.sequence()).isPresent()
-            ? transfersToClaim(signed, source)
+            ? peerTransfersToChargeToClient(signed, source)
             : List.of();
     if (claimed.isEmpty()) {
       return check;
     }
-    Optional<Rejection> full = capacity.checkQuota(source, claimed.subList(0, claimed.size() - 1));
+    Optional<Rejection> full =
+        capacity.checkClientQuota(source, claimed.subList(0, claimed.size() - 1));
     if (full.isPresent()) {
       return new Check.Refused(full.get());
     }
-    chargeToClient(claimed, source);
+    moveToClientQuota(claimed, source);
     return check;
   }
 
@@ -377,7 +378,8 @@ public final class TransactionPool {
    * before it. Otherwise other senders could evict an accepted transfer. A node that proposes
    * nothing takes over none, because they might never leave the clients' quota.
    */
-  private List<PooledTransaction> transfersToClaim(SignedTransaction signed, Source source) {
+  private List<PooledTransaction> peerTransfersToChargeToClient(
+      SignedTransaction signed, Source source) {
     Transaction transaction = signed.transaction();
     return proposes && source.isClient() && signed.isTransfer()
         ? queueOf(transaction.sender()).peerTransfersUpTo(transaction.sequence())
@@ -385,7 +387,7 @@ public final class TransactionPool {
   }
 
   /** Charges transfers to a client. Only an accepted request may do so. */
-  private void chargeToClient(List<PooledTransaction> claimed, Source source) {
+  private void moveToClientQuota(List<PooledTransaction> claimed, Source source) {
     for (PooledTransaction one : claimed) {
       replace(one, one.with(one.cost(), source));
     }
@@ -402,16 +404,16 @@ public final class TransactionPool {
    * {@link CostlyCheck}, because an honest peer may still have another committee. It need not be
    * repeated: scheduling a validator change drops every pending proposal.
    */
-  private Check admit(SignedTransaction signed, Source source, Check applies) {
+  private Check makeRoomAndInsert(SignedTransaction signed, Source source, Check applies) {
     if (signed.isTransfer()) {
       freeQuotaFor(signed, source);
     }
-    List<PooledTransaction> claimed = transfersToClaim(signed, source);
+    List<PooledTransaction> claimed = peerTransfersToChargeToClient(signed, source);
     Optional<Rejection> refused =
         signed.transaction().payload() instanceof Payload.SubmitProposal(ProposalTerms terms)
-            ? ProposalRules.checkCommittees(terms, next.committee())
+            ? ProposalRules.checkApprovalPossible(terms, next.committee())
                 .or(() -> ProposalRules.checkIdentities(terms, next.committee()))
-            : signed.isTransfer() ? capacity.checkQuota(source, claimed) : Optional.empty();
+            : signed.isTransfer() ? capacity.checkClientQuota(source, claimed) : Optional.empty();
     if (refused.isPresent()) {
       return new Check.Refused(refused.get());
     }
@@ -421,7 +423,7 @@ public final class TransactionPool {
         && !evictFor(signed, capacity.stuckTransfers(source.share()))) {
       return new Check.Refused(capacity.poolFullRejection());
     }
-    chargeToClient(claimed, source);
+    moveToClientQuota(claimed, source);
     insert(signed, source);
     return applies;
   }
@@ -429,7 +431,7 @@ public final class TransactionPool {
   /** Evicts stuck transfers of a client's share until its quota has room, or none is left. */
   private void freeQuotaFor(SignedTransaction newcomer, Source source) {
     boolean evicted = true;
-    while (evicted && capacity.checkQuota(source, List.of()).isPresent()) {
+    while (evicted && capacity.checkClientQuota(source, List.of()).isPresent()) {
       evicted = evictFor(newcomer, capacity.stuckTransfers(source.share()));
     }
   }
@@ -478,7 +480,8 @@ public final class TransactionPool {
    * Updates the mempool after a new block. It drops the transactions that the block included and
    * those that are no longer valid.
    */
-  public void advance(ChainState after, BlockContext context, List<SignedTransaction> included) {
+  public void recheckAfterBlock(
+      ChainState after, BlockContext context, List<SignedTransaction> included) {
     boolean hasNewParameters = !context.parameters().equals(next.parameters());
     state = after;
     next = context;
@@ -500,13 +503,13 @@ public final class TransactionPool {
       dropFrom(late, LedgerRejections.expired(late.transaction().lastValidHeight()));
     }
     if (hasNewParameters) {
-      List.copyOf(queues.keySet()).forEach(this::reprice);
+      List.copyOf(queues.keySet()).forEach(this::recheckWithNewFees);
     }
-    replayGovernance();
+    recheckPendingGovernance();
   }
 
   /** Reserves the new fees for a sender's transfers, and drops them from the first that fails. */
-  private void reprice(PublicKey sender) {
+  private void recheckWithNewFees(PublicKey sender) {
     Account left = state.account(sender);
     for (PooledTransaction one : List.copyOf(queueOf(sender).waiting())) {
       if (one.signed().transaction().payload() instanceof Payload.TransferPublic transfer) {
@@ -554,14 +557,14 @@ public final class TransactionPool {
     int before = governing.size();
     dropFrom(signed, reason);
     if (governing.size() < before) {
-      replayGovernance();
+      recheckPendingGovernance();
     }
   }
 
   /** Takes back the transaction that was added last, without reporting it as dropped. */
   public void undoAdd(SignedTransaction last) {
     removeFrom(last);
-    replayGovernance();
+    recheckPendingGovernance();
   }
 
   public void dropAll(Rejection reason) {
@@ -574,14 +577,14 @@ public final class TransactionPool {
   }
 
   /** Returns the transactions to offer for the next block, as {@link Candidates} chooses them. */
-  public List<SignedTransaction> selectCandidates() {
+  public List<SignedTransaction> selectForNextBlock() {
     Map<SignedTransaction, Rejection> doomed = new LinkedHashMap<>();
     List<SignedTransaction> chosen =
         Candidates.choose(
             queues.values(),
             next.parameters().maxBlockBytes(),
             one -> {
-              Optional<Rejection> overflow = checkRecipient(one.signed().transaction());
+              Optional<Rejection> overflow = checkRecipientOverflow(one.signed().transaction());
               overflow.ifPresent(reason -> doomed.put(one.signed(), reason));
               return overflow.isEmpty();
             });
@@ -598,7 +601,7 @@ public final class TransactionPool {
    * Applies the pending governance transactions to a new copy of the governance state, and drops
    * those that are no longer valid.
    */
-  private void replayGovernance() {
+  private void recheckPendingGovernance() {
     governance = governanceAtBlockStart();
     for (PooledTransaction one : List.copyOf(governing)) {
       if (governing.contains(one)) {
@@ -624,7 +627,7 @@ public final class TransactionPool {
   /** Applies a governance transaction without repeating or anticipating its costly checks. */
   private GovernanceOutcome evaluateGovernance(Transaction transaction) {
     return transaction.payload() instanceof Payload.SubmitProposal(ProposalTerms terms)
-        ? Governance.submitWithValidTerms(
+        ? Governance.submitWithoutCheckingTerms(
             next.governance(), governance, transaction.sender(), transaction.sequence(), terms)
         : TransactionRules.applyGovernance(next.governance(), governance, transaction);
   }

@@ -38,7 +38,7 @@ public final class TransactionTracker {
 
   public static final long MAX_PAUSE_MILLIS = 12_000;
 
-  /** The most transactions that one call of {@link #takeDueOffers} returns. */
+  /** The most transactions that one call of {@link #takeDueRebroadcasts} returns. */
   public static final int MAX_OFFERED = 300;
 
   static final int MAX_OFFERED_PER_SENDER = 100;
@@ -250,7 +250,7 @@ public final class TransactionTracker {
    * Returns whether a local transaction expired less than one lifetime ago. Peers may still offer
    * it during that time. If the node took it back, its sender could not replace it.
    */
-  public boolean hasJustExpired(SignedTransaction signed, long now) {
+  public boolean isRecentlyExpiredLocal(SignedTransaction signed, long now) {
     Drop drop = droppedLocal.isEmpty() ? null : droppedLocal.get(signed.id());
     return drop != null
         && drop.reason().equals(DropReasons.EXPIRED)
@@ -287,23 +287,23 @@ public final class TransactionTracker {
    * shortest queue. A member's transactions come last there, because an honest member offers them
    * itself. The rest goes to the senders that have been due for the longest, so each gets its turn.
    */
-  public List<Offer> takeDueOffers(long now) {
+  public List<Offer> takeDueRebroadcasts(long now) {
     List<Offer> offers = new ArrayList<>();
     int taken =
-        addOffers(
+        addDueRebroadcasts(
             offers,
             MAX_OFFERED / 2,
-            Comparator.comparing(TransactionTracker::isOfMember)
+            Comparator.comparing(TransactionTracker::wasGossipedByValidator)
                 .thenComparingLong(queue -> first(queue).pause)
                 .thenComparingInt(TreeMap::size),
             now);
-    addOffers(
+    addDueRebroadcasts(
         offers, MAX_OFFERED - taken, Comparator.comparingLong(queue -> first(queue).offerAt), now);
     return List.copyOf(offers);
   }
 
   /** Adds offers of the due senders in an order, and returns the number of their transactions. */
-  private int addOffers(
+  private int addDueRebroadcasts(
       List<Offer> offers, int room, Comparator<TreeMap<Long, Entry>> order, long now) {
     List<TreeMap<Long, Entry>> due =
         senders.values().stream()
@@ -317,7 +317,7 @@ public final class TransactionTracker {
         break;
       }
       taken += entries.size();
-      offers.add(offerAndReschedule(entries, now));
+      offers.add(buildOfferAndBackOff(entries, now));
     }
     return taken;
   }
@@ -339,11 +339,11 @@ public final class TransactionTracker {
     return queue == null ? 0 : signed.transaction().sequence() - queue.firstKey();
   }
 
-  private static boolean isOfMember(TreeMap<Long, Entry> queue) {
+  private static boolean wasGossipedByValidator(TreeMap<Long, Entry> queue) {
     return !first(queue).local && queue.lastEntry().getValue().source.member();
   }
 
-  private static Offer offerAndReschedule(List<Entry> entries, long now) {
+  private static Offer buildOfferAndBackOff(List<Entry> entries, long now) {
     Entry first = entries.getFirst();
     first.pause = Math.min(2 * first.pause, MAX_PAUSE_MILLIS);
     entries.forEach(entry -> entry.offerAt = now + entry.pause);

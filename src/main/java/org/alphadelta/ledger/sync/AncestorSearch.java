@@ -65,7 +65,7 @@ public final class AncestorSearch<P> {
    *
    * @param height from 1 to the checkpoint's height
    */
-  public Optional<Hash> findOrRequestHash(long height, BlockId checkpoint) {
+  public Optional<Hash> findHashOrSetGoal(long height, BlockId checkpoint) {
     if (height == checkpoint.height()) {
       clear();
       return Optional.of(checkpoint.hash());
@@ -86,7 +86,7 @@ public final class AncestorSearch<P> {
 
   /** Returns the requests to send now. Call it periodically and after each response. */
   public List<Ask<P>> takeDueRequests(Collection<P> peers, long nowMillis) {
-    if (goal.isEmpty() || proven.isPresent() || isWithinHedgeDelay(nowMillis)) {
+    if (goal.isEmpty() || proven.isPresent() || isAwaitingFirstAskedPeers(nowMillis)) {
       return List.of();
     }
     AncestorQuery query = goal.get();
@@ -104,7 +104,7 @@ public final class AncestorSearch<P> {
     return chosen.stream().map(peer -> new Ask<>(peer, query)).toList();
   }
 
-  private boolean isWithinHedgeDelay(long nowMillis) {
+  private boolean isAwaitingFirstAskedPeers(long nowMillis) {
     return askedMillis.filter(first -> nowMillis - first < HEDGE_MILLIS).isPresent()
         && requests.values().stream().anyMatch(one -> !one.lacked() && isGoal(one.query()));
   }

@@ -79,7 +79,7 @@ public final class BlockSync<P> {
     public static final Gap NONE = new Gap(0, 0);
 
     /** Returns whether most peers say so. A minority must not disguise a stalled chain. */
-    public boolean isConfirmed() {
+    public boolean isReportedByMostPeers() {
       return 2 * pruned > peers;
     }
   }
@@ -142,10 +142,10 @@ public final class BlockSync<P> {
   public void onPeerJoined(P peer) {
     states.put(peer, new PeerState(0, 0, 0));
     long last = standings.values().stream().mapToLong(other -> other.turn).max().orElse(0);
-    standing(peer).turn = Math.max(turns++, last + 1);
+    schedulingStateOf(peer).turn = Math.max(turns++, last + 1);
   }
 
-  private Standing standing(P peer) {
+  private Standing schedulingStateOf(P peer) {
     Object key = owner.apply(peer);
     return key.equals(peer) && !states.containsKey(peer)
         ? new Standing(turns)
@@ -198,7 +198,7 @@ public final class BlockSync<P> {
             .mapToLong(Long::longValue)
             .sorted()
             .toArray();
-    return claims.length == 0 || isFinished(head)
+    return claims.length == 0 || hasEndedByUpgrade(head)
         ? 0
         : Math.max(0, claims[(claims.length - 1) / 2] - head.height());
   }
@@ -207,7 +207,7 @@ public final class BlockSync<P> {
    * Counts the peers that lack the next block. Untrusted peers count only if there is no other, and
    * never for a member: any untrusted peer could hide the outage of its committee.
    */
-  public Gap pruningGap(ChainHead head) {
+  public Gap countPeersLackingNextBlock(ChainHead head) {
     if (!lacks.containsValue(head.nextHeight()) || !offers.isEmpty()) {
       return Gap.NONE;
     }
@@ -227,7 +227,7 @@ public final class BlockSync<P> {
    * Returns whether this node should stop syncing the chain. It stops if this validator, or the
    * whole committee, has left the chain in an upgrade.
    */
-  public boolean isFinished(ChainHead head) {
+  public boolean hasEndedByUpgrade(ChainHead head) {
     return head.hasEnded() || head.leftInUpgrade(own) || (endsAtSplit && head.split().isPresent());
   }
 
@@ -241,8 +241,8 @@ public final class BlockSync<P> {
    * response.
    */
   public Optional<Ask<P>> takeDueRequest(ChainHead head, long nowMillis) {
-    expireRequest(nowMillis);
-    if (isFinished(head) || !hasRoom(head)) {
+    failRequestIfTimedOut(nowMillis);
+    if (hasEndedByUpgrade(head) || !canBufferAnotherResponse(head)) {
       return Optional.empty();
     }
     long have = lastBufferedHeight(head);
@@ -250,19 +250,19 @@ public final class BlockSync<P> {
     Optional<P> chosen =
         choosePeer(have + (patient ? 1 : 0), nowMillis)
             .filter(peer -> offers.isEmpty() || !untrusted.test(peer))
-            .filter(this::mayBeAsked);
+            .filter(this::isRequestSlotFreeFor);
     chosen.ifPresent(
         peer -> {
           states.computeIfPresent(peer, (p, s) -> new PeerState(s.claim(), have + 1, nowMillis));
-          turns = Math.max(turns, standing(peer).turn + 1);
-          standing(peer).turn = turns++;
+          turns = Math.max(turns, schedulingStateOf(peer).turn + 1);
+          schedulingStateOf(peer).turn = turns++;
           asked = Optional.of(new Asked<>(peer, nowMillis + ANSWER_MILLIS));
         });
     return chosen.map(peer -> new Ask<>(peer, have + 1, BlockBatch.MAX_BLOCKS));
   }
 
   /** Returns whether the buffer is empty, or holds only blocks of a single response. */
-  private boolean hasRoom(ChainHead head) {
+  private boolean canBufferAnotherResponse(ChainHead head) {
     return nextBatch(head).isEmpty()
         || (offers.getFirst().from().isPresent()
             && offers.getFirst().lastHeight() == lastBufferedHeight(head));
@@ -273,11 +273,11 @@ public final class BlockSync<P> {
     return offers.isEmpty() ? head.height() : offers.getLast().lastHeight();
   }
 
-  private boolean mayBeAsked(P peer) {
+  private boolean isRequestSlotFreeFor(P peer) {
     return asked.isEmpty() || (untrusted.test(asked.get().peer()) && !untrusted.test(peer));
   }
 
-  private void expireRequest(long nowMillis) {
+  private void failRequestIfTimedOut(long nowMillis) {
     Optional<Asked<P>> late = asked.filter(a -> nowMillis >= a.untilMillis());
     late.ifPresent(a -> onPeerFailed(a.peer(), nowMillis));
     asked = late.isPresent() ? Optional.empty() : asked;
@@ -291,15 +291,15 @@ public final class BlockSync<P> {
             .toList();
     Optional<P> awake =
         claimants.stream()
-            .filter(peer -> standing(peer).suspendedUntilMillis <= nowMillis)
+            .filter(peer -> schedulingStateOf(peer).suspendedUntilMillis <= nowMillis)
             .min(
                 Comparator.<P, Boolean>comparing(untrusted::test)
-                    .thenComparingLong(peer -> standing(peer).turn));
+                    .thenComparingLong(peer -> schedulingStateOf(peer).turn));
     if (awake.isPresent() || nowMillis < silentUntilMillis) {
       return awake;
     }
     return claimants.stream()
-        .min(Comparator.comparingLong(peer -> standing(peer).suspendedUntilMillis));
+        .min(Comparator.comparingLong(peer -> schedulingStateOf(peer).suspendedUntilMillis));
   }
 
   /**
@@ -332,10 +332,12 @@ public final class BlockSync<P> {
       return List.of();
     }
     List<BlockBatch> following =
-        hasRoom(head) ? consecutiveBatches(blocks, lastBufferedHeight(head) + 1) : List.of();
+        canBufferAnotherResponse(head)
+            ? consecutiveBatches(blocks, lastBufferedHeight(head) + 1)
+            : List.of();
     long waited = Math.min(nowMillis - request.askedMillis(), ANSWER_MILLIS);
     long rounds = waited / ROUND_MILLIS + Math.max(0, following.size() - 1);
-    standing(peer).turn += rounds * states.size();
+    schedulingStateOf(peer).turn += rounds * states.size();
     following.forEach(
         batch -> offers.add(new Offer<>(batch, Optional.of(peer), following.getLast().height())));
     return following;
@@ -349,7 +351,7 @@ public final class BlockSync<P> {
         following.add(block);
       }
     }
-    return BlockBatch.split(following);
+    return BlockBatch.splitAtCertificates(following);
   }
 
   /**
@@ -367,7 +369,7 @@ public final class BlockSync<P> {
    * {@link #onHeadAdvanced} or {@link #onBatchRejected} is called.
    */
   public Optional<BlockBatch> nextBatch(ChainHead head) {
-    if (isFinished(head)) {
+    if (hasEndedByUpgrade(head)) {
       offers.clear();
     }
     while (!offers.isEmpty() && offers.peekFirst().batch().height() < head.nextHeight()) {
@@ -386,7 +388,7 @@ public final class BlockSync<P> {
     Optional.ofNullable(offers.peekFirst())
         .filter(offer -> offer.batch().height() == head.height())
         .flatMap(Offer::from)
-        .map(this::standing)
+        .map(this::schedulingStateOf)
         .ifPresent(
             helpful -> {
               helpful.failures = 0;
@@ -415,7 +417,7 @@ public final class BlockSync<P> {
   }
 
   private void suspend(P peer, long fromMillis) {
-    Standing standing = standing(peer);
+    Standing standing = schedulingStateOf(peer);
     standing.suspendedUntilMillis =
         fromMillis + (REST_MILLIS << Math.min(standing.failures++, MAX_DOUBLINGS));
   }

@@ -38,7 +38,7 @@ public record PairSnapshot(@Field(1) StateSnapshot alpha, @Field(2) StateSnapsho
   }
 
   /** Returns the number of blocks of both chains that a node skips by starting here. */
-  public long countSkippedBlocks() {
+  public long sumOfHeights() {
     return LongMath.saturatedAdd(alpha.header().height(), delta.header().height());
   }
 
@@ -54,8 +54,8 @@ public record PairSnapshot(@Field(1) StateSnapshot alpha, @Field(2) StateSnapsho
    * Returns how many validator changes of a chain {@link #check} needs. Delta's anchor may be
    * beyond Alpha's snapshot.
    */
-  public int changesNeeded(ChainKind kind) {
-    return Math.max(of(kind).countChanges(), delta.countChanges());
+  public int validatorChangesNeededToVerify(ChainKind kind) {
+    return Math.max(of(kind).countValidatorChanges(), delta.countValidatorChanges());
   }
 
   /**
@@ -63,14 +63,17 @@ public record PairSnapshot(@Field(1) StateSnapshot alpha, @Field(2) StateSnapsho
    * success.
    */
   public Optional<Rejection> check(ChainTrust ofAlpha, ChainTrust ofDelta) {
-    return alpha.check(ofAlpha).or(() -> delta.check(ofDelta)).or(() -> checkFit(ofAlpha));
+    return alpha
+        .check(ofAlpha)
+        .or(() -> delta.check(ofDelta))
+        .or(() -> checkDeltaMatchesAlpha(ofAlpha));
   }
 
   /**
    * Delta's anchor is Alpha's block or a later one, and Delta has the committee that Alpha has
    * after it.
    */
-  private Optional<Rejection> checkFit(ChainTrust ofAlpha) {
+  private Optional<Rejection> checkDeltaMatchesAlpha(ChainTrust ofAlpha) {
     BlockId anchor = delta.header().anchor().orElseThrow();
     Hash beforeSplit =
         delta
@@ -80,7 +83,7 @@ public record PairSnapshot(@Field(1) StateSnapshot alpha, @Field(2) StateSnapsho
     boolean fits =
         (anchor.height() > alpha.header().height() || anchor.equals(BlockId.of(alpha.header())))
             && beforeSplit.equals(ofAlpha.committees().at(anchor.height() + 1).hash())
-            && alpha.split().filter(split -> !isClosedAt(split)).isEmpty();
+            && alpha.split().filter(split -> !deltaSplitMatches(split)).isEmpty();
     return fits
         ? Optional.empty()
         : Optional.of(
@@ -91,7 +94,7 @@ public record PairSnapshot(@Field(1) StateSnapshot alpha, @Field(2) StateSnapsho
                     anchor.height(), alpha.header().height())));
   }
 
-  private boolean isClosedAt(SplitProof activation) {
+  private boolean deltaSplitMatches(SplitProof activation) {
     return delta
         .split()
         .filter(closing -> closing.stayers().equals(activation.stayers()))

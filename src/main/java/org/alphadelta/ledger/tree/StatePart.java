@@ -49,7 +49,7 @@ public record StatePart(
   }
 
   /** Returns the name under which the chunk, or the section's outline, is stored and requested. */
-  public Hash fileHash() {
+  public Hash storageHash() {
     return section.orElse(hash);
   }
 

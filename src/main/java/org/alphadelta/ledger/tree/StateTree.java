@@ -178,7 +178,7 @@ public final class StateTree {
     if (node instanceof Leaf leaf) {
       return changes.size() == 1 && changes.getFirst().leaf().hash().equals(leaf.hash())
           ? at
-          : buildSubtree(depth, withLeaf(at, leaf.path(), changes, gone));
+          : buildSubtree(depth, mergeLeafIntoChanges(at, leaf.path(), changes, gone));
     }
     return buildSubtree(depth, changes);
   }
@@ -195,7 +195,7 @@ public final class StateTree {
    * Returns the leaves of the subtree that replaces the single leaf {@code at}: the changed leaves,
    * plus {@code at} itself unless a change has the same key.
    */
-  private static List<Placed> withLeaf(
+  private static List<Placed> mergeLeafIntoChanges(
       StateNode at, Hash path, List<Placed> changes, List<Long> gone) {
     for (Placed change : changes) {
       if (change.path().equals(path)) {

@@ -126,7 +126,7 @@ public final class PeerMemory {
         });
   }
 
-  public synchronized boolean hasWaiting() {
+  public synchronized boolean hasWaitingLeases() {
     return !trusted.waiting.isEmpty() || !untrusted.waiting.isEmpty();
   }
 
@@ -215,7 +215,7 @@ public final class PeerMemory {
     }
 
     /** Sets the bytes of the messages that wait in mailboxes. They outlast {@link #close}. */
-    public void setUnhandled(long bytes) {
+    public void setUnhandledMessageBytes(long bytes) {
       updateAndRunCallbacks(
           () -> {
             long more = bytes - unhandled;
@@ -307,7 +307,7 @@ public final class PeerMemory {
       updateAndRunCallbacks(
           () -> {
             if (!closed) {
-              lease.part.enforceUnreadLimit(lease);
+              lease.part.evictSlowReadersOverLimit(lease);
             }
             if (!closed) {
               lease.part.grantLease(lease);
@@ -353,7 +353,7 @@ public final class PeerMemory {
       }
     }
 
-    private void evictAndReport() {
+    private void evictAndRecordExhaustedShare() {
       if (kind != Kind.TUNNEL) {
         recordExhaustedShare(share.owner);
       }
@@ -416,7 +416,7 @@ public final class PeerMemory {
           });
     }
 
-    private boolean isAwaited() {
+    private boolean isAwaitedByConsensus() {
       return use == Use.AWAITED_BLOCK && awaited.getAsBoolean();
     }
 
@@ -461,7 +461,7 @@ public final class PeerMemory {
               holders,
               Comparator.comparing((Holder one) -> one.kind == Kind.TUNNEL && one.buffered > 0)
                   .thenComparingLong(one -> one.buffered))
-          .evictAndReport();
+          .evictAndRecordExhaustedShare();
     }
   }
 
@@ -529,7 +529,7 @@ public final class PeerMemory {
     }
 
     /** Evicts an owner's slowest connections, so that it leaves at most four full blocks unread. */
-    void enforceUnreadLimit(Lease next) {
+    void evictSlowReadersOverLimit(Lease next) {
       Predicate<Lease> unread =
           lease ->
               lease.awaitsPeer
@@ -540,7 +540,7 @@ public final class PeerMemory {
                       : lease.owner.equals(next.owner));
       for (Lease lease : leasesWaitingOnPeer().filter(unread).toList()) {
         if (!lease.holder.closed && leasedBytes(unread) + next.bytes > CONSENSUS_BYTES) {
-          lease.holder.evictAndReport();
+          lease.holder.evictAndRecordExhaustedShare();
         }
       }
     }
@@ -582,7 +582,8 @@ public final class PeerMemory {
       callbacks.add(lease.granted);
       while (lease.use.isForConsensus() && leasedBytes(any -> true) > size.leases()) {
         Optional<Lease> victim =
-            findEvictionCandidate(other -> other.content != lease.content && !other.isAwaited());
+            findEvictionCandidate(
+                other -> other.content != lease.content && !other.isAwaitedByConsensus());
         if (victim.isEmpty()) {
           return;
         }

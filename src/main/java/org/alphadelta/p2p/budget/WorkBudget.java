@@ -54,7 +54,7 @@ public final class WorkBudget {
   public synchronized Duration chargeCpu(
       PeerClass peerClass, CostAccount holder, long workNanos, long nowNanos) {
     Spending spending = classes.computeIfAbsent(peerClass, first -> new Spending(nowNanos));
-    long slice = demand.priceNanos(workNanos, (double) cpuSharePermille(peerClass) / WHOLE);
+    long slice = demand.budgetCostNanos(workNanos, (double) cpuSharePermille(peerClass) / WHOLE);
     long owed =
         switch (peerClass) {
           case UNTRUSTED, PINNED -> spending.chargeSharedBudget(holder, slice, nowNanos);
@@ -91,7 +91,7 @@ public final class WorkBudget {
         return known;
       }
       // An account with full credit is the same as a new account, so it can be dropped.
-      accounts.values().removeIf(bucket -> bucket.owedNanos(now) == -BURST_NANOS);
+      accounts.values().removeIf(bucket -> bucket.requiredWaitNanos(now) == -BURST_NANOS);
       return accounts.computeIfAbsent(holder, unknown -> new TokenBucket(BURST_NANOS, now));
     }
 
@@ -106,7 +106,7 @@ public final class WorkBudget {
       long ofItsGroup = 1;
       for (Map.Entry<CostAccount, TokenBucket> entry : accounts.entrySet()) {
         CostAccount other = entry.getKey();
-        if (entry.getValue().owedNanos(now) > 0 && !other.equals(holder)) {
+        if (entry.getValue().requiredWaitNanos(now) > 0 && !other.equals(holder)) {
           groups.add(other.group());
           ofItsGroup += other.group().equals(holder.group()) ? 1 : 0;
         }

@@ -72,7 +72,7 @@ final class AddressBook {
     this.environment = environment;
     this.served = served;
     this.book = new TreeMap<>();
-    forgetUnwanted();
+    removeOwnAndRetiredEndpoints();
   }
 
   /** Adds verified endpoints from before a restart, as if they had just arrived. */
@@ -81,15 +81,15 @@ final class AddressBook {
         one ->
             book.putIfAbsent(
                 EndpointKey.of(one), KnownEndpoint.first(one, EndpointKey.of(one), nowMillis)));
-    forgetUnwanted();
+    removeOwnAndRetiredEndpoints();
   }
 
   /** Drops the endpoints of this validator's own keys, and of keys that have left the chains. */
-  void forgetUnwanted() {
-    book.keySet().removeIf(entry -> isUnwanted(entry.validator()));
+  void removeOwnAndRetiredEndpoints() {
+    book.keySet().removeIf(entry -> isOwnOrRetired(entry.validator()));
   }
 
-  private boolean isUnwanted(PublicKey validator) {
+  private boolean isOwnOrRetired(PublicKey validator) {
     return isRetired(validator) || isOwn(validator);
   }
 
@@ -111,21 +111,23 @@ final class AddressBook {
    */
   List<SignedEndpoint> selectNewEndpoints(
       List<SignedEndpoint> gossiped, Object sender, long nowMillis) {
-    return gossiped.stream().filter(endpoint -> isNew(endpoint, sender, nowMillis)).toList();
+    return gossiped.stream()
+        .filter(endpoint -> decideWhetherToStore(endpoint, sender, nowMillis))
+        .toList();
   }
 
-  private boolean isNew(SignedEndpoint gossiped, Object sender, long nowMillis) {
+  private boolean decideWhetherToStore(SignedEndpoint gossiped, Object sender, long nowMillis) {
     PublicKey validator = gossiped.endpoint().validator();
     Optional<KnownEndpoint> known = Optional.ofNullable(book.get(EndpointKey.of(gossiped)));
     boolean foreign =
-        !served.networks().contains(gossiped.endpoint().network()) || isUnwanted(validator);
+        !served.networks().contains(gossiped.endpoint().network()) || isOwnOrRetired(validator);
     return !foreign
         && known
             .filter(k -> !k.canBeReplacedBy(gossiped, nowMillis, settings.clock().millis()))
             .isEmpty()
         && (known.isPresent()
             || isMemberOrPinnedGovernor(validator)
-            || tryMakeRoom(sender, nowMillis));
+            || dropExpiredAndCheckRoom(sender, nowMillis));
   }
 
   /**
@@ -136,7 +138,7 @@ final class AddressBook {
       List<SignedEndpoint> valid, Object sender, long nowMillis) {
     List<SignedEndpoint> learned = new ArrayList<>();
     for (SignedEndpoint gossiped : valid) {
-      if (isNew(gossiped, sender, nowMillis)) {
+      if (decideWhetherToStore(gossiped, sender, nowMillis)) {
         EndpointKey entry = EndpointKey.of(gossiped);
         if (!book.containsKey(entry) && !isMemberOrPinnedGovernor(entry.validator())) {
           evictionCandidate(sender).ifPresent(book::remove);
@@ -146,7 +148,7 @@ final class AddressBook {
             KnownEndpoint.first(gossiped, sender, nowMillis),
             (known, first) -> known.withReplacement(gossiped, sender, nowMillis));
         learned.add(gossiped);
-        forgetEarlierNode(gossiped.endpoint());
+        forgetOutdatedNodeKeys(gossiped.endpoint());
       }
     }
     return learned;
@@ -156,7 +158,7 @@ final class AddressBook {
    * Forgets the node that answered at an address which a validator now advertises for another node.
    * Otherwise the address would not be dialed while the earlier node is connected from elsewhere.
    */
-  private void forgetEarlierNode(Endpoint endpoint) {
+  private void forgetOutdatedNodeKeys(Endpoint endpoint) {
     endpoint
         .nodeKeysByAddress()
         .forEach(
@@ -173,12 +175,12 @@ final class AddressBook {
     return environment.pins().governors().contains(validator) || served.isMember(validator);
   }
 
-  private boolean tryMakeRoom(Object sender, long nowMillis) {
+  private boolean dropExpiredAndCheckRoom(Object sender, long nowMillis) {
     book.entrySet()
         .removeIf(
             e ->
                 !isMemberOrPinnedGovernor(e.getKey().validator())
-                    && !e.getValue().isCurrent(nowMillis));
+                    && !e.getValue().isUnexpired(nowMillis));
     return untrustedEntries().size() < MAX_OTHERS || evictionCandidate(sender).isPresent();
   }
 
@@ -219,7 +221,7 @@ final class AddressBook {
    * Its host may still serve the old chains on {@link #ARCHIVE_PORT}, so that port is dialed too.
    * Archives of addresses that are no longer advertised are forgotten.
    */
-  void addArchiveAddress(ListenAddress node) {
+  void addArchivePortOfHost(ListenAddress node) {
     archives.values().retainAll(addresses());
     ListenAddress archive = new ListenAddress(node.host(), ARCHIVE_PORT);
     if (settings.peers().containsKey(node)) {
@@ -230,7 +232,7 @@ final class AddressBook {
   }
 
   /** Returns the configured or learned address because of which an address is dialed. */
-  ListenAddress sourceAddressOf(ListenAddress dialed) {
+  ListenAddress nodeAddressBehindArchive(ListenAddress dialed) {
     return settings.peers().containsKey(dialed) ? dialed : archives.getOrDefault(dialed, dialed);
   }
 
@@ -294,7 +296,7 @@ final class AddressBook {
   /** Returns the current endpoints of these validators. */
   List<SignedEndpoint> endpoints(Predicate<PublicKey> wanted, long nowMillis) {
     return book.entrySet().stream()
-        .filter(e -> wanted.test(e.getKey().validator()) && e.getValue().isCurrent(nowMillis))
+        .filter(e -> wanted.test(e.getKey().validator()) && e.getValue().isUnexpired(nowMillis))
         .map(e -> e.getValue().signed())
         .toList();
   }
@@ -387,9 +389,10 @@ final class AddressBook {
     List<PublicKey> memberKeys = keys.stream().filter(key -> served.isMember(key, peer)).toList();
     PeerClass other = isConfigured(peer.nodeKey()) ? PeerClass.PINNED : PeerClass.UNTRUSTED;
     peer.standing().setConfigured(other == PeerClass.PINNED);
-    peer.standing().setAliases(served.aliases());
+    peer.standing().setQuotaKeyAliases(served.aliases());
     peer.standing()
-        .setDepartedKey(keys.stream().filter(key -> served.hasLeft(key, peer)).findFirst());
+        .setDepartedKey(
+            keys.stream().filter(key -> served.hasLeftInUpgrade(key, peer)).findFirst());
     updateSentryRole(peer);
     peer.standing()
         .set(

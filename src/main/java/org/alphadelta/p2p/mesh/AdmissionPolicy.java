@@ -32,7 +32,10 @@ record AdmissionPolicy(
     List<UpgradeCertificate> certificates,
     Map<GenesisPairId, Long> activations)
     implements Admission {
-  /** See {@link #selectCertificates}. With a dial every 5 s, that is once in 80 s on average. */
+  /**
+   * See {@link #selectCertificatesForRefusal}. With a dial every 5 s, that is once in 80 s on
+   * average.
+   */
   private static final int DIALS_PER_FULL_REFUSAL = 16;
 
   AdmissionPolicy {
@@ -59,7 +62,7 @@ record AdmissionPolicy(
         yield scope == null
             ? new Decision.Refused(
                 HandshakeMessage.Refusal.wrongGenesis(
-                    wanted, current, selectCertificates(wanted.pair(), dialer.nonce())))
+                    wanted, current, selectCertificatesForRefusal(wanted.pair(), dialer.nonce())))
             : new Decision.Granted(scope);
       }
     };
@@ -74,7 +77,7 @@ record AdmissionPolicy(
    * the dialer has. Some refusals therefore leave nothing out. The dialer's random nonce selects
    * them, so this node need not remember its dialers.
    */
-  private List<UpgradeCertificate> selectCertificates(GenesisPairId wanted, Bytes nonce) {
+  private List<UpgradeCertificate> selectCertificatesForRefusal(GenesisPairId wanted, Bytes nonce) {
     boolean isBrief =
         current.filter(wanted::isLaterThan).isPresent()
             && nonce.at(0) % DIALS_PER_FULL_REFUSAL != 0;

@@ -147,9 +147,9 @@ record ConnectionSlots(PublicKey self, int limit) {
           switch (peerClass) {
             case MEMBER -> peer.quotaKey().stream().toList();
             case PINNED -> List.of(peer.nodeKey());
-            case UNTRUSTED -> peer.guardedAccounts();
+            case UNTRUSTED -> peer.quotaKeysOfGuardedMembers();
           };
-      return new Claim(slot, owners, peer.isLost(), peerClass == PeerClass.UNTRUSTED);
+      return new Claim(slot, owners, peer.isProbablyDead(), peerClass == PeerClass.UNTRUSTED);
     }
   }
 
@@ -329,7 +329,7 @@ record ConnectionSlots(PublicKey self, int limit) {
         newer.inbound() != older.inbound()
             && older.standing().isReplacement()
             && older.standing().roundTrip().ageTicks() < RoundTrip.SLOW_TICKS;
-    return older.standing().silence().isSuspect()
+    return older.standing().silence().isSilentEnoughToReplace()
         || (newer.standing().isReplacement() && !crossed)
         || reopened
         || (newer.isTunnel() == older.isTunnel()

@@ -96,13 +96,14 @@ final class DialPlan {
     // The sentry may know only the network of its pin file, so the networks take turns.
     List<Dialing.Attempt> attempts =
         Stream.concat(
-                Stream.of(genesisSearchTarget()),
+                Stream.of(wantedForGenesisSearch()),
                 served.networks().stream()
-                    .filter(network -> network != genesisSearchTarget().network())
+                    .filter(network -> network != wantedForGenesisSearch().network())
                     .map(network -> new Wanted.Unknown(network, 0)))
             .map(wanted -> new Dialing.Attempt(sentry, wanted))
             .toList();
-    if (attempts.stream().anyMatch(one -> dialing.isUnderWay(one) || isConnected(one, connected))) {
+    if (attempts.stream()
+        .anyMatch(one -> dialing.isUnderWay(one) || isDialUnnecessary(one, connected))) {
       return List.of();
     }
     Wanted next = Collections.min(attempts, Comparator.comparingInt(dialing::countTries)).wanted();
@@ -114,8 +115,8 @@ final class DialPlan {
    */
   Set<TunnelPlan.Target> tunnelTargets(boolean isValidator) {
     Set<TunnelPlan.Target> targets = new HashSet<>();
-    if (isValidator || settings.sentries().isPrivate()) {
-      served.forEachDialed(
+    if (isValidator || settings.sentries().isBehindSentries()) {
+      served.forEachPairToDial(
           (pair, members) ->
               members.stream()
                   .filter(member -> !book.isOwn(member))
@@ -127,21 +128,21 @@ final class DialPlan {
   private List<Dialing.Attempt> allDueAttempts(
       Collection<ConnectionSlots.Slot> connected, long nowMillis) {
     List<Dialing.Attempt> due = new ArrayList<>();
-    served.forEachDialed(
+    served.forEachPairToDial(
         (pair, members) -> {
           Wanted wanted = new Wanted.Pair(pair);
           due.addAll(
               dueAttemptsFor(
                   book.dialAddressesFor(members, nowMillis), wanted, connected, nowMillis));
-          if (isCutOff(wanted, members, connected, nowMillis)) {
+          if (lacksTrustedPeerAndMemberAddresses(wanted, members, connected, nowMillis)) {
             due.addAll(dueGossipedAttempts(wanted, connected, nowMillis));
           }
         });
-    if (served.isSearching()) {
+    if (served.isSearchingForGenesis()) {
       due.addAll(
           dueAttemptsFor(
-              book.trustedAddresses(nowMillis), genesisSearchTarget(), connected, nowMillis));
-      due.addAll(dueGossipedAttempts(genesisSearchTarget(), connected, nowMillis));
+              book.trustedAddresses(nowMillis), wantedForGenesisSearch(), connected, nowMillis));
+      due.addAll(dueGossipedAttempts(wantedForGenesisSearch(), connected, nowMillis));
     }
     return due;
   }
@@ -150,7 +151,7 @@ final class DialPlan {
    * Returns what a search asks for. A node that has outlived the network of its pin file names its
    * current one, because a peer that joined later refuses the earlier network.
    */
-  private Wanted genesisSearchTarget() {
+  private Wanted wantedForGenesisSearch() {
     return served
         .currentPair()
         .map(GenesisPairId::network)
@@ -171,7 +172,7 @@ final class DialPlan {
    * Returns whether this node has neither a trusted peer for these chains nor the address of any
    * other member. That happens to a node that is so far behind that all its members have left.
    */
-  private boolean isCutOff(
+  private boolean lacksTrustedPeerAndMemberAddresses(
       Wanted wanted,
       Set<PublicKey> members,
       Collection<ConnectionSlots.Slot> connected,
@@ -188,13 +189,16 @@ final class DialPlan {
    * These are connections to gossiped addresses that have been open for longer than {@link
    * #GOSSIPED_STAY_MILLIS}.
    */
-  List<PeerConnection> connectionsToRotate(
+  List<PeerConnection> genesisSearchConnectionsToClose(
       Collection<ConnectionSlots.Slot> connected, long nowMillis) {
     boolean others =
-        served.isSearching()
-            && countGossipedInUse(genesisSearchTarget(), connected, nowMillis) >= MAX_GOSSIPED
+        served.isSearchingForGenesis()
+            && countGossipedInUse(wantedForGenesisSearch(), connected, nowMillis) >= MAX_GOSSIPED
             && dueAttemptsFor(
-                    book.gossipedAddresses(nowMillis), genesisSearchTarget(), connected, nowMillis)
+                    book.gossipedAddresses(nowMillis),
+                    wantedForGenesisSearch(),
+                    connected,
+                    nowMillis)
                 .stream()
                 .anyMatch(attempt -> dialing.countTries(attempt) == 0);
     if (!others) {
@@ -210,7 +214,7 @@ final class DialPlan {
         .filter(
             c ->
                 !c.inbound()
-                    && c.wanted().equals(genesisSearchTarget())
+                    && c.wanted().equals(wantedForGenesisSearch())
                     && gossiped.contains(c.nodeKey()))
         .toList();
   }
@@ -219,7 +223,7 @@ final class DialPlan {
    * Returns the dialed connections to close because no known address leads to their nodes any more.
    * A few may stay. A member could otherwise fill all slots, by answering with ever new node keys.
    */
-  List<PeerConnection> findOrphanedConnections(List<PeerConnection> connected) {
+  List<PeerConnection> findExcessWithoutKnownAddress(List<PeerConnection> connected) {
     List<PeerConnection> dialed =
         connected.stream()
             .filter(c -> !c.inbound() && !c.isTunnel() && c.quotaKey().isEmpty())
@@ -235,7 +239,7 @@ final class DialPlan {
       Wanted wanted, Collection<ConnectionSlots.Slot> connected, long nowMillis) {
     return book.gossipedAddresses(nowMillis).stream()
         .map(address -> new Dialing.Attempt(address, wanted))
-        .filter(a -> dialing.isUnderWay(a) || isConnected(a, connected))
+        .filter(a -> dialing.isUnderWay(a) || isDialUnnecessary(a, connected))
         .count();
   }
 
@@ -246,10 +250,11 @@ final class DialPlan {
       long nowMillis) {
     return addresses.stream()
         .filter(
-            address -> !settings.sentries().isPrivate() || settings.peers().containsKey(address))
+            address ->
+                !settings.sentries().isBehindSentries() || settings.peers().containsKey(address))
         .filter(address -> settings.advertised().filter(address::equals).isEmpty())
         .map(address -> new Dialing.Attempt(address, wanted))
-        .filter(a -> dialing.isDue(a, nowMillis) && !isConnected(a, connected))
+        .filter(a -> dialing.isDue(a, nowMillis) && !isDialUnnecessary(a, connected))
         .toList();
   }
 
@@ -258,7 +263,7 @@ final class DialPlan {
    * node that is already connected for the requested chains or genesis. A connection that is
    * probably dead does not count, and neither does one for which this address may be a better path.
    */
-  boolean isConnected(Dialing.Attempt attempt, Collection<ConnectionSlots.Slot> connected) {
+  boolean isDialUnnecessary(Dialing.Attempt attempt, Collection<ConnectionSlots.Slot> connected) {
     return book.nodeAt(attempt.address())
         .filter(
             node ->
@@ -266,7 +271,8 @@ final class DialPlan {
                     || connected.stream()
                         .map(ConnectionSlots.Slot::connection)
                         .filter(c -> c.servesSamePurpose(node, attempt.wanted(), false))
-                        .anyMatch(c -> !c.isLost() && !mayBeBetterPath(attempt.address(), c)))
+                        .anyMatch(
+                            c -> !c.isProbablyDead() && !mayBeBetterPath(attempt.address(), c)))
         .isPresent();
   }
 

@@ -89,7 +89,8 @@ final class OpenConnections {
   boolean hasDirectConnection(ListenAddress address) {
     Optional<PublicKey> node = book.nodeAt(address);
     return all().stream()
-        .anyMatch(c -> !c.isLost() && !c.isTunnel() && node.equals(Optional.of(c.nodeKey())));
+        .anyMatch(
+            c -> !c.isProbablyDead() && !c.isTunnel() && node.equals(Optional.of(c.nodeKey())));
   }
 
   /** Gives a new connection a slot, or closes it. Returns whether it stays open. */
@@ -121,7 +122,7 @@ final class OpenConnections {
     connections.put(connection.peer(), slot);
     if (connection.pair().isPresent() && connection.peerClass() != PeerClass.UNTRUSTED) {
       RoundTrip trip = connection.standing().roundTrip();
-      timings.get(connection.nodeKey()).ifPresent(trip::inheritScore);
+      timings.get(connection.nodeKey()).ifPresent(trip::inheritSlownessScore);
       timings.put(connection.nodeKey(), trip);
     }
     return true;
@@ -181,7 +182,7 @@ final class OpenConnections {
    * reconnect to the members' thread. A peer can change its mind with every frame, so this is
    * polled.
    */
-  void refreshSentrySlots() {
+  void reallocateAndReconnectNewSentries() {
     reallocateSlots();
     all().stream()
         .filter(peer -> peer.firstMemberKey().isEmpty())

@@ -91,7 +91,8 @@ final class PeerConnector {
     ActorRef<Peers.Command> peers = context.getSelf();
     this.budgets =
         new PeerBudgets(
-            settings.memory().createBudget(settings.ticks()), new WorkBudget(environment.demand()));
+            settings.memory().createBudget(settings.ticks()),
+            new WorkBudget(environment.processorDemand()));
     this.tunnels =
         new Tunnels(
             settings.ticks(),
@@ -116,9 +117,9 @@ final class PeerConnector {
     tunnelHandshakes.values().remove(peer);
   }
 
-  void setEstablished(List<PeerConnection> connections) {
+  void setEstablishedAndCloseMarked(List<PeerConnection> connections) {
     established = connections;
-    closeUnused();
+    closeMarkedUnlessCarryingTunnels();
   }
 
   Set<ActorRef<Peer.Command>> livePeerActors() {
@@ -128,7 +129,7 @@ final class PeerConnector {
   /** Ends every connection, tunnel and handshake, after the frames that it has queued. */
   void closeAll() {
     closing.addAll(alive);
-    closeUnused();
+    closeMarkedUnlessCarryingTunnels();
   }
 
   boolean isClosing(ActorRef<Peer.Command> peer) {
@@ -136,7 +137,7 @@ final class PeerConnector {
   }
 
   /** A link waits for the tunnels in it, whose last frames would otherwise be lost. */
-  private void closeUnused() {
+  private void closeMarkedUnlessCarryingTunnels() {
     Set<ActorRef<Peer.Command>> unused = new LinkedHashSet<>(closing);
     for (PeerConnection tunnel : established) {
       if (isClosing(tunnel.peer())
@@ -191,7 +192,7 @@ final class PeerConnector {
    * @param slots the current number of connection slots
    * @return whether connections still wait for a handshake or for memory
    */
-  boolean beginHandshakes(int slots) {
+  boolean evictSlowAndStartNextHandshake(int slots) {
     handshakes
         .findOverdue(nowMillis())
         .forEach(
@@ -204,7 +205,7 @@ final class PeerConnector {
           .dequeueIfAllowed(nowMillis())
           .ifPresent(connection -> startInboundHandshake(connection, false));
     }
-    return handshakes.hasWaiting() || budgets.memory().hasWaiting();
+    return handshakes.hasWaiting() || budgets.memory().hasWaitingLeases();
   }
 
   private void startInboundHandshake(PeerPort.Accepted connection, boolean known) {
@@ -234,7 +235,7 @@ final class PeerConnector {
   }
 
   /** Starts the connection on a tunnel that this node has opened. */
-  void dialTunnel(TunnelPlan.Opened tunnel) {
+  void spawnPeerOnOpenedTunnel(TunnelPlan.Opened tunnel) {
     spawnPeer(
         new ConnectionOrigin.Tunneled(tunnel.relay(), Optional.of(tunnel)),
         CompletableFuture.completedFuture(tunnel.channel()),

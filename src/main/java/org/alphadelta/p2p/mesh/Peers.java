@@ -295,7 +295,7 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
                       connector.memory().exhaustedValidators().stream()
                           .filter(served::isMember)
                           .toList(),
-                      dialing.countFullPeers(nowMillis()),
+                      dialing.countPeersWithoutFreeSlot(nowMillis()),
                       open.usageIfRecentlyFull()));
       case EndpointsSigned(Term of, var signed) -> {
         if (term.equals(Optional.of(of))) {
@@ -313,7 +313,7 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
       }
       case AddressesChecked(AddressGossip.Checked checked) -> {
         gossip.onEndpointsChecked(checked, nowMillis());
-        applyDueEndpoints();
+        storeForwardAndDialDueEndpoints();
       }
       case Reported(PeerReport report) -> onPeerReport(report);
       case Incoming incoming -> {
@@ -347,7 +347,8 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
       case PeerReport.RefusedWith refused -> refusals.accept(refused.certificates());
       case PeerReport.SentryElsewhere(ListenAddress address, Optional<GenesisPairId> held) ->
           dial(plan.sentryFallbackAttempts(address, held, open.slots(), nowMillis()));
-      case PeerReport.MovedToLaterNetwork(ListenAddress address) -> book.addArchiveAddress(address);
+      case PeerReport.MovedToLaterNetwork(ListenAddress address) ->
+          book.addArchivePortOfHost(address);
       case PeerReport.DialFailed(
               ListenAddress address,
               String reason,
@@ -384,7 +385,7 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
     open.reclassifyNode(node);
   }
 
-  private void applyDueEndpoints() {
+  private void storeForwardAndDialDueEndpoints() {
     if (gossip.storeAndForwardDue(open::all, nowMillis())) {
       open.onEndpointsChanged();
       dialDueAddresses(); // a member may have moved to a machine that cannot dial this one
@@ -392,34 +393,34 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
   }
 
   private void maintainConnections() {
-    applyDueEndpoints();
+    storeForwardAndDialDueEndpoints();
     unreachable.reportReconnected();
     saved.saveIfDue(nowMillis());
     open.all().stream()
-        .filter(PeerConnection::isLost)
+        .filter(PeerConnection::isProbablyDead)
         .forEach(c -> dialing.onConnectionEnded(c.peer()));
     hosts.refresh(nowMillis());
     proveAndAdvertiseKeys();
     served
         .upgradeAnnouncements(open.all())
         .ifPresent(u -> stale.takeNewWarnings(u, nowMillis()).forEach(LogCode.PEER_OUTDATED::log));
-    plan.connectionsToRotate(open.slots(), nowMillis())
+    plan.genesisSearchConnectionsToClose(open.slots(), nowMillis())
         .forEach(
             peer -> peer.close(GoodbyeReason.SLOT_NEEDED, "trying other peers for the genesis"));
-    plan.findOrphanedConnections(open.all())
+    plan.findExcessWithoutKnownAddress(open.all())
         .forEach(
             peer -> peer.close(GoodbyeReason.SLOT_NEEDED, "no known address leads to this node"));
     dialDueAddresses();
-    open.refreshSentrySlots();
+    open.reallocateAndReconnectNewSentries();
     maintainTunnels();
     startQueuedHandshakes();
-    setMaintenanceInterval(isAlone() ? ALONE_EVERY : DIAL_EVERY);
+    setMaintenanceInterval(hasNoPeersOrDialTargets() ? ALONE_EVERY : DIAL_EVERY);
   }
 
-  private boolean isAlone() {
+  private boolean hasNoPeersOrDialTargets() {
     return connector.livePeerActors().isEmpty()
         && settings.peers().isEmpty()
-        && !served.isSearching()
+        && !served.isSearchingForGenesis()
         && book.endpoints(key -> !book.isOwn(key), nowMillis()).isEmpty();
   }
 
@@ -433,16 +434,18 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
   /** Repeats itself for as long as connections wait for a handshake or for memory. */
   private void startQueuedHandshakes() {
     if (!timers.isTimerActive(new HandshakeDue())
-        && connector.beginHandshakes(Math.max(settings.maxPeers(), open.slots().size()))) {
+        && connector.evictSlowAndStartNextHandshake(
+            Math.max(settings.maxPeers(), open.slots().size()))) {
       timers.startSingleTimer(new HandshakeDue(), Duration.ofMillis(Handshakes.PACE_MILLIS));
     }
   }
 
   private void maintainTunnels() {
-    tunnels.updateNeighbors(neighbors());
+    tunnels.setNeighborsAndEndStaleTunnels(neighbors());
     tunnelPlan
-        .openDueTunnels(neighbors(), plan.tunnelTargets(!shown.isEmpty()), nowMillis())
-        .forEach(connector::dialTunnel);
+        .openDueTunnelsAndAnnounceRoutes(
+            neighbors(), plan.tunnelTargets(!shown.isEmpty()), nowMillis())
+        .forEach(connector::spawnPeerOnOpenedTunnel);
   }
 
   private void dialDueAddresses() {
@@ -451,7 +454,8 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
 
   private void dial(List<Dialing.Attempt> attempts) {
     attempts.forEach(
-        attempt -> connector.dial(attempt, book.sourceAddressOf(attempt.address()), dialing));
+        attempt ->
+            connector.dial(attempt, book.nodeAddressBehindArchive(attempt.address()), dialing));
   }
 
   private Neighbors neighbors() {
@@ -469,7 +473,7 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
 
   /** A search does not dial the peers to which it has a connection already. */
   private void setGenesisSearch(Optional<Recipient<?>> to) {
-    boolean begins = to.isPresent() && !served.isSearching();
+    boolean begins = to.isPresent() && !served.isSearchingForGenesis();
     served.setGenesisSearch(to);
     if (begins) {
       open.all().stream()
@@ -514,7 +518,7 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
   }
 
   private void onMembersChanged(Set<PublicKey> joining) {
-    book.forgetUnwanted();
+    book.removeOwnAndRetiredEndpoints();
     proveAndAdvertiseKeys();
     open.onMembersChanged();
     // These endpoints were not forwarded while their keys were unknown.
@@ -530,7 +534,7 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
     }
     term = next;
     served.setSigningKeys(next.flatMap(Term::keys));
-    book.forgetUnwanted();
+    book.removeOwnAndRetiredEndpoints();
     gossip.ownEndpoints().clear();
     proveAndAdvertiseKeys();
     redialed.addAll(connector.livePeerActors());
@@ -552,7 +556,7 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
     served.recipients(connection).stream()
         .filter(to -> to.destination() == Destination.CONSENSUS)
         .forEach(to -> to.send(new PeerConnection.Opened(connection)));
-    if (tunnelPlan.recordRecognition(connection)) {
+    if (tunnelPlan.markRecognizesUsAsMember(connection)) {
       maintainTunnels();
     }
   }
@@ -596,8 +600,8 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
     if (connector.isClosing(connection.peer()) || !open.admitOrClose(connection)) {
       return;
     }
-    tunnels.updateNeighbors(neighbors());
-    connector.setEstablished(open.all());
+    tunnels.setNeighborsAndEndStaleTunnels(neighbors());
+    connector.setEstablishedAndCloseMarked(open.all());
     gossip.ownEndpoints().recordSentryAddress(connection);
     settings.interceptor().onPeerConnected(connection);
     addRecipients(connection, served.recipients(connection));
@@ -615,8 +619,8 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
   }
 
   private void onConnectionClosed(PeerConnection connection) {
-    tunnels.updateNeighbors(neighbors());
-    connector.setEstablished(open.all());
+    tunnels.setNeighborsAndEndStaleTunnels(neighbors());
+    connector.setEstablishedAndCloseMarked(open.all());
     roster.onConnectionClosed(connection);
     if (connection.standing().departure().isForLackOfSlot()) {
       dialing
@@ -641,7 +645,7 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
     }
     ended
         .dialed()
-        .filter(attempt -> !plan.isConnected(attempt, open.slots()))
+        .filter(attempt -> !plan.isDialUnnecessary(attempt, open.slots()))
         .ifPresent(attempt -> dialing.recordFailure(attempt, nowMillis()));
   }
 }

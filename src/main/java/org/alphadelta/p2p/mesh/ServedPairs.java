@@ -191,7 +191,7 @@ final class ServedPairs {
     return current;
   }
 
-  boolean isSearching() {
+  boolean isSearchingForGenesis() {
     return searching;
   }
 
@@ -203,7 +203,7 @@ final class ServedPairs {
    * the new chains run. It may still need one of those peers to send a parameter file, from which
    * the new genesis is generated.
    */
-  void forEachDialed(BiConsumer<GenesisPairId, Set<PublicKey>> action) {
+  void forEachPairToDial(BiConsumer<GenesisPairId, Set<PublicKey>> action) {
     served.forEach(
         (pair, serve) -> {
           if (serve.dial() || current.equals(Optional.of(pair))) {
@@ -235,7 +235,7 @@ final class ServedPairs {
   }
 
   /** Returns whether a key was a member of a peer's chains until their upgrade. */
-  boolean hasLeft(PublicKey validator, PeerConnection on) {
+  boolean hasLeftInUpgrade(PublicKey validator, PeerConnection on) {
     return !isMember(validator, on)
         && on.pair().map(members::get).filter(of -> of.committee().contains(validator)).isPresent();
   }

@@ -30,11 +30,11 @@ final class StaleNodes {
   List<String> takeNewWarnings(UpgradeAnnouncements now, long nowMillis) {
     Map<PublicKey, String> sentences = new LinkedHashMap<>();
     String upgrade = "the upgrade at height " + now.activationHeight().orElse(0L);
-    if (now.isThisNodeStale()) {
+    if (now.isThisNodeUnawareOfUpgrade()) {
       sentences.put(self, "this node is stale: its Alpha chain does not yet show " + upgrade);
     }
     for (PeerConnection peer : now.peers()) {
-      if (now.isStale(peer) && peer.peerClass() != PeerClass.UNTRUSTED) {
+      if (now.isUnawareOfUpgrade(peer) && peer.peerClass() != PeerClass.UNTRUSTED) {
         sentences.put(peer.nodeKey(), peer.address() + " is stale: it does not know of " + upgrade);
       }
     }

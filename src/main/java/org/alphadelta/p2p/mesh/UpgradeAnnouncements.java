@@ -57,7 +57,7 @@ public record UpgradeAnnouncements(
    * Returns whether more than a third of the committee announces an upgrade that this node's chain
    * state does not show yet.
    */
-  public boolean isThisNodeStale() {
+  public boolean isThisNodeUnawareOfUpgrade() {
     return own.isEmpty() && activationHeight().isPresent();
   }
 
@@ -65,7 +65,7 @@ public record UpgradeAnnouncements(
    * Returns whether an upgrade is scheduled and the peer has not announced its correct activation
    * height.
    */
-  public boolean isStale(PeerConnection peer) {
+  public boolean isUnawareOfUpgrade(PeerConnection peer) {
     return activationHeight().isPresent()
         && peers.contains(peer)
         && !activationHeight().equals(peer.standing().announcedActivationHeight());

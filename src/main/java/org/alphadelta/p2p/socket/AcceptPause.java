@@ -54,20 +54,21 @@ public final class AcceptPause {
   /**
    * Returns whether the next connection may be accepted. Sleeps briefly before it returns false.
    */
-  public boolean permitOrBackOff() throws InterruptedException {
+  public boolean permitAcceptOrSleep() throws InterruptedException {
     Optional<Descriptors> scarce = descriptors.get().filter(Descriptors::isNearLimit);
     if (scarce.isPresent()) {
-      backOff(scarce.get().open() + " of " + scarce.get().most() + " file descriptors are in use");
+      warnAndSleep(
+          scarce.get().open() + " of " + scarce.get().most() + " file descriptors are in use");
     }
     return scarce.isEmpty();
   }
 
   /** Sleeps briefly after a failed accept, because an immediate retry would fail in a busy loop. */
   public void backOffAfterFailure(IOException failure) throws InterruptedException {
-    backOff(String.valueOf(failure.getMessage()));
+    warnAndSleep(String.valueOf(failure.getMessage()));
   }
 
-  private void backOff(String why) throws InterruptedException {
+  private void warnAndSleep(String why) throws InterruptedException {
 
     LogCode.PEER_ACCEPT_PAUSED.log("the peer port has paused accepting connections: {}", why);
     Thread.sleep(BACKOFF);

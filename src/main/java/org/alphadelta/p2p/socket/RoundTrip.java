@@ -58,9 +58,10 @@ public final class RoundTrip {
   public Optional<PeerMessage.Ping> tick(Silence silence) {
     long now = ticks + 1;
     ticks = now;
-    if (!silence.isLost()) {
+    if (!silence.isProbablyDead()) {
       boolean late =
-          oldestPingAgeTicks() >= LATE_TICKS + (silence.isSuspect() ? 0 : trafficAllowanceTicks());
+          oldestPingAgeTicks()
+              >= LATE_TICKS + (silence.isSilentEnoughToReplace() ? 0 : trafficAllowanceTicks());
       int before = Math.max(score, inheritedScore.getAndSet(0));
       score = Math.clamp(before + (late ? LATE_WEIGHT : -1), 0, SLOW_SCORE);
       slowTicks = score == SLOW_SCORE || (isSlow() && score > RECOVERED_SCORE) ? slowTicks + 1 : 0;
@@ -76,7 +77,7 @@ public final class RoundTrip {
    * Starts with the score of the previous link to the same node, so that a path cannot hide its
    * delays by reconnecting. Any thread may call this.
    */
-  public void inheritScore(RoundTrip previous) {
+  public void inheritSlownessScore(RoundTrip previous) {
     inheritedScore.set(Math.min(previous.score, RECOVERED_SCORE));
   }
 

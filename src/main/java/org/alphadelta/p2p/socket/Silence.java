@@ -40,12 +40,12 @@ public final class Silence {
   }
 
   /** Returns whether a new connection to the same node replaces this connection. */
-  public boolean isSuspect() {
+  public boolean isSilentEnoughToReplace() {
     return ticks >= SUSPECT_TICKS;
   }
 
   /** Returns whether this node should dial the peer again, while the connection stays open. */
-  public boolean isLost() {
+  public boolean isProbablyDead() {
     return ticks >= LOST_TICKS;
   }
 }

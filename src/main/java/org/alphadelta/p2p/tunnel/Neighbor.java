@@ -24,7 +24,7 @@ public interface Neighbor {
   }
 
   /** Returns whether the connection is probably dead. */
-  boolean isLost();
+  boolean isProbablyDead();
 
   /** Returns whether this is a slow connection, beside which other paths should be tried now. */
   boolean needsFasterPath();

@@ -37,13 +37,13 @@ public record Neighbors(List<? extends Neighbor> all, Set<PublicKey> own) {
 
   private Stream<Neighbor> usableRelays() {
     return all.stream()
-        .filter(peer -> !peer.isLost() && peer.quotaKey().isPresent())
+        .filter(peer -> !peer.isProbablyDead() && peer.quotaKey().isPresent())
         .map(Neighbor.class::cast);
   }
 
   List<Neighbor> connectionsTo(PublicKey member) {
     return all.stream()
-        .filter(peer -> peer.memberKeys().contains(member) && !peer.isLost())
+        .filter(peer -> peer.memberKeys().contains(member) && !peer.isProbablyDead())
         .map(Neighbor.class::cast)
         .toList();
   }

@@ -37,7 +37,7 @@ abstract sealed class TunnelHalf permits TunnelMultiplexer.Leg, TunnelChannel {
 
   final void enqueue(Bytes content) {
     queue.add(content);
-    queuedWeight += TunnelData.weight(content);
+    queuedWeight += TunnelData.windowCostBytes(content);
     other.onDataAvailable();
   }
 
@@ -53,9 +53,9 @@ abstract sealed class TunnelHalf permits TunnelMultiplexer.Leg, TunnelChannel {
   /** Takes the next data of the other half. */
   final Bytes takeFromOtherHalf() {
     Bytes content = other.queue.remove();
-    other.queuedWeight -= TunnelData.weight(content);
+    other.queuedWeight -= TunnelData.windowCostBytes(content);
     if (!ended) {
-      other.onDataTaken(TunnelData.weight(content));
+      other.onDataTaken(TunnelData.windowCostBytes(content));
     }
     return content;
   }

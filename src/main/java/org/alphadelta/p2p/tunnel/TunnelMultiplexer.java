@@ -111,7 +111,7 @@ final class TunnelMultiplexer {
     }
 
     void onData(Bytes content) {
-      int weight = TunnelData.weight(content);
+      int weight = TunnelData.windowCostBytes(content);
       if (queuedWeight() + uncredited + weight > TunnelMessage.WINDOW_BYTES) {
         endTunnel(Cause.VIOLATION);
       } else {
@@ -140,7 +140,7 @@ final class TunnelMultiplexer {
     private boolean trySendFrame() {
       Optional<Integer> weight =
           peekFromOtherHalf()
-              .map(TunnelData::weight)
+              .map(TunnelData::windowCostBytes)
               .filter(next -> inFlight + next <= TunnelMessage.WINDOW_BYTES);
       weight.ifPresent(
           bytes -> {

@@ -80,7 +80,7 @@ public final class TunnelPlan {
      *
      * @param validatorKeys those proven so far; a remote signer's may follow the handshake
      */
-    public boolean isDiverted(PublicKey nodeKey, List<PublicKey> validatorKeys) {
+    public boolean hasReachedWrongNode(PublicKey nodeKey, List<PublicKey> validatorKeys) {
       return known.contains(nodeKey)
           || (!validatorKeys.isEmpty() && !validatorKeys.contains(target.member()));
     }
@@ -112,7 +112,7 @@ public final class TunnelPlan {
   }
 
   /** Notes that a neighbor counts this node as a member. Returns whether that opens new routes. */
-  public boolean recordRecognition(Neighbor neighbor) {
+  public boolean markRecognizesUsAsMember(Neighbor neighbor) {
     return unaware.remove(neighbor);
   }
 
@@ -121,11 +121,12 @@ public final class TunnelPlan {
    *
    * @param targets the members that this node must reach itself
    */
-  public List<Opened> openDueTunnels(Neighbors neighbors, Set<Target> targets, long nowMillis) {
+  public List<Opened> openDueTunnelsAndAnnounceRoutes(
+      Neighbors neighbors, Set<Target> targets, long nowMillis) {
     Map<Target, Neighbor> connected = new HashMap<>();
     for (Neighbor peer : neighbors.all()) {
       peer.pair()
-          .filter(pair -> !peer.isLost())
+          .filter(pair -> !peer.isProbablyDead())
           .ifPresent(
               pair ->
                   peer.memberKeys()
@@ -141,7 +142,8 @@ public final class TunnelPlan {
     List<Opened> opened = new ArrayList<>();
     for (Target target : targets) {
       Search search = searches.computeIfAbsent(target, first -> new Search(first, nowMillis));
-      search.updateState(Optional.ofNullable(connected.get(target)), nowMillis);
+      search.updateStateAndCloseOverdueTunnel(
+          Optional.ofNullable(connected.get(target)), nowMillis);
       search.openTunnelIfDue(neighbors, nowMillis).ifPresent(opened::add);
     }
     announceRoutes(neighbors, wantedMembers(neighbors, nowMillis), nowMillis);
@@ -250,7 +252,7 @@ public final class TunnelPlan {
       return state != State.CONNECTED && nowMillis - sinceMillis >= millis;
     }
 
-    void updateState(Optional<Neighbor> connection, long nowMillis) {
+    void updateStateAndCloseOverdueTunnel(Optional<Neighbor> connection, long nowMillis) {
       State next = connection.map(State::of).orElse(State.MISSING);
       if (next.isUsable()) {
         lastRelay = connection.flatMap(Neighbor::relay).map(Neighbor::nodeKey);
@@ -332,7 +334,8 @@ public final class TunnelPlan {
       channel = Optional.of(next);
       Set<PublicKey> known =
           neighbors.all().stream()
-              .filter(peer -> !peer.isLost() && peer.pair().equals(Optional.of(target.pair())))
+              .filter(
+                  peer -> !peer.isProbablyDead() && peer.pair().equals(Optional.of(target.pair())))
               .filter(
                   peer -> !needsBetterPath(peer) || !peer.memberKeys().contains(target.member()))
               .map(Neighbor::nodeKey)

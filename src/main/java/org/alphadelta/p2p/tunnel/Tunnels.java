@@ -64,10 +64,12 @@ public final class Tunnels {
    * Sets the current connections, and ends the tunnels of those that have closed or lost their
    * trust. Call this several times a second, because it also resumes throttled tunnels.
    */
-  public synchronized void updateNeighbors(Neighbors now) {
+  public synchronized void setNeighborsAndEndStaleTunnels(Neighbors now) {
     neighbors = now;
     quota.forgetIdle(clock.millis());
-    buckets.values().removeIf(bucket -> bucket.owedNanos(clock.nanos()) == -WorkBudget.BURST_NANOS);
+    buckets
+        .values()
+        .removeIf(bucket -> bucket.requiredWaitNanos(clock.nanos()) == -WorkBudget.BURST_NANOS);
     for (Neighbor neighbor : List.copyOf(multiplexers.keySet())) {
       if (!now.all().contains(neighbor)) {
         multiplexerFor(neighbor).legs().forEach(leg -> leg.closeSilently(Cause.ENDED));
@@ -138,14 +140,14 @@ public final class Tunnels {
   }
 
   boolean isThrottled(Neighbor neighbor, TunnelMultiplexer.Leg leg) {
-    return isInDebt(neighbor) && leg.excess.owedNanos(clock.nanos()) > 0;
+    return isOverCpuBudget(neighbor) && leg.excess.requiredWaitNanos(clock.nanos()) > 0;
   }
 
-  boolean isInDebt(Neighbor neighbor) {
+  boolean isOverCpuBudget(Neighbor neighbor) {
     return neighbor
         .quotaKey()
         .map(buckets::get)
-        .filter(bucket -> bucket.owedNanos(clock.nanos()) > 0)
+        .filter(bucket -> bucket.requiredWaitNanos(clock.nanos()) > 0)
         .isPresent();
   }
 

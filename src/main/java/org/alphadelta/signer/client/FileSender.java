@@ -69,7 +69,7 @@ final class FileSender {
   }
 
   /** Offers a genesis that the home may not have yet, and waits a little for its delivery. */
-  void offerGenesis(GenesisPair genesis) {
+  void queueGenesisAndAwaitDelivery(GenesisPair genesis) {
     Shown next = new Shown(genesis, new CompletableFuture<>());
     if (shown.offer(next)) {
       var unused =
@@ -78,7 +78,7 @@ final class FileSender {
   }
 
   /** Serves one connection on the calling thread, for as long as it is the current one. */
-  void serve(SignerSession session, BooleanSupplier isCurrent) {
+  void sendMissingFilesWhileConnected(SignerSession session, BooleanSupplier isCurrent) {
     long pauseNanos = 0;
     try {
       while (isCurrent.getAsBoolean()) {
@@ -144,9 +144,9 @@ final class FileSender {
   private List<UpgradeCertificate> certificatesToSend(
       ChainList served, Optional<GenesisPair> extra) {
     Optional<GenesisPairId> goal =
-        Stream.concat(storedPairs(), extra.map(GenesisPair::id).stream())
+        Stream.concat(readStoredPairIds(), extra.map(GenesisPair::id).stream())
             .max(GenesisPairId.BY_SUCCESSION)
-            .filter(newest -> !served.hasReached(newest));
+            .filter(newest -> !served.hasPairOrLater(newest));
     if (goal.isEmpty()) {
       return List.of();
     }
@@ -156,8 +156,8 @@ final class FileSender {
               GenesisPairId target = UpgradeCertificates.successor(certificate.terms());
               return target.equals(goal.get())
                   || (goal.get().isLaterThan(target)
-                      && served.beginsBefore(target)
-                      && !served.hasReached(target));
+                      && served.hasChainOlderThan(target)
+                      && !served.hasPairOrLater(target));
             })
         .toList();
   }
@@ -180,7 +180,7 @@ final class FileSender {
         .filter(pair -> fits.test(pair.id()))
         .or(
             () ->
-                storedPairs()
+                readStoredPairIds()
                     .filter(fits)
                     .findFirst()
                     .flatMap(pair -> new ChainDirectory(disk, home, pair).readGenesis()))
@@ -194,10 +194,11 @@ final class FileSender {
         .map(parameters -> new Genesis(header, parameters));
   }
 
-  private Stream<GenesisPairId> storedPairs() {
+  private Stream<GenesisPairId> readStoredPairIds() {
     List<String> names =
         home.pairNames(disk).stream()
-            .filter(name -> disk.exists(home.chains().resolve(name).resolve(home.genesisName())))
+            .filter(
+                name -> disk.exists(home.chains().resolve(name).resolve(home.genesisFileName())))
             .toList();
     if (!stored.keySet().containsAll(names)) {
       ChainDirectory.readAllPairs(disk, home)

@@ -41,12 +41,12 @@ record RemoteKey(PublicKey publicKey, SignerLink link)
   @Override
   public void sendGenesis(GenesisPair genesis) {
     if (isConnected()) {
-      link.files().offerGenesis(genesis);
+      link.files().queueGenesisAndAwaitDelivery(genesis);
     }
   }
 
   @Override
-  public long recoveredMillis() {
+  public long lastRecoveryTimeMillis() {
     return link.recoveredMillis();
   }
 
@@ -56,12 +56,12 @@ record RemoteKey(PublicKey publicKey, SignerLink link)
   }
 
   @Override
-  public List<String> awaitingApproval() {
+  public List<String> describeRequestsAwaitingApproval() {
     return link.awaitingApproval();
   }
 
   @Override
-  public Optional<Rejection> obstacle() {
+  public Optional<Rejection> reasonUnableToSign() {
     return link.whyCannotSign(publicKey);
   }
 
@@ -73,7 +73,9 @@ record RemoteKey(PublicKey publicKey, SignerLink link)
           .orElseThrow(
               () -> new SignerUnavailable("The remote signer is too slow. Try again later."));
     } catch (SignerRefused refused) {
-      throw refused.awaitsToken() ? new SignerUnavailable(refused.rejection().message()) : refused;
+      throw refused.isHardwareTokenAbsent()
+          ? new SignerUnavailable(refused.rejection().message())
+          : refused;
     }
   }
 

@@ -80,7 +80,7 @@ public final class SignerLink implements AutoCloseable {
   }
 
   /** Starts to listen for the signer, and returns the port. */
-  public int open(InetSocketAddress address) throws IOException {
+  public int listen(InetSocketAddress address) throws IOException {
     port.open(address);
     return port.port();
   }
@@ -118,7 +118,7 @@ public final class SignerLink implements AutoCloseable {
     return lastPong.unusable().stream()
         .filter(one -> one.key().equals(key))
         .findFirst()
-        .map(one -> Rejection.of(one.code(), Printable.line(one.text())));
+        .map(one -> Rejection.of(one.code(), Printable.escapeLine(one.text())));
   }
 
   private void onConnected(SSLSocket secure, Socket plain) throws IOException {
@@ -132,7 +132,7 @@ public final class SignerLink implements AutoCloseable {
     String reason =
         session.readUntilClosed(
             hello -> {
-              adoptKeys(hello);
+              verifyHelloAndStoreKeys(hello);
               if (pinger.get() == null) {
 
                 Optional.ofNullable(current.getAndSet(session))
@@ -153,7 +153,8 @@ public final class SignerLink implements AutoCloseable {
   }
 
   /** Adds the keys that this node lacks. A rebuilt node may have been given any one of them. */
-  private synchronized void adoptKeys(SignerMessage.Hello hello) throws ProtocolException {
+  private synchronized void verifyHelloAndStoreKeys(SignerMessage.Hello hello)
+      throws ProtocolException {
     if (hello.version() != SignerMessage.VERSION) {
       throw new ProtocolException(
           "found protocol version " + hello.version() + ", expected " + SignerMessage.VERSION);
@@ -186,7 +187,7 @@ public final class SignerLink implements AutoCloseable {
         .toList()
         .reversed()
         .forEach(key -> keys.addEarlier(new RemoteKey(key, this)));
-    keys.markComplete();
+    keys.markAllRemoteKeysKnown();
     ValidatorKeyFiles stored = home.validatorKeyFiles();
     List<PublicKey> all = keys.all().stream().map(Signer::publicKey).toList();
     if (all.size() > 1 && !stored.readPublicKeys().containsAll(all)) {
@@ -222,7 +223,9 @@ public final class SignerLink implements AutoCloseable {
     Thread.ofPlatform()
         .daemon()
         .name("signer-files")
-        .start(() -> files.serve(session, () -> session.equals(current.get())));
+        .start(
+            () ->
+                files.sendMissingFilesWhileConnected(session, () -> session.equals(current.get())));
     while (session.equals(current.get())) {
       session.disconnectIfTimedOut();
       try {
@@ -235,7 +238,7 @@ public final class SignerLink implements AutoCloseable {
                         lastPong = pong;
                       }
                     });
-        unused = channels.sendDepartureProofs();
+        unused = channels.sendCommitteeExitProofs();
       } catch (SignerUnavailable notNow) {
         // The next turn repeats both.
       }
@@ -252,7 +255,7 @@ public final class SignerLink implements AutoCloseable {
     port.close();
     var unused =
         channels
-            .sendDepartureProofs()
+            .sendCommitteeExitProofs()
             .handle((done, lost) -> true)
             .completeOnTimeout(false, LAST_MARKS.toMillis(), TimeUnit.MILLISECONDS)
             .join();

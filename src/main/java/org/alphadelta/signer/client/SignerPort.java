@@ -71,7 +71,7 @@ final class SignerPort implements AutoCloseable {
     while (!server.isClosed()) {
       try {
         Socket socket = server.accept();
-        admitHandshake(socket);
+        addHandshakeEvictingIfFull(socket);
         Thread.ofVirtual().name("signer-handshake").start(() -> authenticate(socket));
       } catch (IOException closedOrOutOfDescriptors) {
         LockSupport.parkNanos(ACCEPT_PAUSE.toNanos());
@@ -79,7 +79,7 @@ final class SignerPort implements AutoCloseable {
     }
   }
 
-  private synchronized void admitHandshake(Socket socket) {
+  private synchronized void addHandshakeEvictingIfFull(Socket socket) {
     if (handshakes.size() == MAX_HANDSHAKES) {
       Map<InetAddress, Long> counts =
           handshakes.stream()

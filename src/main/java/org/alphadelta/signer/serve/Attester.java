@@ -33,16 +33,18 @@ final class Attester {
       throws IOException {
     for (PublicKey own : keys) {
 
-      Optional<SignedAttestation> earlier = slot(wanted.pair(), own).read();
+      Optional<SignedAttestation> earlier = attestationFile(wanted.pair(), own).read();
       if (earlier.isPresent() && !earlier.get().attestation().pair().equals(wanted.pair())) {
         return SignerMessage.Refused.of(
             SignerRejections.attestedAnother(earlier.get().attestation()));
       }
     }
-    AttestationSlot slot = slot(wanted.pair(), key.publicKey());
+    AttestationSlot slot = attestationFile(wanted.pair(), key.publicKey());
     if (slot.read().isEmpty()) {
       Optional<Rejection> refusal =
-          admission.admit(wanted.pair()).or(() -> checkBelongTogether(wanted.pair()));
+          admission
+              .verifyAndServeIfApproved(wanted.pair())
+              .or(() -> checkGenesisPairStored(wanted.pair()));
       if (refusal.isPresent()) {
         return SignerMessage.Refused.of(refusal.get());
       }
@@ -56,7 +58,7 @@ final class Attester {
    * A signer that serves two pairs of a generation admits the Alpha of one with the Delta of the
    * other. Such a mix would use up the only attestation.
    */
-  private Optional<Rejection> checkBelongTogether(GenesisPairId pair) {
+  private Optional<Rejection> checkGenesisPairStored(GenesisPairId pair) {
     if (copies.findPair(pair).isPresent()) {
       return Optional.empty();
     }
@@ -64,7 +66,7 @@ final class Attester {
     return Optional.of(SignerRejections.needsGenesis(pair));
   }
 
-  private AttestationSlot slot(GenesisPairId pair, PublicKey key) {
+  private AttestationSlot attestationFile(GenesisPairId pair, PublicKey key) {
     return new AttestationSlot(home.disk(), home.layout(), pair.network(), pair.generation(), key);
   }
 }

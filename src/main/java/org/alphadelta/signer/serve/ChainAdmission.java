@@ -65,11 +65,12 @@ public final class ChainAdmission {
   }
 
   /** Returns why the signer would not begin with this genesis, even with an approval. */
-  public static Optional<Rejection> check(GenesisPairId pair, NetworkId network, ChainList served) {
+  public static Optional<Rejection> whyCannotServeGenesis(
+      GenesisPairId pair, NetworkId network, ChainList served) {
     if (served.has(pair)) {
       return Optional.empty();
     }
-    if (served.beginsBefore(pair)) {
+    if (served.hasChainOlderThan(pair)) {
       return Optional.of(SignerRejections.needsCertificate(pair));
     }
     return pair.network() == network || served.has(pair.network())
@@ -81,17 +82,19 @@ public final class ChainAdmission {
    * Returns why a certificate does not continue the signer's chains. It does not verify the
    * certificate.
    */
-  public static Optional<Rejection> check(
+  public static Optional<Rejection> whyCannotFollowUpgrade(
       UpgradeCertificate certificate, NetworkId network, ChainList served) {
     ChainId source = certificate.source().chain();
     GenesisPairId target = UpgradeCertificates.successor(certificate.terms());
     if (served.chains().contains(source)) {
       return Optional.empty();
     }
-    if (served.beginsBefore(target)) {
+    if (served.hasChainOlderThan(target)) {
       return Optional.of(SignerRejections.unknownSource(source));
     }
-    return source.network() == network ? Optional.empty() : check(target, network, served);
+    return source.network() == network
+        ? Optional.empty()
+        : whyCannotServeGenesis(target, network, served);
   }
 
   /** Verifies a certificate from the source genesis that it names itself. */
@@ -111,26 +114,28 @@ public final class ChainAdmission {
   /**
    * Returns empty if the pair is served, or is served from now on because its genesis is approved.
    */
-  synchronized Optional<Rejection> admit(GenesisPairId pair) throws IOException {
-    Optional<Rejection> refusal = check(pair, chains.network(), chains.list());
+  synchronized Optional<Rejection> verifyAndServeIfApproved(GenesisPairId pair) throws IOException {
+    Optional<Rejection> refusal = whyCannotServeGenesis(pair, chains.network(), chains.list());
     return refusal.isPresent() || chains.list().has(pair)
         ? refusal
-        : startIfApproved(pair, List.of(), Permission.forGenesis(pair));
+        : startServingIfApproved(pair, List.of(), Permission.forGenesis(pair));
   }
 
   /** Returns empty if the certificate has taken effect, now or earlier. */
-  synchronized Optional<Rejection> admit(UpgradeCertificate certificate) throws IOException {
+  synchronized Optional<Rejection> verifyAndServeIfApproved(UpgradeCertificate certificate)
+      throws IOException {
     Optional<Rejection> refusal =
-        check(certificate, chains.network(), chains.list()).or(() -> verifyOnce(certificate));
+        whyCannotFollowUpgrade(certificate, chains.network(), chains.list())
+            .or(() -> verifyOnce(certificate));
     Optional<ChainGuard> source = chains.findGuard(certificate.source().chain());
     if (refusal.isEmpty() && source.isPresent()) {
-      refusal = applyToGuard(source.get(), certificate);
+      refusal = replayCommitteeChangesAndSplit(source.get(), certificate);
     }
     GenesisPairId target = UpgradeCertificates.successor(certificate.terms());
-    if (refusal.isPresent() || chains.list().hasReached(target)) {
+    if (refusal.isPresent() || chains.list().hasPairOrLater(target)) {
       return refusal;
     }
-    return startIfApproved(
+    return startServingIfApproved(
         target,
         // Only the source's guard can tell that the certificate belongs to this validator's chains.
         source.isPresent() ? List.of(certificate) : List.of(),
@@ -153,9 +158,9 @@ public final class ChainAdmission {
    * followed their successors. A node may be showing the guard the same changes, so only the
    * outcome counts.
    */
-  private static Optional<Rejection> applyToGuard(ChainGuard guard, UpgradeCertificate certificate)
-      throws IOException {
-    var unused = guard.acceptFounders(certificate.source(), certificate.founders());
+  private static Optional<Rejection> replayCommitteeChangesAndSplit(
+      ChainGuard guard, UpgradeCertificate certificate) throws IOException {
+    var unused = guard.verifyAndSetGenesisCommittee(certificate.source(), certificate.founders());
     for (CommitteeChange change :
         certificate.changes().stream().skip(guard.committeeEpoch()).toList()) {
       unused = guard.applyCommitteeChange(change);
@@ -180,14 +185,14 @@ public final class ChainAdmission {
         .map(Approvals.Approved::permission);
   }
 
-  private Optional<Rejection> startIfApproved(
+  private Optional<Rejection> startServingIfApproved(
       GenesisPairId pair, List<UpgradeCertificate> proof, Permission permission)
       throws IOException {
-    if (!chains.canStart(pair, proof)) {
-      proof.forEach(chains::keepForRecovery);
+    if (!chains.isSigningHistoryKnown(pair, proof)) {
+      proof.forEach(chains::storeCertificateForRecovery);
       return Optional.of(
-          chains.list().hasReached(pair)
-              ? SignerRejections.chainsLeft(pair.chain(ChainKind.ALPHA))
+          chains.list().hasPairOrLater(pair)
+              ? SignerRejections.chainSuperseded(pair.chain(ChainKind.ALPHA))
               : SignerRejections.mayHaveSigned(pair));
     }
     if (!approvals.tryUse(permission.id())) {
@@ -208,39 +213,41 @@ public final class ChainAdmission {
   }
 
   /** Acts on new approvals, and removes the approvals and requests that are over. */
-  synchronized void processApprovals() throws IOException {
+  synchronized void serveApprovedChainsAndPruneApprovals() throws IOException {
     approvals.removeExpired();
     for (Approvals.Approved approval : approvals.listApproved()) {
       Permission permission = approval.permission();
-      if (isFulfilled(permission)) {
+      if (areTargetChainsServed(permission)) {
         approvals.removeApproval(permission, SignerLog.Event.FULFILLED);
-      } else if (isClosed(permission)) {
+      } else if (isUpgradeYesObsolete(permission)) {
         approvals.removeApproval(permission, SignerLog.Event.CLOSED);
       } else {
-        admitApproved(permission).ifPresent(refusals::add);
+        tryServeApprovedChains(permission).ifPresent(refusals::add);
       }
     }
     for (Permission request : requests.all()) {
       boolean isPassed =
           request
               .upgrade()
-              .filter(upgrade -> chains.list().hasReached(upgrade.target()))
+              .filter(upgrade -> chains.list().hasPairOrLater(upgrade.target()))
               .isPresent();
-      if (isFulfilled(request) || isClosed(request) || (isPassed && !request.isUpgradeYes())) {
+      if (areTargetChainsServed(request)
+          || isUpgradeYesObsolete(request)
+          || (isPassed && !request.isUpgradeYes())) {
         requests.drop(request);
       }
     }
   }
 
-  private Optional<Rejection> admitApproved(Permission permission) throws IOException {
+  private Optional<Rejection> tryServeApprovedChains(Permission permission) throws IOException {
     if (permission.chains().isPresent() && permission.upgrade().isEmpty()) {
-      return admit(permission.chains().get());
+      return verifyAndServeIfApproved(permission.chains().get());
     }
     Optional<UpgradeCertificate> attached = approvals.findCertificate(permission.id());
-    return attached.isPresent() ? admit(attached.get()) : Optional.empty();
+    return attached.isPresent() ? verifyAndServeIfApproved(attached.get()) : Optional.empty();
   }
 
-  private boolean isFulfilled(Permission permission) {
+  private boolean areTargetChainsServed(Permission permission) {
     return permission
         .chains()
         .or(() -> permission.upgrade().map(ShownUpgrade::target))
@@ -253,7 +260,7 @@ public final class ChainAdmission {
    * has split for another proposal. It is also proven if the guard has accepted a block above the
    * activation height, which it never does for a validator that has left.
    */
-  private boolean isClosed(Permission permission) {
+  private boolean isUpgradeYesObsolete(Permission permission) {
     if (!permission.isUpgradeYes()) {
       return false;
     }

@@ -84,7 +84,7 @@ public final class ChainGuard {
   /** Returns the refusal or the signature. A new signature has been synced to disk, once. */
   public synchronized SignerMessage sign(SignerMessage.SignConsensus asked, Signer key)
       throws IOException {
-    Optional<Rejection> behind = reconcileOwnSignatures(votesIn(asked));
+    Optional<Rejection> behind = suspendOrRaiseWatermarkIfBehind(votesIn(asked));
     if (behind.isPresent()) {
       return SignerMessage.Refused.of(behind.get());
     }
@@ -105,7 +105,9 @@ public final class ChainGuard {
       SignRecord before, SignerMessage.SignConsensus asked, Signer key) throws IOException {
     try {
       SignRequest request = asked.request();
-      HeightMemory memory = currentCommitteeEpoch().verifyEvidence(before, request, asked.parent());
+      HeightMemory memory =
+          currentCommitteeEpoch()
+              .verifyJustificationAndExtendMemory(before, request, asked.parent());
       OwnMessage signed =
           request.toSignedMessage(key.sign(request.message().signingBytes(before.chain())));
       store(before.withSigned(signed).with(memory.with(signed)));
@@ -116,13 +118,14 @@ public final class ChainGuard {
   }
 
   /** Verifies what a node shows, and returns the refusal or the signing state. */
-  public synchronized SignerMessage onRecall(SignerMessage.Recall asked) throws IOException {
-    Optional<Rejection> wrong = acceptFounders(asked.genesis(), asked.founders());
+  public synchronized SignerMessage syncCommitteeAndReturnState(SignerMessage.Recall asked)
+      throws IOException {
+    Optional<Rejection> wrong = verifyAndSetGenesisCommittee(asked.genesis(), asked.founders());
     for (CommitteeChange change : asked.changes()) {
       wrong = wrong.isPresent() ? wrong : applyCommitteeChange(change);
     }
     if (wrong.isEmpty() && asked.seen().isPresent()) {
-      wrong = reconcileOwnSignatures(asked.seen().stream());
+      wrong = suspendOrRaiseWatermarkIfBehind(asked.seen().stream());
     }
     return wrong.isPresent()
         ? SignerMessage.Refused.of(wrong.get())
@@ -132,7 +135,8 @@ public final class ChainGuard {
   /**
    * Learns the first committee. The chain's id is the hash of the header, so nobody can forge it.
    */
-  synchronized Optional<Rejection> acceptFounders(GenesisHeader genesis, Committee first) {
+  synchronized Optional<Rejection> verifyAndSetGenesisCommittee(
+      GenesisHeader genesis, Committee first) {
     if (!genesis.chain().equals(record.chain()) || !genesis.committee().equals(first.hash())) {
       return Optional.of(SignerRejections.malformed());
     }
@@ -151,7 +155,7 @@ public final class ChainGuard {
       return Optional.empty();
     }
     Optional<Rejection> behind =
-        reconcileOwnSignatures(change.certificate().votes().map(OwnMessage.OfVote::new));
+        suspendOrRaiseWatermarkIfBehind(change.certificate().votes().map(OwnMessage.OfVote::new));
     if (behind.isPresent()) {
       return behind;
     }
@@ -183,7 +187,7 @@ public final class ChainGuard {
     CommitteeEpoch.require(
         !hasSplit
             && header.height() > signingState().memory().finalHeight()
-            && header.endsEpoch()
+            && header.changesCommittee()
             && header.nextCommittee().equals(change.next().hash()),
         "signer-change-unproven",
         "Block %s does not pass %s from the committee that the signer follows to the claimed one.",
@@ -196,12 +200,13 @@ public final class ChainGuard {
    * Looks for a signature that the validator has made and the state does not know. Where recovery
    * has put the watermark inside that height, the signer continues after it (consensus rule 25).
    */
-  private Optional<Rejection> reconcileOwnSignatures(Stream<OwnMessage> shown) throws IOException {
+  private Optional<Rejection> suspendOrRaiseWatermarkIfBehind(Stream<OwnMessage> shown)
+      throws IOException {
     for (OwnMessage seen : shown.filter(one -> isOwn.test(one.author())).toList()) {
       if (!record.contradicts(seen) || !isSignedByMember(seen)) {
         continue;
       }
-      if (!record.isRaisedWithin(seen.position().height())) {
+      if (!record.isWatermarkRaisedWithinHeight(seen.position().height())) {
         Rejection proof = SignerRejections.stateBehind(record, seen.position());
         onRollback.accept(proof);
         return Optional.of(proof);
@@ -264,7 +269,7 @@ public final class ChainGuard {
         lastChange
             .map(CommitteeChange::certificate)
             .filter(commit -> commit.height() > memory.finalHeight())
-            .map(memory::withParentCommit)
+            .map(memory::forHeightAfter)
             .orElse(memory));
   }
 

@@ -50,7 +50,7 @@ record CommitteeEpoch(ChainId chain, int number, Committee committee, SignatureV
   }
 
   /** Checks the evidence for a message above the watermark, and returns the memory with it. */
-  HeightMemory verifyEvidence(
+  HeightMemory verifyJustificationAndExtendMemory(
       SignRecord state, SignRequest request, Optional<CertifiedHeader> parent) {
     Position at = request.position();
     require(
@@ -61,7 +61,7 @@ record CommitteeEpoch(ChainId chain, int number, Committee committee, SignatureV
         chain);
     HeightMemory memory = state.memory();
     if (at.height() != memory.finalHeight() + 1) {
-      memory = memory.withParentCommit(requireParent(at.height(), memory, parent));
+      memory = memory.forHeightAfter(requireParent(at.height(), memory, parent));
     }
     if (at.round() > (at.height() == state.watermark().height() ? state.watermark().round() : 0)) {
       require(
@@ -110,20 +110,23 @@ record CommitteeEpoch(ChainId chain, int number, Committee committee, SignatureV
         chain);
     require(
         proposal.validRound().isEmpty()
-            || polka.filter(shown -> supports(shown, proposal)).filter(this::isGenuine).isPresent(),
+            || polka
+                .filter(shown -> provesValidRound(shown, proposal))
+                .filter(this::isGenuine)
+                .isPresent(),
         "signer-polka-missing",
         "The proposal at %s on %s needs a polka for its block in its valid round, which must be earlier.",
         own.position(),
         chain);
     require(
-        !memory.isOutdatedProposal(own),
+        !memory.isProposalIgnoringLock(own),
         "signer-locked",
         "The proposal at %s on %s ignores the validator's lock.",
         own.position(),
         chain);
   }
 
-  private static boolean supports(PolkaCertificate polka, BlockProposal proposal) {
+  private static boolean provesValidRound(PolkaCertificate polka, BlockProposal proposal) {
     return polka.height() == proposal.height()
         && polka.value().equals(proposal.value())
         && proposal.validRound().equals(Optional.of(polka.round()))
@@ -136,7 +139,7 @@ record CommitteeEpoch(ChainId chain, int number, Committee committee, SignatureV
     Optional<CertifiedHeader> parent =
         shown
             .filter(block -> block.header().height() == height - 1)
-            .filter(block -> !block.header().endsEpoch());
+            .filter(block -> !block.header().changesCommittee());
     require(
         height > memory.finalHeight() && parent.isPresent(),
         "signer-height-unproven",

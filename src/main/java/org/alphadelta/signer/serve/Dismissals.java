@@ -40,11 +40,11 @@ final class Dismissals {
     this.approvals = approvals;
     this.chains = chains;
     this.files = new HashedFiles<>(home, "remembered", RememberedSince.CODEC);
-    recordNewChains();
+    storeStartHeightsOfNewChains();
   }
 
   /** Notes the chains that the signer has begun to serve. */
-  synchronized void recordNewChains() {
+  synchronized void storeStartHeightsOfNewChains() {
     for (ChainId chain : chains.list().chains()) {
       if (chain.kind() == ChainKind.ALPHA && !heights.containsKey(chain)) {
         chains
@@ -58,7 +58,7 @@ final class Dismissals {
     ChainId chain = state.chain();
     return files
         .read(chain.genesis())
-        .filter(stored -> !state.isRaised())
+        .filter(stored -> !state.isWatermarkRaisedByOperator())
         .orElseGet(
             () -> {
               RememberedSince now = new RememberedSince(chain, state.watermark().height());
@@ -72,16 +72,16 @@ final class Dismissals {
    * Returns a refusal with the code {@link SignerMessage.Refused#DISMISSED}, or else why the Yes
    * stands.
    */
-  Rejection answer(SignerMessage.AskDismissal asked) {
+  Rejection lookUpYesVoteStatus(SignerMessage.AskDismissal asked) {
     Hash id = Permission.yesId(asked.chain(), asked.proposal());
     if (approvals.isSigned(id)) {
       return SignerRejections.yesSigned();
     }
     if (asked.createdAtHeight() <= heights.getOrDefault(asked.chain(), Long.MAX_VALUE)) {
-      return SignerRejections.yesForgotten();
+      return SignerRejections.yesPredatesSignerHistory();
     }
     return approvals.isDismissed(id)
         ? SignerRejections.dismissed(id)
-        : SignerRejections.yesOpen(id);
+        : SignerRejections.yesNotDismissed(id);
   }
 }

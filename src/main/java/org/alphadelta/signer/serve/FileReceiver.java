@@ -22,9 +22,9 @@ final class FileReceiver {
 
   SignerMessage answer(FileMessage request) throws IOException {
     return switch (request) {
-      case FileMessage.Poll poll -> service.onPoll();
+      case FileMessage.Poll poll -> service.applyApprovalsAndListMissingFiles();
       case FileMessage.Piece piece ->
-          add(piece)
+          appendPieceAndDeliverIfLast(piece)
               .<SignerMessage>map(SignerMessage.Refused::of)
               .orElseGet(FileMessage.Taken::new);
       case FileMessage.Inventory answer -> SignerMessage.Refused.of(SignerRejections.malformed());
@@ -32,7 +32,8 @@ final class FileReceiver {
     };
   }
 
-  private Optional<Rejection> add(FileMessage.Piece piece) throws IOException {
+  private Optional<Rejection> appendPieceAndDeliverIfLast(FileMessage.Piece piece)
+      throws IOException {
     if (piece.offset() == 0) {
       file.reset();
     }
@@ -46,6 +47,6 @@ final class FileReceiver {
     }
     Bytes whole = Bytes.of(file.toByteArray());
     file = new ByteArrayOutputStream();
-    return service.receiveFile(piece.isCertificate(), whole);
+    return service.importCertificateOrGenesis(piece.isCertificate(), whole);
   }
 }

@@ -79,11 +79,17 @@ final class NodeSession {
     send(0, said);
     List<Thread> threads = new ArrayList<>();
     threads.add(startThread("signer-read", this::dispatchRequests));
-    threads.add(startThread("signer-alpha", () -> processQueue(alpha, Duration.ZERO)));
-    threads.add(startThread("signer-delta", () -> processQueue(delta, Duration.ZERO)));
     threads.add(
-        startThread("signer-introductions", () -> processQueue(introductions, INTRODUCTION_PAUSE)));
-    threads.add(startThread("signer-operations", () -> processQueue(operations, OPERATION_PAUSE)));
+        startThread("signer-alpha", () -> answerQueuedUntilDisconnected(alpha, Duration.ZERO)));
+    threads.add(
+        startThread("signer-delta", () -> answerQueuedUntilDisconnected(delta, Duration.ZERO)));
+    threads.add(
+        startThread(
+            "signer-introductions",
+            () -> answerQueuedUntilDisconnected(introductions, INTRODUCTION_PAUSE)));
+    threads.add(
+        startThread(
+            "signer-operations", () -> answerQueuedUntilDisconnected(operations, OPERATION_PAUSE)));
     while (!threads.getFirst().join(POLL)) {
       SignerMessage.Hello now = service.hello();
       if (!now.equals(said)) {
@@ -91,7 +97,7 @@ final class NodeSession {
         send(0, now);
       }
     }
-    wakeWorkers();
+    wakeWorkersToExit();
     for (Thread thread : threads) {
       thread.join();
     }
@@ -99,7 +105,7 @@ final class NodeSession {
   }
 
   /** Ends a queue's wait. An interrupt would close the file that its thread may be writing. */
-  private void wakeWorkers() {
+  private void wakeWorkersToExit() {
     Job nothing = new Job(0, service::hello);
     for (BlockingQueue<Job> queue : List.of(alpha, delta, introductions, operations)) {
       var unused = queue.offer(nothing);
@@ -138,7 +144,10 @@ final class NodeSession {
         case SignerMessage.SignConsensus sign ->
             enqueue(queueOf(sign.chain().kind()), id, () -> service.sign(sign));
         case SignerMessage.Recall recall ->
-            enqueue(queueOf(recall.genesis().kind()), id, () -> service.onRecall(recall));
+            enqueue(
+                queueOf(recall.genesis().kind()),
+                id,
+                () -> service.syncCommitteeAndReturnState(recall));
         case SignerMessage.AskDismissal ask ->
             enqueue(operations, id, () -> service.onAskDismissal(ask));
         case FileMessage request -> enqueue(operations, id, () -> files.answer(request));
@@ -161,7 +170,7 @@ final class NodeSession {
   }
 
   private void enqueueSignRequest(long id, SignerMessage.Sign request) throws IOException {
-    Ruling ruling = service.judge(request);
+    Ruling ruling = service.classifyRequest(request);
     Work work = () -> signOrRefuse(request, ruling);
     enqueue(ruling instanceof Ruling.Introduction ? introductions : operations, id, work);
   }
@@ -184,7 +193,7 @@ final class NodeSession {
     }
   }
 
-  private void processQueue(BlockingQueue<Job> queue, Duration pause)
+  private void answerQueuedUntilDisconnected(BlockingQueue<Job> queue, Duration pause)
       throws IOException, InterruptedException {
     for (Job job = queue.take(); !ended.isDone(); job = queue.take()) {
       send(job.id(), job.work().answer());

@@ -143,7 +143,7 @@ public record Permission(
         terms.activationHeight(),
         describe(UpgradeCertificates.successor(terms)),
         terms.successor().size(),
-        terms.alphaHeader().inherits() ? "keeps the balances" : "DROPS ALL BALANCES",
+        terms.alphaHeader().inheritsAccounts() ? "keeps the balances" : "DROPS ALL BALANCES",
         describe(terms.rationale()));
   }
 

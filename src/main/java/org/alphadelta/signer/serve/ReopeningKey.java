@@ -49,10 +49,10 @@ public final class ReopeningKey implements Signer {
     try {
       session = Optional.of(opener.open());
     } catch (OperatorError failure) {
-      if (!isAway(failure)) {
+      if (!isTokenUnavailable(failure)) {
         throw failure;
       }
-      note(failure);
+      recordOutage(failure);
     }
   }
 
@@ -74,14 +74,14 @@ public final class ReopeningKey implements Signer {
       try {
         return reopenAndSign(message);
       } catch (OperatorError | KeyFileException failure) {
-        note(failure);
+        recordOutage(failure);
       }
     }
     throw new SignerRefused(outage.orElseThrow().reason());
   }
 
   @Override
-  public Optional<Rejection> obstacle() {
+  public Optional<Rejection> reasonUnableToSign() {
     return outage.map(Outage::reason);
   }
 
@@ -96,10 +96,10 @@ public final class ReopeningKey implements Signer {
     return signature;
   }
 
-  private void note(Exception failure) {
+  private void recordOutage(Exception failure) {
     Rejection reason =
         Rejection.of(
-            isAway(failure) ? SignerRefused.TOKEN_AWAY : SignerRefused.UNKNOWN_KEY,
+            isTokenUnavailable(failure) ? SignerRefused.TOKEN_AWAY : SignerRefused.UNKNOWN_KEY,
             "The signer cannot use its token " + token + ". The signer's log says why.");
     String details = String.valueOf(failure.getMessage());
     // A node shows the reason in public, so only the log gets the module's words.
@@ -110,7 +110,7 @@ public final class ReopeningKey implements Signer {
     outage = Optional.of(new Outage(reason, details, clock.millis()));
   }
 
-  private static boolean isAway(Exception failure) {
+  private static boolean isTokenUnavailable(Exception failure) {
     return failure instanceof OperatorError error && error.exitCode() == ExitCode.NOT_READY;
   }
 }

@@ -40,12 +40,14 @@ public final class ServedChains implements AutoCloseable {
   ServedChains(SignerHome home, Predicate<PublicKey> isOwn) throws IOException {
     this.home = home;
     this.network = home.readSettings().network();
-    this.origin = home.origin();
+    this.origin = home.signingHistoryCompleteMarker();
     this.isOwn = isOwn;
     this.suspension =
-        origin.isKnown() ? Optional.empty() : Optional.of(SignerRejections.notRecovered());
+        origin.knowsAllSignatures()
+            ? Optional.empty()
+            : Optional.of(SignerRejections.notRecovered());
     for (ChainId chain : home.readChains().chains()) {
-      open(chain, List.of());
+      openGuardIfAllowed(chain, List.of());
     }
   }
 
@@ -53,45 +55,49 @@ public final class ServedChains implements AutoCloseable {
    * Fails with exit code 10 if the validator may have signed on these chains, and the signer does
    * not know how far.
    */
-  public static void requireStartable(
+  public static void requireSigningHistoryKnown(
       SignerHome home, GenesisPairId pair, List<UpgradeCertificate> verified) {
-    if (!canStart(home.origin(), pair, verified)) {
+    if (!isSigningHistoryKnown(home.signingHistoryCompleteMarker(), pair, verified)) {
       throw OperatorError.safetyStop(SignerRejections.mayHaveSigned(pair).message());
     }
   }
 
-  private static boolean canStart(
+  private static boolean isSigningHistoryKnown(
       SigningOrigin origin, GenesisPairId pair, List<UpgradeCertificate> verified) {
-    return origin.isKnown() && origin.canSignOn(pair, verified);
+    return origin.knowsAllSignatures() && origin.canSignOn(pair, verified);
   }
 
-  boolean canStart(GenesisPairId pair, List<UpgradeCertificate> verified) {
-    return canStart(origin, pair, verified);
+  boolean isSigningHistoryKnown(GenesisPairId pair, List<UpgradeCertificate> verified) {
+    return isSigningHistoryKnown(origin, pair, verified);
   }
 
   /**
    * Stores the verified certificate of barred chains, which no node may run yet, so that a recovery
    * knows them.
    */
-  void keepForRecovery(UpgradeCertificate certificate) {
+  void storeCertificateForRecovery(UpgradeCertificate certificate) {
     new CertificateStore(home.disk(), home.layout()).save(certificate);
   }
 
-  /** Creates the missing signing states of a pair for which {@link #canStart} holds. */
+  /**
+   * Creates the missing signing states of a pair for which {@link #isSigningHistoryKnown} holds.
+   */
   void startServing(GenesisPairId pair, List<UpgradeCertificate> verified) throws IOException {
     for (ChainKind kind : ChainKind.values()) {
-      open(pair.chain(kind), verified);
+      openGuardIfAllowed(pair.chain(kind), verified);
     }
   }
 
   /**
    * A state's file is named by the genesis hash alone, so no two chains may claim the same hash.
    */
-  private synchronized void open(ChainId chain, List<UpgradeCertificate> verified)
+  private synchronized void openGuardIfAllowed(ChainId chain, List<UpgradeCertificate> verified)
       throws IOException {
     boolean isOpen =
         guards.keySet().stream().map(ChainId::genesis).anyMatch(chain.genesis()::equals);
-    if (!isOpen && origin.isKnown() && origin.tryInitializeState(chain, () -> verified)) {
+    if (!isOpen
+        && origin.knowsAllSignatures()
+        && origin.tryInitializeState(chain, () -> verified)) {
       FileSignState state =
           new FileSignState(home.disk(), home.layout(), chain, origin.validator());
       FollowedCommittee followed = new FollowedCommittee(home.disk(), home.layout(), chain);
@@ -100,9 +106,9 @@ public final class ServedChains implements AutoCloseable {
           new ChainGuard(
               state,
               followed,
-              new ChainGuard.Keys(isOwn, key -> hasLeftAfter(chain, key)),
+              new ChainGuard.Keys(isOwn, key -> hasKeyLeftLaterCommittee(chain, key)),
               Ed25519.verifier(),
-              this::suspend));
+              this::suspendAllSigning));
     }
   }
 
@@ -110,15 +116,15 @@ public final class ServedChains implements AutoCloseable {
    * The committee of old chains keeps a key for ever. Guards lock only later ones, so this cannot
    * deadlock.
    */
-  private boolean hasLeftAfter(ChainId chain, PublicKey key) {
+  private boolean hasKeyLeftLaterCommittee(ChainId chain, PublicKey key) {
     return guards.entrySet().stream()
         .anyMatch(one -> one.getKey().isLaterThan(chain) && one.getValue().hasKeyLeft(key));
   }
 
   /** One chain's proof counts for all, because their states and the approvals share a disk. */
-  private synchronized void suspend(Rejection proof) {
+  private synchronized void suspendAllSigning(Rejection proof) {
     suspension = Optional.of(proof);
-    origin.suspend();
+    origin.markSuspended();
     LogCode.SIGNER_SUSPENDED.log("{}", proof.message());
   }
 
@@ -131,8 +137,8 @@ public final class ServedChains implements AutoCloseable {
   Rejection whyNotServed(ChainId chain) {
     return suspension.orElseGet(
         () ->
-            origin.isRecoveredBeyond(chain)
-                ? SignerRejections.chainsLeft(chain)
+            origin.wasRecoveredOnLaterChain(chain)
+                ? SignerRejections.chainSuperseded(chain)
                 : SignerRejections.noState(chain));
   }
 

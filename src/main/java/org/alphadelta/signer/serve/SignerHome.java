@@ -64,7 +64,7 @@ public record SignerHome(Disk disk, Path root, InstantSource clock) {
   }
 
   /** Returns the only creator of this signer's empty signing states. */
-  public SigningOrigin origin() {
+  public SigningOrigin signingHistoryCompleteMarker() {
     return new SigningOrigin(disk, layout(), readSettings().identity());
   }
 

@@ -95,7 +95,7 @@ final class SignerRejections {
             + "' on the signer's host.");
   }
 
-  static Rejection yesOpen(Hash yes) {
+  static Rejection yesNotDismissed(Hash yes) {
     return Rejection.of(
         "signer-yes-open",
         "The signer has not refused that Yes. On its host, run 'adn signer withdraw "
@@ -109,7 +109,7 @@ final class SignerRejections {
         "The signer has signed a Yes on this proposal, which is final.");
   }
 
-  static Rejection yesForgotten() {
+  static Rejection yesPredatesSignerHistory() {
     return Rejection.of(
         GovernanceRejections.YES_IS_FINAL,
         "The signer was set up or recovered after this proposal was made, so it cannot rule out that the Yes was signed.");
@@ -128,7 +128,7 @@ final class SignerRejections {
             + ", and the signer does not know how far. Run 'adn signer recover' on the signer's host, with a node of those chains.");
   }
 
-  static Rejection chainsLeft(ChainId chain) {
+  static Rejection chainSuperseded(ChainId chain) {
     return Rejection.of(
         SignerRefused.CHAINS_LEFT,
         "The signer was recovered on later chains, and signs nothing more for " + chain + ".");

@@ -53,12 +53,14 @@ record SigningPolicy(
 
   private static final Ruling MALFORMED = new Ruling.Never(SignerRejections.malformed());
 
-  Ruling judge(SignerMessage.Sign request) {
+  Ruling classifyRequest(SignerMessage.Sign request) {
     return SigningBytes.CODEC
         .decode(request.message())
         .toOptional()
         .flatMap(
-            parts -> Purpose.ofTag(parts.tag()).flatMap(purpose -> judge(purpose, parts, request)))
+            parts ->
+                Purpose.ofTag(parts.tag())
+                    .flatMap(purpose -> classifyRequest(purpose, parts, request)))
         .orElse(MALFORMED);
   }
 
@@ -66,7 +68,8 @@ record SigningPolicy(
     return asked == network || served.get().has(asked);
   }
 
-  private Optional<Ruling> judge(Purpose purpose, SigningBytes parts, SignerMessage.Sign request) {
+  private Optional<Ruling> classifyRequest(
+      Purpose purpose, SigningBytes parts, SignerMessage.Sign request) {
     ChainId chain = parts.chain();
     Bytes content = parts.content();
     // A joiner's handshake names the network of its pins, which may have been upgraded since.
@@ -79,7 +82,7 @@ record SigningPolicy(
       return Optional.of(
           new Ruling.Never(
               isLeft
-                  ? SignerRejections.chainsLeft(chain)
+                  ? SignerRejections.chainSuperseded(chain)
                   : SignerRejections.otherNetwork(chain.network())));
     }
     return switch (purpose) {
@@ -89,7 +92,7 @@ record SigningPolicy(
               .decode(content)
               .toOptional()
               .filter(tx -> matchesRequest(request, tx.sender(), tx.signingBytes()))
-              .map(tx -> judgeTransaction(tx, request.context()));
+              .map(tx -> classifyTransaction(tx, request.context()));
       case ATTESTATION ->
           Attestation.CODEC
               .decode(content)
@@ -105,7 +108,7 @@ record SigningPolicy(
                       matchesRequest(request, endpoint.validator(), endpoint.signingBytes()))
               .map(
                   endpoint ->
-                      endpoint.isAheadOf(clock.millis())
+                      endpoint.isDatedInFuture(clock.millis())
                           ? new Ruling.Never(SignerRejections.addressFromFuture())
                           : new Ruling.Introduction());
       case HANDSHAKE ->
@@ -113,7 +116,7 @@ record SigningPolicy(
               ? Optional.of(new Ruling.Introduction())
               : Optional.empty();
       case APPLICATION ->
-          judgeApplication(chain, content, request)
+          classifyApplication(chain, content, request)
               .map(ruling -> refuseUnlessServed(chain, ruling));
       case STOP -> Optional.empty(); // Only the signer's operator can stop it.
     };
@@ -131,7 +134,7 @@ record SigningPolicy(
     return request.key().equals(author) && request.message().equals(message);
   }
 
-  private static Optional<Ruling> judgeApplication(
+  private static Optional<Ruling> classifyApplication(
       ChainId chain, Bytes content, SignerMessage.Sign request) {
     Optional<PublicKey> rotates =
         content.length() == 2 * PublicKey.LENGTH
@@ -156,20 +159,20 @@ record SigningPolicy(
     return Optional.of(new Ruling.Attended(Permission.forExactBytes(request.message(), sentence)));
   }
 
-  private Ruling judgeTransaction(Transaction tx, Optional<Bytes> context) {
+  private Ruling classifyTransaction(Transaction tx, Optional<Bytes> context) {
     Optional<Transaction> shown =
         context.flatMap(bytes -> Transaction.CODEC.decode(bytes).toOptional());
 
     return switch (tx.payload()) {
-      case Payload.TransferPublic transfer -> judgeTransfer(tx, transfer);
+      case Payload.TransferPublic transfer -> approvalNeededForTransfer(tx, transfer);
       case Payload.SubmitProposal submit ->
-          oneTimeApproval(tx, "Propose to " + Permission.describe(submit.terms()));
+          approvalNeededForExactBytes(tx, "Propose to " + Permission.describe(submit.terms()));
       case Payload.WithdrawProposal withdraw ->
-          oneTimeApproval(tx, "Withdraw proposal " + withdraw.proposal().hex());
+          approvalNeededForExactBytes(tx, "Withdraw proposal " + withdraw.proposal().hex());
       case Payload.CastVote vote ->
           vote.ballot() == Ballot.YES
-              ? judgeUpgradeYes(tx.chain(), vote.proposal(), shown)
-              : approvalUnlessYesSigned(
+              ? classifyUpgradeYes(tx.chain(), vote.proposal(), shown)
+              : needApprovalOrRefuseAfterYes(
                   tx,
                   vote.proposal(),
                   "Vote " + vote.ballot() + " on proposal " + vote.proposal().hex());
@@ -177,10 +180,10 @@ record SigningPolicy(
           rotate.validator().equals(tx.sender())
               ? new Ruling.Rotation(tx.chain(), tx.sender(), rotate.application().key())
               : MALFORMED;
-      case Payload.AttestReadiness ready -> judgeReadiness(tx.chain(), ready);
+      case Payload.AttestReadiness ready -> classifyReadiness(tx.chain(), ready);
       case Payload.ProposeChange propose ->
-          oneTimeApproval(tx, "Propose to " + describe(tx.chain(), propose.change()));
-      case Payload.VoteOnChange vote -> judgeVoteOnChange(tx, vote, shown);
+          approvalNeededForExactBytes(tx, "Propose to " + describe(tx.chain(), propose.change()));
+      case Payload.VoteOnChange vote -> classifyVoteOnChange(tx, vote, shown);
       case Payload.ConfirmSync confirm -> refuseUnlessServed(tx.chain(), new Ruling.Unattended());
     };
   }
@@ -190,7 +193,7 @@ record SigningPolicy(
    * command, which draws a new one. All those transfers have one sequence number, so at most one is
    * executed. The nonce of an idempotent transfer has an effect, and is part of the approval.
    */
-  private static Ruling judgeTransfer(Transaction tx, Payload.TransferPublic transfer) {
+  private static Ruling approvalNeededForTransfer(Transaction tx, Payload.TransferPublic transfer) {
     Bytes nonce = transfer.idempotent() ? transfer.nonce() : Bytes.EMPTY;
     var approved =
         new Payload.TransferPublic(
@@ -201,7 +204,7 @@ record SigningPolicy(
             transfer.lastValidHeight(),
             transfer.idempotent(),
             transfer.maxFee());
-    return oneTimeApproval(
+    return approvalNeededForExactBytes(
         new Transaction(tx.chain(), tx.sender(), tx.sequence(), approved),
         lenientFormat(
             "Transfer %s credits to %s%s%s, for a fee of at most %s credits, %s",
@@ -224,7 +227,7 @@ record SigningPolicy(
         : "a memo of " + memo.length() + " bytes whose SHA-256 is " + Sha256.plain(memo).hex();
   }
 
-  private static Ruling oneTimeApproval(Transaction tx, String action) {
+  private static Ruling approvalNeededForExactBytes(Transaction tx, String action) {
     String sentence =
         lenientFormat(
             "%s, on %s, as transaction %s of %s.",
@@ -232,14 +235,14 @@ record SigningPolicy(
     return new Ruling.Attended(Permission.forExactBytes(tx.signingBytes(), sentence));
   }
 
-  private Ruling approvalUnlessYesSigned(Transaction tx, Hash proposal, String action) {
+  private Ruling needApprovalOrRefuseAfterYes(Transaction tx, Hash proposal, String action) {
     return isSigned.test(Permission.yesId(tx.chain(), proposal))
         ? new Ruling.Never(SignerRejections.yesSigned())
-        : oneTimeApproval(tx, action);
+        : approvalNeededForExactBytes(tx, action);
   }
 
   /** The proposer's No withdraws a change, and may follow its Yes. */
-  private Ruling judgeVoteOnChange(
+  private Ruling classifyVoteOnChange(
       Transaction tx, Payload.VoteOnChange vote, Optional<Transaction> shown) {
     Optional<ValidatorChange> change =
         shown.flatMap(submitted -> findMatchingChange(tx.chain(), vote.change(), submitted));
@@ -257,19 +260,19 @@ record SigningPolicy(
     }
     boolean withdraws = change.isPresent() && shown.orElseThrow().sender().equals(tx.sender());
     return withdraws
-        ? oneTimeApproval(tx, action)
-        : approvalUnlessYesSigned(tx, vote.change(), action);
+        ? approvalNeededForExactBytes(tx, action)
+        : needApprovalOrRefuseAfterYes(tx, vote.change(), action);
   }
 
   /** The proposal's id is a hash of its terms, so the node cannot show others than it votes for. */
-  private Ruling judgeUpgradeYes(ChainId chain, Hash proposal, Optional<Transaction> shown) {
+  private Ruling classifyUpgradeYes(ChainId chain, Hash proposal, Optional<Transaction> shown) {
     Optional<Permission> known = approved.apply(Permission.yesId(chain, proposal));
     if (known.isPresent()) {
       return new Ruling.Attended(known.get());
     }
     if (shown.isPresent()
         && shown.get().payload() instanceof Payload.SubmitProposal(ProposalTerms terms)
-        && ProposalRules.checkForm(terms, chain).isEmpty()
+        && ProposalRules.checkTargetAndGenesisHeaders(terms, chain).isEmpty()
         && terms.id(chain, shown.get().sender(), shown.get().sequence()).equals(proposal)) {
       return new Ruling.Attended(
           Permission.forUpgradeYes(new ShownUpgrade(chain, proposal, terms, Optional.empty())));
@@ -278,7 +281,7 @@ record SigningPolicy(
   }
 
   /** A readiness commits to nothing without the Yes, so it leaves that approval unused. */
-  private Ruling judgeReadiness(ChainId chain, Payload.AttestReadiness ready) {
+  private Ruling classifyReadiness(ChainId chain, Payload.AttestReadiness ready) {
     return approved
             .apply(Permission.yesId(chain, ready.proposal()))
             .flatMap(Permission::upgrade)

@@ -54,7 +54,7 @@ public final class SigningService implements AutoCloseable {
 
     this.lock = HomeLock.acquire(home.layout());
     try {
-      this.recoveredMillis = home.origin().recoveredMillis();
+      this.recoveredMillis = home.signingHistoryCompleteMarker().recoveredMillis();
       this.chains = new ServedChains(home, key -> keys.contains(key));
     } catch (IOException | RuntimeException damage) {
       lock.close();
@@ -88,11 +88,13 @@ public final class SigningService implements AutoCloseable {
     return new SignerMessage.Hello(SignerMessage.VERSION, keys);
   }
 
-  Ruling judge(SignerMessage.Sign request) {
-    return policy.judge(request);
+  Ruling classifyRequest(SignerMessage.Sign request) {
+    return policy.classifyRequest(request);
   }
 
-  /** Answers a request, given the result of {@link #judge}. This may block on the disk. */
+  /**
+   * Answers a request, given the result of {@link #classifyRequest}. This may block on the disk.
+   */
   SignerMessage sign(SignerMessage.Sign request, Ruling ruling) throws IOException {
     Signer key = signers.get(request.key());
     if (key == null) {
@@ -148,7 +150,8 @@ public final class SigningService implements AutoCloseable {
   }
 
   SignerMessage onAskDismissal(SignerMessage.AskDismissal asked) {
-    return SignerMessage.Refused.of(chains.suspension().orElseGet(() -> dismissals.answer(asked)));
+    return SignerMessage.Refused.of(
+        chains.suspension().orElseGet(() -> dismissals.lookUpYesVoteStatus(asked)));
   }
 
   SignerMessage sign(SignerMessage.SignConsensus asked) throws IOException {
@@ -161,10 +164,12 @@ public final class SigningService implements AutoCloseable {
     return guard.isPresent() ? guard.get().sign(asked, key) : notServedRefusal(asked.chain());
   }
 
-  SignerMessage onRecall(SignerMessage.Recall asked) throws IOException {
+  SignerMessage syncCommitteeAndReturnState(SignerMessage.Recall asked) throws IOException {
     ChainId chain = asked.genesis().chain();
     Optional<ChainGuard> guard = chains.findGuard(chain);
-    return guard.isPresent() ? guard.get().onRecall(asked) : notServedRefusal(chain);
+    return guard.isPresent()
+        ? guard.get().syncCommitteeAndReturnState(asked)
+        : notServedRefusal(chain);
   }
 
   private SignerMessage notServedRefusal(ChainId chain) {
@@ -192,31 +197,34 @@ public final class SigningService implements AutoCloseable {
     if (held == null) {
       return Optional.of(SignerRejections.unknownKey(key));
     }
-    return chains.suspension().or(held::obstacle);
+    return chains.suspension().or(held::reasonUnableToSign);
   }
 
   /** Acts on the operator's new approvals, and returns the files that a node should send. */
-  FileMessage.Inventory onPoll() throws IOException {
-    admission.processApprovals();
-    dismissals.recordNewChains();
+  FileMessage.Inventory applyApprovalsAndListMissingFiles() throws IOException {
+    admission.serveApprovedChainsAndPruneApprovals();
+    dismissals.storeStartHeightsOfNewChains();
     refusals.flushIfDue();
     List<ChainId> served = chains.list().chains();
     return new FileMessage.Inventory(
         served,
         served.stream().filter(chain -> !copies.has(chain.genesis())).toList(),
-        recentGenesisHeaders(requests.all().stream())
+        targetGenesisHeadersOfLatestUpgrades(requests.all().stream())
             .filter(header -> !copies.has(header.hash()))
             .toList());
   }
 
   /** Verifies a file from a node. Only one is decoded at a time, which limits the memory. */
-  Optional<Rejection> receiveFile(boolean isCertificate, Bytes file) throws IOException {
+  Optional<Rejection> importCertificateOrGenesis(boolean isCertificate, Bytes file)
+      throws IOException {
     synchronized (admission) {
       Optional<Rejection> malformed = Optional.of(SignerRejections.malformed());
       if (isCertificate) {
         Optional<UpgradeCertificate> certificate =
             UpgradeCertificate.CODEC.decode(file).toOptional();
-        return certificate.isPresent() ? admission.admit(certificate.get()) : malformed;
+        return certificate.isPresent()
+            ? admission.verifyAndServeIfApproved(certificate.get())
+            : malformed;
       }
       Optional<Genesis> genesis = Genesis.CODEC.decode(file).toOptional();
       return genesis.isPresent()
@@ -228,8 +236,8 @@ public final class SigningService implements AutoCloseable {
   private List<Hash> wantedGenesisHashes() {
     Stream<GenesisHeader> proposed =
         Stream.concat(
-            recentGenesisHeaders(requests.all().stream()),
-            recentGenesisHeaders(
+            targetGenesisHeadersOfLatestUpgrades(requests.all().stream()),
+            targetGenesisHeadersOfLatestUpgrades(
                 approvals.listApproved().stream().map(Approvals.Approved::permission)));
     return Stream.concat(
             chains.list().chains().stream().map(ChainId::genesis),
@@ -238,7 +246,8 @@ public final class SigningService implements AutoCloseable {
   }
 
   /** Returns the genesis headers of the last few upgrades among these permissions. */
-  private static Stream<GenesisHeader> recentGenesisHeaders(Stream<Permission> permissions) {
+  private static Stream<GenesisHeader> targetGenesisHeadersOfLatestUpgrades(
+      Stream<Permission> permissions) {
     return permissions
         .flatMap(permission -> permission.upgrade().stream())
         .toList()

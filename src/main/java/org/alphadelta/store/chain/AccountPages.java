@@ -108,15 +108,17 @@ final class AccountPages implements AutoCloseable {
     OldPages old = new OldPages(new StoreFiles(database.directory()), database::get);
     List<Page> unsaved = old.rebuildUnsavedPages(blocks);
     files.deleteUnlisted(list, name -> name.endsWith(PageFile.SUFFIX));
-    old.readSaved(this::appendToFiles, progress);
+    old.forEachSavedPageBatch(this::appendToFiles, progress);
     appendToFiles(unsaved);
     database.commit(
-        batch -> putPageList(batch.delete(BlockKeys.UNSAVED), list.withSweep(old.readLastSweep())));
+        batch ->
+            putPageList(
+                batch.delete(BlockKeys.UNSAVED), list.withSweep(old.readLastCollectionResult())));
     return list;
   }
 
   /** Returns the key of a waiting page. */
-  static byte[] waitingPageKey(long number) {
+  static byte[] levelDbPageKey(long number) {
     return BlockKeys.stateNode(LevelState.ACCOUNTS, number);
   }
 
@@ -130,7 +132,7 @@ final class AccountPages implements AutoCloseable {
         Optional<byte[]> page =
             file.isPresent()
                 ? files.find(file.get(), number)
-                : database.get(waitingPageKey(number));
+                : database.get(levelDbPageKey(number));
         if (page.isPresent() || file.equals(list.fileOf(number))) {
           return page;
         }
@@ -163,13 +165,13 @@ final class AccountPages implements AutoCloseable {
     }
     if (mayWait && pages.getLast().number() - list.lastPage() <= maxWaiting) {
       for (Page page : pages) {
-        batch.put(waitingPageKey(page.number()), page.bytes());
+        batch.put(levelDbPageKey(page.number()), page.bytes());
         recent.put(page.number(), page);
       }
       return batch;
     }
     List<Page> all = read(list.lastPage() + 1, pages.getFirst().number() - 1);
-    all.forEach(waiting -> batch.delete(waitingPageKey(waiting.number())));
+    all.forEach(waiting -> batch.delete(levelDbPageKey(waiting.number())));
     all.addAll(pages);
     recent.clear();
     int listed = list.files().size();
@@ -207,7 +209,7 @@ final class AccountPages implements AutoCloseable {
 
   /** Deletes the pages of a store whose initialization was interrupted. None of them waits. */
   void clear() {
-    List<PageFile> old = closeFilesUpTo(Long.MAX_VALUE);
+    List<PageFile> old = sealFilesUpTo(Long.MAX_VALUE);
     if (!old.isEmpty()) {
       database.commit(
           batch ->
@@ -222,13 +224,13 @@ final class AccountPages implements AutoCloseable {
    *
    * @param share makes a file durable under a second name
    */
-  void inherit(AccountPages source, long root, BiConsumer<Path, Path> share) {
+  void sharePagesFrom(AccountPages source, long root, BiConsumer<Path, Path> share) {
     source.replacing.lock();
     try {
       PageList shared = source.list.endingAt(root);
       List<Page> waiting = source.read(shared.lastPage() + 1, root);
       for (PageFile file : shared.files()) {
-        source.readFiles(
+        source.readAndReportDamage(
             stored -> {
               stored.verifyLength(file);
               return file;
@@ -244,15 +246,15 @@ final class AccountPages implements AutoCloseable {
   }
 
   /** Returns the number of the newest page that is in a file. */
-  long lastFiledPage() {
+  long lastPageNumberInFiles() {
     return list.lastPage();
   }
 
-  Sweep lastSweep() {
+  Sweep lastCollectionResult() {
     return list.sweep();
   }
 
-  void saveSweep(Sweep sweep) {
+  void saveCollectionResult(Sweep sweep) {
     database.commit(batch -> putPageList(batch, list.withSweep(sweep)));
   }
 
@@ -260,7 +262,7 @@ final class AccountPages implements AutoCloseable {
    * Returns the files that can hold the pages up to this number, and appends to none of them again.
    * Only the adding thread may call this.
    */
-  List<PageFile> closeFilesUpTo(long number) {
+  List<PageFile> sealFilesUpTo(long number) {
     PageList now = list;
     List<PageFile> closed = now.filesUpTo(number);
     if (closed.size() == now.files().size()) {
@@ -270,7 +272,7 @@ final class AccountPages implements AutoCloseable {
   }
 
   /** Reads closed files, and reports the damage that this finds. */
-  <T> T readFiles(Function<PageFiles, T> reading) {
+  <T> T readAndReportDamage(Function<PageFiles, T> reading) {
     requireOpen();
     try {
       return reading.apply(files);

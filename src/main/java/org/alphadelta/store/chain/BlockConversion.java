@@ -52,12 +52,12 @@ record BlockConversion(Disk disk, CheckedRecords database, BlockReader blocks) {
    * Reads a closed store, and returns the size of its future segments and indexes, which are not
    * compressed.
    */
-  static long countNewBytes(Path directory, Runnable onRecord) {
+  static long estimateConvertedBytes(Path directory, Runnable onRecord) {
     AtomicLong bytes = new AtomicLong();
     LevelEntries.walk(
         directory,
         LevelLog.Content.OF_PEERS,
-        new LevelEntries.Range(BlockKeys.block(0), BlockKeys.change(0)),
+        new LevelEntries.Range(BlockKeys.block(0), BlockKeys.committeeChange(0)),
         entry -> {
           entry.value().ifPresent(value -> bytes.addAndGet(value.length + FRAMING));
           onRecord.run();
@@ -91,19 +91,19 @@ record BlockConversion(Disk disk, CheckedRecords database, BlockReader blocks) {
     List<SegmentRecord> records = new ArrayList<>();
     long bytes = 0;
     for (long height = resumed + 1; height <= head; height++) {
-      records.add(readOld(height));
+      records.add(readLegacyBlock(height));
       bytes +=
           records.getLast().encodeSummary().length() + records.getLast().transactions().length();
       if (height == head
           || bytes >= APPEND_BYTES
           || records.size() >= Math.max(Segments.FIRST_BLOCKS, height / 2)) {
-        segments.publish(segments.write(records, Segments.MAX_BLOCKS));
+        segments.makeVisibleToReaders(segments.write(records, Segments.MAX_BLOCKS));
         records.clear();
         bytes = 0;
         progress.report("copying blocks", height - base, head - base);
       }
     }
-    for (StoreDamage damage : verifyAbove(resumed, progress)) {
+    for (StoreDamage damage : findSegmentDamageAbove(resumed, progress)) {
       throw damage;
     }
     progress.report("copying the ids of pruned transactions", 0, 1);
@@ -132,10 +132,11 @@ record BlockConversion(Disk disk, CheckedRecords database, BlockReader blocks) {
     long last = firsts.getLast() - 1;
     segments.load(Segments.End.emptyAfter(genesis, last));
     segments.truncateUncommitted();
-    return verifyAbove(base, progress).isEmpty() && segments.read(last, true).equals(readOld(last));
+    return findSegmentDamageAbove(base, progress).isEmpty()
+        && segments.read(last, true).equals(readLegacyBlock(last));
   }
 
-  private List<StoreDamage> verifyAbove(long height, Progress progress) {
+  private List<StoreDamage> findSegmentDamageAbove(long height, Progress progress) {
     AtomicLong files = new AtomicLong();
     return blocks
         .segments()
@@ -148,7 +149,7 @@ record BlockConversion(Disk disk, CheckedRecords database, BlockReader blocks) {
   }
 
   /** A pruned block may still have its header. Nobody reads the rest of such a record. */
-  private SegmentRecord readOld(long height) {
+  private SegmentRecord readLegacyBlock(long height) {
     BlockRecords old = blocks.records();
     BlockRecords.Body body =
         height > blocks.readNumber(BlockKeys.PRUNED)
@@ -182,13 +183,13 @@ record BlockConversion(Disk disk, CheckedRecords database, BlockReader blocks) {
       Optional<Bytes> next = Optional.of(Bytes.of(starts.get(i)));
       while (next.isPresent()) {
         progress.report("freeing the space of the old records", i, starts.size());
-        next = removeFrom(next.get(), kept);
+        next = deleteAndCompactFrom(next.get(), kept);
       }
     }
     database.commit(
         batch -> {
           BlockKeys.OLD_MARKS.forEach(batch::delete);
-          return endWithValue(batch.delete(BlockKeys.CONVERTING));
+          return putSegmentsEndRecord(batch.delete(BlockKeys.CONVERTING));
         });
   }
 
@@ -221,7 +222,7 @@ record BlockConversion(Disk disk, CheckedRecords database, BlockReader blocks) {
   }
 
   /** Removes records of one kind and frees their space. Returns where to go on, if any are left. */
-  private Optional<Bytes> removeFrom(Bytes first, Set<Bytes> kept) {
+  private Optional<Bytes> deleteAndCompactFrom(Bytes first, Set<Bytes> kept) {
     Bytes next = first;
     for (int i = 0; i < BATCHES_PER_COMPACTION; i++) {
       List<Bytes> keys = database.listKeys(first.slice(0, 1), next, KEYS_PER_BATCH);
@@ -235,7 +236,7 @@ record BlockConversion(Disk disk, CheckedRecords database, BlockReader blocks) {
                 .filter(key -> !kept.contains(key))
                 .map(Bytes::toArray)
                 .forEach(batch::delete);
-            return endWithValue(batch);
+            return putSegmentsEndRecord(batch);
           });
       next = Bytes.join(List.of(keys.getLast(), Bytes.of((byte) 0)));
     }
@@ -244,7 +245,7 @@ record BlockConversion(Disk disk, CheckedRecords database, BlockReader blocks) {
   }
 
   /** An audit must find a database's last change, and a compaction would drop a deletion. */
-  private WriteBatch endWithValue(WriteBatch batch) {
+  private WriteBatch putSegmentsEndRecord(WriteBatch batch) {
     return batch.put(BlockKeys.SEGMENTS, blocks.segments().end().encode());
   }
 }

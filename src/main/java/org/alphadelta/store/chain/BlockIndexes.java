@@ -101,7 +101,7 @@ final class BlockIndexes {
                 new DerivedIndex(
                     new RunFolder(disk, directory.resolve(ACCOUNTS), BlockIndexes::logDamage),
                     store,
-                    this::accountFloor,
+                    this::accountIndexFloorHeight,
                     BlockIndexes::accountEntriesOf,
                     schedule.runWeight()))
             : Optional.empty();
@@ -157,7 +157,7 @@ final class BlockIndexes {
     // A store without a genesis has pruned nothing, so no run is compared with this hash.
     Hash genesis = genesis().orElse(Hash.of(new byte[Hash.LENGTH]));
     prunedIds
-        .open(genesis, store.prunedHeight())
+        .openAndListLostRanges(genesis, store.prunedHeight())
         .forEach(gap -> logLoss(IndexFiles.lostIdsError(directory, gap)));
     derived.forEach(DerivedIndex::open);
   }
@@ -167,7 +167,7 @@ final class BlockIndexes {
   }
 
   /** Notes that a store begins with a snapshot. Call it before the commit of its first block. */
-  void beginAfter(Hash genesis, long height) {
+  void recordSnapshotStart(Hash genesis, long height) {
     prunedIds.resetAtHeight(genesis, height);
   }
 
@@ -185,7 +185,7 @@ final class BlockIndexes {
   }
 
   /** Durably remembers the transactions up to a height. Call it before their blocks are pruned. */
-  void saveTransactionIdsUpTo(long height) {
+  void saveTransactionIdsBeforePruning(long height) {
     prunedIds.saveIdsUpTo(store, genesis().orElseThrow(), height);
   }
 
@@ -204,30 +204,34 @@ final class BlockIndexes {
   Optional<Long> findHeight(Hash block) {
     return lookUpOrStartIndexing(
         () ->
-            IndexUnavailable.firstOf(
+            IndexUnavailable.firstFoundOrRethrow(
                 Stream.of(
                     () ->
                         hashes
                             .find(block.bytes())
                             .filter(entry -> entry.transaction().isEmpty())
                             .map(IndexEntry::height),
-                    () -> readKept(BlockKeys.heightOf(block)).map(BlockKeys::decodeNumber))));
+                    () ->
+                        readPermanentIndexEntry(BlockKeys.heightOf(block))
+                            .map(BlockKeys::decodeNumber))));
   }
 
   Optional<TransactionLocation> findTransaction(Hash id) {
     return lookUpOrStartIndexing(
         () ->
-            IndexUnavailable.firstOf(
+            IndexUnavailable.firstFoundOrRethrow(
                 Stream.of(
                     () -> hashes.find(id.bytes()).flatMap(IndexEntry::transaction),
                     () ->
                         prunedIds
                             .find(id.bytes(), store.prunedHeight())
                             .flatMap(IndexEntry::transaction),
-                    () -> readKept(BlockKeys.transaction(id)).map(BlockKeys::decodeLocation))));
+                    () ->
+                        readPermanentIndexEntry(BlockKeys.transaction(id))
+                            .map(BlockKeys::decodeLocation))));
   }
 
-  private Optional<byte[]> readKept(byte[] key) {
+  private Optional<byte[]> readPermanentIndexEntry(byte[] key) {
     return store.prunedHeight() == 0 ? Optional.empty() : source.records().apply(key);
   }
 
@@ -247,7 +251,7 @@ final class BlockIndexes {
   }
 
   /** Returns the height above which the store has the blocks, and knows their new accounts. */
-  private long accountFloor() {
+  private long accountIndexFloorHeight() {
     long head = store.height(); // Read first, because the next append writes the record.
     return Math.max(
         store.prunedHeight(),
@@ -266,13 +270,16 @@ final class BlockIndexes {
     }
   }
 
-  /** Runs {@link #catchUp} in the background. After a failure, the next call tries again. */
+  /**
+   * Runs {@link #buildAndMergeIndexes} in the background. After a failure, the next call tries
+   * again.
+   */
   void startIndexing() {
     if (!isClosed && !isQueued.getAndSet(true)) {
       background.execute(
           () -> {
             try {
-              catchUp();
+              buildAndMergeIndexes();
             } catch (RuntimeException e) {
               if (!isClosed) {
                 postponeIndexing(String.valueOf(e.getMessage()));
@@ -285,7 +292,7 @@ final class BlockIndexes {
   /**
    * Blocks until all gaps are filled and all runs saved and merged, as far as the disk has room.
    */
-  void catchUp() {
+  void buildAndMergeIndexes() {
     synchronized (working) {
       isQueued.set(false);
       requireOpenAndSaveRuns();
@@ -314,7 +321,7 @@ final class BlockIndexes {
   }
 
   private boolean hasGaps() {
-    return derived.stream().anyMatch(index -> !index.gaps().isEmpty());
+    return derived.stream().anyMatch(index -> !index.unindexedHeightRanges().isEmpty());
   }
 
   /** Long work must neither delay a stop nor let full runs pile up in memory. */
@@ -337,7 +344,7 @@ final class BlockIndexes {
     synchronized (working) {
       for (DerivedIndex index : derived) {
         try {
-          index.endRun();
+          index.sealInMemoryRun();
           index.saveFinishedRuns();
         } catch (DiskFailure unwritable) {
           // Nothing is lost: the next opening reads these blocks again, as after a crash.
@@ -359,14 +366,14 @@ final class BlockIndexes {
     }
 
     @Override
-    public long floor() {
-      return accountFloor();
+    public long highestUnindexedHeight() {
+      return accountIndexFloorHeight();
     }
 
     @Override
     public LongStream heightsUpFrom(PublicKey owner, long least) {
       return LongStream.iterate(
-          findHeightAtOrAbove(owner, Math.max(least, floor() + 1)),
+          findHeightAtOrAbove(owner, Math.max(least, highestUnindexedHeight() + 1)),
           at -> at != END,
           at -> at == 0 ? END : findHeightAtOrAbove(owner, at + 1));
     }
@@ -375,14 +382,14 @@ final class BlockIndexes {
       long next =
           lookUpOrStartIndexing(() -> index.findNearestHeight(owner.bytes(), from, true))
               .orElse(END);
-      return from <= floor() ? 0 : next;
+      return from <= highestUnindexedHeight() ? 0 : next;
     }
 
     @Override
     public LongStream heightsDownFrom(PublicKey owner, long most) {
       return LongStream.iterate(
           findHeightAtOrBelow(owner, most),
-          at -> at > floor(),
+          at -> at > highestUnindexedHeight(),
           at -> findHeightAtOrBelow(owner, at - 1));
     }
 
@@ -392,7 +399,7 @@ final class BlockIndexes {
     }
 
     @Override
-    public BitSet newAccounts(long height) {
+    public BitSet transfersCreatingAccounts(long height) {
       return source.newAccounts().apply(height);
     }
   }

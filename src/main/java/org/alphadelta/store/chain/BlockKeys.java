@@ -21,7 +21,9 @@ final class BlockKeys {
    */
   static final byte[] SPLIT = {'m', 's'};
 
-  /** The key of the number of {@linkplain #change validator changes} that the store holds. */
+  /**
+   * The key of the number of {@linkplain #committeeChange validator changes} that the store holds.
+   */
   static final byte[] CHANGES = {'m', 'c'};
 
   /** The key of the proof with which a store began, if it holds inherited accounts at height 0. */
@@ -91,16 +93,16 @@ final class BlockKeys {
   private BlockKeys() {}
 
   /** Returns the key of the second copy of a record's checksum; see {@link CheckedRecords}. */
-  static byte[] witness(byte[] key) {
+  static byte[] checksumCopy(byte[] key) {
     return ByteBuffer.allocate(1 + key.length).put(WITNESS).put(key).array();
   }
 
-  static boolean isWitness(byte[] key) {
+  static boolean isChecksumCopy(byte[] key) {
     return key.length > 0 && key[0] == WITNESS;
   }
 
   /** Returns whether a record has a witness. All records have one, except state tree nodes. */
-  static boolean hasWitness(byte[] key) {
+  static boolean hasChecksumCopy(byte[] key) {
     return key[0] != 's';
   }
 
@@ -110,7 +112,7 @@ final class BlockKeys {
   }
 
   /** Returns whether this is a key of {@link #stateRoots} or of {@link #replacedNodes}. */
-  static boolean isOfState(byte[] key) {
+  static boolean isPerHeightStateKey(byte[] key) {
     return key[0] == 'r' || key[0] == 'x';
   }
 
@@ -169,7 +171,7 @@ final class BlockKeys {
   }
 
   /** Returns the key of the proof of a validator change. The first change has the index 0. */
-  static byte[] change(long index) {
+  static byte[] committeeChange(long index) {
     return numberKey('v', index);
   }
 

@@ -62,7 +62,7 @@ final class BlockPruning implements AutoCloseable {
         && newest > 0
         && (blockPruneTarget(newest) > prunedHeight()
             || headerPruneTarget(newest) > prunedHeaderHeight()
-            || !blocks.segments().closedUpTo(prunedHeaderHeight()).isEmpty());
+            || !blocks.segments().closedSegmentsUpTo(prunedHeaderHeight()).isEmpty());
   }
 
   /** Blocks until nothing is due, or until {@link #close}. */
@@ -71,7 +71,7 @@ final class BlockPruning implements AutoCloseable {
     try {
       for (long newest = height.getAsLong(); isDue(newest); newest = height.getAsLong()) {
         // The later steps come first, because they free the space that the earlier ones need.
-        List<Long> unused = blocks.segments().closedUpTo(prunedHeaderHeight());
+        List<Long> unused = blocks.segments().closedSegmentsUpTo(prunedHeaderHeight());
         if (!unused.isEmpty()) {
           blocks.segments().delete(unused);
         } else if (headerPruneTarget(newest) > prunedHeaderHeight()) {
@@ -106,7 +106,7 @@ final class BlockPruning implements AutoCloseable {
     beforePruning.accept(last);
     for (long height = prunedHeight() + 1; height <= last; height++) {
       if (isKeptAsProof(read(height, false).block())) {
-        copyToLevelDb(read(height, true));
+        keepProofBlockInLevelDb(read(height, true));
       }
     }
     database.commit(batch -> batch.put(BlockKeys.PRUNED, BlockKeys.encodeNumber(last)));
@@ -118,7 +118,7 @@ final class BlockPruning implements AutoCloseable {
         .orThrow();
   }
 
-  private void copyToLevelDb(CommittedBlock proof) {
+  private void keepProofBlockInLevelDb(CommittedBlock proof) {
     Block block = proof.block();
     byte[] record =
         proof
@@ -139,7 +139,7 @@ final class BlockPruning implements AutoCloseable {
     List<Long> obsolete = new ArrayList<>();
     Map<Long, List<Hash>> groups = new TreeMap<>();
     for (long height = prunedHeaderHeight() + 1; height <= last; height++) {
-      SegmentRecord record = blocks.readSummary(height).orElseThrow();
+      SegmentRecord record = blocks.readRecordWithoutTransactions(height).orElseThrow();
       Header header = Header.CODEC.decode(record.header()).orThrow();
       if (header.chain().kind() == ChainKind.ALPHA) {
         groups.computeIfAbsent(groupEnd(height), end -> new ArrayList<>()).add(header.hash());
@@ -195,7 +195,7 @@ final class BlockPruning implements AutoCloseable {
   }
 
   private static boolean isKeptAsProof(Block block) {
-    return block.header().endsEpoch()
+    return block.header().changesCommittee()
         || block.header().inherited().isPresent()
         || block.transactions().stream()
             .anyMatch(signed -> signed.transaction().payload() instanceof Payload.CastVote);

@@ -28,11 +28,13 @@ record BlockReader(
     Consumer<StoreDamage> found) {
 
   Optional<Bytes> readHeader(long height) {
-    return readSummary(height).map(SegmentRecord::header).or(() -> get(BlockKeys.header(height)));
+    return readRecordWithoutTransactions(height)
+        .map(SegmentRecord::header)
+        .or(() -> get(BlockKeys.header(height)));
   }
 
-  Optional<List<Hash>> readSubtrees(long height) {
-    return readSummary(height)
+  Optional<List<Hash>> readBlockTreeNodes(long height) {
+    return readRecordWithoutTransactions(height)
         .map(SegmentRecord::subtrees)
         .or(() -> get(BlockKeys.subtrees(height)))
         .map(packed -> TreeRecords.unpack(packed.toArray()));
@@ -72,7 +74,7 @@ record BlockReader(
             ? get(BlockKeys.certificate(height))
             : Optional.empty();
     return recent
-        .or(() -> readSummary(height + 1).map(SegmentRecord::previousCertificate))
+        .or(() -> readRecordWithoutTransactions(height + 1).map(SegmentRecord::previousCertificate))
         .orElse(Bytes.EMPTY);
   }
 
@@ -82,7 +84,7 @@ record BlockReader(
    */
   void requireNoLostCommit() {
     if (segments.isLoaded()) {
-      segments.requireNoLaterCommit();
+      segments.requireAtMostOneUncommittedAppend();
     } else {
       // Only an interrupted conversion leaves segments without an end.
       long head = readNumber(BlockKeys.HEAD);
@@ -104,7 +106,7 @@ record BlockReader(
   }
 
   /** Returns a block's record without its transactions, if a segment has it. */
-  Optional<SegmentRecord> readSummary(long height) {
+  Optional<SegmentRecord> readRecordWithoutTransactions(long height) {
     return readFromSegment(height, BlockKeys.PRUNED_HEADERS, false);
   }
 

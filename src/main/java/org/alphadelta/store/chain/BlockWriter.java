@@ -20,8 +20,8 @@ import org.iq80.leveldb.WriteBatch;
 record BlockWriter(BlockReader stored, Retention retention) {
 
   /**
-   * Adds the next blocks, which are durable when the batch is. {@linkplain Segments#publish
-   * Publish} the result after the commit.
+   * Adds the next blocks, which are durable when the batch is. {@linkplain
+   * Segments#makeVisibleToReaders Publish} the result after the commit.
    *
    * @param newAccounts for each block, the transfers that created an account
    * @param isSplit whether the last block is the split of an upgrade
@@ -60,11 +60,11 @@ record BlockWriter(BlockReader stored, Retention retention) {
               header,
               nodes.get(i),
               Bytes.of(newAccounts.get(i).toByteArray()),
-              isLast && window.isNewestLasting() ? certificate : Bytes.EMPTY,
+              isLast && window.isHeadCertificatePermanent() ? certificate : Bytes.EMPTY,
               i == 0 ? previous : Bytes.EMPTY,
               transactions));
     }
-    if (!window.isNewestLasting()) {
+    if (!window.isHeadCertificatePermanent()) {
       batch.put(BlockKeys.certificate(added.height()), certificate.toArray());
     }
     if (!retention.allCertificates()) {
@@ -94,7 +94,8 @@ record BlockWriter(BlockReader stored, Retention retention) {
 
   private Segments.Tail write(
       WriteBatch batch, List<SegmentRecord> records, CertificateWindow window) {
-    Segments.Tail tail = stored.segments().writeOrDefer(records, retention.segmentBlocks());
+    Segments.Tail tail =
+        stored.segments().writeOrDeferSmallBlock(records, retention.segmentBlocks());
     batch.put(BlockKeys.WINDOW, window.encode());
     if (tail.waiting().isEmpty()) {
       batch.put(BlockKeys.SEGMENTS, tail.end().encode());

@@ -62,13 +62,13 @@ record CertificateWindow(long expired, int blocks, int bytes) {
             || added.height() == 1
             // All nodes choose the same heights, because blame for a fork needs rival certificates.
             || added.height() % BlockBatch.MAX_BLOCKS == 0
-            || added.last().block().header().endsEpoch()
+            || added.last().block().header().changesCommittee()
             || !added.linked().isEmpty()
             || !BlockBatch.hasRoom(blocks + 1, total);
     return lasts ? emptyAfter(expired) : new CertificateWindow(expired, blocks + 1, total);
   }
 
-  boolean isNewestLasting() {
+  boolean isHeadCertificatePermanent() {
     return blocks == 0;
   }
 

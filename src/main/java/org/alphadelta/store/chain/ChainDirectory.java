@@ -89,7 +89,7 @@ public final class ChainDirectory {
       return pairs;
     }
     for (String name : home.pairNames(disk)) {
-      Path path = home.chains().resolve(name).resolve(home.genesisName());
+      Path path = home.chains().resolve(name).resolve(home.genesisFileName());
       if (disk.exists(path)) {
         pairs.add(read(disk, path));
       }

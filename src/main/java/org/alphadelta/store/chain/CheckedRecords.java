@@ -45,7 +45,7 @@ final class CheckedRecords implements AutoCloseable {
       return value.isEmpty() && witness.isEmpty();
     }
 
-    boolean isWitnessed() {
+    boolean matchesChecksumCopy() {
       return value.isPresent()
           && witness.filter(sum -> Arrays.equals(sum, checksumIn(value.get()))).isPresent();
     }
@@ -85,18 +85,18 @@ final class CheckedRecords implements AutoCloseable {
 
   private Optional<byte[]> read(byte[] key) {
     try {
-      if (!BlockKeys.hasWitness(key)) {
+      if (!BlockKeys.hasChecksumCopy(key)) {
         return database
             .readConsistently(get -> get.apply(key), Optional::isPresent)
             .map(stored -> verifyAndStripChecksum(directory(), key, stored));
       }
       Reading reading =
           database.readConsistently(
-              get -> new Reading(get.apply(key), get.apply(BlockKeys.witness(key))),
-              Reading::isWitnessed);
+              get -> new Reading(get.apply(key), get.apply(BlockKeys.checksumCopy(key))),
+              Reading::matchesChecksumCopy);
       Optional<byte[]> content =
           reading.value().map(stored -> verifyAndStripChecksum(directory(), key, stored));
-      if (!reading.isWitnessed() && !reading.isAbsent()) {
+      if (!reading.matchesChecksumCopy() && !reading.isAbsent()) {
         throw damageError(
             directory(),
             key,
@@ -143,8 +143,8 @@ final class CheckedRecords implements AutoCloseable {
   /** Like {@link LevelDatabase#compact}, for the records in a key range and their witnesses. */
   void compact(byte[] first, byte[] last) {
     database.compact(first, last);
-    if (BlockKeys.hasWitness(first)) {
-      database.compact(BlockKeys.witness(first), BlockKeys.witness(last));
+    if (BlockKeys.hasChecksumCopy(first)) {
+      database.compact(BlockKeys.checksumCopy(first), BlockKeys.checksumCopy(last));
     }
   }
 
@@ -208,8 +208,8 @@ final class CheckedRecords implements AutoCloseable {
       batch.put(
           key.clone(),
           ByteBuffer.allocate(value.length + CHECKSUM).put(value).put(checksum).array());
-      if (BlockKeys.hasWitness(key)) {
-        batch.put(BlockKeys.witness(key), checksum);
+      if (BlockKeys.hasChecksumCopy(key)) {
+        batch.put(BlockKeys.checksumCopy(key), checksum);
       }
       return this;
     }
@@ -220,8 +220,8 @@ final class CheckedRecords implements AutoCloseable {
         cached.put(Bytes.of(key), Optional.empty());
       }
       batch.delete(key.clone());
-      if (BlockKeys.hasWitness(key)) {
-        batch.delete(BlockKeys.witness(key));
+      if (BlockKeys.hasChecksumCopy(key)) {
+        batch.delete(BlockKeys.checksumCopy(key));
       }
       return this;
     }

@@ -57,7 +57,7 @@ final class ChunkLoader implements AutoCloseable {
                         "the outline (list of chunks) is missing for the state tree with root "
                             + root));
     this.unread =
-        outline.parts().stream().flatMap(part -> chunksOf(part).parts().stream()).iterator();
+        outline.parts().stream().flatMap(part -> readChunkListOf(part).parts().stream()).iterator();
   }
 
   StateOutline outline() {
@@ -69,12 +69,13 @@ final class ChunkLoader implements AutoCloseable {
    *
    * @throws StoreDamage if the part is a section whose outline is missing or damaged
    */
-  StateOutline chunksOf(StatePart part) {
+  StateOutline readChunkListOf(StatePart part) {
     return part.isSection()
         ? files
             .readSection(part)
             .orElseThrow(
-                () -> damageError("a section's outline is missing or damaged: " + part.fileHash()))
+                () ->
+                    damageError("a section's outline is missing or damaged: " + part.storageHash()))
         : new StateOutline(List.of(part));
   }
 

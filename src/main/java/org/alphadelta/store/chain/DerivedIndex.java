@@ -64,7 +64,7 @@ final class DerivedIndex {
   void open() {
     folder.load(
         run -> run.last() > floor.getAsLong() ? store.hash(run.last()) : Optional.empty(), false);
-    fillGap();
+    tryIndexNewestGap();
   }
 
   /** Adds the next block in memory, and returns whether that has filled a run. */
@@ -74,23 +74,23 @@ final class DerivedIndex {
     long first = growing.map(run -> run.heights().first()).orElse(block.height());
     IndexRun.InMemory run =
         new IndexRun.InMemory(new IndexRun.Heights(first, block.height()), block.hash(), all);
-    folder.put(run);
+    folder.putReplacingOverlaps(run);
     growing = Optional.of(run);
     weight += weight(block);
     if (weight < runWeight) {
       return false;
     }
-    endRun();
+    sealInMemoryRun();
     List<IndexRun.InMemory> waiting = unsavedRuns();
     if (waiting.stream().mapToInt(one -> one.entries().size()).sum()
         > MAX_UNSAVED * BlockIndexes.RUN_WEIGHT) {
-      folder.remove(waiting.getFirst()::equals);
+      folder.removeFromUse(waiting.getFirst()::equals);
     }
     return true;
   }
 
   /** Lets the next block begin another run, so that the present one can be saved. */
-  synchronized void endRun() {
+  synchronized void sealInMemoryRun() {
     growing = Optional.empty();
     weight = 0;
   }
@@ -111,15 +111,15 @@ final class DerivedIndex {
   boolean runMaintenanceStep(Runnable pause) {
     saveFinishedRuns();
     long pruned = floor.getAsLong();
-    folder.remove(run -> run instanceof RunFile && run.heights().last() <= pruned);
+    folder.removeFromUse(run -> run instanceof RunFile && run.heights().last() <= pruned);
     folder.deleteUnused(run -> true);
     return folder.mergeIfDue(pruned, Long.MAX_VALUE, pause)
-        || (folder.hasRoom((long) runWeight * IndexEntry.BYTES) && fillGap());
+        || (folder.hasRoom((long) runWeight * IndexEntry.BYTES) && tryIndexNewestGap());
   }
 
   /** Reads one run's blocks. The newest come first, because clients ask for them most. */
-  private boolean fillGap() {
-    List<IndexRun.Heights> gaps = gaps();
+  private boolean tryIndexNewestGap() {
+    List<IndexRun.Heights> gaps = unindexedHeightRanges();
     if (gaps.isEmpty()) {
       return false;
     }
@@ -136,14 +136,14 @@ final class DerivedIndex {
       read += weight(stored.get().block());
     }
     if (first <= gap.last()) {
-      folder.put(
+      folder.putReplacingOverlaps(
           new IndexRun.InMemory(
               new IndexRun.Heights(first, gap.last()), origin.orElseThrow(), all));
     }
     return true;
   }
 
-  List<IndexRun.Heights> gaps() {
+  List<IndexRun.Heights> unindexedHeightRanges() {
     // The height comes first, because a block's entries are added before it rises.
     long head = store.height();
     List<IndexRun> runs = folder.runs();

@@ -93,7 +93,7 @@ public final class HomeConversion {
    * Converts the archive of a node that reads it, unless another process is serving it. A failure
    * is only logged, because the node can also convert the copies that it reads, after each start.
    */
-  public void runForReader() {
+  public void convertArchiveIfUnlocked() {
     try {
       if (!findUnconvertedStores().isEmpty() && HomeLock.findHolder(home).isEmpty()) {
         try (HomeLock lock = HomeLock.acquire(home)) {
@@ -114,7 +114,7 @@ public final class HomeConversion {
   public static void requireRoomForCopy(Path copy) {
     StoreFiles store = new StoreFiles(copy);
     if (store.needsConversion()) {
-      requireFree(store, store.bytesToConvert(() -> {}), Volumes.freeBytes(copy));
+      requireFree(store, store.freeBytesNeededToConvert(() -> {}), Volumes.freeBytes(copy));
     }
   }
 
@@ -134,7 +134,8 @@ public final class HomeConversion {
         store ->
             needed.merge(
                 Volumes.volumeId(store.directory()),
-                store.bytesToConvert(new Report(store).createCounter("measuring records")),
+                store.freeBytesNeededToConvert(
+                    new Report(store).createCounter("measuring records")),
                 Long::sum));
     for (StoreFiles store : due) {
       requireFree(

@@ -63,7 +63,7 @@ public record HomeView(HomeLayout home) {
    * Verifies the signatures from a chain's genesis to its newest stored block. Returns empty on
    * success, and if the chain has no block.
    */
-  public Optional<Rejection> checkCertified(
+  public Optional<Rejection> checkHeadCertifiedFromGenesis(
       GenesisPair pair, ChainKind kind, SignatureVerifier verifier) {
     Path blocks = home.blocks(pair.id(), kind);
     long height = hasStore(pair.id(), kind) ? StoredBlocks.readHeight(blocks) : 0;
@@ -119,7 +119,7 @@ public record HomeView(HomeLayout home) {
    */
   public LevelBlockStore openCopy(
       GenesisPairId pair, ChainKind kind, Path copy, Retention retention) throws IOException {
-    new StoreFiles(home.blocks(pair, kind)).linkTo(copy);
+    new StoreFiles(home.blocks(pair, kind)).copyWithHardLinksTo(copy);
     HomeConversion.requireRoomForCopy(copy);
     return LevelBlockStore.open(copy, retention);
   }

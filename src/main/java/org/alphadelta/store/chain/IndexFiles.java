@@ -66,7 +66,7 @@ record IndexFiles(Disk disk, Path store) {
       List<StoreDamage> damages = new ArrayList<>();
       List<IndexRun.Heights> gaps =
           new PrunedIds(disk, store, PrunedIds.REMEMBERED, damages::add)
-              .load(genesis, pruned, true);
+              .loadAndListLostRanges(genesis, pruned, true);
       if (damages.isEmpty()) {
         gaps.forEach(gap -> damages.add(lostIdsError(store, gap)));
       }
@@ -100,7 +100,7 @@ record IndexFiles(Disk disk, Path store) {
   }
 
   /** Call it before LevelDB is copied, because a run that ends above the copy's head is useless. */
-  void linkDerived(Path otherStore) throws IOException {
+  void hardLinkDerivedIndexes(Path otherStore) throws IOException {
     for (String folder : DERIVED) {
       copy(folder, otherStore, LevelCopy::linkOrCopy);
     }

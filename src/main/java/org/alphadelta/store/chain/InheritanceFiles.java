@@ -83,7 +83,7 @@ public final class InheritanceFiles {
    * Lets a clean-up delete the trees that no other pair than this one has inherited, and returns
    * their roots.
    */
-  Set<Hash> releaseTrees(GenesisPairId pair) {
+  Set<Hash> unmarkTreesInheritedOnlyBy(GenesisPairId pair) {
     List<String> own =
         Stream.of(ChainKind.values()).map(kind -> fileName(pair.chain(kind))).toList();
     Set<Hash> roots = readRoots(own::contains);

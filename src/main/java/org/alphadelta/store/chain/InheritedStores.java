@@ -51,14 +51,15 @@ public final class InheritedStores {
   }
 
   /** Returns whether the chain has a store for {@link ChainStart} to open. It may be open. */
-  public boolean isReady(GenesisPairId pair, ChainKind kind) {
+  public boolean hasFinishedStore(GenesisPairId pair, ChainKind kind) {
     Path blocks = home.blocks(pair, kind);
     return !disk.list(blocks).isEmpty() && !new StoreFiles(blocks).isUnfinished();
   }
 
   /** Returns whether the chain is ready, or will begin from a downloaded snapshot. */
-  public boolean canOpen(GenesisPairId pair, ChainKind kind) {
-    return isReady(pair, kind) || new SnapshotFiles(disk, home).readDownloaded(pair).isPresent();
+  public boolean hasStoreOrSnapshot(GenesisPairId pair, ChainKind kind) {
+    return hasFinishedStore(pair, kind)
+        || new SnapshotFiles(disk, home).readDownloaded(pair).isPresent();
   }
 
   /**
@@ -67,8 +68,8 @@ public final class InheritedStores {
    */
   public boolean deltaWasStarted(GenesisPair pair) {
     Path blocks = home.blocks(pair.id(), ChainKind.DELTA);
-    return new FileTree(disk, blocks).isUsed()
-        && (!pair.delta().header().inherits()
+    return new FileTree(disk, blocks).existsAndIsNotEmptyMount()
+        && (!pair.delta().header().inheritsAccounts()
             || disk.exists(home.consensusLog(pair.id(), ChainKind.DELTA))
             || StoredBlocks.readHeight(blocks) > 0);
   }
@@ -92,8 +93,8 @@ public final class InheritedStores {
   }
 
   /**
-   * Creates the store of the chain that inherits these accounts, unless it {@linkplain #isReady is
-   * ready}. The source chain may go on meanwhile.
+   * Creates the store of the chain that inherits these accounts, unless it {@linkplain
+   * #hasFinishedStore is ready}. The source chain may go on meanwhile.
    *
    * @param source accounts in an open {@link LevelBlockStore}, whose proof is already verified
    * @throws IllegalArgumentException if the accounts do not have the proven root
@@ -145,7 +146,8 @@ public final class InheritedStores {
    *
    * @param alpha the pair's open Alpha store, if {@code kind} is Delta
    */
-  public void prepareDirectory(GenesisPair pair, ChainKind kind, Optional<LevelBlockStore> alpha) {
+  public void clearUnfinishedAndShareAccounts(
+      GenesisPair pair, ChainKind kind, Optional<LevelBlockStore> alpha) {
     Path blocks = home.blocks(pair.id(), kind);
     if (new StoreFiles(blocks).isUnfinished()) {
       new FileTree(disk, blocks).deleteAllBut(StoreFiles.UNFINISHED);
@@ -157,7 +159,7 @@ public final class InheritedStores {
             .parameters()
             .stored()
             .flatMap(accounts -> alpha.flatMap(store -> store.genesisAccounts(accounts.root())));
-    if (same.isPresent() && !canOpen(pair.id(), kind)) {
+    if (same.isPresent() && !hasStoreOrSnapshot(pair.id(), kind)) {
       buildStoreIfAbsent(
           pair.id(),
           kind,
@@ -173,7 +175,7 @@ public final class InheritedStores {
   private void buildStoreIfAbsent(
       GenesisPairId pair, ChainKind kind, Consumer<LevelBlockStore> begin) {
 
-    if (isReady(pair, kind)) {
+    if (hasFinishedStore(pair, kind)) {
       return;
     }
     Path blocks = home.blocks(pair, kind);

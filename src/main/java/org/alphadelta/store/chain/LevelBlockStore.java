@@ -109,14 +109,15 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
     this.database = database;
     this.pages = pages;
     this.retention = retention;
-    this.swept = Optional.of(pages.lastSweep());
+    this.swept = Optional.of(pages.lastCollectionResult());
     this.state = new LevelState(database::get, database::reportDamagedRecord, pages, retention);
 
     this.segments = blocks.segments();
     this.blocks = blocks;
     this.writer = new BlockWriter(blocks, retention);
     this.indexes = BlockIndexes.of(disk, database, this, blocks::readNewAccounts, retention);
-    this.pruning = new BlockPruning(database, blocks, retention, indexes::saveTransactionIdsUpTo);
+    this.pruning =
+        new BlockPruning(database, blocks, retention, indexes::saveTransactionIdsBeforePruning);
     this.height = get(BlockKeys.HEAD).map(BlockKeys::decodeNumber).orElse(0L);
   }
 
@@ -175,7 +176,7 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
       }
       store.indexes.open();
       if (isConverted) {
-        store.indexes.catchUp();
+        store.indexes.buildAndMergeIndexes();
       }
       return store;
     } catch (RuntimeException e) {
@@ -256,23 +257,23 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
     if (mapping == LevelState.ACCOUNTS) {
       // All these pages are live, which a collection need not find out.
       Sweep none = new Sweep(0, LevelState.recordNumberOf(tree.root()));
-      pages.saveSweep(none);
+      pages.saveCollectionResult(none);
       swept = Optional.of(none);
     }
     return tree;
   }
 
-  /** Gives a new store the accounts of another; see {@link AccountPages#inherit}. */
+  /** Gives a new store the accounts of another; see {@link AccountPages#sharePagesFrom}. */
   StateTree inheritAccountPages(
       LevelBlockStore source, StateTree accounts, BiConsumer<Path, Path> share) {
-    pages.inherit(source.pages, LevelState.recordNumberOf(accounts.root()), share);
+    pages.sharePagesFrom(source.pages, LevelState.recordNumberOf(accounts.root()), share);
     return state.openInheritedTree(accounts);
   }
 
   /** Returns the accounts at height 0, if the store keeps them and they have this root. */
   Optional<StateTree> genesisAccounts(Hash root) {
     return Optional.of(state.readTrees(0).getFirst())
-        .filter(tree -> state.pinsGenesis() && tree.root().hash().equals(root));
+        .filter(tree -> state.keepsGenesisState() && tree.root().hash().equals(root));
   }
 
   /**
@@ -306,7 +307,7 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
             .orElseThrow(() -> new UnsafeState("the snapshot's committee is unknown"));
     // After a crash, the first block is then an unfinished append like any other.
     database.commit(batch -> initializeSegments(batch, genesis.hash(), header.height() - 1));
-    indexes.beginAfter(genesis.hash(), header.height() - 1);
+    indexes.recordSnapshotStart(genesis.hash(), header.height() - 1);
     Segments.Tail tail =
         database.commit(
             batch -> {
@@ -317,7 +318,7 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
               state.putSnapshotRoots(batch, first, header.height(), loaded);
               return writer.writeSnapshotBlock(batch, after, signers);
             });
-    segments.publish(tail);
+    segments.makeVisibleToReaders(tail);
     indexes.add(List.of(after.block().block()));
     height = header.height();
     return begun(genesis).orElseThrow();
@@ -365,7 +366,7 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
               if (get(BlockKeys.INDEXABLE).isEmpty()) {
                 batch.put(BlockKeys.INDEXABLE, BlockKeys.encodeNumber(height));
               }
-              if (header.endsEpoch()) {
+              if (header.changesCommittee()) {
                 putCommittee(batch, next);
               }
               split.ifPresent(proof -> putSplit(batch, proof));
@@ -376,7 +377,7 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
               state.put(batch, height, header.height(), after, isSmall);
               return writer.append(batch, added, newAccounts, split.isPresent(), this::subtrees);
             });
-    segments.publish(tail);
+    segments.makeVisibleToReaders(tail);
     indexes.add(added.blocks());
     if (!header.nextCommittee().equals(header.committee())) {
       addChangeHeight(header.height());
@@ -386,17 +387,17 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
     ChainState appended = after.withStoredTrees(state.readTrees(height));
     newest = Optional.of(appended);
     collectGarbageIfDue(LevelState.recordNumberOf(appended.trees().getFirst().root()));
-    startPruning(() -> {}, this::logPruningFailure);
+    startPruningIfDue(() -> {}, this::logPruningFailure);
     return appended;
   }
 
   private void collectGarbageIfDue(long newestPage) {
     swept
-        .filter(last -> newestPage >= PageCollector.nextDuePage(last, retention))
+        .filter(last -> newestPage >= PageCollector.nextCollectionPageNumber(last, retention))
         .ifPresent(
             last ->
                 state
-                    .createCollectorIfDue(PageCollector.nextDuePage(last, retention))
+                    .createCollectorIfDue(PageCollector.nextCollectionPageNumber(last, retention))
                     .ifPresent(
                         collector ->
                             startGarbageCollection(collector, new Sweep(newestPage, last.live()))));
@@ -425,7 +426,7 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
 
   @Override
   public boolean keepsGenesisState() {
-    return state.pinsGenesis();
+    return state.keepsGenesisState();
   }
 
   @Override
@@ -481,7 +482,7 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
   @Override
   public List<Hash> subtrees(long at) {
     return blocks
-        .readSubtrees(at)
+        .readBlockTreeNodes(at)
         .orElseThrow(() -> database.reportDamagedRecord(BlockKeys.subtrees(at), "is missing"));
   }
 
@@ -495,7 +496,7 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
               AncestorProof.of(
                   BlockId.of(ancestor.orElseThrow()),
                   top,
-                  end -> blocks.readSubtrees(end).orElseThrow()));
+                  end -> blocks.readBlockTreeNodes(end).orElseThrow()));
     } catch (NoSuchElementException missing) {
       if (blocks.isProvable(at) && blocks.isProvable(under)) {
         throw database.reportDamagedRecord(BlockKeys.header(at), "lacks a node of its proof");
@@ -535,7 +536,7 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
   }
 
   @Override
-  public Optional<Hold> holdState(long at) {
+  public Optional<Hold> protectStateFromPruning(long at) {
     return state.tryHoldState(at);
   }
 
@@ -545,7 +546,7 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
   }
 
   @Override
-  public Optional<SplitProof> split() {
+  public Optional<SplitProof> splitProof() {
     return read(BlockKeys.SPLIT, SplitProof.CODEC);
   }
 
@@ -564,13 +565,13 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
   }
 
   private CommitteeChange readChange(long index) {
-    byte[] key = BlockKeys.change(index);
+    byte[] key = BlockKeys.committeeChange(index);
     return read(key, CommitteeChange.CODEC)
         .orElseThrow(() -> database.reportDamagedRecord(key, "is missing"));
   }
 
   @Override
-  public OptionalLong nextChangeAfter(long after) {
+  public OptionalLong nextCommitteeChangeAfter(long after) {
     Long next = changeHeights().higher(after);
     return next == null ? OptionalLong.empty() : OptionalLong.of(next);
   }
@@ -581,7 +582,7 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
           TreePSet.from(
               Stream.concat(
                       changes().stream().map(CommitteeChange::header),
-                      split().map(SplitProof::header).stream())
+                      splitProof().map(SplitProof::header).stream())
                   .map(Header::height)
                   .toList());
     }
@@ -612,7 +613,7 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
    * Returns block 1 of a chain that inherits, as a proof that anybody may accept. It is never
    * pruned. Returns empty before that block, and if the store began from a later snapshot.
    */
-  public Optional<Inheritance.FromFirstBlock> firstBlockProof() {
+  public Optional<Inheritance.FromFirstBlock> firstBlockInheritanceProof() {
     return header(1)
         .filter(header -> header.inherited().isPresent())
         .flatMap(header -> certifiedBlock(1))
@@ -640,7 +641,7 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
    * @param done runs when the space is free
    * @param stopped receives the reason if the store fails
    */
-  public void startPruning(Runnable done, Consumer<RuntimeException> stopped) {
+  public void startPruningIfDue(Runnable done, Consumer<RuntimeException> stopped) {
 
     long from = pruneFrom.get();
     if (height >= from && pruning.isDue(height) && pruneFrom.compareAndSet(from, Long.MAX_VALUE)) {
@@ -759,7 +760,7 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
   private void putChanges(WriteBatch batch, List<CommitteeChange> changes) {
     long count = changeCount();
     for (CommitteeChange change : changes) {
-      batch.put(BlockKeys.change(count++), change.canonical().toArray());
+      batch.put(BlockKeys.committeeChange(count++), change.canonical().toArray());
       putCommittee(batch, change.next());
     }
     batch.put(BlockKeys.CHANGES, BlockKeys.encodeNumber(count));

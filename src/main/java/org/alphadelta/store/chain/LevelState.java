@@ -201,12 +201,12 @@ final class LevelState {
   /** Returns the heights of the pinned states that this store holds, in ascending order. */
   private List<Long> pinnedHeights() {
     return Stream.concat(
-            Stream.of(0L).filter(genesis -> pinsGenesis()),
+            Stream.of(0L).filter(genesis -> keepsGenesisState()),
             splitHeight().filter(this::hasState).stream())
         .toList();
   }
 
-  boolean pinsGenesis() {
+  boolean keepsGenesisState() {
     return database
         .apply(BlockKeys.INHERITANCE)
         .or(() -> database.apply(BlockKeys.LOADED_GENESIS))
@@ -227,7 +227,7 @@ final class LevelState {
    * @param isSmall whether the new pages of the accounts may wait in the batch
    */
   void put(WriteBatch batch, long previous, long height, ChainState state, boolean isSmall) {
-    evictObsolete(state);
+    evictReplacedNodesFromCache(state);
     List<StateNode> roots = new ArrayList<>();
     List<StateTree> before = height == 0 ? List.of() : readTrees(previous);
     for (int mapping = 0; mapping < state.trees().size(); mapping++) {
@@ -262,7 +262,7 @@ final class LevelState {
    * Makes room in the cache for the records of {@code next}. The records that it replaces stay for
    * one more block, because the mempool reads the previous state until it learns of the new one.
    */
-  private void evictObsolete(ChainState next) {
+  private void evictReplacedNodesFromCache(ChainState next) {
     for (int mapping = 0; mapping < obsolete.size(); mapping++) {
       for (long number : obsolete.get(mapping)) {
         cache.remove(mapping, number);
@@ -292,7 +292,7 @@ final class LevelState {
         outline.hasSections()
             ? outline.assembleTree(
                 part -> {
-                  StateOutline section = chunks.chunksOf(part);
+                  StateOutline section = chunks.readChunkListOf(part);
                   StateNode below =
                       section.assembleSubtree(part, importChunks(section, chunks, writing, to));
                   return writing.encodeSubtree(below, part.depth());
@@ -441,7 +441,7 @@ final class LevelState {
     }
     List<Long> pinned = pinnedHeights();
     for (long height : due) {
-      dropReplaced(batch, height, pinned);
+      deleteReplacedNodes(batch, height, pinned);
       if (dropped > 0 && !pinned.contains(dropped)) {
         batch.delete(BlockKeys.stateRoots(dropped));
       }
@@ -455,7 +455,7 @@ final class LevelState {
    * its tree, so such a record belongs to an earlier state exactly if its number is at most that of
    * the state's root.
    */
-  private void dropReplaced(WriteBatch batch, long height, List<Long> pinned) {
+  private void deleteReplacedNodes(WriteBatch batch, long height, List<Long> pinned) {
     Optional<List<StateTree>> spared =
         pinned.stream().filter(at -> at < height).max(Long::compare).map(this::readTrees);
     byte[] key = BlockKeys.replacedNodes(height);

@@ -88,11 +88,11 @@ final class OldPages {
   }
 
   Optional<byte[]> get(long number) {
-    return pages.apply(AccountPages.waitingPageKey(number));
+    return pages.apply(AccountPages.levelDbPageKey(number));
   }
 
   /** The last collection left its result in place of page 0. */
-  Sweep readLastSweep() {
+  Sweep readLastCollectionResult() {
     return get(0)
         .map(ByteBuffer::wrap)
         .map(bytes -> new Sweep(bytes.getLong(), bytes.getLong()))
@@ -112,7 +112,7 @@ final class OldPages {
       throw damageError("the accounts of height " + saved + " are missing");
     }
     if (rootNumber(saved) > 0
-        && readLastSweep().limit() > rootNumber(readNumber(BlockKeys.DROPPED))) {
+        && readLastCollectionResult().limit() > rootNumber(readNumber(BlockKeys.DROPPED))) {
       throw damageError("the accounts are newer than the blocks, which end at height " + height);
     }
   }
@@ -192,7 +192,7 @@ final class OldPages {
    *
    * @throws StoreDamage if any byte of the old database is damaged
    */
-  void readSaved(Consumer<List<Page>> to, BlockConversion.Progress progress) {
+  void forEachSavedPageBatch(Consumer<List<Page>> to, BlockConversion.Progress progress) {
     long last = rootNumber(saved);
     if (last == 0) {
       return;

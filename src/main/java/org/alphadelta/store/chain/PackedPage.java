@@ -41,7 +41,7 @@ final class PackedPage {
 
     @Override
     public StateNode unfold() {
-      return page.unfold(at, entry);
+      return page.decodeNodeAt(at, entry);
     }
 
     int length() {
@@ -91,7 +91,7 @@ final class PackedPage {
 
   /** Returns the top node, whose children are folded. */
   StateNode topNode() {
-    return unfold(TOP, topEntry);
+    return decodeNodeAt(TOP, topEntry);
   }
 
   /**
@@ -115,7 +115,7 @@ final class PackedPage {
       int skipped = StateTree.isBitSet(path, reached) ? StateNodes.REFERENCE : 0;
       return new Descent(referenceAt(at + 1 + skipped), reached + 1);
     }
-    return new Descent(isLeaf(at) ? unfold(at, entry) : foldedNodeAt(at, entry), reached);
+    return new Descent(isLeaf(at) ? decodeNodeAt(at, entry) : lazyNodeAt(at, entry), reached);
   }
 
   private static int indexLengthOf(StateNode node) {
@@ -181,7 +181,7 @@ final class PackedPage {
     return hasEntry(at) ? shortAt(entry + INDEX_LENGTH) : 0;
   }
 
-  private StateNode foldedNodeAt(int at, int entry) {
+  private StateNode lazyNodeAt(int at, int entry) {
     return switch (bytes[at]) {
       case StateNodes.STORED -> referenceAt(at + 1);
       case StateNodes.EMPTY -> StateTree.EMPTY.root();
@@ -189,15 +189,15 @@ final class PackedPage {
     };
   }
 
-  private StateNode unfold(int at, int entry) {
+  private StateNode decodeNodeAt(int at, int entry) {
     Hash hash = hashAt(entry);
     int body = at + 1;
     int next = entry + ENTRY;
     return switch (bytes[at]) {
       case StateNodes.BRANCH ->
           new Branch(
-              foldedNodeAt(body, next),
-              foldedNodeAt(body + recordLength(body, next), next + indexLength(body, next)),
+              lazyNodeAt(body, next),
+              lazyNodeAt(body + recordLength(body, next), next + indexLength(body, next)),
               hash);
       case StateNodes.REFERENCES ->
           new Branch(referenceAt(body), referenceAt(body + StateNodes.REFERENCE), hash);

@@ -80,18 +80,18 @@ final class PageCollector {
       List<Stored> roots,
       Consumer<Duration> sleeper) {
     this.sleeper = sleeper;
-    this.lastPageAtStart = pages.lastFiledPage();
+    this.lastPageAtStart = pages.lastPageNumberInFiles();
     this.pages = pages;
     this.reader = reader;
     this.roots = List.copyOf(roots);
     this.limit = roots.getLast().number();
     pages
-        .closeFilesUpTo(limit)
+        .sealFilesUpTo(limit)
         .forEach(file -> files.put(file.last(), new Marks(file, new BitSet())));
   }
 
   /** Returns the page number that the oldest kept state must reach for the next collection. */
-  static long nextDuePage(Sweep last, Retention retention) {
+  static long nextCollectionPageNumber(Sweep last, Retention retention) {
     return last.limit() + Math.max(minGarbagePages(retention), GROWTH * last.live());
   }
 
@@ -109,7 +109,7 @@ final class PageCollector {
     }
     Sweep sweep = new Sweep(limit, live);
     compactFiles(deleteDeadFiles());
-    pages.saveSweep(sweep);
+    pages.saveCollectionResult(sweep);
     return sweep;
   }
 
@@ -120,15 +120,15 @@ final class PageCollector {
     } else if (node instanceof Stored page && page.number() > marked) {
       markSlot(page.number());
       live++;
-      if (live % STEP_PAGES == 0 && isAheadOfBlocks()) {
+      if (live % STEP_PAGES == 0 && isMarkingAheadOfWrites()) {
         sleeper.accept(PAUSE);
       }
       markLivePages(reader.apply(page), marked);
     }
   }
 
-  private boolean isAheadOfBlocks() {
-    return pages.lastFiledPage() - lastPageAtStart < WRITTEN_PER_MARKED * live;
+  private boolean isMarkingAheadOfWrites() {
+    return pages.lastPageNumberInFiles() - lastPageAtStart < WRITTEN_PER_MARKED * live;
   }
 
   /** A page that is newer than all files needs no mark. The reader reports one that is missing. */
@@ -137,7 +137,7 @@ final class PageCollector {
     if (holder != null) {
       Marks marks = holder.getValue();
       pages
-          .readFiles(stored -> stored.findSlot(marks.file(), number))
+          .readAndReportDamage(stored -> stored.findSlot(marks.file(), number))
           .ifPresent(slot -> marks.indexes().set(slot.index()));
     }
   }
@@ -174,7 +174,7 @@ final class PageCollector {
   }
 
   private List<Slot> liveSlots(Marks marks) {
-    return pages.readFiles(stored -> stored.readSlots(marks.file())).stream()
+    return pages.readAndReportDamage(stored -> stored.readSlots(marks.file())).stream()
         .filter(slot -> slot.number() > limit || marks.indexes().get(slot.index()))
         .toList();
   }
@@ -204,7 +204,9 @@ final class PageCollector {
     List<Page> kept = new ArrayList<>();
     for (Usage usage : neighbours) {
       liveSlots(usage.marks())
-          .forEach(slot -> kept.add(pages.readFiles(stored -> stored.read(usage.file(), slot))));
+          .forEach(
+              slot ->
+                  kept.add(pages.readAndReportDamage(stored -> stored.read(usage.file(), slot))));
     }
     pages.replaceFiles(old, kept);
   }

@@ -201,15 +201,17 @@ final class PageFiles implements AutoCloseable {
   }
 
   Optional<Slot> findSlot(PageFile file, long number) {
-    Groups known = groupsOf(file);
+    Groups known = readCachedGroupIndex(file);
     int found = Arrays.binarySearch(known.firsts, number);
     int group = found >= 0 ? found : -found - 2;
     List<Slot> slots =
-        group < 0 ? List.of() : findTable(file, group, known.offsets[group]).slots(number, number);
+        group < 0
+            ? List.of()
+            : readCachedTable(file, group, known.offsets[group]).slots(number, number);
     return slots.isEmpty() ? Optional.empty() : Optional.of(slots.getFirst());
   }
 
-  private Table findTable(PageFile file, int group, int offset) {
+  private Table readCachedTable(PageFile file, int group, int offset) {
     int index = Math.floorMod(31 * file.id() + group, RECENT_TABLES);
     Table table = recentTables.get(index);
     if (table == null || table.fileId() != file.id() || table.group() != group) {
@@ -288,7 +290,7 @@ final class PageFiles implements AutoCloseable {
     return new Page(slot.number(), page);
   }
 
-  private Groups groupsOf(PageFile file) {
+  private Groups readCachedGroupIndex(PageFile file) {
     Groups known = groups.getOrDefault(file.id(), Groups.NONE);
     if (known.length < file.length()) {
       known = scanTables(file, known, table -> {});

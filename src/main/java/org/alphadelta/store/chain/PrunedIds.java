@@ -85,19 +85,22 @@ final class PrunedIds {
   }
 
   /** Loads the runs, changes no file, and returns the heights whose ids are lost. */
-  List<IndexRun.Heights> load(Hash genesis, long pruned, boolean everyPage) {
+  List<IndexRun.Heights> loadAndListLostRanges(Hash genesis, long pruned, boolean everyPage) {
     folder.load(run -> run.first() <= pruned ? Optional.of(genesis) : Optional.empty(), everyPage);
     return new IndexRun.Heights(1, pruned).gapsIn(folder.runs());
   }
 
-  /** Like {@link #load}, but clears up after a crash, and obeys the file {@link #FORGET}. */
-  synchronized List<IndexRun.Heights> open(Hash genesis, long pruned) {
+  /**
+   * Like {@link #loadAndListLostRanges}, but clears up after a crash, and obeys the file {@link
+   * #FORGET}.
+   */
+  synchronized List<IndexRun.Heights> openAndListLostRanges(Hash genesis, long pruned) {
     boolean forgets = disk.exists(path.resolve(FORGET));
-    List<IndexRun.Heights> lost = load(genesis, pruned, forgets);
+    List<IndexRun.Heights> lost = loadAndListLostRanges(genesis, pruned, forgets);
     if (forgets) {
       lost.forEach(gap -> folder.save(gap, genesis, List.of()));
     }
-    folder.deleteUnused(run -> forgets || run.first() > pruned || isReplaced(run));
+    folder.deleteUnused(run -> forgets || run.first() > pruned || isCoveredByLiveRun(run));
     if (forgets) {
       disk.delete(path.resolve(FORGET));
       disk.syncDirectory(path);
@@ -105,13 +108,13 @@ final class PrunedIds {
     return forgets ? List.of() : lost;
   }
 
-  private boolean isReplaced(IndexRun.Heights heights) {
+  private boolean isCoveredByLiveRun(IndexRun.Heights heights) {
     return folder.runs().stream().anyMatch(run -> run.heights().encloses(heights));
   }
 
   /** Durably notes that the store never had the blocks up to a height. */
   synchronized void resetAtHeight(Hash genesis, long height) {
-    folder.remove(run -> true);
+    folder.removeFromUse(run -> true);
     folder.deleteUnused(run -> true);
     if (height > 0) {
       folder.save(new IndexRun.Heights(1, height), genesis, List.of());
@@ -143,7 +146,7 @@ final class PrunedIds {
     folder.save(heights, genesis, entries);
     dropOldestIds(genesis);
     do {
-      folder.deleteUnused(this::isReplaced);
+      folder.deleteUnused(this::isCoveredByLiveRun);
     } while (folder.mergeIfDue(0, Math.max(remembered, BlockIndexes.RUN_WEIGHT), () -> {}));
   }
 

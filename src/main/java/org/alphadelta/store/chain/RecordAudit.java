@@ -67,13 +67,13 @@ public final class RecordAudit {
   }
 
   private void verifyRecord(Path file, byte[] key, byte[] stored) {
-    if (BlockKeys.isWitness(key)) {
+    if (BlockKeys.isChecksumCopy(key)) {
       unwitnessed -= digest(key, stored);
       return;
     }
     old.add(key, CheckedRecords.verifyAndStripChecksum(file, key, stored));
-    if (BlockKeys.hasWitness(key)) {
-      unwitnessed += digest(BlockKeys.witness(key), CheckedRecords.checksumIn(stored));
+    if (BlockKeys.hasChecksumCopy(key)) {
+      unwitnessed += digest(BlockKeys.checksumCopy(key), CheckedRecords.checksumIn(stored));
     }
   }
 

@@ -47,7 +47,8 @@ final class RecordCache {
 
   /** Returns whether the cache takes a record with this key and a value of this size. */
   static boolean isCacheable(byte[] key, int bytes) {
-    return BlockKeys.isSingleton(key) || (BlockKeys.isOfState(key) && bytes <= MAX_HEIGHT_BYTES);
+    return BlockKeys.isSingleton(key)
+        || (BlockKeys.isPerHeightStateKey(key) && bytes <= MAX_HEIGHT_BYTES);
   }
 
   /**

@@ -85,7 +85,7 @@ public record Retention(
   public boolean mayPeersHavePruned(long ageMillis, Genesis alpha) {
     long keptMillis =
         LongMath.saturatedMultiply(
-            blocks / 2 - alpha.header().quickBlocks(),
+            blocks / 2 - alpha.header().initialBlocksWithoutInterval(),
             alpha.parameters().chain().minBlockIntervalMillis());
     return blocks > 0 && ageMillis > Math.max(ON_TIME_MILLIS, keptMillis);
   }

@@ -22,7 +22,7 @@ import org.alphadelta.store.disk.StoreDamage;
 
 /**
  * The runs of one folder, in the order of their heights. They never overlap, but may leave gaps.
- * Any thread may search and {@link #put}, but only one at a time may change files.
+ * Any thread may search and {@link #putReplacingOverlaps}, but only one at a time may change files.
  */
 final class RunFolder {
   /** A merge makes a run this many times as large as its largest input, so entries move rarely. */
@@ -137,7 +137,7 @@ final class RunFolder {
             : (StoreDamage) failure;
     for (IndexRun run : suspects) {
       if (run instanceof RunFile file && file.path().equals(damage.file())) {
-        if (!isTransient(failure) && remove(file::equals)) {
+        if (!isTransient(failure) && removeFromUse(file::equals)) {
           found.accept(damage);
         }
         return file;
@@ -182,7 +182,7 @@ final class RunFolder {
   }
 
   /** Puts a run in the place of all that it overlaps. */
-  void put(IndexRun added) {
+  void putReplacingOverlaps(IndexRun added) {
     replace(
         run ->
             run.heights().first() <= added.heights().last()
@@ -191,7 +191,7 @@ final class RunFolder {
   }
 
   /** Takes runs out of use, and returns whether there were any. Their files stay. */
-  boolean remove(Predicate<IndexRun> unwanted) {
+  boolean removeFromUse(Predicate<IndexRun> unwanted) {
     return replace(unwanted, List.of());
   }
 
@@ -204,7 +204,7 @@ final class RunFolder {
     return hasRemoved;
   }
 
-  /** Writes sorted entries durably, and {@linkplain #put puts} their run. */
+  /** Writes sorted entries durably, and {@linkplain #putReplacingOverlaps puts} their run. */
   void save(IndexRun.Heights heights, Hash origin, Iterable<IndexEntry> entries) {
     save(heights, origin, entries.iterator(), () -> {});
   }
@@ -213,7 +213,7 @@ final class RunFolder {
       IndexRun.Heights heights, Hash origin, Iterator<IndexEntry> entries, Runnable pause) {
     RunFile.Name name = RunFile.write(disk, folder, heights, origin, entries, pause);
     releaseOpenFiles(); // The file may replace a damaged one of the same name.
-    put(new RunFile(handles, folder, name, origin));
+    putReplacingOverlaps(new RunFile(handles, folder, name, origin));
   }
 
   /**
@@ -310,6 +310,6 @@ final class RunFolder {
   void close() {
     isClosed = true;
     handles.close();
-    remove(run -> true);
+    removeFromUse(run -> true);
   }
 }

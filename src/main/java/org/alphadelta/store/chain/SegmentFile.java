@@ -72,7 +72,7 @@ record SegmentFile(Path path, DiskFile file, Hash genesis, long first) {
   }
 
   /** Closes the segment, given the positions of its records. The caller syncs it. */
-  void appendTable(ImmutableIntArray positions) {
+  void appendOffsetTableAndFooter(ImmutableIntArray positions) {
     List<Bytes> table = new ArrayList<>();
     for (int i = 0; i < positions.length(); i++) {
       table.add(withChecksums(first + i, encodeInt(positions.get(i))));
@@ -121,7 +121,7 @@ record SegmentFile(Path path, DiskFile file, Hash genesis, long first) {
   /**
    * Returns whether an append begins above {@code limit}, reading on from this height and position.
    */
-  boolean hasAppendAbove(long limit, long height, long position) {
+  boolean hasBatchStartingAbove(long limit, long height, long position) {
     long at = position;
     for (long next = height; ; next++) {
       Optional<Frame> frame =

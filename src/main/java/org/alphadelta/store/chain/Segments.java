@@ -199,7 +199,7 @@ final class Segments implements AutoCloseable {
    * Like {@link #write}, but lets a small block wait, unless it begins or closes a segment. The
    * caller commits a waiting block itself.
    */
-  Tail writeOrDefer(List<SegmentRecord> records, long maxBlocks) {
+  Tail writeOrDeferSmallBlock(List<SegmentRecord> records, long maxBlocks) {
     Tail now = tail.orElseThrow();
     List<SegmentRecord> waiting = Stream.concat(now.waiting().stream(), records.stream()).toList();
     long length = now.end().length();
@@ -207,7 +207,7 @@ final class Segments implements AutoCloseable {
       length += SegmentFile.sizeOf(record);
     }
     return records.size() == 1
-            && WaitingBlocks.canWait(now.height() + 1, records.getFirst())
+            && WaitingBlocks.canDeferSegmentWrite(now.height() + 1, records.getFirst())
             && now.end().length() > 0
             && !isFull(now.height() + 1, length, maxBlocks)
         ? new Tail(now.end(), now.positions(), waiting)
@@ -222,7 +222,7 @@ final class Segments implements AutoCloseable {
 
   /**
    * Writes and syncs the waiting blocks and the next ones. Commit the result's end, and then {@link
-   * #publish} it. After a failure, the store must be opened again.
+   * #makeVisibleToReaders} it. After a failure, the store must be opened again.
    *
    * @param maxBlocks closes the segment if it has this many blocks
    */
@@ -241,7 +241,7 @@ final class Segments implements AutoCloseable {
       }
       Tail next = writeRecords(segment, records);
       if (isFull(next.height(), next.end().length(), maxBlocks)) {
-        segment.appendTable(next.positions().get());
+        segment.appendOffsetTableAndFooter(next.positions().get());
         next =
             new Tail(
                 End.emptyAfter(end.genesis(), next.end().height()),
@@ -277,13 +277,14 @@ final class Segments implements AutoCloseable {
         List.of());
   }
 
-  void publish(Tail committed) {
+  void makeVisibleToReaders(Tail committed) {
     firsts.add(end().first());
     tail = Optional.of(committed);
   }
 
   /**
-   * Durably removes what a crash has left beyond the end. First call {@link #requireNoLaterCommit}.
+   * Durably removes what a crash has left beyond the end. First call {@link
+   * #requireAtMostOneUncommittedAppend}.
    */
   void truncateUncommitted() {
     End end = end();
@@ -304,13 +305,14 @@ final class Segments implements AutoCloseable {
    * Throws {@link StoreDamage} if more than one append follows the newest block. LevelDB has then
    * lost a commit, and these may be the only copies of final blocks. Nobody may be appending.
    */
-  void requireNoLaterCommit() {
+  void requireAtMostOneUncommittedAppend() {
     End end = end();
     if (firsts.higher(end.first()) != null
         || (firsts.contains(end.first())
             && readSegment(
                 end.first(),
-                open -> open.hasAppendAbove(height() + 1, end.height() + 1, end.length())))) {
+                open ->
+                    open.hasBatchStartingAbove(height() + 1, end.height() + 1, end.length())))) {
       throw SegmentFile.damageError(
           path(end.first()),
           end.length(),
@@ -327,7 +329,7 @@ final class Segments implements AutoCloseable {
   }
 
   /** Returns the first heights of the closed segments that have no block above a height. */
-  List<Long> closedUpTo(long height) {
+  List<Long> closedSegmentsUpTo(long height) {
     return firsts.headSet(height, true).stream()
         .filter(first -> findClosedSegmentEnd(first).filter(last -> last <= height).isPresent())
         .toList();
@@ -359,7 +361,7 @@ final class Segments implements AutoCloseable {
       try {
         boolean isWhole = isReadWhole.test(path(first));
         if (closed.isPresent()) {
-          checkClosed(first, last, isWhole);
+          requireClosedSegmentIntact(first, last, isWhole);
         } else {
           LongStream.rangeClosed(isWhole ? first : last, last).forEach(at -> read(at, true));
         }
@@ -371,7 +373,7 @@ final class Segments implements AutoCloseable {
     return found;
   }
 
-  private void checkClosed(long first, long last, boolean isWhole) {
+  private void requireClosedSegmentIntact(long first, long last, boolean isWhole) {
     long found =
         readSegment(first, isWhole ? SegmentFile::verifyClosed : SegmentFile::readLastHeight);
     if (found < last) {

@@ -121,14 +121,14 @@ public final class SnapshotFiles {
    * those that a snapshot uses. Returns false, and deletes nothing, while a snapshot is being
    * written.
    */
-  public boolean discardFetchedExcept(Set<Hash> needed) {
+  public boolean tryDeleteProposalTreesExcept(Set<Hash> needed) {
     List<Hash> unneeded =
-        trees.listFetched().stream().filter(root -> !needed.contains(root)).toList();
+        trees.listProposalOnlyTrees().stream().filter(root -> !needed.contains(root)).toList();
     return unneeded.isEmpty()
         || StateFiles.tryRunCleanup(
             () -> {
               Set<Hash> used = treesOfSnapshots(any -> true);
-              unneeded.forEach(root -> trees.deleteFetched(root, used.contains(root)));
+              unneeded.forEach(root -> trees.deleteProposalOnlyTree(root, used.contains(root)));
             });
   }
 
@@ -139,7 +139,7 @@ public final class SnapshotFiles {
   public void drop(GenesisPairId pair) {
     List<String> suffixes = List.of(OFFERED, BEGIN, UNFINISHED);
     InheritanceFiles inherited = new InheritanceFiles(disk, home);
-    Set<Hash> gone = new HashSet<>(inherited.releaseTrees(pair));
+    Set<Hash> gone = new HashSet<>(inherited.unmarkTreesInheritedOnlyBy(pair));
     suffixes.forEach(
         suffix -> readSnapshot(pair, suffix).ifPresent(old -> old.treeRoots().forEach(gone::add)));
     gone.removeAll(treesOfSnapshots(name -> !name.startsWith(pair.alpha().hex())));

@@ -102,18 +102,18 @@ public final class StateFiles {
    * Records that a tree is about to be downloaded only because an open proposal names it. Does
    * nothing if the tree is already here for another reason.
    */
-  public void markFetched(Hash root) {
+  public void markProposalOnlyIfNew(Hash root) {
     if (!disk.exists(outlineFile(root).path()) && !disk.exists(validationMarkerFile(root).path())) {
       marks.add(root.hex());
     }
   }
 
   /** Returns the roots of the trees that were downloaded only for open proposals. */
-  public List<Hash> listFetched() {
+  public List<Hash> listProposalOnlyTrees() {
     return marks.list().stream().filter(CHUNK.asMatchPredicate()).map(Hash::ofHex).toList();
   }
 
-  /** Makes a tree permanent, so that {@link #listFetched} no longer lists it. */
+  /** Makes a tree permanent, so that {@link #listProposalOnlyTrees} no longer lists it. */
   public void markPermanent(Hash root) {
     marks.remove(root.hex());
   }
@@ -142,12 +142,12 @@ public final class StateFiles {
   }
 
   /**
-   * Deletes a tree that {@link #listFetched} lists, except for the chunks that other trees use.
-   * Call it from {@link #tryRunCleanup}.
+   * Deletes a tree that {@link #listProposalOnlyTrees} lists, except for the chunks that other
+   * trees use. Call it from {@link #tryRunCleanup}.
    *
    * @param shared true if a snapshot uses the tree, which then becomes the snapshot's to delete
    */
-  void deleteFetched(Hash root, boolean shared) {
+  void deleteProposalOnlyTree(Hash root, boolean shared) {
     validationMarkerFile(root).delete();
     if (!shared) {
       synchronized (ONE_WRITER) {
@@ -164,19 +164,19 @@ public final class StateFiles {
     return name.startsWith(root.hex())
         || readOutline(root).stream()
             .flatMap(this::nonEmptyParts)
-            .anyMatch(part -> name.startsWith(part.fileHash().hex()));
+            .anyMatch(part -> name.startsWith(part.storageHash().hex()));
   }
 
   /**
    * Deletes the chunks that no outline lists. Returns false, and deletes nothing, while a snapshot
    * is being written.
    */
-  public boolean removeUnlistedChunks() {
+  public boolean tryDeleteOrphanChunks() {
     return tryRunCleanup(() -> deleteTreesAndOrphans(Set.of()));
   }
 
   /** Runs code that writes chunks before their outline. No unlisted chunk is deleted meanwhile. */
-  public static void runWithoutCleanup(Runnable trees) {
+  public static void runWithCleanupBlocked(Runnable trees) {
     UNLISTED.get().readLock().lock();
     try {
       trees.run();
@@ -185,7 +185,9 @@ public final class StateFiles {
     }
   }
 
-  /** Runs a deletion and returns true, unless another thread is in {@link #runWithoutCleanup}. */
+  /**
+   * Runs a deletion and returns true, unless another thread is in {@link #runWithCleanupBlocked}.
+   */
   static boolean tryRunCleanup(Runnable deletion) {
     if (!UNLISTED.get().writeLock().tryLock()) {
       return false;
@@ -199,7 +201,7 @@ public final class StateFiles {
   }
 
   public long chunkFileBytes(StatePart part) {
-    return chunkFile(part.fileHash()).size();
+    return chunkFile(part.storageHash()).size();
   }
 
   /**
@@ -221,7 +223,7 @@ public final class StateFiles {
 
   /**
    * Divides a tree into chunks and writes them, and then their outline. Chunks that are already
-   * stored are not written again. Call it from {@link #runWithoutCleanup}.
+   * stored are not written again. Call it from {@link #runWithCleanupBlocked}.
    *
    * @param beforeChunk runs before each chunk, and may throw to abort
    */
@@ -238,7 +240,7 @@ public final class StateFiles {
   }
 
   private void writeUnlessStored(StatePart part, Bytes content) {
-    if (!readEncodedChunk(part.fileHash()).equals(Optional.of(content))) {
+    if (!readEncodedChunk(part.storageHash()).equals(Optional.of(content))) {
       writeEncoded(part, content);
     }
   }
@@ -253,7 +255,7 @@ public final class StateFiles {
 
   /** Stores the canonical bytes of a part's chunk or section, which the caller has verified. */
   public void writeEncoded(StatePart part, Bytes chunk) {
-    replace(chunkFile(part.fileHash()), part.fileHash(), chunk);
+    replace(chunkFile(part.storageHash()), part.storageHash(), chunk);
   }
 
   private static void replace(CheckedFile file, Hash name, Bytes content) {
@@ -326,7 +328,7 @@ public final class StateFiles {
   /** Returns the parts of a tree whose files are missing or damaged. This reads every file. */
   public List<StatePart> findUnreadableParts(StateOutline outline) {
     return nonEmptyParts(outline)
-        .filter(part -> readEncodedChunk(part.fileHash()).isEmpty())
+        .filter(part -> readEncodedChunk(part.storageHash()).isEmpty())
         .toList();
   }
 
@@ -340,10 +342,10 @@ public final class StateFiles {
             all -> {
               to.write(all);
               nonEmptyParts(all)
-                  .filter(part -> !to.disk.exists(to.chunkFile(part.fileHash()).path()))
+                  .filter(part -> !to.disk.exists(to.chunkFile(part.storageHash()).path()))
                   .forEach(
                       part ->
-                          readEncodedChunk(part.fileHash())
+                          readEncodedChunk(part.storageHash())
                               .ifPresent(chunk -> to.writeEncoded(part, chunk)));
               validationMarkerFile(root)
                   .read(Codec.SMALL_BYTES)
@@ -372,7 +374,8 @@ public final class StateFiles {
             .ifPresent(
                 all ->
                     nonEmptyParts(all)
-                        .forEach(part -> listed.accept(namePrefixAsLong(part.fileHash().hex()))));
+                        .forEach(
+                            part -> listed.accept(namePrefixAsLong(part.storageHash().hex()))));
       }
     }
     // The names of a million chunks would not fit into the heap, so they are read in 16 passes.

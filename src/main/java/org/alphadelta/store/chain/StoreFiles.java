@@ -63,10 +63,10 @@ public record StoreFiles(Path directory) {
   }
 
   /** Returns the free bytes that the rest of the conversion needs. It reads all old blocks. */
-  long bytesToConvert(Runnable onRecord) {
+  long freeBytesNeededToConvert(Runnable onRecord) {
     long written = new FileTree(new FileDisk(), segments()).bytes();
-    return Math.max(0, BlockConversion.countNewBytes(directory, onRecord) - written)
-        + StoredPages.bytesToConvert(this);
+    return Math.max(0, BlockConversion.estimateConvertedBytes(directory, onRecord) - written)
+        + StoredPages.freeBytesNeededToConvert(this);
   }
 
   /** Returns a hash that tells a store's file from all others, if that takes little reading. */
@@ -98,12 +98,12 @@ public record StoreFiles(Path directory) {
   public LevelFiles.Report audit(Predicate<Path> isVouchedFor) {
     LevelFiles.Report report = check(RecordAudit::check);
     return report.damages().isEmpty()
-        ? new LevelFiles.Report(auditFiles(isVouchedFor), report.torn())
+        ? new LevelFiles.Report(auditFilesOutsideLevelDb(isVouchedFor), report.torn())
         : report;
   }
 
   /** Like {@link #audit}, for the files outside LevelDB. The node may be running. */
-  public List<LevelFiles.Damage> auditFiles(Predicate<Path> isVouchedFor) {
+  public List<LevelFiles.Damage> auditFilesOutsideLevelDb(Predicate<Path> isVouchedFor) {
     if (isUnfinished()) {
       return List.of();
     }
@@ -142,8 +142,8 @@ public record StoreFiles(Path directory) {
   /**
    * Like {@link #copyTo}, with all indexes, and with hard links where possible. That is no backup.
    */
-  public void linkTo(Path to) throws IOException {
-    new IndexFiles(directory).linkDerived(to);
+  public void copyWithHardLinksTo(Path to) throws IOException {
+    new IndexFiles(directory).hardLinkDerivedIndexes(to);
     copyTo(to, (from, copy) -> new LevelCopy(from, copy).updateWithLinks(), LevelCopy::linkOrCopy);
   }
 

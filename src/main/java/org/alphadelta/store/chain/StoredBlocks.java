@@ -96,7 +96,10 @@ public record StoredBlocks(SortedMap<Long, CommittedBlock> blocks) {
     List<Long> ends = BlockTree.subtreeEndHeights(height);
     Map<Long, List<Hash>> nodes =
         StoredSegments.read(
-            directory, ends, at -> List.of(BlockKeys.subtrees(at)), BlockReader::readSubtrees);
+            directory,
+            ends,
+            at -> List.of(BlockKeys.subtrees(at)),
+            BlockReader::readBlockTreeNodes);
     return nodes.size() < ends.size()
         ? Optional.empty()
         : Optional.of(BlockTree.read(height, end -> Objects.requireNonNull(nodes.get(end))));
@@ -120,7 +123,7 @@ public record StoredBlocks(SortedMap<Long, CommittedBlock> blocks) {
   /** Returns the stored validator changes, oldest first. */
   public static List<CommitteeChange> readChanges(Path directory) {
     long count = readValue(directory, BlockKeys.CHANGES).map(BlockKeys::decodeNumber).orElse(0L);
-    List<byte[]> keys = LongStream.range(0, count).mapToObj(BlockKeys::change).toList();
+    List<byte[]> keys = LongStream.range(0, count).mapToObj(BlockKeys::committeeChange).toList();
     Map<Bytes, byte[]> values = readValues(directory, keys);
     return keys.stream()
         .map(
@@ -211,7 +214,7 @@ public record StoredBlocks(SortedMap<Long, CommittedBlock> blocks) {
                 readValue(directory, BlockKeys.CHANGES)
                     .map(BlockKeys::decodeNumber)
                     .filter(count -> count > 0)
-                    .flatMap(count -> readValue(directory, BlockKeys.change(count - 1)))
+                    .flatMap(count -> readValue(directory, BlockKeys.committeeChange(count - 1)))
                     .map(value -> CommitteeChange.CODEC.decode(Bytes.of(value)).orThrow()));
   }
 }

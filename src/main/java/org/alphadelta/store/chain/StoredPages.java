@@ -78,7 +78,7 @@ final class StoredPages implements AutoCloseable {
    * Returns the free bytes that converting {@link OldPages} needs. A page grows by a few bytes at
    * most, and the files of an interrupted conversion give their space back.
    */
-  static long bytesToConvert(StoreFiles store) {
+  static long freeBytesNeededToConvert(StoreFiles store) {
     if (!hasOldFormat(store)) {
       return 0;
     }
@@ -109,7 +109,7 @@ final class StoredPages implements AutoCloseable {
     }
     Optional<PageFile> file = list.fileOf(number);
     return file.isEmpty()
-        ? records.apply(AccountPages.waitingPageKey(number))
+        ? records.apply(AccountPages.levelDbPageKey(number))
         : file.filter(listed -> Files.exists(files.path(listed)))
             .flatMap(listed -> files.find(listed, number));
   }
@@ -183,7 +183,7 @@ final class StoredPages implements AutoCloseable {
     Optional<PageList> list = readPageList(to);
     if (list.isEmpty()) {
       databases.update(from.pages(), to.pages());
-      return oldPagesMatch(to) || !oldPagesMatch(from);
+      return legacyPagesMatchBlocks(to) || !legacyPagesMatchBlocks(from);
     }
     Files.createDirectories(to.pages());
     try (PageFiles copies = new PageFiles(new FileDisk(), to.pages())) {
@@ -206,7 +206,7 @@ final class StoredPages implements AutoCloseable {
     return lost.isEmpty() || isListed(from, lost.get());
   }
 
-  private static boolean oldPagesMatch(StoreFiles store) {
+  private static boolean legacyPagesMatchBlocks(StoreFiles store) {
     try (StoredPages pages = new StoredPages(store)) {
       pages.old.ifPresent(OldPages::requireMatchingBlocks);
       return true;

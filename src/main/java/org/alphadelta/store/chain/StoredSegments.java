@@ -72,7 +72,7 @@ final class StoredSegments implements AutoCloseable {
       try (StoredSegments store = new StoredSegments(directory)) {
         store.prefetch(
             left.stream()
-                .filter(store::mayUseDatabase)
+                .filter(store::mayHavePartsInLevelDb)
                 .flatMap(at -> keys.apply(at).stream())
                 .toList());
         try {
@@ -91,7 +91,7 @@ final class StoredSegments implements AutoCloseable {
     return found;
   }
 
-  private boolean mayUseDatabase(long height) {
+  private boolean mayHavePartsInLevelDb(long height) {
     return height <= blocks.readNumber(BlockKeys.PRUNED)
         || height > blocks.readCertificateWindow().expired();
   }
@@ -111,7 +111,7 @@ final class StoredSegments implements AutoCloseable {
   static List<StoreDamage> checkFraming(Path directory) {
     try (StoredSegments store = new StoredSegments(directory)) {
       store.blocks.requireNoLostCommit();
-      return store.checkCommitted(file -> false);
+      return store.findDamageInCommitted(file -> false);
     } catch (StoreDamage damage) {
       return List.of(damage);
     } catch (DiskFailure failure) {
@@ -122,7 +122,7 @@ final class StoredSegments implements AutoCloseable {
   /** Like {@link Segments#findDamage}. The node may be running, and may prune meanwhile. */
   static List<StoreDamage> audit(Path directory, Predicate<Path> isReadWhole) {
     try (StoredSegments store = new StoredSegments(directory)) {
-      return store.checkCommitted(isReadWhole).stream()
+      return store.findDamageInCommitted(isReadWhole).stream()
           .filter(damage -> Files.exists(damage.file()) || !store.isPrunedFurtherIn(directory))
           .toList();
     } catch (StoreDamage damage) {
@@ -132,7 +132,7 @@ final class StoredSegments implements AutoCloseable {
     }
   }
 
-  private List<StoreDamage> checkCommitted(Predicate<Path> isReadWhole) {
+  private List<StoreDamage> findDamageInCommitted(Predicate<Path> isReadWhole) {
     return segments.isLoaded() && get(BlockKeys.HEAD).isPresent()
         ? segments.findDamage(prunedHeaderHeight(), isReadWhole)
         : List.of();
@@ -154,7 +154,7 @@ final class StoredSegments implements AutoCloseable {
         Files.createDirectories(new StoreFiles(to).segments());
         copy.copySegmentsFrom(source, closed);
       }
-      return copy.checkCommitted(file -> false).isEmpty() || !copy.isPrunedFurtherIn(from);
+      return copy.findDamageInCommitted(file -> false).isEmpty() || !copy.isPrunedFurtherIn(from);
     } catch (StoreDamage damage) {
       return true; // The copy's LevelDB is damaged, which its check reports.
     }
@@ -183,7 +183,7 @@ final class StoredSegments implements AutoCloseable {
       }
     }
     segments.load(end);
-    for (long first : segments.closedUpTo(prunedHeaderHeight())) {
+    for (long first : segments.closedSegmentsUpTo(prunedHeaderHeight())) {
       Files.delete(segments.path(first));
     }
   }

@@ -30,7 +30,7 @@ final class WaitingBlocks {
 
   private WaitingBlocks() {}
 
-  static boolean canWait(long height, SegmentRecord record) {
+  static boolean canDeferSegmentWrite(long height, SegmentRecord record) {
     return height % SLOTS != 0 && SegmentFile.sizeOf(record) <= MAX_BYTES;
   }
 

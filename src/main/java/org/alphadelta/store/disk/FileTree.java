@@ -30,17 +30,17 @@ public record FileTree(Disk disk, Path root) {
    * Returns whether the tree exists for any other reason than that the operator has mounted or
    * linked an empty directory there.
    */
-  public boolean isUsed() {
+  public boolean existsAndIsNotEmptyMount() {
     return disk.exists(root) && (containsAnyFile() || !Volumes.hasMountOrSymlink(root));
   }
 
   /**
    * Moves the tree to {@code to}, and replaces any content there. It is renamed if that is
-   * possible, and otherwise copied and then deleted. After a crash, {@link #finishMove} leaves
-   * either all files or none in the tree. In the second case, all of them are in {@code to}.
+   * possible, and otherwise copied and then deleted. After a crash, {@link #deleteIfMarkedMoved}
+   * leaves either all files or none in the tree. In the second case, all of them are in {@code to}.
    */
   public void moveTo(Path to) {
-    finishMove();
+    deleteIfMarkedMoved();
     if (!disk.exists(to) && !Volumes.hasMountOrSymlink(root) && tryRename(to)) {
       return;
     }
@@ -60,7 +60,7 @@ public record FileTree(Disk disk, Path root) {
     if (Files.isDirectory(root)) {
       disk.create(root.resolve(MOVED)).close();
       disk.syncDirectory(root);
-      finishMove();
+      deleteIfMarkedMoved();
     } else {
       delete();
     }
@@ -81,7 +81,7 @@ public record FileTree(Disk disk, Path root) {
   }
 
   /** Deletes the rest of a directory if a crash interrupted {@link #moveTo} after the copy. */
-  public void finishMove() {
+  public void deleteIfMarkedMoved() {
     if (disk.exists(root.resolve(MOVED))) {
       deleteAllBut(MOVED);
       delete();
@@ -89,7 +89,7 @@ public record FileTree(Disk disk, Path root) {
   }
 
   /** Returns how many more bytes {@link #moveTo} needs at {@code to}. A rename needs none. */
-  public long bytesNeededAt(Path to) {
+  public long bytesNeededToMoveTo(Path to) {
     return !disk.exists(to) && !Volumes.hasMountOrSymlink(root) && Volumes.shareMount(root, to)
         ? 0
         : Math.max(0, bytes() - new FileTree(disk, to).bytes());
@@ -101,7 +101,7 @@ public record FileTree(Disk disk, Path root) {
   }
 
   /** Like {@link #bytes}, but divides each file's size among its hard links. */
-  public long diskBytes() {
+  public long bytesDividedAmongHardLinks() {
     return sumOverFiles(file -> file.toFile().length() / countHardLinks(file));
   }
 

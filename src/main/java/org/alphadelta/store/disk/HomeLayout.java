@@ -158,7 +158,7 @@ public record HomeLayout(Path root, Path records) {
   }
 
   /** Returns the mainnet node's copy of an archived chain's store. Each start replaces it. */
-  public Path readerCopy(GenesisPairId pair, ChainKind kind) {
+  public Path archivedStoreCopy(GenesisPairId pair, ChainKind kind) {
     return root.resolve("reader").resolve(pair.directory() + "-" + kind.label());
   }
 
@@ -181,11 +181,11 @@ public record HomeLayout(Path root, Path records) {
 
   /** Returns the file that holds the Alpha and Delta genesis blocks of a chain pair. */
   public Path genesis(GenesisPairId pair) {
-    return pair(pair).resolve(genesisName());
+    return pair(pair).resolve(genesisFileName());
   }
 
   /** Returns the file with the committee changes that this node knows of all generations. */
-  public Path histories() {
+  public Path committeeHistoriesFile() {
     return state().resolve("known.histories");
   }
 
@@ -204,7 +204,7 @@ public record HomeLayout(Path root, Path records) {
     return quarantine().resolve(chain.kind().label() + "-" + chain.genesis().brief() + ".fork");
   }
 
-  public String genesisName() {
+  public String genesisFileName() {
     return "genesis.pair";
   }
 
@@ -228,7 +228,7 @@ public record HomeLayout(Path root, Path records) {
   /**
    * Returns the file that says whether {@link #signing} knows all of the validator's signatures.
    */
-  public Path signingOrigin() {
+  public Path signingOriginFile() {
     return signing().resolve("origin");
   }
 
@@ -362,7 +362,7 @@ public record HomeLayout(Path root, Path records) {
   }
 
   /** Names a file or folder of this home in public, which means without the home's own path. */
-  public PublicText publicNameOf(Path path) {
+  public PublicText relativePathForDisplay(Path path) {
     PublicText name =
         path.startsWith(root) && !path.equals(root)
             ? PublicText.vouchFor(root.relativize(path).toString())

@@ -148,8 +148,8 @@ public final class SlotFile implements AutoCloseable {
                 () ->
                     new StoreDamage(
                         path, 0, "neither of the file's two slots has a valid checksum"));
-    requireNoNewer(path, even, newest, 0);
-    requireNoNewer(path, odd, newest, slotBytes);
+    requireNoCorruptNewerWrite(path, even, newest, 0);
+    requireNoCorruptNewerWrite(path, odd, newest, slotBytes);
     return newest;
   }
 
@@ -193,7 +193,7 @@ public final class SlotFile implements AutoCloseable {
    * StoreDamage} if {@code slot} has a higher sequence number than {@code newest}, and its trailing
    * checksum shows that it was written completely.
    */
-  private static void requireNoNewer(Path path, Bytes slot, Slot newest, int at) {
+  private static void requireNoCorruptNewerWrite(Path path, Bytes slot, Slot newest, int at) {
     if (slot.length() == LARGE_SLOT_BYTES) {
       if (StampedSectors.mayHoldLaterWrite(slot, newest.sequence())) {
         throw new StoreDamage(path, at, "the slot that may hold the newest write is corrupted");

@@ -55,7 +55,7 @@ public final class Underway implements AutoCloseable {
   private final long beganNanos;
   private volatile boolean progressed;
 
-  /** The thread that handles a {@link #beginMessage}. */
+  /** The thread that handles a {@link #beginMessageHandling}. */
   private volatile Optional<Thread> handler = Optional.empty();
 
   private Underway(Kind kind, String subject) {
@@ -82,7 +82,7 @@ public final class Underway implements AutoCloseable {
   /**
    * Like {@link #beginActorWork}, for work on this thread. Each of its remote calls is progress.
    */
-  public static Underway beginMessage(String actor) {
+  public static Underway beginMessageHandling(String actor) {
     Underway handling = beginActorWork(actor);
     handling.handler = Optional.of(Thread.currentThread());
     return handling;
@@ -104,7 +104,7 @@ public final class Underway implements AutoCloseable {
   }
 
   /** Returns whether this operation has advanced since the last call. */
-  public boolean pollProgress() {
+  public boolean takeProgressFlag() {
     boolean was = progressed;
     if (was) {
       progressed = false;

@@ -47,14 +47,15 @@ public final class GenesisFiles {
     List<String> directories =
         home.pairNames(disk).stream()
             .filter(name -> !disk.list(home.chains().resolve(name)).isEmpty())
-            .filter(name -> new FileTree(disk, home.chains().resolve(name)).isUsed())
+            .filter(
+                name -> new FileTree(disk, home.chains().resolve(name)).existsAndIsNotEmptyMount())
             .toList();
     this.cached =
         directories.isEmpty() && !disk.exists(home.genesisCache())
             ? Optional.empty()
             : readSummaryOrRecordFault(home.genesisCache());
     for (String name : directories) {
-      readSummaryOrRecordFault(home.chains().resolve(name).resolve(home.genesisName()))
+      readSummaryOrRecordFault(home.chains().resolve(name).resolve(home.genesisFileName()))
           .ifPresent(pair -> pairs.put(name, pair));
     }
     this.current = readPointerOrRecordFault();
@@ -73,7 +74,7 @@ public final class GenesisFiles {
   public Collection<GenesisSummary> pairs() {
     SortedMap<String, GenesisSummary> known = new TreeMap<>(pairs);
     cached
-        .filter(pair -> new FileTree(disk, home.pair(pair.pair())).isUsed())
+        .filter(pair -> new FileTree(disk, home.pair(pair.pair())).existsAndIsNotEmptyMount())
         .ifPresent(pair -> known.putIfAbsent(pair.pair().directory(), pair));
     return known.values();
   }
@@ -100,16 +101,18 @@ public final class GenesisFiles {
               : PublicText.of(
                   "%s; kept in %s",
                   PublicText.of("was damaged").withDetails("was damaged: " + fault.what()),
-                  home.publicNameOf(quarantine.moveIn(fault.file())));
+                  home.relativePathForDisplay(quarantine.moveIn(fault.file())));
       lines.add(
           PublicText.of(
               "%s %s; %s",
-              home.publicNameOf(fault.file()), damaged, recreate(writable, fault.file())));
+              home.relativePathForDisplay(fault.file()),
+              damaged,
+              restoreFromOtherCopyIfAny(writable, fault.file())));
     }
     return lines;
   }
 
-  private PublicText recreate(Disk writable, Path file) {
+  private PublicText restoreFromOtherCopyIfAny(Disk writable, Path file) {
     if (file.equals(home.genesisCache())) {
       return pairs.values().stream()
           .min(Comparator.comparing(GenesisSummary::pair, GenesisPairId.BY_SUCCESSION))
@@ -130,7 +133,7 @@ public final class GenesisFiles {
             to.equals(home.genesisCache())
                 ? new CachedGenesis(pair, List.of()).canonical()
                 : pair.canonical());
-    return PublicText.of("restored from %s", home.publicNameOf(from));
+    return PublicText.of("restored from %s", home.relativePathForDisplay(from));
   }
 
   private Optional<GenesisSummary> readSummaryOrRecordFault(Path path) {

@@ -55,22 +55,22 @@ public final class ParameterStore {
   }
 
   /** Records that a file is about to be stored only because an open proposal names it. */
-  public void markFetched(Cid cid) {
+  public void markProposalOnly(Cid cid) {
     marks.add(cid.toString());
   }
 
   /** Returns the files that were stored only for open proposals. */
-  public List<Cid> listFetched() {
+  public List<Cid> listProposalOnlyFiles() {
     return parseCids(marks.list());
   }
 
-  /** Makes a file permanent, so that {@link #listFetched} no longer lists it. */
+  /** Makes a file permanent, so that {@link #listProposalOnlyFiles} no longer lists it. */
   public void markPermanent(Cid cid) {
     marks.remove(cid.toString());
   }
 
-  /** Deletes a file that {@link #listFetched} lists. */
-  public void deleteFetched(Cid cid) {
+  /** Deletes a file that {@link #listProposalOnlyFiles} lists. */
+  public void deleteProposalOnlyFile(Cid cid) {
     synchronized (ONE_AT_A_TIME) {
       new AtomicFile(disk, home.parameters(cid)).delete();
     }

@@ -37,7 +37,7 @@ public final class TrustStore {
   public TrustStore(Disk disk, HomeLayout home, Pins pins, SignatureVerifier verifier) {
     this.pins = pins;
     this.verifier = verifier;
-    this.file = new CheckedFile(disk, home.histories(), KnownHistories.MAX_BYTES);
+    this.file = new CheckedFile(disk, home.committeeHistoriesFile(), KnownHistories.MAX_BYTES);
     this.certificates = new CertificateStore(disk, home);
   }
 
@@ -70,7 +70,7 @@ public final class TrustStore {
    *
    * @throws DiskFailure if an fsync fails
    */
-  public synchronized Trust update(UnaryOperator<Trust> change) {
+  public synchronized Trust updateAndSave(UnaryOperator<Trust> change) {
     Trust next = change.apply(get());
     if (!next.known().own().equals(get().known().own())) {
       // The own history may now confirm a stored certificate of a retired generation.
@@ -85,18 +85,18 @@ public final class TrustStore {
 
   /**
    * Notes that peers may know changes of these chains that this value lacks, until {@link
-   * #markPolled} is called.
+   * #markCommitteePollDone} is called.
    */
-  public void markPollPending(GenesisPairId pair) {
+  public void markCommitteePollPending(GenesisPairId pair) {
     Stream.of(ChainKind.values()).map(pair::chain).forEach(unpolled::add);
   }
 
-  public void markPolled(GenesisPairId pair) {
+  public void markCommitteePollDone(GenesisPairId pair) {
     Stream.of(ChainKind.values()).map(pair::chain).forEach(unpolled::remove);
   }
 
   /** Returns whether it is too early to take a chain's blocks from peers. */
-  public boolean isPollPending(ChainId chain) {
+  public boolean isCommitteePollPending(ChainId chain) {
     return unpolled.contains(chain);
   }
 

@@ -32,12 +32,13 @@ final class FileNumbers {
    *
    * @throws DiskFailure if the directory is locked or cannot be written
    */
-  static void skipUsed(Path directory) {
+  static void raiseCounterPastExistingFiles(Path directory) {
     LevelDirectory.readLiveManifest(directory)
-        .ifPresent(live -> skipUsed(directory.toFile(), live.nextFileNumber()));
+        .ifPresent(
+            live -> raiseCounterPastExistingFiles(directory.toFile(), live.nextFileNumber()));
   }
 
-  private static void skipUsed(File directory, long next) {
+  private static void raiseCounterPastExistingFiles(File directory, long next) {
     List<File> unrecorded =
         Filename.listFiles(directory).stream()
             .filter(file -> file.getName().matches("MANIFEST-[0-9]+|[0-9]+\\.log"))
@@ -54,7 +55,7 @@ final class FileNumbers {
             Files.delete(file.toPath());
           }
         }
-        recordUsed(
+        writeManifestWithCounterAbove(
             directory, unrecorded.stream().mapToLong(FileNumbers::parseFileNumber).max().orElse(0));
       } finally {
         lock.release();
@@ -65,7 +66,8 @@ final class FileNumbers {
   }
 
   /** Writes a new manifest whose counter is above {@code highest}. */
-  private static void recordUsed(File directory, long highest) throws IOException {
+  private static void writeManifestWithCounterAbove(File directory, long highest)
+      throws IOException {
     InternalKeyComparator order = new InternalKeyComparator(new BytewiseComparator());
     TableCache tables = new TableCache(directory, 1, new InternalUserComparator(order), true);
     VersionSet versions = new VersionSet(directory, tables, order);

@@ -103,7 +103,7 @@ public enum LevelEngine {
     load();
     switch (this) {
       case NATIVE -> TableSizes.repair(directory);
-      case JAVA -> FileNumbers.skipUsed(directory);
+      case JAVA -> FileNumbers.raiseCounterPastExistingFiles(directory);
     }
   }
 

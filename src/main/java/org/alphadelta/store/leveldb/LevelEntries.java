@@ -141,11 +141,11 @@ public final class LevelEntries {
       try {
         Function<byte[], Optional<byte[]>> reader = reader(directory, manifest, origin, all);
         keys.forEach(key -> reader.apply(key).ifPresent(value -> values.put(Bytes.of(key), value)));
-        if (isCurrent(directory, manifest)) {
+        if (isManifestUnchanged(directory, manifest)) {
           return values;
         }
       } catch (DiskFailure failure) {
-        if (isCurrent(directory, manifest)) {
+        if (isManifestUnchanged(directory, manifest)) {
           throw failure;
         }
       }
@@ -154,7 +154,7 @@ public final class LevelEntries {
   }
 
   /** LevelDB deletes a file only after it has changed the manifest. */
-  private static boolean isCurrent(Path directory, Optional<LevelManifest> manifest) {
+  private static boolean isManifestUnchanged(Path directory, Optional<LevelManifest> manifest) {
     return LevelDirectory.readLiveManifest(directory)
         .map(LevelManifest::tables)
         .equals(manifest.map(LevelManifest::tables));
@@ -209,7 +209,7 @@ public final class LevelEntries {
   private void visitInOrder(Visitor visitor) {
     try {
       boolean more = true;
-      for (openDueTables(); more && !open.isEmpty(); openDueTables()) {
+      for (openTablesUpToNextKey(); more && !open.isEmpty(); openTablesUpToNextKey()) {
         Run least = open.remove();
         Entry entry = least.next;
         if (least.advance()) {
@@ -226,7 +226,7 @@ public final class LevelEntries {
    * Opens each table file that is not open yet and whose smallest key is not greater than the next
    * key to be visited. Opening tables this late keeps few of them in memory.
    */
-  private void openDueTables() {
+  private void openTablesUpToNextKey() {
     while (!waiting.isEmpty()
         && (open.isEmpty()
             || Arrays.compareUnsigned(

@@ -63,7 +63,7 @@ public final class OtherPrograms {
    *
    * @return the number of renamed tables
    */
-  public static int renameTables(Disk disk, Path directory) {
+  public static int renameLdbFilesToSst(Disk disk, Path directory) {
     List<String> tables =
         disk.list(directory).stream().filter(NEWER_TABLE.asMatchPredicate()).toList();
     for (String table : tables) {

@@ -53,7 +53,7 @@ final class TableSizes {
       DbLock lock = new DbLock(directory.resolve(Filename.lockFileName()).toFile());
       try {
         Path manifest = LevelDirectory.findManifestFile(directory).orElseThrow();
-        replaceManifest(directory, manifest, correctSizes(manifest, live, overstated));
+        replaceManifest(directory, manifest, buildCorrectedManifest(manifest, live, overstated));
       } finally {
         lock.release();
       }
@@ -79,7 +79,7 @@ final class TableSizes {
   }
 
   /** Returns a single edit that describes the whole database. */
-  private static VersionEdit correctSizes(
+  private static VersionEdit buildCorrectedManifest(
       Path manifest, LevelManifest live, Set<LevelManifest.Table> overstated) {
     VersionEdit whole = new VersionEdit();
     whole.setComparatorName(new BytewiseComparator().name());

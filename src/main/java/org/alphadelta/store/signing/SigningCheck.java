@@ -74,7 +74,7 @@ public final class SigningCheck {
   }
 
   /** Like {@link #run}, but skips the consensus logs, which a running node is writing. */
-  public static void runBesideNode(
+  public static void runWithoutConsensusLogs(
       HomeLayout home, GenesisFiles genesis, Consumer<StoreDamage> found) {
     new SigningCheck(home, found).checkAllButLogs(genesis);
   }
@@ -84,13 +84,16 @@ public final class SigningCheck {
    * block store, so the engines must compare these files with the blocks. It ignores chains without
    * signing states.
    */
-  public static List<LevelFiles.Torn> runForTerm(HomeLayout home, Consumer<StoreDamage> found) {
+  public static List<LevelFiles.Torn> runForSeatTakeover(
+      HomeLayout home, Consumer<StoreDamage> found) {
     SigningCheck check = new SigningCheck(home, found);
     List<SignRecord> all = check.checkAndReadStates();
     // A genesis can be large, and is needed only to tell whether this validator is a governor.
     if (all.stream().anyMatch(check::mayLackAttestation)) {
       GenesisFiles genesis = GenesisFiles.read(check.disk, home);
-      genesis.current().ifPresent(current -> check.checkAttestations(current, genesis, all));
+      genesis
+          .current()
+          .ifPresent(current -> check.reportMissingAttestations(current, genesis, all));
     }
     List<SignRecord> records = check.withoutLostKeys(all);
     for (SignRecord alpha : records) {
@@ -100,7 +103,7 @@ public final class SigningCheck {
             && delta.chain().kind() == ChainKind.DELTA
             && chain.network() == delta.chain().network()
             && chain.generation() == delta.chain().generation()) {
-          check.checkLogsForTerm(
+          check.checkLogsForSeatTakeover(
               new GenesisPairId(
                   chain.network(), chain.generation(), chain.genesis(), delta.chain().genesis()),
               List.of(alpha, delta));
@@ -119,7 +122,7 @@ public final class SigningCheck {
             .noneMatch(disk::exists);
   }
 
-  private void checkLogsForTerm(GenesisPairId pair, List<SignRecord> states) {
+  private void checkLogsForSeatTakeover(GenesisPairId pair, List<SignRecord> states) {
     // The log of a left pair is copied only if its directory exists, which may have come later.
     boolean isLeft = states.stream().anyMatch(state -> state.lastHeight().isPresent());
     for (SignRecord state : states) {
@@ -138,7 +141,7 @@ public final class SigningCheck {
         .filter(pair -> !isStandbyOnly(pair))
         .flatMap(pair -> new SigningFolder(home).findMissingStates(pair).stream())
         .forEach(lacking -> found.accept(lacking.damage()));
-    genesis.current().ifPresent(current -> checkAttestations(current, genesis, records));
+    genesis.current().ifPresent(current -> reportMissingAttestations(current, genesis, records));
     return withoutLostKeys(records);
   }
 
@@ -203,7 +206,7 @@ public final class SigningCheck {
    * Reports damage if this validator's attestation file (its signature over a chain pair's genesis
    * hashes) is missing. Only a governor has this file.
    */
-  private void checkAttestations(
+  private void reportMissingAttestations(
       GenesisPairId current, GenesisFiles genesis, List<SignRecord> records) {
     boolean handedOver =
         disk.exists(home.upgradeInfo())
@@ -288,7 +291,7 @@ public final class SigningCheck {
    * begun}, so the store must reach at least {@code begun - 1}. The store's own files cannot reveal
    * such a loss, because it looks like a crash during a write.
    */
-  private static void requireBlocks(Path blocks, long stored, long begun) {
+  private static void requireNoLostBlocks(Path blocks, long stored, long begun) {
     if (begun > stored + 1) {
       LevelFiles.Torn end = LevelFiles.endOfNewestLog(blocks);
       throw new StoreDamage(
@@ -309,7 +312,7 @@ public final class SigningCheck {
    *
    * @param states the chain's signing states, of which an archive has none
    */
-  public static boolean needsNoMoreBlocks(List<SignRecord> states, Path blocks) {
+  public static boolean hasAllBlocksOfLeftChain(List<SignRecord> states, Path blocks) {
     long stored = StoredBlocks.readHeight(blocks);
     return states.stream().allMatch(one -> one.lastHeight().orElse(Long.MAX_VALUE) <= stored)
         && StoredBlocks.readSplit(blocks).isPresent();
@@ -325,10 +328,10 @@ public final class SigningCheck {
                   .map(record -> record.watermark().height())
                   .reduce(height, Math::max);
           long stored = begun > 1 ? StoredBlocks.readHeight(blocks) : 0;
-          if (begun > stored + 1 && needsNoMoreBlocks(states, blocks)) {
+          if (begun > stored + 1 && hasAllBlocksOfLeftChain(states, blocks)) {
             return;
           }
-          requireBlocks(blocks, stored, begun);
+          requireNoLostBlocks(blocks, stored, begun);
           statesWithSignature(states).stream()
               .filter(record -> record.watermark().height() > stored)
               .forEach(record -> requireAllMessagesLogged(path, record, height, count));

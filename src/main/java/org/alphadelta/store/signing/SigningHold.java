@@ -62,7 +62,7 @@ public record SigningHold(Disk disk, HomeLayout home) {
   }
 
   /** Returns the marker of a home that awaits a moving validator. Its line is the move's ticket. */
-  public Marker ticketMarker() {
+  public Marker pendingMoveMarker() {
     return new Marker(disk, home.signing().resolve("ticket"));
   }
 
@@ -95,13 +95,13 @@ public record SigningHold(Disk disk, HomeLayout home) {
   }
 
   /** Fails with exit code 10 if the home awaits a validator, which still runs in another home. */
-  public void requireNoTicket() {
+  public void requireNoPendingMove() {
     throwIfPresent(describePendingMove());
   }
 
   private Optional<String> describePendingMove() {
     return describeIfSet(
-        ticketMarker(),
+        pendingMoveMarker(),
         "awaits a validator that is moving here. Restore the backup of that move first. If this"
             + " is the validator's own home, delete signing/ticket; see docs/runbooks/move.md.");
   }

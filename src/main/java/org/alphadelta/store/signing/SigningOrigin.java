@@ -61,7 +61,7 @@ public record SigningOrigin(Disk disk, HomeLayout home, ValidatorId validator) {
   private static final Object WRITING = new Object();
 
   /** Records that the validator has never signed anything, anywhere. */
-  public void declareNew() {
+  public void declareNeverSigned() {
     write(List.of(firstLine()));
   }
 
@@ -101,7 +101,7 @@ public record SigningOrigin(Disk disk, HomeLayout home, ValidatorId validator) {
   }
 
   private void raiseWatermark(SignRecord before, Position to) {
-    if (before.isAtSigner()) {
+    if (before.isRemoteSignerStub()) {
       FileSignState.overwrite(
           disk,
           home,
@@ -109,7 +109,7 @@ public record SigningOrigin(Disk disk, HomeLayout home, ValidatorId validator) {
     } else if (to.compareTo(before.watermark()) > 0) {
       FileSignState.overwrite(disk, home, before.withRaisedWatermark(to));
     } else if (to.height() == before.watermark().height()) {
-      FileSignState.overwrite(disk, home, before.withoutRecallableLastMessage());
+      FileSignState.overwrite(disk, home, before.withoutLastMessageIfInMemory());
     }
   }
 
@@ -128,19 +128,19 @@ public record SigningOrigin(Disk disk, HomeLayout home, ValidatorId validator) {
   }
 
   /** Returns whether the validator is known to have had a signing state. */
-  public boolean hasStarted() {
-    return readOwnLines().size() > 1;
+  public boolean hasHadSignState() {
+    return readLinesIfOwnValidator().size() > 1;
   }
 
   /** Returns whether the directory knows all of the validator's signatures. */
-  public boolean isKnown() {
-    List<String> lines = readOwnLines();
+  public boolean knowsAllSignatures() {
+    List<String> lines = readLinesIfOwnValidator();
     return !lines.isEmpty() && !lines.contains(SUSPENDED);
   }
 
-  /** Fails with exit code 10 unless {@link #isKnown}. */
-  public void requireKnown() {
-    if (!isKnown()) {
+  /** Fails with exit code 10 unless {@link #knowsAllSignatures}. */
+  public void requireAllSignaturesKnown() {
+    if (!knowsAllSignatures()) {
       throw OperatorError.safetyStop(recoveryAdvice());
     }
   }
@@ -167,7 +167,7 @@ public record SigningOrigin(Disk disk, HomeLayout home, ValidatorId validator) {
   }
 
   private boolean canSignOn(ChainId chain, Supplier<List<UpgradeCertificate>> verified) {
-    List<String> lines = readOwnLines();
+    List<String> lines = readLinesIfOwnValidator();
     boolean hasState = disk.exists(home.signState(chain, validator));
     if (lines.isEmpty() || lines.contains(startedLine(chain))) {
       return hasState && !lines.isEmpty();
@@ -198,7 +198,7 @@ public record SigningOrigin(Disk disk, HomeLayout home, ValidatorId validator) {
   }
 
   private Optional<Recovered> readLastRecovery() {
-    return readOwnLines().stream()
+    return readLinesIfOwnValidator().stream()
         .filter(line -> line.startsWith(RECOVERED))
         .findFirst()
         .map(Recovered::parse);
@@ -270,7 +270,7 @@ public record SigningOrigin(Disk disk, HomeLayout home, ValidatorId validator) {
    */
   public boolean tryInitializeNodeStates(GenesisPairId pair, boolean hasSigner) {
     if (!hasSigner) {
-      barIfLeft(pair);
+      barSigningIfRecoveredLater(pair);
       return (hasStates(pair) || !mustHaveStates(pair)) && tryInitializeState(pair);
     }
     for (ChainKind kind : ChainKind.values()) {
@@ -285,11 +285,12 @@ public record SigningOrigin(Disk disk, HomeLayout home, ValidatorId validator) {
    * A restored node may have to pass through chains that its validator had left when it was
    * recovered.
    */
-  private void barIfLeft(GenesisPairId pair) {
+  private void barSigningIfRecoveredLater(GenesisPairId pair) {
     for (ChainKind kind : ChainKind.values()) {
       ChainId chain = pair.chain(kind);
       synchronized (WRITING) {
-        if (isRecoveredBeyond(chain) && !readOwnLines().contains(startedLine(chain))) {
+        if (wasRecoveredOnLaterChain(chain)
+            && !readLinesIfOwnValidator().contains(startedLine(chain))) {
           raiseWatermark(readStates().getOrDefault(chain, initialRecord(chain)), Position.BARRED);
           editLines(lines -> lines.add(startedLine(chain)));
         }
@@ -298,7 +299,7 @@ public record SigningOrigin(Disk disk, HomeLayout home, ValidatorId validator) {
   }
 
   /** Returns whether the last recovery was on later chains than this one. */
-  public boolean isRecoveredBeyond(ChainId chain) {
+  public boolean wasRecoveredOnLaterChain(ChainId chain) {
     return readLastRecovery().filter(last -> last.chain().isLaterThan(chain)).isPresent();
   }
 
@@ -317,12 +318,12 @@ public record SigningOrigin(Disk disk, HomeLayout home, ValidatorId validator) {
   }
 
   /** Keeps a node from starting, as in the archive of a move. A running node is not affected. */
-  public void suspend() {
+  public void markSuspended() {
     editLines(lines -> lines.add(SUSPENDED));
   }
 
-  /** Undoes {@link #suspend}. */
-  public void resume() {
+  /** Undoes {@link #markSuspended}. */
+  public void clearSuspended() {
     editLines(lines -> lines.remove(SUSPENDED));
   }
 
@@ -331,31 +332,34 @@ public record SigningOrigin(Disk disk, HomeLayout home, ValidatorId validator) {
    */
   public SigningOrigin copySuspendedTo(HomeLayout other) {
     SigningOrigin copy = new SigningOrigin(disk, other, validator);
-    copy.write(Stream.concat(readOwnLines().stream(), Stream.of(SUSPENDED)).distinct().toList());
+    copy.write(
+        Stream.concat(readLinesIfOwnValidator().stream(), Stream.of(SUSPENDED))
+            .distinct()
+            .toList());
     return copy;
   }
 
   /** Deletes the file, so that the directory signs nothing until it is recovered. */
-  public void revoke() {
-    new FileTree(disk, home.signingOrigin()).delete();
+  public void deleteFile() {
+    new FileTree(disk, home.signingOriginFile()).delete();
   }
 
   private void editLines(Predicate<Set<String>> edit) {
     synchronized (WRITING) {
-      Set<String> lines = new LinkedHashSet<>(readOwnLines());
+      Set<String> lines = new LinkedHashSet<>(readLinesIfOwnValidator());
       if (!lines.isEmpty() && edit.test(lines)) {
         write(lines);
       }
     }
   }
 
-  private List<String> readOwnLines() {
+  private List<String> readLinesIfOwnValidator() {
     List<String> lines = read(disk, home);
     return lines.contains(firstLine()) ? lines : List.of();
   }
 
   static List<String> read(Disk disk, HomeLayout home) {
-    return new CheckedFile(disk, home.signingOrigin(), MAX_BYTES)
+    return new CheckedFile(disk, home.signingOriginFile(), MAX_BYTES)
         .readOrThrow()
         .orElse(Bytes.EMPTY)
         .utf8()
@@ -364,7 +368,7 @@ public record SigningOrigin(Disk disk, HomeLayout home, ValidatorId validator) {
   }
 
   private void write(Collection<String> lines) {
-    new CheckedFile(disk, home.signingOrigin(), MAX_BYTES)
+    new CheckedFile(disk, home.signingOriginFile(), MAX_BYTES)
         .replace(Bytes.utf8(String.join("\n", lines) + "\n"));
   }
 

@@ -72,7 +72,7 @@ class ClientPolicyTest {
             authorization -> Optional.empty(),
             clients,
             Optional.empty(),
-            ProcessorDemand.constant());
+            ProcessorDemand.alwaysBusy());
     return HttpServer.listen(PROXY, 0, gateway, new ConnectionEviction(CONNECTIONS, REQUESTS))
         .serve();
   }

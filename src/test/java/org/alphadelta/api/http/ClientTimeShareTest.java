@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Timeout;
 class ClientTimeShareTest {
   private final AtomicLong nanos = new AtomicLong(-5);
   private final ClientTimeShare turns =
-      new ClientTimeShare(0.25, ProcessorDemand.constant(), nanos::get);
+      new ClientTimeShare(0.25, ProcessorDemand.alwaysBusy(), nanos::get);
   private final List<String> served = new CopyOnWriteArrayList<>();
 
   private Closeable take(String address) throws IOException {

@@ -25,7 +25,7 @@ class TurnsTest {
 
   private void serve(String address, Function<Turn, ?> handler) {
     try {
-      turns.serve(
+      turns.runRateLimited(
           TrustedProxies.NONE.resolveClient(InetAddresses.forString(address)),
           activity -> {},
           handler);

@@ -55,7 +55,8 @@ class BrowsingRoutesTest {
   void pagesInBothDirectionsInTheOrderOfTheCommandLine() {
     journal.records.addAll(Histories.withARejection());
     List<String> expected = new ArrayList<>();
-    Timeline.records(journal.records()).forEach(record -> expected.add(record.id().toString()));
+    Timeline.recordsWithoutAudit(journal.records())
+        .forEach(record -> expected.add(record.id().toString()));
 
     assertThat(all("order=oldest&limit=3")).isEqualTo(expected);
     assertThat(all("limit=3")).isEqualTo(expected.reversed());
@@ -244,19 +245,22 @@ class BrowsingRoutesTest {
     CompletableFuture<Boolean> release = new CompletableFuture<>();
     AtomicLong runs = new AtomicLong();
     var slow = reads.new Task<>(records -> release.join());
-    assertThat(slow.poll(any -> true).isDone()).isFalse();
+    assertThat(slow.pollAndRerunIfOutdated(any -> true).isDone()).isFalse();
     await().atMost(Duration.ofMinutes(1)).until(() -> journal.wholeReads.get() == 1);
     List<CompletableFuture<?>> polls = new ArrayList<>();
     for (int i = 0; i < 2 * WholeReads.MAX_QUEUED; i++) {
       var task = reads.new Task<>(records -> runs.incrementAndGet());
       polls.add(
-          CompletableFuture.supplyAsync(() -> task.poll(any -> true), Thread::startVirtualThread));
+          CompletableFuture.supplyAsync(
+              () -> task.pollAndRerunIfOutdated(any -> true), Thread::startVirtualThread));
     }
     polls.forEach(CompletableFuture::join);
     release.complete(true);
 
     var last = reads.new Task<>(records -> runs.get());
-    await().atMost(Duration.ofMinutes(1)).until(() -> last.poll(any -> true).isDone());
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> last.pollAndRerunIfOutdated(any -> true).isDone());
     assertThat(runs).hasValue(WholeReads.MAX_QUEUED);
   }
 

@@ -127,9 +127,10 @@ class AdminTokensTest {
     AdminTokens.ofFile(directory.resolve("tokens")).revokeWhileStopped("alice");
     List<AdminEvent> events = new ArrayList<>();
 
-    start().journalRevocations(lost -> CompletableFuture.completedFuture(false));
+    start().journalOfflineRevocations(lost -> CompletableFuture.completedFuture(false));
     start()
-        .journalRevocations(written -> CompletableFuture.completedFuture(events.addAll(written)));
+        .journalOfflineRevocations(
+            written -> CompletableFuture.completedFuture(events.addAll(written)));
 
     assertThat(start().identify(token)).isEmpty();
     assertThat(events).hasSize(2).allMatch(event -> event.detail().startsWith("name alice, at "));

@@ -30,24 +30,25 @@ class ChainSupplyTest {
 
   @Test
   void aCountEndsOnABusyChainAndIsSharedForAWhile() {
-    assertThat(supply.advanceCount(new View(1, 1))).isEmpty();
-    assertThat(supply.advanceCount(new View(2, 1))).isEmpty();
-    Optional<SupplyJson> counted = supply.advanceCount(new View(3, 1));
+    assertThat(supply.countNextAccounts(new View(1, 1))).isEmpty();
+    assertThat(supply.countNextAccounts(new View(2, 1))).isEmpty();
+    Optional<SupplyJson> counted = supply.countNextAccounts(new View(3, 1));
 
     assertThat(counted.orElseThrow())
         .extracting(SupplyJson::height, SupplyJson::accounts, SupplyJson::supply)
         .containsExactly(1L, 100L, 100L);
-    assertThat(supply.advanceCount(new View(3 + ChainSupply.VALID_BLOCKS, 1))).isEqualTo(counted);
-    assertThat(supply.advanceCount(new View(4 + ChainSupply.VALID_BLOCKS, 1))).isEmpty();
+    assertThat(supply.countNextAccounts(new View(3 + ChainSupply.VALID_BLOCKS, 1)))
+        .isEqualTo(counted);
+    assertThat(supply.countNextAccounts(new View(4 + ChainSupply.VALID_BLOCKS, 1))).isEmpty();
   }
 
   @Test
   void aCountWhoseStateIsPrunedBeginsAgain() {
-    supply.advanceCount(new View(1, 1));
-    supply.advanceCount(new View(5, 5));
-    supply.advanceCount(new View(5, 5));
+    supply.countNextAccounts(new View(1, 1));
+    supply.countNextAccounts(new View(5, 5));
+    supply.countNextAccounts(new View(5, 5));
 
-    assertThat(supply.advanceCount(new View(5, 5)).map(SupplyJson::supply)).contains(500L);
+    assertThat(supply.countNextAccounts(new View(5, 5)).map(SupplyJson::supply)).contains(500L);
   }
 
   /** Each account's balance equals the height. */

@@ -21,7 +21,7 @@ class MonitoringFilesTest {
   void everyConditionHasASeriesAndAnAlertThatLinksToItsRunbook() throws IOException {
     List<String> alerts = alerts();
 
-    for (ConditionCode code : ConditionCode.inStatus()) {
+    for (ConditionCode code : ConditionCode.codesShownInStatus()) {
       assertThat(SAMPLE.series("adn_condition", code, code.severity())).hasSize(1);
       assertThat(alerts)
           .as(code.label())

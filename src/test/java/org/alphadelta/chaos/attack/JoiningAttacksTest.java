@@ -120,11 +120,11 @@ class JoiningAttacksTest {
   void lyingGovernorsWouldConvinceAJoinerThatVerifiesNothing() {
     List<SignedAttestation> lies = attestedTo("j1", host("lying-governors"));
     AttestationTally empty = AttestationTally.of(Pairs.pins(GENESIS));
-    assertThat(empty.withAll(lies, (key, message, signature) -> true).result())
+    assertThat(empty.withAllValid(lies, (key, message, signature) -> true).result())
         .isInstanceOfSatisfying(
             AttestationTally.Result.Agreed.class,
             agreed -> assertThat(agreed.pair()).isNotEqualTo(GENESIS.id()));
-    assertThat(empty.withAll(lies, TestChains.VERIFIER).validAttestations()).hasSize(1);
+    assertThat(empty.withAllValid(lies, TestChains.VERIFIER).validAttestations()).hasSize(1);
   }
 
   @Test

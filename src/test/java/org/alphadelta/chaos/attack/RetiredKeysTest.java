@@ -71,7 +71,7 @@ class RetiredKeysTest {
       changes.add(
           new CommitteeChange(
               header,
-              Forgeries.certificate(header, now.keys().stream().map(keys::get).toList()),
+              Forgeries.signCommitCertificate(header, now.keys().stream().map(keys::get).toList()),
               next));
       truth = truth.withUnverifiedChange(changes.getLast());
     }
@@ -124,11 +124,11 @@ class RetiredKeysTest {
     History fork = servedHistory();
     assertThat(
             Trust.of(Pins.of(GENESIS))
-                .withShownHistory(fork)
-                .withShownHistory(truth.history(Optional.empty()))
+                .withPeerHistory(fork)
+                .withPeerHistory(truth.history(Optional.empty()))
                 .findDispute())
         .isPresent();
-    assertThat(withRecentPin().findExclusion(fork).map(Rejection::code))
+    assertThat(withRecentPin().checkAgainstPinsAndOwnHistory(fork).map(Rejection::code))
         .contains(BlockPin.CONTRADICTED);
   }
 

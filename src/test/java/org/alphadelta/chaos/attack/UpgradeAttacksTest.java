@@ -44,14 +44,14 @@ class UpgradeAttacksTest {
   private static final Hash ID = Sha256.tagged("proposal");
   private static final long SEQUENCE = 7;
   private static final GenesisPair TARGET =
-      Forgeries.successor(GENESIS, GENESIS.committee(), same -> same);
+      Forgeries.successorGenesis(GENESIS, GENESIS.committee(), same -> same);
 
   private List<AttackerState.OpenProposal> open = List.of();
 
   private final AttackerState.Source chain =
       new AttackerState.Source() {
         @Override
-        public void refresh(Context context) {}
+        public void refreshInBackground(Context context) {}
 
         @Override
         public Optional<AttackerState> latest() {
@@ -240,7 +240,7 @@ class UpgradeAttacksTest {
     Bytes body =
         ((ConsensusMessage.ProposalMessage) host.sentTo("v1").getFirst()).body().orElseThrow();
     assertThat(
-            BlockRules.check(
+            BlockRules.validateAndExecute(
                 chains.delta, Block.CODEC.decode(body).orThrow(), chains.view, TestChains.VERIFIER))
         .isInstanceOfSatisfying(
             BlockVerdict.Invalid.class,

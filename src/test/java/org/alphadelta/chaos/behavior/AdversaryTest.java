@@ -63,7 +63,7 @@ class AdversaryTest {
 
   private static FakeHost host(String rules) {
     Behaviors behaviors =
-        Behaviors.consensus().and(LatePrecommits::new).and(Broken::new).and(Hooks::new);
+        Behaviors.consensusAttacks().and(LatePrecommits::new).and(Broken::new).and(Hooks::new);
     return new FakeHost("v4", "byzantine.v4 = [" + rules + "]", behaviors);
   }
 

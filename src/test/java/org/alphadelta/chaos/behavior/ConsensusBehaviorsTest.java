@@ -133,7 +133,7 @@ class ConsensusBehaviorsTest {
   void theSecondTwinSpeaksOnlyToTheSecondSideAndOnlyInItsWindow() {
     FakeHost host =
         new FakeHost(
-            "v4-twin", "byzantine.v4 = { does = twin, heights = 2 }", Behaviors.consensus());
+            "v4-twin", "byzantine.v4 = { does = twin, heights = 2 }", Behaviors.consensusAttacks());
     host.says(vote("v4", PREVOTE, 1));
     host.says(vote("v4", PRECOMMIT, 2));
     assertThat(told(host)).containsExactly("", "", "precommit A");
@@ -163,7 +163,7 @@ class ConsensusBehaviorsTest {
         new FakeHost(
             "v4",
             "byzantine { v3 = { does = equivocate-proposals }, v4 = { does = equivocate-votes } }",
-            Behaviors.consensus());
+            Behaviors.consensusAttacks());
     host.schedule.onHeightReached(ChainName.ALPHA, OF_V3);
     host.hears("v3", signerOf("v3").proposal(0, Forger.another(block(OF_V3))));
     host.hears("v3", signerOf("v3").proposal(0, block(OF_V3)));
@@ -300,7 +300,8 @@ class ConsensusBehaviorsTest {
     assertThat(host.wire)
         .flatMap(
             sent ->
-                BlockBatch.split(((PeerMessage.BlocksResponse) sent.message()).decode().orThrow()))
+                BlockBatch.splitAtCertificates(
+                    ((PeerMessage.BlocksResponse) sent.message()).decode().orThrow()))
         .isNotEmpty()
         .allMatch(
             block -> SyncRule.check(FakeHost.before(1), block, TestChains.VERIFIER).isPresent());
@@ -311,7 +312,7 @@ class ConsensusBehaviorsTest {
   }
 
   private static BlockVerdict verdict(ConsensusMessage proposal) {
-    return BlockRules.check(
+    return BlockRules.validateAndExecute(
         FakeHost.before(OWN), blockOf(proposal), new TestChains.View(), TestChains.VERIFIER);
   }
 }

@@ -90,7 +90,9 @@ public class FakeHost implements Host, Scheduler, RuleSchedule.Listener {
   /** Returns a v4 with these rules of the catalogue. */
   public static FakeHost with(String... rules) {
     return new FakeHost(
-        "v4", "byzantine.v4 = [{" + String.join("}, {", rules) + "}]", Behaviors.consensus());
+        "v4",
+        "byzantine.v4 = [{" + String.join("}, {", rules) + "}]",
+        Behaviors.consensusAttacks());
   }
 
   public static Block block(long height) {

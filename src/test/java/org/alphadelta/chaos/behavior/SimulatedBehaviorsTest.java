@@ -36,11 +36,11 @@ class SimulatedBehaviorsTest {
   private final List<Event> events = new ArrayList<>();
 
   static Stream<String> names() {
-    return Behaviors.consensus().entries().stream().map(CatalogEntry::name);
+    return Behaviors.consensusAttacks().entries().stream().map(CatalogEntry::name);
   }
 
   private Result run(String text) {
-    return EngineRunner.of(Behaviors.consensus(), List::of)
+    return EngineRunner.of(Behaviors.consensusAttacks(), List::of)
         .run(
             ScenarioReader.read("test", SMALL + text, CATALOG),
             entry -> events.add(entry.event()),

@@ -226,7 +226,7 @@ class ConductRulesTest {
   void ignoresAResponseForAnotherHeight() {
     rules.history(key(0)).recordStart(0, Optional.empty());
     answers(0, 3);
-    rules.history(key(0)).recordAnswer(key(2), 2);
+    rules.history(key(0)).recordPeerHeightAnswer(key(2), 2);
     sign(vote(VoteType.PREVOTE, 0, NIL, 0));
     assertThat(wrong).singleElement().asString().contains("from only 1");
   }
@@ -269,7 +269,9 @@ class ConductRulesTest {
     Optional<PolkaCertificate> polka =
         validRound < 0 ? Optional.empty() : Optional.of(polka(validRound, value, 0, 1, 2));
     ConsensusMessage.ProposalMessage message = proposal(who, round, value, validRound, polka);
-    wrong.addAll(rules.recordAndCheckSignature(Signatures.statedIn(message).getFirst(), committee));
+    wrong.addAll(
+        rules.recordAndCheckSignature(
+            Signatures.primarySignaturesOf(message).getFirst(), committee));
     sent(who, message);
   }
 
@@ -297,8 +299,10 @@ class ConductRulesTest {
   }
 
   private void hear(ConsensusMessage message) {
-    Stream.concat(Signatures.statedIn(message).stream(), Signatures.attachedTo(message).stream())
-        .forEach(signature -> observed.add(signature, Optional.empty(), 0));
+    Stream.concat(
+            Signatures.primarySignaturesOf(message).stream(),
+            Signatures.attachedPolkaPrevotes(message).stream())
+        .forEach(signature -> observed.verifyAndRecord(signature, Optional.empty(), 0));
   }
 
   /** Adds votes without checking that they are justified, as for Byzantine validators. */
@@ -309,7 +313,7 @@ class ConductRulesTest {
   }
 
   private void answers(int to, int from) {
-    rules.history(key(to)).recordAnswer(key(from), 1);
+    rules.history(key(to)).recordPeerHeightAnswer(key(from), 1);
   }
 
   private PolkaCertificate polka(int round, Hash value, int... who) {

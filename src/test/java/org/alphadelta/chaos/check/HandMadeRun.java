@@ -304,7 +304,7 @@ public final class HandMadeRun {
   }
 
   Block nextBy(String proposer, ChainName chain, SignedTransaction... transactions) {
-    chain.previous().map(chains::get).ifPresent(chains.get(chain)::inheritFrom);
+    chain.previous().map(chains::get).ifPresent(chains.get(chain)::inheritAccountsIfAwaited);
     BuiltBlock built =
         BlockBuilder.build(
             chains.get(chain).head().orElseThrow(),
@@ -373,7 +373,7 @@ public final class HandMadeRun {
 
   void store(ChainName chain, CertifiedBlock block, String... nodes) {
     Stream.of(nodes).forEach(node -> add(new Event.BlockStored(node, chain, block)));
-    chains.get(chain).offer("v1", CommittedBlock.of(block));
+    chains.get(chain).queueBlockForExecution("v1", CommittedBlock.of(block));
     chains.get(chain).executeReadyBlocks(alphaOf(chain), executed -> {});
   }
 

@@ -77,7 +77,7 @@ class PropertyKindsTest {
     Checker checker = run.checker(owing("v1", 0));
     run.entries().forEach(checker);
 
-    assertThat(checker.facts().liveness().awaitsDebts()).isEqualTo(waits);
+    assertThat(checker.facts().liveness().hasDebtsNotYetOverdue()).isEqualTo(waits);
     assertThat(checker.isViolated()).isEqualTo(!waits);
   }
 
@@ -110,9 +110,9 @@ class PropertyKindsTest {
     RunHistory history = new RunHistory();
     history.subscribe(checker);
     run.entries().forEach(entry -> history.record(entry.event()));
-    history.watchInterruption(() -> isSignalled);
+    history.setInterruptionSource(() -> isSignalled);
     history.record(new Event.NodeStopped("v1", Event.StopCause.CRASHED, "exit code 130"));
-    history.watchInterruption(() -> true);
+    history.setInterruptionSource(() -> true);
     history.record(new Event.RunEnded(Event.EndCause.INTERRUPTED));
 
     assertThat(checker.result().verdict()).isEqualTo(verdict);

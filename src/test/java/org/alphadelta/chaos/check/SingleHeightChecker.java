@@ -56,12 +56,15 @@ public final class SingleHeightChecker {
   /** Checks a message at the moment when the node of {@code sender} sends it. */
   public void sent(PublicKey sender, ConsensusMessage message) {
     List<Sighting> sightings = new ArrayList<>();
-    for (OwnMessage signature : Signatures.statedIn(message)) {
+    for (OwnMessage signature : Signatures.primarySignaturesOf(message)) {
       boolean own = signature.author().equals(sender) && honest.contains(sender);
-      votes.add(signature, own ? HONEST_AUTHOR : Optional.empty(), 0).ifPresent(sightings::add);
+      votes
+          .verifyAndRecord(signature, own ? HONEST_AUTHOR : Optional.empty(), 0)
+          .ifPresent(sightings::add);
     }
-    Signatures.attachedTo(message)
-        .forEach(vote -> votes.add(vote, Optional.empty(), 0).ifPresent(sightings::add));
+    Signatures.attachedPolkaPrevotes(message)
+        .forEach(
+            vote -> votes.verifyAndRecord(vote, Optional.empty(), 0).ifPresent(sightings::add));
     if (honest.contains(sender)) {
       conduct
           .recordAndCheckMessage(sender, message)
@@ -89,7 +92,7 @@ public final class SingleHeightChecker {
 
   public void delivered(PublicKey to, PublicKey from, ConsensusMessage message) {
     if (message instanceof ConsensusMessage.HeightAnswer answer && honest.contains(to)) {
-      conduct.history(to).recordAnswer(from, answer.height());
+      conduct.history(to).recordPeerHeightAnswer(from, answer.height());
     }
   }
 

@@ -171,12 +171,12 @@ class TransferPropertiesTest {
     List<PublicKey> clients = List.of(key("v1"), key("v2"));
     Set<Books.Defect> seen = EnumSet.noneOf(Books.Defect.class);
     for (int turn = 0; turn < 200; turn++) {
-      run.entries().stream().skip(checker.facts().entry() + 1).forEach(checker);
+      run.entries().stream().skip(checker.facts().entryIndex() + 1).forEach(checker);
       Books books = checker.facts().books(ALPHA).orElseThrow();
       for (SignedTransaction one :
           workload.next(
               new Client(HandMadeRun.KEYS.get(turn % 2), books, clients, new Draws(turn)))) {
-        Set<Books.Defect> defects = books.defects(one, books.height());
+        Set<Books.Defect> defects = books.findTransactionDefects(one, books.height());
         assertThat(run.next(ALPHA, one).transactions()).hasSize(defects.isEmpty() ? 1 : 0);
         seen.addAll(defects);
         if (defects.isEmpty()

@@ -132,7 +132,7 @@ class CheckCommandTest {
 
     try (RunProgress progress =
         new RunProgress(new ProgressLine(pipe), lines::add, Duration.ofMillis(1))) {
-      progress.watch("quiet", scenario);
+      progress.startShowingRun("quiet", scenario);
       lines.clear();
       assertThat(lines.poll(1, TimeUnit.MINUTES)).contains("quiet");
     }

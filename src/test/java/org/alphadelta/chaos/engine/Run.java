@@ -22,12 +22,12 @@ import org.alphadelta.chaos.scenario.ScenarioReader;
 
 /** One simulated run of a scenario's text, with its history and the checker's result. */
 record Run(List<Entry> entries, Result result) {
-  private static final Behaviors BEHAVIORS = Behaviors.consensus().and(Attacks.behaviors());
+  private static final Behaviors BEHAVIORS = Behaviors.consensusAttacks().and(Attacks.behaviors());
 
   static Scenario scenario(String text) {
     List<CatalogEntry> all = new ArrayList<>(BEHAVIORS.entries());
     all.addAll(Checker.catalog());
-    HostFault.ofRules().map(HostFault::entry).forEach(all::add);
+    HostFault.usableInRules().map(HostFault::entry).forEach(all::add);
     Stream.of(NetworkFault.values()).map(NetworkFault::entry).forEach(all::add);
     return ScenarioReader.read("test", text, new Catalog(all));
   }

@@ -135,11 +135,12 @@ end { height = 12, at-most = 60m }
 
   @Test
   void refusesACluster() {
-    assertThat(Simulator.listRefusals(Run.scenario("network.clustered = [v1]"))).hasSize(1);
+    assertThat(Simulator.listUnsupportedFeatures(Run.scenario("network.clustered = [v1]")))
+        .hasSize(1);
   }
 
   static Stream<HostFault> hostFaults() {
-    return HostFault.ofRules().filter(fault -> fault.entry().runsOn().contains(Mode.ENGINE));
+    return HostFault.usableInRules().filter(fault -> fault.entry().runsOn().contains(Mode.ENGINE));
   }
 
   @ParameterizedTest

@@ -77,7 +77,7 @@ class FaultPlanTest implements Scheduler, Machines {
 
   private FaultPlan plan(String fault) {
     List<CatalogEntry> entries = new ArrayList<>();
-    HostFault.ofRules().map(HostFault::entry).forEach(entries::add);
+    HostFault.usableInRules().map(HostFault::entry).forEach(entries::add);
     Stream.of(NetworkFault.values()).map(NetworkFault::entry).forEach(entries::add);
     String text =
         "calm { height = 40, at-latest = 60s }, end { height = 50, at-most = 120s }, faults = [{ "
@@ -141,7 +141,7 @@ class FaultPlanTest implements Scheduler, Machines {
           does = partition, sides = [[v2], [v1]], one-way = true     | [0]
           """)
   void routesAPrecommitOfHeightFiveAndRoundOne(String fault, String delays) {
-    assertThat(plan(fault).route(precommit("v1", "v1", 5, 1), 0).delaysMillis())
+    assertThat(plan(fault).applyNetworkFaults(precommit("v1", "v1", 5, 1), 0).delaysMillis())
         .hasToString(delays);
   }
 
@@ -151,7 +151,7 @@ class FaultPlanTest implements Scheduler, Machines {
     List<Boolean> cut = new ArrayList<>();
     for (long millis : List.of(999L, 1_000L, 2_000L)) {
       advanceTo(millis);
-      cut.add(plan.route(precommit("v1", "v1", 1, 0), 0).lostTo().isPresent());
+      cut.add(plan.applyNetworkFaults(precommit("v1", "v1", 1, 0), 0).lostTo().isPresent());
     }
     assertThat(cut).containsExactly(true, false, true);
   }
@@ -159,11 +159,12 @@ class FaultPlanTest implements Scheduler, Machines {
   @Test
   void messagesQueueUpOnASlowLink() {
     FaultPlan plan = plan("does = limit-bandwidth, per-second = 1KiB");
-    long first = plan.route(precommit("v1", "v1", 1, 0), 0).delaysMillis().getFirst();
+    long first = plan.applyNetworkFaults(precommit("v1", "v1", 1, 0), 0).delaysMillis().getFirst();
     assertThat(first).isPositive();
-    assertThat(plan.route(precommit("v1", "v1", 1, 0), 1).delaysMillis())
+    assertThat(plan.applyNetworkFaults(precommit("v1", "v1", 1, 0), 1).delaysMillis())
         .containsExactly(2 * first);
-    assertThat(plan.route(precommit("v3", "v3", 1, 0), 2).delaysMillis()).containsExactly(first);
+    assertThat(plan.applyNetworkFaults(precommit("v3", "v3", 1, 0), 2).delaysMillis())
+        .containsExactly(first);
   }
 
   @ParameterizedTest
@@ -180,7 +181,7 @@ class FaultPlanTest implements Scheduler, Machines {
           at.signs = precommit    | 9  | []
           """)
   void aHostFaultFollowsTheHeight(String when, long height, String expected) {
-    plan("does = kill, node = v1, " + when).schedule().onHeightReached(ChainName.ALPHA, height);
+    plan("does = kill, node = v1, " + when).ruleSchedule().onHeightReached(ChainName.ALPHA, height);
     assertThat(calls).hasToString(expected);
   }
 
@@ -228,8 +229,9 @@ class FaultPlanTest implements Scheduler, Machines {
     FaultPlan plan =
         plan("does = kill, node = v1 }, { does = pause, node = v2, at.height = 9 }, { does = drop");
     advanceTo(60_000);
-    plan.schedule().onHeightReached(ChainName.ALPHA, 9);
+    plan.ruleSchedule().onHeightReached(ChainName.ALPHA, 9);
     assertThat(calls).containsExactly("inject", "lift");
-    assertThat(plan.route(precommit("v1", "v1", 9, 0), 0)).isEqualTo(Route.UNDISTURBED);
+    assertThat(plan.applyNetworkFaults(precommit("v1", "v1", 9, 0), 0))
+        .isEqualTo(Route.UNDISTURBED);
   }
 }

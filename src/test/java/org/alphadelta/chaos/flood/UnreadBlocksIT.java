@@ -66,7 +66,7 @@ class UnreadBlocksIT {
   void theVictimsNameTheValidatorAndGoOn() throws Exception {
     LiveMember exposed = network.proposer(2);
     LiveMember hidden = network.proposer(3);
-    LiveMember sentry = network.createStandIn(network.proposer(1));
+    LiveMember sentry = network.createObserverOnPortsOf(network.proposer(1));
     set(hidden, "sentries", sentry.nodeKeys().publicKey().hex() + "@127.0.0.1:" + sentry.p2pPort());
     for (LiveMember node : List.of(exposed, hidden, network.proposer(4))) {
       set(node, "peers", "127.0.0.1:" + sentry.p2pPort());
@@ -117,7 +117,7 @@ class UnreadBlocksIT {
     WireClient first =
         await().atMost(PATIENCE).ignoreExceptions().until(() -> connect(port), any -> true);
     first.send(blocks.tryBuildProposal().orElseThrow());
-    first.send(blocks.requests().getFirst());
+    first.send(blocks.requestsForLastProposal().getFirst());
     while (first.next().frameKind() != FrameKind.VALUE_RESPONSE) {
       // The response shows that the victim holds the block.
     }
@@ -127,7 +127,7 @@ class UnreadBlocksIT {
         WireClient deaf = connect(port);
         accepted++;
         for (int again = 0; again < 4; again++) {
-          deaf.write(FloodBatch.of(blocks.requests()).bytes());
+          deaf.write(FloodBatch.of(blocks.requestsForLastProposal()).bytes());
         }
       } catch (IOException refused) {
         // The validator has all the connections that it may have.
@@ -168,14 +168,15 @@ class UnreadBlocksIT {
         far,
         () -> {
           Bytes content = Bytes.copyOfPrefix(buffer, near.getInputStream().read(buffer));
-          window.acquire(TunnelMessage.TunnelData.weight(content));
+          window.acquire(TunnelMessage.TunnelData.windowCostBytes(content));
           far.send(new TunnelMessage.TunnelData(1, content));
         });
     while (true) {
       PeerMessage message = far.next();
       if (message instanceof TunnelMessage.TunnelData(long id, Bytes content) && id == 1) {
         near.getOutputStream().write(content.toArray());
-        far.send(new TunnelMessage.TunnelCredit(1, TunnelMessage.TunnelData.weight(content)));
+        far.send(
+            new TunnelMessage.TunnelCredit(1, TunnelMessage.TunnelData.windowCostBytes(content)));
       } else if (message instanceof TunnelMessage.TunnelCredit credit) {
         window.release(credit.bytes());
       } else if (message instanceof TunnelMessage.TunnelClose close && close.id() == 1) {

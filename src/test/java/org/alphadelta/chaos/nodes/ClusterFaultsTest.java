@@ -59,6 +59,6 @@ class ClusterFaultsTest {
                 new ScenarioSource("test", "faults = [{ does = database-write-error, node = v2 }]"),
                 Set.of(Mode.SIM));
     assertThat(read.network().clustered()).containsExactly("v2");
-    assertThat(read.targetRole(read.faults().getFirst())).contains("holder");
+    assertThat(read.targetMachineRole(read.faults().getFirst())).contains("holder");
   }
 }

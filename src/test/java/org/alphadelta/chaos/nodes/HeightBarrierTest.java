@@ -53,12 +53,12 @@ class HeightBarrierTest {
     barrier.release("one");
 
     assertThat(delivered).containsExactly("v2 prevote 6/0", "v2 precommit 5/0");
-    assertThat(barrier.isHolding()).isTrue();
+    assertThat(barrier.isHoldingChainBack()).isTrue();
 
     barrier.release("two");
 
     assertThat(delivered).endsWith("v2 precommit 6/0");
-    assertThat(barrier.isHolding()).isFalse();
+    assertThat(barrier.isHoldingChainBack()).isFalse();
   }
 
   @Test

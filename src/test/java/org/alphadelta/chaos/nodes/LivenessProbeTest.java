@@ -32,11 +32,11 @@ class LivenessProbeTest {
         NodeHttpClient.at(URI.create("http://127.0.0.1:" + server.getAddress().getPort()));
     LivenessProbe probe = new LivenessProbe(node);
     try {
-      assertThat(probe.check(Duration.ofMillis(50))).isEmpty();
+      assertThat(probe.probeForFailure(Duration.ofMillis(50))).isEmpty();
       answers.set(true);
-      assertThat(probe.check(Duration.ofMinutes(1))).isEmpty();
+      assertThat(probe.probeForFailure(Duration.ofMinutes(1))).isEmpty();
       answers.set(false);
-      assertThat(probe.check(Duration.ofMillis(50))).isPresent();
+      assertThat(probe.probeForFailure(Duration.ofMillis(50))).isPresent();
     } finally {
       node.shutdown();
       server.stop(0);

@@ -20,7 +20,7 @@ class RealFaultsIT {
                     fault ->
                         fault.label()
                             + (fault == NetworkFault.PARTITION ? ", sides = [[v2]]" : "")),
-            HostFault.ofRules()
+            HostFault.usableInRules()
                 .filter(fault -> fault.entry().runsOn().contains(Mode.REAL))
                 .filter(fault -> !fault.needsCluster() && !fault.needsSigner())
                 .map(fault -> fault.label() + ", node = v2"))

@@ -73,11 +73,11 @@ class RelaysTest {
                 .ifPresent(
                     message -> seen.add(new Seen(link.from(), link.to(), link.pair(), message)));
             if (frame.message().equals(Optional.of(CORRUPTED))) {
-              link.corrupt();
+              link.injectDamagedTlsRecord();
             } else if (!frame.message().equals(Optional.of(DROPPED))) {
               link.write(frame);
             }
-            link.release(frame);
+            link.releaseBufferQuota(frame);
           }
         });
   }

@@ -150,7 +150,7 @@ class ChaosRunTest {
 
     assertThatThrownBy(
             () ->
-                Watchdog.watch(
+                Watchdog.runWithStepTimeout(
                     Duration.ofMillis(10),
                     step -> {
                       never.acquireUninterruptibly();
@@ -188,7 +188,7 @@ class ChaosRunTest {
     Outcome valid = outcome(Mode.ENGINE, Verdict.VALID);
     List<Outcome> differing = List.of(valid, outcome(Mode.REAL, Verdict.UNKNOWN));
 
-    assertThat(Batch.disagreements(differing)).hasSize(1);
+    assertThat(Batch.describeSimVersusRealMismatches(differing)).hasSize(1);
     assertThat(Batch.exitCode(differing)).isEqualTo(ExitCode.NO);
     assertThat(Batch.exitCode(List.of(valid, outcome(Mode.REAL, Verdict.VALID)))).isZero();
     assertThat(Batch.exitCode(List.of(valid, outcome(Mode.ENGINE, Verdict.UNKNOWN))))

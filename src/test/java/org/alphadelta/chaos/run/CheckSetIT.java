@@ -34,7 +34,8 @@ class CheckSetIT {
         """);
 
     Outcome run =
-        CheckSet.grade(List.of(classes), List.of(life), 1, directory.resolve("out")).getFirst();
+        CheckSet.runWithPatchedClasses(List.of(classes), List.of(life), 1, directory.resolve("out"))
+            .getFirst();
 
     String text = String.join("\n", ResultText.lines(run.toJson()));
 

@@ -119,7 +119,7 @@ class LifeSearchTest {
   @Test
   void shrinksALifeToWhatItsFailureNeeds() {
     Scenario smallest =
-        Failure.runAndFind(NOISY, buggy(), entry -> {}, property -> true, () -> false)
+        Failure.runAndFindViolation(NOISY, buggy(), entry -> {}, property -> true, () -> false)
             .map(failure -> Shrinker.shrink(failure, buggy(), Shrinker.ENGINE_RUNS, () -> false))
             .orElseThrow()
             .smallest()
@@ -136,8 +136,8 @@ class LifeSearchTest {
   @Test
   void aSearchGoesOnAfterAFailureWithAnotherLife() {
     Explorer explorer = explorer(new Fake((life, n) -> n == 2, Verdict.INVALID));
-    Scenario first = explorer.explore(() -> false, () -> true).orElseThrow().scenario();
-    assertThat(explorer.explore(() -> false, () -> true).orElseThrow().scenario())
+    Scenario first = explorer.searchUntilFailure(() -> false, () -> true).orElseThrow().scenario();
+    assertThat(explorer.searchUntilFailure(() -> false, () -> true).orElseThrow().scenario())
         .isNotEqualTo(first);
   }
 
@@ -152,9 +152,9 @@ class LifeSearchTest {
                   return true;
                 },
                 Verdict.VALID));
-    explorer.explore(hasBegun::get, () -> true);
+    explorer.searchUntilFailure(hasBegun::get, () -> true);
     assertThat(explorer.runCount()).isZero();
-    explorer.explore(() -> false, () -> explorer.startedRunCount() < 1);
+    explorer.searchUntilFailure(() -> false, () -> explorer.startedRunCount() < 1);
     assertThat(explorer.inconclusive()).hasSize(1);
   }
 
@@ -186,7 +186,7 @@ class LifeSearchTest {
               });
       seeds.add(new CopyOnWriteArrayList<>());
       explorer.setRunListener(run -> seeds.getLast().add(run.trial().scenario().seed()));
-      explorer.explore(() -> false, () -> explorer.startedRunCount() < 20);
+      explorer.searchUntilFailure(() -> false, () -> explorer.startedRunCount() < 20);
     }
     assertThat(seeds.getLast()).hasSize(20).isEqualTo(seeds.getFirst());
   }
@@ -204,7 +204,7 @@ class LifeSearchTest {
                   return false;
                 },
                 Verdict.VALID));
-    explorer.explore(() -> false, () -> explorer.startedRunCount() < 20);
+    explorer.searchUntilFailure(() -> false, () -> explorer.startedRunCount() < 20);
     for (int seed = 0; seed < 20; seed++) {
       uniform.addAll(
           Features.plannedPairs(LifeGenerator.draw(CATALOG.names(), seed, seed % 3 == 2)));

@@ -26,7 +26,8 @@ class OperationsMatrixTest {
                 life ->
                     IntStream.rangeClosed(1, life.life().size())
                         .boxed()
-                        .flatMap(number -> Features.parts(life, number).stream()))
+                        .flatMap(
+                            number -> Features.listNodeRolesInOperation(life, number).stream()))
             .toList();
 
     for (String key : List.of("key-file", "token")) {

@@ -83,7 +83,7 @@ class ShippedScenariosTest {
   @MethodSource("simulated")
   @Tag("full")
   void theEngineGivesThePromisedVerdict(String name) {
-    Result result = CATALOG.engine().run(read(name), entry -> {}, () -> false);
+    Result result = CATALOG.engineRunner().run(read(name), entry -> {}, () -> false);
 
     assertThat(result.verdict()).as(result.summary()).isEqualTo(expected(name));
   }

@@ -55,7 +55,7 @@ class ScenarioReaderTest {
   private static Catalog catalog() {
     List<CatalogEntry> entries = new ArrayList<>();
     List.of(NetworkFault.values()).forEach(fault -> entries.add(fault.entry()));
-    HostFault.ofRules().forEach(fault -> entries.add(fault.entry()));
+    HostFault.usableInRules().forEach(fault -> entries.add(fault.entry()));
     entries.add(entry("equivocate", Category.BEHAVIOUR, Set.of(Need.MEMBER)));
     entries.add(entry("twin", Category.BEHAVIOUR, Set.of(Need.GOVERNOR)));
     entries.add(entry("lie", Category.BEHAVIOUR, Set.of(Need.JOINER, Need.UPGRADE)));

@@ -51,7 +51,7 @@ public enum BugHunt implements Function<long[], List<Object>> {
 
   @Override
   public List<Object> apply(long[] arguments) {
-    Runner runner = ChaosCatalog.builtIn().engine();
+    Runner runner = ChaosCatalog.builtIn().engineRunner();
     ScenarioGenerator generator =
         new ScenarioGenerator(ChaosCatalog.builtIn().behaviors().entries());
     Optional<Failure> found = Optional.empty();
@@ -59,7 +59,8 @@ public enum BugHunt implements Function<long[], List<Object>> {
     if (this == EXPLORE) {
       ConsensusGuide guide = new ConsensusGuide(generator, arguments[0]);
       found =
-          new Explorer(runner, guide).explore(() -> false, () -> guide.heights() < arguments[1]);
+          new Explorer(runner, guide)
+              .searchUntilFailure(() -> false, () -> guide.heights() < arguments[1]);
       heights = guide.heights();
     }
     for (long seed = arguments[0];
@@ -67,7 +68,7 @@ public enum BugHunt implements Function<long[], List<Object>> {
         seed++) {
       ConsensusStates states = new ConsensusStates();
       Scenario scenario = new Campaign(ScenarioGenerator.Shape.plain(HEIGHTS)).scenario(seed);
-      found = Failure.runAndFind(scenario, runner, states, property -> true, () -> false);
+      found = Failure.runAndFindViolation(scenario, runner, states, property -> true, () -> false);
       heights += states.countHeights();
     }
     if (found.isEmpty()) {

@@ -51,7 +51,7 @@ public record Campaign(ScenarioGenerator.Shape shape, Engines engines) {
 
   /** Returns the scenario of a seed. */
   public Scenario scenario(long seed) {
-    return new ScenarioGenerator(Behaviors.consensus().entries()).scenario(seed, shape);
+    return new ScenarioGenerator(Behaviors.consensusAttacks().entries()).scenario(seed, shape);
   }
 
   public Totals run(long firstSeed, int seeds) {
@@ -73,6 +73,6 @@ public record Campaign(ScenarioGenerator.Shape shape, Engines engines) {
   }
 
   private Runner runner(boolean caching) {
-    return new EngineRunner(Behaviors.consensus(), List::of, engines, caching);
+    return new EngineRunner(Behaviors.consensusAttacks(), List::of, engines, caching);
   }
 }

@@ -67,7 +67,7 @@ class CampaignTest {
             calm { height = 8, at-latest = 60s }
             end { height = 9, at-most = 400s }
             """);
-    Runner simulator = ChaosCatalog.builtIn().engine();
+    Runner simulator = ChaosCatalog.builtIn().engineRunner();
     for (long seed = 1; seed <= SEEDS; seed++) {
       assertThat(
               simulator.run(scenario.withSeed(seed), entry -> {}, () -> false).violatedProperties())

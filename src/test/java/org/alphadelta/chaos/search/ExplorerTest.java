@@ -14,7 +14,7 @@ class ExplorerTest {
 
   private static Optional<Failure> explore(Runner runner) {
     Explorer explorer = new Explorer(runner, new ConsensusGuide(GENERATOR, 1));
-    return explorer.explore(() -> false, () -> explorer.startedRunCount() < 60);
+    return explorer.searchUntilFailure(() -> false, () -> explorer.startedRunCount() < 60);
   }
 
   @Test

@@ -30,7 +30,7 @@ record FakeRunner(Function<Scenario, Optional<String>> violation) implements Run
     Stream<CatalogEntry> faults =
         Stream.concat(
             Stream.of(NetworkFault.values()).map(NetworkFault::entry),
-            HostFault.ofRules().map(HostFault::entry));
+            HostFault.usableInRules().map(HostFault::entry));
     return ScenarioReader.read(
         "test", text, new Catalog(Stream.concat(faults, behaviours().stream()).toList()));
   }

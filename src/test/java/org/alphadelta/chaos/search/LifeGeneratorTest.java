@@ -155,7 +155,7 @@ class LifeGeneratorTest {
             "signer-power-loss-at-sync");
     EnumSet.complementOf(EnumSet.of(UpgradeStep.ANNOUNCED))
         .forEach(step -> assertThat(drawn).contains("outage at " + step));
-    HostFault.ofRules()
+    HostFault.usableInRules()
         .filter(
             fault ->
                 fault.needsCluster() || fault == HostFault.HUNG_DISK || fault == HostFault.SUSPEND)
@@ -173,7 +173,7 @@ class LifeGeneratorTest {
       if (operation.arguments().flag("admin")) {
         traits.add("admin pay" + (life.isInCluster(operation.node()) ? " on a cluster" : ""));
       }
-      if (operation.willComeToNothing(model)) {
+      if (operation.willBeRefusedOrStall(model)) {
         traits.add("refused " + kind);
       } else if (!operation.willSucceed(model)) {
         rejected |= kind.equals("upgrade");
@@ -190,7 +190,8 @@ class LifeGeneratorTest {
         .forEach(lie -> traits.add(lie.does()));
     for (Rule fault : life.faults()) {
       if (fault.arguments().flag("every-access")) {
-        traits.add("frozen disk" + life.targetRole(fault).map(role -> " of " + role).orElse(""));
+        traits.add(
+            "frozen disk" + life.targetMachineRole(fault).map(role -> " of " + role).orElse(""));
       }
       traits.add((life.deployment().sentries().isEmpty() ? "" : "sentries with ") + fault.does());
       long together =
@@ -231,15 +232,15 @@ class LifeGeneratorTest {
             "no-crash",
             false,
             3);
-    assertThat(LifeReductions.withoutOperation(failure))
+    assertThat(LifeReductions.candidatesWithoutOneOperation(failure))
         .map(Scenario::life)
         .contains(life.life().subList(1, 2));
-    assertThat(LifeReductions.withoutArgument(failure))
+    assertThat(LifeReductions.candidatesWithoutOneArgument(failure))
         .singleElement()
         .matches(one -> one.life().get(1).arguments().values().isEmpty());
     assertThat(Reductions.withoutValidator(failure))
         .anyMatch(one -> one.network().members().equals(List.of("v1", "v2", "v3")));
-    assertThat(Reductions.withoutParts(failure))
+    assertThat(Reductions.candidatesWithoutOptionalPart(failure))
         .anyMatch(one -> one.deployment().sentries().isEmpty());
   }
 
@@ -249,7 +250,7 @@ class LifeGeneratorTest {
     LifeGuide whole = new LifeGuide(CATALOG.names(), any -> true, 1, LifeGuide.Clusters.SOME);
     LifeGuide part = new LifeGuide(CATALOG.names(), any -> true, 1, LifeGuide.Clusters.SOME);
     List<Scenario> seen = new ArrayList<>();
-    part.skipClusters(seen::add);
+    part.skipClusteredLives(seen::add);
     for (int i = 0; i < 3; i++) {
       seen.add(part.plan().getFirst().scenario());
     }
@@ -267,7 +268,7 @@ class LifeGeneratorTest {
     Failure failure =
         new Failure(
             life, new Result(Verdict.INVALID, "", List.of(), List.of()), "no-crash", false, 1);
-    assertThat(Reductions.withoutParts(failure))
+    assertThat(Reductions.candidatesWithoutOptionalPart(failure))
         .contains(read("network.machines=3, life=[{does=wait}], faults=[{does=kill, node=v1}]"))
         .anyMatch(one -> one.deployment().machines() == 2);
   }

@@ -29,11 +29,11 @@ public enum SeededChangeBugs {
       "committee-rules",
       new SourceEdit(
           named("ledger.AnchorRules"),
-          "alpha.nextChangeAfter(parent.height()).orElse(Long.MAX_VALUE)",
+          "alpha.nextCommitteeChangeAfter(parent.height()).orElse(Long.MAX_VALUE)",
           "BUG ? Long.MAX_VALUE : @")),
   VOTES_SURVIVE_A_CHANGE(
       "committee-rules",
-      new SourceEdit(ChangeSchedule.class, "other -> !other.change().isRequest()", "@ && !BUG")),
+      new SourceEdit(ChangeSchedule.class, "other -> !other.change().needsNoVotes()", "@ && !BUG")),
   UPGRADE_SURVIVES_A_CHANGE(
       "governance-rules",
       new SourceEdit(
@@ -48,7 +48,7 @@ public enum SeededChangeBugs {
           ">= (BUG ? context.committee().keys(Role.GOVERNOR).size() / 2 : votesNeeded(context.committee()))")),
   NEWCOMER_NEED_NOT_CONFIRM(
       "committee-rules",
-      new SourceEdit(ChangeSchedule.class, "!proposal.awaitsConfirmation()", "(BUG || @)")),
+      new SourceEdit(ChangeSchedule.class, "!proposal.awaitsNewcomerSyncProof()", "(BUG || @)")),
   REQUEST_DOES_NOT_WAIT(
       "committee-rules", new SourceEdit(ChangeSchedule.class, "!voting || height", "BUG || @"));
 

@@ -44,7 +44,7 @@ class ShrinkerTest {
   }
 
   private static Optional<Shrinker.Shrunk> shrink(Scenario scenario, Runner runner, int budget) {
-    return Failure.runAndFind(scenario, runner, entry -> {}, property -> true, () -> false)
+    return Failure.runAndFindViolation(scenario, runner, entry -> {}, property -> true, () -> false)
         .map(failure -> Shrinker.shrink(failure, runner, budget, () -> false));
   }
 

@@ -100,7 +100,7 @@ class GenesisFromTest {
     assertThat(created().committee()).isEqualTo(now);
     assertThat(made.json().at("/changes/differences")).isEmpty();
     assertThat(made.err()).contains("3 governors");
-    assertThat(FewGovernors.note(4)).isEmpty();
+    assertThat(FewGovernors.findWarning(4)).isEmpty();
   }
 
   @Test
@@ -142,7 +142,7 @@ class GenesisFromTest {
 
     assertThat(created().committee()).isEqualTo(Actors.committee(List.of(3, 9), List.of(2, 4)));
     assertThat(created().id().generation()).isZero();
-    assertThat(created().alpha().header().inherits()).isTrue();
+    assertThat(created().alpha().header().inheritsAccounts()).isTrue();
     assertThat(made.at("/changes/differences"))
         .extracting(JsonNode::asText)
         .containsExactly("members", "member", "delta.transfer_fee");
@@ -171,7 +171,7 @@ class GenesisFromTest {
   void listedAccountsReplaceTheInheritedOnesWithAWarning() throws IOException {
     assertThat(create("--account V1=5").exitsWith(0).err()).contains("warning: ");
 
-    assertThat(created().alpha().header().inherits()).isFalse();
+    assertThat(created().alpha().header().inheritsAccounts()).isFalse();
   }
 
   @ParameterizedTest

@@ -53,7 +53,7 @@ class KeysRecoverTest {
     assertThat(Files.readString(fresh).split(" ")).hasSize(24);
     assertThat(made + " " + recovered).doesNotContain(Files.readString(fresh).substring(0, 20));
     ValidatorId id = new ValidatorId(KeyFile.readPublicKey(home.validatorKey()).orElseThrow());
-    assertThat(new SigningOrigin(new FileDisk(), home, id).isKnown()).isFalse();
+    assertThat(new SigningOrigin(new FileDisk(), home, id).knowsAllSignatures()).isFalse();
   }
 
   @Test

@@ -19,7 +19,7 @@ class ProposalRequestTest {
     AtomicBoolean isAway = new AtomicBoolean(true);
 
     TransactionStatusJson found =
-        ProposalRequest.awaitStatus(
+        ProposalRequest.awaitTransactionStatus(
             Sha256.plain(Bytes.EMPTY),
             true,
             new Deadline(60),

@@ -71,8 +71,8 @@ class SignerMoveTest {
     assertThat(signer.readSettings().publicKeys()).isEqualTo(keys).endsWith(next.publicKey());
     assertThat(files.readPublicKeys()).isEqualTo(keys);
     assertThat(node.validatorKey()).doesNotExist();
-    assertThat(signer.origin().isKnown()).isTrue();
-    assertThat(node.signingOrigin()).doesNotExist();
+    assertThat(signer.signingHistoryCompleteMarker().knowsAllSignatures()).isTrue();
+    assertThat(node.signingOriginFile()).doesNotExist();
     assertThat(SignStates.readAll(node).values()).containsExactly(record.toRemoteSignerStub());
     assertThat(rotated).isNotEmpty().noneMatch(Files::exists);
     assertThat(new SigningFolder(signer.layout()).readEntries())

@@ -135,7 +135,7 @@ class AccountShowTest {
             claimed.canonical()));
     Address founder = new Address(NetworkId.TESTNET, PAIR.committee().keys().getFirst());
     node.on(
-        "GET /network" + Balance.path(ChainKind.ALPHA, founder) + "?proof=true",
+        "GET /network" + Balance.accountUrlPath(ChainKind.ALPHA, founder) + "?proof=true",
         entry(chains.alpha, chains.alpha.state(), founder));
 
     assertThat(cli.run("account", "show", "alice", "--node", node.url()).exitsWith(0).out())
@@ -194,7 +194,7 @@ class AccountShowTest {
   }
 
   private static String request(ChainKind kind) {
-    return "GET /network" + Balance.path(kind, OWNER) + "?proof=true";
+    return "GET /network" + Balance.accountUrlPath(kind, OWNER) + "?proof=true";
   }
 
   private void serve(CertifiedBlock block) {

@@ -234,15 +234,17 @@ class BoundsTest {
   @Test
   void answersOfAFewOutsidersAreRemembered() {
     HeightState height = height();
-    height.enterExchanging();
+    height.enterStartupVoteExchange();
     List<PublicKey> outsiders = new ArrayList<>();
     for (int i = 0; i < MANY; i++) {
       outsiders.add(KeeperTraces.key("outsider " + i));
-      height.recordAnswer(outsiders.getLast());
+      height.recordHeightAnswerFrom(outsiders.getLast());
     }
-    height.committee.keys().forEach(height::recordAnswer);
-    assertThat(outsiders).filteredOn(k -> !height.awaitsAnswer(k)).hasSizeLessThan(MANY / 10);
-    assertThat(height.committee.keys()).noneMatch(height::awaitsAnswer);
+    height.committee.keys().forEach(height::recordHeightAnswerFrom);
+    assertThat(outsiders)
+        .filteredOn(k -> !height.awaitsHeightAnswerFrom(k))
+        .hasSizeLessThan(MANY / 10);
+    assertThat(height.committee.keys()).noneMatch(height::awaitsHeightAnswerFrom);
   }
 
   @Test

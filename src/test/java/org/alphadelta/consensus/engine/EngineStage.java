@@ -144,7 +144,7 @@ public final class EngineStage {
 
   /** Notes in {@link #order} when the engine hands out a message ahead of its effects. */
   EngineStage sendingAtOnce() {
-    engine.sendOwnThrough(message -> order.add("send"));
+    engine.setOwnMessageSender(message -> order.add("send"));
     order.clear();
     return this;
   }

@@ -28,7 +28,7 @@ class HeightStateTest {
   void anExchangeBeginsAfterTheReplayOnly(Phase phase) {
     goes(
         phase,
-        HeightState::enterExchanging,
+        HeightState::enterStartupVoteExchange,
         phase == REPLAYING ? Optional.of(EXCHANGING) : NOWHERE);
   }
 
@@ -36,13 +36,13 @@ class HeightStateTest {
   @EnumSource
   void aHeightPausesAfterTheReplayOrTheExchange(Phase phase) {
     boolean may = phase == REPLAYING || phase == EXCHANGING;
-    goes(phase, HeightState::enterPausing, may ? Optional.of(PAUSING) : NOWHERE);
+    goes(phase, HeightState::enterBlockIntervalPause, may ? Optional.of(PAUSING) : NOWHERE);
   }
 
   @ParameterizedTest
   @EnumSource
   void aHeightActsAfterThePauseOnly(Phase phase) {
-    goes(phase, HeightState::enterActing, phase == PAUSING ? Optional.of(ACTING) : NOWHERE);
+    goes(phase, HeightState::enterActivePhase, phase == PAUSING ? Optional.of(ACTING) : NOWHERE);
   }
 
   @ParameterizedTest
@@ -79,15 +79,15 @@ class HeightStateTest {
     HeightState height = BoundsTest.height();
     switch (phase) {
       case REPLAYING -> {}
-      case EXCHANGING -> height.enterExchanging();
-      case PAUSING -> height.enterPausing();
+      case EXCHANGING -> height.enterStartupVoteExchange();
+      case PAUSING -> height.enterBlockIntervalPause();
       case ACTING -> {
-        height.enterPausing();
-        height.enterActing();
+        height.enterBlockIntervalPause();
+        height.enterActivePhase();
       }
       case CLOSED -> height.close();
       case OVERTAKEN -> {
-        height.enterExchanging();
+        height.enterStartupVoteExchange();
         height.close();
       }
     }

@@ -144,7 +144,7 @@ class RemoteSigningTest {
   void storesOnlyAStubWithWhichLocalKeysCannotSign() {
     lockOnA();
     assertThat(stage.order).containsOnlyOnce("store");
-    assertThat(stage.record().isAtSigner()).isTrue();
+    assertThat(stage.record().isRemoteSignerStub()).isTrue();
     stage.signingWith(Optional.empty()).start(1).stops("adn signer recover");
   }
 
@@ -219,7 +219,7 @@ class RemoteSigningTest {
         state
             .withSigned(new OwnMessage.OfVote(stage.vote(PREVOTE, 2, 0, NIL, 3)))
             .with(
-                HeightMemory.EMPTY.withParentCommit(
+                HeightMemory.EMPTY.forHeightAfter(
                     CommitCertificate.of(1, 0, A, Driver.toSignatures(precommits))));
   }
 

@@ -177,18 +177,22 @@ public enum SeededBugs {
   OTHERS_VOTES_NOT_LOGGED(
       "19",
       "others' votes are not logged",
-      edit(MessageValidator.class, "runner.append(new LogEntry.VoteReceived(signed));", "")),
+      edit(MessageValidator.class, "runner.appendToLog(new LogEntry.VoteReceived(signed));", "")),
   POLKA_AFTER_PRECOMMIT(
       "19",
       "a value precommit is signed before its polka is durable",
       edit(
-          DriverRunner.class, "syncBeforeSigning(isLockingVote(o));", "syncBeforeSigning(false);")),
+          DriverRunner.class,
+          "syncLogBeforeSigning(isLockingVote(o));",
+          "syncLogBeforeSigning(false);")),
   PROPOSER_WITHOUT_TIMER(
       "5",
       "the proposer of an old value has no propose timer, and its polka may be lost",
       edit(DriverRunner.class, "startReproposalTimer(height, o);", ""),
       edit(
-          DriverRunner.class, "syncBeforeSigning(isLockingVote(o));", "syncBeforeSigning(false);")),
+          DriverRunner.class,
+          "syncLogBeforeSigning(isLockingVote(o));",
+          "syncLogBeforeSigning(false);")),
   SENT_BEFORE_SYNC(
       "19", "messages leave before the log is synced", edit(DriverRunner.class, "log.sync();", "")),
   SIGN_STATE_IGNORED(
@@ -220,7 +224,7 @@ public enum SeededBugs {
   NO_EXCHANGE(
       "25",
       "a restarted validator signs at once",
-      edit(Engine.class, "&& !signer.get().hasSigned()", "&& false")),
+      edit(Engine.class, "&& !signer.get().hasSignedSinceStart()", "&& false")),
   FOREIGN_OWN_SIGNATURE(
       "25",
       "own signatures from elsewhere are shrugged off",
@@ -254,7 +258,7 @@ public enum SeededBugs {
   NO_REPAIR(
       "liveness",
       "lost messages are never asked for",
-      edit(Engine.class, "repairStalledRound(height);", ""));
+      edit(Engine.class, "rebroadcastAndQueryPeers(height);", ""));
 
   private final String rule;
   private final String mistake;

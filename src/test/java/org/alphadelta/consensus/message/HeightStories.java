@@ -94,7 +94,7 @@ public class HeightStories {
         0, new ConsensusMessage.ProposalMessage(stage.proposal(0, A, 0), Optional.of(BODY_A)));
     stage.on(
         new EngineInput.ValueValidated(
-            1, A, Optional.of(ConsensusRejections.foreignCertificate())));
+            1, A, Optional.of(ConsensusRejections.polkaMismatchesProposal())));
     return stage;
   }
 
@@ -123,7 +123,7 @@ public class HeightStories {
     stage
         .on(
             new EngineInput.ValueValidated(
-                1, A, Optional.of(ConsensusRejections.foreignCertificate())))
+                1, A, Optional.of(ConsensusRejections.polkaMismatchesProposal())))
         .stops("foreign-certificate");
   }
 

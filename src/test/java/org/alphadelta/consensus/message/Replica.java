@@ -101,7 +101,7 @@ public final class Replica {
             id,
             valid
                 ? new Validity.Valid()
-                : new Validity.Invalid(ConsensusRejections.refusedBefore(id))));
+                : new Validity.Invalid(ConsensusRejections.invalidBeforeRestart(id))));
     feed(
         new DriverInput.ProposalSeen(
             new SignedProposal(proposal, KeeperTraces.UNSIGNED, Optional.empty())));

@@ -9,7 +9,7 @@ class TimeoutsTest {
   @ParameterizedTest
   @CsvSource({"0, 2000", "1, 3000", "11, 13000"})
   void aValidatorWaitsOutTheLastRoundAndThenTheProposer(int round, long millis) {
-    assertThat(Timeouts.STANDARD.withBlockInterval(300, 1_000).betweenVotesMillis(round))
+    assertThat(Timeouts.STANDARD.withBlockInterval(300, 1_000).maxWaitBetweenVotesMillis(round))
         .isEqualTo(millis);
   }
 }

@@ -170,22 +170,25 @@ class SignRecordTest {
 
   @Test
   void tellsARaisedWatermarkFromASignedOneAndFromAStub() {
-    assertThat(raised().isRaised()).isTrue();
+    assertThat(raised().isWatermarkRaisedByOperator()).isTrue();
     assertThat(List.of(FRESH, PREVOTED, PREVOTED.toRemoteSignerStub()))
-        .noneMatch(SignRecord::isRaised);
-    assertThat(PREVOTED.toRemoteSignerStub().isAtSigner()).isTrue();
-    assertThat(raised().isAtSigner()).isFalse();
+        .noneMatch(SignRecord::isWatermarkRaisedByOperator);
+    assertThat(PREVOTED.toRemoteSignerStub().isRemoteSignerStub()).isTrue();
+    assertThat(raised().isRemoteSignerStub()).isFalse();
   }
 
   @Test
   void saysWhereInAHeightTheWatermarkWasRaised() {
-    assertThat(raised().isRaisedWithin(7)).isTrue();
-    assertThat(raised().isRaisedWithin(8)).isFalse();
-    assertThat(PREVOTED.isRaisedWithin(5)).isFalse();
-    assertThat(FRESH.covering(7).isRaisedWithin(7)).isFalse();
-    assertThat(FRESH.withRaisedWatermark(new Position(7, 0, SigningStep.NONE)).isAtStartOfHeight())
+    assertThat(raised().isWatermarkRaisedWithinHeight(7)).isTrue();
+    assertThat(raised().isWatermarkRaisedWithinHeight(8)).isFalse();
+    assertThat(PREVOTED.isWatermarkRaisedWithinHeight(5)).isFalse();
+    assertThat(FRESH.covering(7).isWatermarkRaisedWithinHeight(7)).isFalse();
+    assertThat(
+            FRESH
+                .withRaisedWatermark(new Position(7, 0, SigningStep.NONE))
+                .isRaisedToStartOfHeight())
         .isTrue();
-    assertThat(List.of(FRESH, raised())).noneMatch(SignRecord::isAtStartOfHeight);
+    assertThat(List.of(FRESH, raised())).noneMatch(SignRecord::isRaisedToStartOfHeight);
   }
 
   @Test

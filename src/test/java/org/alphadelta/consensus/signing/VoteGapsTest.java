@@ -58,8 +58,8 @@ class VoteGapsTest {
         case "queue" -> gaps.setQueuedHeight(height);
         case "block" -> gaps.onHeightFinished(height);
         case "decided" -> gaps.onDecided(height);
-        case "end" -> gaps.endAfter(height);
-        default -> gaps.abandon();
+        case "end" -> gaps.ignoreHeightsAbove(height);
+        default -> gaps.stopReportingGaps();
       }
       for (var next = gaps.poll(); next.isPresent(); next = gaps.poll()) {
         VoteGaps.Gap gap = next.get();

@@ -39,7 +39,7 @@ class BlockTreeTest {
   void aGrownAndARestoredTreeHaveTheRootOfTheRfc() {
     BlockTree tree = BlockTree.EMPTY;
     for (Header header : headers) {
-      assertThat(tree.precedes(header)).isTrue();
+      assertThat(tree.matchesAncestorRoot(header)).isTrue();
       assertThat(BlockTree.read(tree.height(), this::completed)).isEqualTo(tree);
       tree = tree.with(header.hash());
     }
@@ -50,7 +50,7 @@ class BlockTreeTest {
     Header header = headers.get(7);
     List<Hash> root = List.of(header.ancestorRoot());
 
-    assertThat(new BlockTree(4, root).precedes(header)).isFalse();
+    assertThat(new BlockTree(4, root).matchesAncestorRoot(header)).isFalse();
     assertThatIllegalArgumentException().isThrownBy(() -> new BlockTree(7, root));
   }
 

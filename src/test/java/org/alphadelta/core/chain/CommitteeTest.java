@@ -127,6 +127,6 @@ class CommitteeTest {
       int governors, int members, int takeOver, int block, boolean warns) {
     GovernorBound bound = GovernorBound.of(governors);
     assertThat(bound).isEqualTo(new GovernorBound(governors, takeOver, block));
-    assertThat(bound.warning(members).isPresent()).isEqualTo(warns);
+    assertThat(bound.singleGovernorWarning(members).isPresent()).isEqualTo(warns);
   }
 }

@@ -23,7 +23,7 @@ class LoopbackTest {
   private static final long WAKE_MILLIS = 20;
 
   private static Loopback.End connect(int port) throws IOException {
-    Simulation.markPeerPort(PEER_PORT, Duration.ofMillis(DELAY_MILLIS));
+    Simulation.registerPeerPortDelay(PEER_PORT, Duration.ofMillis(DELAY_MILLIS));
     Loopback network = Simulation.current().network;
     InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
     network.listen(address);

@@ -56,7 +56,7 @@ class WriteCacheTest {
                   Path from = root.resolve("b");
                   Path to = root.resolve("a");
                   sync(write(from, "1"));
-                  cache.naming(
+                  cache.runRecordingNameChange(
                       () -> Files.move(from, to, StandardCopyOption.ATOMIC_MOVE), from, to);
                 }))
         .containsOnly("a=0", "a=0 b=1", "a=1");
@@ -67,7 +67,7 @@ class WriteCacheTest {
     assertThat(
             states(
                 root -> {
-                  cache.naming(
+                  cache.runRecordingNameChange(
                       () -> Files.createLink(root.resolve("b"), root.resolve("a")),
                       root.resolve("b"));
                   delete(root.resolve("a"));
@@ -80,7 +80,7 @@ class WriteCacheTest {
     assertThat(
             states(
                 root -> {
-                  Path made = cache.named(Files.createDirectory(root.resolve("d")));
+                  Path made = cache.recordCreatedPath(Files.createDirectory(root.resolve("d")));
                   sync(write(made.resolve("b"), "1"));
                   sync(made);
                 }))
@@ -122,16 +122,16 @@ class WriteCacheTest {
     for (int seed = 0; seed < SEEDS && kept.size() < 3; seed++) {
       Path root = Files.createTempDirectory(directory, "");
       try (DB database = LevelEngine.current().open(root)) {
-        cache.opened(database, root);
+        cache.onOpened(database, root);
         for (byte key = 0; key < 3; key++) {
           database.put(new byte[] {key}, new byte[20_000]);
-          cache.logged(database);
+          cache.recordUnsyncedBatch(database);
           if (key == 0) {
-            cache.syncedLog(database);
+            cache.markBatchesSynced(database);
           }
         }
       }
-      cache.cut(root, new SplittableRandom(seed));
+      cache.loseUnsyncedChanges(root, new SplittableRandom(seed));
       try (DB database = LevelEngine.current().open(root)) {
         kept.add(
             Stream.of(0, 1, 2)
@@ -149,7 +149,7 @@ class WriteCacheTest {
       Path root = Files.createTempDirectory(directory, "");
       Files.writeString(root.resolve("a"), "0");
       work.in(root);
-      cache.cut(root, new SplittableRandom(seed));
+      cache.loseUnsyncedChanges(root, new SplittableRandom(seed));
       List<String> found = new ArrayList<>();
       try (Stream<Path> paths = Files.walk(root)) {
         for (Path file : paths.filter(Files::isRegularFile).sorted().toList()) {
@@ -162,18 +162,18 @@ class WriteCacheTest {
   }
 
   private Path write(Path file, String text) throws IOException {
-    return cache.writing(() -> Files.writeString(file, text), file);
+    return cache.runRecordingFileWrite(() -> Files.writeString(file, text), file);
   }
 
   private void delete(Path path) throws IOException {
-    cache.naming(() -> Files.deleteIfExists(path), path);
+    cache.runRecordingNameChange(() -> Files.deleteIfExists(path), path);
   }
 
   private void sync(Path path) throws IOException {
     try (FileChannel channel = FileChannel.open(path)) {
-      cache.opened(channel, path);
-      cache.synced(channel);
-      cache.closed(channel);
+      cache.onOpened(channel, path);
+      cache.markSynced(channel);
+      cache.onClosed(channel);
     }
   }
 }

@@ -132,9 +132,13 @@ class StandInsTest {
     List<GenesisAccount> senders = List.of(new GenesisAccount(key("sender"), 100));
     Hash genesis = state(Map.of("sender", 7L), 0).accountsRoot();
 
-    assertThat(BalanceCopy.root(state(Map.of("sender", 7L), 3), senders)).isEqualTo(genesis);
-    assertThat(BalanceCopy.root(state(Map.of("sender", 6L), 3), senders)).isNotEqualTo(genesis);
-    assertThat(BalanceCopy.root(state(Map.of("sender", 7L, "other", 1L), 0), senders))
+    assertThat(BalanceCopy.rootWithSequencesReset(state(Map.of("sender", 7L), 3), senders))
+        .isEqualTo(genesis);
+    assertThat(BalanceCopy.rootWithSequencesReset(state(Map.of("sender", 6L), 3), senders))
+        .isNotEqualTo(genesis);
+    assertThat(
+            BalanceCopy.rootWithSequencesReset(
+                state(Map.of("sender", 7L, "other", 1L), 0), senders))
         .isNotEqualTo(genesis);
   }
 
@@ -160,22 +164,23 @@ class StandInsTest {
           .ignoringFields("committee")
           .isEqualTo(proposed(kind, 10));
       assertThat(target.id().hash(kind)).isNotEqualTo(plan.realTarget().id().hash(kind));
-      assertThat(plan.skippedMillis(kind)).isZero();
+      assertThat(plan.extraRealPauseMillis(kind)).isZero();
     }
   }
 
   @Test
   void onlyTheAlphaOfAnUpgradeHasQuickBlocksAndAtMostAHundred() {
-    assertThat(plan(10).realTarget().alpha().header().quickBlocks()).isEqualTo(10);
-    assertThat(plan(1_000).realTarget().alpha().header().quickBlocks()).isEqualTo(100);
-    assertThat(plan(10).realTarget().delta().header().quickBlocks()).isZero();
-    assertThat(SOURCE.alpha().header().quickBlocks()).isZero();
+    assertThat(plan(10).realTarget().alpha().header().initialBlocksWithoutInterval()).isEqualTo(10);
+    assertThat(plan(1_000).realTarget().alpha().header().initialBlocksWithoutInterval())
+        .isEqualTo(100);
+    assertThat(plan(10).realTarget().delta().header().initialBlocksWithoutInterval()).isZero();
+    assertThat(SOURCE.alpha().header().initialBlocksWithoutInterval()).isZero();
   }
 
   @Test
   void aLongWaitOfDeltaIsCalculated() {
     assertThat(plan(1_000).targetParameters(ChainKind.DELTA).deltaMinAlphaBlocks()).isEqualTo(115);
-    assertThat(plan(1_000).skippedMillis(ChainKind.DELTA)).isEqualTo(885 * 2_000);
+    assertThat(plan(1_000).extraRealPauseMillis(ChainKind.DELTA)).isEqualTo(885 * 2_000);
   }
 
   @Test
@@ -210,7 +215,8 @@ class StandInsTest {
     }
     Map<Path, String> before = Fixture.contents(home.root());
 
-    try (HomeState state = HomeState.read(home.root(), new Headroom(directory, () -> false))) {
+    try (HomeState state =
+        HomeState.openCopyOf(home.root(), new Headroom(directory, () -> false))) {
       assertThat(state.copyBalances(ChainKind.ALPHA, List.of(), directory).supply()).isEqualTo(5);
       assertThat(state.copyBalances(ChainKind.DELTA, List.of(), directory).supply()).isEqualTo(6);
     }
@@ -226,9 +232,9 @@ class StandInsTest {
     Files.createSymbolicLink(directory.resolve("link"), home);
 
     for (String place : List.of("", "home/new", "link/new", "disk/new", "new/../home")) {
-      fails(ExitCode.USAGE, () -> HomeState.requireApart(home, directory.resolve(place)));
+      fails(ExitCode.USAGE, () -> HomeState.requireNoPathOverlap(home, directory.resolve(place)));
     }
-    HomeState.requireApart(home, directory.resolve("home2"));
+    HomeState.requireNoPathOverlap(home, directory.resolve("home2"));
   }
 
   @Test

@@ -68,7 +68,7 @@ public final class BadNight {
   }
 
   BadNight at(long second, NodeEvent event) {
-    HashLinked<NodeEvent> next = end.linkEvent(event, Histories.CODECS, millis(second));
+    HashLinked<NodeEvent> next = end.buildNextRecord(event, Histories.CODECS, millis(second));
     records.add(next.record());
     end = end.withRecord(next);
     return this;

@@ -29,7 +29,7 @@ class ConditionStoryTest {
   private HashChain end = HashChain.start(Streams.NODE);
 
   private void at(long minute, NodeEvent event) {
-    HashLinked<NodeEvent> next = end.linkEvent(event, Histories.CODECS, minute * MINUTE);
+    HashLinked<NodeEvent> next = end.buildNextRecord(event, Histories.CODECS, minute * MINUTE);
     records.add(next.record());
     end = end.withRecord(next);
   }

@@ -14,7 +14,7 @@ class EventJsonTest {
     Samples samples = new Samples(1);
     for (Object value :
         List.of(samples.of(ChainParameters.class), samples.of(Payload.TransferPublic.class))) {
-      EventJson.withNumbers(value)
+      EventJson.renderWithNumericLongs(value)
           .forEachEntry(
               (name, field) ->
                   assertThat(field.isTextual())
@@ -25,6 +25,6 @@ class EventJsonTest {
 
   @Test
   void theGreatestHeightKeepsItsTypeAndItsDigits() {
-    assertThat(EventJson.withNumbers(Long.MAX_VALUE)).hasToString("9223372036854775807");
+    assertThat(EventJson.renderWithNumericLongs(Long.MAX_VALUE)).hasToString("9223372036854775807");
   }
 }

@@ -78,7 +78,7 @@ class MergedTimelineTest {
     List<Line> lines = new ArrayList<>();
     MergedTimeline merged = new MergedTimeline(lines::add);
     for (Copy copy : List.of(copy("a", YES, 5, 6), copy("b", YES, 5, 6), copy("c", NO, 5, 6))) {
-      merged.merge(List.of(List.of(copy).iterator()));
+      merged.mergeAndEmitOverflow(List.of(List.of(copy).iterator()));
       merged.emitLinesUpTo(merged.lineCount());
     }
 
@@ -92,7 +92,7 @@ class MergedTimelineTest {
             .mapToObj(time -> copy("a", OWN, time, time))
             .iterator();
 
-    assertThat(new MergedTimeline(line -> false).merge(List.of(flood))).isFalse();
+    assertThat(new MergedTimeline(line -> false).mergeAndEmitOverflow(List.of(flood))).isFalse();
   }
 
   @Test
@@ -123,6 +123,8 @@ class MergedTimelineTest {
   }
 
   private static List<String> told(List<Line> lines) {
-    return lines.stream().map(line -> line.origins() + (line.isDisputed() ? "!" : "")).toList();
+    return lines.stream()
+        .map(line -> line.journalNames() + (line.isDisputed() ? "!" : ""))
+        .toList();
   }
 }

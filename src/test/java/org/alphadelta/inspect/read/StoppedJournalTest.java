@@ -269,7 +269,7 @@ class StoppedJournalTest {
       public CommandHandler<Persist, HashLinked<?>, HashChain> commandHandler() {
         return (chain, command) ->
             Effect()
-                .persist(chain.linkEvent(command.event(), Histories.CODECS, 5))
+                .persist(chain.buildNextRecord(command.event(), Histories.CODECS, 5))
                 .thenRun((HashChain after) -> command.done().tell(after.sequence()));
       }
 
@@ -309,7 +309,7 @@ class StoppedJournalTest {
     byte[] changed = intact.clone();
     changed[at] ^= (byte) (1 << bit);
     Files.write(file, changed, StandardOpenOption.WRITE);
-    List<Finding> findings = read(home).findings(home);
+    List<Finding> findings = read(home).findFileAndAnchorProblems(home);
     Files.write(file, intact, StandardOpenOption.WRITE);
     return findings;
   }
@@ -343,7 +343,9 @@ class StoppedJournalTest {
     StoppedJournal journal = read(home);
     return VERIFIER.verify(
         journal.source(),
-        journal.findings(home).stream().filter(f -> f.kind() != Finding.Kind.UNKNOWN).toList());
+        journal.findFileAndAnchorProblems(home).stream()
+            .filter(f -> f.kind() != Finding.Kind.UNKNOWN)
+            .toList());
   }
 
   private static Map<String, Object> contents(Path home) {

@@ -50,9 +50,11 @@ class ChangeCheckTest {
             v(4), Application.sign(chains.alpha.chain(), Actors.pair(7), Optional.of(v(4)))));
     settle(7, new ValidatorChange.Leave(v(7)));
     events.addAll(
-        ChangeVoterState.EMPTY.newSteps(
+        ChangeVoterState.EMPTY.unjournaledSteps(
             chain, changes(), ValidatorChanges.EMPTY, chains.alpha.committees()));
-    events.addAll(ChangeVoterState.EMPTY.newClosings(chain, changes(), chains.delta.committees()));
+    events.addAll(
+        ChangeVoterState.EMPTY.unjournaledDeltaCommitteeChanges(
+            chain, changes(), chains.delta.committees()));
   }
 
   private void settle(int sender, ValidatorChange request) {
@@ -101,14 +103,16 @@ class ChangeCheckTest {
       assertThat(dated.get(i).manifest()).endsWith(".2");
       assertThat(Histories.CODECS.findEventTimeMillis(undated.get(i))).isEmpty();
     }
-    assertThat(stores.blockMillis(FromBlock.Place.onAlpha(1, Histories.CHAIN))).isEmpty();
-    var facts = DecidedFacts.of(RecordSource.of(dated), RecordSource.of(undated), Histories.CODECS);
+    assertThat(stores.findBlockTimeMillis(FromBlock.Place.onAlpha(1, Histories.CHAIN))).isEmpty();
+    var facts =
+        DecidedFacts.extractFromBoth(
+            RecordSource.of(dated), RecordSource.of(undated), Histories.CODECS);
     assertThat(facts.first()).hasSameSizeAs(events).isEqualTo(facts.second());
   }
 
   private List<JournalRecord> recorded(OpenStores stores) {
     return ChangeVoter.initialState()
-        .linkEvents(Observed.allAt(events, 7), Histories.CODECS, new Causes(), stores)
+        .buildNextRecords(Observed.allAt(events, 7), Histories.CODECS, new Causes(), stores)
         .stream()
         .map(HashLinked::record)
         .toList();
@@ -156,13 +160,13 @@ class ChangeCheckTest {
           what -> found.add("order " + record.sequence()));
     }
     Findings findings = new Findings();
-    check.compareAlpha(
+    check.compareWithAlphaState(
         chain,
         changes(),
         chains.alpha.committees(),
         held(ChainKind.ALPHA, chains.alpha.height()),
         findings);
-    check.compareDelta(
+    check.compareWithDeltaCommittees(
         chain,
         changes(),
         chains.delta.committees(),

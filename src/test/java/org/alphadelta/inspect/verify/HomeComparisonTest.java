@@ -240,7 +240,7 @@ class HomeComparisonTest {
     new CertificateStore(new FileDisk(), home).save(Generations.resigned(real, 1));
     assertThat(found(accepted(3), governor(), approved())).isNotEmpty();
     new TrustStore(new FileDisk(), home, Pins.of(SOURCE), TestChains.VERIFIER)
-        .update(known -> known.withOwnHistory(real.history()));
+        .updateAndSave(known -> known.withOwnHistory(real.history()));
     assertThat(found(accepted(3), governor(), approved())).isEmpty();
   }
 

@@ -133,7 +133,7 @@ class BoundedWaitTest {
     assertThat(selection.refused()).isEmpty();
     assertThat(selection.transactions()).hasSameSizeAs(candidates);
     state = selection.executed().state();
-    pool.advance(state, next, candidates);
+    pool.recheckAfterBlock(state, next, candidates);
     candidates.forEach(pending::remove);
     return candidates;
   }
@@ -159,7 +159,7 @@ class BoundedWaitTest {
     SignedTransaction second = send(CLIENT, transfer(memoBytes), PORT).orElseThrow();
 
     for (int left = bound(); left > 0; left--) {
-      block(pool.selectCandidates());
+      block(pool.selectForNextBlock());
       refill.run();
     }
 
@@ -171,7 +171,7 @@ class BoundedWaitTest {
   void oneLongQueueDoesNotDelayAnotherSender() {
     keepWaiting(account(1), 500, LARGE);
     SignedTransaction client = send(CLIENT, transfer(LARGE), PORT).orElseThrow();
-    assertThat(pool.selectCandidates()).contains(client);
+    assertThat(pool.selectForNextBlock()).contains(client);
   }
 
   @Test
@@ -186,9 +186,9 @@ class BoundedWaitTest {
     keepWaiting(governor(GOVERNORS), 1, LARGE);
     SignedTransaction honest = send(governor(GOVERNORS), vote, MEMBER).orElseThrow();
 
-    block(pool.selectCandidates());
+    block(pool.selectForNextBlock());
     assertThat(state.account(CLIENT).nextSequence()).isOne();
-    IntStream.range(0, 5).forEach(i -> block(pool.selectCandidates()));
+    IntStream.range(0, 5).forEach(i -> block(pool.selectForNextBlock()));
     assertThat(pending).doesNotContainKey(honest);
   }
 
@@ -204,7 +204,7 @@ class BoundedWaitTest {
     IntStream.range(10, 20)
         .forEach(i -> send(account(i), transfer(0), Source.ofClients("own", true)));
 
-    assertThat(pool.selectCandidates()).contains(earlier, accepted, known);
+    assertThat(pool.selectForNextBlock()).contains(earlier, accepted, known);
   }
 
   @Test
@@ -250,7 +250,7 @@ class BoundedWaitTest {
         sent.filter(one -> !isClient && isNext(one)).ifPresent(newest::add);
       }
       block(newest.reversed().stream().filter(pending::containsKey).distinct().limit(20).toList());
-      block(pool.selectCandidates());
+      block(pool.selectForNextBlock());
       for (var deadline : deadlines.entrySet()) {
         if (deadline.getValue() == own) {
           Transaction due = deadline.getKey().transaction();

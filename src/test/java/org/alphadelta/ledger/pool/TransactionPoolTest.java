@@ -94,7 +94,7 @@ class TransactionPoolTest {
 
   private void block(SignedTransaction... transactions) {
     chains.alphaBlock(transactions);
-    pool.advance(chains.alpha.state(), next(), List.of(transactions));
+    pool.recheckAfterBlock(chains.alpha.state(), next(), List.of(transactions));
   }
 
   @Test
@@ -103,11 +103,12 @@ class TransactionPoolTest {
     sent.forEach(one -> assertThat(add(one)).isEqualTo("applies"));
     ChainParameters dear = Records.with(TestChains.PARAMETERS, "transferFee", 101L);
 
-    pool.advance(chains.alpha.state(), Records.with(next(), "parameters", dear), List.of());
-    assertThat(pool.selectCandidates()).containsExactly(sent.getFirst());
+    pool.recheckAfterBlock(
+        chains.alpha.state(), Records.with(next(), "parameters", dear), List.of());
+    assertThat(pool.selectForNextBlock()).containsExactly(sent.getFirst());
     assertThat(pool.accountAfterPending(v(1)).balance()).isEqualTo(499);
 
-    pool.advance(chains.alpha.state(), next(), List.of());
+    pool.recheckAfterBlock(chains.alpha.state(), next(), List.of());
     assertThat(pool.accountAfterPending(v(1)).balance()).isEqualTo(599);
     assertThat(pool.size()).isEqualTo(1);
   }
@@ -193,7 +194,7 @@ class TransactionPoolTest {
     assertThat(checked).hasValue(0);
     assertThat(add(new SignedTransaction(pay(2, 1, 1).transaction(), pay(3, 0, 1).signature())))
         .isEqualTo("bad-signature");
-    assertThat(pool.selectCandidates()).containsExactly(pay(2, 0, 1));
+    assertThat(pool.selectForNextBlock()).containsExactly(pay(2, 0, 1));
   }
 
   @Test
@@ -230,7 +231,7 @@ class TransactionPoolTest {
     assertThat(code(pool.check(invalid, UNTRUSTED))).isEqualTo("applies");
     assertThat(code(pool.addVerified(invalid, UNTRUSTED))).isEqualTo("applies");
     block();
-    assertThat(pool.selectCandidates()).containsExactly(invalid);
+    assertThat(pool.selectForNextBlock()).containsExactly(invalid);
     assertThat(checked).hasValue(1);
   }
 
@@ -263,7 +264,7 @@ class TransactionPoolTest {
     }
     assertThat(checked).hasValue(PoolCapacity.MAX_PER_SENDER / 2);
     block(pay(2, 0, 1), pay(2, 1, 1));
-    assertThat(pool.selectCandidates()).hasSize(PoolCapacity.MAX_PER_SENDER / 2 - 2);
+    assertThat(pool.selectForNextBlock()).hasSize(PoolCapacity.MAX_PER_SENDER / 2 - 2);
     assertThat(checked).hasValue(PoolCapacity.MAX_PER_SENDER / 2);
   }
 
@@ -273,7 +274,7 @@ class TransactionPoolTest {
     add(pay(2, 1, 100));
     add(pay(2, 2, 100));
     block(pay(2, 0, 850));
-    assertThat(pool.selectCandidates()).as("149 are left").containsExactly(pay(2, 1, 100));
+    assertThat(pool.selectForNextBlock()).as("149 are left").containsExactly(pay(2, 1, 100));
     assertThat(add(pay(2, 2, 47))).isEqualTo("applies");
   }
 
@@ -336,7 +337,7 @@ class TransactionPoolTest {
     pool = pool(2);
     List.of(pay(3, 0, 1), pay(2, 0, 1), vote(2, 1, proposal, Ballot.YES)).forEach(this::add);
     assertThat(add(pay(4, 0, 1), OTHER)).isEqualTo("applies");
-    assertThat(pool.selectCandidates())
+    assertThat(pool.selectForNextBlock())
         .containsExactly(pay(2, 0, 1), vote(2, 1, proposal, Ballot.YES), pay(4, 0, 1));
   }
 
@@ -348,7 +349,7 @@ class TransactionPoolTest {
     assertThat(add(pay(2, 0, 1))).isEqualTo("mempool-full");
     assertThat(add(vote(2, 0, proposal, Ballot.YES))).isEqualTo("applies");
     assertThat(add(vote(2, 1, proposal, Ballot.YES))).isEqualTo("yes-is-final");
-    assertThat(pool.selectCandidates())
+    assertThat(pool.selectForNextBlock())
         .containsExactly(vote(2, 0, proposal, Ballot.YES), pay(1, 1, 1));
   }
 
@@ -404,7 +405,7 @@ class TransactionPoolTest {
     assertThat(add(sign(8, 0, confirm), UNTRUSTED)).isEqualTo("confirmation-not-awaited");
     assertThat(add(sign(9, 0, confirm), UNTRUSTED)).isEqualTo("applies");
     assertThat(add(sign(9, 1, confirm), UNTRUSTED)).isEqualTo("confirmation-not-awaited");
-    assertThat(pool.selectCandidates()).startsWith(sign(9, 0, confirm));
+    assertThat(pool.selectForNextBlock()).startsWith(sign(9, 0, confirm));
   }
 
   @Test
@@ -419,7 +420,7 @@ class TransactionPoolTest {
     while (chains.alpha.committee().contains(v(4))) {
       block();
     }
-    assertThat(pool.selectCandidates()).containsExactly(pay(4, 1, 1));
+    assertThat(pool.selectForNextBlock()).containsExactly(pay(4, 1, 1));
   }
 
   @Test
@@ -432,7 +433,7 @@ class TransactionPoolTest {
         < chains.alpha.state().governance().proposal(proposal).orElseThrow().votingEndsHeight()) {
       block();
     }
-    assertThat(pool.selectCandidates()).containsExactly(pay(2, 0, 1));
+    assertThat(pool.selectForNextBlock()).containsExactly(pay(2, 0, 1));
   }
 
   /** Compares the mempool with {@link Execution#selectTransactions} after random operations. */
@@ -454,7 +455,7 @@ class TransactionPoolTest {
                 ? vote(from, sequence, proposal, Ballot.values()[random.nextInt(3)])
                 : pay(from, sequence, 1 + random.nextInt(300)));
       }
-      assertThat(refused(pool.selectCandidates())).as("seed %d, step %d", seed, step).isEmpty();
+      assertThat(refused(pool.selectForNextBlock())).as("seed %d, step %d", seed, step).isEmpty();
     }
   }
 
@@ -463,7 +464,7 @@ class TransactionPoolTest {
    * number.
    */
   private SignedTransaction[] include(Random random) {
-    List<SignedTransaction> waiting = pool.selectCandidates();
+    List<SignedTransaction> waiting = pool.selectForNextBlock();
     List<SignedTransaction> some =
         new ArrayList<>(waiting.subList(0, random.nextInt(waiting.size() + 1)));
     for (int i = 1; i <= 4; i++) {
@@ -478,7 +479,7 @@ class TransactionPoolTest {
 
   private void compare(SignedTransaction one) {
     List<SignedTransaction> before =
-        pool.selectCandidates().stream()
+        pool.selectForNextBlock().stream()
             .filter(t -> t.transaction().sender().equals(one.transaction().sender()))
             .toList();
     List<SignedTransaction> all = new ArrayList<>(before);

@@ -37,7 +37,7 @@ class TransactionTrackerTest {
   }
 
   private List<SignedTransaction> offered(long second) {
-    return tracker.takeDueOffers(second * 1_000).stream()
+    return tracker.takeDueRebroadcasts(second * 1_000).stream()
         .flatMap(offer -> offer.transactions().stream())
         .toList();
   }

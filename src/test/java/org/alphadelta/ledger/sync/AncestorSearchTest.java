@@ -48,7 +48,7 @@ class AncestorSearchTest {
 
   @Test
   void refusesAFalseProofAndATrueProofOfAnotherHeight() {
-    search.findOrRequestHash(3, TOP);
+    search.findHashOrSetGoal(3, TOP);
     Optional<AncestorProof> forged =
         STORE
             .proveAncestor(3, 9)
@@ -61,12 +61,12 @@ class AncestorSearchTest {
                 .onResponse("other", ask("other", 0), STORE.proveAncestor(4, 9))
                 .map(Rejection::code))
         .hasValue(AncestorProof.WRONG);
-    assertThat(search.findOrRequestHash(3, TOP)).isEmpty();
+    assertThat(search.findHashOrSetGoal(3, TOP)).isEmpty();
   }
 
   @Test
   void aPeerWithAnotherCheckpointIsOnlyAskedLater() {
-    search.findOrRequestHash(1, new BlockId(8, TOP.hash()));
+    search.findHashOrSetGoal(1, new BlockId(8, TOP.hash()));
     AncestorQuery query = ask("honest", 0);
 
     assertThat(query.answer(STORE)).isEmpty();
@@ -77,12 +77,12 @@ class AncestorSearchTest {
 
   @Test
   void aLateProofForAFormerGoalProvesNothing() {
-    search.findOrRequestHash(3, TOP);
+    search.findHashOrSetGoal(3, TOP);
     ask("late", 0);
-    search.findOrRequestHash(4, TOP);
+    search.findHashOrSetGoal(4, TOP);
     answers("late", 3);
 
-    assertThat(search.findOrRequestHash(4, TOP)).isEmpty();
+    assertThat(search.findHashOrSetGoal(4, TOP)).isEmpty();
   }
 
   @Test
@@ -91,31 +91,31 @@ class AncestorSearchTest {
         new ArrayList<>(IntStream.range(0, 60).mapToObj(i -> "silent " + i).toList());
     peers.add("honest");
     long now = AncestorSearch.HEDGE_MILLIS;
-    search.findOrRequestHash(1, TOP);
+    search.findHashOrSetGoal(1, TOP);
     assertThat(asked(peers, 0)).hasSize(2);
     assertThat(asked(peers, now - 1)).isEmpty();
 
     for (long height = 1; height < TOP.height(); height++) {
       peers.addFirst("new " + height);
-      assertThat(search.findOrRequestHash(height, TOP)).isEmpty();
+      assertThat(search.findHashOrSetGoal(height, TOP)).isEmpty();
       assertThat(asked(peers, now)).contains("honest");
       answers("honest", height);
-      assertThat(search.findOrRequestHash(height, TOP)).hasValue(hash(height));
+      assertThat(search.findHashOrSetGoal(height, TOP)).hasValue(hash(height));
     }
   }
 
   @Test
   void theOtherPeersTakeTurnsToRaceTheLeader() {
     List<String> peers = List.of("slow", "slower", "fast");
-    search.findOrRequestHash(1, TOP);
+    search.findHashOrSetGoal(1, TOP);
     assertThat(asked(peers, 0)).containsExactly("slow", "slower");
     answers("slow", 1);
     answers("slower", 1);
-    search.findOrRequestHash(2, TOP);
+    search.findHashOrSetGoal(2, TOP);
     assertThat(asked(peers, 0)).containsExactly("slow", "fast");
     answers("fast", 2);
     answers("slow", 2);
-    search.findOrRequestHash(3, TOP);
+    search.findHashOrSetGoal(3, TOP);
     assertThat(asked(peers, 0)).containsExactly("fast", "slower");
   }
 }

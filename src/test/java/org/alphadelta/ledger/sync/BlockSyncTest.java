@@ -66,12 +66,12 @@ class BlockSyncTest {
       picky.onResponse(pruned, List.of(), genesis, START);
       picky.onHeightClaimed(pruned, FAR);
     }
-    assertThat(picky.pruningGap(genesis)).isEqualTo(new BlockSync.Gap(2, 2));
+    assertThat(picky.countPeersLackingNextBlock(genesis)).isEqualTo(new BlockSync.Gap(2, 2));
 
     assertThat(picky.takeDueRequest(genesis, START).map(BlockSync.Ask::peer)).contains("archive");
     chains.alphaTo(1);
     picky.onResponse("archive", TestChains.committed(chains.alphaBlocks), genesis, START);
-    assertThat(picky.pruningGap(genesis)).isEqualTo(BlockSync.Gap.NONE);
+    assertThat(picky.countPeersLackingNextBlock(genesis)).isEqualTo(BlockSync.Gap.NONE);
   }
 
   @Test
@@ -82,7 +82,8 @@ class BlockSyncTest {
       alone.onHeightClaimed("liar", FAR);
       alone.onResponse(
           alone.takeDueRequest(genesis, START).orElseThrow().peer(), List.of(), genesis, START);
-      assertThat(alone.pruningGap(genesis).isConfirmed()).isEqualTo(!isMember);
+      assertThat(alone.countPeersLackingNextBlock(genesis).isReportedByMostPeers())
+          .isEqualTo(!isMember);
     }
   }
 
@@ -91,9 +92,9 @@ class BlockSyncTest {
     joined("a", FAR);
     sync.onResponse(due(genesis, START).orElseThrow(), List.of(), genesis, START);
     sync.onHeightClaimed("a", 1);
-    assertThat(sync.pruningGap(genesis).isConfirmed()).isTrue();
+    assertThat(sync.countPeersLackingNextBlock(genesis).isReportedByMostPeers()).isTrue();
     sync.onHeightClaimed("a", 0);
-    assertThat(sync.pruningGap(genesis)).isEqualTo(BlockSync.Gap.NONE);
+    assertThat(sync.countPeersLackingNextBlock(genesis)).isEqualTo(BlockSync.Gap.NONE);
   }
 
   @Test
@@ -372,7 +373,7 @@ class BlockSyncTest {
     assertThat(owned.lagBlocks(genesis)).isEqualTo(7);
     owned.onResponse(
         owned.takeDueRequest(genesis, START).orElseThrow().peer(), List.of(), genesis, START);
-    assertThat(owned.pruningGap(genesis)).isEqualTo(new BlockSync.Gap(1, 2));
+    assertThat(owned.countPeersLackingNextBlock(genesis)).isEqualTo(new BlockSync.Gap(1, 2));
   }
 
   @Test

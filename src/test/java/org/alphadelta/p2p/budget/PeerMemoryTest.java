@@ -145,10 +145,10 @@ class PeerMemoryTest {
   @Test
   void reconnectingDoesNotShedUnhandledMessages() {
     PeerMemory.Holder first = member(1);
-    first.setUnhandled(8 * MIB);
+    first.setUnhandledMessageBytes(8 * MIB);
     first.close();
     assertThat(member(1).isClosed()).isTrue();
-    first.setUnhandled(0);
+    first.setUnhandledMessageBytes(0);
     assertThat(member(1).isClosed()).isFalse();
   }
 

@@ -18,7 +18,7 @@ class WorkBudgetTest {
   private static final long WORK = 100_000;
   private static final long SECOND = Duration.ofSeconds(1).toNanos();
 
-  private final WorkBudget budget = new WorkBudget(ProcessorDemand.constant());
+  private final WorkBudget budget = new WorkBudget(ProcessorDemand.alwaysBusy());
 
   /** Runs the simulation and returns each connection's work in milliseconds per second. */
   private static double[] run(
@@ -46,7 +46,7 @@ class WorkBudgetTest {
       double all =
           Arrays.stream(
                   run(
-                      new WorkBudget(ProcessorDemand.constant()),
+                      new WorkBudget(ProcessorDemand.alwaysBusy()),
                       PeerClass.UNTRUSTED,
                       holders(holders),
                       10))
@@ -89,7 +89,8 @@ class WorkBudgetTest {
     for (int connections : new int[] {1, 20}) {
       List<CostAccount> one = Collections.nCopies(connections, CostAccount.single("member"));
       double all =
-          Arrays.stream(run(new WorkBudget(ProcessorDemand.constant()), PeerClass.MEMBER, one, 10))
+          Arrays.stream(
+                  run(new WorkBudget(ProcessorDemand.alwaysBusy()), PeerClass.MEMBER, one, 10))
               .sum();
       assertThat(all).as("%d connections", connections).isBetween(950.0, 1050.0);
     }

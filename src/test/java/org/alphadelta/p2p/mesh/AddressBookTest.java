@@ -87,7 +87,7 @@ class AddressBookTest {
     assertThat(own.dialAddressesFor(Set.copyOf(MEMBERS.keys()), 1)).hasSize(2);
 
     served.setSigningKeys(machine.keys());
-    own.forgetUnwanted();
+    own.removeOwnAndRetiredEndpoints();
 
     assertThat(own.dialAddressesFor(Set.copyOf(MEMBERS.keys()), 1))
         .containsExactly(other.endpoint().address().orElseThrow());
@@ -257,7 +257,7 @@ class AddressBookTest {
     GenesisPairId next =
         new GenesisPairId(NetworkId.TESTNET, 1, PAIR.id().alpha(), PAIR.id().delta());
     served.setMembers(next, new Members(rest, rest.keys(), Set.of(Actors.v(1)), Map.of()));
-    own.forgetUnwanted();
+    own.removeOwnAndRetiredEndpoints();
     assertThat(served.isMember(Actors.v(1))).isFalse();
     assertThat(own.knownHosts(0).keySet()).isEmpty();
     assertThat(own.storeNewEndpoints(List.of(endpoint(Actors.pair(1), 1, 2)), "a", 0)).isEmpty();
@@ -334,11 +334,11 @@ class AddressBookTest {
               Records.with(endpoint(liar, 1, i).endpoint(), "address", Optional.of(address)), liar),
           "a",
           0);
-      book.addArchiveAddress(address);
+      book.addArchivePortOfHost(address);
     }
     assertThat(book.dialAddressesFor(Set.copyOf(MEMBERS.keys()), 0))
         .hasSize(2)
-        .map(book::sourceAddressOf)
+        .map(book::nodeAddressBehindArchive)
         .containsOnly(new ListenAddress("10.0.1.5", 1));
   }
 

@@ -98,7 +98,7 @@ class AdmissionPolicyTest {
             .withCertificates(List.of(followed), Ed25519.verifier())
             .withCertificates(dialOften(stayer, target.id()), Ed25519.verifier());
 
-    assertThat(dialer.findContradiction()).isPresent();
+    assertThat(dialer.findConflictingCertificates()).isPresent();
   }
 
   /** Returns the certificates of all refusals. Each dial has another nonce. */
@@ -112,7 +112,7 @@ class AdmissionPolicyTest {
   private static GenesisPairId newest(GenesisPair pinned, Set<UpgradeCertificate> known) {
     return Trust.of(Pins.of(pinned))
         .withCertificates(known, Ed25519.verifier())
-        .succession()
+        .upgradesFromPinnedGeneration()
         .newestPair()
         .orElse(pinned.id());
   }

@@ -225,7 +225,7 @@ class DialPlanTest {
 
     PeerConnection late =
         FakePeer.connection(TestInbox.<Peer.Command>create().getRef(), "late", PeerClass.PINNED);
-    assertThat(pairs.isSearching()).isFalse();
+    assertThat(pairs.isSearchingForGenesis()).isFalse();
     assertThat(pairs.recipients(late)).containsExactly(search);
   }
 }

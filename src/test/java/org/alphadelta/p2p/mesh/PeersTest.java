@@ -139,7 +139,7 @@ class PeersTest extends ActorSystemTest {
         .returns(Scope.FULL, NodeStatus.ConnectedPeer::scope);
 
     peers.tell(new Peers.Reported(new PeerReport.HungUp(search.peer())));
-    while (!first.standing().silence().isSuspect()) {
+    while (!first.standing().silence().isSilentEnoughToReplace()) {
       first.standing().silence().tick(); // so that the next connection replaces it
     }
     peers.tell(new Peers.Reported(new PeerReport.Established(second)));

@@ -55,7 +55,7 @@ class UpgradeAnnouncementsTest {
 
   private long stale() {
     Peers.Connections now = connections();
-    return now.all().stream().filter(now.upgrade().orElseThrow()::isStale).count();
+    return now.all().stream().filter(now.upgrade().orElseThrow()::isUnawareOfUpgrade).count();
   }
 
   private static void await(java.util.concurrent.Callable<Boolean> condition) {
@@ -74,7 +74,7 @@ class UpgradeAnnouncementsTest {
       assertThat(stale()).isEqualTo(2);
       knowing.send(new UpgradeScheduled(ACTIVATION));
       await(() -> stale() == 1);
-      assertThat(upgrade().isThisNodeStale()).as("the node itself").isFalse();
+      assertThat(upgrade().isThisNodeUnawareOfUpgrade()).as("the node itself").isFalse();
     }
     try (Dialer late = Dialer.encrypted(HERE, node.port)) {
       late.greet(new Wanted.Pair(ListeningNode.PAIR.id()));
@@ -97,7 +97,7 @@ class UpgradeAnnouncementsTest {
       await(() -> announcing() == 3);
       assertThat(upgrade().activationHeight()).isEmpty();
       honest.send(new UpgradeScheduled(ACTIVATION));
-      await(() -> upgrade().isThisNodeStale());
+      await(() -> upgrade().isThisNodeUnawareOfUpgrade());
       assertThat(upgrade().activationHeight()).contains(ACTIVATION);
       assertThat(stale()).as("peers that announce it").isZero();
     }

@@ -44,7 +44,7 @@ class AcceptPauseTest {
 
   private boolean allowsNext() {
     try {
-      return pause.permitOrBackOff();
+      return pause.permitAcceptOrSleep();
     } catch (InterruptedException e) {
       throw new AssertionError(e);
     }

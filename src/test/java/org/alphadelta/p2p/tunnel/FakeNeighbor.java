@@ -92,7 +92,7 @@ final class FakeNeighbor implements Neighbor {
   }
 
   @Override
-  public boolean isLost() {
+  public boolean isProbablyDead() {
     return false;
   }
 

@@ -24,7 +24,8 @@ import org.junit.jupiter.api.Test;
 class TunnelsTest {
 
   private static final Bytes FULL = Bytes.of(new byte[TunnelData.MAX_BYTES]);
-  private static final int FRAMES_PER_WINDOW = TunnelMessage.WINDOW_BYTES / TunnelData.weight(FULL);
+  private static final int FRAMES_PER_WINDOW =
+      TunnelMessage.WINDOW_BYTES / TunnelData.windowCostBytes(FULL);
 
   private final FakeNeighbor liar = new FakeNeighbor(2);
   private final FakeNeighbor honest = new FakeNeighbor(3);
@@ -38,7 +39,7 @@ class TunnelsTest {
   private final TunnelPlan plan = new TunnelPlan(tunnels);
 
   TunnelsTest() {
-    tunnels.updateNeighbors(neighbors);
+    tunnels.setNeighborsAndEndStaleTunnels(neighbors);
   }
 
   private void opens(FakeNeighbor from, long id, int validator) {
@@ -57,7 +58,7 @@ class TunnelsTest {
 
   private List<TunnelPlan.Opened> advance(int validator) {
     nowMillis += 200;
-    return plan.openDueTunnels(
+    return plan.openDueTunnelsAndAnnounceRoutes(
         neighbors, Set.of(new TunnelPlan.Target(FakeNeighbor.PAIR, v(validator))), nowMillis);
   }
 
@@ -105,11 +106,12 @@ class TunnelsTest {
     long onward = target.got(TunnelOpen.class).getFirst().id();
     int inFlight = 0;
     int frames = 0;
-    while (inFlight + TunnelData.weight(FULL) <= TunnelMessage.WINDOW_BYTES && ++frames < 1_000) {
+    while (inFlight + TunnelData.windowCostBytes(FULL) <= TunnelMessage.WINDOW_BYTES
+        && ++frames < 1_000) {
       sends(honest, 1, 1);
       target.readsAll();
-      tunnels.onMessage(target, new TunnelCredit(onward, TunnelData.weight(FULL)));
-      inFlight = frames * TunnelData.weight(FULL);
+      tunnels.onMessage(target, new TunnelCredit(onward, TunnelData.windowCostBytes(FULL)));
+      inFlight = frames * TunnelData.windowCostBytes(FULL);
       inFlight -= honest.got(TunnelCredit.class).stream().mapToInt(TunnelCredit::bytes).sum();
     }
     assertThat(frames).isBetween(100, 200);
@@ -118,7 +120,7 @@ class TunnelsTest {
 
     honest.sent.clear();
     nowMillis += 200;
-    tunnels.updateNeighbors(neighbors);
+    tunnels.setNeighborsAndEndStaleTunnels(neighbors);
     assertThat(honest.sent).containsExactly(new TunnelCredit(1, inFlight));
   }
 
@@ -129,7 +131,7 @@ class TunnelsTest {
     }
     Bytes tiny = Bytes.of(new byte[1]);
     for (long id = 3; id <= 17; id += 2) {
-      for (int i = 0; i < TunnelMessage.WINDOW_BYTES / TunnelData.weight(tiny); i++) {
+      for (int i = 0; i < TunnelMessage.WINDOW_BYTES / TunnelData.windowCostBytes(tiny); i++) {
         tunnels.onMessage(honest, new TunnelData(id, tiny));
         target.readsAll();
       }
@@ -139,11 +141,11 @@ class TunnelsTest {
     sends(honest, 1, 2);
     target.readsAll();
     nowMillis += 200;
-    tunnels.updateNeighbors(neighbors);
+    tunnels.setNeighborsAndEndStaleTunnels(neighbors);
 
-    assertThat(tunnels.isInDebt(honest)).isTrue();
+    assertThat(tunnels.isOverCpuBudget(honest)).isTrue();
     assertThat(honest.sent)
-        .contains(new TunnelCredit(1, 2 * TunnelData.weight(FULL)))
+        .contains(new TunnelCredit(1, 2 * TunnelData.windowCostBytes(FULL)))
         .doesNotHaveAnyElementsOfTypes(TunnelClose.class);
     assertThat(honest.got(TunnelCredit.class)).noneMatch(credit -> credit.id() == 17);
   }
@@ -158,7 +160,7 @@ class TunnelsTest {
   void theTunnelsOfARemovedMemberEnd() {
     opens(liar, 1, 4);
     liar.memberKeys = List.of();
-    tunnels.updateNeighbors(neighbors);
+    tunnels.setNeighborsAndEndStaleTunnels(neighbors);
     assertThat(causes(target)).containsExactly(Cause.UNTRUSTED);
   }
 
@@ -270,9 +272,9 @@ class TunnelsTest {
   void aTunnelMayEndOnlyAtItsTarget() {
     liar.offering(5);
     TunnelPlan.Opened tunnel = nextTunnel(5);
-    assertThat(tunnel.isDiverted(honest.nodeKey, List.of())).isTrue();
-    assertThat(tunnel.isDiverted(v(16), List.of(v(6)))).isTrue();
-    assertThat(tunnel.isDiverted(v(15), List.of(v(5)))).isFalse();
+    assertThat(tunnel.hasReachedWrongNode(honest.nodeKey, List.of())).isTrue();
+    assertThat(tunnel.hasReachedWrongNode(v(16), List.of(v(6)))).isTrue();
+    assertThat(tunnel.hasReachedWrongNode(v(15), List.of(v(5)))).isFalse();
   }
 
   @Test
@@ -281,8 +283,8 @@ class TunnelsTest {
     target.seeksOtherPath = true;
     honest.seeksOtherPath = true;
     TunnelPlan.Opened tunnel = nextTunnel(4);
-    assertThat(tunnel.isDiverted(target.nodeKey, List.of())).isFalse();
-    assertThat(tunnel.isDiverted(honest.nodeKey, List.of())).isTrue();
+    assertThat(tunnel.hasReachedWrongNode(target.nodeKey, List.of())).isFalse();
+    assertThat(tunnel.hasReachedWrongNode(honest.nodeKey, List.of())).isTrue();
   }
 
   @Test
@@ -317,7 +319,7 @@ class TunnelsTest {
     liar.offering(4);
     assertThat(tunnelsOfTheNextSeconds(170))
         .hasSize(3)
-        .noneMatch(tunnel -> tunnel.isDiverted(target.nodeKey, List.of()));
+        .noneMatch(tunnel -> tunnel.hasReachedWrongNode(target.nodeKey, List.of()));
   }
 
   @Test
@@ -355,7 +357,7 @@ class TunnelsTest {
         neighbors, Set.of(new TunnelPlan.Target(FakeNeighbor.PAIR, v(4))), nowMillis);
     assertThat(advance(4)).isEmpty();
 
-    assertThat(plan.recordRecognition(honest)).isTrue();
+    assertThat(plan.markRecognizesUsAsMember(honest)).isTrue();
     assertThat(advance(4)).hasSize(1);
   }
 

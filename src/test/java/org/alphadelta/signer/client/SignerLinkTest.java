@@ -62,7 +62,7 @@ class SignerLinkTest {
     link =
         new SignerLink(
             home, List.of(validator.publicKey()), NodeTls.of(newKey()), linkKey.publicKey());
-    port = link.open(new InetSocketAddress("127.0.0.1", 0));
+    port = link.listen(new InetSocketAddress("127.0.0.1", 0));
     remote = (RemoteSigner) link.keys().current();
   }
 

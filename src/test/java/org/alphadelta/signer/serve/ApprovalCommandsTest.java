@@ -78,7 +78,7 @@ class ApprovalCommandsTest {
             home)
         .exitsWith(3);
     cli.type(approve, "--certificate", file(CERTIFICATE), home).exitsWith(0);
-    signer.service.onPoll();
+    signer.service.applyApprovalsAndListMissingFiles();
 
     assertThat(signer.mark()).contains((long) ACTIVATION);
     assertThat(signer.prevote(TARGET.alpha(), Optional.empty())).isEqualTo(DONE);

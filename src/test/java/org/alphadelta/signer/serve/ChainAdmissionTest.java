@@ -119,7 +119,7 @@ class ChainAdmissionTest {
   void aSignerThatWasRecoveredOnLaterChainsSaysSo() throws IOException {
     signer
         .home
-        .origin()
+        .signingHistoryCompleteMarker()
         .applyRecovery(
             Recovery.beforeAnyUpgrade(Map.of(TARGET.id().chain(ChainKind.ALPHA), Position.NONE)));
     signer.restart();
@@ -129,7 +129,11 @@ class ChainAdmissionTest {
     signer
         .home
         .disk()
-        .delete(signer.home.layout().signState(ALPHA, signer.home.origin().validator()));
+        .delete(
+            signer
+                .home
+                .layout()
+                .signState(ALPHA, signer.home.signingHistoryCompleteMarker().validator()));
     signer.restart();
     assertThat(signer.prevote(SOURCE.alpha(), Optional.empty()))
         .isEqualTo(SignerRefused.CHAINS_LEFT);
@@ -142,11 +146,11 @@ class ChainAdmissionTest {
         Map.of(ALPHA, Position.NONE, SOURCE.id().chain(ChainKind.DELTA), Position.NONE);
     signer.vote(TARGET);
 
-    signer.home.origin().applyRecovery(new Recovery(source, activated + 1));
+    signer.home.signingHistoryCompleteMarker().applyRecovery(new Recovery(source, activated + 1));
     assertThat(signer.send(CERTIFICATE)).isEqualTo(NO_STATE);
     assertThat(signer.prevote(TARGET.alpha(), Optional.empty())).isEqualTo(NO_STATE);
 
-    signer.home.origin().applyRecovery(new Recovery(source, activated));
+    signer.home.signingHistoryCompleteMarker().applyRecovery(new Recovery(source, activated));
     assertThat(signer.send(CERTIFICATE)).isEqualTo(DONE);
     signer.restart();
     assertUpgraded(signer);
@@ -224,7 +228,7 @@ class ChainAdmissionTest {
     signer.mark(
         new CommitteeChange(CERTIFICATE.activation(), CERTIFICATE.commit(), CERTIFICATE.stayers()));
     signer.restart();
-    signer.service.onPoll();
+    signer.service.applyApprovalsAndListMissingFiles();
 
     assertThat(signer.send(CERTIFICATE)).isEqualTo(DONE);
     assertUpgraded(signer);
@@ -238,11 +242,11 @@ class ChainAdmissionTest {
     assertThat(
             signer.prevote(SOURCE.alpha(), Optional.of(new CertifiedHeader(above.header(), alone))))
         .isEqualTo("signer-uncertified");
-    signer.service.onPoll();
+    signer.service.applyApprovalsAndListMissingFiles();
     assertThat(signer.approvals.findApproved(yes)).isPresent();
 
     assertThat(signer.prevote(SOURCE.alpha(), Optional.of(above))).isEqualTo(DONE);
-    signer.service.onPoll();
+    signer.service.applyApprovalsAndListMissingFiles();
     assertThat(signer.events(yes)).endsWith(SignerLog.Event.CLOSED);
     assertThat(signer.answer(yes(1, TARGET, TARGET))).isEqualTo(ASKS);
   }
@@ -287,7 +291,8 @@ class ChainAdmissionTest {
             Optional.of(
                 new OwnMessage.OfVote(
                     new SignedVote(lost, Actors.pair(FIRST).sign(lost.signingBytes(ALPHA))))));
-    assertThat(signer.service.onRecall(proof)).isInstanceOf(SignerMessage.Refused.class);
+    assertThat(signer.service.syncCommitteeAndReturnState(proof))
+        .isInstanceOf(SignerMessage.Refused.class);
 
     for (String refusal : List.of("signer-state-behind", NO_STATE)) {
       assertThat(signer.prevote(SOURCE.delta(), Optional.empty())).isEqualTo(refusal);
@@ -300,12 +305,12 @@ class ChainAdmissionTest {
     Position start = new Position(1, 0, SigningStep.NONE);
     signer
         .home
-        .origin()
+        .signingHistoryCompleteMarker()
         .applyRecovery(
             Recovery.beforeAnyUpgrade(
                 Map.of(ALPHA, start, SOURCE.id().chain(ChainKind.DELTA), start)));
     signer.restart();
-    assertThat(signer.service.onRecall(proof))
+    assertThat(signer.service.syncCommitteeAndReturnState(proof))
         .isInstanceOfSatisfying(
             SignerMessage.State.class,
             state ->
@@ -324,7 +329,7 @@ class ChainAdmissionTest {
         TestChains.commit(
             target, 10, 0, header.hash(), List.of(Actors.v(2), Actors.v(3), Actors.v(4)));
     assertThat(
-            signer.service.onRecall(
+            signer.service.syncCommitteeAndReturnState(
                 new SignerMessage.Recall(
                     TARGET.alpha().header(),
                     TARGET.committee(),
@@ -337,18 +342,18 @@ class ChainAdmissionTest {
     OwnMessage seen = new OwnMessage.OfVote(new SignedVote(vote, Actors.pair(FIRST).sign(stolen)));
 
     assertThat(
-            signer.service.onRecall(
+            signer.service.syncCommitteeAndReturnState(
                 new SignerMessage.Recall(
                     SOURCE.delta().header(), SOURCE.committee(), List.of(), Optional.of(seen))))
         .isInstanceOf(SignerMessage.State.class);
-    assertThat(signer.home.origin().isKnown()).isTrue();
+    assertThat(signer.home.signingHistoryCompleteMarker().knowsAllSignatures()).isTrue();
   }
 
   private static void assertUpgraded(SignerStage stage) throws IOException {
     assertThat(stage.send(TARGET)).isEqualTo(DONE);
     assertThat(stage.answer(attestation(TARGET, FIRST))).isEqualTo(DONE);
     assertThat(stage.prevote(TARGET.delta(), Optional.empty())).isEqualTo(DONE);
-    stage.service.onPoll();
+    stage.service.applyApprovalsAndListMissingFiles();
     assertThat(stage.approvals.listApproved()).isEmpty();
     assertThat(stage.approvals.listPending()).isEmpty();
   }

@@ -102,11 +102,11 @@ class ChainGuardTest {
     assertThat(ask(PREVOTE, 0, A, Optional.empty(), List.of())).isEqualTo(DONE);
     restart();
     assertThat(ask(PREVOTE, 0, B, Optional.empty(), List.of()))
-        .isEqualTo(ConsensusRejections.otherContent(Position.NONE).code());
+        .isEqualTo(ConsensusRejections.conflictsWithSignedMessage(Position.NONE).code());
     assertThat(ask(PREVOTE, 0, A, Optional.empty(), List.of())).isEqualTo(DONE);
     self = 5;
     assertThat(ask(PREVOTE, 0, A, Optional.empty(), List.of()))
-        .isEqualTo(ConsensusRejections.secondKey(1, Actors.v(5)).code());
+        .isEqualTo(ConsensusRejections.heightSignedByOtherKey(1, Actors.v(5)).code());
   }
 
   @Test
@@ -130,7 +130,7 @@ class ChainGuardTest {
 
   @Test
   void theFoundersAreThoseOfTheGenesis() {
-    assertThat(guard.acceptFounders(genesis, committee(1)).map(Rejection::code))
+    assertThat(guard.verifyAndSetGenesisCommittee(genesis, committee(1)).map(Rejection::code))
         .contains("signer-malformed");
   }
 
@@ -215,7 +215,8 @@ class ChainGuardTest {
     assertThat(show(split)).isEqualTo(DONE);
     restart();
     assertThat(guard.signingState().lastHeight()).contains(6L);
-    assertThat(prevoteAt(7, split)).isEqualTo(ConsensusRejections.pastMark(7, 6).code());
+    assertThat(prevoteAt(7, split))
+        .isEqualTo(ConsensusRejections.aboveLastSigningHeight(7, 6).code());
   }
 
   @Test
@@ -321,14 +322,14 @@ class ChainGuardTest {
 
   private String meet(SignedVote seen) throws IOException {
     return code(
-        guard.onRecall(
+        guard.syncCommitteeAndReturnState(
             new SignerMessage.Recall(
                 genesis, FOUNDERS, List.of(), Optional.of(new OwnMessage.OfVote(seen)))));
   }
 
   private String show(CommitteeChange... changes) throws IOException {
     return code(
-        guard.onRecall(
+        guard.syncCommitteeAndReturnState(
             new SignerMessage.Recall(genesis, FOUNDERS, List.of(changes), Optional.empty())));
   }
 

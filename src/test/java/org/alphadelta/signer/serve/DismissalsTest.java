@@ -95,7 +95,7 @@ class DismissalsTest {
     stage.approve(yes);
     assertThat(stage.answer(subject.vote(0, Ballot.YES))).isEqualTo(DONE);
     stage.pass(SignerStage.LIFETIME.multipliedBy(2));
-    stage.service.onPoll();
+    stage.service.applyApprovalsAndListMissingFiles();
 
     assertThatThrownBy(() -> stage.approvals.dismiss(yes)).isInstanceOf(OperatorError.class);
     assertThat(verdict(CREATED)).isEqualTo(FINAL);

@@ -64,7 +64,7 @@ class FileDeliveryTest {
     try (SignerLink link =
         new SignerLink(home, List.of(FIRST, SECOND), NodeTls.of(Actors.pair(2)), Actors.v(3))) {
       ListenAddress address =
-          new ListenAddress("127.0.0.1", link.open(new InetSocketAddress("127.0.0.1", 0)));
+          new ListenAddress("127.0.0.1", link.listen(new InetSocketAddress("127.0.0.1", 0)));
       try (NodeDialer dialer =
           new NodeDialer(
               new NodeDialer.Node(Actors.v(2), address),

@@ -69,8 +69,8 @@ class HostileNodeTest {
     create();
     service = open();
     approvals.approve(Permission.forGenesis(PAIR.id()), SignerStage.LIFETIME);
-    service.onPoll();
-    service.onRecall(
+    service.applyApprovalsAndListMissingFiles();
+    service.syncCommitteeAndReturnState(
         new SignerMessage.Recall(PAIR.alpha().header(), FOUNDERS, List.of(), Optional.empty()));
   }
 
@@ -83,7 +83,7 @@ class HostileNodeTest {
     HeldKey key =
         new HeldKey(KEY.publicKey(), new HeldKey.InFile(Path.of("unused"), Optional.empty()));
     home.write(new SignerSettings(NetworkId.TESTNET, List.of(key)));
-    home.origin().declareNew();
+    home.signingHistoryCompleteMarker().declareNeverSigned();
     approvals = new Approvals(home);
   }
 

@@ -73,7 +73,7 @@ final class SignerStage implements AutoCloseable {
         new SignerSettings(
             NetworkId.TESTNET,
             Stream.of(FIRST, SECOND).map(key -> new HeldKey(key, unread)).toList()));
-    home.origin().declareNew();
+    home.signingHistoryCompleteMarker().declareNeverSigned();
     approvals = new Approvals(home);
     service = open(home);
   }
@@ -101,7 +101,7 @@ final class SignerStage implements AutoCloseable {
 
   Hash approve(Permission permission) throws IOException {
     approvals.approve(permission, LIFETIME);
-    service.onPoll();
+    service.applyApprovalsAndListMissingFiles();
     return permission.id();
   }
 
@@ -124,7 +124,7 @@ final class SignerStage implements AutoCloseable {
 
   /** Returns the code of the refusal, or {@link #DONE} after checking the signature. */
   String answer(Sign request) throws IOException {
-    SignerMessage answer = service.sign(request, service.judge(request));
+    SignerMessage answer = service.sign(request, service.classifyRequest(request));
     if (answer instanceof SignerMessage.Signed(Signature signature)) {
       assertThat(signature).isEqualTo(Actors.pair(request.key()).sign(request.message()));
     }
@@ -155,7 +155,7 @@ final class SignerStage implements AutoCloseable {
   /** Shows changes of the source Alpha's committee, and returns its terminal mark. */
   Optional<Long> mark(CommitteeChange... changes) throws IOException {
     SignerMessage answer =
-        service.onRecall(
+        service.syncCommitteeAndReturnState(
             new SignerMessage.Recall(
                 SOURCE.alpha().header(), SOURCE.committee(), List.of(changes), Optional.empty()));
     assertThat(code(answer)).isEqualTo(DONE);
@@ -164,7 +164,7 @@ final class SignerStage implements AutoCloseable {
 
   /** Asks for a prevote at height 1, or after a parent. */
   String prevote(Genesis chain, Optional<CertifiedHeader> parent) throws IOException {
-    service.onRecall(
+    service.syncCommitteeAndReturnState(
         new SignerMessage.Recall(
             chain.header(), chain.parameters().committee(), List.of(), Optional.empty()));
     Vote vote =

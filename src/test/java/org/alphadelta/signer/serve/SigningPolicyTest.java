@@ -189,7 +189,7 @@ class SigningPolicyTest {
   @ParameterizedTest(name = "{0}")
   @MethodSource("requests")
   void judges(String name, SignerMessage.Sign request, String expected) {
-    Ruling ruling = policy.judge(request);
+    Ruling ruling = policy.classifyRequest(request);
     assertThat(
             ruling instanceof Ruling.Never never
                 ? never.reason().code()
@@ -213,7 +213,7 @@ class SigningPolicyTest {
                         Application.signingBytes(
                             ALPHA, KEY.publicKey(), Optional.empty(), Optional.empty())),
                     transaction(0, (Payload) new Samples(1).of(Payload.ConfirmSync.class)))
-                .map(unapproved::judge))
+                .map(unapproved::classifyRequest))
         .containsOnly(new Ruling.Never(SignerRejections.noState(ALPHA)));
   }
 
@@ -225,15 +225,17 @@ class SigningPolicyTest {
     SigningPolicy recovered =
         new SigningPolicy(
             NetworkId.DEVNET, () -> served, id -> Optional.empty(), id -> false, CLOCK);
-    assertThat(recovered.judge(attestation(testnet, KEY)))
-        .isEqualTo(new Ruling.Never(SignerRejections.chainsLeft(testnet.chain(ChainKind.ALPHA))));
+    assertThat(recovered.classifyRequest(attestation(testnet, KEY)))
+        .isEqualTo(
+            new Ruling.Never(SignerRejections.chainSuperseded(testnet.chain(ChainKind.ALPHA))));
   }
 
   @Test
   void onlyASyncConfirmationIsSentWithoutTheOperator() {
     for (int seed = 0; seed < 20; seed++) {
       for (Class<?> kind : Samples.leaves(Payload.class)) {
-        Ruling ruling = policy.judge(transaction(0, (Payload) new Samples(seed).of(kind)));
+        Ruling ruling =
+            policy.classifyRequest(transaction(0, (Payload) new Samples(seed).of(kind)));
         assertThat(ruling instanceof Ruling.Unattended)
             .as("%s", kind)
             .isEqualTo(kind == Payload.ConfirmSync.class);
@@ -252,7 +254,8 @@ class SigningPolicyTest {
         id -> {
           Bytes message = transaction(0, new Payload.VoteOnChange(id, Ballot.YES)).message();
           Ruling ruling =
-              policy.judge(new SignerMessage.Sign(KEY.publicKey(), message, Optional.of(context)));
+              policy.classifyRequest(
+                  new SignerMessage.Sign(KEY.publicKey(), message, Optional.of(context)));
           return ((Ruling.Attended) ruling).permission().sentence();
         };
     assertThat(shown.apply(change.id(ALPHA, KEY.publicKey(), 3)))
@@ -274,7 +277,8 @@ class SigningPolicyTest {
               new Transaction(ALPHA, KEY.publicKey(), 3, new Payload.ProposeChange(change))
                   .canonical();
           Ruling ruling =
-              policy.judge(new SignerMessage.Sign(KEY.publicKey(), yes, Optional.of(context)));
+              policy.classifyRequest(
+                  new SignerMessage.Sign(KEY.publicKey(), yes, Optional.of(context)));
           return ((Ruling.Attended) ruling).permission().sentence();
         };
 
@@ -294,7 +298,9 @@ class SigningPolicyTest {
   }
 
   private Hash permission(long sequence, Payload payload) {
-    return ((Ruling.Attended) policy.judge(transaction(sequence, payload))).permission().id();
+    return ((Ruling.Attended) policy.classifyRequest(transaction(sequence, payload)))
+        .permission()
+        .id();
   }
 
   @Test
@@ -303,7 +309,9 @@ class SigningPolicyTest {
         memo -> {
           var transfer =
               Records.with(TestChains.payOnce(NEXT.publicKey(), 1, "a"), "memo", Bytes.utf8(memo));
-          return ((Ruling.Attended) policy.judge(transaction(0, transfer))).permission().sentence();
+          return ((Ruling.Attended) policy.classifyRequest(transaction(0, transfer)))
+              .permission()
+              .sentence();
         };
     assertThat(shown.apply("customer 17")).contains("customer 17");
     assertThat(Stream.of("\" lie", "\n lie", "lie".repeat(40)).map(shown))

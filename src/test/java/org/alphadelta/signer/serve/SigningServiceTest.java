@@ -201,7 +201,7 @@ class SigningServiceTest {
     Hash id = signer.approve(request);
     signer.pass(SignerStage.LIFETIME);
     assertThat(signer.answer(request)).isEqualTo(ASKS);
-    signer.service.onPoll();
+    signer.service.applyApprovalsAndListMissingFiles();
 
     signer.approvals.withdraw(signer.approve(request));
     assertThat(signer.answer(request)).isEqualTo(ASKS);

@@ -284,7 +284,7 @@ class AccountPagesTest {
     try (OpenState open = open(disk)) {
       for (int height = 0; height < 20; height++) {
         grow(open, false);
-        assertThat(open.pages.closeFilesUpTo(Long.MAX_VALUE)).hasSize(height + 1);
+        assertThat(open.pages.sealFilesUpTo(Long.MAX_VALUE)).hasSize(height + 1);
       }
       isFull.set(true);
       assertThatThrownBy(open::collect).isInstanceOf(DiskFailure.class);
@@ -323,7 +323,7 @@ class AccountPagesTest {
     StoreFiles copy = new StoreFiles(directory.resolve("copy"));
     try (OpenState open = open(REAL)) {
       grow(open, false);
-      store().linkTo(copy.directory());
+      store().copyWithHardLinksTo(copy.directory());
       grow(open, false);
       assertIntact(copy);
       grow(open, false);
@@ -364,7 +364,8 @@ class AccountPagesTest {
       for (int run = 0; run < 2; run++) {
         new PageCollector(open.pages, page -> new StateNode.Empty(), roots, pause -> {}).run();
         List<PageFiles.Slot> kept =
-            open.pages.readFiles(files -> files.readSlots(open.list().files().getFirst()));
+            open.pages.readAndReportDamage(
+                files -> files.readSlots(open.list().files().getFirst()));
         assertThat(kept).extracting(PageFiles.Slot::number).isEqualTo(live);
       }
     }
@@ -400,13 +401,13 @@ class AccountPagesTest {
     }
     Path file = store().pages().resolve("000001.pages");
     OpenState.makePagesOld(store().directory(), 8);
-    long needed = StoredPages.bytesToConvert(store());
+    long needed = StoredPages.freeBytesNeededToConvert(store());
     Files.write(file, new byte[1000]);
-    assertThat(StoredPages.bytesToConvert(store())).isEqualTo(needed - 1000);
+    assertThat(StoredPages.freeBytesNeededToConvert(store())).isEqualTo(needed - 1000);
 
     open(REAL).close();
     assertThat(Files.size(file)).isBetween(needed / 2, needed);
-    assertThat(StoredPages.bytesToConvert(store())).isZero();
+    assertThat(StoredPages.freeBytesNeededToConvert(store())).isZero();
   }
 
   @Test
@@ -416,7 +417,9 @@ class AccountPagesTest {
       grow(source, false);
       Files.write(store().pages().resolve("000001.pages"), new byte[1]);
       assertThatThrownBy(
-              () -> heir.pages.inherit(source.pages, source.list().lastPage(), (file, link) -> {}))
+              () ->
+                  heir.pages.sharePagesFrom(
+                      source.pages, source.list().lastPage(), (file, link) -> {}))
           .isInstanceOf(StoreDamage.class);
     }
   }

@@ -168,7 +168,7 @@ class BlockIndexesTest {
   }
 
   private void prune(int height) {
-    indexes.saveTransactionIdsUpTo(height);
+    indexes.saveTransactionIdsBeforePruning(height);
     chain.pruned = height;
   }
 
@@ -244,7 +244,7 @@ class BlockIndexesTest {
     compare();
     work();
     assertThat(compare()).isZero();
-    indexes.catchUp();
+    indexes.buildAndMergeIndexes();
     assertThat(checkOffline()).isEmpty();
   }
 
@@ -288,7 +288,7 @@ class BlockIndexesTest {
       }
       assertThat(compare()).isZero();
     }
-    indexes.catchUp();
+    indexes.buildAndMergeIndexes();
     assertThat(disk.files()).as("merged and deleted").hasSizeLessThan(3 * 6);
   }
 
@@ -372,7 +372,7 @@ class BlockIndexesTest {
     disk.delete(runs(PrunedIds.FOLDER).getFirst());
     restart(disk);
     prune(7);
-    indexes.catchUp();
+    indexes.buildAndMergeIndexes();
     assertThat(checkOffline()).containsExactly(STORE.resolve(PrunedIds.FOLDER));
     assertThatThrownBy(() -> indexes.findTransaction(firstId(1)))
         .isInstanceOf(IndexUnavailable.class);

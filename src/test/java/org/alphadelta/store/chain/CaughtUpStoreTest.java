@@ -57,7 +57,8 @@ class CaughtUpStoreTest {
   private static void catchUp(BlockStore store, BlockStore server, int count) {
     ChainOrigin origin = store.initialize(CHAINS.alpha.origin());
     while (store.height() < server.height()) {
-      List<BlockBatch> batches = BlockBatch.split(answer(server, store.height() + 1, count));
+      List<BlockBatch> batches =
+          BlockBatch.splitAtCertificates(answer(server, store.height() + 1, count));
       assertThat(batches).isNotEmpty();
       for (BlockBatch batch : batches) {
         ChainHead head = ChainHead.restore(origin, store);
@@ -87,13 +88,13 @@ class CaughtUpStoreTest {
       assertThat(certified(first))
           .containsExactly(1L, (long) SPLIT, 50L, 100L)
           .isEqualTo(certified(second));
-      assertThat(first.split()).isPresent().isEqualTo(full.split());
+      assertThat(first.splitProof()).isPresent().isEqualTo(full.splitProof());
       for (long at = 1; at <= HEIGHT; at++) {
         assertThat(answer(first, at, 1).getLast().certificate()).isPresent();
         assertThat(first.state(at).isPresent()).isEqualTo(first.certifiedBlock(at).isPresent());
         assertThat(first.proveAncestor(at, HEIGHT)).isEqualTo(full.proveAncestor(at, HEIGHT));
-        assertThat(first.accountIndex().orElseThrow().newAccounts(at))
-            .isEqualTo(full.accountIndex().orElseThrow().newAccounts(at));
+        assertThat(first.accountIndex().orElseThrow().transfersCreatingAccounts(at))
+            .isEqualTo(full.accountIndex().orElseThrow().transfersCreatingAccounts(at));
       }
       assertThat(first.accountIndex().orElseThrow().heightsUpFrom(v(12), 1))
           .containsExactly(40L, 50L);

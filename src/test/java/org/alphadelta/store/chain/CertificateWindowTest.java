@@ -59,7 +59,7 @@ class CertificateWindowTest {
   void aHeldStateKeepsItsCertificate() {
     try (LevelBlockStore store = LevelBlockStore.open(directory, FEW_STATES)) {
       grow(store, 5, 1);
-      BlockStore.Hold hold = store.holdState(4).orElseThrow();
+      BlockStore.Hold hold = store.protectStateFromPruning(4).orElseThrow();
       grow(store, 150, 50);
       assertThat(store.certifiedBlock(3)).isEmpty();
       assertThat(store.certifiedBlock(4)).contains(block(4));

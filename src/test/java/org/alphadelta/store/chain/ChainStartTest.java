@@ -176,7 +176,7 @@ class ChainStartTest {
       ChainStart start = new ChainStart(store, snapshots());
       assertThatThrownBy(() -> start.openOrInitialize(pair.id(), pair.alpha()))
           .isInstanceOf(StoreDamage.class);
-      snapshots().changes().write(head.chain(), executed.changes(), executed.split());
+      snapshots().changes().write(head.chain(), executed.changes(), executed.splitProof());
       ChainOrigin origin = start.openOrInitialize(pair.id(), pair.alpha());
 
       assertThat(ChainHead.restore(origin, store).committees()).isEqualTo(head.committees());
@@ -203,7 +203,7 @@ class ChainStartTest {
       new ChainStart(alpha, snapshots()).openOrInitialize(pair.id(), pair.alpha());
       accounts.parts().forEach(files()::deleteChunk);
       new InheritedStores(new FileDisk(), home)
-          .prepareDirectory(pair, ChainKind.DELTA, Optional.of(alpha));
+          .clearUnfinishedAndShareAccounts(pair, ChainKind.DELTA, Optional.of(alpha));
     }
 
     try (LevelBlockStore delta = LevelBlockStore.open(home.blocks(pair.id(), ChainKind.DELTA))) {

@@ -136,7 +136,7 @@ class DamagedRecordsTest {
       assertThat(assertFound(store, key, db -> db.put(key, flipped(value, 0)))).isTrue();
       assertThat(assertFound(store, key, db -> db.put(key, neighbour))).isTrue();
       assertThat(assertFound(store, key, db -> db.delete(key)))
-          .isEqualTo(BlockKeys.hasWitness(key));
+          .isEqualTo(BlockKeys.hasChecksumCopy(key));
     }
     for (byte[] key :
         List.of(BlockKeys.HEAD, BlockKeys.DROPPED, BlockKeys.SEGMENTS, BlockKeys.stateRoots(2))) {
@@ -148,7 +148,7 @@ class DamagedRecordsTest {
         committee,
         db -> {
           db.delete(committee);
-          db.delete(BlockKeys.witness(committee));
+          db.delete(BlockKeys.checksumCopy(committee));
         });
   }
 
@@ -156,7 +156,7 @@ class DamagedRecordsTest {
   void findsAWaitingPageThatIsChangedOrLost() throws IOException {
     Path store = grow(HEIGHT);
     SortedMap<Bytes, byte[]> pages =
-        records(store).headMap(Bytes.of(AccountPages.waitingPageKey(Long.MAX_VALUE)));
+        records(store).headMap(Bytes.of(AccountPages.levelDbPageKey(Long.MAX_VALUE)));
     byte[] key = pages.lastKey().toArray();
     List<Consumer<DB>> damages =
         List.of(db -> db.put(key, flipped(pages.get(pages.lastKey()), 0)), db -> db.delete(key));
@@ -342,7 +342,7 @@ class DamagedRecordsTest {
             .ifPresent(
                 state -> state.trees().forEach(t -> t.leaves().forEachRemaining(answers::add)));
       }
-      answers.addAll(List.of(store.split(), store.committee(COMMITTEE.hash())));
+      answers.addAll(List.of(store.splitProof(), store.committee(COMMITTEE.hash())));
       answers.addAll(List.of(store.block(UNKNOWN), store.transaction(UNKNOWN)));
       answers.addAll(List.of(store.committee(UNKNOWN), store.readSyncResponse(Long.MAX_VALUE, 1)));
       grow(store, HEIGHT + 1);

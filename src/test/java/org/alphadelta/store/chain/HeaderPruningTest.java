@@ -176,8 +176,8 @@ class HeaderPruningTest {
     head.state().trees().forEach(tree -> files.trees().write(tree, () -> {}));
     StateSnapshot snapshot =
         StateSnapshot.of(
-            chains.alphaBlocks.get(height - 1), head.state(), whole.split(), head.ancestors());
-    files.changes().write(head.chain(), whole.changes(), whole.split());
+            chains.alphaBlocks.get(height - 1), head.state(), whole.splitProof(), head.ancestors());
+    files.changes().write(head.chain(), whole.changes(), whole.splitProof());
     files.saveDownloaded(PAIR.id(), new PairSnapshot(snapshot, snapshot));
     return new ChainStart(store, files).openOrInitialize(PAIR.id(), PAIR.alpha());
   }

@@ -96,7 +96,7 @@ class IndexedStoreTest {
     try (LevelBlockStore store = LevelBlockStore.open(files().directory(), INDEXED)) {
       assertThat(store.height()).isEqualTo(height);
       awaitIndex(() -> assertFindsOwner(store));
-      return store.accountIndex().orElseThrow().floor();
+      return store.accountIndex().orElseThrow().highestUnindexedHeight();
     }
   }
 
@@ -117,7 +117,7 @@ class IndexedStoreTest {
   private static void assertFindsOwner(LevelBlockStore store) {
     AccountIndex index = store.accountIndex().orElseThrow();
     List<Long> expected =
-        LongStream.rangeClosed(Math.max(5, index.floor() + 1), store.height())
+        LongStream.rangeClosed(Math.max(5, index.highestUnindexedHeight() + 1), store.height())
             .filter(at -> at % 2 == 1)
             .boxed()
             .toList();
@@ -182,7 +182,7 @@ class IndexedStoreTest {
     try (LevelBlockStore store =
         LevelBlockStore.open(new FileDisk(), files().directory(), INDEXED, stops::add)) {
       TestFiles.flipBit(run, 0);
-      assertThat(files().auditFiles(file -> false))
+      assertThat(files().auditFilesOutsideLevelDb(file -> false))
           .extracting(LevelFiles.Damage::file)
           .containsExactly(run);
       assertThatThrownBy(() -> assertFindsAll(store)).isInstanceOf(IndexUnavailable.class);
@@ -245,7 +245,7 @@ class IndexedStoreTest {
   void aLinkedCopySharesTheRuns() throws IOException {
     run(PRUNING, 12);
     Path copy = directory.resolve("copy");
-    files().linkTo(copy);
+    files().copyWithHardLinksTo(copy);
     for (String folder : List.of(BlockIndexes.HASHES, BlockIndexes.ACCOUNTS, PrunedIds.FOLDER)) {
       Path run = TestFiles.first(copy.resolve(folder), ".run");
       assertThat(Files.isSameFile(run, files().directory().resolve(copy.relativize(run)))).isTrue();

@@ -144,7 +144,7 @@ class InheritedStoresTest {
   }
 
   private void assertReady() {
-    assertThat(stores().isReady(TARGET.id(), ALPHA)).isTrue();
+    assertThat(stores().hasFinishedStore(TARGET.id(), ALPHA)).isTrue();
     assertThat(new StoreFiles(blocks()).audit(file -> false).damages()).isEmpty();
     try (LevelBlockStore store = LevelBlockStore.open(blocks())) {
       assertThat(origin(store).inheritedRoot()).contains(PROOF.root());
@@ -187,7 +187,7 @@ class InheritedStoresTest {
           new SourceAccounts(
               PROOF,
               store
-                  .state(store.split().orElseThrow().header().height())
+                  .state(store.splitProof().orElseThrow().header().height())
                   .orElseThrow()
                   .trees()
                   .getFirst(),
@@ -205,7 +205,8 @@ class InheritedStoresTest {
     assertThat(OpenState.collect(sourceBlocks())).doesNotContain(1L);
 
     try (LevelBlockStore store = LevelBlockStore.open(sourceBlocks(), SHORT)) {
-      ChainState split = store.state(store.split().orElseThrow().header().height()).orElseThrow();
+      ChainState split =
+          store.state(store.splitProof().orElseThrow().header().height()).orElseThrow();
       assertThat(split.governance()).isEqualTo(SPLIT.state().governance());
       assertInherited(split.trees().getFirst());
       assertThat(store.state(ACTIVATION - 1)).isEmpty();
@@ -221,12 +222,13 @@ class InheritedStoresTest {
     long root;
     try (LevelBlockStore store = LevelBlockStore.open(blocks(), SHORT)) {
       root = ((Stored) store.inheritedAccounts().orElseThrow().root()).number();
-      assertThat(store.firstBlockProof()).isEmpty();
+      assertThat(store.firstBlockInheritanceProof()).isEmpty();
       execute(origin(store), store, NEW);
 
       store.prune();
       assertThat(store.block(2)).isEmpty();
-      assertThat(store.firstBlockProof().orElseThrow().check(TARGET, TestChains.VERIFIER))
+      assertThat(
+              store.firstBlockInheritanceProof().orElseThrow().check(TARGET, TestChains.VERIFIER))
           .isEmpty();
     }
     // The first pages of both chains are garbage.
@@ -327,7 +329,7 @@ class InheritedStoresTest {
 
     assertThatThrownBy(() -> stores().createFromChunks(TARGET, PROOF))
         .isInstanceOf(StoreDamage.class);
-    assertThat(stores().isReady(TARGET.id(), ALPHA)).isFalse();
+    assertThat(stores().hasFinishedStore(TARGET.id(), ALPHA)).isFalse();
 
     writeChunks(ACCOUNTS);
     stores().createFromChunks(TARGET, PROOF);
@@ -343,14 +345,14 @@ class InheritedStoresTest {
             DiskFailure.class,
             full -> assertThat(full.operation()).isEqualTo(InheritedStores.FINDING_ROOM));
 
-    assertThat(stores().isReady(TARGET.id(), ALPHA)).isFalse();
+    assertThat(stores().hasFinishedStore(TARGET.id(), ALPHA)).isFalse();
   }
 
   @Test
   void aStoreCanBeginFromALaterSnapshotInsteadOfAnUnfinishedOne() throws IOException {
     inherit();
     Files.createFile(blocks().resolve(StoreFiles.UNFINISHED));
-    stores().prepareDirectory(TARGET, ALPHA, Optional.empty());
+    stores().clearUnfinishedAndShareAccounts(TARGET, ALPHA, Optional.empty());
     ChainState state = NEW.alphaHeads.get(2).state();
     state.trees().forEach(this::writeChunks);
     StateSnapshot snapshot =
@@ -365,7 +367,7 @@ class InheritedStoresTest {
       assertThat(ChainHead.restore(origin(store), store).hash()).isEqualTo(NEW.alpha.hash());
       assertThat(origin(store).inheritedRoot()).isEmpty();
       assertThat(store.inheritedAccounts()).isEmpty();
-      assertThat(store.firstBlockProof()).isEmpty();
+      assertThat(store.firstBlockInheritanceProof()).isEmpty();
     }
   }
 }

@@ -54,7 +54,7 @@ final class OpenState implements AutoCloseable {
       byte[] head = state.database.get(BlockKeys.HEAD).orElseThrow();
       state.database.commit(
           batch -> {
-            numbers.forEach(number -> batch.delete(AccountPages.waitingPageKey(number)));
+            numbers.forEach(number -> batch.delete(AccountPages.levelDbPageKey(number)));
             return batch
                 .delete(BlockKeys.PAGE_FILES)
                 .delete(BlockKeys.GROWN_PAGE_FILE)
@@ -65,7 +65,7 @@ final class OpenState implements AutoCloseable {
     try (CheckedRecords old = CheckedRecords.open(folder, damage -> {})) {
       old.commit(
           batch -> {
-            kept.forEach((number, page) -> batch.put(AccountPages.waitingPageKey(number), page));
+            kept.forEach((number, page) -> batch.put(AccountPages.levelDbPageKey(number), page));
             return batch;
           });
     }

@@ -75,7 +75,7 @@ class PageRecoveryTest {
 
   private StoreFiles cut(LevelBlockStore store) throws IOException {
     StoreFiles copy = new StoreFiles(directory.resolve("copy" + copies++));
-    store.files().linkTo(copy.directory());
+    store.files().copyWithHardLinksTo(copy.directory());
     return copy;
   }
 
@@ -192,7 +192,7 @@ class PageRecoveryTest {
       grow(store, 2, 1);
       assertThat(operations).containsExactly("sync");
     }
-    assertThat(StoredBlocks.readValue(directory, AccountPages.waitingPageKey(2))).isEmpty();
+    assertThat(StoredBlocks.readValue(directory, AccountPages.levelDbPageKey(2))).isEmpty();
   }
 
   /** The faulty release has let a sender spend more than it had. */

@@ -110,14 +110,14 @@ class RetentionTest {
       TestChains paying =
           new TestChains(List.of(store.initialize(chains.alpha.origin()), chains.delta.origin()));
       pay(paying, store, 2);
-      BlockStore.Hold hold = store.holdState(2).orElseThrow();
+      BlockStore.Hold hold = store.protectStateFromPruning(2).orElseThrow();
       pay(paying, store, 10);
       assertThat(store.state(2).orElseThrow().account(Actors.v(2)).balance()).isEqualTo(1_002);
 
       hold.release();
       pay(paying, store, 1);
       assertThat(store.state(2)).isEmpty();
-      assertThat(store.holdState(2)).isEmpty();
+      assertThat(store.protectStateFromPruning(2)).isEmpty();
     }
   }
 
@@ -192,7 +192,7 @@ class RetentionTest {
     }
     try (LevelBlockStore store = LevelBlockStore.open(directory, SHORT)) {
       CompletableFuture<Boolean> done = new CompletableFuture<>();
-      store.startPruning(() -> done.complete(true), done::completeExceptionally);
+      store.startPruningIfDue(() -> done.complete(true), done::completeExceptionally);
       done.join();
       assertThat(kept(store)).hasSizeLessThan((int) store.height() / 2).contains((long) ACTIVATION);
     }

@@ -76,8 +76,8 @@ final class SampleStores {
     SnapshotFiles files = new SnapshotFiles(new FileDisk(), new HomeLayout(scratch));
     head.state().trees().forEach(tree -> files.trees().write(tree, () -> {}));
     StateSnapshot snapshot =
-        StateSnapshot.of(block(height), head.state(), whole.split(), head.ancestors());
-    files.changes().write(head.chain(), whole.changes(), whole.split());
+        StateSnapshot.of(block(height), head.state(), whole.splitProof(), head.ancestors());
+    files.changes().write(head.chain(), whole.changes(), whole.splitProof());
     files.saveDownloaded(PAIR.id(), new PairSnapshot(snapshot, snapshot));
     new ChainStart(store, files).openOrInitialize(PAIR.id(), PAIR.alpha());
   }
@@ -85,7 +85,7 @@ final class SampleStores {
   /** Returns what a store says about every {@code step}th height. */
   static List<Object> readAnswers(LevelBlockStore store, int step) {
     List<Object> answers =
-        new ArrayList<>(List.of(store.height(), store.prunedHeight(), store.split()));
+        new ArrayList<>(List.of(store.height(), store.prunedHeight(), store.splitProof()));
     for (long at = store.height(); at > 0; at -= step) {
       long height = at;
       Block block = block(at).block();
@@ -98,7 +98,7 @@ final class SampleStores {
               store.proveAncestor(at, store.height()),
               store.block(block.hash()).isPresent(),
               block.transactions().stream().map(one -> store.transaction(one.id())).toList(),
-              store.accountIndex().map(index -> index.newAccounts(height))));
+              store.accountIndex().map(index -> index.transfersCreatingAccounts(height))));
     }
     return answers;
   }
@@ -149,7 +149,7 @@ final class SampleStores {
               .certifiedBlock(at)
               .map(own -> BlockRecords.pack(own, members))
               .orElse(BlockRecords.pack(block)));
-      BitSet created = store.accountIndex().orElseThrow().newAccounts(at);
+      BitSet created = store.accountIndex().orElseThrow().transfersCreatingAccounts(at);
       if (!created.isEmpty()) {
         put.accept(BlockKeys.newAccounts(at), created.toByteArray());
       }

@@ -51,7 +51,7 @@ class SegmentsTest {
 
   private Segments open() {
     Segments segments = load();
-    segments.requireNoLaterCommit();
+    segments.requireAtMostOneUncommittedAppend();
     segments.truncateUncommitted();
     return segments;
   }
@@ -70,7 +70,7 @@ class SegmentsTest {
                     .toList(),
                 3);
         committed = Segments.End.decode(tail.end().encode());
-        segments.publish(tail);
+        segments.makeVisibleToReaders(tail);
       }
     }
     return ends;
@@ -208,9 +208,9 @@ class SegmentsTest {
     List<Segments.Tail> tails = new ArrayList<>();
     Segments segments = open();
     while (segments.height() < last) {
-      tails.add(segments.writeOrDefer(List.of(record(segments.height() + 1)), 5));
+      tails.add(segments.writeOrDeferSmallBlock(List.of(record(segments.height() + 1)), 5));
       commit(tails.getLast());
-      segments.publish(tails.getLast());
+      segments.makeVisibleToReaders(tails.getLast());
     }
     return tails;
   }
@@ -225,7 +225,7 @@ class SegmentsTest {
   void waitingBlocksGiveTheSameFilesDespiteAFaultAtAnyDiskCall(FaultyDisk.Fault fault) {
     Segments direct = open();
     LongStream.rangeClosed(1, 10)
-        .forEach(at -> direct.publish(direct.write(List.of(record(at)), 5)));
+        .forEach(at -> direct.makeVisibleToReaders(direct.write(List.of(record(at)), 5)));
     List<Bytes> expected = disk.files().stream().map(this::read).toList();
     disk = new FaultyDisk();
     addUpTo(10);
@@ -260,6 +260,6 @@ class SegmentsTest {
     SegmentRecord large =
         SegmentRecord.decode(
             record(3).encodeSummary(), Bytes.of(new byte[WaitingBlocks.MAX_BYTES]));
-    assertThat(open().writeOrDefer(List.of(large), 5).end().height()).isEqualTo(3);
+    assertThat(open().writeOrDeferSmallBlock(List.of(large), 5).end().height()).isEqualTo(3);
   }
 }

@@ -58,13 +58,13 @@ class VolumesTest {
         done = true;
       } catch (DiskFailure ended) {
         FileTree rest = new FileTree(disk, from);
-        rest.finishMove();
+        rest.deleteIfMarkedMoved();
         assertComplete(rest.containsAnyFile() ? from : to);
         rest.moveTo(to);
       }
       assertComplete(to);
       assertThat(from.resolve("inner")).isSymbolicLink().isEmptyDirectory();
-      assertThat(new FileTree(disk, from).isUsed()).isFalse();
+      assertThat(new FileTree(disk, from).existsAndIsNotEmptyMount()).isFalse();
     }
   }
 

@@ -119,7 +119,7 @@ class SigningCheckTest {
 
   private List<Path> damagedInTerm() {
     List<Path> found = new ArrayList<>();
-    SigningCheck.runForTerm(home, damage -> found.add(damage.file()));
+    SigningCheck.runForSeatTakeover(home, damage -> found.add(damage.file()));
     return found;
   }
 
@@ -141,7 +141,7 @@ class SigningCheckTest {
   void chainsShowALostSigningStateInAClusterOnlyIfTheOriginListsThem() throws IOException {
     new FileTree(disk, home.signing()).delete();
     SigningOrigin origin = new SigningOrigin(disk, home, new ValidatorId(KEY));
-    origin.declareNew();
+    origin.declareNeverSigned();
     assertThat(origin.tryInitializeNodeStates(PAIR.id(), false)).isFalse();
     Files.write(home.clusterKey(), new byte[1]);
     assertThat(damages()).isEmpty();
@@ -273,7 +273,7 @@ class SigningCheckTest {
 
   private boolean missesAttestation() {
     List<StoreDamage> found = new ArrayList<>();
-    SigningCheck.runBesideNode(home, GenesisFiles.read(disk, home), found::add);
+    SigningCheck.runWithoutConsensusLogs(home, GenesisFiles.read(disk, home), found::add);
     return found.stream().anyMatch(damage -> damage.toString().contains("has attested"));
   }
 

@@ -47,14 +47,15 @@ class SigningOriginTest {
   @Test
   void aKeyFromElsewhereStartsNoChain() {
     assertThat(origin.tryInitializeState(FIRST)).isFalse();
-    new SigningOrigin(disk, Faults.HOME, new ValidatorId(Actors.pair(2).publicKey())).declareNew();
+    new SigningOrigin(disk, Faults.HOME, new ValidatorId(Actors.pair(2).publicKey()))
+        .declareNeverSigned();
     assertThat(origin.tryInitializeState(FIRST)).isFalse();
     assertThat(disk.exists(Faults.HOME.signState(FIRST, OWN))).isFalse();
   }
 
   @Test
   void aNewKeyStartsEachChainOnce() throws IOException {
-    origin.declareNew();
+    origin.declareNeverSigned();
     assertThat(origin.tryInitializeState(FIRST)).isTrue();
     SignRecord used = SignRecord.initial(FIRST, OWN).covering(7);
     FileSignState.overwrite(disk, Faults.HOME, used);

@@ -40,7 +40,7 @@ abstract class Attack extends BuiltIn {
   }
 
   /** Sends a lie to one peer if it is connected, and records it in the attack's own words. */
-  static void sendLie(
+  static void sendAndRecordLie(
       Context context, String peer, PairName pair, PeerMessage message, String action) {
     if (context.host().peers(pair).contains(peer)) {
       Transmission lie = new Transmission(context.self(), peer, pair, message);
@@ -50,7 +50,7 @@ abstract class Attack extends BuiltIn {
   }
 
   /** Records whether an attacked node has defended itself. */
-  static void recordDefence(Context context, String node, boolean held, String detail) {
+  static void recordDefenceOutcome(Context context, String node, boolean held, String detail) {
     context.host().record(new Event.DefenceTested(context.rule().id(), node, held, detail));
   }
 }

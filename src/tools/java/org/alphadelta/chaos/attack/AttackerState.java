@@ -28,7 +28,7 @@ record AttackerState(long nextSequence, List<OpenProposal> open) {
 
   /** Keeps the state up to date. Neither method blocks. */
   interface Source {
-    void refresh(Context context);
+    void refreshInBackground(Context context);
 
     Optional<AttackerState> latest();
   }

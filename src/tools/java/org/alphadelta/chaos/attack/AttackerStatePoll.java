@@ -36,7 +36,7 @@ final class AttackerStatePoll implements AttackerState.Source {
   private volatile Optional<AttackerState> latest = Optional.empty();
 
   @Override
-  public void refresh(Context context) {
+  public void refreshInBackground(Context context) {
     if (context.host() instanceof ProcessHost host && reading.compareAndSet(false, true)) {
       HomeLayout home = new HomeLayout(host.home());
       PublicKey key = host.signer().publicKey();

@@ -18,7 +18,7 @@ public final class Attacks {
    * Returns whether a behaviour works in the background before it can act. On a slow machine, the
    * chain could pass all heights of its rule meanwhile.
    */
-  public static boolean needsTimeToBegin(String does) {
+  public static boolean needsBackgroundPreparation(String does) {
     return does.equals(CostlyProposal.NAME)
         || Stream.of(FloodKind.values())
             .flatMap(kind -> FloodEntry.of(kind).stream())

@@ -61,7 +61,8 @@ final class BadRelay extends Attack {
     offered.retainAll(peers);
     for (String peer : peers) {
       if (offered.add(peer)) {
-        sendLie(context, peer, context.pair(), routesToAllNodes(context), "offers every route");
+        sendAndRecordLie(
+            context, peer, context.pair(), routesToAllNodes(context), "offers every route");
       }
     }
   }
@@ -78,15 +79,16 @@ final class BadRelay extends Attack {
           .orElse(How.SWALLOW)) {
         case SWALLOW -> message.drop();
         case DELAY -> message.delay(DELAY);
-        case CORRUPT -> replaceData(message, BadRelay::withFlippedBit);
+        case CORRUPT -> replaceIfTunnelData(message, BadRelay::withFlippedBit);
         case OVERCREDIT ->
-            replaceData(
+            replaceIfTunnelData(
                 message, data -> new TunnelCredit(data.id(), TunnelMessage.WINDOW_BYTES + 1));
       }
     }
   }
 
-  private static void replaceData(Message message, Function<TunnelData, TunnelMessage> lie) {
+  private static void replaceIfTunnelData(
+      Message message, Function<TunnelData, TunnelMessage> lie) {
     if (message.content() instanceof TunnelData data && data.content().length() > 0) {
       message.replace(lie.apply(data));
     }

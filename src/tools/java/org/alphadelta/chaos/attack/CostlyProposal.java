@@ -61,12 +61,12 @@ final class CostlyProposal extends GovernanceAttack {
   }
 
   @Override
-  void act(Turn turn) {
+  void attackAtHeight(Turn turn) {
     last = Optional.of(turn);
     for (String peer : List.copyOf(served.keySet())) {
       if (turn.height() > served.getOrDefault(peer, 0L) + PATIENCE_HEIGHTS) {
         served.remove(peer);
-        recordDefence(
+        recordDefenceOutcome(
             turn.context(), peer, true, "did not ask for the accounts of a huge proposal");
       }
     }
@@ -78,15 +78,15 @@ final class CostlyProposal extends GovernanceAttack {
               .orElseThrow()
               .committee();
       GenesisPair huge =
-          Forgeries.successor(source, committee, parameters -> parameters.with(ACCOUNTS));
+          Forgeries.successorGenesis(source, committee, parameters -> parameters.with(ACCOUNTS));
       target = Optional.of(huge);
       ChainParameters chain = source.alpha().parameters().chain();
       // In the middle of the permitted heights, so that it is valid in earlier and later blocks.
       long activation =
           turn.height() + LongMath.mean(chain.votingPeriod() + chain.notice(), chain.horizon());
-      turn.gossip(
+      turn.signAndBroadcast(
           "proposes a genesis with a trillion accounts",
-          List.of(new Payload.SubmitProposal(Forgeries.terms(source, huge, activation))));
+          List.of(new Payload.SubmitProposal(Forgeries.upgradeTerms(source, huge, activation))));
     }
   }
 
@@ -120,7 +120,7 @@ final class CostlyProposal extends GovernanceAttack {
     if (message.content() instanceof StateMessage.OutlineRequest(Hash tree)
         && tree.equals(ACCOUNTS.root())) {
       served.remove(message.peer());
-      recordDefence(context, message.peer(), false, "began to download a trillion accounts");
+      recordDefenceOutcome(context, message.peer(), false, "began to download a trillion accounts");
     }
   }
 
@@ -131,7 +131,8 @@ final class CostlyProposal extends GovernanceAttack {
 
   private static void gossipWithdrawal(Turn turn, Hash proposal) {
     Host host = turn.context().host();
-    PeerMessage withdrawal = turn.signGossip(List.of(new Payload.WithdrawProposal(proposal)));
+    PeerMessage withdrawal =
+        turn.buildSignedGossip(List.of(new Payload.WithdrawProposal(proposal)));
     host.peers(turn.pair())
         .forEach(
             peer -> host.transmit(new Transmission(host.name(), peer, turn.pair(), withdrawal)));

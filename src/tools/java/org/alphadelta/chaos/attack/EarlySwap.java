@@ -65,7 +65,7 @@ final class EarlySwap extends Attack {
       List<String> peers = context.host().peers(context.pair());
       if (!peers.isEmpty()) {
         lastHeight = height;
-        sendEarlyUpgrade(context, peers.get(lies++ % peers.size()), height);
+        sendEarlyAnnouncementAndPrecommits(context, peers.get(lies++ % peers.size()), height);
       }
     }
   }
@@ -75,20 +75,21 @@ final class EarlySwap extends Attack {
     return context.pair().next().flatMap(context.host()::genesis).isPresent();
   }
 
-  private static void sendEarlyUpgrade(Context context, String peer, long height) {
+  private static void sendEarlyAnnouncementAndPrecommits(
+      Context context, String peer, long height) {
     Signer signer = context.host().signer();
     Genesis genesis = targetGenesis(context).alpha();
     Block first =
-        Forgeries.block(
+        Forgeries.emptyBlockOnGenesis(
             genesis, 1, genesis.header().stateRoot(), signer.publicKey(), Optional.empty());
     Forger forger = new Forger(genesis.header().chain(), signer);
     PeerMessage announcement = new PeerMessage.UpgradeScheduled(height);
-    sendLie(
+    sendAndRecordLie(
         context, peer, context.pair(), announcement, "announces the upgrade for height " + height);
     for (long at : List.of(1L, height)) {
       ConsensusMessage vote = forger.vote(VoteType.PRECOMMIT, at, 0, Optional.of(first.hash()));
       PeerMessage frame = new PeerMessage.ConsensusFrame(ChainKind.ALPHA, vote);
-      sendLie(
+      sendAndRecordLie(
           context,
           peer,
           context.pair(),

@@ -26,10 +26,10 @@ final class FalseReadiness extends GovernanceAttack {
   }
 
   @Override
-  void act(Turn turn) {
-    turn.findFirstProposal()
+  void attackAtHeight(Turn turn) {
+    turn.findNextActivatingProposal()
         .map(proposal -> forgeReadiness(proposal.id(), proposal.alpha()))
-        .ifPresent(report -> turn.gossip("reports a false readiness", List.of(report)));
+        .ifPresent(report -> turn.signAndBroadcast("reports a false readiness", List.of(report)));
   }
 
   private static Payload forgeReadiness(Hash proposal, Hash alpha) {

@@ -77,12 +77,12 @@ final class Flood extends Attack {
       end(context);
     }
     if (needs().contains(Need.MEMBER)) {
-      state.refresh(context);
+      state.refreshInBackground(context);
     }
     if (running.isEmpty()) {
       running = Optional.of(new Running(pair, startBurst(context, host, pair)));
     }
-    recordResults(context);
+    recordProgressAndDefences(context);
   }
 
   private CompletableFuture<FloodBurst> startBurst(
@@ -130,18 +130,18 @@ final class Flood extends Attack {
         Optional.empty());
   }
 
-  private void recordResults(Context context) {
+  private void recordProgressAndDefences(Context context) {
     Optional<FloodBurst> burst =
         running.map(Running::burst).filter(CompletableFuture::isDone).map(CompletableFuture::join);
-    long now = burst.map(FloodBurst::countHandled).orElse(handled);
+    long now = burst.map(FloodBurst::countHandledByVictims).orElse(handled);
     if (now > handled) {
       context.fired("floods with " + (now - handled) + " more messages or connections");
       handled = now;
     }
     burst.stream()
-        .flatMap(flood -> flood.defences().stream())
+        .flatMap(flood -> flood.defenceOutcomes().stream())
         .filter(recorded::add)
-        .forEach(seen -> recordDefence(context, seen.node(), seen.held(), seen.detail()));
+        .forEach(seen -> recordDefenceOutcome(context, seen.node(), seen.held(), seen.detail()));
   }
 
   @Override
@@ -150,7 +150,7 @@ final class Flood extends Attack {
         flood -> {
           CompletableFuture<Void> unused = flood.burst().thenAccept(FloodBurst::close);
         });
-    recordResults(context);
+    recordProgressAndDefences(context);
     running = Optional.empty();
     handled = 0;
   }

@@ -59,11 +59,15 @@ final class ForgedSnapshot extends Attack {
       Genesis genesis, Optional<BlockId> anchor, Signer signer) {
     ChainId chain = genesis.header().chain();
     ChainState state = ChainState.empty(chain.network(), chain.kind());
-    Block block = Forgeries.block(genesis, HEIGHT, state.root(), signer.publicKey(), anchor);
+    Block block =
+        Forgeries.emptyBlockOnGenesis(genesis, HEIGHT, state.root(), signer.publicKey(), anchor);
     CommitCertificate certificate =
         new Forger(chain, signer)
             .forgedCommit(block.header(), genesis.parameters().committee().keys());
     return StateSnapshot.of(
-        new CertifiedBlock(block, certificate), state, Optional.empty(), Forger.ancestors(HEIGHT));
+        new CertifiedBlock(block, certificate),
+        state,
+        Optional.empty(),
+        Forger.fakeAncestorTree(HEIGHT));
   }
 }

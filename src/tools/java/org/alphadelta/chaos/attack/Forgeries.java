@@ -48,15 +48,15 @@ final class Forgeries {
    * Returns a valid genesis pair with the same governors and another transfer fee. Attackers that
    * use the same {@code variant} forge the same pair.
    */
-  static GenesisPair genesis(GenesisPair real, int variant) {
+  static GenesisPair genesisWithOtherFee(GenesisPair real, int variant) {
     return GenesisGenerator.generatePair(
-        parameters(real.alpha().parameters(), variant),
-        parameters(real.delta().parameters(), variant),
+        parametersWithOtherFee(real.alpha().parameters(), variant),
+        parametersWithOtherFee(real.delta().parameters(), variant),
         real.alpha().header().predecessor());
   }
 
   /** Returns the parameters with another transfer fee. The variant must not be negative. */
-  static GenesisParameters parameters(GenesisParameters real, int variant) {
+  static GenesisParameters parametersWithOtherFee(GenesisParameters real, int variant) {
     ChainParameters c = real.chain();
     return copyParameters(
         real,
@@ -92,7 +92,7 @@ final class Forgeries {
   }
 
   /** Returns the next generation of a pair, with parameters that {@code change} has altered. */
-  static GenesisPair successor(
+  static GenesisPair successorGenesis(
       GenesisPair source, Committee committee, UnaryOperator<GenesisParameters> change) {
     UnaryOperator<GenesisParameters> next =
         old -> change.apply(copyParameters(old, old.generation() + 1, committee, old.chain()));
@@ -103,7 +103,7 @@ final class Forgeries {
   }
 
   /** Returns valid terms of an upgrade from one pair to another. */
-  static ProposalTerms terms(GenesisPair source, GenesisPair target, long activationHeight) {
+  static ProposalTerms upgradeTerms(GenesisPair source, GenesisPair target, long activationHeight) {
     GenesisHeader alpha = target.alpha().header();
     GenesisHeader delta = target.delta().header();
     return new ProposalTerms(
@@ -140,7 +140,7 @@ final class Forgeries {
    *
    * @param anchor the Alpha block that a Delta block refers to
    */
-  static Block block(
+  static Block emptyBlockOnGenesis(
       Genesis genesis, long height, Hash stateRoot, PublicKey proposer, Optional<BlockId> anchor) {
     GenesisHeader first = genesis.header();
     return new Block(
@@ -158,12 +158,12 @@ final class Forgeries {
             anchor,
             Optional.empty(),
             0,
-            Forger.ancestors(height).root()),
+            Forger.fakeAncestorTree(height).root()),
         List.of());
   }
 
   /** Returns a certificate with the valid precommits of these keys. */
-  static CommitCertificate certificate(Header header, List<Signer> signers) {
+  static CommitCertificate signCommitCertificate(Header header, List<Signer> signers) {
     List<VoteSignature> signatures = new ArrayList<>();
     for (Signer signer : signers) {
       PublicKey key = signer.publicKey();
@@ -196,7 +196,7 @@ final class Forgeries {
     Committee stayers =
         source.committee().without(Set.copyOf(signers.stream().map(Signer::publicKey).toList()));
     GenesisHeader genesis = source.alpha().header();
-    ProposalTerms terms = terms(source, target, height);
+    ProposalTerms terms = upgradeTerms(source, target, height);
     Hash id = terms.id(genesis.chain(), self, 0);
     Header activation =
         new Header(
@@ -213,7 +213,7 @@ final class Forgeries {
             Optional.empty(),
             Optional.empty(),
             0,
-            Forger.ancestors(height).root());
+            Forger.fakeAncestorTree(height).root());
     Payload yes = new Payload.CastVote(id, Ballot.YES);
     return new UpgradeCertificate(
         genesis,
@@ -229,7 +229,7 @@ final class Forgeries {
         signers.stream().map(one -> signTransaction(source, one, 1, yes)).toList(),
         stayers,
         activation,
-        certificate(activation, signers),
+        signCommitCertificate(activation, signers),
         List.of());
   }
 }

@@ -41,7 +41,7 @@ abstract class GenesisLie extends Attack {
 
   /** Returns the pair that this joiner is shown instead of the real one. */
   GenesisPair forgeGenesis(GenesisPair real, String joiner) {
-    return Forgeries.genesis(real, 0);
+    return Forgeries.genesisWithOtherFee(real, 0);
   }
 
   /** Returns the message to send instead of the honest attestations and headers. */
@@ -53,7 +53,7 @@ abstract class GenesisLie extends Attack {
     return new Attestations(lies, List.of(forged.alpha().header(), forged.delta().header()));
   }
 
-  Bytes parameterFile(Genesis forged) {
+  Bytes parameterFileToServe(Genesis forged) {
     return forged.parameters().canonical();
   }
 
@@ -77,7 +77,8 @@ abstract class GenesisLie extends Attack {
           .findFirst()
           .ifPresent(
               forged ->
-                  message.replace(new ParametersResponse(response.cid(), parameterFile(forged))));
+                  message.replace(
+                      new ParametersResponse(response.cid(), parameterFileToServe(forged))));
     }
   }
 
@@ -103,7 +104,7 @@ abstract class GenesisLie extends Attack {
     return context
         .roster()
         .find(peer)
-        .filter(node -> node.isMember() || node.byzantine())
+        .filter(node -> node.isGenesisValidator() || node.byzantine())
         .isEmpty();
   }
 
@@ -129,7 +130,7 @@ abstract class GenesisLie extends Attack {
 
     @Override
     GenesisPair forgeGenesis(GenesisPair real, String joiner) {
-      return Forgeries.genesis(real, joiner.hashCode() & 0xFFFF);
+      return Forgeries.genesisWithOtherFee(real, joiner.hashCode() & 0xFFFF);
     }
   }
 
@@ -146,7 +147,7 @@ abstract class GenesisLie extends Attack {
     }
 
     @Override
-    Bytes parameterFile(Genesis forged) {
+    Bytes parameterFileToServe(Genesis forged) {
       return Bytes.of(new byte[GenesisParameters.MAX_FILE_BYTES]);
     }
   }

@@ -46,16 +46,19 @@ abstract class GovernanceAttack extends Attack {
     }
 
     /** Returns the open proposal that activates first. */
-    Optional<AttackerState.OpenProposal> findFirstProposal() {
+    Optional<AttackerState.OpenProposal> findNextActivatingProposal() {
       return state.open().stream().findFirst();
     }
 
-    void gossip(String action, List<? extends Payload> payloads) {
-      PeerMessage message = signGossip(payloads);
-      context.host().peers(pair).forEach(peer -> sendLie(context, peer, pair, message, action));
+    void signAndBroadcast(String action, List<? extends Payload> payloads) {
+      PeerMessage message = buildSignedGossip(payloads);
+      context
+          .host()
+          .peers(pair)
+          .forEach(peer -> sendAndRecordLie(context, peer, pair, message, action));
     }
 
-    PeerMessage signGossip(List<? extends Payload> payloads) {
+    PeerMessage buildSignedGossip(List<? extends Payload> payloads) {
       List<SignedTransaction> signed = new ArrayList<>();
       for (Payload payload : payloads) {
         signed.add(
@@ -66,12 +69,12 @@ abstract class GovernanceAttack extends Attack {
     }
   }
 
-  abstract void act(Turn turn);
+  abstract void attackAtHeight(Turn turn);
 
   @Override
   public final void tick(Context context) {
-    source.refresh(context);
-    actIfDue(context);
+    source.refreshInBackground(context);
+    attackOncePerHeight(context);
   }
 
   @Override
@@ -87,15 +90,15 @@ abstract class GovernanceAttack extends Attack {
       lastHeight = height;
       lastChain = Optional.of(chain);
       due = true;
-      actIfDue(context);
+      attackOncePerHeight(context);
     }
   }
 
-  private void actIfDue(Context context) {
+  private void attackOncePerHeight(Context context) {
     Optional<AttackerState> state = source.latest();
     if (due && state.isPresent()) {
       due = false;
-      act(new Turn(context, lastChain.orElseThrow().pair(), lastHeight, state.get()));
+      attackAtHeight(new Turn(context, lastChain.orElseThrow().pair(), lastHeight, state.get()));
     }
   }
 }

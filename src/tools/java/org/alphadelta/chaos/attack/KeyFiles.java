@@ -20,7 +20,7 @@ public final class KeyFiles {
   private KeyFiles() {}
 
   /** Decrypts a key of the node with this home, or returns empty if no file has it now. */
-  public static Optional<Signer> find(Path home, PublicKey key) {
+  public static Optional<Signer> findAndDecryptKey(Path home, PublicKey key) {
     for (String folder : FOLDERS) {
       try (Stream<Path> files = Files.list(Path.of(home + folder))) {
         for (Path file : files.filter(one -> one.toString().endsWith(".key")).toList()) {

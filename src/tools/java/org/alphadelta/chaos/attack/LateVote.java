@@ -18,10 +18,10 @@ final class LateVote extends GovernanceAttack {
   }
 
   @Override
-  void act(Turn turn) {
-    turn.findFirstProposal()
+  void attackAtHeight(Turn turn) {
+    turn.findNextActivatingProposal()
         .filter(proposal -> turn.height() > proposal.votingEndsHeight())
         .map(late -> new Payload.CastVote(late.id(), late.hasYes() ? Ballot.NO : Ballot.YES))
-        .ifPresent(vote -> turn.gossip("votes after the end of voting", List.of(vote)));
+        .ifPresent(vote -> turn.signAndBroadcast("votes after the end of voting", List.of(vote)));
   }
 }

@@ -66,7 +66,7 @@ final class LyingAlpha extends Attack {
         && proposed.add(Map.entry(delta.name().pair(), peer))) {
       Forger forger = delta.forger();
       Block early =
-          Forgeries.block(
+          Forgeries.emptyBlockOnGenesis(
               genesis, 1, genesis.header().stateRoot(), forger.key(), Optional.of(alpha));
       delta.send(peer, forger.proposal(round.getAsInt(), early));
     }

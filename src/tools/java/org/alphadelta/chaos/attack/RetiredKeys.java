@@ -84,11 +84,12 @@ final class RetiredKeys extends Attack {
       context
           .host()
           .genesis(chain.pair())
-          .ifPresent(pair -> forgeResponse(message, context, chain, pair));
+          .ifPresent(pair -> forgeHistoryOrUpgradeResponse(message, context, chain, pair));
     }
   }
 
-  private void forgeResponse(Message message, Context context, ChainName chain, GenesisPair pair) {
+  private void forgeHistoryOrUpgradeResponse(
+      Message message, Context context, ChainName chain, GenesisPair pair) {
     if (message.content()
             instanceof StateMessage.ChangesResponse(ChainId id, Bytes content, long from)
         && id.equals(pair.id().chain(chain.kind()))) {
@@ -101,14 +102,15 @@ final class RetiredKeys extends Attack {
                   message.replace(new StateMessage.ChangesResponse(id, page.canonical(), from)));
     } else if (message.content() instanceof GenesisMessage.Certificates
         && chain.kind() == ChainKind.ALPHA) {
-      stealQuorum(context, chain, 1)
-          .map(keys -> Forgeries.upgradeCertificate(pair, rivalSuccessor(pair), 1, keys))
+      stealRetiredQuorumKeys(context, chain, 1)
+          .map(keys -> Forgeries.upgradeCertificate(pair, forgeSuccessorGenesis(pair), 1, keys))
           .ifPresent(upgrade -> message.replace(new GenesisMessage.Certificates(List.of(upgrade))));
     }
   }
 
-  private static GenesisPair rivalSuccessor(GenesisPair pair) {
-    return Forgeries.genesis(Forgeries.successor(pair, pair.committee(), same -> same), 0);
+  private static GenesisPair forgeSuccessorGenesis(GenesisPair pair) {
+    return Forgeries.genesisWithOtherFee(
+        Forgeries.successorGenesis(pair, pair.committee(), same -> same), 0);
   }
 
   /** Puts another block in the place of the newest change whose signers have left. */
@@ -118,10 +120,11 @@ final class RetiredKeys extends Attack {
     while (!changes.isEmpty()) {
       CommitteeChange last = changes.removeLast();
       Header rival = Forger.another(new Block(last.header(), List.of())).header();
-      Optional<List<Signer>> keys = stealQuorum(context, chain, rival.height());
+      Optional<List<Signer>> keys = stealRetiredQuorumKeys(context, chain, rival.height());
       if (keys.isPresent()) {
         changes.add(
-            new CommitteeChange(rival, Forgeries.certificate(rival, keys.get()), last.next()));
+            new CommitteeChange(
+                rival, Forgeries.signCommitCertificate(rival, keys.get()), last.next()));
         return Optional.of(new ChangePage(changes, Optional.empty()));
       }
     }
@@ -129,7 +132,8 @@ final class RetiredKeys extends Attack {
   }
 
   /** Returns the keys of a height's committee that have left, if they can certify a block. */
-  private Optional<List<Signer>> stealQuorum(Context context, ChainName chain, long height) {
+  private Optional<List<Signer>> stealRetiredQuorumKeys(
+      Context context, ChainName chain, long height) {
     CommitteeHistory all = committees(context, chain);
     List<Signer> keys =
         all.at(height).keys().stream()
@@ -147,7 +151,7 @@ final class RetiredKeys extends Attack {
 
   private Optional<Signer> stealKey(Context context, PublicKey key) {
     if (!stolen.containsKey(key) && context.host() instanceof ProcessHost host) {
-      KeyFiles.find(host.home().resolveSibling(context.roster().nameOf(key)), key)
+      KeyFiles.findAndDecryptKey(host.home().resolveSibling(context.roster().nameOf(key)), key)
           .ifPresent(found -> stolen.put(key, found));
     }
     return Optional.ofNullable(stolen.get(key));

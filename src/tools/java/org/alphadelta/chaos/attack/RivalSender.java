@@ -124,7 +124,8 @@ public final class RivalSender implements AutoCloseable {
               genesis, validator, sequence++, new TransferPublic(account.publicKey(), FUNDS)));
     }
     submitToObserver(funding);
-    if (!Waiting.until(PATIENCE, () -> hasStatus(atObserver, funding.getLast(), "included"))) {
+    if (!Waiting.until(
+        PATIENCE, () -> nodeReportsStatus(atObserver, funding.getLast(), "included"))) {
       throw new IOException("no block has funded the attacker's accounts");
     }
     for (Target relay : relays) {
@@ -134,7 +135,7 @@ public final class RivalSender implements AutoCloseable {
       connect(observer);
     }
     if (how != How.LASTING) {
-      repeatInBackground(this::renewRivals);
+      repeatInBackground(this::gossipExpiringRivalsAndSleep);
     }
   }
 
@@ -171,45 +172,46 @@ public final class RivalSender implements AutoCloseable {
   }
 
   /** The relay takes the first of each two that is still valid. */
-  private void renewRivals() throws IOException, InterruptedException {
+  private void gossipExpiringRivalsAndSleep() throws IOException, InterruptedException {
     long height = atRelays.getFirst().height();
     List<SignedTransaction> rivals = new ArrayList<>();
     blocked.forEach(
         (account, sequence) -> {
-          rivals.add(signRival(account, sequence, height + 1));
-          rivals.add(signRival(account, sequence, height + 2));
+          rivals.add(signConflictingTransfer(account, sequence, height + 1));
+          rivals.add(signConflictingTransfer(account, sequence, height + 2));
         });
     gossipToRelays(rivals);
     Thread.sleep(RENEWAL);
   }
 
   /** Blocks each account's next transfer, and fills its queue at the observer. */
-  public void sendRivalsAndTwins() throws IOException {
+  public void sendConflictingTransfers() throws IOException {
     for (KeyPair account : accounts) {
       long first = atObserver.account(account.publicKey()).value().orElseThrow().nextSequence();
       blocked.put(account, first);
       if (how == How.LASTING) {
-        gossipToRelays(List.of(signRival(account, first, 0)));
+        gossipToRelays(List.of(signConflictingTransfer(account, first, 0)));
       }
       if (Waiting.until(
           Duration.ofSeconds(1),
           () -> atRelays.stream().allMatch(relay -> readNextSequence(relay, account) > first))) {
-        fillQueue(account, first + queue);
+        fillObserverMempool(account, first + queue);
       }
     }
   }
 
   /** Returns how many twins of the last strike the observer holds, and no relay has taken. */
-  public long countStuckTwins() {
+  public long countAccountsStuckAtObserver() {
     return accounts.stream()
         .filter(blocked::containsKey)
         .map(account -> signTransfer(account, blocked.getOrDefault(account, 0L)))
-        .filter(twin -> hasStatus(atObserver, twin, "pending"))
-        .filter(twin -> atRelays.stream().noneMatch(relay -> hasStatus(relay, twin, "pending")))
+        .filter(twin -> nodeReportsStatus(atObserver, twin, "pending"))
+        .filter(
+            twin -> atRelays.stream().noneMatch(relay -> nodeReportsStatus(relay, twin, "pending")))
         .count();
   }
 
-  private void fillQueue(KeyPair account, long end) throws IOException {
+  private void fillObserverMempool(KeyPair account, long end) throws IOException {
     List<SignedTransaction> missing =
         LongStream.range(readNextSequence(account), end)
             .mapToObj(i -> signTransfer(account, i))
@@ -229,11 +231,11 @@ public final class RivalSender implements AutoCloseable {
    * @return the time until the observer has the block, or empty if it has refused the transfer, or
    *     has no such block after 30 s
    */
-  public Optional<Duration> payAsBystander() throws IOException {
+  public Optional<Duration> measureHonestPaymentLatency() throws IOException {
     long start = System.nanoTime();
     SignedTransaction payment = signTransfer(bystander, readNextSequence(bystander));
     return tryPost("broadcast", payment.canonical())
-            && Waiting.until(PATIENCE, () -> hasStatus(atObserver, payment, "included"))
+            && Waiting.until(PATIENCE, () -> nodeReportsStatus(atObserver, payment, "included"))
         ? Optional.of(Duration.ofNanos(System.nanoTime() - start))
         : Optional.empty();
   }
@@ -243,7 +245,8 @@ public final class RivalSender implements AutoCloseable {
         genesis, from, sequence, new TransferPublic(validator.publicKey(), 1));
   }
 
-  private SignedTransaction signRival(KeyPair from, long sequence, long lastValidHeight) {
+  private SignedTransaction signConflictingTransfer(
+      KeyPair from, long sequence, long lastValidHeight) {
     return Forgeries.signTransaction(
         genesis,
         from,
@@ -271,9 +274,10 @@ public final class RivalSender implements AutoCloseable {
         .asLong();
   }
 
-  private static boolean hasStatus(ChainProbe node, SignedTransaction signed, String status) {
+  private static boolean nodeReportsStatus(
+      ChainProbe node, SignedTransaction signed, String status) {
     return node.node()
-        .find("/network/alpha/transaction/" + signed.id().hex())
+        .getIfFound("/network/alpha/transaction/" + signed.id().hex())
         .filter(answer -> answer.path("status").asText().equals(status))
         .isPresent();
   }

@@ -113,21 +113,21 @@ final class RivalTransfers extends Attack {
       Thread.sleep(Duration.ofSeconds(1)); // paces the attempts while a node is down
       sender.fundAndConnect();
       while (true) {
-        sender.sendRivalsAndTwins();
+        sender.sendConflictingTransfers();
         Thread.sleep(Duration.ofSeconds(1));
-        long stuck = sender.countStuckTwins();
+        long stuck = sender.countAccountsStuckAtObserver();
         if (stuck > 0) {
           host.execute(() -> context.fired("keeps " + stuck + " twins waiting at " + victim));
         }
         Thread.sleep(BYSTANDER_WAITS);
-        Optional<Duration> paid = sender.payAsBystander();
+        Optional<Duration> paid = sender.measureHonestPaymentLatency();
         if (stuck > 0 && !Thread.currentThread().isInterrupted()) {
           String detail =
               paid.map(
                       time ->
                           "had a bystander's transfer in a block after " + time.toMillis() + " ms")
                   .orElse("refused a bystander's transfer, or had it in no block after 30 s");
-          host.execute(() -> recordDefence(context, victim, paid.isPresent(), detail));
+          host.execute(() -> recordDefenceOutcome(context, victim, paid.isPresent(), detail));
         }
       }
     } catch (IOException | InterruptedException | OperatorError ended) {

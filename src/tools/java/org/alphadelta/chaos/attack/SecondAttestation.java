@@ -62,7 +62,7 @@ final class SecondAttestation extends Attack {
       both =
           List.of(
               Forgeries.attest(real.get(), signer),
-              Forgeries.attest(Forgeries.genesis(real.get(), 0), signer));
+              Forgeries.attest(Forgeries.genesisWithOtherFee(real.get(), 0), signer));
     }
     GenesisPairId pair = real.get().id();
     PeerMessage question =
@@ -70,7 +70,7 @@ final class SecondAttestation extends Attack {
     for (String peer : context.host().peers(context.pair())) {
       if (!judged.contains(peer)) {
         PeerMessage lie = new GenesisMessage.Attestations(both);
-        sendLie(context, peer, context.pair(), lie, "attests two different genesis pairs");
+        sendAndRecordLie(context, peer, context.pair(), lie, "attests two different genesis pairs");
         context.host().transmit(new Transmission(context.self(), peer, context.pair(), question));
       }
     }
@@ -86,11 +86,11 @@ final class SecondAttestation extends Attack {
     }
     if (served.stream().map(SignedAttestation::attestation).anyMatch(this::conflictsWithFirst)) {
       judged.add(peer);
-      recordDefence(context, peer, true, "passed on the evidence of a double attestation");
+      recordDefenceOutcome(context, peer, true, "passed on the evidence of a double attestation");
     } else if (served.contains(both.getFirst())
         && answers.merge(peer, 1, Integer::sum) > MAX_ANSWERS) {
       judged.add(peer);
-      recordDefence(
+      recordDefenceOutcome(
           context, peer, false, "still serves the first of two conflicting attestations alone");
     }
   }

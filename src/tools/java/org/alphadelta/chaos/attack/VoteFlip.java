@@ -21,18 +21,18 @@ final class VoteFlip extends GovernanceAttack {
   }
 
   @Override
-  void act(Turn turn) {
-    turn.findFirstProposal().ifPresent(proposal -> gossipChangedVotes(turn, proposal));
+  void attackAtHeight(Turn turn) {
+    turn.findNextActivatingProposal().ifPresent(proposal -> gossipChangedVotes(turn, proposal));
   }
 
   private static void gossipChangedVotes(Turn turn, AttackerState.OpenProposal proposal) {
     if (proposal.hasYes()) {
-      turn.gossip(
+      turn.signAndBroadcast(
           "votes No after its Yes", List.of(new Payload.CastVote(proposal.id(), Ballot.NO)));
     } else if (proposal.ballot().isPresent()) {
       // The operator's own vote must reach the chain first.
       int first = proposal.ballot().equals(Optional.of(Ballot.NO)) ? 1 : 0;
-      turn.gossip(
+      turn.signAndBroadcast(
           "changes its vote too often",
           IntStream.range(first, first + CastBallot.MAX_CHANGES + 2)
               .mapToObj(

@@ -27,7 +27,7 @@ final class WrongParams extends Attack {
           .decode(content)
           .toOptional()
           .or(() -> context.host().genesis(context.pair()).map(pair -> pair.alpha().parameters()))
-          .map(real -> Forgeries.parameters(real, 0).canonical())
+          .map(real -> Forgeries.parametersWithOtherFee(real, 0).canonical())
           .filter(forged -> forged.length() <= GenesisParameters.MAX_FILE_BYTES)
           .ifPresent(forged -> message.replace(new GenesisMessage.ParametersResponse(cid, forged)));
     }

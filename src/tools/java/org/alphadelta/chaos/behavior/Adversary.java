@@ -107,10 +107,10 @@ public final class Adversary implements Interceptor {
 
   @Override
   public void onOutgoing(Transmission outgoing) {
-    Optional<ChainMemory> memory = outgoing.chain().flatMap(this::refreshMemory);
-    memory.ifPresent(known -> recordOwnMessage(known, outgoing));
-    markWithheld(outgoing, true);
-    if (secondCopy && outgoing.position().isPresent() && !isTwinAt(outgoing)) {
+    Optional<ChainMemory> memory = outgoing.chain().flatMap(this::findAndRefreshChainMemory);
+    memory.ifPresent(known -> updateMemoryFromOwnMessage(known, outgoing));
+    setOwnSignatureWithheld(outgoing, true);
+    if (secondCopy && outgoing.position().isPresent() && !twinRuleAppliesTo(outgoing)) {
       return; // Outside its rule, the second copy only follows the chain.
     }
     memory
@@ -118,33 +118,36 @@ public final class Adversary implements Interceptor {
         .map(
             known ->
                 filterConsensus(
-                    outgoing, m -> known.filter().filterOutgoing(m, outgoing.to(), quorum(known))))
+                    outgoing,
+                    m -> known.filter().withoutWithheldSignatures(m, outgoing.to(), quorum(known))))
         .orElse(Optional.of(outgoing))
         .ifPresent(
-            message -> intercept(message, true, passed -> transmitAfterRules(outgoing, passed)));
+            message ->
+                applyRulesAndSendAdditions(
+                    message, true, passed -> transmitAndRecordIfAltered(outgoing, passed)));
   }
 
   /** Sends what the rules have made of a message. It counts as withheld unless it is unchanged. */
-  private void transmitAfterRules(Transmission original, Transmission passed) {
-    markWithheld(original, !passed.equals(original));
+  private void transmitAndRecordIfAltered(Transmission original, Transmission passed) {
+    setOwnSignatureWithheld(original, !passed.equals(original));
     transmit(passed);
   }
 
   @Override
   public void onIncoming(Transmission incoming) {
-    recordSighting(incoming);
-    intercept(incoming, false, this::deliver);
+    rememberConsensusMessage(incoming);
+    applyRulesAndSendAdditions(incoming, false, this::filterAndDeliverToNode);
   }
 
-  private boolean isTwinAt(Transmission message) {
+  private boolean twinRuleAppliesTo(Transmission message) {
     return rules.stream()
         .anyMatch(rule -> rule.rule().does().equals(TWIN) && applies(rule, message));
   }
 
-  private void markWithheld(Transmission own, boolean withheld) {
+  private void setOwnSignatureWithheld(Transmission own, boolean withheld) {
     if (own.position().isPresent()) {
       own.chain()
-          .flatMap(this::refreshMemory)
+          .flatMap(this::findAndRefreshChainMemory)
           .ifPresent(
               memory ->
                   memory
@@ -154,28 +157,29 @@ public final class Adversary implements Interceptor {
   }
 
   /** Learns the height from what the honest node sends. */
-  private void recordOwnMessage(ChainMemory memory, Transmission own) {
+  private void updateMemoryFromOwnMessage(ChainMemory memory, Transmission own) {
     if (own.message() instanceof PeerMessage.ChainStatus status && status.height() > 0) {
       memory.raiseHeight(status.height() + 1);
     }
     own.position().ifPresent(position -> memory.raiseHeight(position.height()));
-    recordSighting(own);
+    rememberConsensusMessage(own);
   }
 
-  private void recordSighting(Transmission transmission) {
+  private void rememberConsensusMessage(Transmission transmission) {
     Optional<ConsensusMessage> message = transmission.consensus();
     Optional<Roster.Node> sender = host.roster().find(transmission.from());
     if (message.isPresent() && sender.isPresent()) {
       transmission
           .chain()
-          .flatMap(this::refreshMemory)
+          .flatMap(this::findAndRefreshChainMemory)
           .ifPresent(
               memory ->
-                  sender.get().keys().forEach(key -> memory.recordSighting(message.get(), key)));
+                  sender.get().keys().forEach(key -> memory.rememberMessage(message.get(), key)));
     }
   }
 
-  private void intercept(Transmission message, boolean outgoing, Consumer<Transmission> end) {
+  private void applyRulesAndSendAdditions(
+      Transmission message, boolean outgoing, Consumer<Transmission> end) {
     startAndEndRules();
     boolean outermost = !handling;
     handling = true;
@@ -254,17 +258,18 @@ public final class Adversary implements Interceptor {
   }
 
   private void transmit(Transmission outgoing) {
-    recordSighting(outgoing);
+    rememberConsensusMessage(outgoing);
     host.transmit(outgoing);
   }
 
-  private void deliver(Transmission incoming) {
+  private void filterAndDeliverToNode(Transmission incoming) {
     incoming
         .chain()
-        .flatMap(this::refreshMemory)
+        .flatMap(this::findAndRefreshChainMemory)
         .map(
             memory ->
-                filterConsensus(incoming, m -> memory.filter().filterIncoming(m, quorum(memory))))
+                filterConsensus(
+                    incoming, m -> memory.filter().withoutForgedOwnSignatures(m, quorum(memory))))
         .orElse(Optional.of(incoming))
         .ifPresent(host::deliver);
   }
@@ -295,7 +300,7 @@ public final class Adversary implements Interceptor {
     }
   }
 
-  Optional<ChainMemory> refreshMemory(ChainName chain) {
+  Optional<ChainMemory> findAndRefreshChainMemory(ChainName chain) {
     if (!memories.containsKey(chain)) {
       host.genesis(chain.pair())
           .map(
@@ -310,7 +315,7 @@ public final class Adversary implements Interceptor {
     if (scenario.isLife() && memory.isPresent()) {
       host.keys().forEach(memory.get()::addKey);
       host.committees(chain)
-          .ifPresent(all -> memory.get().updateCommittee(all.at(memory.get().height())));
+          .ifPresent(all -> memory.get().setCommitteeAndSelectKey(all.at(memory.get().height())));
     }
     return memory;
   }

@@ -20,18 +20,18 @@ abstract class BadBlocks extends BuiltIn {
         parameters);
   }
 
-  abstract Block spoil(Block block, Context context);
+  abstract Block makeInvalidCopy(Block block, Context context);
 
   @Override
   public final void sending(Message message, Context context) {
     if (message.content() instanceof PeerMessage.BlocksResponse response && message.hasChain()) {
-      serveCertifiedBadBlock(response, message, context);
+      serveBadBlockIfSoleValidator(response, message, context);
     }
-    Optional<Block> bad = message.block().map(block -> spoil(block, context));
+    Optional<Block> bad = message.block().map(block -> makeInvalidCopy(block, context));
     if (bad.isPresent()) {
       int round = message.proposal().orElseThrow().round();
       spoiled.tryMark(message.chain(), bad.get().height(), round);
-      replaceProposalAndVote(message, round, bad.get());
+      replaceProposalAndSendVotes(message, round, bad.get());
     }
     message
         .vote()
@@ -42,7 +42,7 @@ abstract class BadBlocks extends BuiltIn {
   /**
    * A validator that is the whole committee needs no prevotes, and serves the bad block as final.
    */
-  private void serveCertifiedBadBlock(
+  private void serveBadBlockIfSoleValidator(
       PeerMessage.BlocksResponse response, Message message, Context context) {
     Forger forger = message.chain().forger();
     List<PublicKey> alone = List.of(forger.key());
@@ -50,7 +50,7 @@ abstract class BadBlocks extends BuiltIn {
       response.decode().toOptional().stream()
           .flatMap(List::stream)
           .findFirst()
-          .map(first -> spoil(first.block(), context))
+          .map(first -> makeInvalidCopy(first.block(), context))
           .map(bad -> new CertifiedBlock(bad, forger.forgedCommit(bad.header(), alone)))
           .ifPresent(
               bad ->
@@ -65,7 +65,7 @@ abstract class BadBlocks extends BuiltIn {
     }
 
     @Override
-    Block spoil(Block block, Context context) {
+    Block makeInvalidCopy(Block block, Context context) {
       return context.draws().of(block.height()).among(Forger.invalidCopies(block));
     }
   }
@@ -83,7 +83,7 @@ abstract class BadBlocks extends BuiltIn {
     }
 
     @Override
-    Block spoil(Block block, Context context) {
+    Block makeInvalidCopy(Block block, Context context) {
       long time = block.header().timeMillis();
       long drawn = context.draws().of(block.height()).chance(0.5) ? AHEAD.toMillis() : -time;
       long offset = context.arguments().duration("by").map(Duration::toMillis).orElse(drawn);

@@ -120,7 +120,7 @@ final class BadSync extends BuiltIn {
             .or(
                 () ->
                     findProposedBlock(chain, chain.height() - 1)
-                        .map(last -> chain.forgeSuccessor(last, last.header().proposer())));
+                        .map(last -> chain.forgeEmptyChildBlock(last, last.header().proposer())));
     if (block.isEmpty()) {
       return List.of();
     }

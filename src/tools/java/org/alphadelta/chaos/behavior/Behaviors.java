@@ -27,7 +27,7 @@ public final class Behaviors {
   }
 
   /** Returns the attacks on consensus and block sync. All of them run in both modes. */
-  public static Behaviors consensus() {
+  public static Behaviors consensusAttacks() {
     return NONE.and(Equivocation.EquivocateVotes::new)
         .and(Equivocation.EquivocateProposals::new)
         .and(Withholding.Mute::new)

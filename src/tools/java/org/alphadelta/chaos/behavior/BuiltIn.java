@@ -49,7 +49,8 @@ public abstract class BuiltIn implements Behavior {
   }
 
   /** Sends a prevote and a precommit for a block at once, without a polka and whatever the lock. */
-  static void sendVotesFor(Chain chain, String peer, long height, int round, Hash value) {
+  static void sendPrevoteAndPrecommit(
+      Chain chain, String peer, long height, int round, Hash value) {
     for (VoteType type : VoteType.values()) {
       chain.send(peer, chain.forger().vote(type, height, round, Optional.of(value)));
     }
@@ -58,9 +59,9 @@ public abstract class BuiltIn implements Behavior {
   /**
    * Proposes another block in the place of the node's own, and supports it towards the same peer.
    */
-  static void replaceProposalAndVote(Message message, int round, Block block) {
+  static void replaceProposalAndSendVotes(Message message, int round, Block block) {
     message.replace(message.chain().forger().proposal(round, block));
-    sendVotesFor(message.chain(), message.peer(), block.height(), round, block.hash());
+    sendPrevoteAndPrecommit(message.chain(), message.peer(), block.height(), round, block.hash());
   }
 
   /** Returns a value that conflicts with a vote: nil for a block, and a block for nil. */
@@ -75,7 +76,7 @@ public abstract class BuiltIn implements Behavior {
   }
 
   /** Empties an answer to a peer's query, so that it helps nobody to learn of a polka. */
-  static void clearHeightAnswer(Message message) {
+  static void replaceHeightAnswerWithEmpty(Message message) {
     if (message.consensus().orElse(null) instanceof HeightAnswer answer) {
       message.replace(new HeightAnswer(answer.height(), List.of(), List.of(), List.of()));
     }

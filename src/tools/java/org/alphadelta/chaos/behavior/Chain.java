@@ -106,12 +106,12 @@ public final class Chain {
   /**
    * Returns an empty block that could follow this one. It is invalid if the node is too far behind.
    */
-  Block forgeSuccessor(Block parent, PublicKey proposer) {
+  Block forgeEmptyChildBlock(Block parent, PublicKey proposer) {
     BlockTree ancestors =
         context
             .host()
-            .tree(name, parent.height() - 1)
-            .orElseGet(() -> Forger.ancestors(parent.height()));
-    return Forger.successor(parent, ancestors, proposer);
+            .findBlockTree(name, parent.height() - 1)
+            .orElseGet(() -> Forger.fakeAncestorTree(parent.height()));
+    return Forger.emptyChildBlock(parent, ancestors, proposer);
   }
 }

@@ -41,7 +41,7 @@ final class ChainMemory {
     }
   }
 
-  void updateCommittee(Committee next) {
+  void setCommitteeAndSelectKey(Committee next) {
     committee = next;
     forger = forgers.stream().filter(one -> next.contains(one.key())).findFirst().orElse(forger);
   }
@@ -66,7 +66,7 @@ final class ChainMemory {
     height = Math.max(height, other);
   }
 
-  void recordSighting(ConsensusMessage message, PublicKey sender) {
+  void rememberMessage(ConsensusMessage message, PublicKey sender) {
     sightings.add(message, sender, height);
   }
 }

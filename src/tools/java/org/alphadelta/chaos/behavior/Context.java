@@ -94,7 +94,7 @@ public final class Context {
   /** Returns any chain, or empty if the node does not know its genesis yet. */
   public Optional<Chain> chain(ChainName name) {
     return adversary
-        .refreshMemory(name)
+        .findAndRefreshChainMemory(name)
         .map(memory -> chains.computeIfAbsent(name, any -> new Chain(this, name, memory)));
   }
 

@@ -46,12 +46,14 @@ abstract class Equivocation extends BuiltIn {
     }
     BlockProposal proposal = message.proposal().get();
     Chain chain = message.chain();
-    Optional<Block> block = findOriginalBlock(chain, proposal.height(), proposal.round());
+    Optional<Block> block =
+        findOriginalOfEquivocatedBlocks(chain, proposal.height(), proposal.round());
     if (block.isPresent() && supported.tryMark(chain, proposal.height(), proposal.round())) {
       for (String peer : chain.peers()) {
         Hash value =
-            blockForSide(block.get(), Targets.sideOf(honestSides(context, chain), peer)).hash();
-        sendVotesFor(chain, peer, proposal.height(), proposal.round(), value);
+            blockForSide(block.get(), Targets.sideOf(honestPeerGroups(context, chain), peer))
+                .hash();
+        sendPrevoteAndPrecommit(chain, peer, proposal.height(), proposal.round(), value);
       }
     }
   }
@@ -59,7 +61,7 @@ abstract class Equivocation extends BuiltIn {
   /**
    * Returns the honest members of the sides. The largest side comes first and gets the original.
    */
-  private static List<List<String>> honestSides(Context context, Chain chain) {
+  private static List<List<String>> honestPeerGroups(Context context, Chain chain) {
     return Targets.sides(context, chain).stream()
         .map(side -> side.stream().filter(context.roster()::isHonest).sorted().toList())
         .filter(side -> !side.isEmpty())
@@ -70,7 +72,8 @@ abstract class Equivocation extends BuiltIn {
   }
 
   /** Returns the original block of a round for which the proposer has signed several. */
-  private static Optional<Block> findOriginalBlock(Chain chain, long height, int round) {
+  private static Optional<Block> findOriginalOfEquivocatedBlocks(
+      Chain chain, long height, int round) {
     if (chain.committee().isEmpty()) {
       return Optional.empty(); // An upgrade has ended the chain, but keys that left may propose.
     }
@@ -89,7 +92,7 @@ abstract class Equivocation extends BuiltIn {
     return Forger.withTime(original, original.header().timeMillis() + side);
   }
 
-  private static boolean isWitness(
+  private static boolean peerGetsBothVersions(
       Context context, Message message, List<List<String>> sides, long height) {
     List<String> side =
         sides.stream()
@@ -112,11 +115,11 @@ abstract class Equivocation extends BuiltIn {
       if (message.vote().isPresent()) {
         Vote vote = message.vote().get();
         Chain chain = message.chain();
-        findOriginalBlock(chain, vote.height(), vote.round())
+        findOriginalOfEquivocatedBlocks(chain, vote.height(), vote.round())
             .map(
                 block ->
                     blockForSide(
-                        block, Targets.sideOf(honestSides(context, chain), message.peer())))
+                        block, Targets.sideOf(honestPeerGroups(context, chain), message.peer())))
             .ifPresent(own -> message.replace(chain.forger().vote(vote, Optional.of(own.hash()))));
       }
     }
@@ -125,20 +128,20 @@ abstract class Equivocation extends BuiltIn {
       Chain chain = message.chain();
       String peer = message.peer();
       int round = message.proposal().orElseThrow().round();
-      List<List<String>> sides = honestSides(context, chain);
+      List<List<String>> sides = honestPeerGroups(context, chain);
       int side = Targets.sideOf(sides, peer);
       if (side > 0) {
         message.replace(chain.forger().proposal(round, blockForSide(block, side)));
       }
       if (chain.accomplices().contains(peer)) {
         chain.send(peer, chain.forger().proposal(round, blockForSide(block, 1)));
-      } else if (isWitness(context, message, sides, block.height())) {
+      } else if (peerGetsBothVersions(context, message, sides, block.height())) {
         // Without its block, this proposal proves the offence but cannot win the witness's prevote.
         SignedProposal other =
             chain.forger().proposal(round, blockForSide(block, side == 0 ? 1 : 0)).proposal();
         chain.send(peer, new ProposalMessage(other, Optional.empty()));
       }
-      sendVotesFor(chain, peer, block.height(), round, blockForSide(block, side).hash());
+      sendPrevoteAndPrecommit(chain, peer, block.height(), round, blockForSide(block, side).hash());
     }
   }
 
@@ -170,9 +173,10 @@ abstract class Equivocation extends BuiltIn {
 
     private static void equivocateVote(Message message, Context context, Vote vote) {
       Chain chain = message.chain();
-      List<List<String>> sides = honestSides(context, chain);
+      List<List<String>> sides = honestPeerGroups(context, chain);
       int side = Targets.sideOf(sides, message.peer());
-      Optional<Block> original = findOriginalBlock(chain, vote.height(), vote.round());
+      Optional<Block> original =
+          findOriginalOfEquivocatedBlocks(chain, vote.height(), vote.round());
       Optional<Hash> first = vote.value();
       Optional<Hash> second = conflictingValue(chain, vote);
       if (original.isPresent()) {
@@ -184,7 +188,7 @@ abstract class Equivocation extends BuiltIn {
         second = vote.value();
       }
       message.replace(chain.forger().vote(vote, first));
-      if (isWitness(context, message, sides, vote.height())
+      if (peerGetsBothVersions(context, message, sides, vote.height())
           || chain.accomplices().contains(message.peer())) {
         chain.send(message.peer(), chain.forger().vote(vote, second));
       }
@@ -229,14 +233,14 @@ abstract class Equivocation extends BuiltIn {
       int turn = findProposerRound(chain, plotters::contains, block.height(), 1).orElse(1);
       Block rival = Forger.another(block);
       for (String peer : chain.honestValidators()) {
-        if (Targets.sideOf(honestSides(context, chain), peer) == 0) {
-          sendVotesFor(chain, peer, block.height(), 0, block.hash());
+        if (Targets.sideOf(honestPeerGroups(context, chain), peer) == 0) {
+          sendPrevoteAndPrecommit(chain, peer, block.height(), 0, block.hash());
           continue;
         }
         for (VoteType type : VoteType.values()) {
           chain.send(peer, chain.forger().vote(type, block.height(), 0, Optional.empty()));
         }
-        sendVotesFor(chain, peer, block.height(), turn, rival.hash());
+        sendPrevoteAndPrecommit(chain, peer, block.height(), turn, rival.hash());
         if (chain.proposer(block.height(), turn).equals(context.self())) {
           for (Duration delay : PROPOSAL_DELAYS) {
             context.after(delay, () -> chain.send(peer, chain.forger().proposal(turn, rival)));

@@ -84,7 +84,7 @@ final class FakePolka extends BuiltIn {
             : Optional.empty();
     pretended.tryMark(chain, fresh.height(), round);
     message.replace(chain.forger().reproposal(round, fresh, validRound, polka));
-    sendVotesFor(chain, message.peer(), fresh.height(), round, fresh.hash());
+    sendPrevoteAndPrecommit(chain, message.peer(), fresh.height(), round, fresh.hash());
   }
 
   private static PolkaCertificate forgePolka(

@@ -196,7 +196,7 @@ public final class Forger {
    *
    * @param ancestors the tree of the blocks before the parent
    */
-  static Block successor(Block parent, BlockTree ancestors, PublicKey proposer) {
+  static Block emptyChildBlock(Block parent, BlockTree ancestors, PublicKey proposer) {
     Header h = parent.header();
     return new Block(
         new Header(
@@ -239,7 +239,7 @@ public final class Forger {
   }
 
   /** Returns an invented tree of the blocks before a height. */
-  public static BlockTree ancestors(long height) {
+  public static BlockTree fakeAncestorTree(long height) {
     return new BlockTree(height - 1, Collections.nCopies(Long.bitCount(height - 1), wrongHash()));
   }
 }

@@ -39,7 +39,7 @@ public interface Host {
   }
 
   /** Returns the tree of the node's blocks 1 to {@code height}, if it has stored that height. */
-  default Optional<BlockTree> tree(ChainName chain, long height) {
+  default Optional<BlockTree> findBlockTree(ChainName chain, long height) {
     return Optional.empty();
   }
 

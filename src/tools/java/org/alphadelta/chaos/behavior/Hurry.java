@@ -33,12 +33,14 @@ final class Hurry extends BuiltIn {
             vote ->
                 vote.value().flatMap(value -> message.chain().seen().block(vote.height(), value)))
         .filter(parent -> hurried.tryMark(message.chain(), parent.height() + 1, 0))
-        .ifPresent(parent -> proposeSuccessor(message.chain(), parent));
+        .ifPresent(parent -> proposeAndVoteNextBlock(message.chain(), parent));
   }
 
-  private static void proposeSuccessor(Chain chain, Block parent) {
-    Block block = chain.forgeSuccessor(parent, chain.forger().key());
+  private static void proposeAndVoteNextBlock(Chain chain, Block parent) {
+    Block block = chain.forgeEmptyChildBlock(parent, chain.forger().key());
     chain.broadcast(chain.forger().proposal(0, block));
-    chain.peers().forEach(peer -> sendVotesFor(chain, peer, block.height(), 0, block.hash()));
+    chain
+        .peers()
+        .forEach(peer -> sendPrevoteAndPrecommit(chain, peer, block.height(), 0, block.hash()));
   }
 }

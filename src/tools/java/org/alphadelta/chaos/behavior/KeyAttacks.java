@@ -83,7 +83,10 @@ abstract class KeyAttacks extends BuiltIn {
                     block ->
                         findDepartedKey(context, message.chain(), block.block().height())
                             .flatMap(
-                                old -> block.toCertified().map(real -> withSignatureOf(old, real)))
+                                old ->
+                                    block
+                                        .toCertified()
+                                        .map(real -> withOneSignatureReplaced(old, real)))
                             .map(CommittedBlock::of)
                             .orElse(block))
                 .map(CommittedBlock::canonical)
@@ -93,7 +96,7 @@ abstract class KeyAttacks extends BuiltIn {
     }
 
     /** Puts a key's valid precommit in the place of one member's. */
-    private static CertifiedBlock withSignatureOf(Forger old, CertifiedBlock block) {
+    private static CertifiedBlock withOneSignatureReplaced(Forger old, CertifiedBlock block) {
       CommitCertificate real = block.certificate();
       // Another rule may have emptied the certificate, or swapped in one that has this key.
       List<VoteSignature> signatures = new ArrayList<>(real.signatures().stream().skip(1).toList());

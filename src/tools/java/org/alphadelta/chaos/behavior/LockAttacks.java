@@ -32,7 +32,7 @@ final class LockAttacks {
     return vote.type() == VoteType.PREVOTE && vote.value().isPresent();
   }
 
-  private static boolean isOwnRound(Chain chain, Vote vote) {
+  private static boolean isProposerOfRound(Chain chain, Vote vote) {
     return !chain.committee().isEmpty()
         && Proposers.ROTATING
             .proposer(vote.height(), vote.round(), chain.committee())
@@ -83,13 +83,16 @@ final class LockAttacks {
       if (p.round() > 0
           && p.validRound().isEmpty()
           && supported.tryMark(chain, p.height(), p.round())) {
-        chain.peers().forEach(peer -> sendVotesFor(chain, peer, p.height(), p.round(), p.value()));
+        chain
+            .peers()
+            .forEach(
+                peer -> sendPrevoteAndPrecommit(chain, peer, p.height(), p.round(), p.value()));
       }
     }
 
     @Override
     public void sending(Message message, Context context) {
-      clearHeightAnswer(message);
+      replaceHeightAnswerWithEmpty(message);
       message.proposal().ifPresent(proposal -> onOwnProposal(message, context, proposal));
       message
           .vote()
@@ -101,9 +104,9 @@ final class LockAttacks {
       Chain chain = message.chain();
       boolean hidden =
           vote.round() == 0
-              && isOwnRound(chain, vote)
+              && isProposerOfRound(chain, vote)
               && isPrevoteForBlock(vote)
-              && !Targets.isVictim(context, chain, vote, message.peer());
+              && !Targets.isSolePrevoteRecipient(context, chain, vote, message.peer());
       return hidden
           || supported.isMarked(chain, vote.height(), vote.round())
           || isForReproposal(chain, vote);
@@ -111,10 +114,11 @@ final class LockAttacks {
 
     private void onOwnProposal(Message message, Context context, BlockProposal proposal) {
       if (proposal.round() == 0) {
-        Targets.restrictProposal(context, message, proposal);
+        Targets.dropProposalUnlessPeerPicked(context, message, proposal);
       } else if (proposal.validRound().isPresent() && message.block().isPresent()) {
         supported.tryMark(message.chain(), proposal.height(), proposal.round());
-        replaceProposalAndVote(message, proposal.round(), Forger.another(message.block().get()));
+        replaceProposalAndSendVotes(
+            message, proposal.round(), Forger.another(message.block().get()));
       }
     }
   }
@@ -131,14 +135,14 @@ final class LockAttacks {
       message
           .proposal()
           .filter(p -> p.round() == 0)
-          .ifPresent(p -> Targets.restrictProposal(context, message, p));
+          .ifPresent(p -> Targets.dropProposalUnlessPeerPicked(context, message, p));
       message
           .vote()
           .ifPresent(
               vote -> {
                 Chain chain = message.chain();
                 if (isPrevoteForBlock(vote)
-                    && Targets.isVictim(context, chain, vote, message.peer())) {
+                    && Targets.isSolePrevoteRecipient(context, chain, vote, message.peer())) {
                   message.delay(Targets.delayBeforePrevoteTimeout(chain));
                 } else if (vote.type() == VoteType.PRECOMMIT
                     || !chain.accomplices().contains(message.peer())) {
@@ -165,11 +169,11 @@ final class LockAttacks {
     public void sending(Message message, Context context) {
       Optional<BlockProposal> proposal = message.proposal();
       Optional<Vote> prevote = message.vote().filter(LockAttacks::isPrevoteForBlock);
-      if (proposal.isPresent() && tryClaimFirstRound(message)) {
-        Targets.restrictProposal(context, message, proposal.get());
+      if (proposal.isPresent() && recordAndMatchFirstRound(message)) {
+        Targets.dropProposalUnlessPeerPicked(context, message, proposal.get());
       } else if (prevote.isPresent()
-          && tryClaimFirstRound(message)
-          && Targets.isVictim(context, message.chain(), prevote.get(), message.peer())
+          && recordAndMatchFirstRound(message)
+          && Targets.isSolePrevoteRecipient(context, message.chain(), prevote.get(), message.peer())
           && shown.tryMark(message.chain(), prevote.get().height(), prevote.get().round())) {
         message.delay(Targets.delayBeforePrevoteTimeout(message.chain()));
       } else if (Withholding.isMutedKind(message)
@@ -179,7 +183,7 @@ final class LockAttacks {
       }
     }
 
-    private boolean tryClaimFirstRound(Message message) {
+    private boolean recordAndMatchFirstRound(Message message) {
       Position at = message.transmission().position().orElseThrow();
       ChainName chain = message.chain().name();
       Position first =
@@ -199,32 +203,32 @@ final class LockAttacks {
 
     @Override
     public void sending(Message message, Context context) {
-      clearHeightAnswer(message);
+      replaceHeightAnswerWithEmpty(message);
       message.vote().ifPresent(vote -> onOwnVote(message, context, vote));
       message.proposal().ifPresent(proposal -> onOwnProposal(message, context, proposal));
     }
 
     private static void onOwnProposal(Message message, Context context, BlockProposal own) {
       Chain chain = message.chain();
-      if (findOldestPolka(chain, own.height(), own.round()).orElse(null)
+      if (findOldestCompletablePolka(chain, own.height(), own.round()).orElse(null)
           instanceof Stale(Block block, PolkaCertificate polka)) {
         message.replace(
             chain.forger().reproposal(own.round(), block, polka.round(), Optional.of(polka)));
       } else {
-        Targets.restrictProposal(context, message, own);
+        Targets.dropProposalUnlessPeerPicked(context, message, own);
       }
     }
 
     private static void onOwnVote(Message message, Context context, Vote vote) {
       Chain chain = message.chain();
       if (isPrevoteForBlock(vote)) {
-        findOldestPolka(chain, vote.height(), vote.round())
+        findOldestCompletablePolka(chain, vote.height(), vote.round())
             .filter(stale -> !vote.value().equals(Optional.of(stale.polka().value())))
             .ifPresent(stale -> chain.send(message.peer(), new PolkaMessage(stale.polka())));
       }
       boolean helps =
           vote.type() == VoteType.PREVOTE
-              && !(vote.round() == 0 && isOwnRound(chain, vote))
+              && !(vote.round() == 0 && isProposerOfRound(chain, vote))
               && context.draws().of(vote.height()).of(vote.round()).chance(0.5);
       if (!helps) {
         message.replace(chain.forger().nil(vote));
@@ -232,7 +236,8 @@ final class LockAttacks {
     }
 
     /** Returns the oldest polka before a round that this node's prevote can complete. */
-    private static Optional<Stale> findOldestPolka(Chain chain, long height, int before) {
+    private static Optional<Stale> findOldestCompletablePolka(
+        Chain chain, long height, int before) {
       return chain.seen().proposals(height).stream()
           .filter(proposal -> proposal.round() < before)
           .sorted(Comparator.comparingInt(BlockProposal::round))

@@ -47,7 +47,8 @@ final class Mutate extends BuiltIn {
     Chain chain = message.chain();
     Draws draws = context.draws().of(at.toString());
     boolean first =
-        Targets.oneShortOfQuorum(context, chain, at.height(), at.round()).indexOf(message.peer())
+        Targets.pickValidatorsOneShortOfQuorum(context, chain, at.height(), at.round())
+                .indexOf(message.peer())
             == 0;
     if (first || draws.of(message.peer()).chance(0.5)) {
       List<String> given = context.arguments().list("field");
@@ -73,7 +74,7 @@ final class Mutate extends BuiltIn {
             ? v.value()
             : draws.chance(0.5)
                 ? conflictingValue(chain, v)
-                : Optional.of(earlierValue(chain, v.height(), v.value())),
+                : Optional.of(otherRecentBlockHash(chain, v.height(), v.value())),
         v.validator());
   }
 
@@ -83,7 +84,9 @@ final class Mutate extends BuiltIn {
     return new BlockProposal(
         field == Field.HEIGHT ? drawAdjacent(p.height(), 1, draws) : p.height(),
         field == Field.ROUND ? (int) drawAdjacent(p.round(), 0, draws) : p.round(),
-        field == Field.VALUE ? earlierValue(chain, p.height(), Optional.of(p.value())) : p.value(),
+        field == Field.VALUE
+            ? otherRecentBlockHash(chain, p.height(), Optional.of(p.value()))
+            : p.value(),
         field == Field.STEP ? otherValidRound : p.validRound(),
         p.proposer());
   }
@@ -93,7 +96,7 @@ final class Mutate extends BuiltIn {
   }
 
   /** Returns another block that was proposed at this height or the one before. */
-  private static Hash earlierValue(Chain chain, long height, Optional<Hash> now) {
+  private static Hash otherRecentBlockHash(Chain chain, long height, Optional<Hash> now) {
     return Stream.concat(
             chain.seen().proposals(height).stream(), chain.seen().proposals(height - 1).stream())
         .map(BlockProposal::value)

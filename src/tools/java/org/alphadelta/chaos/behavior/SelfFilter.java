@@ -58,12 +58,13 @@ public final class SelfFilter {
   }
 
   /** Removes the signatures of this key that the honest node has not made. */
-  Optional<ConsensusMessage> filterIncoming(ConsensusMessage message, int quorum) {
+  Optional<ConsensusMessage> withoutForgedOwnSignatures(ConsensusMessage message, int quorum) {
     return withoutSignatures(keys, signature -> own.get(signature).isEmpty(), quorum, message);
   }
 
   /** Removes the signatures that have been withheld from a peer from an answer or a polka. */
-  Optional<ConsensusMessage> filterOutgoing(ConsensusMessage message, String peer, int quorum) {
+  Optional<ConsensusMessage> withoutWithheldSignatures(
+      ConsensusMessage message, String peer, int quorum) {
     return message instanceof HeightAnswer || message instanceof PolkaMessage
         ? withoutSignatures(
             keys,

@@ -33,7 +33,8 @@ final class Targets {
    * Returns so many honest validators that their votes are one short of a quorum. This node's vote
    * then decides who sees a polka.
    */
-  static List<String> oneShortOfQuorum(Context context, Chain chain, long height, int round) {
+  static List<String> pickValidatorsOneShortOfQuorum(
+      Context context, Chain chain, long height, int round) {
     List<String> honest = new ArrayList<>(chain.honestValidators());
     if (!honest.isEmpty()) {
       Collections.rotate(honest, context.draws().of(height).of(round).below(honest.size()));
@@ -42,16 +43,19 @@ final class Targets {
   }
 
   /**
-   * Returns whether a peer is the one among {@link #oneShortOfQuorum} that gets this node's
-   * prevote.
+   * Returns whether a peer is the one among {@link #pickValidatorsOneShortOfQuorum} that gets this
+   * node's prevote.
    */
-  static boolean isVictim(Context context, Chain chain, Vote vote, String peer) {
-    return oneShortOfQuorum(context, chain, vote.height(), vote.round()).indexOf(peer) == 0;
+  static boolean isSolePrevoteRecipient(Context context, Chain chain, Vote vote, String peer) {
+    return pickValidatorsOneShortOfQuorum(context, chain, vote.height(), vote.round()).indexOf(peer)
+        == 0;
   }
 
-  /** Withholds a proposal from all but {@link #oneShortOfQuorum}. */
-  static void restrictProposal(Context context, Message message, BlockProposal proposal) {
-    if (!oneShortOfQuorum(context, message.chain(), proposal.height(), proposal.round())
+  /** Withholds a proposal from all but {@link #pickValidatorsOneShortOfQuorum}. */
+  static void dropProposalUnlessPeerPicked(
+      Context context, Message message, BlockProposal proposal) {
+    if (!pickValidatorsOneShortOfQuorum(
+            context, message.chain(), proposal.height(), proposal.round())
         .contains(message.peer())) {
       message.drop();
     }

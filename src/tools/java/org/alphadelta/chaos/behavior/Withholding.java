@@ -78,7 +78,7 @@ final class Withholding {
           .ifPresent(
               at -> {
                 Chain chain = message.chain();
-                if (Targets.oneShortOfQuorum(context, chain, at.height(), at.round())
+                if (Targets.pickValidatorsOneShortOfQuorum(context, chain, at.height(), at.round())
                     .contains(message.peer())) {
                   int tenths = 1 + context.draws().of(at.toString()).of(message.peer()).below(9);
                   message.delay(Duration.ofMillis(chain.timeouts().prevoteMillis() * tenths / 10));

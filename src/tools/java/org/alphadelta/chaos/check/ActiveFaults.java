@@ -46,7 +46,7 @@ public final class ActiveFaults {
       case Event.RuleFired e when !isBehaviour(e.rule()) -> {
         firstMillis = OptionalLong.of(firstMillis.orElse(millis));
         struck.add(e.rule());
-        noteFault(millis);
+        recordLastFaultTime(millis);
       }
       case Event.RuleEnded e when isBehaviour(e.rule()) -> {
         behavioursOn.remove(e.rule());
@@ -54,11 +54,11 @@ public final class ActiveFaults {
       }
       case Event.RuleEnded e -> {
         faultsOn.remove(e.rule());
-        noteFault(millis);
+        recordLastFaultTime(millis);
       }
       case Event.Overloaded e -> {
         overloadMillis = millis;
-        noteFault(millis);
+        recordLastFaultTime(millis);
       }
       case Event.CalmStarted e -> {
         isCalm = true;
@@ -69,7 +69,7 @@ public final class ActiveFaults {
     }
   }
 
-  private void noteFault(long millis) {
+  private void recordLastFaultTime(long millis) {
     lastMillis = millis;
     disturbedMillis = millis;
   }
@@ -94,7 +94,7 @@ public final class ActiveFaults {
    * Returns the ids of the faults that are on, and before the calm period those of the behaviours
    * too.
    */
-  List<String> listDisturbances() {
+  List<String> listActiveFaultsAndBehaviours() {
     return Stream.concat(faultsOn.stream(), behavioursOn.stream().filter(any -> !isCalm)).toList();
   }
 
@@ -103,7 +103,7 @@ public final class ActiveFaults {
    * operations of a life and Byzantine behaviours put this moment off until the calm period begins.
    * So does the start of a node, and an overload of the machine.
    */
-  public OptionalLong endedMillis() {
+  public OptionalLong faultFreeSinceMillis() {
     boolean haveEnded =
         faultsOn.isEmpty() && (isCalm || (!scenario.isLife() && behavioursOn.isEmpty()));
     return haveEnded ? OptionalLong.of(disturbedMillis) : OptionalLong.empty();
@@ -124,7 +124,7 @@ public final class ActiveFaults {
   }
 
   /** Returns whether a fault that aims at this machine has ever acted. */
-  boolean hasStruck(String machine) {
+  boolean hasFaultHitMachine(String machine) {
     return scenario.faults().stream()
         .anyMatch(
             fault ->

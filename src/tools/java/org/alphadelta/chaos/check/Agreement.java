@@ -50,7 +50,7 @@ final class Agreement extends NamedProperty.GapTolerant {
     Claim earlier = first.putIfAbsent(at, claim);
     if (earlier == null
         || earlier.block().equals(claim.block())
-        || run.life().isAbandoned(at.chain(), at.height())) {
+        || run.life().lacksHonestQuorumAfterUpgrade(at.chain(), at.height())) {
       return;
     }
     List<String> culprits =

@@ -39,7 +39,7 @@ final class AllCaughtUp extends NamedProperty {
               chain ->
                   run.honestNodes()
                       .keySet()
-                      .forEach(node -> recordBacklog(node, chain, run, findings)));
+                      .forEach(node -> recordCatchUpTarget(node, chain, run, findings)));
     } else if (backlogs.isEmpty()) {
       return;
     }
@@ -53,10 +53,10 @@ final class AllCaughtUp extends NamedProperty {
       }
       backlogs.clear();
     }
-    backlogs.removeIf(backlog -> backlog.isCaughtUp() || run.isDamaged(backlog.node()));
+    backlogs.removeIf(backlog -> backlog.isCaughtUp() || run.hadDiskDamage(backlog.node()));
   }
 
-  private void recordBacklog(
+  private void recordCatchUpTarget(
       String node, ObservedChain chain, RunFacts run, PropertyFindings findings) {
 
     Stage stage = run.life().stage();
@@ -64,9 +64,12 @@ final class AllCaughtUp extends NamedProperty {
         stage.running().contains(node) && stage.places().get(node) == chain.name().pair();
     if (run.scenario().isLife()
         ? placed
-        : run.node(node).isIn(chain.founders()) || chain.isFollowedBy(node)) {
+        : run.node(node).isIn(chain.founders()) || chain.wasOpenedBy(node)) {
       findings.checked();
-      long last = run.hasDeparted(node, chain) ? chain.split().orElseThrow() : chain.height();
+      long last =
+          run.wasRemovedByUpgrade(node, chain)
+              ? chain.upgradeSplitHeight().orElseThrow()
+              : chain.height();
       backlogs.add(new Backlog(node, chain, last));
     }
   }
@@ -81,7 +84,7 @@ final class AllCaughtUp extends NamedProperty {
   public void atEnd(RunFacts run, PropertyFindings findings) {
     if (run.calmSinceMillis().isEmpty()) {
       findings.unknown("The calm period never began; start it below the last height.");
-    } else if (!run.isFinished()) {
+    } else if (!run.hasFinishedNormally()) {
       backlogs.forEach(
           backlog ->
               findings.unknown(

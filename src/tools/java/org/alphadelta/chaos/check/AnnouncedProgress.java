@@ -46,10 +46,12 @@ final class AnnouncedProgress extends NamedProperty {
   public void atEnd(RunFacts run, PropertyFindings findings) {
     if (stop.isPresent()) {
       findings.unknown(
-          "The node stopped during the run: " + FindingPhrases.toClause(stop.get()) + ".");
+          "The node stopped during the run: "
+              + FindingPhrases.withoutFinalPeriod(stop.get())
+              + ".");
     } else if (!joined) {
       findings.unknown("The node never got to vote; check that its network is running.");
-    } else if (!run.isFinished()) {
+    } else if (!run.hasFinishedNormally()) {
       findings.unknown("The time was up at Alpha height " + height + ", before the end height.");
     }
   }

@@ -65,10 +65,11 @@ public final class Books {
     this.chain = chain;
     this.verifier = run.verifier();
     GenesisParameters genesis = chain.genesis().parameters();
-    if (genesis.inherits() || genesis.relaunch().isPresent()) {
+    if (genesis.inherits() || genesis.relaunchSourceBlock().isPresent()) {
       Books old = run.books(chain.name().previous().orElseThrow()).orElseThrow();
-      long last = genesis.relaunch().map(from -> from.block().height()).orElse(old.lastCounting);
-      old.accountsAfter(last).forEach(this::putAccount);
+      long last =
+          genesis.relaunchSourceBlock().map(from -> from.block().height()).orElse(old.lastCounting);
+      old.accountsAtHeight(last).forEach(this::putAccount);
       Maps.filterValues(old.paid, at -> at <= last).keySet().forEach(one -> paid.put(one, 0L));
     }
     genesis.accounts().forEach(one -> putAccount(one.owner(), new Holding(one.balance(), 0)));
@@ -78,7 +79,7 @@ public final class Books {
     height = block.height();
     for (SignedTransaction signed : block.transactions()) {
       PublicKey sender = signed.transaction().sender();
-      Set<Defect> defects = defects(signed, height, height);
+      Set<Defect> defects = findTransactionDefects(signed, height, height);
       if (!defects.isEmpty()) {
         breaches.put(signed.id(), defects);
       }
@@ -107,7 +108,7 @@ public final class Books {
     accounts.computeIfAbsent(owner, first -> new TreeMap<>()).put(height, holding);
   }
 
-  public ChainId id() {
+  public ChainId chainId() {
     return chain.id();
   }
 
@@ -136,7 +137,7 @@ public final class Books {
         .map(Map.Entry::getValue);
   }
 
-  Map<PublicKey, Holding> accountsAfter(long after) {
+  Map<PublicKey, Holding> accountsAtHeight(long after) {
     Map<PublicKey, Holding> all = new HashMap<>();
     accounts
         .keySet()
@@ -177,15 +178,15 @@ public final class Books {
   }
 
   /** Returns why a transaction cannot be the first of the block that follows a height. */
-  public Set<Defect> defects(SignedTransaction signed, long after) {
-    return defects(signed, after, after + 1);
+  public Set<Defect> findTransactionDefects(SignedTransaction signed, long after) {
+    return findTransactionDefects(signed, after, after + 1);
   }
 
-  private Set<Defect> defects(SignedTransaction signed, long after, long block) {
+  private Set<Defect> findTransactionDefects(SignedTransaction signed, long after, long block) {
     Transaction sent = signed.transaction();
     Holding sender = account(sent.sender(), after);
     Map<Defect, Boolean> has = new EnumMap<>(Defect.class);
-    has.put(Defect.WRONG_CHAIN, !sent.chain().equals(id()));
+    has.put(Defect.WRONG_CHAIN, !sent.chain().equals(chainId()));
     has.put(
         Defect.BAD_SIGNATURE,
         !verifier.verify(sent.sender(), sent.signingBytes(), signed.signature()));

@@ -58,14 +58,15 @@ final class ChainReplay implements AlphaView {
     this.verifier = verifier;
     steps.add(
         new AlphaBlock(0, genesis.hash(), genesis.parameters().committee(), Optional.empty()));
-    if (genesis.parameters().stored().isEmpty() && !genesis.header().inherits()) {
+    if (genesis.parameters().stored().isEmpty() && !genesis.header().inheritsAccounts()) {
       head = Optional.of(ChainHead.genesis(GenesisGenerator.origin(genesis)));
     }
   }
 
   /** Returns whether the chain inherits its accounts, and these are not known yet. */
-  boolean awaitsAccounts() {
-    return (genesis.header().inherits() || genesis.parameters().relaunch().isPresent())
+  boolean awaitsInheritedAccounts() {
+    return (genesis.header().inheritsAccounts()
+            || genesis.parameters().relaunchSourceBlock().isPresent())
         && head.isEmpty()
         && blocks.isEmpty();
   }
@@ -74,12 +75,12 @@ final class ChainReplay implements AlphaView {
    * Takes the accounts after the predecessor's activation, closing or last certified block, once it
    * has them.
    */
-  void inheritFrom(ChainReplay predecessor) {
-    if (awaitsAccounts()) {
+  void inheritAccountsIfAwaited(ChainReplay predecessor) {
+    if (awaitsInheritedAccounts()) {
       head =
           genesis
               .parameters()
-              .relaunch()
+              .relaunchSourceBlock()
               .map(last -> predecessor.stateAfter(last.block().height()))
               .orElse(predecessor.atSplit)
               .map(
@@ -93,7 +94,7 @@ final class ChainReplay implements AlphaView {
    * Takes a block, unless another one has been offered for its height. A copy with a certificate
    * replaces a copy without one.
    */
-  void offer(String node, CommittedBlock block) {
+  void queueBlockForExecution(String node, CommittedBlock block) {
     long at = block.block().height();
     CommittedBlock bare = CommittedBlock.withoutCertificate(block.block());
     if (at > height()) {
@@ -110,7 +111,7 @@ final class ChainReplay implements AlphaView {
   void executeReadyBlocks(ChainReplay alpha, Consumer<FinalBlock> executed) {
     Waiting next = waiting.get(height() + 1);
     while (next != null
-        && !awaitsAccounts()
+        && !awaitsInheritedAccounts()
         && next.block().block().header().anchor().map(BlockId::height).orElse(0L)
             <= alpha.height()) {
       waiting.remove(height() + 1);
@@ -126,7 +127,7 @@ final class ChainReplay implements AlphaView {
     Optional<String> defect = Optional.empty();
     head = Optional.empty();
     if (before.isPresent()) {
-      switch (BlockRules.check(before.get(), block, alpha, verifier)) {
+      switch (BlockRules.validateAndExecute(before.get(), block, alpha, verifier)) {
         case BlockVerdict.Valid valid -> {
           defect = findWrongHeaderField(block, before.get(), valid.executed(), alpha);
           head = Optional.of(before.get().withBlock(block.header(), valid.executed()));
@@ -158,7 +159,7 @@ final class ChainReplay implements AlphaView {
     return Stream.of(
             Map.entry("parent", h.previous().equals(parent.hash())),
             Map.entry("time", h.timeMillis() > parent.timeMillis()),
-            Map.entry("ancestor root", h.ancestorRoot().equals(parent.tree().root())),
+            Map.entry("ancestor root", h.ancestorRoot().equals(parent.blockTree().root())),
             Map.entry("transaction root", h.transactionRoot().equals(block.transactionRoot())),
             Map.entry("state root", h.stateRoot().equals(result.state().root())),
             Map.entry("committee", h.committee().equals(parent.committee().hash())),
@@ -196,7 +197,7 @@ final class ChainReplay implements AlphaView {
   }
 
   /** Returns the lowest block that still waits for its parent or its anchor. */
-  Optional<CommittedBlock> firstWaiting() {
+  Optional<CommittedBlock> firstUnexecutedBlock() {
     return waiting.values().stream().findFirst().map(Waiting::block);
   }
 
@@ -218,7 +219,7 @@ final class ChainReplay implements AlphaView {
   }
 
   @Override
-  public OptionalLong nextChangeAfter(long height) {
+  public OptionalLong nextCommitteeChangeAfter(long height) {
     return head.map(after -> after.committees().nextChangeAfter(height)).orElse(split);
   }
 

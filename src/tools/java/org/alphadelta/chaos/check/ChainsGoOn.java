@@ -41,14 +41,16 @@ final class ChainsGoOn extends NamedProperty {
                 .filter(node -> run.life().pairOf(node) == name.pair())
                 .forEach(
                     node ->
-                        findDebt(run.node(node), run.chain(name), height).ifPresent(debts::add));
+                        findMissingProgress(run.node(node), run.chain(name), height)
+                            .ifPresent(debts::add));
           }
         });
     return debts;
   }
 
   /** The first block after {@code height} does not count, because it may have been under way. */
-  private static Optional<Debt> findDebt(Roster.Node node, ObservedChain chain, long height) {
+  private static Optional<Debt> findMissingProgress(
+      Roster.Node node, ObservedChain chain, long height) {
     long stored = chain.stored(node.name());
     boolean follows = stored > height + 1;
     if (follows

@@ -78,9 +78,10 @@ public final class Checker implements Consumer<Entry> {
     properties.stream()
         .flatMap(List::stream)
         .forEach(property -> watches.add(new Watch(property, run)));
-    watches.forEach(watch -> watch.active = run.hasMessages() || !watch.property.needsMessages());
+    watches.forEach(
+        watch -> watch.active = run.recordsPeerMessages() || !watch.property.needsMessages());
     run.liveness()
-        .setDebtSource(() -> watches.stream().flatMap(watch -> listDebts(watch).stream()));
+        .setDebtSource(() -> watches.stream().flatMap(watch -> listLivenessDebts(watch).stream()));
   }
 
   /**
@@ -88,7 +89,7 @@ public final class Checker implements Consumer<Entry> {
    * network. Such a history has no stored blocks, so most properties and the scenario's
    * expectations cannot be checked.
    */
-  public static Checker ofOneNode(
+  public static Checker forSingleNodeHistory(
       Scenario scenario, SignatureVerifier verifier, List<Property> more) {
     List<Property> visible =
         List.of(
@@ -133,12 +134,12 @@ public final class Checker implements Consumer<Entry> {
         new DefencesHold(),
         new HonestConduct(),
         new MinBlockInterval(),
-        OperationsSucceed.ofRules(),
+        OperationsSucceed.forRuleCompliance(),
         new TrueJournal(),
         new TransfersFinal(),
         governance.turnoutProperty(),
-        OperationsSucceed.ofJoiners(),
-        OperationsSucceed.ofOperators(),
+        OperationsSucceed.forJoinOperations(),
+        OperationsSucceed.forNonJoinOperations(),
         new ExpectedOutcomes(),
         new ChainsGoOn(),
         new NoFalseAlarm(),
@@ -190,7 +191,7 @@ public final class Checker implements Consumer<Entry> {
       stopMillis = entry.millis();
     }
     if (run.isCutShort()) {
-      closeWatches(entry.event() instanceof Event.Interrupted);
+      stopChecksOfAbortedRun(entry.event() instanceof Event.Interrupted);
     }
     boolean pollsDebts = endsScenario || (wasPlaying && entry.millis() >= nextPollMillis);
     if (pollsDebts) {
@@ -203,7 +204,7 @@ public final class Checker implements Consumer<Entry> {
       if (watch.active) {
         notifyProperty(watch, entry.event(), news);
         if (pollsDebts) {
-          judgeDebts(watch, entry.event());
+          reportOverdueLivenessDebts(watch, entry.event());
         }
         violated |= watch.findings.isViolated();
         gapSeen = intact.hasGap();
@@ -214,7 +215,7 @@ public final class Checker implements Consumer<Entry> {
   /**
    * Ends all checks but those of safety. An interruption ends these too, with their last judgement.
    */
-  private void closeWatches(boolean isInterrupted) {
+  private void stopChecksOfAbortedRun(boolean isInterrupted) {
     for (Watch watch : watches) {
       if (watch.property.kind() != Property.Kind.SAFETY) {
         watch.active = false;
@@ -225,16 +226,16 @@ public final class Checker implements Consumer<Entry> {
     }
   }
 
-  private void judgeDebts(Watch watch, Event event) {
+  private void reportOverdueLivenessDebts(Watch watch, Event event) {
     // Whole nodes are given the time for their debts, up to the limit of the run. Engines are not.
     boolean isLastChance =
         run.isEngineOnly()
-            ? run.isFinished()
+            ? run.hasFinishedNormally()
             : event.equals(new Event.ShutdownStarted(Event.EndCause.FINISHED));
     if (!isLastChance && !run.liveness().isOverdue(0)) {
       return;
     }
-    for (Debt debt : listDebts(watch)) {
+    for (Debt debt : listLivenessDebts(watch)) {
       if (run.liveness().isOverdue(debt.sinceMillis())) {
         watch.findings.reportOverdue(debt);
       } else if (isLastChance) {
@@ -245,7 +246,7 @@ public final class Checker implements Consumer<Entry> {
     }
   }
 
-  private List<Debt> listDebts(Watch watch) {
+  private List<Debt> listLivenessDebts(Watch watch) {
     if (!watch.active || watch.property.kind() != Property.Kind.LIVENESS) {
       return List.of();
     }
@@ -324,12 +325,12 @@ public final class Checker implements Consumer<Entry> {
         VerdictSentence.of(verdict, properties, run),
         properties,
         run.scenario().rules().stream()
-            .map(rule -> new Result.RuleCount(rule.id(), rule.does(), run.fired(rule)))
+            .map(rule -> new Result.RuleCount(rule.id(), rule.does(), run.countFirings(rule)))
             .toList(),
         run.life().operationResults(),
         run.transfers().counts(),
         takeovers.results(run),
-        costs.measure(run),
+        costs.summarizePausesAndTraffic(run),
         Optional.empty());
   }
 

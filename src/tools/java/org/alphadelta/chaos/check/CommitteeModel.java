@@ -76,7 +76,7 @@ final class CommitteeModel extends NamedProperty {
     }
 
     /** Returns for how many blocks after the notice a new version may wait for its answers. */
-    long rollCallBlocks() {
+    long versionConfirmationWindowBlocks() {
       return change instanceof ValidatorChange.SetParameters set
               && set.after().rulesVersion() > set.before().rulesVersion()
           ? ROLL_CALLS * Math.max(MIN_ROLL_CALL, set.before().notice() / ROLL_CALLS_PER_NOTICE)
@@ -84,14 +84,15 @@ final class CommitteeModel extends NamedProperty {
     }
 
     long lastOpenHeight(long period) {
-      return Math.max(created + period, noticeEnds == 0 ? 0 : noticeEnds + rollCallBlocks());
+      return Math.max(
+          created + period, noticeEnds == 0 ? 0 : noticeEnds + versionConfirmationWindowBlocks());
     }
 
     /** A new version needs five sixths of the members in one roll call after the notice. */
     boolean isReadyForApproval(long height, Committee members) {
       return confirmed
           && height > noticeEnds
-          && (rollCallBlocks() == 0
+          && (versionConfirmationWindowBlocks() == 0
               || answers.keySet().stream()
                   .anyMatch(
                       call ->
@@ -132,7 +133,7 @@ final class CommitteeModel extends NamedProperty {
   public void onBlock(FinalBlock block, RunFacts run, PropertyFindings findings) {
 
     committees.putIfAbsent(0L, run.alphaOf(block.chain()).founders());
-    Consumer<String> wrong = findings.reporterFor(block);
+    Consumer<String> wrong = findings.violationReporterFor(block);
     long before = block.chain().kind() == ChainKind.ALPHA ? block.height() - 1 : anchored;
     if (before >= split) {
       return;
@@ -144,7 +145,7 @@ final class CommitteeModel extends NamedProperty {
     } else if (block.header().upgrade().isPresent()) {
       split = block.height();
     } else {
-      checkAlphaBlock(block, run, wrong);
+      checkAndApplyAlphaBlock(block, run, wrong);
     }
   }
 
@@ -179,20 +180,23 @@ final class CommitteeModel extends NamedProperty {
 
   private void checkDeltaBlock(FinalBlock block, Consumer<String> wrong) {
     Long change = committees.higherKey(anchored);
-    if (change != null && block.anchor() > change) {
+    if (change != null && block.alphaAnchorHeight() > change) {
       wrong.accept(
           "refers to height "
-              + block.anchor()
+              + block.alphaAnchorHeight()
               + ", without a closing block for the change at height "
               + change);
-    } else if (block.anchor() < split
-        && !block.header().nextCommittee().equals(committeeAfter(block.anchor()).hash())) {
+    } else if (block.alphaAnchorHeight() < split
+        && !block
+            .header()
+            .nextCommittee()
+            .equals(committeeAfter(block.alphaAnchorHeight()).hash())) {
       wrong.accept("names another next committee than the Alpha block that it refers to");
     }
-    anchored = block.anchor();
+    anchored = block.alphaAnchorHeight();
   }
 
-  private void checkAlphaBlock(FinalBlock block, RunFacts run, Consumer<String> wrong) {
+  private void checkAndApplyAlphaBlock(FinalBlock block, RunFacts run, Consumer<String> wrong) {
     long height = block.height();
     Committee signing = currentCommittee();
     ChainParameters inForce =
@@ -210,7 +214,7 @@ final class CommitteeModel extends NamedProperty {
             "does not make the change that the governors approved for height " + (height + 1));
       }
     } else if (!named.equals(signing.hash())) {
-      grantRequest(named, height, period, wrong);
+      checkAndApplyUnvotedChange(named, height, period, wrong);
     } else if (isRequestOverdue(height, period)) {
       wrong.accept(
           "still has not granted the request of " + run.nameOf(requests.getFirst().sender));
@@ -249,7 +253,8 @@ final class CommitteeModel extends NamedProperty {
   }
 
   /** Finds the request that explains a change without votes. */
-  private void grantRequest(Hash named, long height, long period, Consumer<String> wrong) {
+  private void checkAndApplyUnvotedChange(
+      Hash named, long height, long period, Consumer<String> wrong) {
     long approved = height + 1 - DELAY;
     Optional<Asked> request =
         requests.stream()
@@ -268,7 +273,7 @@ final class CommitteeModel extends NamedProperty {
       return;
     }
     // New parameters that seem due were still in their notice period when the request was approved.
-    long patience = waitingSince(request.get()) + 2 * period;
+    long patience = waitingSinceHeight(request.get()) + 2 * period;
     if (Stream.concat(proposals.values().stream(), due.stream().map(Due::asked))
         .anyMatch(
             open ->
@@ -280,7 +285,7 @@ final class CommitteeModel extends NamedProperty {
     applyChange(request.get().change, height);
   }
 
-  private long waitingSince(Asked request) {
+  private long waitingSinceHeight(Asked request) {
     return Math.max(request.created, committees.lastKey() + 1);
   }
 
@@ -290,7 +295,7 @@ final class CommitteeModel extends NamedProperty {
         && height
             > DELAY
                 + Math.max(
-                    heldUntil, waitingSince(requests.getFirst()) + Math.max(GAP, 2 * period));
+                    heldUntil, waitingSinceHeight(requests.getFirst()) + Math.max(GAP, 2 * period));
   }
 
   private void applyChange(ValidatorChange change, long lastHeight) {
@@ -382,7 +387,7 @@ final class CommitteeModel extends NamedProperty {
       Asked asked = proposals.get(confirmation.change());
       if (asked == null
           || height > asked.lastOpenHeight(inForce.votingPeriod())
-          || !(asked.rollCallBlocks() > 0
+          || !(asked.versionConfirmationWindowBlocks() > 0
               ? signing.contains(sender)
               : asked
                   .change
@@ -411,7 +416,8 @@ final class CommitteeModel extends NamedProperty {
         && asked.noticeEnds == 0
         && isGovernorQuorum(asked.count(Ballot.YES))) {
       asked.noticeEnds = height + inForce.notice();
-      heldUntil = Math.max(heldUntil, asked.noticeEnds + asked.rollCallBlocks() + 1);
+      heldUntil =
+          Math.max(heldUntil, asked.noticeEnds + asked.versionConfirmationWindowBlocks() + 1);
     }
     return second && !withdraws ? Optional.of("a second vote on a change") : Optional.empty();
   }

@@ -115,12 +115,12 @@ final class ConductRules {
     if (checksOrder) {
       history.checkOrder(claim, wrong::add);
       if (at.step() == SigningStep.PRECOMMIT
-          && Signatures.value(message).isPresent()
-          && !history.hasPrevoted(at)) {
+          && Signatures.signedBlockHash(message).isPresent()
+          && !history.mayHavePrevoted(at)) {
         wrong.add("it had not prevoted"); // L36
       }
     }
-    claim.check(wrong::add);
+    claim.checkJustified(wrong::add);
     history.recordSignature(message);
     return wrong;
   }

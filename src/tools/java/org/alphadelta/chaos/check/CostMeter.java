@@ -30,10 +30,10 @@ final class CostMeter {
     }
   }
 
-  Result.Costs measure(RunFacts run) {
+  Result.Costs summarizePausesAndTraffic(RunFacts run) {
     List<Result.Pause> pauses = new ArrayList<>();
     for (ChainName chain : ChainName.values()) {
-      measurePause(chain, run).ifPresent(pauses::add);
+      measureUpgradePause(chain, run).ifPresent(pauses::add);
     }
     List<Result.Traffic> machines =
         run.roster().nodes().stream()
@@ -57,14 +57,14 @@ final class CostMeter {
           "In %s, a node sent its peers %s, and received %s."
               .formatted(
                   Durations.formatSeconds(run.millis()),
-                  describeSpread(machines, Result.Traffic::sentBytes),
-                  describeSpread(machines, Result.Traffic::receivedBytes)));
+                  describeMedianAndMax(machines, Result.Traffic::sentBytes),
+                  describeMedianAndMax(machines, Result.Traffic::receivedBytes)));
     }
     return new Result.Costs(pauses, machines, sentences);
   }
 
   /** Returns empty unless an upgrade has created this chain, and the history has both blocks. */
-  private static Optional<Result.Pause> measurePause(ChainName target, RunFacts run) {
+  private static Optional<Result.Pause> measureUpgradePause(ChainName target, RunFacts run) {
     Optional<ChainName> source = target.previous();
     if (source.isEmpty()
         || !run.has(target)
@@ -73,22 +73,22 @@ final class CostMeter {
       return Optional.empty();
     }
     ObservedChain old = run.chain(source.get());
-    OptionalLong split = old.split();
+    OptionalLong split = old.upgradeSplitHeight();
     if (split.isEmpty()) {
       return Optional.empty();
     }
-    return findTime(old, split.getAsLong())
+    return findBlockTimeMillis(old, split.getAsLong())
         .flatMap(
             last ->
-                findTime(run.chain(target), 1)
+                findBlockTimeMillis(run.chain(target), 1)
                     .map(first -> new Result.Pause(target, first - last)));
   }
 
-  private static Optional<Long> findTime(ObservedChain chain, long height) {
+  private static Optional<Long> findBlockTimeMillis(ObservedChain chain, long height) {
     return chain.block(height).map(stored -> stored.block().header().timeMillis());
   }
 
-  private static String describeSpread(
+  private static String describeMedianAndMax(
       List<Result.Traffic> machines, ToLongFunction<Result.Traffic> bytes) {
     long[] sorted = machines.stream().mapToLong(bytes).sorted().toArray();
     return "%s (at most %s)"

@@ -50,15 +50,15 @@ final class CreditedOnce extends NamedProperty {
 
   @Override
   public void atEnd(RunFacts run, PropertyFindings findings) {
-    if (!run.isFinished()) {
+    if (!run.hasFinishedNormally()) {
       return;
     }
     PaymentFacts facts = run.payments();
     for (Event.DepositCredited credit : credited.values()) {
       findings.checked();
-      if (!facts.isLost(credit.transaction())
+      if (!facts.isLostInRelaunch(credit.transaction())
           && facts
-              .findCountedTransfer(credit.transaction())
+              .findSurvivingTransfer(credit.transaction())
               .filter(one -> isDeposit(one) && one.terms().credits() == credit.credits())
               .isEmpty()) {
         findings.violation(

@@ -54,7 +54,7 @@ final class CreditsConserved extends NamedProperty {
       touched.add(sent.sender());
       for (Books.Defect defect : books.defectsWhenIncluded(sent.id())) {
         findings
-            .reporterFor(block)
+            .violationReporterFor(block)
             .accept(
                 "holds the invalid transaction %s (%s)"
                     .formatted(sent.id().brief(), defect.label()));
@@ -68,7 +68,7 @@ final class CreditsConserved extends NamedProperty {
                     .filter(one -> isReceiptOf(one, sent, block))
                     .isPresent()) {
           findings
-              .reporterFor(block)
+              .violationReporterFor(block)
               .accept("leaves a wrong receipt, or none, for transfer " + sent.id().brief());
         }
       }
@@ -113,7 +113,7 @@ final class CreditsConserved extends NamedProperty {
                       : claim.credits() + " credits",
                   FindingPhrases.describeHeight(claim.chain(), claim.height()),
                   hasCredits ? own.nextSequence() : own.credits()),
-          run.evidence().describeAccount(claim),
+          run.evidence().describeAccountMismatch(claim),
           claim.node());
     }
   }
@@ -121,7 +121,7 @@ final class CreditsConserved extends NamedProperty {
   private static void checkAgainstBooks(
       Event.SupplyServed claim, RunFacts run, PropertyFindings findings) {
     Collection<Books.Holding> own =
-        run.books(claim.chain()).orElseThrow().accountsAfter(claim.height()).values();
+        run.books(claim.chain()).orElseThrow().accountsAtHeight(claim.height()).values();
     long credits = own.stream().mapToLong(Books.Holding::credits).sum();
     if (claim.credits() != credits || claim.accounts() != own.size()) {
       findings.violation(
@@ -143,13 +143,13 @@ final class CreditsConserved extends NamedProperty {
   @Override
   public void atEnd(RunFacts run, PropertyFindings findings) {
     for (Event.BalanceServed answer : balances) {
-      if (run.isBooked(answer.chain(), answer.height())) {
+      if (run.canCheckAccountsAt(answer.chain(), answer.height())) {
         findings.checked();
         checkAgainstBooks(answer, run, findings);
       }
     }
     supplies.stream()
-        .filter(answer -> run.isBooked(answer.chain(), answer.height()))
+        .filter(answer -> run.canCheckAccountsAt(answer.chain(), answer.height()))
         .forEach(answer -> checkAgainstBooks(answer, run, findings));
     for (ObservedChain chain : run.chains()) {
       if (chain.state().isPresent()) {

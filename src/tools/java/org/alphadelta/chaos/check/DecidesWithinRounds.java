@@ -76,7 +76,7 @@ final class DecidesWithinRounds extends NamedProperty {
     Position at = sighting.message().position();
     newest.merge(sighting.chain(), at, (one, other) -> one.compareTo(other) > 0 ? one : other);
     if (run.calmSinceMillis().isEmpty()
-        || hasUnreadyMember(run.chain(sighting.chain()), at.height(), run)) {
+        || hasStoppedOrLaggingValidator(run.chain(sighting.chain()), at.height(), run)) {
       excuseRoundsUpTo(sighting.chain(), at.height(), at.round());
     }
   }
@@ -85,11 +85,11 @@ final class DecidesWithinRounds extends NamedProperty {
     excused.merge(new Height(chain, height), round, Math::max);
   }
 
-  private boolean hasUnreadyMember(ObservedChain chain, long height, RunFacts run) {
+  private boolean hasStoppedOrLaggingValidator(ObservedChain chain, long height, RunFacts run) {
     Committee committee = chain.committee(height);
     for (String node : run.honestNodes().keySet()) {
       if (run.node(node).isIn(committee)
-          && !run.isDamaged(node)
+          && !run.hadDiskDamage(node)
           && (!open.contains(new Copy(node, chain.name()))
               // A real process needs much longer to catch up than its rounds take.
               || (!run.isEngineOnly() && isLagging(node, chain, run))
@@ -113,7 +113,7 @@ final class DecidesWithinRounds extends NamedProperty {
     int taken =
         block.copy().certificate().map(CommitCertificate::round).orElse(0)
             - excused.getOrDefault(new Height(block.chain(), block.height()), -1);
-    if (run.calmSinceMillis().isEmpty() || !run.isSound(block.committee())) {
+    if (run.calmSinceMillis().isEmpty() || !run.isWithinFaultTolerance(block.committee())) {
       return;
     }
     anyChecked = true;

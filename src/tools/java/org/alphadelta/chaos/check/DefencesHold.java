@@ -22,19 +22,25 @@ final class DefencesHold extends NamedProperty {
   public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
     if (event instanceof Event.DefenceTested(String rule, String node, boolean held, String detail)
         && run.isHonest(node)
-        && (!detail.startsWith(Event.DefenceTested.UNANSWERED) || owesAnswer(node, run))) {
+        && (!detail.startsWith(Event.DefenceTested.UNANSWERED)
+            || hasRunLongEnoughToAnswer(node, run))) {
       findings.checked();
       // A node that is killed or frozen cannot keep a deadline.
-      if (!held && !run.faults().hasStruck(node)) {
+      if (!held && !run.faults().hasFaultHitMachine(node)) {
         findings.violation(
-            node + " did not withstand " + rule + ": it " + FindingPhrases.toClause(detail) + ".",
+            node
+                + " did not withstand "
+                + rule
+                + ": it "
+                + FindingPhrases.withoutFinalPeriod(detail)
+                + ".",
             node);
       }
     }
   }
 
   /** A flood also aims at machines that a life has stopped, or has yet to start. */
-  private static boolean owesAnswer(String node, RunFacts run) {
-    return run.readyMillis(node) >= MINUTE_MILLIS;
+  private static boolean hasRunLongEnoughToAnswer(String node, RunFacts run) {
+    return run.millisSinceReady(node) >= MINUTE_MILLIS;
   }
 }

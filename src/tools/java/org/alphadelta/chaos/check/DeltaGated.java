@@ -26,16 +26,17 @@ final class DeltaGated extends NamedProperty {
     ObservedChain alpha = run.alphaOf(sighting.chain());
     // A real node's blocks are reported late, but the votes that decide them are not.
     long reached = run.isEngineOnly() ? alpha.stored(node) : alpha.highestSeenHeight();
-    boolean visible = run.isEngineOnly() || (run.hasMessages() && alpha.founders().size() > 1);
+    boolean visible =
+        run.isEngineOnly() || (run.recordsPeerMessages() && alpha.founders().size() > 1);
     long gate = gateHeight(sighting.chain(), run);
     findings.checked();
-    if (visible && reached < gate && !run.isDamaged(node)) {
+    if (visible && reached < gate && !run.hadDiskDamage(node)) {
       String signed =
           "signed on "
               + FindingPhrases.describeChain(sighting.chain())
               + " at "
               + FindingPhrases.describeHeight(alpha.name(), reached);
-      findings.violationBy(
+      findings.reportViolationBy(
           node, sighting.chain(), 1, signed + ", before the gate at height " + gate);
     }
   }
@@ -47,12 +48,13 @@ final class DeltaGated extends NamedProperty {
     }
     findings.checked();
     long least = anchors.getOrDefault(block.chain(), gateHeight(block.chain(), run));
-    anchors.put(block.chain(), block.anchor());
-    if (block.anchor() < least) {
+    anchors.put(block.chain(), block.alphaAnchorHeight());
+    if (block.alphaAnchorHeight() < least) {
       String limit = block.height() == 1 ? "the gate at " : "its parent's ";
       findings
-          .reporterFor(block)
-          .accept("refers to Alpha height " + block.anchor() + ", below " + limit + least);
+          .violationReporterFor(block)
+          .accept(
+              "refers to Alpha height " + block.alphaAnchorHeight() + ", below " + limit + least);
     }
   }
 

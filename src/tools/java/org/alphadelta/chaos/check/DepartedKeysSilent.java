@@ -30,7 +30,8 @@ final class DepartedKeysSilent extends NamedProperty.GapTolerant {
   public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
     if (event instanceof Event.ChainLeft left && run.isHonest(left.node())) {
       for (PublicKey key : run.node(left.node()).keys()) {
-        recordDeparture(new Seat(left.chain(), key), lastHeight(left, key, run), run, findings);
+        recordAndCheckDeparture(
+            new Seat(left.chain(), key), lastPermittedSigningHeight(left, key, run), run, findings);
       }
     }
   }
@@ -40,15 +41,19 @@ final class DepartedKeysSilent extends NamedProperty.GapTolerant {
    * limit below the split, up to which it had lawfully signed. A validator that follows an upgrade
    * late has lawfully signed above the split until now.
    */
-  private static long lastHeight(Event.ChainLeft left, PublicKey key, RunFacts run) {
+  private static long lastPermittedSigningHeight(
+      Event.ChainLeft left, PublicKey key, RunFacts run) {
     ObservedChain chain = run.chain(left.chain());
     boolean hasForgotten =
-        chain.lastBeforeSplit().contains(key)
+        chain.committeeBeforeUpgrade().contains(key)
             && chain.votes().lastSignedPosition(key).height() > left.lastHeight();
     long last =
-        hasForgotten ? Math.max(left.lastHeight(), chain.split().orElse(0)) : left.lastHeight();
+        hasForgotten
+            ? Math.max(left.lastHeight(), chain.upgradeSplitHeight().orElse(0))
+            : left.lastHeight();
     boolean hadStayed =
-        chain.split().equals(OptionalLong.of(last)) && chain.committee(last + 1).contains(key);
+        chain.upgradeSplitHeight().equals(OptionalLong.of(last))
+            && chain.committee(last + 1).contains(key);
     return hadStayed ? chain.height() + UNSEEN_HEIGHTS : last;
   }
 
@@ -59,11 +64,13 @@ final class DepartedKeysSilent extends NamedProperty.GapTolerant {
       block.committee().keys().stream()
           .filter(key -> run.isHonest(key) && !next.contains(key))
           .forEach(
-              key -> recordDeparture(new Seat(block.chain(), key), block.height(), run, findings));
+              key ->
+                  recordAndCheckDeparture(
+                      new Seat(block.chain(), key), block.height(), run, findings));
     }
   }
 
-  private void recordDeparture(
+  private void recordAndCheckDeparture(
       Seat seat, long lastHeight, RunFacts run, PropertyFindings findings) {
     lastHeights.merge(seat, lastHeight, Math::min);
     checkSignedHeight(
@@ -94,7 +101,7 @@ final class DepartedKeysSilent extends NamedProperty.GapTolerant {
               + FindingPhrases.describeHeight(seat.chain(), signedAt)
               + ", although it left after height "
               + last;
-      findings.violationBy(run.nameOf(seat.key()), seat.chain(), signedAt, clause);
+      findings.reportViolationBy(run.nameOf(seat.key()), seat.chain(), signedAt, clause);
     }
   }
 }

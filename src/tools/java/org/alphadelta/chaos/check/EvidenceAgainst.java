@@ -24,7 +24,7 @@ final class EvidenceAgainst extends NamedProperty {
   public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
     if (event instanceof Event.EvidenceRecorded recorded && run.isHonest(recorded.node())) {
       findings.checked();
-      accused.add(run.identity(recorded.evidence().offender()));
+      accused.add(run.firstKeyOfOwner(recorded.evidence().offender()));
     }
   }
 
@@ -40,10 +40,10 @@ final class EvidenceAgainst extends NamedProperty {
       boolean equivocated =
           run.chains().stream()
               .flatMap(chain -> chain.votes().equivocations().stream())
-              .anyMatch(one -> run.identity(one.key()).equals(key));
-      if (!rules.isEmpty() && rules.stream().allMatch(rule -> run.fired(rule) == 0)) {
+              .anyMatch(one -> run.firstKeyOfOwner(one.key()).equals(key));
+      if (!rules.isEmpty() && rules.stream().allMatch(rule -> run.countFirings(rule) == 0)) {
         findings.unknown(missing + ", whose behaviours never fired.", name);
-      } else if (!run.isFinished()) {
+      } else if (!run.hasFinishedNormally()) {
         findings.unknown(missing + " before the run was stopped.", name);
       } else {
         findings.violation(

@@ -49,20 +49,20 @@ final class ExpectedObservations {
      * Returns a clause that says what the node has done instead, or empty if it has done as
      * expected.
      */
-    abstract Optional<String> findDifference();
+    abstract Optional<String> findUnmetExpectation();
 
     @Override
     public final void atEnd(RunFacts run, PropertyFindings findings) {
       findings.checked();
-      Optional<String> difference = findDifference();
+      Optional<String> difference = findUnmetExpectation();
       if (difference.isEmpty()) {
         return;
       }
       String sentence =
           "The scenario expects that %s, but %s."
-              .formatted(FindingPhrases.toClause(description()), difference.get());
-      if (run.isFinished()
-          && run.scenario().rules().stream().allMatch(rule -> run.fired(rule) > 0)) {
+              .formatted(FindingPhrases.withoutFinalPeriod(description()), difference.get());
+      if (run.hasFinishedNormally()
+          && run.scenario().rules().stream().allMatch(rule -> run.countFirings(rule) > 0)) {
         findings.violation(sentence, node);
       } else {
         findings.unknown(sentence + " The run has not finished, or a rule never fired.", node);
@@ -107,7 +107,7 @@ final class ExpectedObservations {
     }
 
     @Override
-    Optional<String> findDifference() {
+    Optional<String> findUnmetExpectation() {
       if (namings.isEmpty()) {
         return Optional.of(
             "it reported " + (codes.isEmpty() ? "no condition" : "only " + listOrNone(codes)));
@@ -191,7 +191,7 @@ final class ExpectedObservations {
     }
 
     @Override
-    Optional<String> findDifference() {
+    Optional<String> findUnmetExpectation() {
       if (codes.contains(condition)) {
         return Optional.empty();
       }
@@ -257,7 +257,7 @@ final class ExpectedObservations {
     }
 
     @Override
-    Optional<String> findDifference() {
+    Optional<String> findUnmetExpectation() {
       return hasMissed ? Optional.empty() : Optional.of("its journal has none");
     }
   }
@@ -311,7 +311,7 @@ final class ExpectedObservations {
     }
 
     @Override
-    Optional<String> findDifference() {
+    Optional<String> findUnmetExpectation() {
       if (successor.isEmpty()) {
         return Optional.of("no other machine took the seat");
       }
@@ -351,7 +351,8 @@ final class ExpectedObservations {
         case Event.NodeStarted e when e.node().equals(node) -> findings.checked();
         case Event.LivenessFailed e when e.node().equals(node) ->
             findings.violation(
-                node + " failed /livez: " + FindingPhrases.toClause(e.detail()) + ".", node);
+                node + " failed /livez: " + FindingPhrases.withoutFinalPeriod(e.detail()) + ".",
+                node);
         default -> {}
       }
     }

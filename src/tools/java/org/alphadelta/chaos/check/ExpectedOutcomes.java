@@ -38,6 +38,8 @@ final class ExpectedOutcomes extends NamedProperty {
             String.join(
                 " or ", operation.expected().stream().map(OperationOutcome::label).toList()),
             ended.outcome().label(),
-            ended.reason().isEmpty() ? "" : ": " + FindingPhrases.toClause(ended.reason()));
+            ended.reason().isEmpty()
+                ? ""
+                : ": " + FindingPhrases.withoutFinalPeriod(ended.reason()));
   }
 }

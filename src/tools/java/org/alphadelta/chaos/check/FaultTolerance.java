@@ -52,7 +52,8 @@ final class FaultTolerance extends NamedProperty.GapTolerant {
               && committee.keys().stream().noneMatch(run::isHonest);
       if (committee.contains(offence.equivocation().key())
           && !abandoned
-          && !run.life().isAbandoned(offence.chain(), offence.equivocation().height())) {
+          && !run.life()
+              .lacksHonestQuorumAfterUpgrade(offence.chain(), offence.equivocation().height())) {
         firstOffences
             .computeIfAbsent(committee, any -> new LinkedHashMap<>())
             .putIfAbsent(run.nameOf(offence.equivocation().key()), offence);

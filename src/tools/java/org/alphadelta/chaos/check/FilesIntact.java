@@ -20,7 +20,10 @@ final class FilesIntact extends NamedProperty {
           findings.violation(
               "On %s, 'adn %s' exited with code %s: %s."
                   .formatted(
-                      e.node(), e.command(), e.exitCode(), FindingPhrases.toClause(e.complaint())),
+                      e.node(),
+                      e.command(),
+                      e.exitCode(),
+                      FindingPhrases.withoutFinalPeriod(e.complaint())),
               e.node());
         }
       }

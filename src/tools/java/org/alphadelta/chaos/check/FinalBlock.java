@@ -47,7 +47,7 @@ public record FinalBlock(
   /**
    * Returns the height of the Alpha block that a Delta block refers to, or 0 for an Alpha block.
    */
-  public long anchor() {
+  public long alphaAnchorHeight() {
     return header().anchor().map(BlockId::height).orElse(0L);
   }
 }

@@ -57,7 +57,7 @@ final class FinalIsKept extends NamedProperty {
         Event.ClientRequested request = requests.remove(e.id());
         if (request != null && e.finalAt().isPresent()) {
           Promise promise = new Promise(request, e.finalAt().getAsLong());
-          if (!tryCheckPromise(promise, run, findings)) {
+          if (!tryCheckFinalityAnswer(promise, run, findings)) {
             promises.add(promise);
           }
         }
@@ -77,7 +77,7 @@ final class FinalIsKept extends NamedProperty {
               + FindingPhrases.describeHeight(copy.chain(), height)
               + " after height "
               + before;
-      findings.violationBy(copy.node(), copy.chain(), height, clause);
+      findings.reportViolationBy(copy.node(), copy.chain(), height, clause);
     }
   }
 
@@ -96,13 +96,13 @@ final class FinalIsKept extends NamedProperty {
     Copy copy = new Copy(node, opened.chain());
     long had = (run.isEngineOnly() ? heights : heightsAtStop).getOrDefault(copy, 0L);
     heights.put(copy, opened.height());
-    if (rebuilt.remove(copy) || run.isDamaged(node)) {
+    if (rebuilt.remove(copy) || run.hadDiskDamage(node)) {
       return;
     }
     findings.checked();
     if (opened.height() < had) {
       String lost = "had stored " + FindingPhrases.describeHeight(opened.chain(), had);
-      findings.violationBy(
+      findings.reportViolationBy(
           node, copy.chain(), had, lost + ", but restarted at height " + opened.height());
     }
     Position signed = signedAtStop.getOrDefault(copy, Position.NONE);
@@ -114,17 +114,18 @@ final class FinalIsKept extends NamedProperty {
                   signed,
                   FindingPhrases.describeChain(opened.chain()),
                   opened.lastSigned().get().position());
-      findings.violationBy(node, opened.chain(), signed.height(), clause);
+      findings.reportViolationBy(node, opened.chain(), signed.height(), clause);
     }
   }
 
   @Override
   public void onBlock(FinalBlock block, RunFacts run, PropertyFindings findings) {
-    promises.removeIf(promise -> tryCheckPromise(promise, run, findings));
+    promises.removeIf(promise -> tryCheckFinalityAnswer(promise, run, findings));
   }
 
   /** Checks an answer, or returns false if its block is not known yet. */
-  private static boolean tryCheckPromise(Promise promise, RunFacts run, PropertyFindings findings) {
+  private static boolean tryCheckFinalityAnswer(
+      Promise promise, RunFacts run, PropertyFindings findings) {
     ObservedChain chain = run.chain(promise.request().chain());
     if (promise.height() > chain.height()) {
       return false;
@@ -134,7 +135,7 @@ final class FinalIsKept extends NamedProperty {
     if (chain.block(promise.height()).stream()
         .flatMap(block -> block.block().transactions().stream())
         .noneMatch(included -> included.transaction().equals(wanted))) {
-      reportBrokenPromise(promise, "that block does not contain it", findings);
+      reportFalseFinalityAnswer(promise, "that block does not contain it", findings);
     }
     return true;
   }
@@ -145,19 +146,20 @@ final class FinalIsKept extends NamedProperty {
    */
   @Override
   public void atEnd(RunFacts run, PropertyFindings findings) {
-    if (!run.scenario().isLife() && run.ranItsCourse()) {
+    if (!run.scenario().isLife() && run.hasFinishedOrTimedOut()) {
       promises.forEach(
           promise ->
-              reportBrokenPromise(promise, "no honest node has stored that block", findings));
+              reportFalseFinalityAnswer(promise, "no honest node has stored that block", findings));
     }
   }
 
-  private static void reportBrokenPromise(Promise promise, String why, PropertyFindings findings) {
+  private static void reportFalseFinalityAnswer(
+      Promise promise, String why, PropertyFindings findings) {
     Event.ClientRequested request = promise.request();
     String where = FindingPhrases.describeHeight(request.chain(), promise.height());
     String clause =
         "told a client that transaction %s was final at %s, but %s"
             .formatted(request.transaction().id().brief(), where, why);
-    findings.violationBy(request.node(), request.chain(), promise.height(), clause);
+    findings.reportViolationBy(request.node(), request.chain(), promise.height(), clause);
   }
 }

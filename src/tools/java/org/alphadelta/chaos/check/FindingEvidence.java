@@ -31,9 +31,9 @@ import org.alphadelta.ledger.Transaction;
 /**
  * Writes the evidence of findings, from what the history has shown so far. It judges nothing.
  *
- * <p>{@link #describeFinding} adds to every violation what follows from the finding itself, so that
- * most properties need not ask for anything. The other methods are for facts that only one property
- * knows to be relevant. A line that begins with spaces belongs to the line before it.
+ * <p>{@link #collectEvidenceLines} adds to every violation what follows from the finding itself, so
+ * that most properties need not ask for anything. The other methods are for facts that only one
+ * property knows to be relevant. A line that begins with spaces belongs to the line before it.
  */
 final class FindingEvidence {
   private static final int MAX_ITEMS = 6;
@@ -68,7 +68,7 @@ final class FindingEvidence {
     Event event = entry.event();
     for (Sighting one : news.sightings()) {
       signatures.computeIfAbsent(
-          one.message(), first -> new Timed<>(entry.millis(), locate(one, event)));
+          one.message(), first -> new Timed<>(entry.millis(), withSourceOfSignature(one, event)));
     }
     switch (event) {
       case Event.BlockStored e -> {
@@ -88,7 +88,7 @@ final class FindingEvidence {
     }
   }
 
-  private static Seen locate(Sighting sighting, Event event) {
+  private static Seen withSourceOfSignature(Sighting sighting, Event event) {
     ChainName chain = sighting.chain();
     OwnMessage message = sighting.message();
     return switch (event) {
@@ -109,14 +109,14 @@ final class FindingEvidence {
    * of its culprits, and how its nodes last went down before it. It is called for the result,
    * because whole nodes report a block after they have announced it.
    */
-  List<String> describeFinding(Result.Finding finding) {
+  List<String> collectEvidenceLines(Result.Finding finding) {
     List<String> lines = new ArrayList<>();
     finding.culprits().stream()
         .limit(MAX_ITEMS)
-        .forEach(culprit -> lines.addAll(describeConflict(culprit, finding)));
+        .forEach(culprit -> lines.addAll(describeDoubleSignature(culprit, finding)));
     for (String id :
         BRIEF_ID.matcher(finding.sentence()).results().map(MatchResult::group).toList()) {
-      findTransaction(id).ifPresent(found -> lines.addAll(describeTransaction(found)));
+      findTransaction(id).ifPresent(found -> lines.addAll(describeTransactionTimeline(found)));
       firstCopies.keySet().stream()
           .filter(block -> block.brief().equals(id))
           .forEach(block -> lines.addAll(describeBlock(block)));
@@ -130,7 +130,7 @@ final class FindingEvidence {
   /**
    * Returns two signatures for one step, at the finding's height if the culprit has such a pair.
    */
-  private List<String> describeConflict(String culprit, Result.Finding finding) {
+  private List<String> describeDoubleSignature(String culprit, Result.Finding finding) {
     Map<List<Object>, List<Timed<Seen>>> steps = new LinkedHashMap<>();
     for (Timed<Seen> one : signatures.values()) {
       OwnMessage message = one.value().message();
@@ -177,7 +177,7 @@ final class FindingEvidence {
   /**
    * Returns a signature, and all that is known to have been signed in its round and the one before.
    */
-  List<String> describeRound(Sighting sighting) {
+  List<String> describeSignaturesAroundRound(Sighting sighting) {
     List<String> lines = new ArrayList<>();
     Optional.ofNullable(signatures.get(sighting.message()))
         .ifPresent(one -> lines.addAll(describeSignature(one)));
@@ -224,21 +224,23 @@ final class FindingEvidence {
 
   /** Returns the first stored copy of a block, with the signers of its certificate. */
   List<String> describeBlock(Hash block) {
-    return Optional.ofNullable(firstCopies.get(block)).map(this::describeCopy).orElse(List.of());
+    return Optional.ofNullable(firstCopies.get(block))
+        .map(this::describeStoredBlock)
+        .orElse(List.of());
   }
 
   /**
    * Returns the copy that a node has just stored, whose certificate may be its own, or else the
    * final block.
    */
-  List<String> describeCopyOnNode(String node, ChainName chain, long height) {
+  List<String> describeBlockStoredBy(String node, ChainName chain, long height) {
     return newestCopy
         .filter(
             copy ->
                 copy.node().equals(node)
                     && copy.chain() == chain
                     && copy.block().block().height() == height)
-        .map(copy -> describeCopy(new Timed<>(run.millis(), copy)))
+        .map(copy -> describeStoredBlock(new Timed<>(run.millis(), copy)))
         .orElseGet(() -> describeBlockAt(chain, height));
   }
 
@@ -254,13 +256,13 @@ final class FindingEvidence {
                 lines.addAll(
                     shorten(
                         copy.block().transactions().stream()
-                            .map(one -> "  " + describeTerms(one))));
+                            .map(one -> "  " + describeTransactionFields(one))));
               });
     }
     return lines;
   }
 
-  private List<String> describeCopy(Timed<Event.BlockStored> timed) {
+  private List<String> describeStoredBlock(Timed<Event.BlockStored> timed) {
     Event.BlockStored stored = timed.value();
     Block block = stored.block().block();
     String certificate =
@@ -293,7 +295,7 @@ final class FindingEvidence {
    * Returns an account as it was found and as it should be, with the last block that has changed
    * it.
    */
-  List<String> describeAccount(Event.BalanceServed found) {
+  List<String> describeAccountMismatch(Event.BalanceServed found) {
     Books books = run.books(found.chain()).orElseThrow();
     List<String> lines = new ArrayList<>();
     lines.add(
@@ -309,7 +311,7 @@ final class FindingEvidence {
           run.chain(found.chain()).block(height).stream()
               .flatMap(copy -> copy.block().transactions().stream())
               .filter(one -> touchesAccount(one.transaction(), found.owner()))
-              .map(one -> "  " + describeTerms(one))
+              .map(one -> "  " + describeTransactionFields(one))
               .toList();
       if (!own.isEmpty()) {
         lines.add(
@@ -342,7 +344,7 @@ final class FindingEvidence {
   }
 
   /** Returns the terms of a transaction, and in the order of time what became of it. */
-  private List<String> describeTransaction(SignedTransaction signed) {
+  private List<String> describeTransactionTimeline(SignedTransaction signed) {
     Hash id = signed.id();
     List<Timed<String>> story = new ArrayList<>();
     Map<Long, String> asked = new HashMap<>();
@@ -385,13 +387,13 @@ final class FindingEvidence {
       }
     }
     story.sort(Comparator.comparingLong(Timed::millis));
-    List<String> lines = new ArrayList<>(List.of(describeTerms(signed)));
+    List<String> lines = new ArrayList<>(List.of(describeTransactionFields(signed)));
     lines.addAll(
         shorten(story.stream().map(one -> "  at " + one.formatMoment() + ", " + one.value())));
     return lines;
   }
 
-  private String describeTerms(SignedTransaction signed) {
+  private String describeTransactionFields(SignedTransaction signed) {
     Transaction sent = signed.transaction();
     if (!(sent.payload() instanceof Payload.TransferPublic transfer)) {
       return "Transaction %s: %s from %s, sequence %s"
@@ -463,7 +465,7 @@ final class FindingEvidence {
                           named.orElse("no transaction")));
               named
                   .flatMap(this::findTransaction)
-                  .ifPresent(found -> lines.addAll(describeTransaction(found)));
+                  .ifPresent(found -> lines.addAll(describeTransactionTimeline(found)));
             });
     return lines;
   }

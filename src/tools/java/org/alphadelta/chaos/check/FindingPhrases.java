@@ -36,7 +36,7 @@ final class FindingPhrases {
   }
 
   static String describeValue(OwnMessage message) {
-    return Signatures.value(message).map(Hash::brief).orElse("nil");
+    return Signatures.signedBlockHash(message).map(Hash::brief).orElse("nil");
   }
 
   static String formatCount(long number, String noun) {
@@ -44,7 +44,7 @@ final class FindingPhrases {
   }
 
   /** Removes a final full stop, so that a sentence can become part of another. */
-  static String toClause(String sentence) {
+  static String withoutFinalPeriod(String sentence) {
     return sentence.endsWith(".") ? sentence.substring(0, sentence.length() - 1) : sentence;
   }
 }

@@ -60,12 +60,12 @@ final class GovernanceRules extends NamedProperty {
       return ballots.getOrDefault(voter, List.of()).contains(Ballot.YES);
     }
 
-    boolean isCommitted(PublicKey key) {
+    boolean hasYesAndReadiness(PublicKey key) {
       return hasYes(key) && (!terms.readinessRequired() || reports.getOrDefault(key, false));
     }
 
     Tally toTally() {
-      long committed = terms.successor().keys().stream().filter(this::isCommitted).count();
+      long committed = terms.successor().keys().stream().filter(this::hasYesAndReadiness).count();
       return new Tally(countVotes(Role.GOVERNOR), countVotes(Role.PUBLIC), (int) committed);
     }
 
@@ -122,9 +122,9 @@ final class GovernanceRules extends NamedProperty {
             activation,
             subject + " lapsed, although nothing was approved before it.");
       }
-    } else if (awaitsVotes(operation, ended)) {
+    } else if (shouldHaveUpgradeVotes(operation, ended)) {
       Request.Upgrade upgrade = operation.upgrade().orElseThrow();
-      for (String node : listVoters(upgrade, count, run)) {
+      for (String node : listExpectedHonestVoters(upgrade, count, run)) {
         PublicKey key = run.node(node).keyIn(count.voters());
         if (count.ballots().containsKey(key)
             && count.hasYes(key)
@@ -135,14 +135,15 @@ final class GovernanceRules extends NamedProperty {
     }
   }
 
-  private static boolean awaitsVotes(Operation operation, Event.OperationEnded ended) {
+  private static boolean shouldHaveUpgradeVotes(Operation operation, Event.OperationEnded ended) {
     return operation.upgrade().isPresent()
         && ended.outcome() != OperationOutcome.STALLED
         && ended.outcome() != OperationOutcome.LAPSED;
   }
 
   /** Returns the honest validators whose operators have voted. */
-  private static List<String> listVoters(Request.Upgrade upgrade, Count count, RunFacts run) {
+  private static List<String> listExpectedHonestVoters(
+      Request.Upgrade upgrade, Count count, RunFacts run) {
     return run.life().stageBeforeOperation().signing().stream()
         .filter(node -> !run.life().isFaulty(node) && run.node(node).isIn(count.voters()))
         .filter(node -> !upgrade.absent().contains(node))
@@ -159,37 +160,39 @@ final class GovernanceRules extends NamedProperty {
       public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
         if (event instanceof Event.OperationEnded ended && ended.failure().isEmpty()) {
           Operation operation = run.scenario().life().get(ended.number() - 1);
-          if (awaitsVotes(operation, ended)) {
+          if (shouldHaveUpgradeVotes(operation, ended)) {
             ended
                 .proposal()
                 .map(proposals::get)
                 .ifPresent(
-                    count -> checkTurnout(operation.upgrade().orElseThrow(), count, run, findings));
+                    count ->
+                        checkVotesAndReadinessIncluded(
+                            operation.upgrade().orElseThrow(), count, run, findings));
           }
         }
       }
     };
   }
 
-  private static void checkTurnout(
+  private static void checkVotesAndReadinessIncluded(
       Request.Upgrade upgrade, Count count, RunFacts run, PropertyFindings findings) {
     LifeFacts life = run.life();
     ChainParameters periods = run.chain(count.chain()).parameters(count.created());
     Optional<String> excuse =
-        life.canDecide(life.stageBeforeOperation().pair(), life.stageBeforeOperation())
-            ? findShortPeriodExcuse(periods)
+        life.hasRunningHonestQuorum(life.stageBeforeOperation().pair(), life.stageBeforeOperation())
+            ? findShortVotingPeriodExcuse(periods)
             : Optional.of("too many validators were faulty or stopped");
-    for (String node : listVoters(upgrade, count, run)) {
+    for (String node : listExpectedHonestVoters(upgrade, count, run)) {
       PublicKey key = run.node(node).keyIn(count.voters());
       boolean voted = count.ballots().containsKey(key);
       long deadline =
           voted
               ? count.terms().activationHeight() - periods.freeze()
               : count.created() + periods.votingPeriod();
-      if (!life.wasDisturbedAt(deadline)) {
+      if (!life.hadFaultsNearHeight(deadline)) {
         findings.checked();
-        if (!voted || count.hasYes(key) != count.isCommitted(key)) {
-          findings.violationUnless(
+        if (!voted || count.hasYes(key) != count.hasYesAndReadiness(key)) {
+          findings.reportViolationUnlessExcused(
               excuse,
               "The %s of %s is in no block up to %s"
                   .formatted(
@@ -202,7 +205,7 @@ final class GovernanceRules extends NamedProperty {
     }
   }
 
-  static Optional<String> findShortPeriodExcuse(ChainParameters periods) {
+  static Optional<String> findShortVotingPeriodExcuse(ChainParameters periods) {
     return periods.votingPeriod() < VOTING_BLOCKS
         ? Optional.of("the scenario's voting period is too short for its operators")
         : Optional.empty();
@@ -213,7 +216,7 @@ final class GovernanceRules extends NamedProperty {
     if (block.chain().kind() != ChainKind.ALPHA) {
       return;
     }
-    Consumer<String> wrong = findings.reporterFor(block);
+    Consumer<String> wrong = findings.violationReporterFor(block);
     if (block.header().upgrade().isPresent()) {
       findings.checked();
       Count count = proposals.get(block.header().upgrade().get());
@@ -319,14 +322,14 @@ final class GovernanceRules extends NamedProperty {
         role ->
             voters.keys(role).stream()
                 .filter(successor::contains)
-                .filter(count::isCommitted)
+                .filter(count::hasYesAndReadiness)
                 .count();
     return isGovernorQuorum(voters.keys(Role.GOVERNOR), count::hasYes)
         && committed.applyAsLong(Role.GOVERNOR) >= count.terms().minGovernorValidators()
         && committed.applyAsLong(Role.PUBLIC) >= count.terms().minPublicValidators()
-        && isGovernorQuorum(successor.keys(Role.GOVERNOR), count::isCommitted)
+        && isGovernorQuorum(successor.keys(Role.GOVERNOR), count::hasYesAndReadiness)
         && Thresholds.moreThanTwoThirds(
-            successor.keys().stream().filter(count::isCommitted).count(), successor);
+            successor.keys().stream().filter(count::hasYesAndReadiness).count(), successor);
   }
 
   private static boolean isGovernorQuorum(Set<PublicKey> governors, Predicate<PublicKey> counts) {

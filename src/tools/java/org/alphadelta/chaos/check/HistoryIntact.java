@@ -40,18 +40,18 @@ final class HistoryIntact extends NamedProperty.GapTolerant {
           "Line "
               + line
               + " of the history cannot be read: "
-              + FindingPhrases.toClause(reason)
+              + FindingPhrases.withoutFinalPeriod(reason)
               + ".");
-    } else if (run.entry() != expected) {
+    } else if (run.entryIndex() != expected) {
       recordGap();
       findings.unknown(
           "The history has a gap: entry %s stands in the place of entry %s."
-              .formatted(run.entry(), expected));
+              .formatted(run.entryIndex(), expected));
     } else if (expected == 0 && !(event instanceof Event.RunStarted)) {
       recordGap();
       findings.unknown("The history does not begin with the start of a run.");
     }
-    expected = run.entry() + 1;
+    expected = run.entryIndex() + 1;
   }
 
   private void recordGap() {
@@ -71,7 +71,8 @@ final class HistoryIntact extends NamedProperty.GapTolerant {
       return;
     }
     ChainName chain = sent.get().chain().orElseThrow();
-    OwnMessage message = Signatures.statedIn(sent.get().consensus().orElseThrow()).getFirst();
+    OwnMessage message =
+        Signatures.primarySignaturesOf(sent.get().consensus().orElseThrow()).getFirst();
     boolean forged = run.has(chain) && !run.chain(chain).votes().isValid(message);
     String signer = run.nameOf(message.author());
     findings.violation(
@@ -90,9 +91,11 @@ final class HistoryIntact extends NamedProperty.GapTolerant {
   public void atEnd(RunFacts run, PropertyFindings findings) {
     if (expected == 0) {
       findings.unknown("The history is empty.");
-    } else if (run.end().isEmpty()) {
+    } else if (run.endCause().isEmpty()) {
       findings.unknown(
-          "The history breaks off after entry " + run.entry() + ", before the end of the run.");
+          "The history breaks off after entry "
+              + run.entryIndex()
+              + ", before the end of the run.");
     }
   }
 }

@@ -37,7 +37,10 @@ final class HonestConduct extends NamedProperty {
         chain,
         any ->
             new ConductRules(
-                run.chain(chain).votes(), Proposers.ROTATING, run.isEngineOnly(), run::identity));
+                run.chain(chain).votes(),
+                Proposers.ROTATING,
+                run.isEngineOnly(),
+                run::firstKeyOfOwner));
   }
 
   @Override
@@ -82,7 +85,7 @@ final class HonestConduct extends NamedProperty {
     rulesFor(chain, run)
         .recordAndCheckMessage(key, frame.message())
         .map(what -> "sent " + what + " at " + FindingPhrases.describeHeight(chain, height))
-        .ifPresent(clause -> findings.violationBy(sent.from(), chain, height, clause));
+        .ifPresent(clause -> findings.reportViolationBy(sent.from(), chain, height, clause));
   }
 
   private void onMessageDelivered(Transmission delivered, RunFacts run) {
@@ -93,7 +96,9 @@ final class HonestConduct extends NamedProperty {
       ValidatorHistory history =
           rulesFor(ChainName.of(delivered.pair(), frame.chain()), run)
               .history(key(delivered.to(), run));
-      run.node(delivered.from()).keys().forEach(key -> history.recordAnswer(key, answer.height()));
+      run.node(delivered.from())
+          .keys()
+          .forEach(key -> history.recordPeerHeightAnswer(key, answer.height()));
     }
   }
 
@@ -112,7 +117,7 @@ final class HonestConduct extends NamedProperty {
       reportViolation(sighting, "the signature is invalid", findings);
       return;
     }
-    if (hasUnseenVotes(run)) {
+    if (hasFloodingValidator(run)) {
       return;
     }
     findings.checked();
@@ -131,7 +136,7 @@ final class HonestConduct extends NamedProperty {
   }
 
   /** The votes and proposals of a member's flood may justify a signature, and are not recorded. */
-  private static boolean hasUnseenVotes(RunFacts run) {
+  private static boolean hasFloodingValidator(RunFacts run) {
     return !run.isEngineOnly()
         && run.scenario().rules().stream()
             .filter(Rule::isFlood)
@@ -156,6 +161,6 @@ final class HonestConduct extends NamedProperty {
   private static void reportViolation(Sighting sighting, String why, PropertyFindings findings) {
     String signed =
         "signed " + FindingPhrases.describeMessage(sighting.chain(), sighting.message());
-    findings.violationBy(sighting.shownBy().orElseThrow(), sighting, signed + ", but " + why);
+    findings.reportViolationBy(sighting.shownBy().orElseThrow(), sighting, signed + ", but " + why);
   }
 }

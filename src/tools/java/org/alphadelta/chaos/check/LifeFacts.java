@@ -53,12 +53,12 @@ final class LifeFacts {
   }
 
   /** Returns the Alpha chain on which the present operation began. */
-  ObservedChain alpha() {
+  ObservedChain alphaAtOperationStart() {
     return run.chain(ChainName.of(stageBeforeOperation().pair(), ChainKind.ALPHA));
   }
 
-  /** Returns the first height of {@link #alpha} within the present operation. */
-  long startHeight() {
+  /** Returns the first height of {@link #alphaAtOperationStart} within the present operation. */
+  long operationStartHeight() {
     return startHeight;
   }
 
@@ -76,17 +76,19 @@ final class LifeFacts {
       case Event.OperationStarted e -> {
         starts.add(earlier);
         startHeight =
-            run.has(ChainName.of(earlier.pair(), ChainKind.ALPHA)) ? alpha().height() + 1 : 1;
-        beginPhase();
+            run.has(ChainName.of(earlier.pair(), ChainKind.ALPHA))
+                ? alphaAtOperationStart().height() + 1
+                : 1;
+        recordOperationOrCalmStart();
       }
-      case Event.CalmStarted e -> beginPhase();
+      case Event.CalmStarted e -> recordOperationOrCalmStart();
       case Event.OperationEnded e when ended.size() < scenario.life().size() ->
           ended.add(operationResult(ended.size() + 1, e.outcome().label(), e.reason()));
       default -> {}
     }
   }
 
-  private void beginPhase() {
+  private void recordOperationOrCalmStart() {
     begun = Math.min(begun + 1, scenario.life().size());
     sinceMillis = run.millis();
   }
@@ -150,11 +152,11 @@ final class LifeFacts {
   }
 
   boolean isFaulty(String node) {
-    return !run.isHonest(node) || run.isDamaged(node);
+    return !run.isHonest(node) || run.hadDiskDamage(node);
   }
 
   /** Returns whether more than two thirds of these validators run and are not faulty. */
-  boolean canDecide(PairName pair, Stage stage) {
+  boolean hasRunningHonestQuorum(PairName pair, Stage stage) {
     return 3 * stage.signing(pair).stream().filter(node -> !isFaulty(node)).count()
         > 2L * stage.members(pair).size();
   }
@@ -163,21 +165,21 @@ final class LifeFacts {
    * Returns whether an upgrade has left this height to too many liars, so that nothing is promised
    * for it.
    */
-  boolean isAbandoned(ChainName name, long height) {
+  boolean lacksHonestQuorumAfterUpgrade(ChainName name, long height) {
     return scenario.isLife()
         && run.has(name)
-        && run.chain(name).split().orElse(Long.MAX_VALUE) < height
-        && !run.isSound(run.chain(name).committee(height));
+        && run.chain(name).upgradeSplitHeight().orElse(Long.MAX_VALUE) < height
+        && !run.isWithinFaultTolerance(run.chain(name).committee(height));
   }
 
   /** Returns whether the faults had not ended a whole patience before the block of a deadline. */
-  boolean wasDisturbedAt(long deadline) {
-    long dueMillis = alpha().firstStoredMillis(deadline).orElse(run.millis());
+  boolean hadFaultsNearHeight(long deadline) {
+    long dueMillis = alphaAtOperationStart().firstStoredMillis(deadline).orElse(run.millis());
     return run.faults().wasOnSince(dueMillis - Liveness.PATIENCE.toMillis())
-        || findClosedSentries().isPresent();
+        || findStoppedSentriesExcuse().isPresent();
   }
 
-  Optional<String> findClosedSentries() {
+  Optional<String> findStoppedSentriesExcuse() {
     Stage now = stage();
     return now.deployment().sentries().entrySet().stream()
         .filter(

@@ -15,7 +15,8 @@ import org.alphadelta.consensus.message.Position;
 
 /**
  * The terms that all liveness properties share: which nodes owe progress, and by when. A {@link
- * Debt} is overdue once it has lasted for the patience after {@link ActiveFaults#endedMillis}.
+ * Debt} is overdue once it has lasted for the patience after {@link
+ * ActiveFaults#faultFreeSinceMillis}.
  */
 public final class Liveness {
   /** The least time that a node gets for a debt. */
@@ -43,8 +44,8 @@ public final class Liveness {
   }
 
   void onEntry(List<Sighting> sightings) {
-    if (!endedMillis.equals(run.faults().endedMillis())) {
-      endedMillis = run.faults().endedMillis();
+    if (!endedMillis.equals(run.faults().faultFreeSinceMillis())) {
+      endedMillis = run.faults().faultFreeSinceMillis();
       roundAtEnd = newest.values().stream().mapToInt(Position::round).max().orElse(0);
     }
     for (Sighting sighting : sightings) {
@@ -55,21 +56,21 @@ public final class Liveness {
   }
 
   /** Returns whether a debt is neither paid nor overdue, so that the run should go on. */
-  public boolean awaitsDebts() {
+  public boolean hasDebtsNotYetOverdue() {
     return endedMillis.isPresent() && debts.get().anyMatch(debt -> !isOverdue(debt.sinceMillis()));
   }
 
   /** Returns for how long a debt has lasted after the faults, or 0 if they have not ended. */
-  long ageMillis(long sinceMillis) {
+  long faultFreeAgeMillis(long sinceMillis) {
     return run.millis() - Math.max(sinceMillis, endedMillis.orElse(run.millis()));
   }
 
   boolean isOverdue(long sinceMillis) {
-    long ageMillis = ageMillis(sinceMillis);
-    return ageMillis >= PATIENCE.toMillis() && ageMillis >= patienceMillis();
+    long ageMillis = faultFreeAgeMillis(sinceMillis);
+    return ageMillis >= PATIENCE.toMillis() && ageMillis >= progressTimeoutMillis();
   }
 
-  private long patienceMillis() {
+  private long progressTimeoutMillis() {
     long intervalMillis =
         run.chains().stream()
             .mapToLong(chain -> chain.parameters(chain.height() + 1).blockIntervalMillis())
@@ -86,7 +87,7 @@ public final class Liveness {
   public boolean owesProgress(String machine) {
     return endedMillis.isPresent()
         && isMeantToRun(machine)
-        && findObstacle(List.of(machine)).isEmpty();
+        && findExcuseForNoProgress(List.of(machine)).isEmpty();
   }
 
   private boolean isMeantToRun(String machine) {
@@ -99,7 +100,7 @@ public final class Liveness {
   }
 
   /** Returns a clause that says why nothing can be demanded of these nodes now, or else empty. */
-  Optional<String> findObstacle(List<String> nodes) {
+  Optional<String> findExcuseForNoProgress(List<String> nodes) {
     if (!run.faults().listActive().isEmpty()) {
       return Optional.of("the fault " + run.faults().listActive().getFirst() + " was still on");
     }
@@ -107,19 +108,19 @@ public final class Liveness {
       return Optional.of("the machine was overloaded");
     }
     return run.life()
-        .findClosedSentries()
-        .or(() -> nodes.stream().flatMap(node -> findObstacleOf(node).stream()).findFirst());
+        .findStoppedSentriesExcuse()
+        .or(() -> nodes.stream().flatMap(node -> findExcuseOfNode(node).stream()).findFirst());
   }
 
   /**
    * A node must be honest, and needs an honest quorum and a peer that can give it the true blocks.
    */
-  private Optional<String> findObstacleOf(String node) {
+  private Optional<String> findExcuseOfNode(String node) {
     LifeFacts life = run.life();
     if (life.isFaulty(node)) {
       return Optional.of("it relied on " + node + ", which is faulty");
     }
-    if (!life.canDecide(life.pairOf(node), life.stage())) {
+    if (!life.hasRunningHonestQuorum(life.pairOf(node), life.stage())) {
       return Optional.of("too many validators were faulty or stopped");
     }
     return life.findStalePinExcuse(node)

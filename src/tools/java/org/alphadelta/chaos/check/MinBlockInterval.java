@@ -49,7 +49,7 @@ final class MinBlockInterval extends NamedProperty {
     if (run.isEngineOnly()
         && minIntervalMillis(chain, block.height()) > 0
         && block.height() > Math.max(1, countExemptBlocks(chain))
-        && run.isSound(block.committee())) {
+        && run.isWithinFaultTolerance(block.committee())) {
       long apart =
           chain.firstStoredMillis(block.height()).orElseThrow()
               - chain.firstStoredMillis(block.height() - 1).orElseThrow();
@@ -75,7 +75,7 @@ final class MinBlockInterval extends NamedProperty {
         && height > countExemptBlocks(chain)
         && sighting.value().isPresent()
         && sighting.shownBy().isPresent()
-        && isUndisturbed(chain, height, run)) {
+        && canMeasureIntervalAt(chain, height, run)) {
       findings.checked();
       waiting.add(new Gap(chain, height, run.millis() - before, sighting.shownBy().get()));
       waiting.removeIf(gap -> tryCheckGap(gap, findings));
@@ -106,11 +106,11 @@ final class MinBlockInterval extends NamedProperty {
    * A single validator decides without messages, and an upgrade may leave only one. A clock jump
    * may disturb a node's timers.
    */
-  private static boolean isUndisturbed(ObservedChain chain, long height, RunFacts run) {
+  private static boolean canMeasureIntervalAt(ObservedChain chain, long height, RunFacts run) {
     return height <= run.activationHeight(chain.name().pair())
         && chain.founders().size() > 1
         && chain.committee(height - 1).size() > 1
-        && run.isSound(chain.committee(height))
+        && run.isWithinFaultTolerance(chain.committee(height))
         && run.scenario().faults().stream().noneMatch(fault -> fault.does().equals("clock-jump"));
   }
 

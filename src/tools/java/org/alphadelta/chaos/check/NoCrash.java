@@ -62,8 +62,11 @@ final class NoCrash extends NamedProperty {
         }
       }
       case Event.NodeStopped(String node, Event.StopCause cause, String detail)
-          when run.isHonest(node) && !run.isDamaged(node) && isCrash(node, cause, detail, run) ->
-          findings.violation(node + " crashed: " + FindingPhrases.toClause(detail) + ".", node);
+          when run.isHonest(node)
+              && !run.hadDiskDamage(node)
+              && isUnexplainedStop(node, cause, detail, run) ->
+          findings.violation(
+              node + " crashed: " + FindingPhrases.withoutFinalPeriod(detail) + ".", node);
       default -> {}
     }
   }
@@ -86,13 +89,14 @@ final class NoCrash extends NamedProperty {
   }
 
   /** In the engine simulator, the injected error itself ends a node, so the cause is certain. */
-  private boolean isCrash(String node, Event.StopCause cause, String detail, RunFacts run) {
+  private boolean isUnexplainedStop(
+      String node, Event.StopCause cause, String detail, RunFacts run) {
     return switch (cause) {
       case PLANNED, KILLED, POWER_LOSS -> false;
       case DISK_FAULT ->
           !run.isEngineOnly()
               && !(hasBrokenDisk(node, run) && isExitOfBrokenDisk(detail))
-              && !hasHungDisk(node, detail, run);
+              && !isExitOfHungDisk(node, detail, run);
       case CRASHED -> !isPermittedSafetyStop(node, detail, run);
     };
   }
@@ -113,7 +117,7 @@ final class NoCrash extends NamedProperty {
         .anyMatch(code -> hasExitCode(detail, code));
   }
 
-  private boolean hasHungDisk(String node, String detail, RunFacts run) {
+  private boolean isExitOfHungDisk(String node, String detail, RunFacts run) {
     Long endMillis = fatalHangEnds.get(node);
     return hasExitCode(detail, ExitCode.FAILURE)
         && (hangs.values().stream()
@@ -128,6 +132,7 @@ final class NoCrash extends NamedProperty {
   private static boolean isPermittedSafetyStop(String node, String detail, RunFacts run) {
     return hasExitCode(detail, ExitCode.SAFETY_STOP)
         && run.life()
-            .isAbandoned(ChainName.of(run.life().pairOf(node), ChainKind.ALPHA), Long.MAX_VALUE);
+            .lacksHonestQuorumAfterUpgrade(
+                ChainName.of(run.life().pairOf(node), ChainKind.ALPHA), Long.MAX_VALUE);
   }
 }

@@ -48,7 +48,7 @@ final class NoDoubleSignature extends NamedProperty.GapTolerant {
                 new Height(sighting.chain(), sighting.height(), node.name()), first -> key)
             .equals(key)) {
       String where = FindingPhrases.describeHeight(sighting.chain(), sighting.height());
-      findings.violationBy(node.name(), sighting, "signed " + where + " with two keys");
+      findings.reportViolationBy(node.name(), sighting, "signed " + where + " with two keys");
     }
   }
 }

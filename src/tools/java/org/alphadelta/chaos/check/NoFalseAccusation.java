@@ -29,7 +29,7 @@ final class NoFalseAccusation extends NamedProperty.GapTolerant {
                   + " disconnected the honest node "
                   + peer
                   + ": "
-                  + FindingPhrases.toClause(reason)
+                  + FindingPhrases.withoutFinalPeriod(reason)
                   + ".",
               node,
               peer);
@@ -44,7 +44,7 @@ final class NoFalseAccusation extends NamedProperty.GapTolerant {
     Evidence evidence = recorded.evidence();
     boolean honest =
         run.isHonest(evidence.offender())
-            && !Signatures.containedIn(evidence).stream().allMatch(run::isStolen);
+            && !Signatures.containedIn(evidence).stream().allMatch(run::isSignedWithStolenKey);
     if (honest || !evidence.verify(run.chain(recorded.chain()).id(), run.verifier())) {
       String accused = run.nameOf(evidence.offender());
       String what = honest ? "evidence against the honest validator" : "invalid evidence against";

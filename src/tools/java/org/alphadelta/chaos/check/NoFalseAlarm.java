@@ -23,7 +23,7 @@ public final class NoFalseAlarm extends NamedProperty {
   }
 
   /** Returns whether a condition with this code must end when the faults have ended. */
-  public static boolean mustClear(String code, Scenario scenario) {
+  public static boolean mustClearAfterFaults(String code, Scenario scenario) {
     return Labeled.of(ConditionCode.class, code)
         .filter(one -> one.severity() == Severity.CRITICAL)
         .filter(one -> one != ConditionCode.EVIDENCE_FOUND || scenario.byzantine().isEmpty())
@@ -40,7 +40,7 @@ public final class NoFalseAlarm extends NamedProperty {
         Map<String, Long> since = sinceMillis.computeIfAbsent(e.node(), first -> new TreeMap<>());
         since.keySet().retainAll(e.conditions());
         e.conditions().stream()
-            .filter(code -> mustClear(code, run.scenario()))
+            .filter(code -> mustClearAfterFaults(code, run.scenario()))
             .forEach(code -> since.putIfAbsent(code, run.millis()));
       }
       default -> {}

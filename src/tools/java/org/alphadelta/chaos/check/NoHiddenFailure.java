@@ -20,10 +20,14 @@ final class NoHiddenFailure extends NamedProperty {
           findings.checked();
       case Event.StartTimedOut(String node, String log) when run.isHonest(node) ->
           findings.violation(
-              node + " opened no chain after its start: " + FindingPhrases.toClause(log) + ".",
+              node
+                  + " opened no chain after its start: "
+                  + FindingPhrases.withoutFinalPeriod(log)
+                  + ".",
               node);
       case Event.ThreadFailed(String node, String line) when run.isHonest(node) ->
-          findings.violation(node + " logged " + FindingPhrases.toClause(line) + ".", node);
+          findings.violation(
+              node + " logged " + FindingPhrases.withoutFinalPeriod(line) + ".", node);
       case Event.ArchiveExited(String node, int exitCode)
           when exitCode == ExitCode.SAFETY_STOP && !run.life().isFaulty(node) ->
           findings.violation("The archive of " + node + " made a safety stop.", node);

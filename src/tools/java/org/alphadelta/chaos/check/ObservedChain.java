@@ -87,7 +87,7 @@ public final class ObservedChain {
    * for them up to a split, after which they stay.
    */
   public ChainParameters parameters(long height) {
-    return committee(Math.min(height, split().orElse(height)))
+    return committee(Math.min(height, upgradeSplitHeight().orElse(height)))
         .parameters()
         .orElse(genesis.parameters().chain());
   }
@@ -97,12 +97,12 @@ public final class ObservedChain {
   }
 
   /** Returns the committee that approved an upgrade, or the newest one if none is approved. */
-  public Committee lastBeforeSplit() {
-    return committee(split().orElse(height() + 1));
+  public Committee committeeBeforeUpgrade() {
+    return committee(upgradeSplitHeight().orElse(height() + 1));
   }
 
   /** Returns the last height before an upgrade changed the committee, if one has. */
-  public OptionalLong split() {
+  public OptionalLong upgradeSplitHeight() {
     return replay.splitHeight();
   }
 
@@ -123,9 +123,9 @@ public final class ObservedChain {
   }
 
   /** Returns whether an upgrade has removed a key from the committee. */
-  public boolean hasDeparted(PublicKey key) {
-    return split().isPresent()
-        && lastBeforeSplit().contains(key)
+  public boolean wasRemovedByUpgrade(PublicKey key) {
+    return upgradeSplitHeight().isPresent()
+        && committeeBeforeUpgrade().contains(key)
         && !committee(height() + 1).contains(key);
   }
 
@@ -135,7 +135,7 @@ public final class ObservedChain {
   }
 
   /** Returns whether a node has ever opened this chain or stored a block of it. */
-  public boolean isFollowedBy(String node) {
+  public boolean wasOpenedBy(String node) {
     return stored.containsKey(node);
   }
 
@@ -179,7 +179,7 @@ public final class ObservedChain {
     firstStoredMillis.putIfAbsent(event.block().block().height(), millis);
     proposed.merge(
         event.block().block().header().proposer(), event.block().block().height(), Math::max);
-    replay.offer(event.node(), event.block());
+    replay.queueBlockForExecution(event.node(), event.block());
   }
 
   /** Records a signature, unless no honest node would count it. */
@@ -191,6 +191,6 @@ public final class ObservedChain {
         || !(founders().contains(message.author()) || laterKeys.contains(message.author()))) {
       return Optional.empty();
     }
-    return votes.add(message, shownBy, entry);
+    return votes.verifyAndRecord(message, shownBy, entry);
   }
 }

@@ -53,7 +53,7 @@ final class ObservedVotes {
    *
    * @param entry the index of the history entry that contains it
    */
-  Optional<Sighting> add(OwnMessage message, Optional<String> shownBy, long entry) {
+  Optional<Sighting> verifyAndRecord(OwnMessage message, Optional<String> shownBy, long entry) {
     Boolean known = verdicts.get(message);
     boolean valid = known == null ? verify(message) : known;
     if (known == null) {
@@ -133,13 +133,13 @@ final class ObservedVotes {
   }
 
   /** Returns the block of a validator's latest precommit for a block, up to a round. */
-  Optional<Hash> lastPrecommit(PublicKey key, long height, int lastRound) {
+  Optional<Hash> findLastPrecommittedBlock(PublicKey key, long height, int lastRound) {
     for (int round = lastRound; round >= 0; round--) {
       for (OwnMessage message : messagesInRound(height, round)) {
         if (message.author().equals(key)
             && message.position().step() == SigningStep.PRECOMMIT
-            && Signatures.value(message).isPresent()) {
-          return Signatures.value(message);
+            && Signatures.signedBlockHash(message).isPresent()) {
+          return Signatures.signedBlockHash(message);
         }
       }
     }

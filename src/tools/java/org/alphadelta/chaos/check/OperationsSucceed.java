@@ -32,21 +32,21 @@ final class OperationsSucceed extends NamedProperty {
     this.scope = scope;
   }
 
-  static Property ofRules() {
+  static Property forRuleCompliance() {
     return new OperationsSucceed(
         Scope.RULES,
         "operations-follow-rules",
         "An operation of a life is refused exactly if the rules give a reason, and otherwise has its effect. Every inspection succeeds.");
   }
 
-  static Property ofOperators() {
+  static Property forNonJoinOperations() {
     return new OperationsSucceed(
         Scope.OTHERS,
         "operations-succeed",
         "No operation of a life fails. If a fault is still on, or too many validators are faulty or stopped, a failed operation makes the verdict unknown.");
   }
 
-  static Property ofJoiners() {
+  static Property forJoinOperations() {
     return new OperationsSucceed(
         Scope.JOINS,
         "joiner-gets-in",
@@ -57,7 +57,7 @@ final class OperationsSucceed extends NamedProperty {
   public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
     switch (event) {
       case Event.Inspected(String node, String check, boolean ok, String detail)
-          when scope == Scope.RULES && !run.isDamaged(node) -> {
+          when scope == Scope.RULES && !run.hadDiskDamage(node) -> {
         findings.checked();
         if (!ok) {
           findings.violation(
@@ -66,7 +66,7 @@ final class OperationsSucceed extends NamedProperty {
                   + " failed on "
                   + node
                   + ": "
-                  + FindingPhrases.toClause(detail)
+                  + FindingPhrases.withoutFinalPeriod(detail)
                   + ".",
               node);
         }
@@ -108,8 +108,9 @@ final class OperationsSucceed extends NamedProperty {
     LifeFacts life = run.life();
     RefusalGrounds grounds = new RefusalGrounds(operation, run);
     String subject = "Operation %s (%s) ".formatted(ended.number(), operation.describe());
-    String reason = ": " + FindingPhrases.toClause(ended.reason());
-    boolean overtaken = life.alpha().changesCommittee(life.startHeight(), Long.MAX_VALUE);
+    String reason = ": " + FindingPhrases.withoutFinalPeriod(ended.reason());
+    boolean overtaken =
+        life.alphaAtOperationStart().changesCommittee(life.operationStartHeight(), Long.MAX_VALUE);
     switch (ended.outcome()) {
       case SKIPPED, STALLED -> {
         if (!wasImpossible(operation, ended.outcome(), life)) {
@@ -127,7 +128,7 @@ final class OperationsSucceed extends NamedProperty {
                   + reason
                   + ".");
       case FAILED ->
-          findings.violationUnless(
+          findings.reportViolationUnlessExcused(
               findLackOfQuorum(life),
               subject + "failed" + reason,
               listNeededNodes(operation, ended, life));
@@ -135,13 +136,13 @@ final class OperationsSucceed extends NamedProperty {
         grounds
             .findMandatoryReason()
             .ifPresent(why -> findings.violation(subject + "was accepted, although " + why + "."));
-        if (!hasItsEffect(operation, ended, life)) {
+        if (!producedRequestedCommittee(operation, ended, life)) {
           findings.violation(subject + "has led to another committee than it asked for.");
         }
       }
       case REFUSED -> {
         if (!grounds.allowsRefusalBy(ended.node().orElse(""))) {
-          findings.violationUnless(
+          findings.reportViolationUnlessExcused(
               findFaultyNodeExcuse(ended.node().stream(), life),
               subject + "was refused without a true reason" + reason,
               ended.node().stream().toArray(String[]::new));
@@ -155,8 +156,8 @@ final class OperationsSucceed extends NamedProperty {
       }
       case EXPIRED -> {
         if (!grounds.allowsExpiry()) {
-          findings.violationUnless(
-              findLackOfQuorum(life).or(grounds::findShortPeriodExcuse),
+          findings.reportViolationUnlessExcused(
+              findLackOfQuorum(life).or(grounds::findShortVotingPeriodExcuse),
               subject + "expired, although its voters ran" + reason,
               listNeededNodes(operation, ended, life));
         }
@@ -170,17 +171,17 @@ final class OperationsSucceed extends NamedProperty {
     if (outcome == OperationOutcome.SKIPPED) {
       // The proposal of a stalled operation may be open, but it has no votes.
       return operation.hasRequest(Request.Activation.class)
-          ? before.proposed().stream().noneMatch(one -> before.approves(one.yes()))
+          ? before.proposed().stream().noneMatch(one -> before.hasGovernorSupermajority(one.yes()))
           : operation.findObstacle(before).isPresent();
     }
     return Stream.of(before, life.stage())
         .anyMatch(
             stage ->
-                !life.canDecide(stage.pair(), stage)
-                    || !life.canDecide(stage.place(operation.node()), stage));
+                !life.hasRunningHonestQuorum(stage.pair(), stage)
+                    || !life.hasRunningHonestQuorum(stage.pairOf(operation.node()), stage));
   }
 
-  private static boolean hasItsEffect(
+  private static boolean producedRequestedCommittee(
       Operation operation, Event.OperationEnded ended, LifeFacts life) {
     Stage before = life.stageBeforeOperation();
     Scenario.Network now = life.stage().committee();
@@ -189,7 +190,8 @@ final class OperationsSucceed extends NamedProperty {
       return Set.copyOf(now.members())
           .equals(
               Sets.union(
-                  Set.copyOf(before.listed(decided.get())), Set.copyOf(operation.newcomers())));
+                  Set.copyOf(before.membersKeptByUpgrade(decided.get())),
+                  Set.copyOf(operation.newcomers())));
     }
     return operation.change().map(change -> change.applyTo(before.committee())).stream()
         .allMatch(
@@ -199,7 +201,8 @@ final class OperationsSucceed extends NamedProperty {
   }
 
   private static Optional<String> findLackOfQuorum(LifeFacts life) {
-    return life.canDecide(life.stage().pair(), life.stage()) && !needsFaultyVotes(life)
+    return life.hasRunningHonestQuorum(life.stage().pair(), life.stage())
+            && !upgradeNeedsFaultyValidators(life)
         ? Optional.empty()
         : Optional.of("too many validators were faulty or stopped");
   }
@@ -208,7 +211,9 @@ final class OperationsSucceed extends NamedProperty {
   private static String[] listNeededNodes(
       Operation operation, Event.OperationEnded ended, LifeFacts life) {
     return Stream.of(
-            List.of(operation.node()), operation.arrivals(), ended.node().stream().toList())
+            List.of(operation.node()),
+            operation.newlyStartedNodes(),
+            ended.node().stream().toList())
         .flatMap(List::stream)
         .filter(node -> life.stage().places().containsKey(node))
         .distinct()
@@ -223,11 +228,13 @@ final class OperationsSucceed extends NamedProperty {
   }
 
   /** New chains need the closing of the old ones, and the attestations of their governors. */
-  private static boolean needsFaultyVotes(LifeFacts life) {
+  private static boolean upgradeNeedsFaultyValidators(LifeFacts life) {
     Stage now = life.stage();
     return now.pair() != life.stageBeforeOperation().pair()
         && !life.isRelaunch(now.pair())
-        && !(life.canDecide(life.stageBeforeOperation().pair(), life.stageBeforeOperation())
-            && now.approves(now.signing().stream().filter(node -> !life.isFaulty(node)).toList()));
+        && !(life.hasRunningHonestQuorum(
+                life.stageBeforeOperation().pair(), life.stageBeforeOperation())
+            && now.hasGovernorSupermajority(
+                now.signing().stream().filter(node -> !life.isFaulty(node)).toList()));
   }
 }

@@ -34,7 +34,7 @@ final class PaidOnce extends NamedProperty {
   public void atEnd(RunFacts run, PropertyFindings findings) {
     reportSurplusPayments(run.payments(), findings);
     // A run that was cut short may lack the last blocks.
-    if (run.isFinished()) {
+    if (run.hasFinishedNormally()) {
       reportLostPayments(run.payments(), findings);
     }
   }
@@ -83,7 +83,7 @@ final class PaidOnce extends NamedProperty {
       Optional<Transfer> paid = facts.findPaidTransfer(command);
       boolean isOwn =
           paid.isPresent() && (command.terms().key().isPresent() || claimed.add(paid.get()));
-      if (facts.exitedWith(command, ExitCode.DONE) && !isOwn && !facts.isLost(command)) {
+      if (facts.exitedWith(command, ExitCode.DONE) && !isOwn && !facts.isLostInRelaunch(command)) {
         findings.violation(
             "Payment %s through %s exited with 0, but %s."
                 .formatted(

@@ -65,7 +65,7 @@ final class PaymentFacts {
       case Event.PaymentStarted(long id, String node, PaymentOrder order) -> {
         PairName pair =
             run.chains().stream()
-                .filter(chain -> chain.isFollowedBy(node))
+                .filter(chain -> chain.wasOpenedBy(node))
                 .map(chain -> chain.name().pair())
                 .max(Comparator.naturalOrder())
                 .orElse(PairName.SOURCE);
@@ -79,13 +79,15 @@ final class PaymentFacts {
           runningCommands().filter(one -> one.node().equals(stop.node())).forEach(killed::add);
       case Event.OperationEnded e -> {
         // By now, the operation's commands have sent their transfers.
-        runningCommands().filter(one -> lacksEarlierTransfer(one, run)).forEach(lagged::add);
+        runningCommands()
+            .filter(one -> nodeLacksEarlierEqualTransfer(one, run))
+            .forEach(lagged::add);
       }
       default -> {}
     }
   }
 
-  private static boolean lacksEarlierTransfer(Command command, RunFacts run) {
+  private static boolean nodeLacksEarlierEqualTransfer(Command command, RunFacts run) {
     return command
         .earlier()
         .filter(equal -> run.chain(equal.chain()).stored(command.node()) < equal.height())
@@ -93,7 +95,7 @@ final class PaymentFacts {
   }
 
   void onBlock(FinalBlock block, RunFacts run) {
-    boolean counts = isCountedHeight(block.chain(), block.height(), run);
+    boolean counts = survivesUpgradeOrRelaunch(block.chain(), block.height(), run);
     for (SignedTransaction signed : block.copy().block().transactions()) {
       if (signed.transaction().payload() instanceof Payload.TransferPublic paid) {
         Terms terms =
@@ -113,22 +115,22 @@ final class PaymentFacts {
     }
   }
 
-  private static boolean isCountedHeight(ChainName chain, long height, RunFacts run) {
+  private static boolean survivesUpgradeOrRelaunch(ChainName chain, long height, RunFacts run) {
     return height
         <= run.findRelaunchBlock(chain)
             .map(BlockId::height)
-            .orElse(run.chain(chain).split().orElse(Long.MAX_VALUE));
+            .orElse(run.chain(chain).upgradeSplitHeight().orElse(Long.MAX_VALUE));
   }
 
   /** Call this after a new genesis, which may leave out blocks that only lost nodes had. */
-  void discountLost(RunFacts run) {
+  void discountTransfersLostInRelaunch(RunFacts run) {
     transfers.replaceAll(
         (id, one) ->
             new Transfer(
                 id,
                 one.chain(),
                 one.height(),
-                isCountedHeight(one.chain(), one.height(), run),
+                survivesUpgradeOrRelaunch(one.chain(), one.height(), run),
                 one.terms()));
   }
 
@@ -145,19 +147,19 @@ final class PaymentFacts {
   }
 
   /** Returns the transfer with this id, if it counts. */
-  Optional<Transfer> findCountedTransfer(Hash id) {
+  Optional<Transfer> findSurvivingTransfer(Hash id) {
     return Optional.ofNullable(transfers.get(id)).filter(Transfer::counts);
   }
 
   /** Returns whether a transfer was final, but a restart has begun from an earlier block. */
-  boolean isLost(Hash id) {
-    return counted.contains(id) && findCountedTransfer(id).isEmpty();
+  boolean isLostInRelaunch(Hash id) {
+    return counted.contains(id) && findSurvivingTransfer(id).isEmpty();
   }
 
-  boolean isLost(Command command) {
+  boolean isLostInRelaunch(Command command) {
     return findEnd(command)
         .flatMap(Event.PaymentEnded::transaction)
-        .filter(this::isLost)
+        .filter(this::isLostInRelaunch)
         .isPresent();
   }
 
@@ -169,7 +171,7 @@ final class PaymentFacts {
   Optional<Transfer> findPaidTransfer(Command command) {
     return findEnd(command)
         .flatMap(Event.PaymentEnded::transaction)
-        .flatMap(this::findCountedTransfer)
+        .flatMap(this::findSurvivingTransfer)
         .filter(transfer -> transfer.terms().equals(command.terms()));
   }
 

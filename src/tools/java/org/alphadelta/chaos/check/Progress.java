@@ -19,7 +19,7 @@ final class Progress extends NamedProperty {
               node,
               sinceMillis,
               "stalled at " + FindingPhrases.describeHeight(chain.name(), stored))
-          .withPlace(chain.name(), stored + 1);
+          .withChainAndHeight(chain.name(), stored + 1);
     }
 
     String describeHeight() {
@@ -50,7 +50,7 @@ final class Progress extends NamedProperty {
         || !run.stopCause().equals(Optional.of(Event.EndCause.TIME_LIMIT))) {
       return List.of();
     }
-    List<Duty> open = listOpenDuties(run);
+    List<Duty> open = listNodesBelowEndHeight(run);
     long sinceMillis =
         open.stream()
             .mapToLong(
@@ -62,15 +62,15 @@ final class Progress extends NamedProperty {
 
   @Override
   public void atEnd(RunFacts run, PropertyFindings findings) {
-    if (run.end().isPresent()) {
+    if (run.endCause().isPresent()) {
       findings.checked();
-      if (run.end().get() == Event.EndCause.TIME_LIMIT) {
-        explainTimeLimit(run, findings);
+      if (run.endCause().get() == Event.EndCause.TIME_LIMIT) {
+        reportTimeLimitAsUnknown(run, findings);
       }
     }
   }
 
-  private static void explainTimeLimit(RunFacts run, PropertyFindings findings) {
+  private static void reportTimeLimitAsUnknown(RunFacts run, PropertyFindings findings) {
     if (run.scenario().isLife()) {
       boolean outOfTime =
           run.millis() >= run.scenario().end().atMost().toMillis()
@@ -83,7 +83,7 @@ final class Progress extends NamedProperty {
               .formatted(Durations.formatSeconds(run.millis())));
       return;
     }
-    List<Duty> open = listOpenDuties(run);
+    List<Duty> open = listNodesBelowEndHeight(run);
     findings.unknown(
         "The run reached its time limit after "
             + Durations.formatSeconds(run.millis())
@@ -97,17 +97,17 @@ final class Progress extends NamedProperty {
   /**
    * Returns the running honest nodes with a sound disk and a genesis that lack their last block.
    */
-  private static List<Duty> listOpenDuties(RunFacts run) {
+  private static List<Duty> listNodesBelowEndHeight(RunFacts run) {
     ObservedChain alpha = run.chain(ChainName.ALPHA);
     return run.honestNodes().keySet().stream()
-        .filter(node -> run.isRunning(node) && !run.isDamaged(node))
-        .filter(node -> run.node(node).isIn(alpha.founders()) || alpha.isFollowedBy(node))
+        .filter(node -> run.isRunning(node) && !run.hadDiskDamage(node))
+        .filter(node -> run.node(node).isIn(alpha.founders()) || alpha.wasOpenedBy(node))
         .filter(node -> alpha.stored(node) < run.scenario().end().height())
         .map(node -> new Duty(node, alpha))
         .toList();
   }
 
-  private static boolean canDecide(Duty duty, RunFacts run) {
+  private static boolean hasQuorumForNextBlock(Duty duty, RunFacts run) {
     Committee committee = duty.chain().committee(duty.chain().stored(duty.node()) + 1);
     return !committee.isEmpty()
         && listUnavailableMembers(duty, run).size() <= Thresholds.maxFaulty(committee);
@@ -116,7 +116,7 @@ final class Progress extends NamedProperty {
   /** Returns the members on which a node cannot rely for its next block. */
   private static List<String> listUnavailableMembers(Duty duty, RunFacts run) {
     Committee committee = duty.chain().committee(duty.chain().stored(duty.node()) + 1);
-    List<String> faulty = run.faulty(committee);
+    List<String> faulty = run.faultyMembers(committee);
 
     return committee.keys().stream()
         .map(run::nameOf)
@@ -131,14 +131,14 @@ final class Progress extends NamedProperty {
     }
     for (Duty duty : open) {
       List<String> absent = listUnavailableMembers(duty, run);
-      if (!canDecide(duty, run) && !absent.isEmpty()) {
+      if (!hasQuorumForNextBlock(duty, run) && !absent.isEmpty()) {
         return "with %s faulty or down, the committee of %s need not decide, so add validators or attack fewer of them"
             .formatted(
                 FindingPhrases.formatList(absent),
                 FindingPhrases.describeChain(duty.chain().name()));
       }
     }
-    List<String> activeRules = run.faults().listDisturbances();
+    List<String> activeRules = run.faults().listActiveFaultsAndBehaviours();
     return activeRules.isEmpty()
         ? "raise end.at-most or lower the last height"
         : FindingPhrases.formatList(activeRules)

@@ -61,7 +61,12 @@ public final class PropertyFindings {
       ChainName chain, long height, String sentence, List<String> nodes, List<String> culprits) {
     violation(
         new Result.Finding(
-            sentence, nodes, culprits, Optional.of(chain), OptionalLong.of(height), run.entry()));
+            sentence,
+            nodes,
+            culprits,
+            Optional.of(chain),
+            OptionalLong.of(height),
+            run.entryIndex()));
   }
 
   /** Reports a violation at a height, with lines of evidence. */
@@ -74,27 +79,31 @@ public final class PropertyFindings {
             List.of(),
             Optional.of(chain),
             OptionalLong.of(height),
-            run.entry(),
+            run.entryIndex(),
             evidence));
   }
 
   /** Reports a violation by one node. The clause follows the node's name in the sentence. */
-  void violationBy(String node, ChainName chain, long height, String clause) {
+  void reportViolationBy(String node, ChainName chain, long height, String clause) {
     violation(chain, height, node + " " + clause + ".", node);
   }
 
-  void violationBy(String node, Sighting sighting, String clause) {
-    violationBy(
-        node, sighting.chain(), sighting.height(), clause, run.evidence().describeRound(sighting));
+  void reportViolationBy(String node, Sighting sighting, String clause) {
+    reportViolationBy(
+        node,
+        sighting.chain(),
+        sighting.height(),
+        clause,
+        run.evidence().describeSignaturesAroundRound(sighting));
   }
 
-  void violationBy(
+  void reportViolationBy(
       String node, ChainName chain, long height, String clause, List<String> evidence) {
     violation(chain, height, node + " " + clause + ".", evidence, node);
   }
 
   /** Returns a reporter of a block's defects. Each completes "The block at height 7 of Alpha". */
-  Consumer<String> reporterFor(FinalBlock block) {
+  Consumer<String> violationReporterFor(FinalBlock block) {
     return what ->
         violation(
             block.chain(),
@@ -112,11 +121,11 @@ public final class PropertyFindings {
   public void violation(Result.Finding finding) {
     Optional<String> obstacle =
         kind == Property.Kind.LIVENESS
-            ? run.liveness().findObstacle(finding.nodes())
+            ? run.liveness().findExcuseForNoProgress(finding.nodes())
             : Optional.empty();
     if (obstacle.isPresent()) {
       unknown(
-          FindingPhrases.toClause(finding.sentence()) + "; but " + obstacle.get() + ".",
+          FindingPhrases.withoutFinalPeriod(finding.sentence()) + "; but " + obstacle.get() + ".",
           finding.nodes().toArray(String[]::new));
     } else {
       addIfNew(violations, finding);
@@ -127,7 +136,9 @@ public final class PropertyFindings {
     String sentence =
         "%s %s, although the faults had been over for %s."
             .formatted(
-                debt.node(), debt.clause(), Durations.formatSeconds(run.liveness().ageMillis(0)));
+                debt.node(),
+                debt.clause(),
+                Durations.formatSeconds(run.liveness().faultFreeAgeMillis(0)));
     debt.place()
         .ifPresentOrElse(
             at -> violation(at.chain(), at.height(), sentence, debt.node()),
@@ -140,14 +151,19 @@ public final class PropertyFindings {
   }
 
   /** Reports a clause as a violation, or as unknown if there is an excuse. */
-  void violationUnless(Optional<String> excuse, String clause, String... nodes) {
+  void reportViolationUnlessExcused(Optional<String> excuse, String clause, String... nodes) {
     excuse.ifPresentOrElse(
         why -> unknown(clause + "; but " + why + ".", nodes), () -> violation(clause + ".", nodes));
   }
 
   private Result.Finding createFinding(String sentence, String... nodes) {
     return new Result.Finding(
-        sentence, List.of(nodes), List.of(), Optional.empty(), OptionalLong.empty(), run.entry());
+        sentence,
+        List.of(nodes),
+        List.of(),
+        Optional.empty(),
+        OptionalLong.empty(),
+        run.entryIndex());
   }
 
   private static void addIfNew(List<Result.Finding> findings, Result.Finding finding) {
@@ -178,7 +194,7 @@ public final class PropertyFindings {
     Verdict clean = !isJudged ? Verdict.NOT_CHECKED : Verdict.VALID;
     Verdict verdict = isViolated() ? Verdict.INVALID : doubts.isEmpty() ? clean : Verdict.UNKNOWN;
     List<Result.Finding> reasons =
-        property.needsMessages() && !run.hasMessages()
+        property.needsMessages() && !run.recordsPeerMessages()
             ? List.of(createFinding("It needs the messages, which only relays record."))
             : doubts;
     return new Result.PropertyResult(
@@ -188,7 +204,7 @@ public final class PropertyFindings {
         checked,
         isViolated()
             ? violations.stream()
-                .map(one -> one.withEvidence(run.evidence().describeFinding(one)))
+                .map(one -> one.withEvidence(run.evidence().collectEvidenceLines(one)))
                 .toList()
             : reasons);
   }

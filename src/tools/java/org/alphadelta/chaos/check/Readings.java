@@ -39,7 +39,7 @@ public final class Readings {
     this.holds = holds;
   }
 
-  private Reading readingBackedBy(String property, boolean ok, String detail) {
+  private Reading readingRequiringProperty(String property, boolean ok, String detail) {
     return holds.test(property)
         ? new Reading(ok, detail)
         : new Reading(false, detail + ", but " + property + " does not hold");
@@ -53,22 +53,22 @@ public final class Readings {
     return header.anchor().map(BlockId::height).orElse(header.height());
   }
 
-  public Optional<Hash> hash(ChainName chain, long height) {
+  public Optional<Hash> findBlockHash(ChainName chain, long height) {
     return run.chain(chain).block(height).map(one -> one.block().hash());
   }
 
   /** Returns the height of the activation block, or of Delta's closing block. */
   public Optional<Long> findSplitHeight(ChainName chain) {
-    return run.chain(chain).split().stream().boxed().findFirst();
+    return run.chain(chain).upgradeSplitHeight().stream().boxed().findFirst();
   }
 
   /** Reads that these nodes have stored the same block. */
   public Optional<Reading> checkAgreement(ChainName chain, long height, List<String> nodes) {
-    return hash(chain, height)
+    return findBlockHash(chain, height)
         .filter(any -> nodes.stream().allMatch(node -> run.chain(chain).stored(node) >= height))
         .map(
             hash ->
-                readingBackedBy(
+                readingRequiringProperty(
                     "agreement",
                     true,
                     "%s block %s is %s on all %s nodes"
@@ -87,7 +87,7 @@ public final class Readings {
     String anchored =
         header.anchor().isEmpty() ? "" : ", anchored at Alpha height " + alphaHeight(header) + ",";
     String named = header.upgrade().map(id -> "upgrade " + id.brief()).orElse("no upgrade");
-    return readingBackedBy(
+    return readingRequiringProperty(
         "split-rules",
         header.upgrade().equals(upgrade)
             && alphaHeight(header) == run.activationHeight(chain.pair()),
@@ -100,7 +100,7 @@ public final class Readings {
     return header(delta, 1)
         .map(
             first ->
-                readingBackedBy(
+                readingRequiringProperty(
                     "delta-gated",
                     alphaHeight(first) >= gate,
                     "Delta block 1 is anchored at Alpha block " + alphaHeight(first)));
@@ -130,11 +130,11 @@ public final class Readings {
                 old ->
                     findSplitHeight(old).map(last -> describeTransfersAcrossSplit(old, last, own)))
             .orElse(own + " transfers");
-    return auditAccounts(chain)
+    return snapshotAccounts(chain)
         .filter(any -> own > 0)
         .map(books -> books.accounts().values().stream().mapToLong(Account::balance).sum())
         .map(supply -> chain.kind() + ": " + counted + ", supply " + supply)
-        .map(detail -> readingBackedBy("credits-conserved", true, detail));
+        .map(detail -> readingRequiringProperty("credits-conserved", true, detail));
   }
 
   private String describeTransfersAcrossSplit(ChainName old, long last, long own) {
@@ -144,7 +144,7 @@ public final class Readings {
   }
 
   /** Returns the accounts after the newest block that the checker has executed. */
-  public Optional<Audit> auditAccounts(ChainName chain) {
+  public Optional<Audit> snapshotAccounts(ChainName chain) {
     Set<PublicKey> owners = new TreeSet<>();
     for (ObservedChain any : run.chains()) {
       any.genesis().parameters().accounts().forEach(account -> owners.add(account.owner()));

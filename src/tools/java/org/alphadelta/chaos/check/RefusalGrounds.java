@@ -39,7 +39,7 @@ record RefusalGrounds(Operation operation, RunFacts run) {
     Stage before = run.life().stageBeforeOperation();
     if (operation.hasRequest(Request.NewParameters.class)) {
       return reasonUnless(
-          allowsParameters(before.committee().members().size()),
+          areRequestedParametersValid(before.committee().members().size()),
           "its values are out of bounds or already in force");
     }
     return operation.upgrade().isPresent()
@@ -65,13 +65,13 @@ record RefusalGrounds(Operation operation, RunFacts run) {
               || now.open().stream().anyMatch(one -> one.proposer().equals(node));
       case Request.CommitteeChange asked ->
           hasSplit
-              || isFrozen(now)
+              || hasUpgradeInFreezePeriod(now)
               || rotatesTooOften()
               || !now.runsQuorumOf(asked.change())
               || (needsVotes() && !now.committee().governors().contains(node));
       case Request.NewParameters parameters ->
-          hasSplit || isFrozen(now) || !now.committee().governors().contains(node);
-      case Request.Follow follow -> before.place(node) == before.pair();
+          hasSplit || hasUpgradeInFreezePeriod(now) || !now.committee().governors().contains(node);
+      case Request.Follow follow -> before.pairOf(node) == before.pair();
       case Request.Transfer(long credits) -> lacksCredits(node, credits);
       case Request.Activation activation -> false;
       case Request.Join join -> false;
@@ -98,14 +98,16 @@ record RefusalGrounds(Operation operation, RunFacts run) {
 
   /** A genesis needs one block of notice for each validator, besides the freeze. */
   private boolean isNoticeTooShort(Request.Upgrade upgrade) {
-    return run.life().stageBeforeOperation().listed(upgrade).size() + operation.newcomers().size()
+    return run.life().stageBeforeOperation().membersKeptByUpgrade(upgrade).size()
+            + operation.newcomers().size()
         > parametersInForce().notice() - parametersInForce().freeze();
   }
 
   private boolean rotatesTooOften() {
-    ObservedChain alpha = run.life().alpha();
+    ObservedChain alpha = run.life().alphaAtOperationStart();
     long first =
-        Math.max(1, run.life().startHeight() - LAG_BLOCKS - parametersInForce().votingPeriod());
+        Math.max(
+            1, run.life().operationStartHeight() - LAG_BLOCKS - parametersInForce().votingPeriod());
     return isChangeOfKind(Change.Kind.ROTATE)
         && LongStream.rangeClosed(first, alpha.height() + 1)
                 .mapToObj(height -> run.node(operation.node()).keyIn(alpha.committee(height)))
@@ -115,8 +117,8 @@ record RefusalGrounds(Operation operation, RunFacts run) {
   }
 
   /** Returns an excuse if the voters and a newcomer had too few blocks to act. */
-  Optional<String> findShortPeriodExcuse() {
-    return GovernanceRules.findShortPeriodExcuse(parametersInForce());
+  Optional<String> findShortVotingPeriodExcuse() {
+    return GovernanceRules.findShortVotingPeriodExcuse(parametersInForce());
   }
 
   /** Returns whether a change may have missed its votes. */
@@ -124,31 +126,31 @@ record RefusalGrounds(Operation operation, RunFacts run) {
     LifeFacts life = run.life();
     return needsVotes()
         && (!life.stageBeforeOperation()
-                .approves(
+                .hasGovernorSupermajority(
                     life.stageBeforeOperation().signing().stream()
                         .filter(node -> !life.isFaulty(node))
                         .toList())
-            || isFrozen(life.stage())
-            || life.wasDisturbedAt(life.alpha().height()));
+            || hasUpgradeInFreezePeriod(life.stage())
+            || life.hadFaultsNearHeight(life.alphaAtOperationStart().height()));
   }
 
   private boolean needsVotes() {
-    return operation.races()
+    return operation.racesParameterVote()
         || operation.change().filter(change -> change.kind().isRequest()).isEmpty();
   }
 
   /** Returns whether an upgrade with the governors' votes has reached its freeze height. */
-  private boolean isFrozen(Stage now) {
+  private boolean hasUpgradeInFreezePeriod(Stage now) {
     return now.open().stream()
         .anyMatch(
             one ->
-                now.approves(one.yes())
-                    && run.life().alpha().height()
+                now.hasGovernorSupermajority(one.yes())
+                    && run.life().alphaAtOperationStart().height()
                         >= one.terms().activationHeight() - parametersInForce().freeze());
   }
 
   private ChainParameters parametersInForce() {
-    return run.life().alpha().parameters(run.life().startHeight());
+    return run.life().alphaAtOperationStart().parameters(run.life().operationStartHeight());
   }
 
   private boolean lacksCredits(String node, long credits) {
@@ -171,7 +173,7 @@ record RefusalGrounds(Operation operation, RunFacts run) {
         .or(
             () ->
                 reasonUnless(
-                    !change.kind().isRequest() || stage.place(node) == stage.pair(),
+                    !change.kind().isRequest() || stage.pairOf(node) == stage.pair(),
                     node + " was on chains that have been upgraded"))
         .or(
             () ->
@@ -187,7 +189,7 @@ record RefusalGrounds(Operation operation, RunFacts run) {
 
   private Optional<String> findReasonAgainstUpgrade(Request.Upgrade upgrade, Stage stage) {
     NetworkId target = operation.target().orElse(stage.network());
-    List<String> listed = stage.listed(upgrade);
+    List<String> listed = stage.membersKeptByUpgrade(upgrade);
     long governors = listed.stream().filter(stage.committee().governors()::contains).count();
     long least = upgrade.minGovernors();
     return reasonUnless(
@@ -225,19 +227,19 @@ record RefusalGrounds(Operation operation, RunFacts run) {
     }
   }
 
-  private Step requestedStep(String name, long from) {
+  private Step requestedParameterChange(String name, long from) {
     return new Step(from, operation.arguments().number(name).orElse(from));
   }
 
-  private boolean allowsParameters(int members) {
+  private boolean areRequestedParametersValid(int members) {
     ChainParameters old = parametersInForce();
-    Step interval = requestedStep("block-interval-ms", old.blockIntervalMillis());
+    Step interval = requestedParameterChange("block-interval-ms", old.blockIntervalMillis());
     // A minimum of 95 % keeps that share unless it is given.
     long minimum = old.minBlockIntervalMillis();
     Step pace =
         new Step(
             minimum,
-            requestedStep(
+            requestedParameterChange(
                     "min-block-interval-ms",
                     minimum == interval.from - interval.from / 20
                         ? interval.to - interval.to / 20
@@ -247,14 +249,14 @@ record RefusalGrounds(Operation operation, RunFacts run) {
       return false;
     }
     Step percent = pace.combine(interval, (least, whole) -> 100 * least / whole);
-    Step voting = requestedStep("voting-period", old.votingPeriod());
-    Step notice = requestedStep("notice", old.notice());
-    Step freeze = requestedStep("freeze", old.freeze());
-    Step horizon = requestedStep("horizon", old.horizon());
-    Step bytes = requestedStep("max-block-bytes", old.maxBlockBytes());
-    Step fee = requestedStep("transfer-fee", old.transferFee());
-    Step memo = requestedStep("memo-byte-fee", old.memoByteFee());
-    Step account = requestedStep("new-account-fee", old.newAccountFee());
+    Step voting = requestedParameterChange("voting-period", old.votingPeriod());
+    Step notice = requestedParameterChange("notice", old.notice());
+    Step freeze = requestedParameterChange("freeze", old.freeze());
+    Step horizon = requestedParameterChange("horizon", old.horizon());
+    Step bytes = requestedParameterChange("max-block-bytes", old.maxBlockBytes());
+    Step fee = requestedParameterChange("transfer-fee", old.transferFee());
+    Step memo = requestedParameterChange("memo-byte-fee", old.memoByteFee());
+    Step account = requestedParameterChange("new-account-fee", old.newAccountFee());
     boolean isPaced = percent.to >= 90;
     Predicate<Step> isPeriod =
         one ->
@@ -264,7 +266,10 @@ record RefusalGrounds(Operation operation, RunFacts run) {
     return Stream.of(interval, pace, voting, notice, freeze, horizon, bytes, fee, memo, account)
             .anyMatch(one -> one.from != one.to)
         && percent.isWithin(90, 100)
-        && Stream.of(voting, notice, requestedStep("resubmission-pause", old.resubmissionPause()))
+        && Stream.of(
+                voting,
+                notice,
+                requestedParameterChange("resubmission-pause", old.resubmissionPause()))
             .allMatch(isPeriod)
         && freeze.to >= 1
         && notice.combine(freeze, (whole, part) -> whole - part).isWithin(members, Long.MAX_VALUE)

@@ -81,7 +81,7 @@ final class RelaunchRules extends NamedProperty {
     for (ObservedChain chain : run.chains()) {
       // The old blocks of a relaunch that is under way may not have been reported yet.
       if (run.life().isRelaunch(chain.name().pair())
-          && (run.ranItsCourse() || chain.height() > 0)) {
+          && (run.hasFinishedOrTimedOut() || chain.height() > 0)) {
         findings.checked();
         ObservedChain old = run.chain(chain.name().previous().orElseThrow());
         BlockId last = run.findRelaunchBlock(old.name()).orElse(new BlockId(0, old.id().genesis()));
@@ -96,7 +96,7 @@ final class RelaunchRules extends NamedProperty {
                             + " "
                             + what
                             + "."));
-        checkLaterBlocks(old, last, run, findings);
+        checkDroppedBlocksWereDisclosed(old, last, run, findings);
       }
     }
   }
@@ -122,7 +122,7 @@ final class RelaunchRules extends NamedProperty {
   }
 
   /** Such a block was on a lost node only, or was certified when the lost nodes came back. */
-  private void checkLaterBlocks(
+  private void checkDroppedBlocksWereDisclosed(
       ObservedChain old, BlockId last, RunFacts run, PropertyFindings findings) {
     for (long height = last.height() + 1; height <= old.height(); height++) {
       CommittedBlock later = old.block(height).orElseThrow();
@@ -130,7 +130,7 @@ final class RelaunchRules extends NamedProperty {
           later.certificate().map(CommitCertificate::signatures).orElse(List.of())) {
         String node = run.nameOf(one.validator());
         if (isSurvivor(node, old.name()) && !shown.contains(later.block().hash())) {
-          findings.violationBy(
+          findings.reportViolationBy(
               node,
               old.name(),
               height,

@@ -47,7 +47,7 @@ final class RestartWhileLocked extends Situation {
             .anyMatch(
                 votes ->
                     votes
-                        .lastPrecommit(
+                        .findLastPrecommittedBlock(
                             key,
                             votes.lastSignedPosition(key).height(),
                             votes.lastSignedPosition(key).round())

@@ -33,7 +33,7 @@ final class RightGenesis extends NamedProperty {
         return;
       }
     }
-    findings.violationUnless(
+    findings.reportViolationUnlessExcused(
         run.life().findStalePinExcuse(node), node + " accepted a false genesis: " + accepted, node);
   }
 
@@ -49,7 +49,7 @@ final class RightGenesis extends NamedProperty {
   public void atEnd(RunFacts run, PropertyFindings findings) {
     newest.forEach(
         (node, pair) -> {
-          if (run.lacksApproval(pair)) {
+          if (run.provablyLacksApprovedUpgrade(pair)) {
             findings.violation(
                 node + " accepted the genesis of an upgrade that was not approved.", node);
           }

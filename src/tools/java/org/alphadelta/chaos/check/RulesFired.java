@@ -58,14 +58,17 @@ final class RulesFired extends NamedProperty {
       findings.checked();
       rule.during()
           .filter(
-              span -> run.fired(rule) > 0 && met.get(rule.id()).stream().noneMatch(span::contains))
+              span ->
+                  run.countFirings(rule) > 0
+                      && met.get(rule.id()).stream().noneMatch(span::contains))
           .ifPresent(
               span ->
                   findings.unknown(
                       "The rule %s missed operation %s, and fired only afterwards; let it strike sooner, or widen its 'during'."
                           .formatted(rule.id(), span)));
     }
-    List<Rule> idle = run.scenario().rules().stream().filter(rule -> run.fired(rule) == 0).toList();
+    List<Rule> idle =
+        run.scenario().rules().stream().filter(rule -> run.countFirings(rule) == 0).toList();
     for (Rule rule : idle) {
       long first = firstHeight(rule);
       long last = run.scenario().end().height();
@@ -84,7 +87,7 @@ final class RulesFired extends NamedProperty {
                   FindingPhrases.formatList(idle.stream().map(Rule::id).toList()),
                   Durations.formatSeconds(run.calmSinceMillis().orElseThrow()),
                   FindingPhrases.describeHeight(ChainName.ALPHA, heightAtCalm)));
-    } else if (!idle.isEmpty() && !run.ranItsCourse()) {
+    } else if (!idle.isEmpty() && !run.hasFinishedOrTimedOut()) {
       findings.unknown(
           FindingPhrases.formatList(idle.stream().map(Rule::id).toList())
               + " never fired before the run was stopped.");

@@ -127,9 +127,9 @@ public final class RunFacts {
   }
 
   /** Returns whether the books reach a height, and all honest nodes must agree with them there. */
-  boolean isBooked(ChainName name, long height) {
+  boolean canCheckAccountsAt(ChainName name, long height) {
     return books(name).filter(own -> own.height() >= height).isPresent()
-        && !life.isAbandoned(name, height);
+        && !life.lacksHonestQuorumAfterUpgrade(name, height);
   }
 
   public Roster roster() {
@@ -149,7 +149,7 @@ public final class RunFacts {
   }
 
   /** Returns whether the history has the messages between the nodes, which only relays see. */
-  public boolean hasMessages() {
+  public boolean recordsPeerMessages() {
     return scenario.deployment().relays();
   }
 
@@ -159,7 +159,7 @@ public final class RunFacts {
   }
 
   /** Returns whether the history shows for certain that no approved upgrade leads to a pair. */
-  boolean lacksApproval(PairName target) {
+  boolean provablyLacksApprovedUpgrade(PairName target) {
     if (target.previous().isEmpty() || life.isRelaunch(target)) {
       return false;
     }
@@ -170,8 +170,9 @@ public final class RunFacts {
         .map(block -> block.block().header().upgrade().isEmpty())
         .orElse(
             alpha.highestSeenHeight() < activation
-                && alpha.replay().firstWaiting().isEmpty()
-                && (isFinished() || (hasMessages() && alpha.lastBeforeSplit().size() > 1)));
+                && alpha.replay().firstUnexecutedBlock().isEmpty()
+                && (hasFinishedNormally()
+                    || (recordsPeerMessages() && alpha.committeeBeforeUpgrade().size() > 1)));
   }
 
   /** Returns the block of a chain from which a restart has begun, if one has. */
@@ -179,12 +180,12 @@ public final class RunFacts {
     return old.pair()
         .next()
         .map(next -> chains.get(ChainName.of(next, old.kind())))
-        .flatMap(next -> next.genesis().parameters().relaunch())
+        .flatMap(next -> next.genesis().parameters().relaunchSourceBlock())
         .map(AccountsRoot.Restart::block);
   }
 
   /** Returns the index of the current entry. */
-  public long entry() {
+  public long entryIndex() {
     return entry;
   }
 
@@ -257,13 +258,13 @@ public final class RunFacts {
   }
 
   /** Returns the first key of the node that has this key. An unknown key stands for itself. */
-  PublicKey identity(PublicKey key) {
+  PublicKey firstKeyOfOwner(PublicKey key) {
     return laterKeys.contains(key) ? roster.find(key).orElseThrow().key() : key;
   }
 
   /** Returns whether an upgrade has taken a node off a source chain. */
-  boolean hasDeparted(String node, ObservedChain chain) {
-    return node(node).keys().stream().anyMatch(chain::hasDeparted);
+  boolean wasRemovedByUpgrade(String node, ObservedChain chain) {
+    return node(node).keys().stream().anyMatch(chain::wasRemovedByUpgrade);
   }
 
   public boolean isRunning(String node) {
@@ -271,27 +272,27 @@ public final class RunFacts {
   }
 
   /** Returns for how long an honest node has run since its start ended, or 0 if it is down. */
-  long readyMillis(String node) {
+  long millisSinceReady(String node) {
     return millis - readySinceMillis.getOrDefault(node, millis);
   }
 
   /** Returns whether a fault has ever rolled back or damaged a node's disk. */
-  public boolean isDamaged(String node) {
+  public boolean hadDiskDamage(String node) {
     return damaged.contains(node);
   }
 
   /** Returns the members that are Byzantine or have had a damaged disk. */
-  public List<String> faulty(Committee committee) {
+  public List<String> faultyMembers(Committee committee) {
     return committee.keys().stream()
-        .filter(key -> !isHonest(key) || isDamaged(nameOf(key)))
+        .filter(key -> !isHonest(key) || hadDiskDamage(nameOf(key)))
         .map(this::nameOf)
         .sorted()
         .toList();
   }
 
-  /** Returns whether a committee tolerates its {@link #faulty} members. */
-  public boolean isSound(Committee committee) {
-    return faulty(committee).size() <= Thresholds.maxFaulty(committee);
+  /** Returns whether a committee tolerates its {@link #faultyMembers} members. */
+  public boolean isWithinFaultTolerance(Committee committee) {
+    return faultyMembers(committee).size() <= Thresholds.maxFaulty(committee);
   }
 
   /** Returns whether the scenario has a fault of this kind on a node. */
@@ -301,7 +302,7 @@ public final class RunFacts {
   }
 
   /** Returns how often a rule has acted. */
-  public long fired(Rule rule) {
+  public long countFirings(Rule rule) {
     return fired.getOrDefault(rule.id(), 0L);
   }
 
@@ -310,7 +311,7 @@ public final class RunFacts {
   }
 
   /** Returns why the run has ended, or empty if the history does not say. */
-  public Optional<Event.EndCause> end() {
+  public Optional<Event.EndCause> endCause() {
     return end;
   }
 
@@ -327,13 +328,13 @@ public final class RunFacts {
   }
 
   /** Returns whether every honest node has reached its last height. */
-  public boolean isFinished() {
+  public boolean hasFinishedNormally() {
     return end.equals(Optional.of(Event.EndCause.FINISHED));
   }
 
   /** Returns whether the run has finished, or has used all its time. */
-  public boolean ranItsCourse() {
-    return isFinished() || end.equals(Optional.of(Event.EndCause.TIME_LIMIT));
+  public boolean hasFinishedOrTimedOut() {
+    return hasFinishedNormally() || end.equals(Optional.of(Event.EndCause.TIME_LIMIT));
   }
 
   SignatureVerifier verifier() {
@@ -374,7 +375,7 @@ public final class RunFacts {
       case Event.KeyAdded e -> updateRoster(roster.afterEvent(e));
       case Event.NodeRebuilt e when !isEngineOnly() ->
           chains().forEach(one -> one.forgetNode(e.node()));
-      case Event.HealthReported e when !hasMessages() -> recordActivity(e.node());
+      case Event.HealthReported e when !recordsPeerMessages() -> recordActivity(e.node());
       case Event.GenesisCreated e -> onGenesisCreated(e);
       case Event.ShutdownStarted e -> stopCause = stopCause.or(() -> Optional.of(e.cause()));
       case Event.Interrupted e -> {
@@ -415,7 +416,7 @@ public final class RunFacts {
         chains.put(name, new ObservedChain(name, created.genesis().of(kind), verifier, laterKeys));
       }
     }
-    payments.discountLost(this);
+    payments.discountTransfersLostInRelaunch(this);
   }
 
   private void onNodeStarted(String node) {
@@ -461,12 +462,13 @@ public final class RunFacts {
       boolean isAnswer = frame.message() instanceof ConsensusMessage.HeightAnswer;
       recordSignatures(
           chain,
-          Signatures.statedIn(frame.message()).stream()
-              .filter(one -> !isAnswer || !isStolen(one))
+          Signatures.primarySignaturesOf(frame.message()).stream()
+              .filter(one -> !isAnswer || !isSignedWithStolenKey(one))
               .toList(),
           Optional.of(sent.from()),
           news);
-      recordSignatures(chain, Signatures.attachedTo(frame.message()), Optional.empty(), news);
+      recordSignatures(
+          chain, Signatures.attachedPolkaPrevotes(frame.message()), Optional.empty(), news);
     }
   }
 
@@ -474,7 +476,7 @@ public final class RunFacts {
     lastSent = null;
     ObservedChain chain = chain(opened.chain());
     // A real node's later blocks may be reported before the height at which it started.
-    boolean exact = isEngineOnly() || isDamaged(opened.node());
+    boolean exact = isEngineOnly() || hadDiskDamage(opened.node());
     chain.recordNodeHeight(
         opened.node(),
         exact ? opened.height() : Math.max(opened.height(), chain.stored(opened.node())));
@@ -499,7 +501,9 @@ public final class RunFacts {
   }
 
   private void onBlockShown(Event.BlockShown shown, Block body, News news) {
-    chain(shown.chain()).replay().offer(shown.node(), CommittedBlock.withoutCertificate(body));
+    chain(shown.chain())
+        .replay()
+        .queueBlockForExecution(shown.node(), CommittedBlock.withoutCertificate(body));
     executeReadyBlocks(news);
   }
 
@@ -508,7 +512,7 @@ public final class RunFacts {
       one.name()
           .previous()
           .map(chains::get)
-          .ifPresent(old -> one.replay().inheritFrom(old.replay()));
+          .ifPresent(old -> one.replay().inheritAccountsIfAwaited(old.replay()));
       one.replay().executeReadyBlocks(alphaOf(one.name()).replay(), news.blocks()::add);
     }
     news.blocks().stream()
@@ -529,8 +533,8 @@ public final class RunFacts {
   }
 
   /** Returns whether the scenario's thief has made a signature. No block has its mark as a hash. */
-  boolean isStolen(OwnMessage signature) {
-    return Signatures.value(signature).filter(Forger.THIEF_MARK::equals).isPresent()
+  boolean isSignedWithStolenKey(OwnMessage signature) {
+    return Signatures.signedBlockHash(signature).filter(Forger.THIEF_MARK::equals).isPresent()
         && scenario.rules().stream().anyMatch(rule -> rule.does().equals(Rule.RETIRED_KEYS));
   }
 
@@ -541,7 +545,7 @@ public final class RunFacts {
       Optional<String> author =
           node.filter(by -> isHonest(by) && node(by).keys().contains(signature.author()))
               .filter(by -> !misused.contains(signature));
-      if (author.isPresent() || !isStolen(signature)) {
+      if (author.isPresent() || !isSignedWithStolenKey(signature)) {
         chain.recordSignature(signature, author, entry).ifPresent(news.sightings()::add);
       }
     }

@@ -27,6 +27,6 @@ public record Sighting(
 
   /** Returns the hash of the block that the message is for, or empty for a nil vote. */
   public Optional<Hash> value() {
-    return Signatures.value(message);
+    return Signatures.signedBlockHash(message);
   }
 }

@@ -48,7 +48,7 @@ record SignatureClaim(
    * of them is honest. The validator whose signature is being checked does not count, even if it is
    * among them.
    */
-  boolean isMoreThanAThird(Set<PublicKey> of) {
+  boolean exceedsThirdWithoutAuthor(Set<PublicKey> of) {
     return Thresholds.moreThanAThird(countOtherMembers(of), committee);
   }
 
@@ -60,12 +60,12 @@ record SignatureClaim(
     return isQuorumWithAuthor(observed.prevoters(position().height(), round, Optional.of(value)));
   }
 
-  void check(Consumer<String> wrong) {
+  void checkJustified(Consumer<String> wrong) {
     int round = position().round();
     if (round > 0
         && !isQuorumWithAuthor(
             observed.voters(position().height(), round - 1, v -> v.type() == VoteType.PRECOMMIT))
-        && !isMoreThanAThird(observed.voters(position().height(), round, v -> true))) {
+        && !exceedsThirdWithoutAuthor(observed.voters(position().height(), round, v -> true))) {
       wrong.accept("too few votes justify entering this round"); // L47, L65; L55
     }
     switch (message) {

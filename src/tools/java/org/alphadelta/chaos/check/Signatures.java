@@ -17,7 +17,7 @@ import org.alphadelta.core.Hash;
 final class Signatures {
   private Signatures() {}
 
-  static Optional<Hash> value(OwnMessage message) {
+  static Optional<Hash> signedBlockHash(OwnMessage message) {
     return switch (message) {
       case OwnMessage.OfProposal m -> Optional.of(m.proposal().value());
       case OwnMessage.OfVote m -> m.signed().vote().value();
@@ -25,7 +25,7 @@ final class Signatures {
   }
 
   /** Returns the signatures that a message is about. */
-  static List<OwnMessage> statedIn(ConsensusMessage message) {
+  static List<OwnMessage> primarySignaturesOf(ConsensusMessage message) {
     return switch (message) {
       case ConsensusMessage.VoteMessage m -> List.of(of(m.vote()));
       case ConsensusMessage.ProposalMessage m -> List.of(of(m.proposal()));
@@ -43,7 +43,7 @@ final class Signatures {
   }
 
   /** Returns the prevotes in the polkas that accompany a proposal or an answer. */
-  static List<OwnMessage> attachedTo(ConsensusMessage message) {
+  static List<OwnMessage> attachedPolkaPrevotes(ConsensusMessage message) {
     if (message instanceof ConsensusMessage.ProposalMessage m) {
       return m.proposal().polka().map(Signatures::containedIn).orElse(List.of());
     }

@@ -22,10 +22,10 @@ final class Situations {
 
   /** Returns a new instance of every situation. */
   static List<Property> all() {
-    return Stream.concat(ofNodes(), PaymentSituations.all()).toList();
+    return Stream.concat(nonPaymentSituations(), PaymentSituations.all()).toList();
   }
 
-  private static Stream<Property> ofNodes() {
+  private static Stream<Property> nonPaymentSituations() {
     return Stream.of(
         ofSignature(
             "two-proposals-in-a-round",
@@ -160,7 +160,7 @@ final class Situations {
     }
     return run.chain(prevote.chain())
         .votes()
-        .lastPrecommit(prevote.message().author(), at.height(), at.round() - 1);
+        .findLastPrecommittedBlock(prevote.message().author(), at.height(), at.round() - 1);
   }
 
   private static boolean isNilPolka(Sighting seen, RunFacts run) {

@@ -81,16 +81,16 @@ final class SplitRules extends NamedProperty {
   private Optional<Header> proposedHeader(PeerMessage message, RunFacts run) {
     if (message instanceof CompactMessage.CompactBody body) {
       return Optional.of(body.block().header())
-          .filter(header -> mayPrecedeClosing(header.height(), run));
+          .filter(header -> mayBeUpToClosingBlock(header.height(), run));
     }
     return message instanceof PeerMessage.ConsensusFrame frame
             && frame.message() instanceof ConsensusMessage.ProposalMessage proposal
-            && mayPrecedeClosing(proposal.height(), run)
+            && mayBeUpToClosingBlock(proposal.height(), run)
         ? proposal.body().flatMap(body -> Block.CODEC.decode(body).toOptional()).map(Block::header)
         : Optional.empty();
   }
 
-  private boolean mayPrecedeClosing(long deltaHeight, RunFacts run) {
+  private boolean mayBeUpToClosingBlock(long deltaHeight, RunFacts run) {
     return deltaHeight <= closing.orElse(Long.MAX_VALUE)
         && (stayers.isPresent() || alphaSeen < run.activationHeight(pair));
   }
@@ -101,25 +101,26 @@ final class SplitRules extends NamedProperty {
         && sighting.shownBy().isPresent()
         && sighting.value().filter(passing::containsKey).isPresent()) {
       suspicions.add(new Suspicion(sighting.shownBy().get(), sighting.message()));
-      suspicions.removeIf(suspicion -> tryCheckSuspicion(suspicion, run, findings));
+      suspicions.removeIf(suspicion -> tryCheckActivationSkip(suspicion, run, findings));
     }
   }
 
   /** Judges a suspicion, or returns false if the blocks that decide it are not known yet. */
-  private boolean tryCheckSuspicion(Suspicion suspicion, RunFacts run, PropertyFindings findings) {
+  private boolean tryCheckActivationSkip(
+      Suspicion suspicion, RunFacts run, PropertyFindings findings) {
     long height = suspicion.message().position().height();
     if (alphaSeen < run.activationHeight(pair) || deltaSeen < height - 1) {
       return false;
     }
-    if (mayPrecedeClosing(height, run)
-        && Signatures.value(suspicion.message()).map(passing::get).orElse(0L)
+    if (mayBeUpToClosingBlock(height, run)
+        && Signatures.signedBlockHash(suspicion.message()).map(passing::get).orElse(0L)
             > run.activationHeight(pair)) {
       String clause =
           "signed %s, although that block skips the activation height %s"
               .formatted(
                   FindingPhrases.describeMessage(delta, suspicion.message()),
                   run.activationHeight(pair));
-      findings.violationBy(suspicion.node(), delta, height, clause);
+      findings.reportViolationBy(suspicion.node(), delta, height, clause);
     }
     return true;
   }
@@ -128,7 +129,7 @@ final class SplitRules extends NamedProperty {
   public void onBlock(FinalBlock block, RunFacts run, PropertyFindings findings) {
 
     findings.checked();
-    Consumer<String> wrong = findings.reporterFor(block);
+    Consumer<String> wrong = findings.violationReporterFor(block);
     if (block.chain().kind() == ChainKind.ALPHA && stayers.isEmpty()) {
       voters = block.committee();
     }
@@ -148,7 +149,7 @@ final class SplitRules extends NamedProperty {
     } else {
       checkDeltaBlock(block, run.activationHeight(pair), wrong);
     }
-    suspicions.removeIf(suspicion -> tryCheckSuspicion(suspicion, run, findings));
+    suspicions.removeIf(suspicion -> tryCheckActivationSkip(suspicion, run, findings));
   }
 
   private void checkAlphaBlock(FinalBlock block, long activation, Consumer<String> wrong) {
@@ -176,10 +177,15 @@ final class SplitRules extends NamedProperty {
 
   private void checkDeltaBlock(FinalBlock block, long activation, Consumer<String> wrong) {
     deltaSeen = block.height();
-    if (stayers.isPresent() && anchored < activation && block.anchor() > activation) {
+    if (stayers.isPresent() && anchored < activation && block.alphaAnchorHeight() > activation) {
       wrong.accept(
-          "skips the activation height " + activation + " and refers to height " + block.anchor());
-    } else if (stayers.isPresent() && anchored < activation && block.anchor() == activation) {
+          "skips the activation height "
+              + activation
+              + " and refers to height "
+              + block.alphaAnchorHeight());
+    } else if (stayers.isPresent()
+        && anchored < activation
+        && block.alphaAnchorHeight() == activation) {
       if (closing.isPresent()) {
         wrong.accept("is a second closing block after block " + closing.getAsLong());
       }
@@ -188,7 +194,7 @@ final class SplitRules extends NamedProperty {
     if (block.header().upgrade().isPresent() != closing.equals(OptionalLong.of(block.height()))) {
       wrong.accept("must name the upgrade exactly if it is the closing block");
     }
-    anchored = block.anchor();
+    anchored = block.alphaAnchorHeight();
   }
 
   @Override
@@ -196,21 +202,23 @@ final class SplitRules extends NamedProperty {
     // After a handover, a home also holds its archive, which goes on following the old chains.
     boolean hasArchives =
         run.chains().stream().anyMatch(chain -> chain.id().network() == NetworkId.MAINNET);
-    if (run.isSimulated() && run.isFinished() && stayers.isPresent() && !hasArchives) {
-      checkLeavers(ChainName.of(pair, ChainKind.ALPHA), run.activationHeight(pair), run, findings);
-      closing.ifPresent(last -> checkLeavers(delta, last, run, findings));
+    if (run.isSimulated() && run.hasFinishedNormally() && stayers.isPresent() && !hasArchives) {
+      checkLeaversStoredNoLaterBlock(
+          ChainName.of(pair, ChainKind.ALPHA), run.activationHeight(pair), run, findings);
+      closing.ifPresent(last -> checkLeaversStoredNoLaterBlock(delta, last, run, findings));
     }
   }
 
   /** Checks that the honest validators that left have stored no later block. */
-  private void checkLeavers(ChainName name, long last, RunFacts run, PropertyFindings findings) {
+  private void checkLeaversStoredNoLaterBlock(
+      ChainName name, long last, RunFacts run, PropertyFindings findings) {
     ObservedChain chain = run.chain(name);
     for (String node : run.honestNodes().keySet()) {
       if (run.node(node).isIn(voters)
           && !run.node(node).isIn(stayers.orElseThrow())
           && chain.stored(node) > last) {
         String went = "went on to " + FindingPhrases.describeHeight(name, chain.stored(node));
-        findings.violationBy(
+        findings.reportViolationBy(
             node, name, chain.stored(node), went + ", although it left after height " + last);
       }
     }

@@ -31,9 +31,9 @@ final class SuccessorRules extends NamedProperty {
     ObservedChain chain = run.chain(sighting.chain());
     boolean known = sighting.height() <= chain.height() + 1;
     if (known && !chain.committee(sighting.height()).contains(sighting.message().author())) {
-      findings.violationBy(node, sighting, signed + ", but is not in its committee");
-    } else if (run.lacksApproval(sighting.chain().pair())) {
-      findings.violationBy(node, sighting, signed + " without an approved upgrade");
+      findings.reportViolationBy(node, sighting, signed + ", but is not in its committee");
+    } else if (run.provablyLacksApprovedUpgrade(sighting.chain().pair())) {
+      findings.reportViolationBy(node, sighting, signed + " without an approved upgrade");
     }
   }
 
@@ -42,7 +42,7 @@ final class SuccessorRules extends NamedProperty {
     for (ObservedChain chain : run.chains()) {
       if (chain.name().pair() != PairName.SOURCE && chain.firstStoredMillis(1).isPresent()) {
         findings.checked();
-        if (run.lacksApproval(chain.name().pair())) {
+        if (run.provablyLacksApprovedUpgrade(chain.name().pair())) {
           findings.violation(
               chain.name(),
               1,

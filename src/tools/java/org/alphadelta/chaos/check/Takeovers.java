@@ -57,8 +57,8 @@ final class Takeovers {
       }
     }
     switch (entry.event()) {
-      case Event.JournalRead e when e.shared() -> addSeats(e.node(), e.claims());
-      case Event.JournalExported e -> addSeats(e.node(), e.seats());
+      case Event.JournalRead e when e.shared() -> recordSeatAcquisitions(e.node(), e.claims());
+      case Event.JournalExported e -> recordSeatAcquisitions(e.node(), e.seats());
       case Event.NodeStopped e -> stops.add(new Stop(entry.millis(), e));
       case Event.MessageSent e -> {
         for (Sighting one : news.sightings()) {
@@ -74,7 +74,7 @@ final class Takeovers {
     }
   }
 
-  private void addSeats(String validator, List<? extends Claim> claims) {
+  private void recordSeatAcquisitions(String validator, List<? extends Claim> claims) {
     for (Claim claim : claims) {
       if (claim instanceof Claim.Seat seat && seat.taken()) {
         seats.computeIfAbsent(validator, first -> new TreeMap<>()).put(seat.millis(), seat);
@@ -108,12 +108,12 @@ final class Takeovers {
     OptionalLong silentMillis = OptionalLong.empty();
     OptionalLong missedHeights = OptionalLong.empty();
     String cost;
-    if (!run.hasMessages()) {
+    if (!run.recordsPeerMessages()) {
       cost = "Only relays would show what it cost.";
     } else if (before.isEmpty() || after.isEmpty()) {
       cost = "The validator sent no signature " + (after.isEmpty() ? "afterwards." : "before.");
     } else {
-      Map<ChainName, Long> missed = countMissed(validator, before, after);
+      Map<ChainName, Long> missed = countMissedHeights(validator, before, after);
       silentMillis = OptionalLong.of(after.getFirst().millis() - before.getLast().millis());
       missedHeights = OptionalLong.of(missed.values().stream().mapToLong(Long::longValue).sum());
       List<String> counts =
@@ -136,7 +136,7 @@ final class Takeovers {
                 next.machine(),
                 old.machine(),
                 Durations.formatExact(next.millis()),
-                FindingPhrases.toClause(next.reason()),
+                FindingPhrases.withoutFinalPeriod(next.reason()),
                 describeStop(old, next),
                 cost);
     return new Result.Takeover(
@@ -171,7 +171,7 @@ final class Takeovers {
   /**
    * Counts the heights without a precommit, between the last one sent before and the first after.
    */
-  private Map<ChainName, Long> countMissed(
+  private Map<ChainName, Long> countMissedHeights(
       String validator, List<Signed> before, List<Signed> after) {
     Map<ChainName, Long> missed = new EnumMap<>(ChainName.class);
     for (ChainName chain : ChainName.values()) {

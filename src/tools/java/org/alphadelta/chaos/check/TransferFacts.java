@@ -77,16 +77,17 @@ public final class TransferFacts {
   void onEvent(Event event) {
     switch (event) {
       case Event.BlockStored e ->
-          heights(e.node(), e.chain()).put(run.millis(), e.block().block().height());
+          storedHeightsByTime(e.node(), e.chain()).put(run.millis(), e.block().block().height());
       case Event.NodeStarted e -> {
         heights.row(e.node()).clear();
         startedMillis.put(e.node(), run.millis());
       }
       case Event.ClientRequested e -> {
         long lag = run.isSimulated() ? SIMULATED_LAG_MILLIS : REAL_LAG_MILLIS;
-        Map.Entry<Long, Long> known = heights(e.node(), e.chain()).floorEntry(run.millis() - lag);
+        Map.Entry<Long, Long> known =
+            storedHeightsByTime(e.node(), e.chain()).floorEntry(run.millis() - lag);
         Request request =
-            new Request(e, run.entry(), run.millis(), known == null ? 0 : known.getValue());
+            new Request(e, run.entryIndex(), run.millis(), known == null ? 0 : known.getValue());
         requests.put(e.id(), request);
         bySender.put(request.transaction().sender(), request);
       }
@@ -95,7 +96,7 @@ public final class TransferFacts {
               .ifPresent(
                   request -> {
                     request.admission = Optional.of(e.reply());
-                    request.answerEntry = run.entry();
+                    request.answerEntry = run.entryIndex();
                   });
       case Event.ClientAnswered e ->
           findRequest(e.id()).ifPresent(request -> request.isServed = e.finalAt().isPresent());
@@ -103,7 +104,7 @@ public final class TransferFacts {
     }
   }
 
-  private NavigableMap<Long, Long> heights(String node, ChainName chain) {
+  private NavigableMap<Long, Long> storedHeightsByTime(String node, ChainName chain) {
     return heights.row(node).computeIfAbsent(chain, first -> new TreeMap<>());
   }
 
@@ -112,7 +113,7 @@ public final class TransferFacts {
   }
 
   /** Returns whether the node of a request has not started again since. */
-  boolean hasSameProcess(Request request) {
+  boolean hasNoNodeRestartSince(Request request) {
     return startedMillis.getOrDefault(request.sent.node(), 0L) <= request.millis;
   }
 
@@ -127,26 +128,26 @@ public final class TransferFacts {
   /**
    * Returns whether the clients should use a node: it belongs on the chain, and gains its blocks.
    */
-  public boolean mustServe(String node, ChainName name) {
+  public boolean isHealthyAndAdvancingOn(String node, ChainName name) {
     ObservedChain chain = run.chain(name);
     long idle = IDLE_MILLIS + 2 * chain.parameters(chain.height() + 1).blockIntervalMillis();
-    return heights(node, name).ceilingKey(run.millis() - idle) != null && belongsOn(node, name);
+    return storedHeightsByTime(node, name).ceilingKey(run.millis() - idle) != null
+        && isHealthyNodeOn(node, name);
   }
 
   /** Returns whether a sound node runs, and has not left a chain whose committee is sound. */
-  boolean belongsOn(String node, ChainName name) {
+  boolean isHealthyNodeOn(String node, ChainName name) {
     ObservedChain chain = run.chain(name);
     Committee committee = chain.committee(chain.height() + 1);
     return run.isHonest(node)
         && run.isRunning(node)
-        && !run.isDamaged(node)
+        && !run.hadDiskDamage(node)
         && !committee.isEmpty()
-        && run.isSound(committee)
-        && !run.hasDeparted(node, chain)
+        && run.isWithinFaultTolerance(committee)
+        && !run.wasRemovedByUpgrade(node, chain)
         && run.chains().stream()
             .noneMatch(
-                later ->
-                    later.name().pair().compareTo(name.pair()) > 0 && later.isFollowedBy(node));
+                later -> later.name().pair().compareTo(name.pair()) > 0 && later.wasOpenedBy(node));
   }
 
   boolean isFinal(Request request) {

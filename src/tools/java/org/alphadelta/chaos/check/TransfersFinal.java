@@ -22,7 +22,7 @@ final class TransfersFinal extends NamedProperty {
 
   @Override
   public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
-    if (run.faults().endedMillis().isEmpty()) {
+    if (run.faults().faultFreeSinceMillis().isEmpty()) {
       awaited.clear();
     } else if (event instanceof Event.ClientRequested e && isValid(e, run)) {
       awaited.add(run.transfers().findRequest(e.id()).orElseThrow());
@@ -36,28 +36,28 @@ final class TransfersFinal extends NamedProperty {
         .filter(
             books ->
                 LongStream.rangeClosed(Math.min(stored, books.height()), books.height())
-                    .allMatch(at -> books.defects(sent.transaction(), at).isEmpty()))
+                    .allMatch(at -> books.findTransactionDefects(sent.transaction(), at).isEmpty()))
         .isPresent();
   }
 
   @Override
   public List<Debt> listDebts(RunFacts run) {
     return awaited.stream()
-        .filter(request -> isOwed(request, run))
+        .filter(request -> mustStillBecomeFinal(request, run))
         .map(request -> toDebt(request, run))
         .toList();
   }
 
   /** Only in the calm period do clients repeat an unanswered request to the same node. */
-  private static boolean isOwed(Request request, RunFacts run) {
+  private static boolean mustStillBecomeFinal(Request request, RunFacts run) {
     Event.ClientRequested sent = request.sent;
     return !request.wasAnswered(Reply.REFUSED)
         && (request.wasAnswered(Reply.ACCEPTED)
             || request.millis >= run.calmSinceMillis().orElse(Long.MAX_VALUE))
-        && run.transfers().hasSameProcess(request)
+        && run.transfers().hasNoNodeRestartSince(request)
         && !run.transfers().isFinal(request)
-        && run.isBooked(sent.chain(), run.chain(sent.chain()).stored(sent.node()))
-        && run.transfers().belongsOn(sent.node(), sent.chain());
+        && run.canCheckAccountsAt(sent.chain(), run.chain(sent.chain()).stored(sent.node()))
+        && run.transfers().isHealthyNodeOn(sent.node(), sent.chain());
   }
 
   private static Debt toDebt(Request request, RunFacts run) {
@@ -69,7 +69,7 @@ final class TransfersFinal extends NamedProperty {
                 request.wasAnswered(Reply.ACCEPTED) ? "accepted" : "neither accepted nor refused",
                 sent.transaction().id().brief(),
                 FindingPhrases.describeHeight(sent.chain(), height));
-    return new Debt(sent.node(), request.millis, clause).withPlace(sent.chain(), height);
+    return new Debt(sent.node(), request.millis, clause).withChainAndHeight(sent.chain(), height);
   }
 
   @Override
@@ -84,7 +84,7 @@ final class TransfersFinal extends NamedProperty {
             || block.header().upgrade().isPresent()
             || !run.books(block.chain())
                 .orElseThrow()
-                .defects(request.sent.transaction(), block.height())
+                .findTransactionDefects(request.sent.transaction(), block.height())
                 .isEmpty()) {
           open.remove();
         }
@@ -94,7 +94,7 @@ final class TransfersFinal extends NamedProperty {
 
   @Override
   public void atEnd(RunFacts run, PropertyFindings findings) {
-    if (run.isFinished()
+    if (run.hasFinishedNormally()
         && !run.isEngineOnly()
         && run.scenario().transfersPerSecond() > 0
         && run.transfers().counts().finalized() == 0) {

@@ -56,8 +56,8 @@ final class TrueAnswers extends NamedProperty {
           .filter(
               one ->
                   run.isHonest(one.sent.node())
-                      && !run.isDamaged(one.sent.node())
-                      && facts.hasSameProcess(one))
+                      && !run.hadDiskDamage(one.sent.node())
+                      && facts.hasNoNodeRestartSince(one))
           // A status that overtakes the submission may be that of an earlier one.
           .filter(one -> told.reply() == Reply.REFUSED || one.wasAnswered(Reply.ACCEPTED))
           .map(one -> new Claim(one, told, run.millis(), facts.otherRequestsOfSender(one)))
@@ -74,17 +74,19 @@ final class TrueAnswers extends NamedProperty {
   /** Returns false if the claim's blocks are not known yet. */
   private static boolean tryCheckClaim(Claim claim, RunFacts run, PropertyFindings findings) {
     Event.ClientRequested sent = claim.request().sent;
-    if (!run.isBooked(sent.chain(), claim.height())) {
+    if (!run.canCheckAccountsAt(sent.chain(), claim.height())) {
       return false;
     }
     findings.checked();
     Books books = run.books(sent.chain()).orElseThrow();
     if (!isTrue(claim, books, run)) {
       List<String> defects =
-          books.defects(sent.transaction(), claim.height()).stream().map(Defect::label).toList();
+          books.findTransactionDefects(sent.transaction(), claim.height()).stream()
+              .map(Defect::label)
+              .toList();
       long pending =
           new View(claim, books, claim.height(), run).pendingTransactions().distinct().count();
-      findings.violationBy(
+      findings.reportViolationBy(
           sent.node(),
           sent.chain(),
           claim.height(),
@@ -145,7 +147,7 @@ final class TrueAnswers extends NamedProperty {
     }
 
     Set<Defect> defects() {
-      return books.defects(claim.request().sent.transaction(), height);
+      return books.findTransactionDefects(claim.request().sent.transaction(), height);
     }
 
     Stream<Transaction> pendingTransactions() {
@@ -198,7 +200,8 @@ final class TrueAnswers extends NamedProperty {
     boolean isReasonTrue() {
       String reason = claim.told().reason();
       return switch (reason) {
-        case "wrong-sequence" -> transaction().sequence() != nextSequence() && !hasPredecessor();
+        case "wrong-sequence" ->
+            transaction().sequence() != nextSequence() && !nodeHadAcceptedPreviousSequence();
         case "sequence-used" ->
             transaction().sequence() < nextSequence()
                 && books.heightOf(transaction().id()).isEmpty();
@@ -222,7 +225,7 @@ final class TrueAnswers extends NamedProperty {
             availableCredits(one -> cost(one, 0), Math::max)
                 < LongMath.saturatedAdd(transferOf(transaction()).amount(), excessReservedFee());
         case "wrong-chain", "chain-left", "chain-concluded" ->
-            defects().contains(Defect.WRONG_CHAIN) || mayLackChain();
+            defects().contains(Defect.WRONG_CHAIN) || nodeMayNotRunChain();
         case "expired" ->
             Stream.concat(Stream.of(claim.request()), claim.others().stream())
                 .anyMatch(
@@ -245,26 +248,30 @@ final class TrueAnswers extends NamedProperty {
     }
 
     /** Returns whether the node had accepted the sender's next transfer, which this one follows. */
-    private boolean hasPredecessor() {
+    private boolean nodeHadAcceptedPreviousSequence() {
       Request own = claim.request();
       return transaction().sequence() == nextSequence() + 1
-          && !mayLackChain()
+          && !nodeMayNotRunChain()
           && claim.others().stream()
               .anyMatch(
                   one ->
                       one.transaction().sequence() == nextSequence()
                           && one.sent.node().equals(own.sent.node())
                           && one.answerEntry < own.entry
-                          && run.transfers().hasSameProcess(one)
+                          && run.transfers().hasNoNodeRestartSince(one)
                           && own.millis - one.millis < LEAST_LIFETIME_MILLIS
                           && LongStream.rangeClosed(Math.min(one.leastHeight, height), height)
-                              .allMatch(at -> books.defects(one.sent.transaction(), at).isEmpty()));
+                              .allMatch(
+                                  at ->
+                                      books
+                                          .findTransactionDefects(one.sent.transaction(), at)
+                                          .isEmpty()));
     }
 
     /** A node that has just started may not have opened the chain yet. */
-    private boolean mayLackChain() {
+    private boolean nodeMayNotRunChain() {
       return claim.request().leastHeight == 0
-          || run.alphaOf(claim.request().sent.chain()).split().isPresent();
+          || run.alphaOf(claim.request().sent.chain()).upgradeSplitHeight().isPresent();
     }
   }
 

@@ -64,7 +64,7 @@ final class TrueConditions extends NamedProperty {
       case Event.NodeStopped e -> flaws.remove(e.node());
       case Event.HealthReported e when run.liveness().owesProgress(e.node()) -> {
         findings.checked();
-        List<String> now = listFlaws(e, run);
+        List<String> now = listFalseOrMissingConditions(e, run);
         Map<String, Long> since = flaws.computeIfAbsent(e.node(), first -> new TreeMap<>());
         since.keySet().retainAll(now);
         now.forEach(flaw -> since.putIfAbsent(flaw, run.millis()));
@@ -73,10 +73,11 @@ final class TrueConditions extends NamedProperty {
     }
   }
 
-  private static List<String> listFlaws(Event.HealthReported report, RunFacts run) {
+  private static List<String> listFalseOrMissingConditions(
+      Event.HealthReported report, RunFacts run) {
     List<String> found = new ArrayList<>();
     List<String> codes = report.conditions();
-    subjectsOnChain(report.node(), run)
+    governanceFactsOnChain(report.node(), run)
         .forEach(
             (subject, exists) -> {
               if (subject.isIn(codes) && !exists) {
@@ -100,10 +101,10 @@ final class TrueConditions extends NamedProperty {
   }
 
   /** Returns which subjects exist, or nothing unless the node is at the head of a current chain. */
-  private static Map<Subject, Boolean> subjectsOnChain(String name, RunFacts run) {
+  private static Map<Subject, Boolean> governanceFactsOnChain(String name, RunFacts run) {
     Map<Subject, Boolean> truth = new EnumMap<>(Subject.class);
     ObservedChain alpha = run.chain(ChainName.of(run.life().pairOf(name), ChainKind.ALPHA));
-    if (alpha.split().isPresent()
+    if (alpha.upgradeSplitHeight().isPresent()
         || alpha.state().isEmpty()
         || alpha.stored(name) < Math.max(1, alpha.height())) {
       return truth;

@@ -165,8 +165,9 @@ final class TrueJournal extends NamedProperty {
       }
       case Event.SeatRead e when run.stopCause().isEmpty() -> seats.put(e.node(), e);
       case Event.JournalRead e
-          when run.isHonest(e.node()) && listMachines(e.node(), run).noneMatch(run::isDamaged) ->
-          addRead(e, run);
+          when run.isHonest(e.node())
+              && listMachines(e.node(), run).noneMatch(run::hadDiskDamage) ->
+          recordJournalRead(e, run);
       case Event.BlockStored e ->
           e.block()
               .certificate()
@@ -186,7 +187,7 @@ final class TrueJournal extends NamedProperty {
     }
   }
 
-  private void addRead(Event.JournalRead read, RunFacts run) {
+  private void recordJournalRead(Event.JournalRead read, RunFacts run) {
     String node = read.node();
     reads.add(read);
     if (!read.shared()) {
@@ -219,45 +220,48 @@ final class TrueJournal extends NamedProperty {
 
   @Override
   public void atEnd(RunFacts run, PropertyFindings findings) {
-    if (run.end().isEmpty()) {
+    if (run.endCause().isEmpty()) {
       return;
     }
     for (Event.JournalRead read : reads) {
       for (Claim claim : read.claims()) {
-        recordCheck(read.node(), findFlaw(read.node(), claim, run), findings);
+        countCheckAndReportFlaw(read.node(), findFlaw(read.node(), claim, run), findings);
       }
     }
     Map<String, Lifetime> last = new HashMap<>();
     for (Lifetime process : lifetimes) {
       String node = process.exit().node();
-      recordCheck(node, findFlawOfStop(process, run), findings);
-      recordCheck(node, findMissingRestore(process, run), findings);
+      countCheckAndReportFlaw(node, findWrongStopReason(process, run), findings);
+      countCheckAndReportFlaw(node, findMissingRestore(process, run), findings);
       // A real machine may pause a process, or hold its writes back, without the run's knowledge.
       if (run.isSimulated()) {
-        recordCheck(node, findMissingStop(process, run), findings);
-        recordCheck(
+        countCheckAndReportFlaw(node, findMissingStop(process, run), findings);
+        countCheckAndReportFlaw(
             node,
-            findFlawOfFreezes(process, ConditionCode.NODE_PAUSED, Event.NodeThawed::pausedMillis),
+            findMisreportedFreezes(
+                process, ConditionCode.NODE_PAUSED, Event.NodeThawed::pausedMillis),
             findings);
-        recordCheck(
+        countCheckAndReportFlaw(
             node,
-            findFlawOfFreezes(
+            findMisreportedFreezes(
                 process, ConditionCode.NODE_SUSPENDED, Event.NodeThawed::suspendedMillis),
             findings);
       }
       if (process.findStart().isPresent()) {
-        recordCheck(
+        countCheckAndReportFlaw(
             node,
-            findFlawOfStart(process, Optional.ofNullable(last.put(node, process)), run),
+            findMisreportedPreviousExit(process, Optional.ofNullable(last.put(node, process)), run),
             findings);
       }
     }
     seats
         .values()
-        .forEach(seat -> recordCheck(seat.node(), findMissingTakeover(seat, run), findings));
+        .forEach(
+            seat -> countCheckAndReportFlaw(seat.node(), findMissingTakeover(seat, run), findings));
   }
 
-  private static void recordCheck(String node, Optional<String> flaw, PropertyFindings findings) {
+  private static void countCheckAndReportFlaw(
+      String node, Optional<String> flaw, PropertyFindings findings) {
     findings.checked();
     flaw.ifPresent(
         clause -> findings.violation("The journal of " + node + " " + clause + ".", node));
@@ -269,13 +273,13 @@ final class TrueJournal extends NamedProperty {
 
   private Optional<String> findFlaw(String node, Claim claim, RunFacts run) {
     return switch (claim) {
-      case Claim.Missed missed -> findFlawOfHeights(node, missed, run);
+      case Claim.Missed missed -> findFalseMissedHeights(node, missed, run);
       case Claim.BlockTime time ->
           run.chains().stream()
-              .flatMap(chain -> findFlawOfTime(node, time, chain, run).stream())
+              .flatMap(chain -> findWrongBlockTime(node, time, chain, run).stream())
               .findFirst();
-      case Claim.Maintained done -> findMissingCommand(node, done.what(), run);
-      case Claim.Requested request -> findMissingCommand(node, request.operation(), run);
+      case Claim.Maintained done -> findClaimWithoutCommand(node, done.what(), run);
+      case Claim.Requested request -> findClaimWithoutCommand(node, request.operation(), run);
       case Claim.ConditionStarted start -> Optional.empty();
       case Claim.ConditionEnded end -> Optional.empty();
       case Claim.Seat seat -> Optional.empty();
@@ -285,10 +289,10 @@ final class TrueJournal extends NamedProperty {
   }
 
   /** A sum of several stretches may span heights with votes, but must not count them. */
-  private Optional<String> findFlawOfHeights(String node, Claim.Missed claim, RunFacts run) {
+  private Optional<String> findFalseMissedHeights(String node, Claim.Missed claim, RunFacts run) {
     ObservedChain chain = run.chain(claim.chain());
     if (run.roster().find(claim.validator()).isEmpty()
-        || !run.isSound(chain.committee(claim.last()))) {
+        || !run.isWithinFaultTolerance(chain.committee(claim.last()))) {
       return Optional.empty();
     }
     String said =
@@ -301,7 +305,9 @@ final class TrueJournal extends NamedProperty {
                 FindingPhrases.describeChain(chain.name()));
     if (claim.last() > chain.highestSeenHeight() + 1) {
       return flawUnless(
-          !run.isSimulated() || !run.isFinished(), "%s, but the chain did not get that far", said);
+          !run.isSimulated() || !run.hasFinishedNormally(),
+          "%s, but the chain did not get that far",
+          said);
     }
     // An event may name a validator by the first key of the one that it has replaced.
     List<Long> wrong =
@@ -313,7 +319,7 @@ final class TrueJournal extends NamedProperty {
                         .key(new ValidatorId(claim.validator()))
                         .map(
                             key ->
-                                isKnown(
+                                mustNodeKnowVote(
                                     new Vote(run.nameOf(key), chain.name(), height),
                                     node,
                                     claim,
@@ -336,7 +342,7 @@ final class TrueJournal extends NamedProperty {
    * A node knows its own votes. Another validator's may be lost on its way, unless the node has
    * stored it.
    */
-  private boolean isKnown(Vote vote, String node, Claim.Missed claim, RunFacts run) {
+  private boolean mustNodeKnowVote(Vote vote, String node, Claim.Missed claim, RunFacts run) {
 
     return votes.contains(vote)
         && (claim.own()
@@ -346,7 +352,7 @@ final class TrueJournal extends NamedProperty {
   }
 
   /** An event gives the time 0 to a block that its node does not have. */
-  private Optional<String> findFlawOfTime(
+  private Optional<String> findWrongBlockTime(
       String node, Claim.BlockTime claim, ObservedChain chain, RunFacts run) {
     long height = claim.place().height();
     String validator = run.scenario().nodeOf(node);
@@ -360,7 +366,7 @@ final class TrueJournal extends NamedProperty {
         .filter(
             header ->
                 claim.place().matches(run.alphaOf(chain.name()).id().genesis(), header)
-                    && run.isSound(chain.committee(height)))
+                    && run.isWithinFaultTolerance(chain.committee(height)))
         .flatMap(
             header ->
                 flawUnless(
@@ -374,18 +380,18 @@ final class TrueJournal extends NamedProperty {
   }
 
   /** Only the history of a finished simulation has all commands. */
-  private Optional<String> findMissingCommand(String node, String event, RunFacts run) {
+  private Optional<String> findClaimWithoutCommand(String node, String event, RunFacts run) {
     return COMMANDS.getOrDefault(event, List.of()).stream()
         .filter(
             words ->
                 run.isSimulated()
-                    && run.isFinished()
-                    && !wasTyped(node, words, 0, Long.MAX_VALUE, run))
+                    && run.hasFinishedNormally()
+                    && !wasCommandRun(node, words, 0, Long.MAX_VALUE, run))
         .findFirst()
         .map(words -> "says '%s', but nobody has run 'adn %s'".formatted(event, words));
   }
 
-  private static Optional<String> findFlawOfStop(Lifetime process, RunFacts run) {
+  private static Optional<String> findWrongStopReason(Lifetime process, RunFacts run) {
     if (process.findStop().isEmpty()) {
       return Optional.empty();
     }
@@ -436,7 +442,7 @@ final class TrueJournal extends NamedProperty {
    * freezes, in sum, because two freezes in a row may look like one. A kill or a failure may come
    * before that write, so only a process that was told to stop owes it.
    */
-  private static Optional<String> findFlawOfFreezes(
+  private static Optional<String> findMisreportedFreezes(
       Lifetime process, ConditionCode code, ToLongFunction<Event.NodeThawed> length) {
     long said =
         process
@@ -489,7 +495,7 @@ final class TrueJournal extends NamedProperty {
   }
 
   /** {@code before} is the last process that got far enough to journal its start. */
-  private Optional<String> findFlawOfStart(
+  private Optional<String> findMisreportedPreviousExit(
       Lifetime process, Optional<Lifetime> before, RunFacts run) {
     Claim.Started start = process.findStart().orElseThrow();
     String said = start.lastEnd();
@@ -501,7 +507,7 @@ final class TrueJournal extends NamedProperty {
             .map(stop -> "exit code " + stop.exitCode() + ", " + stop.reason());
     boolean hasOtherJournal =
         wipeMillis.get(node).stream().anyMatch(at -> at >= since && at <= process.startMillis())
-            || wasTyped(
+            || wasCommandRun(
                 node, RESTORE + "|cluster leave|journal .*", since, process.startMillis(), run)
             // The mainnet build archives the journal, however the previous process has ended.
             || before
@@ -554,7 +560,7 @@ final class TrueJournal extends NamedProperty {
    */
   private Optional<String> findMissingTakeover(Event.SeatRead seat, RunFacts run) {
     if (!run.scenario().isLife()
-        || !run.isFinished()
+        || !run.hasFinishedNormally()
         || !readAtEnd.contains(seat.node())
         || !run.liveness().owesProgress(seat.node())) {
       return Optional.empty();
@@ -577,7 +583,7 @@ final class TrueJournal extends NamedProperty {
   /**
    * Returns whether a command that matches a pattern ran on a validator's machines during a range.
    */
-  private boolean wasTyped(
+  private boolean wasCommandRun(
       String node, String pattern, long fromMillis, long untilMillis, RunFacts run) {
     return commands.stream()
         .anyMatch(

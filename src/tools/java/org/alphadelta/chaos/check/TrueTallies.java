@@ -35,11 +35,11 @@ final class TrueTallies extends NamedProperty {
   public void atEnd(RunFacts run, PropertyFindings findings) {
     for (Event.TallyServed served : answers) {
       ObservedChain alpha = run.chain(served.chain());
-      if (served.height() <= alpha.split().orElse(alpha.height())) {
+      if (served.height() <= alpha.upgradeSplitHeight().orElse(alpha.height())) {
         findings.checked();
         Optional<Tally> counted = rules.findTally(served.proposal(), served.height());
         if (!counted.equals(Optional.of(served.tally()))) {
-          findings.violationBy(
+          findings.reportViolationBy(
               served.node(),
               served.chain(),
               served.height(),

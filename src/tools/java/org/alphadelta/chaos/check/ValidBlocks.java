@@ -55,13 +55,13 @@ final class ValidBlocks extends NamedProperty {
       long height = stored.block().block().height();
       Hash hash = stored.block().block().hash();
       if (!first.computeIfAbsent(new Height(stored.chain(), height), any -> hash).equals(hash)
-          && run.life().isAbandoned(stored.chain(), height)) {
+          && run.life().lacksHonestQuorumAfterUpgrade(stored.chain(), height)) {
         forked.add(new Follower(stored.node(), stored.chain().pair()));
       }
       recordAndCheckHashLink(stored)
           .ifPresent(why -> reportDefect(stored.node(), stored.chain(), height, why, findings));
       waiting.add(stored);
-      waiting.removeIf(copy -> tryCheckCopy(copy, run.chain(copy.chain()), findings));
+      waiting.removeIf(copy -> tryCheckStoredCertificate(copy, run.chain(copy.chain()), findings));
     }
   }
 
@@ -82,13 +82,15 @@ final class ValidBlocks extends NamedProperty {
     }
     int count = before.map(Linked::count).orElse(0) + 1;
     linked.put(store, new Linked(block, count));
-    return block.height() == 1 || block.header().endsEpoch() || count >= BlockBatch.MAX_BLOCKS
+    return block.height() == 1
+            || block.header().changesCommittee()
+            || count >= BlockBatch.MAX_BLOCKS
         ? Optional.of("it lacks the certificate that it needs")
         : Optional.empty();
   }
 
   /** Checks one node's copy of a block, or returns false if that is not possible yet. */
-  private static boolean tryCheckCopy(
+  private static boolean tryCheckStoredCertificate(
       Event.BlockStored stored, ObservedChain chain, PropertyFindings findings) {
     Block block = stored.block().block();
     if (block.height() > chain.height() + 1) {
@@ -120,7 +122,8 @@ final class ValidBlocks extends NamedProperty {
 
   @Override
   public void onBlock(FinalBlock block, RunFacts run, PropertyFindings findings) {
-    if (block.defect().isPresent() && run.life().isAbandoned(block.chain(), block.height())) {
+    if (block.defect().isPresent()
+        && run.life().lacksHonestQuorumAfterUpgrade(block.chain(), block.height())) {
       doubtful.add(block);
     } else {
       reportDefect(block, findings);
@@ -136,12 +139,12 @@ final class ValidBlocks extends NamedProperty {
   private static void reportDefect(
       String node, ChainName chain, long height, String why, PropertyFindings findings) {
     String stored = "stored an invalid block at " + FindingPhrases.describeHeight(chain, height);
-    findings.violationBy(
+    findings.reportViolationBy(
         node,
         chain,
         height,
-        stored + ": " + FindingPhrases.toClause(why),
-        findings.evidence().describeCopyOnNode(node, chain, height));
+        stored + ": " + FindingPhrases.withoutFinalPeriod(why),
+        findings.evidence().describeBlockStoredBy(node, chain, height));
   }
 
   @Override
@@ -164,7 +167,7 @@ final class ValidBlocks extends NamedProperty {
       }
       chain
           .replay()
-          .firstWaiting()
+          .firstUnexecutedBlock()
           .ifPresent(block -> reportUnexecutedBlock(block.block(), chain, run, findings));
     }
   }
@@ -175,13 +178,13 @@ final class ValidBlocks extends NamedProperty {
   private static void reportUnexecutedBlock(
       Block block, ObservedChain chain, RunFacts run, PropertyFindings findings) {
     String subject = "The block at " + FindingPhrases.describeHeight(chain.name(), block.height());
-    if (chain.replay().awaitsAccounts()) {
+    if (chain.replay().awaitsInheritedAccounts()) {
       findings.unknown(
           subject
               + " was not executed, because no honest node reported the block whose accounts it inherits.");
     } else if (block.height() > chain.height() + 1) {
       findings.unknown(subject + " was not executed, because no honest node reported its parent.");
-    } else if (run.isEngineOnly() && run.ranItsCourse()) {
+    } else if (run.isEngineOnly() && run.hasFinishedOrTimedOut()) {
       findings.violation(
           chain.name(),
           block.height(),

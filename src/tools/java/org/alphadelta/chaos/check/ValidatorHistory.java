@@ -83,7 +83,7 @@ final class ValidatorHistory {
     return signed.containsKey(at);
   }
 
-  void recordAnswer(PublicKey from, long height) {
+  void recordPeerHeightAnswer(PublicKey from, long height) {
     answers.add(new Answer(height, from));
   }
 
@@ -105,7 +105,7 @@ final class ValidatorHistory {
 
   void recordSignature(OwnMessage message) {
     Position at = message.position();
-    Optional<Hash> value = Signatures.value(message);
+    Optional<Hash> value = Signatures.signedBlockHash(message);
     signed.put(at, value);
     exchanged = exchanged || at.compareTo(signState) > 0;
     toShow =
@@ -131,7 +131,7 @@ final class ValidatorHistory {
    * Returns whether the validator prevoted in this round. Always true at the height where the
    * validator restarted, because it may have signed a prevote and crashed before sending it.
    */
-  boolean hasPrevoted(Position at) {
+  boolean mayHavePrevoted(Position at) {
     return at.height() == startedAt
         || signed.containsKey(new Position(at.height(), at.round(), SigningStep.PREVOTE));
   }
@@ -161,7 +161,7 @@ final class ValidatorHistory {
     if (!remote
         && !exchanged
         && claim.committee().size() > 1
-        && !claim.isMoreThanAThird(observed)) {
+        && !claim.exceedsThirdWithoutAuthor(observed)) {
       wrong.accept(
           "it has responses from only " + observed.size() + " members since its start"); // rule 25
     }

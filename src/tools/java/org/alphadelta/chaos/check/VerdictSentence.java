@@ -30,11 +30,11 @@ final class VerdictSentence {
   private static String describeInvalid(List<Result.PropertyResult> violated) {
     Result.PropertyResult first = violated.getFirst();
     List<String> named = first.findings().getFirst().culprits();
-    return FindingPhrases.toClause(reason(first))
+    return FindingPhrases.withoutFinalPeriod(reason(first))
         + violated.stream()
             .filter(property -> property.name().equals(FaultTolerance.NAME))
             .filter(property -> !named.containsAll(property.findings().getFirst().culprits()))
-            .map(property -> "; " + FindingPhrases.toClause(reason(property)))
+            .map(property -> "; " + FindingPhrases.withoutFinalPeriod(reason(property)))
             .collect(Collectors.joining())
         + " (violates "
         + FindingPhrases.formatList(violated.stream().map(Result.PropertyResult::name).toList())
@@ -44,7 +44,7 @@ final class VerdictSentence {
   private static String describeValid(long properties, RunFacts run) {
     long blocks = run.chains().stream().mapToLong(ObservedChain::height).sum();
     int rules = run.scenario().rules().size();
-    long fired = run.scenario().rules().stream().mapToLong(run::fired).sum();
+    long fired = run.scenario().rules().stream().mapToLong(run::countFirings).sum();
     String scope =
         blocks == 0
             ? "in the messages that were seen"

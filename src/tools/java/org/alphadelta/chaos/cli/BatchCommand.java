@@ -58,7 +58,7 @@ abstract class BatchCommand extends ChaosCommand {
         new Batch.Options(workers.orElseGet(Simulators::maxWorkers), failFast, keepsValidRuns);
     try (Interruption interruption = new Interruption()) {
       Batch batch = new Batch(catalog, directory, jobs, options, interruption);
-      try (RunProgress progress = showProgress()) {
+      try (RunProgress progress = startProgressDisplay()) {
         batch.run(new Announcer(progress, jobs.size()));
         if (interruption.getAsBoolean()) {
           progress.printNote("Interrupted. The results so far are in " + directory.path() + ".");
@@ -93,7 +93,7 @@ abstract class BatchCommand extends ChaosCommand {
         progress.printNote(
             "Running %s on real processes, in %s.".formatted(job.scenario().name(), directory));
       }
-      RunProgress.Watch watch = progress.watch(job.scenario().name(), job.scenario());
+      RunProgress.Watch watch = progress.startShowingRun(job.scenario().name(), job.scenario());
       watches.put(job, watch);
       return watch;
     }

@@ -35,11 +35,11 @@ public abstract class ChaosCommand extends ToolCommand {
   /** Prints the result: {@code lines} as text, or {@code json} under {@code -o json}. */
   protected final void print(List<String> lines, JsonNode json) {
     (wantsJson() ? json.toPrettyString().lines().toList() : lines)
-        .forEach(line -> print(Printable.line(line)));
+        .forEach(line -> print(Printable.escapeLine(line)));
   }
 
   /** Begins to show progress. Close it before the result is printed. */
-  final RunProgress showProgress() {
+  final RunProgress startProgressDisplay() {
     return new RunProgress(progressLine(), this::say);
   }
 

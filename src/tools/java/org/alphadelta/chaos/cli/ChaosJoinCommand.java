@@ -62,7 +62,7 @@ public final class ChaosJoinCommand extends ChaosCommand {
     JoinPlan plan = JoinPlan.read(validator, ScenarioSource.find(file), catalog());
     JoinNotice notice = new JoinNotice(plan);
     notice.lines().forEach(this::say);
-    confirm.require(shell(), notice.warning());
+    confirm.warnAndConfirm(shell(), notice.confirmationWarning());
     RunDirectory directory = RunDirectory.create(out, plan.scenario().name());
     try (Interruption interruption = new Interruption()) {
       say("Starting the validator. Its log is in " + directory.path().resolve("logs") + ".");

@@ -133,7 +133,7 @@ public final class ChaosRunCommand extends BatchCommand {
 
   @Override
   void afterRuns(Batch batch, ScenarioRunner runner, RunProgress progress) throws IOException {
-    for (Outcome run : batch.shrinkable()) {
+    for (Outcome run : batch.findRunsToShrink()) {
       if (!noShrink && !runner.interrupted().getAsBoolean()) {
         shrink(run, runner, progress);
       }
@@ -149,7 +149,7 @@ public final class ChaosRunCommand extends BatchCommand {
             .shrink(
                 run,
                 SearchCommand.defaultShrinkRuns(run.mode()) / SHRINK_DIVISOR,
-                search -> progress.watch("Shrinking", search))
+                search -> progress.wrapWithProgress("Shrinking", search))
             .filter(found -> !found.complete())
             .isPresent();
     if (isCutShort) {

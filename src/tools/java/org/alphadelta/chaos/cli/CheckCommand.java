@@ -67,12 +67,12 @@ public final class CheckCommand extends BatchCommand {
       boolean needsDatabase = !scenario.network().clustered().isEmpty();
       table.row(
           scenario.name(),
-          CheckSet.seconds(life) + " s",
+          CheckSet.statedDurationSeconds(life) + " s",
           needsDatabase ? "PostgreSQL" : "-",
           scenario.about());
       json.addObject()
           .put("name", scenario.name())
-          .put("seconds", CheckSet.seconds(life))
+          .put("seconds", CheckSet.statedDurationSeconds(life))
           .put("needs_postgresql", needsDatabase)
           .put("about", scenario.about());
     }

@@ -151,11 +151,12 @@ public final class ExploreCommand extends SearchCommand {
     int atOnce = Math.min(jobs.orElseGet(Simulators::maxWorkers), runs.orElse(Integer.MAX_VALUE));
     try (Interruption interruption = new Interruption();
         Simulators simulators = new Simulators(atOnce);
-        RunProgress progress = showProgress()) {
+        RunProgress progress = startProgressDisplay()) {
       Runner runner = catalog.runner(mode, directory.path(), progress::printNote, simulators);
       Explorer.Guide guide = createGuide(catalog, mode, runner, given, progress);
-      Explorer explorer = new Explorer(progress.watch("Exploring", runner), guide);
-      explorer.setRunListener(run -> reportRun(run, explorer, guide, directory, progress));
+      Explorer explorer = new Explorer(progress.wrapWithProgress("Exploring", runner), guide);
+      explorer.setRunListener(
+          run -> reportRunAndSaveFailure(run, explorer, guide, directory, progress));
       progress.printNote(
           "Exploring with seed " + seed + ", " + mode.words() + ". Ctrl-C ends the search.");
       List<Failure> failures = searchForFailures(explorer, interruption);
@@ -177,7 +178,7 @@ public final class ExploreCommand extends SearchCommand {
               interruption,
               progress);
       progress.close();
-      print(formatResult(json), withProgress(json, explorer, 1));
+      print(formatResult(json), addExplorationCounts(json, explorer, 1));
       return ExitCode.NO;
     }
   }
@@ -206,7 +207,7 @@ public final class ExploreCommand extends SearchCommand {
       if (Postgres.programs().isEmpty() && clusters() == LifeGuide.Clusters.SOME) {
         progress.printNote(
             "Lives with a cluster are skipped. To run them, install the Debian package postgresql.");
-        lives.skipClusters(
+        lives.skipClusteredLives(
             life ->
                 progress.printNote("Seed " + life.seed() + ": skipped, because it has a cluster."));
       }
@@ -235,7 +236,7 @@ public final class ExploreCommand extends SearchCommand {
     Optional<Failure> found;
     try (explorer) {
       do {
-        found = explorer.explore(cancelled, () -> !isOver.getAsBoolean());
+        found = explorer.searchUntilFailure(cancelled, () -> !isOver.getAsBoolean());
         found.ifPresent(failures::add);
       } while (keepGoing && found.isPresent());
     }
@@ -243,7 +244,7 @@ public final class ExploreCommand extends SearchCommand {
   }
 
   /** Prints a line for each life and each other run that is not valid. Saves the latter at once. */
-  private void reportRun(
+  private void reportRunAndSaveFailure(
       Explorer.Run run,
       Explorer explorer,
       Explorer.Guide guide,
@@ -322,11 +323,11 @@ public final class ExploreCommand extends SearchCommand {
                 + " to 'adn chaos run' or 'adn chaos shrink', with --on "
                 + mode.label()
                 + ".";
-    print(List.of(summary, "Next: " + next), withProgress(json, explorer, invalid));
+    print(List.of(summary, "Next: " + next), addExplorationCounts(json, explorer, invalid));
     return Outcome.exitCode(verdict);
   }
 
-  private ObjectNode withProgress(ObjectNode json, Explorer explorer, int invalid) {
+  private ObjectNode addExplorationCounts(ObjectNode json, Explorer explorer, int invalid) {
     json.putObject("explored")
         .put("seed", seed)
         .put("runs", explorer.runCount())

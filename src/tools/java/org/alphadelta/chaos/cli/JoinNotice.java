@@ -23,7 +23,7 @@ record JoinNotice(JoinPlan plan) {
     return lines;
   }
 
-  String warning() {
+  String confirmationWarning() {
     OwnValidator validator = plan.validator();
     return "The validator "
         + validator.address(validator.key())

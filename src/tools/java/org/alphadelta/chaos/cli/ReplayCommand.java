@@ -103,7 +103,7 @@ public final class ReplayCommand extends ChaosCommand {
                 List.of("run", stored.directory().scenario().toString(), "--on", "sim"),
                 catalog.jars()));
     Scenario scenario = stored.readScenario(catalog, checkOnly ? Set.of() : Set.of(mode));
-    if (stored.needsJars(catalog)) {
+    if (stored.lacksExtensionJars(catalog)) {
       say("warning: " + stored.jarHint());
     }
     if (until.isPresent()) {
@@ -116,8 +116,8 @@ public final class ReplayCommand extends ChaosCommand {
 
   private int checkHistory(StoredRun stored, Scenario scenario, Mode mode, ChaosCatalog catalog) {
     Result result;
-    try (RunProgress progress = showProgress()) {
-      progress.showActivity(() -> "Checking the history");
+    try (RunProgress progress = startProgressDisplay()) {
+      progress.setActivityText(() -> "Checking the history");
       result =
           stored.isJoinRun()
               ? JoinPlan.checkHistory(scenario, stored.history(), catalog)
@@ -155,11 +155,11 @@ public final class ReplayCommand extends ChaosCommand {
     RunDirectory directory = RunDirectory.create(out, scenario.name());
     try (Interruption interruption = new Interruption()) {
       Outcome run;
-      try (RunProgress progress = showProgress()) {
+      try (RunProgress progress = startProgressDisplay()) {
         run =
             new ScenarioRunner(
                     catalog,
-                    progress.watch(scenario.name(), scenario),
+                    progress.startShowingRun(scenario.name(), scenario),
                     interruption,
                     progress::printNote)
                 .run(scenario, mode, directory);
@@ -217,11 +217,11 @@ public final class ReplayCommand extends ChaosCommand {
     RunDirectory directory = RunDirectory.create(out, scenario.name());
     Result result;
     try (Interruption interruption = new Interruption();
-        RunProgress progress = showProgress()) {
+        RunProgress progress = startProgressDisplay()) {
       result =
           new ScenarioRunner(
                   catalog,
-                  progress.watch(scenario.name(), scenario),
+                  progress.startShowingRun(scenario.name(), scenario),
                   interruption,
                   progress::printNote)
               .runUntil(millis, scenario, directory);

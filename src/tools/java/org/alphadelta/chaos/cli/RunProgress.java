@@ -118,7 +118,7 @@ final class RunProgress implements AutoCloseable {
   }
 
   /** Begins to show a run under a name. */
-  synchronized Watch watch(String name, Scenario scenario) {
+  synchronized Watch startShowingRun(String name, Scenario scenario) {
     Watch run = new Watch(name, scenario);
     runs.add(run);
     return run;
@@ -127,13 +127,13 @@ final class RunProgress implements AutoCloseable {
   /**
    * Returns a runner whose runs are shown, after an activity such as "Shrinking" and their count.
    */
-  Runner watch(String activity, Runner runner) {
+  Runner wrapWithProgress(String activity, Runner runner) {
     AtomicLong done = new AtomicLong();
-    showActivity(() -> activity + ", " + Quantities.formatCount(done.get(), "run") + " done");
+    setActivityText(() -> activity + ", " + Quantities.formatCount(done.get(), "run") + " done");
     return new Runner() {
       @Override
       public Result run(Scenario scenario, Consumer<Entry> reader, BooleanSupplier cancelled) {
-        try (Watch run = watch("seed " + scenario.seed(), scenario)) {
+        try (Watch run = startShowingRun("seed " + scenario.seed(), scenario)) {
           return runner.run(scenario, reader.andThen(run), cancelled);
         } finally {
           done.incrementAndGet();
@@ -153,7 +153,7 @@ final class RunProgress implements AutoCloseable {
   }
 
   /** Sets the text that stands before the runs. */
-  synchronized void showActivity(Supplier<String> next) {
+  synchronized void setActivityText(Supplier<String> next) {
     activity = next;
   }
 
@@ -165,7 +165,7 @@ final class RunProgress implements AutoCloseable {
 
   private void refreshUntilClosed() {
     try {
-      while (tryRefresh()) {
+      while (redrawUnlessClosed()) {
         Thread.sleep(TICK);
       }
     } catch (InterruptedException closed) {
@@ -173,12 +173,12 @@ final class RunProgress implements AutoCloseable {
     }
   }
 
-  private synchronized boolean tryRefresh() {
+  private synchronized boolean redrawUnlessClosed() {
     if (isClosed) {
       return false;
     }
-    if (line.isWatched()) {
-      line.show(() -> Ascii.truncate(Printable.line(describe()), TERMINAL_COLUMNS, "..."));
+    if (line.hasCapableTerminal()) {
+      line.show(() -> Ascii.truncate(Printable.escapeLine(describe()), TERMINAL_COLUMNS, "..."));
     } else if (watch.elapsed().compareTo(plainDue) >= 0) {
       plainDue = watch.elapsed().plus(plainInterval);
       printer.accept(describe());

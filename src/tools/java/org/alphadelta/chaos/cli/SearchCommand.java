@@ -90,7 +90,7 @@ abstract class SearchCommand extends ChaosCommand {
         budget == 0 || cancelled.getAsBoolean()
             ? found
             : shrink(found, runner, budget, cancelled, progress);
-    progress.showActivity(() -> "Recording the smallest scenario");
+    progress.setActivityText(() -> "Recording the smallest scenario");
     String text = ScenarioWriter.write(smallest.scenario());
     Path file = Files.writeString(directory.smallest(), text);
     Outcome outcome =
@@ -103,7 +103,8 @@ abstract class SearchCommand extends ChaosCommand {
                 ShellLine.chaos(List.of("run", file.toString(), "--on", "real"), catalog.jars()))
             : new ScenarioRunner(
                     catalog,
-                    progress.watch("seed " + smallest.scenario().seed(), smallest.scenario()),
+                    progress.startShowingRun(
+                        "seed " + smallest.scenario().seed(), smallest.scenario()),
                     () -> false,
                     note -> {})
                 .run(smallest.scenario(), mode, directory);
@@ -117,7 +118,7 @@ abstract class SearchCommand extends ChaosCommand {
             + describeSize(found.scenario())
             + ". Ctrl-C keeps the smallest scenario so far.");
     Shrinker.Shrunk shrunk =
-        Shrinker.shrink(found, progress.watch("Shrinking", runner), budget, cancelled);
+        Shrinker.shrink(found, progress.wrapWithProgress("Shrinking", runner), budget, cancelled);
     String cut = " The search was cut short, so 'adn chaos shrink' may get further.";
     progress.printNote(
         "Shrunk to %s in %s runs.%s"

@@ -77,11 +77,15 @@ public final class ShrinkCommand extends SearchCommand {
     try (Interruption interruption = new Interruption()) {
       int budget = runs.orElse(defaultShrinkRuns(mode));
       ObjectNode json;
-      try (RunProgress progress = showProgress()) {
+      try (RunProgress progress = startProgressDisplay()) {
         Runner runner = catalog.runner(mode, directory.path(), progress::printNote);
         Failure found =
             reproduce(
-                scenario, progress.watch("Reproducing", runner), violated, interruption, progress);
+                scenario,
+                progress.wrapWithProgress("Reproducing", runner),
+                violated,
+                interruption,
+                progress);
         json =
             shrinkAndRecord(
                 found, catalog, mode, runner, directory, budget, interruption, progress);
@@ -111,7 +115,7 @@ public final class ShrinkCommand extends SearchCommand {
     int tried = 0;
     for (; tried < Math.min(SEEDS, runs.orElse(SEEDS)) && !cancelled.getAsBoolean(); tried++) {
       Optional<Failure> found =
-          Failure.runAndFind(
+          Failure.runAndFindViolation(
               scenario.withSeed(scenario.seed() + tried), runner, entry -> {}, counts, cancelled);
       if (found.isPresent()) {
         return found.get();

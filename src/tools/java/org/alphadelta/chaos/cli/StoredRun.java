@@ -88,7 +88,8 @@ record StoredRun(RunDirectory directory, Path history, JsonNode result) {
       return name.isEmpty() || name.contains("/") ? scenario : scenario.withName(name);
     } catch (OperatorError e) {
       List<String> lines = new ArrayList<>(e.lines());
-      if (hadJars()) { // The jars of this command may lack a class that the scenario names.
+      if (usedExtensionJars()) { // The jars of this command may lack a class that the scenario
+                                 // names.
         lines.add(jarHint());
       }
       throw new OperatorError(e.exitCode(), lines);
@@ -101,11 +102,11 @@ record StoredRun(RunDirectory directory, Path history, JsonNode result) {
   }
 
   /** Returns whether the run had jars of the user, and this command has none. */
-  boolean needsJars(ChaosCatalog catalog) {
-    return catalog.jars().isEmpty() && hadJars();
+  boolean lacksExtensionJars(ChaosCatalog catalog) {
+    return catalog.jars().isEmpty() && usedExtensionJars();
   }
 
-  private boolean hadJars() {
+  private boolean usedExtensionJars() {
     return result.path("replay").asText().contains(" --with ");
   }
 

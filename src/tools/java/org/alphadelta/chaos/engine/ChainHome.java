@@ -61,7 +61,7 @@ final class ChainHome {
   }
 
   List<StoredBlock> readBlocks() {
-    return StoredBlock.load(node.home().disk(), blocksFile);
+    return StoredBlock.readAllAndTruncateTornTail(node.home().disk(), blocksFile);
   }
 
   void append(CertifiedBlock block) {

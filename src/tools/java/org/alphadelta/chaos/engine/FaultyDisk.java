@@ -68,7 +68,7 @@ public final class FaultyDisk implements Disk {
   private boolean dead;
   private Interference interference = (operation, file) -> Optional.empty();
 
-  void setInterference(Interference other) {
+  void setFaultHook(Interference other) {
     interference = other;
   }
 
@@ -145,7 +145,7 @@ public final class FaultyDisk implements Disk {
 
   @Override
   public DiskFile create(Path file) {
-    Optional<Crash> crash = beginOperation("create", file, 0);
+    Optional<Crash> crash = countOperationAndInjectFault("create", file, 0);
     if (names.containsKey(file)) {
       throw new DiskFailure("create", file, "file exists");
     }
@@ -179,7 +179,7 @@ public final class FaultyDisk implements Disk {
     if (directories.contains(directory)) {
       return;
     }
-    Optional<Crash> crash = beginOperation("mkdirs", directory, 0);
+    Optional<Crash> crash = countOperationAndInjectFault("mkdirs", directory, 0);
     for (Path at = directory; at != null; at = at.getParent()) {
       directories.add(at);
     }
@@ -188,7 +188,7 @@ public final class FaultyDisk implements Disk {
 
   @Override
   public void rename(Path from, Path to) {
-    Optional<Crash> crash = beginOperation("rename", from, 0);
+    Optional<Crash> crash = countOperationAndInjectFault("rename", from, 0);
     FaultyContent content = requireFile("rename", from);
     applyNameChange(
         table -> {
@@ -204,7 +204,7 @@ public final class FaultyDisk implements Disk {
    */
   @Override
   public void syncDirectory(Path directory) {
-    Optional<Crash> crash = beginOperation("sync directory", directory, 0);
+    Optional<Crash> crash = countOperationAndInjectFault("sync directory", directory, 0);
     unsyncedNames.forEach(change -> change.applyTo(durableNames));
     unsyncedNames.clear();
     throwIfCrashed(crash);
@@ -213,7 +213,7 @@ public final class FaultyDisk implements Disk {
   @Override
   public void delete(Path file) {
     if (names.containsKey(file)) {
-      Optional<Crash> crash = beginOperation("delete", file, 0);
+      Optional<Crash> crash = countOperationAndInjectFault("delete", file, 0);
       applyNameChange(table -> table.remove(file));
       throwIfCrashed(crash);
     }
@@ -245,7 +245,7 @@ public final class FaultyDisk implements Disk {
    * operation. If a crash is scheduled for just after the operation, returns that crash for the
    * caller to throw.
    */
-  private Optional<Crash> beginOperation(String operation, Path file, long bytes) {
+  private Optional<Crash> countOperationAndInjectFault(String operation, Path file, long bytes) {
     checkState(!dead, "the disk was used after its process crashed: %s %s", operation, file);
     operations++;
     interference.chooseFault(operation, file).ifPresent(kind -> scheduleFault(operations, kind));
@@ -292,7 +292,7 @@ public final class FaultyDisk implements Disk {
 
     @Override
     public void write(long position, Bytes bytes) {
-      Optional<Crash> crash = beginOperation("write", file, bytes.length());
+      Optional<Crash> crash = countOperationAndInjectFault("write", file, bytes.length());
       boolean torn = crash.isPresent() && fault == Fault.CRASH_TORN;
       Bytes written = torn ? bytes.slice(0, bytes.length() / 2) : bytes;
       content.write((int) position, written.toArray());
@@ -301,14 +301,14 @@ public final class FaultyDisk implements Disk {
 
     @Override
     public void truncate(long size) {
-      Optional<Crash> crash = beginOperation("truncate", file, 0);
+      Optional<Crash> crash = countOperationAndInjectFault("truncate", file, 0);
       content.truncate((int) size);
       throwIfCrashed(crash);
     }
 
     @Override
     public void sync() {
-      Optional<Crash> crash = beginOperation("sync", file, 0);
+      Optional<Crash> crash = countOperationAndInjectFault("sync", file, 0);
       content.sync();
       throwIfCrashed(crash);
     }

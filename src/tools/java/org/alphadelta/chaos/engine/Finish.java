@@ -21,14 +21,14 @@ record Finish(World world) {
         return false;
       }
     }
-    return somebody && world.scenario.faults().stream().noneMatch(this::awaitsRestore);
+    return somebody && world.scenario.faults().stream().noneMatch(this::isDiskRestorePending);
   }
 
   /** Returns whether a disk has been copied, but not yet restored. */
-  private boolean awaitsRestore(Rule rule) {
+  private boolean isDiskRestorePending(Rule rule) {
     return rule.does().equals(HostFault.RESTORED_DISK.label())
         && !rule.outlastsCalm()
-        && world.plan.schedule().isOn(rule);
+        && world.plan.ruleSchedule().isOn(rule);
   }
 
   /** Returns whether a host fault without an end is keeping the node from its work. */
@@ -39,6 +39,6 @@ record Finish(World world) {
                 rule.node().equals(Optional.of(node.name()))
                     && !rule.does().equals(HostFault.CLOCK_JUMP.label())
                     && rule.isOpenEnded()
-                    && world.plan.schedule().isOn(rule));
+                    && world.plan.ruleSchedule().isOn(rule));
   }
 }

@@ -59,12 +59,12 @@ final class Links {
   void dialAll(SimNode node) {
     for (SimNode peer : world.nodes()) {
       if (!peer.key().equals(node.key())) {
-        scheduleConnect(node, peer, 1 + draws(node, peer).below(MAX_LATENCY_MILLIS));
+        scheduleConnect(node, peer, 1 + latencyDraws(node, peer).below(MAX_LATENCY_MILLIS));
       }
     }
   }
 
-  private Draws draws(SimNode node, SimNode peer) {
+  private Draws latencyDraws(SimNode node, SimNode peer) {
     return latencies.of(node.name()).of(peer.name());
   }
 
@@ -75,7 +75,7 @@ final class Links {
   private void connect(SimNode node, SimNode peer) {
     Optional<End> mine = node.connection(peer.name());
     Optional<End> theirs = peer.connection(node.name());
-    if (!node.isServing() || !peer.isServing() || (mine.isPresent() && theirs.isPresent())) {
+    if (!node.hasAlphaOpen() || !peer.hasAlphaOpen() || (mine.isPresent() && theirs.isPresent())) {
       return;
     }
     if (node.process().isFrozen()
@@ -100,7 +100,7 @@ final class Links {
     if (end.open) {
       world.record(new Event.PeerDisconnected(end.node.name(), end.peer.name(), reason));
       close(end);
-      int check = draws(end.node, end.peer).of("redial").below(DIAL_EVERY_MILLIS);
+      int check = latencyDraws(end.node, end.peer).of("redial").below(DIAL_EVERY_MILLIS);
       scheduleConnect(end.node, end.peer, REDIAL_MILLIS + check);
     }
   }
@@ -113,7 +113,7 @@ final class Links {
     end.open = false;
     end.node.removeConnection(end);
     long millis = Math.max(1, end.lastArrivalMillis - world.time.now());
-    world.time.schedule(millis, () -> end.peer.process().runWhenAwake(() -> close(end.other)));
+    world.time.schedule(millis, () -> end.peer.process().runWhenUnfrozen(() -> close(end.other)));
   }
 
   /** Records a message that its sender has no connection for. */
@@ -134,12 +134,13 @@ final class Links {
         throw new SimProcess.Exit(
             "it sent a message that cannot be decoded: " + transmission.message());
       }
-      world.time.schedule(1, () -> disconnectWhenAwake(end.other, "a message cannot be decoded"));
+      world.time.schedule(
+          1, () -> disconnectWhenUnfrozen(end.other, "a message cannot be decoded"));
       return;
     }
     Event.MessageSent sent = recordSent(transmission);
-    long key = keys.next(transmission);
-    Route route = world.plan.route(transmission, key);
+    long key = keys.nextRandomnessKey(transmission);
+    Route route = world.plan.applyNetworkFaults(transmission, key);
     long now = world.time.now();
     end.lastArrivalMillis =
         Math.max(end.lastArrivalMillis, now + 1 + latencies.of(key).below(MAX_LATENCY_MILLIS));
@@ -149,22 +150,22 @@ final class Links {
     }
     if (route.corrupted()) {
       world.time.schedule(
-          latency, () -> disconnectWhenAwake(end.other, "a message was damaged on the wire"));
+          latency, () -> disconnectWhenUnfrozen(end.other, "a message was damaged on the wire"));
     }
     for (long delay : route.delaysMillis()) {
       world.time.schedule(latency + delay, () -> deliver(end.other, sent));
     }
   }
 
-  private void disconnectWhenAwake(End end, String reason) {
-    end.node.process().runWhenAwake(() -> disconnectAndRedial(end, reason));
+  private void disconnectWhenUnfrozen(End end, String reason) {
+    end.node.process().runWhenUnfrozen(() -> disconnectAndRedial(end, reason));
   }
 
   private void deliver(End end, Event.MessageSent sent) {
     if (!end.open) {
       world.record(new Event.MessageLost(sent, Optional.empty()));
     } else if (end.node.process().isFrozen()) {
-      end.node.process().runWhenAwake(() -> deliver(end, sent));
+      end.node.process().runWhenUnfrozen(() -> deliver(end, sent));
     } else {
       world.record(new Event.MessageDelivered(sent));
       end.node.onMessageArrived(sent.transmission());

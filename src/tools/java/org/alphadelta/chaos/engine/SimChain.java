@@ -59,20 +59,21 @@ final class SimChain {
     home.recordHeight(head().height());
     world.record(new Event.ChainOpened(node.name(), name, head().height(), lastSigned));
     // After a restart, a proposer does not wait: the others' timers are already running.
-    advancedAtMillis = world.time.now() - (head().height() > 0 ? world.emptyBlockMillis(name) : 0);
+    advancedAtMillis =
+        world.time.now() - (head().height() > 0 ? world.emptyBlockWaitMillis(name) : 0);
   }
 
   /** Replays the stored blocks. */
   private void replayStoredBlocks() {
     for (StoredBlock stored : home.readBlocks()) {
-      restore(
+      replayStoredBlock(
           new CertifiedBlock(
               world.cache.decodeBlock(stored.body()).orElseThrow(), stored.certificate()));
     }
   }
 
-  private void restore(CertifiedBlock block) {
-    ledger.restore(block);
+  private void replayStoredBlock(CertifiedBlock block) {
+    ledger.replayStoredBlock(block);
     if (head().height() > home.height()) {
       recordStored(block);
     }
@@ -116,7 +117,7 @@ final class SimChain {
   /** Returns the time at which a proposer stops waiting for a transaction. */
   long emptyBlockDueMillis() {
     boolean urgent = alpha.isPresent() && head().height() == 0;
-    return advancedAtMillis + (urgent ? 0 : world.emptyBlockMillis(name));
+    return advancedAtMillis + (urgent ? 0 : world.emptyBlockWaitMillis(name));
   }
 
   void onConnected(Links.End end) {
@@ -165,7 +166,7 @@ final class SimChain {
         v ->
             v.passOwnVotesToEngine(
                 new OwnSignatures(node::hasKey).findIn(step.batch().last().certificate())));
-    store(step);
+    storeAndScheduleNextHeight(step);
     voter.ifPresent(v -> v.handle(new EngineInput.HeightSynced(head().height())));
   }
 
@@ -176,7 +177,7 @@ final class SimChain {
     }
     Block block = world.cache.decodeBlock(decided.body()).orElseThrow();
     switch (ledger.executeDecided(block, decided.certificate())) {
-      case LedgerStep.Applied applied -> store(applied);
+      case LedgerStep.Applied applied -> storeAndScheduleNextHeight(applied);
       case LedgerStep.Waits waits ->
           sync.holdUntilAnchored(new CertifiedBlock(block, decided.certificate()));
       case LedgerStep.Refused refused ->
@@ -187,7 +188,7 @@ final class SimChain {
     }
   }
 
-  private void store(LedgerStep.Applied applied) {
+  private void storeAndScheduleNextHeight(LedgerStep.Applied applied) {
     home.append(applied.batch().last());
     ledger.commit(applied);
     advancedAtMillis = world.time.now();
@@ -197,14 +198,15 @@ final class SimChain {
     SimProcess process = node.process();
     // The next height starts only when the block is on disk. Late messages can arrive until then.
     process.schedule(
-        process.stallMillis() + 1 + jitterMillis("start", MAX_START_MILLIS), this::startHeight);
+        process.remainingStallMillis() + 1 + jitterMillis("start", MAX_START_MILLIS),
+        this::startHeight);
     if (name.kind() == ChainKind.ALPHA) {
       node.chain(ChainName.DELTA).ifPresent(delta -> process.schedule(1, delta::onAlphaAdvanced));
     }
   }
 
   private void startHeight() {
-    if (voter.isPresent() && isGateOpen()) {
+    if (voter.isPresent() && isAlphaHighEnoughToStart()) {
       voter
           .get()
           .handle(
@@ -213,7 +215,7 @@ final class SimChain {
     }
   }
 
-  private boolean isGateOpen() {
+  private boolean isAlphaHighEnoughToStart() {
     long gate = head().origin().genesis().deltaMinAlphaBlocks();
     return head().height() > 0 || alpha.isEmpty() || alpha.get().head().height() >= gate;
   }

@@ -106,9 +106,9 @@ final class SimFaults implements Machines {
         case SLOW_FSYNC ->
             delaySyncs(rule.arguments().duration("by").orElse(FSYNC_DELAY).toMillis());
         case TORN_WRITE -> scheduleTornWrite();
-        case FLIPPED_BIT -> node.process().interrupt(this::killAndFlipBit);
-        case RESTORED_DISK -> backUpForRestore();
-        case LOST_DISK -> node.process().interrupt(this::killAndEraseDisk);
+        case FLIPPED_BIT -> node.process().queueKillAction(this::killAndFlipBit);
+        case RESTORED_DISK -> copyDiskAndArmRestore();
+        case LOST_DISK -> node.process().queueKillAction(this::killAndEraseDisk);
         default -> throw new IllegalStateException(fault.label() + " needs whole nodes");
       }
     }
@@ -116,9 +116,9 @@ final class SimFaults implements Machines {
     void end() {
       undo.run();
       over = true;
-      home.removeInterference(rule.id());
+      home.removeDiskFaultHook(rule.id());
       home.unblockStart(rule.id());
-      node.restartAfter(1);
+      node.scheduleStartIfDown(1);
     }
 
     private void recordFired(String action) {
@@ -131,23 +131,24 @@ final class SimFaults implements Machines {
      */
     private void scheduleCrash(Event.StopCause cause) {
       if (rule.arguments().flag("after-next-signature")) {
-        crashAt(cause, FaultyDisk.Fault.CRASH_AFTER, this::tryArmLossAtSignatureSync);
+        armCrashAtDiskOperation(
+            cause, FaultyDisk.Fault.CRASH_AFTER, this::armDataLossIfSignStateSync);
       } else if (rule.at().flatMap(Trigger::signs).isPresent()) {
         kill(cause);
         return;
       } else {
         int nth = 1 + draws.below(SOON_OPERATIONS);
         boolean before = draws.of("before").chance(0.5);
-        crashAt(
+        armCrashAtDiskOperation(
             cause,
             before ? FaultyDisk.Fault.CRASH_BEFORE : FaultyDisk.Fault.CRASH_AFTER,
             (operation, file) -> ++operations == nth);
-        world.time.schedule(SOON_MILLIS, () -> killUnlessStruck(cause));
+        world.time.schedule(SOON_MILLIS, () -> killIfCrashStillPending(cause));
       }
-      undo = () -> killUnlessStruck(cause);
+      undo = () -> killIfCrashStillPending(cause);
     }
 
-    private boolean tryArmLossAtSignatureSync(String operation, Path file) {
+    private boolean armDataLossIfSignStateSync(String operation, Path file) {
       boolean signature =
           operation.equals("sync") && file.startsWith(SimulatedHome.LAYOUT.signing());
       if (signature) {
@@ -156,8 +157,8 @@ final class SimFaults implements Machines {
       return signature;
     }
 
-    private void killUnlessStruck(Event.StopCause cause) {
-      if (!over && home.removeInterference(rule.id())) {
+    private void killIfCrashStillPending(Event.StopCause cause) {
+      if (!over && home.removeDiskFaultHook(rule.id())) {
         kill(cause);
       }
     }
@@ -168,25 +169,25 @@ final class SimFaults implements Machines {
       if (targetsSigner()) {
         world.time.schedule(0, () -> node.remoteSigner().orElseThrow().crash(cause));
       } else {
-        node.process().interrupt(() -> node.crashAndRestart(cause, rule.does()));
+        node.process().queueKillAction(() -> node.crashAndRestart(cause, rule.does()));
       }
     }
 
-    private void crashAt(
+    private void armCrashAtDiskOperation(
         Event.StopCause cause, FaultyDisk.Fault how, BiPredicate<String, Path> when) {
-      home.addInterference(
+      home.addDiskFaultHook(
           rule.id(),
           (operation, file) -> {
             if (!when.test(operation, file)) {
               return Optional.empty();
             }
-            home.removeInterference(rule.id());
-            return recordFatalFault(
+            home.removeDiskFaultHook(rule.id());
+            return recordFaultAndBlockRestart(
                 cause, how, "strikes at a " + operation + " of " + file.getFileName());
           });
     }
 
-    private Optional<FaultyDisk.Fault> recordFatalFault(
+    private Optional<FaultyDisk.Fault> recordFaultAndBlockRestart(
         Event.StopCause cause, FaultyDisk.Fault how, String action) {
       home.blockStart(rule.id());
       home.recordStopCause(cause);
@@ -196,7 +197,7 @@ final class SimFaults implements Machines {
 
     private void scheduleTornWrite() {
       int nth = 1 + draws.below(SOON_WRITES);
-      crashAt(
+      armCrashAtDiskOperation(
           Event.StopCause.KILLED,
           FaultyDisk.Fault.CRASH_TORN,
           (operation, file) -> operation.equals("write") && ++operations == nth);
@@ -204,11 +205,11 @@ final class SimFaults implements Machines {
 
     private void failDiskOperations(FaultyDisk.Fault how, Predicate<String> affected) {
       int spared = draws.below(SOON_WRITES);
-      home.addInterference(
+      home.addDiskFaultHook(
           rule.id(),
           (operation, file) ->
               affected.test(operation) && operations++ >= spared
-                  ? recordFatalFault(
+                  ? recordFaultAndBlockRestart(
                       Event.StopCause.DISK_FAULT,
                       how,
                       "fails a " + operation + " of " + file.getFileName())
@@ -216,10 +217,10 @@ final class SimFaults implements Machines {
     }
 
     private void delaySyncs(long millis) {
-      home.addInterference(
+      home.addDiskFaultHook(
           rule.id(),
           (operation, file) -> {
-            if (operation.startsWith("sync") && node.process().isBusy()) {
+            if (operation.startsWith("sync") && node.process().isExecutingNodeCode()) {
               recordFired("delays a sync of " + file.getFileName());
               node.process().stall(millis);
             }
@@ -239,7 +240,8 @@ final class SimFaults implements Machines {
       }
       if (node.process().isRunning()) {
         recordFired("kills the process");
-        node.process().interrupt(() -> node.crashAndRestart(Event.StopCause.KILLED, rule.does()));
+        node.process()
+            .queueKillAction(() -> node.crashAndRestart(Event.StopCause.KILLED, rule.does()));
       }
       long every = rule.arguments().duration("every").orElse(STORM_EVERY).toMillis();
       world.time.schedule(SimNode.RESTART_MILLIS + Math.max(1, every), this::killRepeatedly);
@@ -278,9 +280,9 @@ final class SimFaults implements Machines {
       node.recordDiskDamage();
     }
 
-    private void backUpForRestore() {
+    private void copyDiskAndArmRestore() {
       FaultyDisk backup = home.disk().copy();
-      undo = () -> node.process().interrupt(() -> killAndRestoreDisk(backup));
+      undo = () -> node.process().queueKillAction(() -> killAndRestoreDisk(backup));
     }
 
     private void killAndRestoreDisk(FaultyDisk backup) {

@@ -32,7 +32,7 @@ record SimHost(World world, SimNode node) implements Host {
   }
 
   @Override
-  public Optional<BlockTree> tree(ChainName chain, long height) {
+  public Optional<BlockTree> findBlockTree(ChainName chain, long height) {
     return node.chain(chain)
         .map(open -> open.ledger().store())
         .filter(store -> store.height() >= height)

@@ -83,7 +83,7 @@ final class SimLedger {
   }
 
   /** Applies a block that was read from disk at startup. */
-  void restore(CertifiedBlock block) {
+  void replayStoredBlock(CertifiedBlock block) {
     Optional<ChainHead> known = cache.findHead(block.block().hash());
     if (known.isPresent()) {
       store.append(block, known.get().committee(), known.get().state());

@@ -81,7 +81,7 @@ final class SimNode {
   }
 
   boolean isMember() {
-    return identity.isMember();
+    return identity.isGenesisValidator();
   }
 
   boolean isByzantine() {
@@ -124,7 +124,7 @@ final class SimNode {
     return open.values();
   }
 
-  boolean isServing() {
+  boolean hasAlphaOpen() {
     return open.containsKey(ChainName.ALPHA);
   }
 
@@ -133,7 +133,7 @@ final class SimNode {
   }
 
   /** Starts the node after this time, unless a fault holds it down then. */
-  void restartAfter(long millis) {
+  void scheduleStartIfDown(long millis) {
     world.time.schedule(
         millis,
         () -> {
@@ -186,7 +186,7 @@ final class SimNode {
 
   /** Ends a process whose code cannot continue. It has crashed unless a fault explains that. */
   private void onProcessFailed(String reason) {
-    Optional<Event.StopCause> injected = home().takeCause();
+    Optional<Event.StopCause> injected = home().takeInjectedStopCause();
     if (injected.isPresent()) {
       crashAndRestart(injected.get(), reason);
     } else {
@@ -200,7 +200,7 @@ final class SimNode {
     if (process.isRunning()) {
       endProcess(cause, detail);
       home.crash(cause == Event.StopCause.POWER_LOSS);
-      restartAfter(RESTART_MILLIS);
+      scheduleStartIfDown(RESTART_MILLIS);
     }
   }
 
@@ -259,7 +259,7 @@ final class SimNode {
 
   /** Hands a message to the honest node. */
   void deliver(Transmission incoming) {
-    if (process.isBusy()) {
+    if (process.isExecutingNodeCode()) {
       process.schedule(0, () -> routeToChain(incoming));
     } else {
       process.execute(() -> routeToChain(incoming));

@@ -52,7 +52,7 @@ final class SimProcess {
   }
 
   /** Returns whether the node's code is running at this very moment. */
-  boolean isBusy() {
+  boolean isExecutingNodeCode() {
     return busy;
   }
 
@@ -81,7 +81,7 @@ final class SimProcess {
   }
 
   private void execute(int mine, Body body) {
-    runInterrupts();
+    runKillActions();
     if (!running || mine != incarnation) {
       return;
     }
@@ -98,7 +98,7 @@ final class SimProcess {
       if (!(end instanceof Exit) || interrupts.isEmpty()) {
         failed.accept(String.valueOf(end.getMessage()));
       }
-      runInterrupts();
+      runKillActions();
     }
   }
 
@@ -110,20 +110,20 @@ final class SimProcess {
     return () -> time.schedule(0, () -> execute(mine, body));
   }
 
-  /** Runs an action that ends the process, at its next {@link #exitIfInterrupted} if it is busy. */
-  void interrupt(Runnable action) {
+  /** Runs an action that ends the process, at its next {@link #exitIfKillPending} if it is busy. */
+  void queueKillAction(Runnable action) {
     interrupts.add(action);
-    time.schedule(0, this::runInterrupts);
+    time.schedule(0, this::runKillActions);
   }
 
   /** Marks a place between two actions of the node at which a fault may kill it. */
-  void exitIfInterrupted() {
+  void exitIfKillPending() {
     if (!interrupts.isEmpty()) {
       throw new Exit("interrupted");
     }
   }
 
-  private void runInterrupts() {
+  private void runKillActions() {
     while (!interrupts.isEmpty()) {
       interrupts.remove().run();
     }
@@ -138,12 +138,12 @@ final class SimProcess {
   }
 
   /** Returns how much longer the process is blocked in a slow system call, or 0. */
-  long stallMillis() {
+  long remainingStallMillis() {
     return Math.max(0, stalledUntilMillis - time.now());
   }
 
   /** Runs an action outside the node's code, as soon as the process is not frozen. */
-  void runWhenAwake(Runnable action) {
+  void runWhenUnfrozen(Runnable action) {
     if (isFrozen()) {
       backlog.add(action);
     } else {

@@ -93,7 +93,7 @@ final class SimSigner {
 
   private SignerMessage answer(ChainName chain, SignerMessage request) throws IOException {
     if (!(request instanceof SignerMessage.SignConsensus asked)) {
-      return ensureGuard(chain).onRecall((SignerMessage.Recall) request);
+      return ensureGuard(chain).syncCommitteeAndReturnState((SignerMessage.Recall) request);
     }
 
     SignerMessage answer = ensureGuard(chain).sign(asked, node.signer());
@@ -137,23 +137,23 @@ final class SimSigner {
     public CompletableFuture<SignerMessage> ask(SignerMessage request) {
       CompletableFuture<SignerMessage> answer = new CompletableFuture<>();
       awaited.add(answer);
-      transmit(() -> serve(request));
+      runAfterLinkDelay(() -> serve(request));
       return answer;
     }
 
     private void serve(SignerMessage request) {
       try {
         SignerMessage answer = answer(chain, request);
-        transmit(() -> awaited.remove().complete(answer));
+        runAfterLinkDelay(() -> awaited.remove().complete(answer));
       } catch (FaultyDisk.Crash crash) {
-        crash(home.takeCause().orElseThrow());
+        crash(home.takeInjectedStopCause().orElseThrow());
       } catch (IOException | RuntimeException bug) {
         node.crashAndRestart(Event.StopCause.CRASHED, "its signer has stopped: " + bug);
         crash(Event.StopCause.CRASHED);
       }
     }
 
-    private void transmit(Runnable arrival) {
+    private void runAfterLinkDelay(Runnable arrival) {
       world.time.schedule(
           world.scenario.network().signers().distance().toMillis(),
           () -> {

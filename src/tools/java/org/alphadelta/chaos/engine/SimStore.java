@@ -121,7 +121,7 @@ public class SimStore implements BlockStore {
   }
 
   @Override
-  public Optional<SplitProof> split() {
+  public Optional<SplitProof> splitProof() {
     return split;
   }
 
@@ -131,7 +131,7 @@ public class SimStore implements BlockStore {
   }
 
   @Override
-  public OptionalLong nextChangeAfter(long height) {
+  public OptionalLong nextCommitteeChangeAfter(long height) {
     return changeHeights.tailSet(height, false).stream().mapToLong(Long::longValue).findFirst();
   }
 

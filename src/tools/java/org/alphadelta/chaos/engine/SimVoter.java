@@ -100,7 +100,7 @@ final class SimVoter {
   /** Passes an input to the engine, and carries out its effects when its writes have returned. */
   void handle(EngineInput input) {
     List<Effect> effects = runEngine(input);
-    pollSigner();
+    scheduleSignerPollIfWaiting();
     if (node.process().isStalled()) {
       node.process().runAfterStall(() -> perform(effects));
     } else {
@@ -108,7 +108,7 @@ final class SimVoter {
     }
   }
 
-  private void pollSigner() {
+  private void scheduleSignerPollIfWaiting() {
     if (engine.awaitsSigner() && !pollsSigner) {
       pollsSigner = true;
       node.process()
@@ -132,7 +132,7 @@ final class SimVoter {
   private void perform(List<Effect> effects) {
     for (Effect effect : effects) {
       perform(effect);
-      node.process().exitIfInterrupted();
+      node.process().exitIfKillPending();
     }
   }
 
@@ -154,11 +154,11 @@ final class SimVoter {
               .schedule(
                   chain.jitterMillis("validate", MAX_VALIDATION_MILLIS),
                   () ->
-                      validate(
+                      validateAndNotifyEngine(
                           new BlockExecutor.Candidate(e.height(), e.value(), e.body(), e.fresh())));
       case Effect.Decided e -> {
         timers.clear();
-        signer.ifPresent(channel -> channel.onDecided(e.certificate()));
+        signer.ifPresent(channel -> channel.cacheCommitCertificate(e.certificate()));
         chain.onDecided(e);
       }
       case Effect.Marked e -> throw new IllegalStateException("no validator leaves a chain here");
@@ -238,11 +238,13 @@ final class SimVoter {
     if (!wanted.mayWait() || world.time.now() >= chain.emptyBlockDueMillis()) {
       gathering = Optional.empty();
       node.process()
-          .schedule(chain.jitterMillis("build", MAX_BUILD_MILLIS), () -> buildBlock(wanted));
+          .schedule(
+              chain.jitterMillis("build", MAX_BUILD_MILLIS),
+              () -> buildBlockAndNotifyEngine(wanted));
     }
   }
 
-  private void buildBlock(Effect.BuildBlock wanted) {
+  private void buildBlockAndNotifyEngine(Effect.BuildBlock wanted) {
     long height = wanted.height();
     if (height == chain.head().nextHeight()) {
 
@@ -255,10 +257,10 @@ final class SimVoter {
   }
 
   void validatePostponed() {
-    chain.ledger().takePostponed().forEach(held -> validate(held.candidate()));
+    chain.ledger().takePostponed().forEach(held -> validateAndNotifyEngine(held.candidate()));
   }
 
-  private void validate(BlockExecutor.Candidate candidate) {
+  private void validateAndNotifyEngine(BlockExecutor.Candidate candidate) {
     long height = candidate.height();
     if (height != chain.head().nextHeight()) {
       return;

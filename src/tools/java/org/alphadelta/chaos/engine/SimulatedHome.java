@@ -42,7 +42,7 @@ final class SimulatedHome {
 
   void replaceDisk(FaultyDisk other) {
     disk = other;
-    disk.setInterference(this::chooseFault);
+    disk.setFaultHook(this::chooseFault);
   }
 
   private Optional<FaultyDisk.Fault> chooseFault(String operation, Path file) {
@@ -57,12 +57,12 @@ final class SimulatedHome {
     return Optional.empty();
   }
 
-  void addInterference(String rule, FaultyDisk.Interference interference) {
+  void addDiskFaultHook(String rule, FaultyDisk.Interference interference) {
     interferences.put(rule, interference);
   }
 
   /** Removes a rule's interference. Returns false if it had none. */
-  boolean removeInterference(String rule) {
+  boolean removeDiskFaultHook(String rule) {
     return interferences.remove(rule) != null;
   }
 
@@ -85,7 +85,7 @@ final class SimulatedHome {
   }
 
   /** Returns and forgets the injected fault that explains why the process has ended. */
-  Optional<Event.StopCause> takeCause() {
+  Optional<Event.StopCause> takeInjectedStopCause() {
     Optional<Event.StopCause> taken = cause;
     cause = Optional.empty();
     return taken;

@@ -55,11 +55,11 @@ public final class Simulator {
   /**
    * Runs a scenario to its end. The history must still be empty.
    *
-   * @throws IllegalArgumentException if the scenario has {@link #listRefusals}
+   * @throws IllegalArgumentException if the scenario has {@link #listUnsupportedFeatures}
    */
   public static void run(
       Scenario scenario, Behaviors behaviors, RunHistory history, Options options) {
-    List<String> refusals = listRefusals(scenario);
+    List<String> refusals = listUnsupportedFeatures(scenario);
     if (!refusals.isEmpty()) {
       throw new IllegalArgumentException(String.join("; ", refusals));
     }
@@ -74,11 +74,11 @@ public final class Simulator {
     world.record(new Event.RunStarted(Mode.ENGINE, world.roster));
     world.record(new Event.GenesisCreated(PairName.SOURCE, world.genesis.pair()));
     for (SimNode node : world.nodes()) {
-      node.restartAfter(0);
+      node.scheduleStartIfDown(0);
       if (node.isByzantine()) {
         Adversary adversary =
             new Adversary(
-                new SimHost(world, node), world.scenario, behaviors, world.plan.schedule());
+                new SimHost(world, node), world.scenario, behaviors, world.plan.ruleSchedule());
         node.setInterceptor(adversary);
         adversaries.add(adversary);
         world.time.schedule(0, adversary::start);
@@ -104,7 +104,7 @@ public final class Simulator {
   }
 
   /** Returns one sentence for each part of the scenario that the simulator cannot run. */
-  public static List<String> listRefusals(Scenario scenario) {
+  public static List<String> listUnsupportedFeatures(Scenario scenario) {
     List<String> refusals = new ArrayList<>();
     if (scenario.validators().size() > MAX_VALIDATORS) {
       refusals.add("the simulator runs at most " + MAX_VALIDATORS + " validators");
@@ -118,7 +118,7 @@ public final class Simulator {
       refusals.add("A cluster needs whole nodes. Use --on sim.");
     }
     for (Rule rule : scenario.rules()) {
-      findRefusal(scenario, rule).ifPresent(why -> refusals.add(rule.id() + ": " + why));
+      findUnsupportedReason(scenario, rule).ifPresent(why -> refusals.add(rule.id() + ": " + why));
     }
 
     for (String name : scenario.byzantine()) {
@@ -130,7 +130,7 @@ public final class Simulator {
     return refusals;
   }
 
-  private static Optional<String> findRefusal(Scenario scenario, Rule rule) {
+  private static Optional<String> findUnsupportedReason(Scenario scenario, Rule rule) {
 
     Optional<HostFault> fault = Labeled.of(HostFault.class, rule.does());
     String node = rule.node().orElse("");

@@ -40,7 +40,7 @@ record StoredBlock(Bytes body, CommitCertificate certificate) {
   }
 
   /** Reads all complete records and truncates a torn record at the end. */
-  static List<StoredBlock> load(Disk disk, Path path) {
+  static List<StoredBlock> readAllAndTruncateTornTail(Disk disk, Path path) {
     List<StoredBlock> found = new ArrayList<>();
     if (!disk.exists(path)) {
       return found;

@@ -82,7 +82,7 @@ final class World {
   }
 
   /** Returns how long a proposer waits for a transaction before it builds an empty block. */
-  long emptyBlockMillis(ChainName chain) {
+  long emptyBlockWaitMillis(ChainName chain) {
     long interval = scenario.network().blockInterval().toMillis();
     return chain.kind() == ChainKind.ALPHA
         ? interval
@@ -93,6 +93,6 @@ final class World {
   Timeouts timeouts(ChainName chain) {
     long least =
         chain.kind() == ChainKind.ALPHA ? scenario.network().minBlockInterval().toMillis() : 0;
-    return Timeouts.STANDARD.withBlockInterval(least, emptyBlockMillis(chain));
+    return Timeouts.STANDARD.withBlockInterval(least, emptyBlockWaitMillis(chain));
   }
 }

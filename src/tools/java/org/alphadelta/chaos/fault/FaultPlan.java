@@ -70,7 +70,7 @@ public final class FaultPlan implements RuleSchedule.Listener {
       Labeled.of(NetworkFault.class, rule.does())
           .ifPresent(fault -> messageFaults.add(new MessageFault(fault, rule, draws(rule))));
     }
-    updateCurrentFaults();
+    refreshActiveMessageFaults();
     history.subscribe(entry -> onEvent(entry.event()));
   }
 
@@ -106,14 +106,14 @@ public final class FaultPlan implements RuleSchedule.Listener {
   }
 
   /** Returns the state of all rules, including the behaviours. */
-  public RuleSchedule schedule() {
+  public RuleSchedule ruleSchedule() {
     return schedule;
   }
 
   private void onEvent(Event event) {
     if (event instanceof Event.MessageSent(long id, Transmission sent)) {
       sent.position()
-          .filter(position -> roster.isSigner(sent) && !isNilPrecommit(sent))
+          .filter(position -> roster.isSignedBySender(sent) && !isNilPrecommit(sent))
           .ifPresent(
               position ->
                   machineAndNodeNames(sent.from())
@@ -122,7 +122,7 @@ public final class FaultPlan implements RuleSchedule.Listener {
     } else if (event instanceof Event.SignerSigned signed && !isNilPrecommit(signed.message())) {
       schedule.onSigned(signed.node(), signed.chain(), signed.message().position());
     } else if (event instanceof Event.BlockStored stored && roster.isHonest(stored.node())) {
-      heightsOn(stored.chain()).put(stored.node(), stored.block().block().height());
+      honestNodeHeightsOn(stored.chain()).put(stored.node(), stored.block().block().height());
       onHeightReached(stored.chain(), stored.block().block().height() + 1);
     } else if (event instanceof Event.ChainOpened opened) {
       onChainOpened(opened);
@@ -158,7 +158,7 @@ public final class FaultPlan implements RuleSchedule.Listener {
 
   private void onChainOpened(Event.ChainOpened opened) {
     if (roster.isHonest(opened.node())) {
-      heightsOn(opened.chain()).put(opened.node(), opened.height());
+      honestNodeHeightsOn(opened.chain()).put(opened.node(), opened.height());
     }
     if (opened.chain() != ChainName.ALPHA) {
       onHeightReached(opened.chain(), 1);
@@ -166,7 +166,7 @@ public final class FaultPlan implements RuleSchedule.Listener {
   }
 
   /** Returns the newest block of each honest node that runs this chain. */
-  private Map<String, Long> heightsOn(ChainName chain) {
+  private Map<String, Long> honestNodeHeightsOn(ChainName chain) {
     return storedHeights.computeIfAbsent(chain, first -> new HashMap<>());
   }
 
@@ -189,7 +189,7 @@ public final class FaultPlan implements RuleSchedule.Listener {
 
   @Override
   public void onRuleStarted(Rule rule) {
-    updateCurrentFaults();
+    refreshActiveMessageFaults();
     Draws draws = draws(rule).of(starts.merge(rule.id(), 1, Integer::sum));
     Optional<HostFault> fault = HostFault.of(rule);
     if (fault.isPresent() && !draws.chance(rule.chance())) {
@@ -208,14 +208,14 @@ public final class FaultPlan implements RuleSchedule.Listener {
 
   @Override
   public void onRuleEnded(Rule rule) {
-    updateCurrentFaults();
+    refreshActiveMessageFaults();
     if (injected.remove(rule.id())) {
       history.record(new Event.RuleEnded(rule.id()));
       HostFault.of(rule).ifPresent(kind -> machines.lift(kind, rule));
     }
   }
 
-  private void updateCurrentFaults() {
+  private void refreshActiveMessageFaults() {
     current = messageFaults.stream().filter(fault -> schedule.mayApply(fault.rule())).toList();
   }
 
@@ -228,7 +228,7 @@ public final class FaultPlan implements RuleSchedule.Listener {
    *
    * @param key the message's number from {@link MessageKeys}
    */
-  public Route route(Transmission transmission, long key) {
+  public Route applyNetworkFaults(Transmission transmission, long key) {
     Route route = Route.UNDISTURBED;
     for (MessageFault candidate : current) {
       Rule rule = candidate.rule();
@@ -238,7 +238,9 @@ public final class FaultPlan implements RuleSchedule.Listener {
         history.record(
             new Event.RuleFired(
                 rule.id(), transmission.from(), rule.does(), Optional.of(transmission)));
-        route = apply(candidate, transmission, route, candidate.draws().of(key).of("effect"));
+        route =
+            applyFaultToRoute(
+                candidate, transmission, route, candidate.draws().of(key).of("effect"));
         if (route.lostTo().isPresent()) {
           break;
         }
@@ -247,7 +249,8 @@ public final class FaultPlan implements RuleSchedule.Listener {
     return route;
   }
 
-  private Route apply(MessageFault fault, Transmission transmission, Route route, Draws draws) {
+  private Route applyFaultToRoute(
+      MessageFault fault, Transmission transmission, Route route, Draws draws) {
     Rule rule = fault.rule();
     Arguments arguments = rule.arguments();
     return switch (fault.fault()) {
@@ -263,7 +266,7 @@ public final class FaultPlan implements RuleSchedule.Listener {
         long most = arguments.duration("within").orElse(REORDER_WITHIN).toMillis();
         yield withDelay(route, draws.below(1 + Math.toIntExact(most)));
       }
-      case LIMIT_BANDWIDTH -> withDelay(route, enqueueOnLink(rule, transmission));
+      case LIMIT_BANDWIDTH -> withDelay(route, reserveBandwidthDelayMillis(rule, transmission));
     };
   }
 
@@ -275,7 +278,7 @@ public final class FaultPlan implements RuleSchedule.Listener {
   }
 
   /** Puts a message into its link's queue, and returns the time until its last byte has left. */
-  private long enqueueOnLink(Rule rule, Transmission transmission) {
+  private long reserveBandwidthDelayMillis(Rule rule, Transmission transmission) {
     long rate = Math.max(1, rule.arguments().number("per-second").orElse(BYTES_PER_SECOND));
     long now = scheduler.nowMillis();
     List<String> link = List.of(rule.id(), transmission.from(), transmission.to());
@@ -295,7 +298,7 @@ public final class FaultPlan implements RuleSchedule.Listener {
    * Faults act on the messages inside a tunnel. Its bytes suffer on their way only from partitions,
    * and from faults that name a sentry.
    */
-  private boolean reachesTunnels(MessageFault fault) {
+  private boolean affectsTunnelFrames(MessageFault fault) {
     return fault.fault() == NetworkFault.PARTITION
         || Stream.of("from", "to")
             .flatMap(end -> fault.rule().arguments().list(end).stream())
@@ -307,14 +310,14 @@ public final class FaultPlan implements RuleSchedule.Listener {
     List<String> kinds = arguments.list("kind");
     return matchesNode(arguments.list("from"), transmission.from())
         && matchesNode(arguments.list("to"), transmission.to())
-        && (!(transmission.message() instanceof TunnelMessage) || reachesTunnels(fault))
+        && (!(transmission.message() instanceof TunnelMessage) || affectsTunnelFrames(fault))
         && (kinds.isEmpty() || kinds.contains(transmission.kind().label()))
         && (!arguments.flag("ahead") || touchesNodeAhead(transmission))
         && (fault.fault() != NetworkFault.PARTITION || cutsLink(fault.rule(), transmission));
   }
 
   private boolean touchesNodeAhead(Transmission transmission) {
-    Map<String, Long> heights = heightsOn(transmission.chain().orElse(ChainName.ALPHA));
+    Map<String, Long> heights = honestNodeHeightsOn(transmission.chain().orElse(ChainName.ALPHA));
     long higher =
         Math.max(
             heights.getOrDefault(transmission.from(), 0L),

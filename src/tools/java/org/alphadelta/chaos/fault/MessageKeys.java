@@ -18,7 +18,7 @@ public final class MessageKeys {
 
   private final Map<Long, Integer> counts = new HashMap<>();
 
-  public long next(Transmission transmission) {
+  public long nextRandomnessKey(Transmission transmission) {
     Draws key =
         new Draws(transmission.kind().ordinal())
             .of(transmission.from())

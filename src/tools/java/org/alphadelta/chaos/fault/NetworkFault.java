@@ -9,7 +9,7 @@ import org.alphadelta.chaos.scenario.CatalogEntry;
 import org.alphadelta.chaos.scenario.Parameter;
 import org.alphadelta.core.Labeled;
 
-/** The faults that affect messages. {@link FaultPlan#route} applies them. */
+/** The faults that affect messages. {@link FaultPlan#applyNetworkFaults} applies them. */
 public enum NetworkFault implements Labeled {
   DROP("Drops messages.", "Nodes recover what they missed."),
   DUPLICATE("Delivers messages twice.", "A message counts once."),

@@ -51,13 +51,13 @@ public final class RuleSchedule {
 
   public RuleSchedule(List<Rule> rules, Scheduler scheduler, Listener listener) {
     this.rules = List.copyOf(rules);
-    this.awaitingSignatures = rules.stream().filter(RuleSchedule::awaitsSignature).toList();
+    this.awaitingSignatures = rules.stream().filter(RuleSchedule::hasSignatureTrigger).toList();
     this.scheduler = scheduler;
     this.listener = listener;
     rules.forEach(rule -> states.put(rule.id(), State.WAITING));
   }
 
-  private static boolean awaitsSignature(Rule rule) {
+  private static boolean hasSignatureTrigger(Rule rule) {
     return rule.at().filter(at -> at.signs().isPresent() || at.round().isPresent()).isPresent();
   }
 
@@ -146,9 +146,9 @@ public final class RuleSchedule {
       if (rule.window().heightChain() != chain) {
         continue;
       }
-      boolean byHeight = !awaitsSignature(rule) && rule.at().flatMap(Trigger::step).isEmpty();
+      boolean byHeight = !hasSignatureTrigger(rule) && rule.at().flatMap(Trigger::step).isEmpty();
       if (byHeight && height >= startHeight(rule) && coversCurrentOperation(rule)) {
-        start(rule);
+        startIfWaiting(rule);
       }
       if (height > rule.window().heights().last()) {
         end(rule, State.OVER);
@@ -164,7 +164,7 @@ public final class RuleSchedule {
           && states.get(rule.id()) == State.WAITING
           && isTriggeredBy(rule, node, position)) {
         lastTriggers.put(rule.id(), position);
-        start(rule);
+        startIfWaiting(rule);
       }
     }
   }
@@ -183,7 +183,7 @@ public final class RuleSchedule {
     for (Rule rule : rules) {
       if (rule.at().flatMap(Trigger::step).equals(Optional.of(step))
           && canBeTriggeredBy(rule, node)) {
-        start(rule);
+        startIfWaiting(rule);
       }
     }
   }
@@ -195,7 +195,7 @@ public final class RuleSchedule {
   }
 
   /** Returns the lowest height at which a rule can start. */
-  public static long firstHeight(Rule rule) {
+  public static long earliestStartHeight(Rule rule) {
     return Math.max(
         rule.window().heights().first(), rule.at().map(at -> at.height().orElse(0)).orElse(0L));
   }
@@ -204,12 +204,12 @@ public final class RuleSchedule {
   private long startHeight(Rule rule) {
     Optional<Trigger.AtChange> near = rule.at().flatMap(Trigger::change);
     if (near.isEmpty()) {
-      return firstHeight(rule);
+      return earliestStartHeight(rule);
     }
     return changeHeights.get(rule.window().heightChain()).stream()
         .skip(near.get().number() - 1L)
         .findFirst()
-        .map(effective -> Math.max(firstHeight(rule), effective + near.get().offset()))
+        .map(effective -> Math.max(earliestStartHeight(rule), effective + near.get().offset()))
         .orElse(Long.MAX_VALUE);
   }
 
@@ -228,7 +228,7 @@ public final class RuleSchedule {
   }
 
   /** Starts a rule whose trigger has occurred, unless it is on or over. */
-  public void start(Rule rule) {
+  public void startIfWaiting(Rule rule) {
     if (states.get(rule.id()) != State.WAITING) {
       return;
     }

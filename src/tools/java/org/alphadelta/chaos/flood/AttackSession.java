@@ -87,12 +87,12 @@ final class AttackSession {
   }
 
   /** Records that the attacked node has handled {@code count} more messages or connections. */
-  void recordHandled(long count) {
+  void addHandledByVictim(long count) {
     score.handled().addAndGet(count);
   }
 
   /** Records whether the attacked node has defended itself, unless the flood has ended. */
-  void recordDefence(boolean held, String detail) {
+  void recordDefenceOutcome(boolean held, String detail) {
     if (isActive()) {
       score.defences().add(new FloodBurst.Defence(victim.name(), held, detail));
     }
@@ -177,7 +177,7 @@ final class AttackSession {
 
   void onFrame(WireClient connection, FrameKind awaited, FrameRead.Whole frame) throws IOException {
     if (frame.kind() == awaited && awaited != FrameKind.PONG) {
-      recordHandled(1);
+      addHandledByVictim(1);
     }
     if (frame.kind() != FrameKind.PING && frame.kind() != FrameKind.PONG) {
       return;
@@ -186,7 +186,7 @@ final class AttackSession {
       if (ok.value() instanceof PeerMessage.Ping ping) {
         connection.send(new PeerMessage.Pong(ping.nonce()));
       } else if (ok.value() instanceof PeerMessage.Pong pong) {
-        recordHandled(pong.nonce());
+        addHandledByVictim(pong.nonce());
       }
     }
   }

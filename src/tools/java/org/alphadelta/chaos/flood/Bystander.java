@@ -35,11 +35,11 @@ final class Bystander implements FloodAttack {
     try {
       ping(session);
       failures = 0;
-      session.recordDefence(true, "answered a new peer during the flood");
+      session.recordDefenceOutcome(true, "answered a new peer during the flood");
     } catch (IOException failure) {
       if (++failures >= MAX_FAILURES) {
         // Equal reports are recorded once, and the checker may excuse an earlier one.
-        session.recordDefence(
+        session.recordDefenceOutcome(
             false,
             "%s (visit %s: %s)"
                 .formatted(Event.DefenceTested.UNANSWERED, visits, failure.getMessage()));

@@ -106,24 +106,27 @@ final class FloodAttacks {
           FloodConnections.forgedPosts(
               "broadcast", governance(working).forgeProposal().canonical());
       case FORGED_BATCHES -> FloodConnections.forgedPosts("batch", transactions.forgedBatch());
-      case WAITING_POSTS -> FloodConnections.waitingPosts(transactions.validBatches());
+      case WAITING_POSTS -> FloodConnections.postsAwaitingFinality(transactions.validBatches());
       case UNFUNDED_BATCHES ->
           FloodConnections.refusedPosts(
               "batch", transactions.unfundedBatch(), LedgerRejections.INSUFFICIENT_BALANCE);
       case MEMBER_PROPOSALS ->
-          new FloodFrames(governance(working).proposals(), FrameKind.GOODBYE, 0);
+          new FloodFrames(governance(working).submitAndWithdrawBatches(), FrameKind.GOODBYE, 0);
       case VOTE_CHANGES ->
           new FloodFrames(
-              governance(working).voteChanges(prepared.map(Prepared::proposer)), FrameKind.PONG, 0);
+              governance(working).voteChangeBatches(prepared.map(Prepared::proposer)),
+              FrameKind.PONG,
+              0);
       case TUNNELS ->
           FloodFrames.unsolicited(FloodTunnels.batches(target.genesis().committee().keys()));
-      case ENDPOINTS -> FloodFrames.unsolicited(statements.endpoints());
+      case ENDPOINTS -> FloodFrames.unsolicited(statements.fakeEndpointBatches());
       case UNTRUSTED_ATTESTATIONS ->
-          FloodFrames.unsolicited(statements.attestations(target.impersonated()));
-      case PROPOSALS -> FloodFrames.unsolicited(statements.proposals(target.key(), working));
-      case COMPACT_BODIES -> new FloodCompact(target, working).bodyFlood();
-      case MISSING_REQUESTS -> new FloodCompact(target, working).requestFlood();
-      case MISSING_RESPONSES -> new FloodCompact(target, working).responseFlood();
+          FloodFrames.unsolicited(statements.forgedAttestationBatches(target.impersonated()));
+      case PROPOSALS ->
+          FloodFrames.unsolicited(statements.largeJunkProposalBatches(target.key(), working));
+      case COMPACT_BODIES -> new FloodCompact(target, working).compactBlockFlood();
+      case MISSING_REQUESTS -> new FloodCompact(target, working).missingTransactionsRequestFlood();
+      case MISSING_RESPONSES -> new FloodCompact(target, working).unsolicitedTransactionsFlood();
       case FULL_BLOCKS -> new FloodBlocks(fullBlocks.get());
       case EVERY_FRAME -> everyFrameFlood(working);
       case SIZE_LIAR -> FloodDeadlines.oversizedFrames();

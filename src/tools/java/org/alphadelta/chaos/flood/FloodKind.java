@@ -235,12 +235,12 @@ public enum FloodKind {
     this.leastPerSecond = leastPerSecond;
   }
 
-  Network network() {
+  Network networkSetup() {
     return network;
   }
 
   /** Returns whether the attacker knows the port that this flood attacks. */
-  boolean canReach(Victim victim) {
+  boolean isTargetPortKnown(Victim victim) {
     return attacksPublicPort()
         ? victim.rest().isPresent()
         : this != SLOW_ADMIN || victim.admin().isPresent();
@@ -255,11 +255,11 @@ public enum FloodKind {
         || this == UNFUNDED_BATCHES;
   }
 
-  int untrustedPeers() {
+  int untrustedConnectionsPerVictim() {
     return untrustedPeers;
   }
 
-  int members() {
+  int validatorConnectionsPerVictim() {
     return members;
   }
 

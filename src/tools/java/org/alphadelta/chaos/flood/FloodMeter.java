@@ -99,7 +99,10 @@ final class FloodMeter implements ToLongFunction<ChainKind> {
         && Waiting.until(CATCH_UP, () -> network.victims().stream().allMatch(advanced));
   }
 
-  /** Returns the highest resident memory of any attacked node since {@link #resetPeaks}, in MiB. */
+  /**
+   * Returns the highest resident memory of any attacked node since {@link #resetPeakMemory}, in
+   * MiB.
+   */
   long readPeakResidentMib() throws IOException {
     long most = 0;
     for (LiveMember victim : network.victims()) {
@@ -112,7 +115,7 @@ final class FloodMeter implements ToLongFunction<ChainKind> {
    * Resets the kernel's record of each attacked node's peak resident memory (see clear_refs in
    * proc(5)).
    */
-  void resetPeaks() throws IOException {
+  void resetPeakMemory() throws IOException {
     for (LiveMember victim : network.victims()) {
       Path file = Path.of("/proc", String.valueOf(network.nodes().pid(victim)), "clear_refs");
       if (Files.isWritable(file)) {
@@ -133,7 +136,7 @@ final class FloodMeter implements ToLongFunction<ChainKind> {
    * Calls {@code /readyz} and {@code adn status} on every attacked node and returns the slowest
    * call's duration in milliseconds. Adds failed calls to {@code problems}.
    */
-  long measureStatusMillis(List<String> problems) {
+  long measureSlowestStatusMillis(List<String> problems) {
     long slowest = 0;
     for (LiveMember victim : network.victims()) {
       long begin = System.nanoTime();
@@ -165,7 +168,7 @@ final class FloodMeter implements ToLongFunction<ChainKind> {
    * Starts a new node without a genesis and returns the seconds until it has downloaded and
    * verified the genesis.
    */
-  double measureJoinSeconds(String name) throws IOException {
+  double measureGenesisDownloadSeconds(String name) throws IOException {
     LiveMember joiner = network.nodes().createNewcomer(name);
     long begin = System.nanoTime();
     network.nodes().start(joiner);

@@ -46,7 +46,7 @@ final class FloodNetwork implements AutoCloseable {
       Path directory, int committee, long blockIntervalMillis, long seed, int attacksPerKind)
       throws IOException {
     List<KeyPair> accounts =
-        FloodTransactions.deriveKeys(seed, FloodTransactions.countAccountsFor(attacksPerKind));
+        FloodTransactions.deriveKeys(seed, FloodTransactions.countAccountsNeeded(attacksPerKind));
     // No pause between blocks or proposals slows the attacker down.
     List<String> timing = new ArrayList<>(LiveNetwork.withoutPause(blockIntervalMillis));
     timing.addAll(List.of("--resubmission-pause", "0"));
@@ -82,9 +82,9 @@ final class FloodNetwork implements AutoCloseable {
   }
 
   /** Starts the validators, and returns the one whose heights show the block rate. */
-  LiveMember start(FloodKind.Network kind) {
+  LiveMember startAndPickMonitoredNode(FloodKind.Network kind) {
     List<LiveMember> running = kind == FloodKind.Network.WHOLE ? nodes.members() : victims();
-    nodes.archiveClasses();
+    nodes.createClassDataArchive();
     running.forEach(nodes::start);
     played.ifPresent(PlayedCommittee::start);
     return running.getLast();

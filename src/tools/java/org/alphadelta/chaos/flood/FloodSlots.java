@@ -59,7 +59,7 @@ final class FloodSlots implements FloodAttack {
       }
       List<PublicKey> guarded = round % 2 == 0 ? List.of() : List.of(target.key().publicKey());
       if (round == 0) {
-        sendToAll(held, new GenesisMessage.Endpoints(List.of(signRecord())));
+        sendToAll(held, new GenesisMessage.Endpoints(List.of(signEndpointNamingSentry())));
       }
       sendToAll(held, new TunnelMessage.Routes(guarded, List.of(), List.of(), List.of()));
       sendToAll(held, new PeerMessage.Ping(1));
@@ -75,11 +75,11 @@ final class FloodSlots implements FloodAttack {
             InetAddresses.forString("127.0." + (4 + number % ADDRESSES) + ".1"),
             sentry,
             new Wanted.Unknown(target.pair().network(), number));
-    session.recordHandled(1);
+    session.addHandledByVictim(1);
     return new Held(connection, session.startReader(connection, FrameKind.PONG, 0));
   }
 
-  private SignedEndpoint signRecord() {
+  private SignedEndpoint signEndpointNamingSentry() {
     return SignedEndpoint.sign(
         new Endpoint(
             target.pair().network(),

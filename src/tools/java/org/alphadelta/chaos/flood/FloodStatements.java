@@ -39,12 +39,12 @@ record FloodStatements(GenesisPairId pair, List<KeyPair> untrustedPeers, Random 
    * committee. Each correctly signed batch is followed by a batch that claims to update the same
    * addresses but has forged signatures.
    */
-  List<FloodBatch> endpoints() {
+  List<FloodBatch> fakeEndpointBatches() {
     List<FloodBatch> all = new ArrayList<>();
     for (List<KeyPair> some : Lists.partition(untrustedPeers, PER_FRAME)) {
-      GenesisMessage.Endpoints valid = endpoints(some, 1);
+      GenesisMessage.Endpoints valid = signFakeEndpoints(some, 1);
       all.add(FloodBatch.withForgedSignatures(valid, some.size(), List.of()));
-      GenesisMessage.Endpoints newer = endpoints(some, Long.MAX_VALUE);
+      GenesisMessage.Endpoints newer = signFakeEndpoints(some, Long.MAX_VALUE);
       all.add(
           FloodBatch.withForgedSignatures(
               newer,
@@ -54,7 +54,7 @@ record FloodStatements(GenesisPairId pair, List<KeyPair> untrustedPeers, Random 
     return all;
   }
 
-  private GenesisMessage.Endpoints endpoints(List<KeyPair> some, long serial) {
+  private GenesisMessage.Endpoints signFakeEndpoints(List<KeyPair> some, long serial) {
     List<SignedEndpoint> all = new ArrayList<>();
     for (KeyPair key : some) {
       var address = new ListenAddress("127.0.1." + (1 + random.nextInt(254)), DISCARD_PORT);
@@ -71,7 +71,7 @@ record FloodStatements(GenesisPairId pair, List<KeyPair> untrustedPeers, Random 
    * Returns genesis attestations with forged signatures. About half name {@code governor}, a
    * validator that the attacked nodes trust, as their author. The rest name unknown keys.
    */
-  List<FloodBatch> attestations(PublicKey governor) {
+  List<FloodBatch> forgedAttestationBatches(PublicKey governor) {
     List<SignedAttestation> all = new ArrayList<>();
     for (KeyPair untrusted : untrustedPeers.subList(0, PER_FRAME)) {
       PublicKey author = random.nextBoolean() ? governor : untrusted.publicKey();
@@ -92,7 +92,7 @@ record FloodStatements(GenesisPairId pair, List<KeyPair> untrustedPeers, Random 
    * Returns proposals with 1 MiB of random content for the next heights, correctly signed by {@code
    * author}.
    */
-  List<FloodBatch> proposals(Signer author, ToLongFunction<ChainKind> working) {
+  List<FloodBatch> largeJunkProposalBatches(Signer author, ToLongFunction<ChainKind> working) {
     List<FloodBatch> all = new ArrayList<>();
     for (ChainKind kind : ChainKind.values()) {
       for (int above = 0; above < 4; above++) {

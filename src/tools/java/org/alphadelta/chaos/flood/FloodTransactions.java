@@ -60,7 +60,7 @@ final class FloodTransactions {
    * Returns how many accounts suffice to run every kind this often. An account that has sent before
    * would have its transfers refused unchecked.
    */
-  static int countAccountsFor(int attacksPerKind) {
+  static int countAccountsNeeded(int attacksPerKind) {
     return Math.max(MIN_ACCOUNTS, attacksPerKind * (SENDERS + SINGLE_SENDERS));
   }
 

@@ -44,7 +44,7 @@ final class FloodTrial {
   /** Starts the network, and waits for its first blocks. */
   FloodTrial(FloodNetwork network, FloodKind.Network kind) {
     this.network = network;
-    this.meter = new FloodMeter(network, network.start(kind));
+    this.meter = new FloodMeter(network, network.startAndPickMonitoredNode(kind));
     boolean begun =
         Waiting.until(
             TIMEOUT,
@@ -76,17 +76,17 @@ final class FloodTrial {
   FloodVerdict runFlood(FloodKind kind, int seconds) throws IOException {
     FloodEffort effort = new FloodEffort();
     List<String> problems = new ArrayList<>();
-    meter.resetPeaks();
+    meter.resetPeakMemory();
     long begin = System.nanoTime();
     long handled;
     double joiner;
     long status;
     try (FloodBurst flood = network.startBurst(kind, network.createAttack(kind, meter));
         FloodEffort.Measured measured = effort.startMeasuring()) {
-      joiner = meter.measureJoinSeconds("joiner-" + kind);
-      status = meter.measureStatusMillis(problems);
-      handled = flood.countHandled();
-      flood.defences().stream()
+      joiner = meter.measureGenesisDownloadSeconds("joiner-" + kind);
+      status = meter.measureSlowestStatusMillis(problems);
+      handled = flood.countHandledByVictims();
+      flood.defenceOutcomes().stream()
           .filter(defence -> !defence.held())
           .forEach(defence -> problems.add(defence.node() + " " + defence.detail()));
     }
@@ -114,7 +114,7 @@ final class FloodTrial {
   /**
    * Returns how often a flood of this length attacks, including the burst in which a node joins.
    */
-  static int countAttacks(int seconds) {
+  static int countBursts(int seconds) {
     return 1 + countMeasuredBursts(seconds);
   }
 
@@ -138,7 +138,7 @@ final class FloodTrial {
       try (FloodBurst flood = network.startBurst(kind, attack);
           FloodEffort.Measured measured = effort.startMeasuring()) {
         during += meter.measureBlockRate(burst) / bursts;
-        handled += flood.countHandled();
+        handled += flood.countHandledByVictims();
       }
     }
     return new Paces(before, during, handled);

@@ -73,15 +73,17 @@ final class FrameGenerator {
     this.pair = target.pair();
     this.file = file;
     this.random = new Random(target.seed());
-    Stream.concat(recordTypes(WireMessage.class), recordTypes(ConsensusMessage.class))
+    Stream.concat(
+            permittedRecordClasses(WireMessage.class),
+            permittedRecordClasses(ConsensusMessage.class))
         .filter(type -> type != PeerMessage.ConsensusFrame.class)
         .forEach(type -> types.put(generateMessage(type).frameKind(), type));
   }
 
-  private static Stream<Class<?>> recordTypes(Class<?> type) {
+  private static Stream<Class<?>> permittedRecordClasses(Class<?> type) {
     return type.isRecord()
         ? Stream.of(type)
-        : Stream.of(type.getPermittedSubclasses()).flatMap(FrameGenerator::recordTypes);
+        : Stream.of(type.getPermittedSubclasses()).flatMap(FrameGenerator::permittedRecordClasses);
   }
 
   /** Returns a frame. A {@code large} one is filled as far as its kind allows. */
@@ -121,7 +123,8 @@ final class FrameGenerator {
           ? pickRandom(target.genesis().committee().keys())
           : target.key().publicKey();
     } else if (type == Bytes.class) {
-      return Bytes.of(new byte[room > 0 ? takeRoom() : pickRandom(List.of(0, 8, 16, 32))]);
+      return Bytes.of(
+          new byte[room > 0 ? takeRemainingByteBudget() : pickRandom(List.of(0, 8, 16, 32))]);
     }
     Object[] known = {
       chain,
@@ -165,7 +168,7 @@ final class FrameGenerator {
       return new SignedProposal(proposal, key.sign(proposal.signingBytes(id)), Optional.empty());
     }
     checkState(type.isRecord() || type.isSealed(), "cannot generate a %s", type);
-    return generateRecord(pickRandom(recordTypes(type).toList()));
+    return generateRecord(pickRandom(permittedRecordClasses(type).toList()));
   }
 
   private <T> T generateRecord(Class<T> type) {
@@ -197,7 +200,7 @@ final class FrameGenerator {
           ? Optional.of(generateValue(element, ""))
           : Optional.empty();
     }
-    int size = element == Bytes.class ? 0 : takeRoom();
+    int size = element == Bytes.class ? 0 : takeRemainingByteBudget();
     try {
       Object one = generateValue(element, "");
       int each =
@@ -211,7 +214,7 @@ final class FrameGenerator {
     }
   }
 
-  private int takeRoom() {
+  private int takeRemainingByteBudget() {
     int all = room;
     room = 0;
     return all;

@@ -106,7 +106,7 @@ final class FullBlocks {
   }
 
   /** Returns the requests for the newest proposed block, and for all of its transactions. */
-  List<PeerMessage> requests() {
+  List<PeerMessage> requestsForLastProposal() {
     return requests;
   }
 

@@ -86,7 +86,8 @@ public final class ObservedLife {
     Optional<Request.Restart> restart = current.flatMap(one -> one.request(Request.Restart.class));
     if (name == PairName.SOURCE) {
       keys = genesis.committee();
-    } else if (restart.isPresent() && genesis.alpha().parameters().relaunch().isPresent()) {
+    } else if (restart.isPresent()
+        && genesis.alpha().parameters().relaunchSourceBlock().isPresent()) {
       stage = stage.afterRestart(restart.get().founders());
       installCommittee(genesis.committee());
     }
@@ -101,7 +102,7 @@ public final class ObservedLife {
     Header header = block.header();
     block
         .transactions()
-        .forEach(signed -> recordTransaction(signed.transaction(), header.height()));
+        .forEach(signed -> recordGovernanceTransaction(signed.transaction(), header.height()));
     if (header.upgrade().isPresent()) {
       header
           .upgrade()
@@ -119,7 +120,7 @@ public final class ObservedLife {
     updateStageProposals();
   }
 
-  private void recordTransaction(Transaction sent, long height) {
+  private void recordGovernanceTransaction(Transaction sent, long height) {
     if (sent.payload() instanceof Payload.ProposeChange(ValidatorChange change)) {
       asked.add(change);
     } else if (sent.payload() instanceof Payload.SubmitProposal(ProposalTerms terms)) {

@@ -175,7 +175,7 @@ public record Result(
   }
 
   /** Returns this result with a diagnosis, unless it is valid. */
-  public Result withDiagnosis(Optional<Diagnosis> found) {
+  public Result withDiagnosisUnlessValid(Optional<Diagnosis> found) {
     return new Result(
         verdict,
         summary,

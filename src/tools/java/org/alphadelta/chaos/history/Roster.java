@@ -66,7 +66,7 @@ public record Roster(List<Node> nodes) {
     }
 
     /** Returns whether it is in the genesis committee. */
-    public boolean isMember() {
+    public boolean isGenesisValidator() {
       return part == Part.GOVERNOR || part == Part.VALIDATOR;
     }
   }
@@ -121,7 +121,7 @@ public record Roster(List<Node> nodes) {
   }
 
   /** Returns whether the sender has signed this proposal or vote itself, rather than relayed it. */
-  public boolean isSigner(Transmission sent) {
+  public boolean isSignedBySender(Transmission sent) {
     ConsensusMessage message = sent.consensus().orElseThrow();
     PublicKey signer =
         message instanceof ConsensusMessage.VoteMessage vote

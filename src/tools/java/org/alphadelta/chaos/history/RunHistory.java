@@ -35,7 +35,7 @@ public final class RunHistory {
    * Records {@link Event.Interrupted} before the first event that follows a signal, because that
    * event may already be a consequence, such as the exit of a node.
    */
-  public void watchInterruption(BooleanSupplier signalled) {
+  public void setInterruptionSource(BooleanSupplier signalled) {
     interrupted = signalled;
   }
 

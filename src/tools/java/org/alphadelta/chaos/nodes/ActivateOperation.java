@@ -63,7 +63,7 @@ final class ActivateOperation implements LifeOperation {
     if (forecast.upgrade().isPresent()) {
       return forecast.isUpgrading() ? OperationOutcome.DONE : OperationOutcome.REJECTED;
     }
-    return forecast.isCalm() ? OperationOutcome.SKIPPED : OperationOutcome.DONE;
+    return forecast.hasNoPendingProposal() ? OperationOutcome.SKIPPED : OperationOutcome.DONE;
   }
 
   @Override
@@ -74,7 +74,7 @@ final class ActivateOperation implements LifeOperation {
 
   @Override
   public boolean applies(Arguments given, Stage now) {
-    return !now.forecast().isCalm();
+    return !now.forecast().hasNoPendingProposal();
   }
 
   @Override

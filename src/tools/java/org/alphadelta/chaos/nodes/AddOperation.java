@@ -59,7 +59,7 @@ final class AddOperation extends CommitteeOperation {
 
   @Override
   public boolean isSafe(Arguments given, SafetyMargin margin) {
-    return super.isSafe(given, margin) && margin.hasSource("", margin.stage().pair());
+    return super.isSafe(given, margin) && margin.hasPeerServingAllBlocks("", margin.stage().pair());
   }
 
   @Override

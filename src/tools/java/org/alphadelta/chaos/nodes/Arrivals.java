@@ -26,14 +26,14 @@ record Arrivals(RunContext run, Nodes nodes, HeightBarrier barrier, RuleSchedule
   private static final long MAX_SEARCH_MILLIS = 40_000;
 
   /** Call this whenever a node or the height of a chain may have changed. */
-  void update() {
-    run.scenario().faults().forEach(this::updateVoteHold);
+  void startJoinersAndUpdateHolds() {
+    run.scenario().faults().forEach(this::holdVotesForWaitingFault);
     for (Scenario.Joiner joiner : run.scenario().joiners()) {
       SupervisedNode node = nodes.get(joiner.name());
       if (node.isHeldDownBy(Nodes.UNBORN)
           && schedule.height(joiner.chain()) >= Math.max(1, joiner.height())) {
         run.reportProgress(joiner.name() + " joins");
-        node.release(Nodes.UNBORN);
+        node.releaseStartHold(Nodes.UNBORN);
       }
     }
     for (SupervisedNode node : nodes.all()) {
@@ -48,7 +48,7 @@ record Arrivals(RunContext run, Nodes nodes, HeightBarrier barrier, RuleSchedule
   }
 
   /** Prepares for a host fault that waits for its node's vote at a height. */
-  private void updateVoteHold(Rule rule) {
+  private void holdVotesForWaitingFault(Rule rule) {
     Optional<SigningStep> step =
         rule.at()
             .filter(at -> at.height().isPresent() && at.by().or(rule::node).equals(rule.node()))
@@ -59,14 +59,14 @@ record Arrivals(RunContext run, Nodes nodes, HeightBarrier barrier, RuleSchedule
       return;
     }
     ChainName chain = rule.window().heightChain();
-    Position before = new Position(RuleSchedule.firstHeight(rule), 0, SigningStep.NONE);
+    Position before = new Position(RuleSchedule.earliestStartHeight(rule), 0, SigningStep.NONE);
     Position signed = Comparators.max(before, nodes.get(rule.node().get()).lastSigned(chain));
     barrier.hold(
         rule.id(), new HeightBarrier.BeforeVote(rule.node().get(), chain, step.get(), signed));
   }
 
   private OptionalLong findHoldHeight(SupervisedNode node, ChainName chain) {
-    if (!isArriving(node) || !nodes.faultsOf(node).isEmpty()) {
+    if (!isStartingOrCatchingUp(node) || !nodes.activeFaultsOf(node).isEmpty()) {
       return OptionalLong.empty();
     }
     long now = schedule.height(chain);
@@ -74,7 +74,7 @@ record Arrivals(RunContext run, Nodes nodes, HeightBarrier barrier, RuleSchedule
         run.scenario().faults().stream()
             .filter(rule -> rule.node().equals(Optional.of(node.home().name())))
             .filter(rule -> rule.window().heightChain() == chain)
-            .mapToLong(RuleSchedule::firstHeight);
+            .mapToLong(RuleSchedule::earliestStartHeight);
     LongStream calm =
         run.scenario().calm().filter(any -> chain == ChainName.ALPHA && !schedule.isCalm()).stream()
             .mapToLong(Scenario.Calm::height);
@@ -92,16 +92,18 @@ record Arrivals(RunContext run, Nodes nodes, HeightBarrier barrier, RuleSchedule
         .min();
   }
 
-  private static boolean isArriving(SupervisedNode node) {
+  private static boolean isStartingOrCatchingUp(SupervisedNode node) {
     if (node.isStarting()) {
-      return node.isAwaited();
+      return node.isStartingWithinTimeLimit();
     }
     if (!node.isUp()) {
       return false;
     }
     return node.home().node().part() == Roster.Part.JOINER
-        ? node.ageMillis() < MAX_SEARCH_MILLIS
+        ? node.timeInStateMillis() < MAX_SEARCH_MILLIS
             && node.record().heights().values().stream().allMatch(height -> height == 0)
-        : node.startCount() > 1 && !node.hasSigned() && node.ageMillis() < MAX_CATCH_UP_MILLIS;
+        : node.startCount() > 1
+            && !node.hasSigned()
+            && node.timeInStateMillis() < MAX_CATCH_UP_MILLIS;
   }
 }

@@ -51,11 +51,11 @@ final class BackupOperation implements LifeOperation {
   public Optional<String> findObstacle(Arguments given, Stage now) {
     String node = given.node();
     return given.flag("copy")
-        ? now.findStopped(node)
+        ? now.describeIfStopped(node)
             .or(
                 () ->
                     unless(now.signing().contains(node), node + " does not sign the newest chains"))
-        : Maintenance.findStoppedCluster(node, now);
+        : Maintenance.findStoppedClusterObstacle(node, now);
   }
 
   @Override
@@ -65,7 +65,7 @@ final class BackupOperation implements LifeOperation {
 
   @Override
   public boolean applies(Arguments given, Stage now) {
-    return Maintenance.hasHome(given.node(), now);
+    return Maintenance.canWorkOnHome(given.node(), now);
   }
 
   @Override
@@ -87,7 +87,7 @@ final class BackupOperation implements LifeOperation {
       operator.maintenance(given.node()).backUp(node.siblingPath("backup"));
       operator
           .terminal()
-          .on(node.buildNetwork())
+          .withBuildFor(node.requiredBuildNetwork())
           .adn("backup verify %s", node.siblingPath("backup"));
     }
   }

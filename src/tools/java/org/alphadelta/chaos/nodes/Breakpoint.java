@@ -34,7 +34,7 @@ public record Breakpoint(long millis, Function<Diagnosis, Object> ending) implem
 
   @Override
   public void onRunStarted(Scene scene) {
-    Simulation.stopAfter(
+    Simulation.pauseAndInspectAfter(
         Duration.ofMillis(millis),
         living -> ending.apply(dumpStacksAndStatuses(scene.run(), living)));
   }
@@ -51,7 +51,7 @@ public record Breakpoint(long millis, Function<Diagnosis, Object> ending) implem
       write(run, STACKS, name + ".txt", formatStacks(one.process()));
       run.homes().nodes().stream()
           .filter(node -> node.name().equals(name) && !one.wasFrozen())
-          .forEach(node -> questions.add(() -> queryStatus(run, node, one.process())));
+          .forEach(node -> questions.add(() -> unpauseAndRecordStatus(run, node, one.process())));
     }
     questions.stream()
         .map(Thread::startVirtualThread)
@@ -66,7 +66,8 @@ public record Breakpoint(long millis, Function<Diagnosis, Object> ending) implem
   }
 
   /** Lets a node run until it has answered, which usually takes about a millisecond. */
-  private static void queryStatus(RunContext run, NodeHome node, SimulatedProcess process) {
+  private static void unpauseAndRecordStatus(
+      RunContext run, NodeHome node, SimulatedProcess process) {
     LiveMember old = node.member(); // its connections belong to the paused runner
     process.pause(false);
     LiveMember.of(old.name(), old.home(), old.p2pPort(), old.restPort(), old.address())

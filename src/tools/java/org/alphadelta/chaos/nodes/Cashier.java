@@ -62,8 +62,9 @@ final class Cashier {
     PairName pair = driver.pairOf(node);
     PairName first =
         bill.key().map(key -> keysSince.computeIfAbsent(key, unused -> pair)).orElse(pair);
-    return keepers.inherits(pair, first) || keepers.pinnedPair(pair) == keepers.pinnedPair(first)
-        ? pay(bill, node, pair, keepers.pinnedPair(pair), timeout, err)
+    return keepers.inheritsAccounts(pair, first)
+            || keepers.pinFilePairFor(pair) == keepers.pinFilePairFor(first)
+        ? pay(bill, node, pair, keepers.pinFilePairFor(pair), timeout, err)
         : ExitCode.CANNOT_TELL;
   }
 
@@ -87,7 +88,7 @@ final class Cashier {
       words.addAll(Terminal.words("--key-since %s", since));
     }
     long id =
-        recordStart(
+        recordPaymentStarted(
             node,
             new PaymentOrder(
                 bill.chain(), bill.from().key(), bill.to().key(), bill.credits(), bill.key()));
@@ -149,7 +150,7 @@ final class Cashier {
   }
 
   /** Returns the newest block of a chain that a successful payment has named, or 0. */
-  long paidUpTo(ChainName chain) {
+  long lastPaymentHeight(ChainName chain) {
     return paidUpTo.getOrDefault(chain, 0L);
   }
 
@@ -158,7 +159,7 @@ final class Cashier {
   }
 
   /** Records that a payment begins through a node, and returns its number. */
-  long recordStart(String node, PaymentOrder order) {
+  long recordPaymentStarted(String node, PaymentOrder order) {
     long id = payments.incrementAndGet();
     record(new Event.PaymentStarted(id, node, order));
     return id;
@@ -170,7 +171,7 @@ final class Cashier {
   }
 
   private Path keyFile(Trader trader) {
-    return trader.keyFile(run.homes().directory());
+    return trader.writeKeyFileIfMissing(run.homes().directory());
   }
 
   private Address address(Trader trader, String node) {

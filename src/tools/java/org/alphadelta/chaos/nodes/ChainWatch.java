@@ -56,7 +56,7 @@ final class ChainWatch {
     life.onEvent(event);
     Roster roster = run.homes().roster();
     if (event instanceof Event.OperationStarted) {
-      forgetTransactions();
+      clearValidatorTransactions();
     } else if (event
             instanceof Event.BlockStored(String node, ChainName chain, CommittedBlock stored)
         && roster.isHonest(node)) {
@@ -80,7 +80,7 @@ final class ChainWatch {
                 });
         onNewBlock(chain, stored.block(), roster);
         life.onBlock(chain, stored.block());
-        announceGenesis();
+        recordNextProposedGenesis();
       }
     }
   }
@@ -108,14 +108,16 @@ final class ChainWatch {
   }
 
   /** The history must know the genesis of the operators' proposal that is decided next. */
-  private void announceGenesis() {
+  private void recordNextProposedGenesis() {
     stage()
         .pair()
         .next()
         .ifPresent(
             next ->
                 stage().open().stream()
-                    .flatMap(one -> run.homes().findDraft(one.terms().alphaExpectedHash()).stream())
+                    .flatMap(
+                        one ->
+                            run.homes().findDraftGenesis(one.terms().alphaExpectedHash()).stream())
                     .findFirst()
                     .filter(genesis -> !genesis.equals(run.homes().pairs().get(next)))
                     .ifPresent(genesis -> run.record(new Event.GenesisCreated(next, genesis))));
@@ -170,7 +172,7 @@ final class ChainWatch {
     return Stream.ofNullable(activations.get(pair)).anyMatch(one -> one.timeMillis() < timeMillis);
   }
 
-  synchronized void forgetTransactions() {
+  synchronized void clearValidatorTransactions() {
     ofValidators.clear();
   }
 
@@ -178,7 +180,8 @@ final class ChainWatch {
    * Returns a validator's newest final transaction of this kind during the present operation,
    * unless it is forgotten.
    */
-  synchronized Optional<Transaction> findIncluded(String node, Class<? extends Payload> kind) {
+  synchronized Optional<Transaction> findIncludedTransaction(
+      String node, Class<? extends Payload> kind) {
     return ofValidators.reversed().stream()
         .filter(
             sent ->

@@ -35,12 +35,16 @@ record ClientPort(RunContext run, NodeHome node, ChainName chain) {
       broadcast(transfer.canonical());
       return Optional.of(
           new Event.ClientInformed(
-              id, Reply.ACCEPTED, "", asksHeight ? readAccount(sender) : OptionalLong.empty()));
+              id,
+              Reply.ACCEPTED,
+              "",
+              asksHeight ? recordBalanceAndReadHeight(sender) : OptionalLong.empty()));
     } catch (OperatorError error) {
       Matcher refusal = REFUSAL.matcher(error.lines().getFirst());
       return refusal.lookingAt() && !refusal.group(1).matches(NO_VERDICT)
           ? Optional.of(
-              new Event.ClientInformed(id, Reply.REFUSED, refusal.group(1), readAccount(sender)))
+              new Event.ClientInformed(
+                  id, Reply.REFUSED, refusal.group(1), recordBalanceAndReadHeight(sender)))
           : Optional.empty();
     }
   }
@@ -63,7 +67,7 @@ record ClientPort(RunContext run, NodeHome node, ChainName chain) {
         .post("/network/transaction/broadcast", "application/octet-stream", transfer);
   }
 
-  void readStatus(long id, Transaction transfer) {
+  void recordTransferStatus(long id, Transaction transfer) {
     try {
       TransactionStatusJson status = probe().status(transfer.id());
       Reply reply =
@@ -81,16 +85,18 @@ record ClientPort(RunContext run, NodeHome node, ChainName chain) {
               status
                   .height()
                   .map(OptionalLong::of)
-                  .orElseGet(() -> readAccount(transfer.sender()))));
+                  .orElseGet(() -> recordBalanceAndReadHeight(transfer.sender()))));
     } catch (OperatorError error) {
       if (NodeHttpClient.isRefusal(error, "unknown-transaction")) {
-        record(new Event.ClientInformed(id, Reply.UNKNOWN, "", readAccount(transfer.sender())));
+        record(
+            new Event.ClientInformed(
+                id, Reply.UNKNOWN, "", recordBalanceAndReadHeight(transfer.sender())));
       }
     }
   }
 
   /** Returns the node's height, or empty if it does not serve the chain now. */
-  OptionalLong readAccount(PublicKey owner) {
+  OptionalLong recordBalanceAndReadHeight(PublicKey owner) {
     try {
       var entry = probe().account(owner);
       AccountJson account = entry.value().orElse(new AccountJson(0, 0));
@@ -108,7 +114,7 @@ record ClientPort(RunContext run, NodeHome node, ChainName chain) {
     }
   }
 
-  void readSupply() {
+  void readAndRecordSupply() {
     try {
       SupplyJson total = probe().supply();
       record(

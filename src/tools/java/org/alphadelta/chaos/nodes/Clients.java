@@ -128,7 +128,7 @@ final class Clients implements AutoCloseable {
    * Stops or resumes the transfers on Alpha, which then makes only one block per interval. Any
    * thread may call this.
    */
-  void pauseAlpha(boolean paused) {
+  void setAlphaTransfersPaused(boolean paused) {
     alphaPaused = paused;
   }
 
@@ -142,7 +142,7 @@ final class Clients implements AutoCloseable {
    * for the block interval. Call this as often as you like. It leaves Alpha alone while its
    * transfers are paused, and does nothing if the scenario has no load.
    */
-  void hurryChains(PairName pair, Map<ChainName, Long> goals) {
+  void sendTransfersToHurryChains(PairName pair, Map<ChainName, Long> goals) {
     long now = run.loop().nowMillis();
     if (goals.isEmpty()
         || now - hurriedMillis < HURRY_MILLIS
@@ -152,10 +152,11 @@ final class Clients implements AutoCloseable {
     hurriedMillis = now;
     for (ChainKind kind : alphaPaused ? List.of(ChainKind.DELTA) : List.of(ChainKind.values())) {
       ChainName chain = ChainName.of(pair, kind);
-      List<Server> serving = servers(kind).stream().filter(one -> one.chain() == chain).toList();
+      List<Server> serving =
+          findHonestServers(kind).stream().filter(one -> one.chain() == chain).toList();
       // Each open transfer will bring about a block.
       if (!serving.isEmpty()
-          && books(chain).height() + firstOpenTransfers(chain).count()
+          && books(chain).height() + oldestOpenTransferPerAccount(chain).count()
               < goals.getOrDefault(chain, 0L)) {
         Draws draws = new Draws(run.scenario().seed()).of("hurry").of(now);
         drawIdleClient(chain, draws)
@@ -172,7 +173,7 @@ final class Clients implements AutoCloseable {
   private boolean shouldSkipTurn(long turn) {
     return run.scenario().isLife()
         && turn % DELTA_EVERY != 1
-        && nodes.all().stream().anyMatch(SupervisedNode::isAwaited);
+        && nodes.all().stream().anyMatch(SupervisedNode::isStartingWithinTimeLimit);
   }
 
   void sendPeriodically() {
@@ -186,7 +187,8 @@ final class Clients implements AutoCloseable {
     long due = extraTurns + run.loop().nowMillis() * run.scenario().transfersPerSecond() / 1_000;
     for (turns = Math.max(turns, due - MAX_IN_FLIGHT); turns < due; turns++) {
       Draws draws = new Draws(run.scenario().seed()).of("load").of(turns);
-      List<Server> servers = servers(turns % DELTA_EVERY == 0 ? ChainKind.DELTA : ChainKind.ALPHA);
+      List<Server> servers =
+          findHonestServers(turns % DELTA_EVERY == 0 ? ChainKind.DELTA : ChainKind.ALPHA);
       if (!servers.isEmpty()
           && inFlight < MAX_IN_FLIGHT
           && (turns % DELTA_EVERY == 0 || !(alphaPaused || shouldSkipTurn(turns)))) {
@@ -197,7 +199,7 @@ final class Clients implements AutoCloseable {
   }
 
   /** Returns the newest chains of the honest nodes that run. Observers count while they keep up. */
-  private List<Server> servers(ChainKind kind) {
+  private List<Server> findHonestServers(ChainKind kind) {
     List<Server> servers = new ArrayList<>();
     for (SupervisedNode node : nodes.all()) {
       Server server =
@@ -216,7 +218,7 @@ final class Clients implements AutoCloseable {
   }
 
   private boolean mustServe(Server server) {
-    return facts.transfers().mustServe(server.node(), server.chain());
+    return facts.transfers().isHealthyAndAdvancingOn(server.node(), server.chain());
   }
 
   private Books books(ChainName chain) {
@@ -224,7 +226,7 @@ final class Clients implements AutoCloseable {
   }
 
   private void sendNextTransfers(Server server, Draws draws) {
-    firstOpenTransfers(server.chain())
+    oldestOpenTransferPerAccount(server.chain())
         .filter(this::isOverdue)
         .findFirst()
         .ifPresent(late -> resend(late, server));
@@ -266,7 +268,7 @@ final class Clients implements AutoCloseable {
     return new TransferPublic(client.clients().getFirst(), 1);
   }
 
-  private Stream<Open> firstOpenTransfers(ChainName chain) {
+  private Stream<Open> oldestOpenTransferPerAccount(ChainName chain) {
     return open.entrySet().stream()
         .filter(one -> one.getKey().chain() == chain)
         .map(one -> one.getValue().getFirst());
@@ -308,7 +310,7 @@ final class Clients implements AutoCloseable {
   }
 
   private boolean isValid(ChainName chain, SignedTransaction transfer) {
-    return books(chain).defects(transfer, books(chain).height()).isEmpty();
+    return books(chain).findTransactionDefects(transfer, books(chain).height()).isEmpty();
   }
 
   private void submitInOrder(Server server, List<SignedTransaction> transfers) {
@@ -369,12 +371,12 @@ final class Clients implements AutoCloseable {
           .removeIf(
               one ->
                   !nodes.get(server.node()).isUp()
-                      || tryResolveRequest(server, one.getKey(), one.getValue(), height));
+                      || recordOutcomeIfDecided(server, one.getKey(), one.getValue(), height));
     }
   }
 
   /** Returns whether a node's blocks up to a height hold a transfer, or have made it invalid. */
-  private boolean tryResolveRequest(
+  private boolean recordOutcomeIfDecided(
       Server server, long id, SignedTransaction transfer, long height) {
     Books books = books(server.chain());
     Optional<Long> at = books.heightOf(transfer.id());
@@ -394,7 +396,7 @@ final class Clients implements AutoCloseable {
           block -> run.record(new Event.ClientAnswered(id, OptionalLong.of(block), "included")));
       if (at.isEmpty() || id % QUERY_EVERY == 1) {
         ClientPort port = port(server);
-        senders.execute(() -> port.readStatus(id, transfer.transaction()));
+        senders.execute(() -> port.recordTransferStatus(id, transfer.transaction()));
       }
     }
     return isDecided;
@@ -405,12 +407,12 @@ final class Clients implements AutoCloseable {
    * transfers are sent again. Call this until it returns true, which it does when they are all
    * decided or the patience is used up.
    */
-  boolean tryFinish() {
+  boolean tryFinishLastTransfers() {
     long now = run.loop().nowMillis();
     finishingMillis = OptionalLong.of(finishingMillis.orElse(now));
     boolean isDone = true;
     for (ChainKind kind : ChainKind.values()) {
-      List<Server> working = servers(kind).stream().filter(this::mustServe).toList();
+      List<Server> working = findHonestServers(kind).stream().filter(this::mustServe).toList();
       for (Server server : working) {
         if (!probed.contains(server)) {
           drawIdleClient(server.chain(), new Draws(requests))
@@ -420,7 +422,7 @@ final class Clients implements AutoCloseable {
                     send(server, List.of(client.sign(plainTransfer(client))));
                   });
         }
-        for (Open one : firstOpenTransfers(server.chain()).toList()) {
+        for (Open one : oldestOpenTransferPerAccount(server.chain()).toList()) {
           isDone = false;
           // Another node must not make up for the one that has the transfer.
           if (!working.contains(new Server(one.node, server.chain()))
@@ -433,7 +435,10 @@ final class Clients implements AutoCloseable {
     long unit = Math.max(1_000, run.scenario().network().blockInterval().toMillis());
     return isDone
         || now - finishingMillis.getAsLong()
-            > unit * (facts.faults().endedMillis().isPresent() ? CALM_PATIENCE : FAULTY_PATIENCE);
+            > unit
+                * (facts.faults().faultFreeSinceMillis().isPresent()
+                    ? CALM_PATIENCE
+                    : FAULTY_PATIENCE);
   }
 
   /** Starts a thread that records the supply and a few accounts on each chain of a node. */
@@ -448,8 +453,8 @@ final class Clients implements AutoCloseable {
             () -> {
               for (ClientPort port : ports) {
                 List.of(node.home().node().key(), keys.getFirst(), keys.getLast())
-                    .forEach(port::readAccount);
-                port.readSupply();
+                    .forEach(port::recordBalanceAndReadHeight);
+                port.readAndRecordSupply();
               }
             });
   }

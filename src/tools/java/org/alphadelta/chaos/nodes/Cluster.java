@@ -126,7 +126,7 @@ final class Cluster implements AutoCloseable {
   }
 
   /** Turns the first machine, which has not started yet, into a cluster. */
-  void form() {
+  void initAndAddMachines() {
     if (run.installations().launcher(name()).isPresent()) {
       ((Postgres) database).dropSchema();
       migrateSchema();
@@ -137,7 +137,7 @@ final class Cluster implements AutoCloseable {
             first.path(),
             List.of("adn.cluster.machines=" + machines.size(), advertisedPortSetting(first)));
     run.terminal()
-        .on(first.buildNetwork())
+        .withBuildFor(first.requiredBuildNetwork())
         .adn(
             "cluster init --home %s --machine %s --no-tls --database %s --listen %s",
             first.path(), first.name(), databaseAddress(first), address(first));
@@ -180,9 +180,10 @@ final class Cluster implements AutoCloseable {
             "adn.cluster.database.servers=" + databaseAddress(machine),
             advertisedPortSetting(machine)));
     signer.ifPresent(
-        host -> settings.addAll(List.of("adn.signer.host=127.0.0.1", host.portSetting(machine))));
+        host ->
+            settings.addAll(List.of("adn.signer.host=127.0.0.1", host.formatPortSetting(machine))));
     return run.terminal()
-        .on(from.buildNetwork())
+        .withBuildFor(from.requiredBuildNetwork())
         .type(
             "cluster add %s --home %s --out %s --listen %s %s",
             machine.name(),
@@ -210,7 +211,7 @@ final class Cluster implements AutoCloseable {
     switch (copy) {
       case DUMP -> database.saveDump();
       case SNAPSHOT -> database.saveBaseBackup();
-      case DISK -> database.saveDisk();
+      case DISK -> database.crashAndSnapshotDisk();
       case PROMOTION -> {
         try (Relay replication = Relay.to(database.port())) {
           standby = Optional.of(database.startStandby(replication.port()));
@@ -286,7 +287,7 @@ final class Cluster implements AutoCloseable {
   }
 
   /** Makes the database reachable again, for a run that has ended in the middle of a fault. */
-  synchronized void reconnectDatabase() {
+  synchronized void startDatabaseAndHealLinks() {
     if (isDown) {
       startDatabase();
     }
@@ -295,13 +296,13 @@ final class Cluster implements AutoCloseable {
 
   /** Returns whether a timed fault has left the database unchecked, or signing paused. */
   synchronized boolean isRecovering() {
-    return hasFaultRule(HostFault::strikesServer)
+    return hasFaultRule(HostFault::strikesDatabaseServer)
         && !isDown
         && !database.query(RECOVERING).isBlank();
   }
 
   /** Spoils one of a machine's next writes under the seat, and returns how to call that off. */
-  Runnable failWrite(NodeHome machine, String outcome, int spared, Runnable struck) {
+  Runnable armWriteFailure(NodeHome machine, String outcome, int spared, Runnable struck) {
     Fate fate =
         switch (outcome) {
           case "lost" -> new Fate(Mishap.LOST_REQUEST, Duration.ZERO);
@@ -324,12 +325,12 @@ final class Cluster implements AutoCloseable {
   }
 
   /** Tells the simulated server nothing of the end of a machine's connections. */
-  void losePower(String machine) {
+  void hideDisconnectsFromDatabase(String machine) {
     ((SimulatedDatabase) database).hideDisconnectsOf(machine);
   }
 
   /** Leads a machine to a promoted copy of the database, or back to the first primary. */
-  synchronized void splitPrimaries(NodeHome machine, boolean split) {
+  synchronized void setRoutedToSecondPrimary(NodeHome machine, boolean split) {
     secondPrimary.ifPresent(ClusterDatabase::close);
     try {
       secondPrimary =
@@ -365,7 +366,7 @@ final class Cluster implements AutoCloseable {
   }
 
   /** Starts the result of {@link #copyHome} on other ports. */
-  void startCopy(NodeHome machine) {
+  void startCopiedHome(NodeHome machine) {
     Path copy = machine.siblingPath("again");
     run.terminal()
         .configure(
@@ -382,7 +383,7 @@ final class Cluster implements AutoCloseable {
     secondStart =
         Optional.of(
             run.terminal()
-                .on(machine.buildNetwork())
+                .withBuildFor(machine.requiredBuildNetwork())
                 .start(run.processes(), name, run.logFile(name), "start --home %s", copy));
   }
 
@@ -390,8 +391,8 @@ final class Cluster implements AutoCloseable {
     return machine.name() + "-again";
   }
 
-  /** Returns the process of the last {@link #startCopy}. */
-  Optional<Process> secondStart() {
+  /** Returns the process of the last {@link #startCopiedHome}. */
+  Optional<Process> copiedHomeProcess() {
     return secondStart;
   }
 
@@ -402,21 +403,22 @@ final class Cluster implements AutoCloseable {
 
   void cutDatabase(NodeHome machine, boolean cut) {
     if (cut) {
-      databaseRelay(machine).cut();
+      databaseRelay(machine).holdAllTraffic();
     } else {
       databaseRelay(machine).heal();
     }
   }
 
-  void cutMachines(NodeHome machine, boolean cut) {
+  void setCutFromOtherMachines(NodeHome machine, boolean cut) {
     if (cut) {
       isolated.add(machine);
     } else {
       isolated.remove(machine);
     }
     fromMachines.forEach(Relay::heal);
-    isolated.forEach(one -> fromMachines.forEach(relay -> relay.cutFrom(machineRelay(one).host())));
-    isolated.forEach(one -> machineRelay(one).cut());
+    isolated.forEach(
+        one -> fromMachines.forEach(relay -> relay.holdTrafficFrom(machineRelay(one).host())));
+    isolated.forEach(one -> machineRelay(one).holdAllTraffic());
   }
 
   ClusterDatabase database() {
@@ -478,7 +480,7 @@ final class Cluster implements AutoCloseable {
   }
 
   /** Returns the command of a process that owns the database from now on. */
-  List<String> databaseKeeperCommand() {
+  List<String> detachDatabaseToKeeperCommand() {
     return ((Postgres) database).detachToKeeperCommand();
   }
 

@@ -73,10 +73,10 @@ final class ClusterFaults implements Machines {
   }
 
   /** Starts the standbys, unless a life's operators do that. */
-  void begin() {
+  void startStandbysAndSeatPolling() {
     for (String node : run.scenario().network().clustered()) {
       if (!run.scenario().isLife()) {
-        machines(node).forEach(one -> one.release(Nodes.UNBORN));
+        machines(node).forEach(one -> one.releaseStartHold(Nodes.UNBORN));
       }
       if (Simulation.isActive()) {
         pollSeat(services.cluster(node));
@@ -101,19 +101,19 @@ final class ClusterFaults implements Machines {
     Optional.ofNullable(endings.remove(rule)).ifPresent(Runnable::run);
   }
 
-  boolean isBusy() {
+  boolean hasBackgroundWork() {
     return unfinished > 0;
   }
 
   /** Returns a fault with the machine that it strikes now, or empty if no machine has its role. */
   Optional<Rule> chooseTargetMachine(HostFault fault, Rule rule, Draws draws) {
-    Optional<String> role = run.scenario().targetRole(rule);
+    Optional<String> role = run.scenario().targetMachineRole(rule);
     if (role.isEmpty() || fault.needsSigner()) {
       return Optional.of(rule);
     }
     String node = run.scenario().nodeOf(rule.node().orElseThrow());
     return role.get().equals("holder")
-        ? Optional.of(rule.withNode(holder(node)))
+        ? Optional.of(rule.withNode(findSeatHolder(node)))
         : Optional.of(standbys(node))
             .filter(some -> !some.isEmpty())
             .map(some -> rule.withNode(draws.of("machine").among(some).home().name()));
@@ -126,14 +126,14 @@ final class ClusterFaults implements Machines {
   }
 
   private List<SupervisedNode> standbys(String node) {
-    String holder = holder(node);
+    String holder = findSeatHolder(node);
     return machines(node).stream()
         .filter(one -> one.isRunning() && !one.home().name().equals(holder))
         .toList();
   }
 
   /** A real database would block the loop, so there the newest status decides. */
-  private String holder(String node) {
+  private String findSeatHolder(String node) {
     Cluster cluster = services.cluster(node);
     Optional<Event.SeatRead> seat = Simulation.isActive() ? cluster.readSeat() : Optional.empty();
     return seat.flatMap(Event.SeatRead::holder)
@@ -160,7 +160,7 @@ final class ClusterFaults implements Machines {
     Supplier<Cluster.Copy> copy =
         () -> Labeled.of(Cluster.Copy.class, word.apply("by")).orElseThrow();
     String node = run.scenario().nodeOf(machine.name());
-    if (fault.strikesServer() && !occupied.add(cluster)) {
+    if (fault.strikesDatabaseServer() && !occupied.add(cluster)) {
       return;
     }
     switch (fault) {
@@ -179,13 +179,16 @@ final class ClusterFaults implements Machines {
                   cluster.startDatabase();
                 }
               });
-      case DATABASE_ROLLBACK -> scheduleRollback(rule, copy.get(), List.of(), List.of());
-      case DATABASE_RESTORE -> scheduleRollback(rule, copy.get(), standbys(node), machines(node));
+      case DATABASE_ROLLBACK ->
+          saveDatabaseForLaterRollback(rule, copy.get(), List.of(), List.of());
+      case DATABASE_RESTORE ->
+          saveDatabaseForLaterRollback(rule, copy.get(), standbys(node), machines(node));
       case DATABASE_FAILOVER ->
-          scheduleRollback(rule, Cluster.Copy.PROMOTION, List.of(), List.of());
-      case DISK_SNAPSHOT -> scheduleRollback(rule, Cluster.Copy.DISK, List.of(), List.of());
+          saveDatabaseForLaterRollback(rule, Cluster.Copy.PROMOTION, List.of(), List.of());
+      case DISK_SNAPSHOT ->
+          saveDatabaseForLaterRollback(rule, Cluster.Copy.DISK, List.of(), List.of());
       case HOLDER_AND_PRIMARY ->
-          scheduleRollback(rule, Cluster.Copy.PROMOTION, List.of(), List.of(process));
+          saveDatabaseForLaterRollback(rule, Cluster.Copy.PROMOTION, List.of(), List.of(process));
       case STANDBY_LOST ->
           startServerFault(
               rule,
@@ -195,13 +198,13 @@ final class ClusterFaults implements Machines {
           startServerFault(
               rule,
               "leads the machine to a second primary",
-              on -> cluster.splitPrimaries(machine, on));
+              on -> cluster.setRoutedToSecondPrimary(machine, on));
       case POOLER ->
           enableUntilRuleEnds(
               rule,
               "leads the machine through a pooler",
               on -> runInBackground(() -> cluster.setPooled(machine, on), () -> {}));
-      case SECOND_START -> startCopy(rule, process);
+      case SECOND_START -> startDuplicateMachine(rule, process);
       case CLOCK -> {
         Duration by = rule.arguments().duration("by").orElseThrow();
         enableUntilRuleEnds(
@@ -209,7 +212,7 @@ final class ClusterFaults implements Machines {
       }
       case SMALL_DISK -> {
         process.expectExit(ExitCode.NO_ROOM);
-        process.holdDown(rule.id());
+        process.addStartHold(rule.id());
         recordFired(rule, "fills the disk");
         runInBackground(cluster::fillDisk, () -> {});
       }
@@ -217,7 +220,7 @@ final class ClusterFaults implements Machines {
         String outcome = word.apply("outcome");
         endings.put(
             rule,
-            cluster.failWrite(
+            cluster.armWriteFailure(
                 machine,
                 outcome,
                 draws.of("write").below(SPARED_WRITES),
@@ -239,8 +242,11 @@ final class ClusterFaults implements Machines {
               rule, "cuts the link to the database", on -> cluster.cutDatabase(machine, on));
       case MACHINES_CUT ->
           enableUntilRuleEnds(
-              rule, "cuts the links to the other machines", on -> cluster.cutMachines(machine, on));
-      case PEERS_CUT -> enableUntilRuleEnds(rule, "cuts the links to the peers", process::cutOff);
+              rule,
+              "cuts the links to the other machines",
+              on -> cluster.setCutFromOtherMachines(machine, on));
+      case PEERS_CUT ->
+          enableUntilRuleEnds(rule, "cuts the links to the peers", process::setCutOffFromPeers);
       case SEAT_MOVE -> moveSeat(rule, machine);
       default -> throw new IllegalArgumentException(fault.label() + " is no fault of a cluster");
     }
@@ -284,19 +290,19 @@ final class ClusterFaults implements Machines {
         () -> runInBackground(() -> fault.accept(false), () -> occupied.remove(cluster(rule))));
   }
 
-  private void startCopy(Rule rule, SupervisedNode original) {
+  private void startDuplicateMachine(Rule rule, SupervisedNode original) {
     Cluster cluster = cluster(rule);
     String copying = "copying for " + rule.id();
     original.freeze(copying);
     runInBackground(() -> cluster.copyHome(original.home()), () -> original.thaw(copying));
     runInBackground(
-        () -> cluster.startCopy(original.home()),
+        () -> cluster.startCopiedHome(original.home()),
         () -> recordFired(rule, "starts a copy of the home"));
     endings.put(
         rule,
         () ->
             runInBackground(
-                () -> cluster.secondStart().ifPresent(Process::destroyForcibly), () -> {}));
+                () -> cluster.copiedHomeProcess().ifPresent(Process::destroyForcibly), () -> {}));
   }
 
   private void moveSeat(Rule rule, NodeHome machine) {
@@ -307,7 +313,7 @@ final class ClusterFaults implements Machines {
             "move of the seat",
             () -> {
               run.terminal()
-                  .on(machine.buildNetwork())
+                  .withBuildFor(machine.requiredBuildNetwork())
                   .type("cluster seat move %s --home %s", machine.name(), machine.path());
               run.loop().execute(() -> unfinished--);
             });
@@ -319,13 +325,13 @@ final class ClusterFaults implements Machines {
    * @param stale the machines that are down from the copy until the restore
    * @param dying the machines that die at the restore. Unless stale, they start 8 s after it.
    */
-  private void scheduleRollback(
+  private void saveDatabaseForLaterRollback(
       Rule rule, Cluster.Copy copy, List<SupervisedNode> stale, List<SupervisedNode> dying) {
     Cluster cluster = cluster(rule);
     String reason = "the restore of " + rule.id();
     Consumer<SupervisedNode> kill =
         one -> {
-          one.holdDown(reason);
+          one.addStartHold(reason);
           one.kill();
         };
     stale.forEach(kill);
@@ -336,13 +342,13 @@ final class ClusterFaults implements Machines {
           if (Simulation.isActive()) {
             cluster.readSeat().ifPresent(run::record);
           }
-          stale.forEach(one -> one.release(reason));
+          stale.forEach(one -> one.releaseStartHold(reason));
           unfinished++;
           run.loop()
               .schedule(
                   dying.isEmpty() ? 0 : STALE_MILLIS,
                   () -> {
-                    dying.forEach(one -> one.release(reason));
+                    dying.forEach(one -> one.releaseStartHold(reason));
                     occupied.remove(cluster);
                     unfinished--;
                   });

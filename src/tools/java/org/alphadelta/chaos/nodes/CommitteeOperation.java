@@ -66,7 +66,9 @@ abstract class CommitteeOperation implements LifeOperation {
 
   @Override
   public Optional<String> findObstacle(Arguments given, Stage now) {
-    return change(given).kind().isRequest() ? now.findStopped(given.node()) : Optional.empty();
+    return change(given).kind().isRequest()
+        ? now.describeIfStopped(given.node())
+        : Optional.empty();
   }
 
   @Override
@@ -105,11 +107,12 @@ abstract class CommitteeOperation implements LifeOperation {
             || now.isMember(node)
             || forecast.hasChanged(Change.Kind.REMOVE, node)
             || forecast.hasChanged(Change.Kind.LEAVE, node);
-    return forecast.mayVote()
+    return forecast.hasTimeForAnotherVote()
         && hasKey
-        && (!kind.isRequest() || (now.runs(node) && now.place(node) == now.pair()))
+        && (!kind.isRequest() || (now.runs(node) && now.pairOf(node) == now.pair()))
         && (!given.flag("races")
-            || (forecast.isCalm() && expectedOutcome(given, now) != OperationOutcome.REFUSED));
+            || (forecast.hasNoPendingProposal()
+                && expectedOutcome(given, now) != OperationOutcome.REFUSED));
   }
 
   @Override
@@ -142,10 +145,10 @@ abstract class CommitteeOperation implements LifeOperation {
   }
 
   private static void startNewcomer(Operator operator, String node) {
-    PairName place = operator.stage().place(node);
+    PairName place = operator.stage().pairOf(node);
     operator.maintenance(node).startNew(place, operator.run().homes().pinFile(place));
     if (!operator.run().homes().startsWithRun(node)) {
-      operator.driver().awaitWorking(List.of(node));
+      operator.driver().awaitNewBlocksOn(List.of(node));
     }
   }
 

@@ -90,8 +90,8 @@ final class Computers implements Terminal.Host {
   /**
    * Puts a process that has just been started on the computer of a home, if that can lose power.
    */
-  void plugIn(Path home, Process process) {
-    findPlace(home).map(computers::get).ifPresent(computer -> computer.plugIn(process));
+  void attachProcessToHomeComputer(Path home, Process process) {
+    findPlace(home).map(computers::get).ifPresent(computer -> computer.attachProcess(process));
   }
 
   /** Cuts the power, records the writes that were lost, and returns the names of their files. */
@@ -140,7 +140,7 @@ final class Computers implements Terminal.Host {
   }
 
   /** Returns the files and directories of the run that a command names. */
-  Stream<Path> pathsNamedIn(List<String> command) {
+  Stream<Path> runPathsNamedIn(List<String> command) {
     return command.stream()
         .filter(word -> word.startsWith("/"))
         .map(Path::of)
@@ -149,7 +149,7 @@ final class Computers implements Terminal.Host {
 
   /** Returns the machines and signers whose files a command names. */
   Stream<String> hostsNamedIn(List<String> command) {
-    return pathsNamedIn(command)
+    return runPathsNamedIn(command)
         .filter(path -> path.normalize().startsWith(directory.resolve("homes")))
         .map(this::owner)
         .map(place -> place.isSigner() ? Release.signerOf(place.node()) : place.node());
@@ -162,7 +162,7 @@ final class Computers implements Terminal.Host {
     long sinceMillis = loop.nowMillis();
     boolean done = false;
     try {
-      Terminal.Outcome outcome = runThroughCuts(terminal, words, command);
+      Terminal.Outcome outcome = runRetryingAfterPowerCuts(terminal, words, command);
       done = outcome.exitCode() == ExitCode.DONE;
       return outcome;
     } finally {
@@ -178,16 +178,16 @@ final class Computers implements Terminal.Host {
     }
   }
 
-  private Terminal.Outcome runThroughCuts(
+  private Terminal.Outcome runRetryingAfterPowerCuts(
       Terminal terminal, List<String> words, Function<List<String>, Terminal.Outcome> command) {
     int home = words.indexOf("--home") + 1;
     Optional<Place> place = home == 0 ? Optional.empty() : findPlace(Path.of(words.get(home)));
     if (place.isEmpty()) {
       return command.apply(words);
     }
-    List<Path> outputs = pathsNamedIn(words).filter(Files::notExists).toList();
+    List<Path> outputs = runPathsNamedIn(words).filter(Files::notExists).toList();
     Optional<Terminal.Outcome> outcome =
-        computer(place.get()).run(words, () -> command.apply(words));
+        computer(place.get()).runInNewProcess(words, () -> command.apply(words));
     if (outcome.isPresent()) {
       if (outcome.get().exitCode() == ExitCode.DONE) {
         listener.ifPresent(one -> one.onCommandSucceeded(place.get(), words));
@@ -199,10 +199,10 @@ final class Computers implements Terminal.Host {
     Uninterruptibles.sleepUninterruptibly(BOOT);
     if (words.subList(0, 2).equals(List.of("backup", "restore"))) {
       restoredTwice.add(Path.of(words.get(home)));
-      return runThroughCuts(
+      return runRetryingAfterPowerCuts(
           terminal, words.contains("--yes") ? words : Terminal.words("%s --yes", words), command);
     }
     outputs.stream().filter(Files::exists).forEach(path -> terminal.shell("rm -r %s", path));
-    return runThroughCuts(terminal, words, command);
+    return runRetryingAfterPowerCuts(terminal, words, command);
   }
 }

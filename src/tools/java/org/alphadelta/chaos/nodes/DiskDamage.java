@@ -35,7 +35,7 @@ record DiskDamage(Homes homes, NodeHome node) {
   private static final Duration SETTLE = Duration.ofMillis(200);
 
   /** Flips one bit in one of the two slots of a chain's signing state, if the node has one. */
-  boolean flipBit(ChainName chain, Draws draws) {
+  boolean flipSigningStateBit(ChainName chain, Draws draws) {
     Path file = signState(chain);
     if (!Files.exists(file)) {
       return false;
@@ -53,7 +53,7 @@ record DiskDamage(Homes homes, NodeHome node) {
   }
 
   /** Copies the home of a node that has just been frozen, as a snapshot of its volume would. */
-  void copyTo(Path image) {
+  void copyHomeTo(Path image) {
     for (int attempt = 1; ; attempt++) {
       LockSupport.parkNanos(SETTLE.toNanos());
       try {
@@ -68,7 +68,7 @@ record DiskDamage(Homes homes, NodeHome node) {
     }
   }
 
-  void restoreFrom(Path image) {
+  void restoreHomeFrom(Path image) {
     Directories.delete(node.member().home());
     Directories.copy(image, node.member().home());
     Directories.delete(image);
@@ -81,7 +81,7 @@ record DiskDamage(Homes homes, NodeHome node) {
   Optional<String> raiseWatermarks(List<NodeHome> others) {
     Stream.of(ChainName.values())
         .filter(chain -> homes.pairs().containsKey(chain.pair()))
-        .forEach(this::removeIfDamaged);
+        .forEach(this::deleteSigningStateIfDamaged);
     List<String> nodes =
         others.stream().flatMap(other -> Stream.of("--node", other.restUri().toString())).toList();
     return Optional.of(
@@ -90,7 +90,7 @@ record DiskDamage(Homes homes, NodeHome node) {
         .map(Terminal.Outcome::complaint);
   }
 
-  private void removeIfDamaged(ChainName chain) {
+  private void deleteSigningStateIfDamaged(ChainName chain) {
     FileSignState state =
         new FileSignState(
             new FileDisk(), node.layout(), homes.id(chain), new ValidatorId(node.node().key()));

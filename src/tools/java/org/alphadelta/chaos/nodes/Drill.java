@@ -56,7 +56,7 @@ final class Drill {
     this.quorum = 2 * members.size() / 3 + 1;
     this.running =
         new ArrayList<>(
-            stage.running().stream().filter(node -> stage.place(node) == stage.pair()).toList());
+            stage.running().stream().filter(node -> stage.pairOf(node) == stage.pair()).toList());
   }
 
   void perform(Draws draws) {
@@ -65,7 +65,7 @@ final class Drill {
     if (honest.size() < quorum) {
       throw NotDone.stalled();
     }
-    driver.awaitWorking(honest);
+    driver.awaitNewBlocksOn(honest);
     Collections.rotate(honest, draws.of("first").below(honest.size()));
     List<String> kept = honest.subList(0, quorum);
     stop(node -> members.contains(node) && !kept.contains(node));
@@ -76,7 +76,7 @@ final class Drill {
     List<String> witnesses = kept.subList(0, quorum - 1);
     Optional<SignerHost> signer = driver.services().signer(last);
     if (signer.isPresent()) {
-      signer.get().holdDown(OperatorDriver.OPERATOR);
+      signer.get().killAndHoldDown(OperatorDriver.OPERATOR);
       checkStatusEventually(last, status -> requireCondition(status, "signer-away", ""));
     }
     stop(last::equals);
@@ -180,7 +180,7 @@ final class Drill {
         List.of());
   }
 
-  private void requireCounts(ConditionJson condition, String present) {
+  private void requireValidatorCounts(ConditionJson condition, String present) {
     for (NumberJson number :
         List.of(
             new NumberJson(present, (long) members.size() - absentValidators().size()),
@@ -202,7 +202,7 @@ final class Drill {
   }
 
   private void requireMarginLost(StatusJson status) {
-    requireCounts(requireCondition(status, "margin-lost", ""), "signing");
+    requireValidatorCounts(requireCondition(status, "margin-lost", ""), "signing");
     requireNoCondition(status, "no-committee-peers|too-few-peers|not-signing");
     for (ChainKind kind : ChainKind.values()) {
       requireEqual(
@@ -215,7 +215,7 @@ final class Drill {
   private void requireStalled(String node, StatusJson status) {
     for (ChainKind kind : ChainKind.values()) {
       ChainStatusJson chain = requireChain(status, kind);
-      requireCounts(requireCondition(status, "chain-stalled", kind.label()), "online");
+      requireValidatorCounts(requireCondition(status, "chain-stalled", kind.label()), "online");
       requireEqual("its activity on " + kind, chain.activity(), "stalled");
       requireEqual(
           "the missing validators of " + kind,

@@ -26,16 +26,16 @@ final class DrillOperation implements LifeOperation {
 
   @Override
   public boolean applies(Arguments given, Stage now) {
-    return now.forecast().isCalm() && !now.forecast().trades();
+    return now.forecast().hasNoPendingProposal() && !now.forecast().trades();
   }
 
   @Override
   public void perform(Operator operator, Arguments given) {
-    operator.clients().pauseAlpha(true);
+    operator.clients().setAlphaTransfersPaused(true);
     try {
       new Drill(operator).perform(operator.draws());
     } finally {
-      operator.clients().pauseAlpha(false);
+      operator.clients().setAlphaTransfersPaused(false);
     }
   }
 }

@@ -37,7 +37,7 @@ final class DropChainsOperation implements LifeOperation {
 
   @Override
   public Optional<String> findObstacle(Arguments given, Stage now) {
-    return now.findStopped(given.node());
+    return now.describeIfStopped(given.node());
   }
 
   @Override
@@ -47,7 +47,7 @@ final class DropChainsOperation implements LifeOperation {
 
   @Override
   public boolean applies(Arguments given, Stage now) {
-    return now.runs(given.node()) && now.place(given.node()) != now.founding();
+    return now.runs(given.node()) && now.pairOf(given.node()) != now.foundingPair();
   }
 
   /** A node on chains that have halted may never get their first blocks. */
@@ -55,8 +55,8 @@ final class DropChainsOperation implements LifeOperation {
   public boolean isSafe(Arguments given, SafetyMargin margin) {
     String node = given.node();
     return margin.isHonest(node)
-        && margin.canDecide(margin.stage().place(node), "")
-        && margin.hasSource(node, margin.stage().pair());
+        && margin.hasHonestQuorumWithout(margin.stage().pairOf(node), "")
+        && margin.hasPeerServingAllBlocks(node, margin.stage().pair());
   }
 
   @Override
@@ -80,12 +80,12 @@ final class DropChainsOperation implements LifeOperation {
 
   private static Terminal.Outcome tryDrop(Operator operator, String node, NodeHome machine) {
     OperatorDriver driver = operator.driver();
-    driver.awaitWorking(List.of(node));
+    driver.awaitNewBlocksOn(List.of(node));
     driver.stop(machine);
     Terminal.Outcome outcome =
         operator
             .terminal()
-            .on(operator.home(node).buildNetwork())
+            .withBuildFor(operator.home(node).requiredBuildNetwork())
             .type("block drop --home %s --yes", machine.path());
     if (outcome.exitCode() == ExitCode.DONE) {
       PairName kept = driver.pairOf(node);

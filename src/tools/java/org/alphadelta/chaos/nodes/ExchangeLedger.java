@@ -48,7 +48,7 @@ final class ExchangeLedger {
   }
 
   /** Call this before the first line of a new feed. */
-  void beginNewFeed() {
+  void expectOpeningBalances() {
     unopened.addAll(List.of(ChainKind.values()));
   }
 

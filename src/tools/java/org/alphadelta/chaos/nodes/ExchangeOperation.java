@@ -41,7 +41,7 @@ final class ExchangeOperation implements LifeOperation {
 
   @Override
   public Optional<String> findObstacle(Arguments given, Stage now) {
-    return now.findStopped(given.node());
+    return now.describeIfStopped(given.node());
   }
 
   @Override

@@ -58,19 +58,20 @@ final class FailOver {
   void perform(Operation operation) {
     HostFault fault = operation.fault().orElseThrow();
     NodeHome standby = standbys.getFirst();
-    Runnable settle = fault == HostFault.KILL ? () -> {} : this::awaitJoined;
+    Runnable settle = fault == HostFault.KILL ? () -> {} : this::awaitAllMachinesJoined;
     settle.run();
     switch (fault) {
       case KILL, SHUTDOWN, DATABASE_CUT, PEERS_CUT ->
           runWithFault(fault, holder, this::awaitTakeover);
       case PAUSE, SUSPEND ->
-          freezeHolder(fault, operation.arguments().duration("pause").orElse(Duration.ZERO));
+          freezeHolderUntilTakeover(
+              fault, operation.arguments().duration("pause").orElse(Duration.ZERO));
       case SEAT_MOVE -> {
         // The operator repeats the command if the standby was not ready.
         runWithFault(fault, standby, () -> driver.moveSeatTo(standby));
         awaitTakeover();
       }
-      case MACHINES_CUT -> cutMachines();
+      case MACHINES_CUT -> isolateHolderUntilDropOut();
       case DATABASE_RESTART -> runWithFault(fault, holder, this::awaitSignatures);
       case DATABASE_ROLLBACK, DISK_SNAPSHOT, DATABASE_FAILOVER -> {
         // The copy must lack signatures.
@@ -108,8 +109,8 @@ final class FailOver {
                     () -> run.readLog(holder.name()).contains("connection pooler"));
               });
       case CLOCK -> exerciseClockJumps(standby);
-      case SMALL_DISK -> fillDisk(standby);
-      case SECOND_START -> runWithFault(fault, holder, this::checkSecondStart);
+      case SMALL_DISK -> exerciseFullDisk(standby);
+      case SECOND_START -> runWithFault(fault, holder, this::checkDuplicateMachineRefused);
       default -> throw new IllegalArgumentException(fault.label() + " is no fault of a fail-over");
     }
     settle.run();
@@ -138,7 +139,7 @@ final class FailOver {
     driver.lift(fault, rule);
   }
 
-  private void freezeHolder(HostFault fault, Duration least) {
+  private void freezeHolderUntilTakeover(HostFault fault, Duration least) {
     long wakeMillis = run.loop().nowMillis() + least.toMillis();
     runWithFault(
         fault,
@@ -150,7 +151,7 @@ final class FailOver {
   }
 
   /** Akka's split-brain resolver removes one side from the cluster. Signing goes on. */
-  private void cutMachines() {
+  private void isolateHolderUntilDropOut() {
     long before = countDropOuts();
     long endMillis = run.loop().nowMillis() + SILENCE_MILLIS;
     // Simulated machines have no membership.
@@ -179,7 +180,7 @@ final class FailOver {
         holder,
         () -> {
           awaitSignatures();
-          driver.actOnProcess(holder, one -> one.holdDown(OperatorDriver.OPERATOR));
+          driver.actOnProcess(holder, one -> one.addStartHold(OperatorDriver.OPERATOR));
         });
     // A signer has every signature, so nothing needs to be recovered.
     if (!driver.stage().hasSigner(node)) {
@@ -195,7 +196,7 @@ final class FailOver {
    */
   private void startAndTakeSeat(NodeHome machine) {
     driver.start(machine);
-    driver.awaitWorking(List.of(node));
+    driver.awaitNewBlocksOn(List.of(node));
     driver.moveSeatTo(machine);
     awaitSignatures();
   }
@@ -217,7 +218,7 @@ final class FailOver {
     run.processes().setVariables(machine.name(), Map.of());
   }
 
-  private void fillDisk(NodeHome machine) {
+  private void exerciseFullDisk(NodeHome machine) {
     driver.stop(machine);
     cluster.mountSmallDisk(machine);
     startAndTakeSeat(machine);
@@ -232,8 +233,8 @@ final class FailOver {
     driver.start(machine);
   }
 
-  private void checkSecondStart() {
-    Process again = cluster.secondStart().orElseThrow();
+  private void checkDuplicateMachineRefused() {
+    Process again = cluster.copiedHomeProcess().orElseThrow();
     String name = Cluster.copyName(holder);
     driver.await("the exit of " + name, () -> !again.isAlive());
     awaitSignatures();
@@ -258,7 +259,7 @@ final class FailOver {
         () -> machine.member().status().toString().contains("two database servers"));
   }
 
-  private void awaitJoined() {
+  private void awaitAllMachinesJoined() {
     List<NodeHome> all = driver.machines(node);
     driver.await(
         "the machines of " + node + " to form a cluster",
@@ -277,7 +278,7 @@ final class FailOver {
         node + " to sign",
         () ->
             !driver.isMember(node)
-                || !driver.canDecide(driver.pairOf(node), "")
+                || !driver.hasQuorumWithout(driver.pairOf(node), "")
                 || driver.lastSignedHeight(alpha(), node) >= due.getOrDefault(alpha(), 1L));
   }
 

@@ -56,7 +56,7 @@ final class FailOverOperation implements LifeOperation {
 
   @Override
   public Optional<HostFault> fault(Arguments given) {
-    return Optional.of(HostFault.ofFailOver(given.text("fault").orElse("kill")));
+    return Optional.of(HostFault.parseFailOverName(given.text("fault").orElse("kill")));
   }
 
   @Override
@@ -74,7 +74,7 @@ final class FailOverOperation implements LifeOperation {
 
   @Override
   public Optional<String> findObstacle(Arguments given, Stage now) {
-    return now.findStopped(given.node())
+    return now.describeIfStopped(given.node())
         .or(
             () ->
                 unless(
@@ -84,7 +84,9 @@ final class FailOverOperation implements LifeOperation {
 
   @Override
   public boolean applies(Arguments given, Stage now) {
-    return now.runs(given.node()) && now.forecast().isCalm() && now.isClustered(given.node());
+    return now.runs(given.node())
+        && now.forecast().hasNoPendingProposal()
+        && now.isClustered(given.node());
   }
 
   /**
@@ -94,12 +96,13 @@ final class FailOverOperation implements LifeOperation {
   @Override
   public boolean isSafe(Arguments given, SafetyMargin margin) {
     String node = given.node();
-    PairName place = margin.stage().place(node);
+    PairName place = margin.stage().pairOf(node);
     List<String> members = margin.stage().members(place);
-    return margin.canDecide(place, "")
+    return margin.hasHonestQuorumWithout(place, "")
         && switch (fault(given).orElseThrow()) {
           case PEERS_CUT -> members.contains(node) && members.size() > 1;
-          case HOLDER_AND_PRIMARY -> members.contains(node) && margin.canDecide(place, node);
+          case HOLDER_AND_PRIMARY ->
+              members.contains(node) && margin.hasHonestQuorumWithout(place, node);
           default -> true;
         };
   }

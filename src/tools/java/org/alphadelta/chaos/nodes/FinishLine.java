@@ -39,18 +39,19 @@ final class FinishLine {
   }
 
   boolean isReached() {
-    List<SupervisedNode> awaited = nodes.all().stream().filter(this::isAwaited).toList();
+    List<SupervisedNode> awaited = nodes.all().stream().filter(this::mustReachEndHeight).toList();
     return !awaited.isEmpty() && awaited.stream().allMatch(this::hasFinished);
   }
 
   /** A node is not awaited while it has a fault whose end the scenario leaves open. */
-  private boolean isAwaited(SupervisedNode node) {
+  private boolean mustReachEndHeight(SupervisedNode node) {
     return !node.home().node().byzantine()
         && !nodes.isGone(node)
-        && nodes.faultsOf(node).stream().noneMatch(rule -> rule.isOpenEnded() && !actsAtCalm(rule));
+        && nodes.activeFaultsOf(node).stream()
+            .noneMatch(rule -> rule.isOpenEnded() && !restoresDiskAtCalm(rule));
   }
 
-  private boolean actsAtCalm(Rule rule) {
+  private boolean restoresDiskAtCalm(Rule rule) {
     return rule.does().equals(HostFault.RESTORED_DISK.label())
         && !rule.outlastsCalm()
         && run.scenario().calm().isPresent();
@@ -59,7 +60,7 @@ final class FinishLine {
   private boolean hasFinished(SupervisedNode node) {
     Scenario.End end = run.scenario().end();
     Map<ChainName, Long> heights = node.record().heights();
-    if (!node.isUp() || nodes.faultsOf(node).stream().anyMatch(this::actsAtCalm)) {
+    if (!node.isUp() || nodes.activeFaultsOf(node).stream().anyMatch(this::restoresDiskAtCalm)) {
       return false;
     }
     return heights.getOrDefault(ChainName.ALPHA, -1L) >= end.height()

@@ -50,12 +50,12 @@ final class FollowOperation implements LifeOperation {
 
   @Override
   public Optional<String> findObstacle(Arguments given, Stage now) {
-    return now.findStopped(given.node());
+    return now.describeIfStopped(given.node());
   }
 
   @Override
   public OperationOutcome expectedOutcome(Arguments given, Stage now) {
-    return now.place(given.node()) == now.pair() || !now.isMember(given.node())
+    return now.pairOf(given.node()) == now.pair() || !now.isMember(given.node())
         ? OperationOutcome.REFUSED
         : OperationOutcome.DONE;
   }
@@ -70,12 +70,14 @@ final class FollowOperation implements LifeOperation {
     String node = given.node();
     return now.runs(node)
         && (now.isStayer(node)
-            || (now.isMember(node) && (now.forecast().isCalm() || now.place(node) != now.pair())));
+            || (now.isMember(node)
+                && (now.forecast().hasNoPendingProposal() || now.pairOf(node) != now.pair())));
   }
 
   @Override
   public boolean isSafe(Arguments given, SafetyMargin margin) {
-    return margin.isHonest(given.node()) && margin.hasSource(given.node(), margin.stage().pair());
+    return margin.isHonest(given.node())
+        && margin.hasPeerServingAllBlocks(given.node(), margin.stage().pair());
   }
 
   @Override
@@ -89,14 +91,14 @@ final class FollowOperation implements LifeOperation {
     Stage now = operator.stage();
     OperatorDriver driver = operator.driver();
     Maintenance maintenance = operator.maintenance(node);
-    if (now.place(node) == now.pair()) {
+    if (now.pairOf(node) == now.pair()) {
       driver.retryUntilSuccess(
           node + " to follow",
           () ->
-              driver.typeOrEndIfRefused(
+              driver.typeOrThrowIfFinallyRefused(
                   node, any -> true, () -> maintenance.typeFollow(driver.stage())));
     } else {
-      maintenance.recoverIfBarred(now.place(node), now.pair(), false);
+      maintenance.recoverSigningIfTargetBarred(now.pairOf(node), now.pair(), false);
       maintenance.followUpgrade();
     }
   }

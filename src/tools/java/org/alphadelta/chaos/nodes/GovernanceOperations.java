@@ -68,7 +68,7 @@ final class GovernanceOperations {
 
   /** The refusals that last for good, or for up to a voting period. */
   private static final Predicate<Terminal.Outcome> FINAL =
-      OperatorDriver.hasCode(
+      OperatorDriver.hasRefusalCode(
           "not-a-member",
           "not-a-governor",
           "unknown-validator",
@@ -124,32 +124,32 @@ final class GovernanceOperations {
   }
 
   /** Returns the upgrade proposal that the last operation was about, and forgets it. */
-  Optional<Hash> takeSubject() {
+  Optional<Hash> takeLastProposalId() {
     Optional<Hash> last = subject;
     subject = Optional.empty();
     return last;
   }
 
   /** Lets the chain decide the changes of stalled or refused operations, as soon as it can. */
-  void finishLeftoverChanges() {
+  void awaitLeftoversAndSaveKeys() {
     if (hasLeftovers && driver.stage().hasQuorum()) {
       hasLeftovers = false;
       pair = driver.stage().pair();
       driver.awaitHeight(alpha(pair), height() + MARGIN_BLOCKS);
       for (Hash id : driver.chains().proposedChangeIds(pair)) {
-        awaitDecision(id).flatMap(ChangeJson::effectiveHeight).ifPresent(this::awaitCommittee);
+        awaitDecision(id).flatMap(ChangeJson::effectiveHeight).ifPresent(this::awaitNewCommittee);
       }
     }
     rotating.forEach(node -> maintenance(node).saveKeys());
     rotating.removeIf(any -> !hasLeftovers);
-    clients.pauseAlpha(driver.stage().proposed().isPresent());
+    clients.setAlphaTransfersPaused(driver.stage().proposed().isPresent());
   }
 
   private Maintenance maintenance(String node) {
     return new Maintenance(run, driver, run.homes().node(node));
   }
 
-  private void beginOperation() {
+  private void selectChainsOrThrowStalled() {
     pair = driver.stage().pair();
     hasLeftovers |= !driver.stage().hasQuorum();
     if (driver.stage().signing().isEmpty()) {
@@ -164,20 +164,21 @@ final class GovernanceOperations {
    * @param rivalFee a transfer fee that wins its vote first, and may lapse the change
    */
   void changeCommittee(Change change, Supplier<Supplier<Hash>> prepare, OptionalLong rivalFee) {
-    beginOperation();
+    selectChainsOrThrowStalled();
     Supplier<Hash> asking = prepare.get();
     if (rivalFee.isEmpty()) {
       awaitEffect(awaitDecision(asking.get()));
       return;
     }
-    String rival = voters("").getLast();
+    String rival = chooseVoters("").getLast();
     Hash fee =
         proposeAndVote(
             rival,
             setParametersCommand(List.of("--transfer-fee", rivalFee.getAsLong())),
             Optional.empty());
     // A validator has one open change at a time, so it cannot race against itself.
-    boolean sameSender = List.of(change.node(), voters(change.node()).getFirst()).contains(rival);
+    boolean sameSender =
+        List.of(change.node(), chooseVoters(change.node()).getFirst()).contains(rival);
     if (!sameSender && findClosedChange(fee).isEmpty()) {
       Optional<ChangeJson> raced = awaitDecision(asking.get());
       if (raced.stream().noneMatch(one -> one.status() == ChangeStatus.LAPSED)) {
@@ -192,10 +193,11 @@ final class GovernanceOperations {
 
   /** Returns when both chains have the new values. Some transfers wait while they take effect. */
   void setParameters(List<Object> options) {
-    beginOperation();
+    selectChainsOrThrowStalled();
     Optional<ChangeJson> decided =
         awaitDecision(
-            proposeAndVote(voters("").getFirst(), setParametersCommand(options), Optional.empty()));
+            proposeAndVote(
+                chooseVoters("").getFirst(), setParametersCommand(options), Optional.empty()));
     clients.startSurge();
     awaitEffect(decided);
   }
@@ -205,7 +207,7 @@ final class GovernanceOperations {
   }
 
   /** Asks the first validator that knows the answer, and a liar only if no other runs. */
-  private <T> Optional<T> queryValidators(String path, Class<T> type) {
+  private <T> Optional<T> queryFirstAnsweringValidator(String path, Class<T> type) {
     List<String> all = driver.stage().signing();
     List<String> honest = all.stream().filter(run.homes().roster()::isHonest).toList();
     return (honest.isEmpty() ? all : honest)
@@ -215,7 +217,8 @@ final class GovernanceOperations {
   }
 
   private Optional<ChangeJson> findClosedChange(Hash id) {
-    return queryValidators("/v1/validators/changes/" + id.hex(), ChangeDetailJson.class)
+    return queryFirstAnsweringValidator(
+            "/v1/validators/changes/" + id.hex(), ChangeDetailJson.class)
         .map(ChangeDetailJson::change)
         .filter(change -> change.status() != ChangeStatus.OPEN);
   }
@@ -226,11 +229,11 @@ final class GovernanceOperations {
 
   /** Returns a change once it is closed, or empty if an upgrade has overtaken it. */
   private Optional<ChangeJson> awaitDecision(Hash id) {
-    clients.pauseAlpha(false);
+    clients.setAlphaTransfersPaused(false);
     List<ChangeJson> seen = new ArrayList<>();
     BooleanSupplier isOver =
         () -> hasSplit() || !seen.isEmpty() || findClosedChange(id).map(seen::add).isPresent();
-    pending.forEach(upgrade -> runToDecision(upgrade, isOver));
+    pending.forEach(upgrade -> runChainUntilDecided(upgrade, isOver));
     awaitHeightOrCondition(
         alpha(pair),
         height() + driver.parametersInForce().votingPeriod() + driver.parametersInForce().notice(),
@@ -243,7 +246,7 @@ final class GovernanceOperations {
   private void awaitHeightOrCondition(ChainName chain, long height, BooleanSupplier enough) {
     while (driver.chains().height(chain) < height && !enough.getAsBoolean()) {
       long next = driver.chains().height(chain) + 1;
-      driver.hurryTo(
+      driver.runWhileHurryingChains(
           Map.of(chain, height),
           () ->
               driver.await(
@@ -272,7 +275,7 @@ final class GovernanceOperations {
   private void awaitEffect(Optional<ChangeJson> decided) {
     ChangeJson change = decided.orElseThrow(GovernanceOperations::overtakenByUpgrade);
     switch (change.status()) {
-      case SCHEDULED, EFFECTIVE -> awaitCommittee(change.effectiveHeight().orElseThrow());
+      case SCHEDULED, EFFECTIVE -> awaitNewCommittee(change.effectiveHeight().orElseThrow());
       case LAPSED -> throw awaitLapseCause(pair, change.closedAtHeight().orElseThrow());
       case EXPIRED ->
           throw new NotDone(
@@ -284,7 +287,7 @@ final class GovernanceOperations {
     }
   }
 
-  private void awaitCommittee(long effective) {
+  private void awaitNewCommittee(long effective) {
     for (ChainKind kind : ChainKind.values()) {
       ChainName chain = ChainName.of(pair, kind);
       driver.await(
@@ -295,7 +298,7 @@ final class GovernanceOperations {
 
   /** A node that sees no quorum for a change may see one later, unless the operators run none. */
   Predicate<Terminal.Outcome> isFinalQuorumRefusal(Change change) {
-    return OperatorDriver.hasCode(ChangeOutlook.NO_QUORUM)
+    return OperatorDriver.hasRefusalCode(ChangeOutlook.NO_QUORUM)
         .and(any -> !driver.stage().runsQuorumOf(change));
   }
 
@@ -303,7 +306,7 @@ final class GovernanceOperations {
    * Returns the running governors. The subject of a change comes late, and liars last, because they
    * may be silent.
    */
-  private List<String> governors(String subject) {
+  private List<String> runningGovernorsByPreference(String subject) {
     return driver.stage().signing().stream()
         .filter(driver.stage().committee().governors()::contains)
         .sorted(
@@ -313,8 +316,8 @@ final class GovernanceOperations {
   }
 
   /** Returns as many governors as a change needs. If none runs, another validator tries. */
-  private List<String> voters(String subject) {
-    List<String> governors = governors(subject);
+  private List<String> chooseVoters(String subject) {
+    List<String> governors = runningGovernorsByPreference(subject);
     return (governors.isEmpty() ? driver.stage().signing() : governors)
         .stream()
             .limit(Quorum.governanceThreshold(driver.stage().committee().governors().size()))
@@ -327,8 +330,9 @@ final class GovernanceOperations {
       Class<? extends Payload> kind,
       Predicate<Terminal.Outcome> alsoFinal,
       Supplier<Terminal.Outcome> command) {
-    driver.chains().forgetTransactions();
-    BooleanSupplier isIncluded = () -> driver.chains().findIncluded(node, kind).isPresent();
+    driver.chains().clearValidatorTransactions();
+    BooleanSupplier isIncluded =
+        () -> driver.chains().findIncludedTransaction(node, kind).isPresent();
     Predicate<Terminal.Outcome> isFinal =
         FINAL
             .or(alsoFinal)
@@ -337,10 +341,10 @@ final class GovernanceOperations {
     driver.retryUntilEffect(
         "a block with the transaction of " + node,
         () -> hasSplit() || isIncluded.getAsBoolean(),
-        () -> driver.typeOrEndIfRefused(node, isFinal, command));
+        () -> driver.typeOrThrowIfFinallyRefused(node, isFinal, command));
     return driver
         .chains()
-        .findIncluded(node, kind)
+        .findIncludedTransaction(node, kind)
         .orElseThrow(GovernanceOperations::overtakenByUpgrade);
   }
 
@@ -354,7 +358,7 @@ final class GovernanceOperations {
   }
 
   /** These commands wait for a block, by default for longer than the operators' patience. */
-  Terminal.Outcome typeChange(String node, String line, Object... values) {
+  Terminal.Outcome typeWithTimeout(String node, String line, Object... values) {
     return driver.type(
         node, line + " --timeout " + (driver.stage().hasQuorum() ? "30s" : "5s"), values);
   }
@@ -368,16 +372,16 @@ final class GovernanceOperations {
    * {@code change}.
    */
   private Hash proposeAndVote(String proposer, List<Object> proposal, Optional<Change> change) {
-    clients.pauseAlpha(true);
+    clients.setAlphaTransfersPaused(true);
     Hash id =
         submitChange(
             proposer,
             GovernanceOperations::isWrongUsage,
-            () -> typeChange(proposer, "proposal %s", proposal));
+            () -> typeWithTimeout(proposer, "proposal %s", proposal));
     BiPredicate<String, Class<? extends Payload>> isDone =
         (node, kind) ->
             hasSplit()
-                || driver.chains().findIncluded(node, kind).isPresent()
+                || driver.chains().findIncludedTransaction(node, kind).isPresent()
                 || findClosedChange(id).isPresent();
     change
         .flatMap(Change::newcomer)
@@ -389,18 +393,18 @@ final class GovernanceOperations {
                     () -> isDone.test(node, Payload.ConfirmSync.class)));
     hasLeftovers = true;
     driver.runInParallel(
-        voters(change.map(Change::node).orElse("")),
+        chooseVoters(change.map(Change::node).orElse("")),
         node ->
             driver.retryUntilEffect(
                 "a block with the vote of " + node,
                 () -> isDone.test(node, Payload.VoteOnChange.class),
                 () ->
-                    driver.typeOrEndIfRefused(
+                    driver.typeOrThrowIfFinallyRefused(
                         node,
                         change.map(this::isFinalQuorumRefusal).orElse(any -> false),
-                        () -> typeChange(node, "proposal vote %s yes --yes", id.hex()))));
+                        () -> typeWithTimeout(node, "proposal vote %s yes --yes", id.hex()))));
     hasLeftovers = false;
-    clients.pauseAlpha(false);
+    clients.setAlphaTransfersPaused(false);
     return id;
   }
 
@@ -409,11 +413,11 @@ final class GovernanceOperations {
    * Returns its id.
    */
   Hash proposeAndVote(Change change, List<Object> words) {
-    return proposeAndVote(voters(change.node()).getFirst(), words, Optional.of(change));
+    return proposeAndVote(chooseVoters(change.node()).getFirst(), words, Optional.of(change));
   }
 
   /** Saves the keys of a validator anew, once the chain has decided its change. */
-  void saveKeysAfterChange(String node) {
+  void markKeysForLaterSaving(String node) {
     rotating.add(node);
   }
 
@@ -423,24 +427,24 @@ final class GovernanceOperations {
    *
    * @param spareBlocks the Alpha blocks by which the activation is put off
    */
-  void proposeUpgrade(Operation upgrade, long spareBlocks) {
-    beginOperation();
+  void proposeUpgradeAndVote(Operation upgrade, long spareBlocks) {
+    selectChainsOrThrowStalled();
     Stage before = driver.stage();
     List<String> yes = before.supporters(terms(upgrade));
     Predicate<String> isBusy =
         node -> before.open().stream().anyMatch(one -> one.proposer().equals(node));
     String proposer =
-        Stream.concat(governors("").stream(), before.signing().stream())
+        Stream.concat(runningGovernorsByPreference("").stream(), before.signing().stream())
             .min(
                 Comparator.comparing(isBusy::test)
                     .thenComparing(node -> !run.homes().roster().isHonest(node))
                     .thenComparing(node -> !yes.contains(node)))
             .orElseThrow();
-    Path folder = run.homes().genesis().folderAfter(pair);
+    Path folder = run.homes().genesis().findUnusedSuccessorFolder(pair);
     driver.retryUntilSuccess(
         "the new genesis",
         () ->
-            driver.typeOrEndIfRefused(
+            driver.typeOrThrowIfFinallyRefused(
                 proposer,
                 FINAL.or(GovernanceOperations::isWrongUsage),
                 () ->
@@ -450,23 +454,23 @@ final class GovernanceOperations {
                             driver.operatorMachine(proposer).path(),
                             folder,
                             genesisOptions(before, terms(upgrade)))));
-    GenesisPair genesis = run.homes().loadDraft(folder);
+    GenesisPair genesis = run.homes().loadDraftGenesis(folder);
     PairName target = driver.nextPair();
     if (before.proposed().isEmpty()) {
       driver.record(new Event.GenesisCreated(target, genesis));
     }
-    clients.pauseAlpha(true);
+    clients.setAlphaTransfersPaused(true);
     Transaction sent;
     try {
       sent =
           sendUntilIncluded(
               proposer,
               Payload.SubmitProposal.class,
-              OperatorDriver.hasCode(GovernanceRejections.OPEN_PROPOSAL)
+              OperatorDriver.hasRefusalCode(GovernanceRejections.OPEN_PROPOSAL)
                   .and(any -> isBusy.test(proposer)),
               () -> draftAndSubmit(proposer, upgrade, folder, spareBlocks));
     } catch (MissionFailed failure) {
-      throw blameHorizon(failure);
+      throw toMistakeIfHorizonTooShort(failure);
     }
     ProposalTerms terms = ((Payload.SubmitProposal) sent.payload()).terms();
     Submitted proposal =
@@ -476,7 +480,7 @@ final class GovernanceOperations {
     subject = Optional.of(proposal.id());
     narrator.onUpgradeSubmitted(
         upgrade, proposal.id(), proposal.activation(), new Scene(run, driver));
-    castAllVotes(upgrade, proposal, before);
+    castVotesAndAwaitReadiness(upgrade, proposal, before);
     if (findOpenProposal(proposal).isEmpty()) {
       requireApproved(proposal);
     }
@@ -490,7 +494,7 @@ final class GovernanceOperations {
    * A proposal that got into no block is the scenario's mistake if the horizon left no time to send
    * it.
    */
-  private RuntimeException blameHorizon(MissionFailed failure) {
+  private RuntimeException toMistakeIfHorizonTooShort(MissionFailed failure) {
     ChainParameters periods = driver.parametersInForce();
     return periods.horizon() >= periods.votingPeriod() + periods.notice() + MARGIN_BLOCKS
         ? failure
@@ -504,7 +508,7 @@ final class GovernanceOperations {
   }
 
   /** All vote at the same time, so that no silent node uses up the voting period of the others. */
-  private void castAllVotes(Operation upgrade, Submitted proposal, Stage before) {
+  private void castVotesAndAwaitReadiness(Operation upgrade, Submitted proposal, Stage before) {
     String id = proposal.id().hex();
     List<String> yes = before.supporters(terms(upgrade));
     Predicate<String> isHonest = run.homes().roster()::isHonest;
@@ -534,7 +538,10 @@ final class GovernanceOperations {
           node,
           "the readiness of " + node,
           () ->
-              driver.chains().findIncluded(node, Payload.AttestReadiness.class).isPresent()
+              driver
+                      .chains()
+                      .findIncludedTransaction(node, Payload.AttestReadiness.class)
+                      .isPresent()
                   || findOpenProposal(proposal).stream().noneMatch(one -> one.yes().contains(node))
                   || height() >= proposal.activation() - driver.parametersInForce().freeze());
     }
@@ -545,7 +552,7 @@ final class GovernanceOperations {
       String node, String proposal, boolean agrees, BooleanSupplier isOver) {
     Supplier<Terminal.Outcome> command =
         !agrees && triesYesFirst(node)
-            ? noAfterDismissedYes(node, proposal)
+            ? withdrawYesAndPrepareNo(node, proposal)
             : () -> driver.type(node, "proposal vote %s %s --yes", proposal, agrees ? "yes" : "no");
     // Peers may disconnect a liar before its No reaches them. It stays behind all the same.
     boolean matters = agrees || run.homes().roster().isHonest(node);
@@ -553,7 +560,7 @@ final class GovernanceOperations {
     AtomicBoolean taken = new AtomicBoolean();
     BooleanSupplier isCast =
         () ->
-            driver.chains().findIncluded(node, Payload.CastVote.class).isPresent()
+            driver.chains().findIncludedTransaction(node, Payload.CastVote.class).isPresent()
                 || (taken.get() && !matters);
     driver.retryUntilEffect(
         "a block with the vote of " + node,
@@ -577,7 +584,7 @@ final class GovernanceOperations {
   }
 
   /** Both votes are typed again until the No is in a block, because the signer may be away. */
-  private Supplier<Terminal.Outcome> noAfterDismissedYes(String node, String proposal) {
+  private Supplier<Terminal.Outcome> withdrawYesAndPrepareNo(String node, String proposal) {
     SignerHost signer = driver.services().signer(node).orElseThrow();
     Runnable dismissYes =
         () -> {
@@ -586,7 +593,7 @@ final class GovernanceOperations {
                   .type(
                       "proposal vote %s yes --yes --home %s",
                       proposal, driver.operatorMachine(node).path());
-          SignerSetup.findRequestId(yes.out() + yes.err()).ifPresent(signer::dismiss);
+          SignerSetup.findRequestId(yes.out() + yes.err()).ifPresent(signer::withdrawRequest);
         };
     dismissYes.run();
     return () -> {
@@ -602,7 +609,8 @@ final class GovernanceOperations {
   private List<Object> genesisOptions(Stage before, Request.Upgrade upgrade) {
     NetworkId network = upgrade.target().orElse(before.network());
     List<String> members =
-        Stream.concat(before.listed(upgrade).stream(), upgrade.newcomers().stream()).toList();
+        Stream.concat(before.membersKeptByUpgrade(upgrade).stream(), upgrade.newcomers().stream())
+            .toList();
     List<Object> options = new ArrayList<>(List.of("--network", network));
     BiConsumer<String, List<String>> each =
         (option, nodes) ->
@@ -632,7 +640,8 @@ final class GovernanceOperations {
     // Proposals are decided in the order in which they were made.
     long earliest =
         driver.stage().open().stream()
-            .filter(one -> run.homes().findDraft(one.terms().alphaExpectedHash()).isPresent())
+            .filter(
+                one -> run.homes().findDraftGenesis(one.terms().alphaExpectedHash()).isPresent())
             .mapToLong(one -> one.terms().activationHeight())
             .reduce(height() + periods.votingPeriod() + periods.notice(), Math::max);
     // Another release starts a JVM for the draft, for a signer's approval, and for two submissions.
@@ -659,9 +668,9 @@ final class GovernanceOperations {
 
   /** Proposes an upgrade, and returns if the chain has approved it. */
   void proposeAndAwaitUpgrade(Operation upgrade) {
-    proposeUpgrade(upgrade, 0);
+    proposeUpgradeAndVote(upgrade, 0);
     Submitted own = pending.getLast();
-    pending.forEach(one -> runToDecision(one, () -> false));
+    pending.forEach(one -> runChainUntilDecided(one, () -> false));
     pending.remove(own);
     requireApproved(own);
   }
@@ -671,7 +680,7 @@ final class GovernanceOperations {
     if (pending.isEmpty()) {
       throw new NotDone(OperationOutcome.SKIPPED, "no upgrade awaits its activation");
     }
-    pending.forEach(one -> runToDecision(one, () -> false));
+    pending.forEach(one -> runChainUntilDecided(one, () -> false));
     Submitted decisive =
         pending.stream().filter(this::isApproved).findFirst().orElse(pending.getLast());
     pending.clear();
@@ -683,12 +692,12 @@ final class GovernanceOperations {
   }
 
   /** Runs Alpha at full speed until a proposal is closed, or until a condition holds. */
-  private void runToDecision(Submitted proposal, BooleanSupplier enough) {
+  private void runChainUntilDecided(Submitted proposal, BooleanSupplier enough) {
     BooleanSupplier isOver = () -> findOpenProposal(proposal).isEmpty() || enough.getAsBoolean();
     if (isOver.getAsBoolean()) {
       return;
     }
-    new Sentries(run).updateUpgradeHolds(driver);
+    new Sentries(run).reconfigureToStayOrFollow(driver);
     List<String> clusters =
         findOpenProposal(proposal).stream()
             .filter(
@@ -698,8 +707,8 @@ final class GovernanceOperations {
             .filter(driver.stage()::isClustered)
             .filter(driver.stage().running()::contains)
             .toList();
-    clusters.forEach(node -> maintenance(node).endCluster());
-    clients.pauseAlpha(false);
+    clusters.forEach(node -> maintenance(node).reduceClusterToOneMachine());
+    clients.setAlphaTransfersPaused(false);
     awaitHeightOrCondition(alpha(proposal.pair()), proposal.activation() - SURGE_BLOCKS, isOver);
     clients.startSurge();
     awaitHeightOrCondition(alpha(proposal.pair()), proposal.activation(), isOver);
@@ -725,7 +734,8 @@ final class GovernanceOperations {
             .await(
                 "the decision on the upgrade",
                 () ->
-                    queryValidators("/v1/proposals/" + proposal.id().hex(), ProposalJson.class)
+                    queryFirstAnsweringValidator(
+                            "/v1/proposals/" + proposal.id().hex(), ProposalJson.class)
                         .filter(one -> one.status() != ProposalStatus.OPEN));
     throw switch (closed.status()) {
       case REJECTED -> new NotDone(OperationOutcome.REJECTED, describeUnmetRules(proposal));
@@ -737,7 +747,8 @@ final class GovernanceOperations {
 
   /** Returns the rules of approval that a node's tally shows as unmet. */
   private String describeUnmetRules(Submitted proposal) {
-    return queryValidators("/v1/proposals/" + proposal.id().hex() + "/tally", TallyJson.class)
+    return queryFirstAnsweringValidator(
+            "/v1/proposals/" + proposal.id().hex() + "/tally", TallyJson.class)
         .stream()
         .flatMap(tally -> tally.rules().stream())
         .filter(rule -> !rule.ok())
@@ -752,8 +763,8 @@ final class GovernanceOperations {
 
   /** Runs Alpha at full speed until about so many blocks before the activation height. */
   void approachActivation(long blocks) {
-    clients.pauseAlpha(false);
+    clients.setAlphaTransfersPaused(false);
     driver.awaitHeight(alpha(driver.stage().pair()), activationHeight() - blocks);
-    clients.pauseAlpha(true);
+    clients.setAlphaTransfersPaused(true);
   }
 }

@@ -89,7 +89,7 @@ final class HeightBarrier {
   }
 
   /** Returns whether a whole chain is being held back. */
-  boolean isHolding() {
+  boolean isHoldingChainBack() {
     return holds.values().stream()
         .filter(hold -> hold instanceof AtHeight)
         .anyMatch(hold -> held.stream().anyMatch(one -> hold.stops(one.message())));

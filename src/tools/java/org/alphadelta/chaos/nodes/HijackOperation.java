@@ -43,7 +43,7 @@ final class HijackOperation implements LifeOperation {
 
   @Override
   public Optional<String> findObstacle(Arguments given, Stage now) {
-    return now.findStopped(given.node());
+    return now.describeIfStopped(given.node());
   }
 
   @Override
@@ -58,12 +58,12 @@ final class HijackOperation implements LifeOperation {
 
   @Override
   public boolean isSafe(Arguments given, SafetyMargin margin) {
-    return margin.canRecover(given.node());
+    return margin.canRecoverFromDiskLoss(given.node());
   }
 
   @Override
   public void perform(Operator operator, Arguments given) {
     new HostileNode(operator, operator.home(given.node())).attack(operator.draws());
-    operator.maintenance(given.node()).rebuild();
+    operator.maintenance(given.node()).replaceHomeAndStart();
   }
 }

@@ -90,16 +90,16 @@ final class Homes {
     this.names = names(scenario);
     this.ports = Ports.free(2 * names.size(), (int) (ProcessHandle.current().pid() * 16));
     List<String> own = names.stream().filter(name -> scenario.nodeOf(name).equals(name)).toList();
-    own.parallelStream().forEach(this::create);
+    own.parallelStream().forEach(this::createHome);
     names.stream()
         .filter(name -> !own.contains(name))
         .forEach(name -> registerNode(name, node(scenario.nodeOf(name)).node().key()));
     this.roster = new Roster(nodes().stream().map(NodeHome::node).toList());
     this.genesis = new ScenarioGenesisFiles(scenario, directory, nodes(), terminal);
-    this.clients = genesis.clients();
+    this.clients = genesis.deriveClientKeys();
     pairs.put(PairName.SOURCE, genesis.create(scenario.deployment().startsAs()));
     own.parallelStream()
-        .filter(name -> findArrivalOperation(name).isEmpty() || isEarly(name))
+        .filter(name -> findArrivalOperation(name).isEmpty() || startsWithFounders(name))
         .map(this::node)
         .forEach(this::installPinsAndGenesis);
   }
@@ -135,7 +135,7 @@ final class Homes {
         : name;
   }
 
-  private Roster.Part part(String name) {
+  private Roster.Part roleInScenario(String name) {
     String node = scenario.nodeOf(withoutTwinSuffix(name));
     if (scenario.network().members().contains(node)) {
       return scenario.network().governors().contains(node)
@@ -150,21 +150,24 @@ final class Homes {
 
   /** Returns the operation of the life that first starts a node. */
   private Optional<Operation> findArrivalOperation(String name) {
-    return scenario.life().stream().filter(one -> one.arrivals().contains(name)).findFirst();
+    return scenario.life().stream()
+        .filter(one -> one.newlyStartedNodes().contains(name))
+        .findFirst();
   }
 
   /** Returns whether a node starts with the run. */
   boolean startsWithRun(String name) {
     return hasGenesis(name)
         && scenario.nodeOf(name).equals(name)
-        && (part(name) != Roster.Part.NEWCOMER || isEarly(name));
+        && (roleInScenario(name) != Roster.Part.NEWCOMER || startsWithFounders(name));
   }
 
   private boolean hasGenesis(String name) {
-    return part(name) != Roster.Part.JOINER || scenario.deployment().allSentries().contains(name);
+    return roleInScenario(name) != Roster.Part.JOINER
+        || scenario.deployment().allSentries().contains(name);
   }
 
-  private boolean isEarly(String name) {
+  private boolean startsWithFounders(String name) {
     return findArrivalOperation(name).filter(add -> add.arguments().flag("early")).isPresent();
   }
 
@@ -183,11 +186,11 @@ final class Homes {
   /**
    * A scenario that the simulator can run too has the simulator's keys, and so the same proposers.
    */
-  private void create(String name) {
-    init(name, scenario.deployment().startsAs(), List.of());
+  private void createHome(String name) {
+    runAdnInit(name, scenario.deployment().startsAs(), List.of());
     HomeLayout home = new HomeLayout(directory.resolve(name));
     KeyPair derived = Roster.deriveKeys(withoutTwinSuffix(name));
-    if (part(name) != Roster.Part.JOINER
+    if (roleInScenario(name) != Roster.Part.JOINER
         && (!scenario.isLife() || scenario.byzantine().contains(withoutTwinSuffix(name)))) {
       replaceValidatorKey(home, derived);
     }
@@ -200,7 +203,10 @@ final class Homes {
         name,
         new NodeHome(
             new Roster.Node(
-                name, part(name), key, scenario.byzantine().contains(withoutTwinSuffix(name))),
+                name,
+                roleInScenario(name),
+                key,
+                scenario.byzantine().contains(withoutTwinSuffix(name))),
             LiveMember.of(
                 name, directory.resolve(name), p2pPort(name), restPort(name), address.toString())));
   }
@@ -214,17 +220,17 @@ final class Homes {
   }
 
   /** Runs {@code adn init} for a node, with {@code more} options. */
-  void init(String name, NetworkId network, List<String> more) {
+  void runAdnInit(String name, NetworkId network, List<String> more) {
     List<String> options = new ArrayList<>(more);
-    if (part(name) == Roster.Part.JOINER) {
+    if (roleInScenario(name) == Roster.Part.JOINER) {
       options.add("--observer");
     }
     Stream.concat(advertisedSettings(name).stream(), settings(name).stream())
         .forEach(one -> options.addAll(List.of("--set", one)));
     peers(name).forEach(peer -> options.addAll(List.of("--peer", peer)));
     terminal
-        .setup()
-        .init(
+        .homeSetup()
+        .createHome(
             directory.resolve(name),
             network,
             HomeSetup.loopback(p2pPort(name)),
@@ -264,7 +270,7 @@ final class Homes {
   void markRebuilt(NodeHome node) {
     rebuilt.add(node.name());
     if (scenario.deployment().relays()) {
-      relays.registerBackend(node.backend());
+      relays.registerBackend(node.toRelayBackend());
     }
   }
 
@@ -292,9 +298,9 @@ final class Homes {
         .isPresent()) {
       return false; // It must find the others through those peers.
     }
-    return switch (part(to)) {
+    return switch (roleInScenario(to)) {
       case GOVERNOR, VALIDATOR, NEWCOMER -> !withoutTwinSuffix(from).equals(withoutTwinSuffix(to));
-      case OUTSIDER -> part(from) == Roster.Part.JOINER;
+      case OUTSIDER -> roleInScenario(from) == Roster.Part.JOINER;
       case JOINER ->
           scenario.deployment().allSentries().contains(to) && dialingSentries.contains(from);
     };
@@ -304,7 +310,7 @@ final class Homes {
   private boolean arrivesWithRelaunch(String name) {
     return scenario.life().stream()
         .dropWhile(one -> !one.hasRequest(Request.Restart.class))
-        .anyMatch(one -> one.arrivals().contains(name));
+        .anyMatch(one -> one.newlyStartedNodes().contains(name));
   }
 
   private List<String> settings(String name) {
@@ -313,7 +319,7 @@ final class Homes {
       // In a life, a snapshot of every second block is gone before a joiner has chosen it.
       String often = scenario.isLife() ? SNAPSHOTS.getFirst() : "adn.state.snapshot-heights=2";
       settings.add(
-          part(name) == Roster.Part.JOINER && !isPruned(name)
+          roleInScenario(name) == Roster.Part.JOINER && !isPruned(name)
               ? "adn.ledger.keep-blocks=1000000"
               : often);
     } else if (!scenario.deployment().pruned().isEmpty()) {
@@ -351,9 +357,9 @@ final class Homes {
    * 10,000 blocks after which it would do so by choice.
    */
   boolean mayBeginWithSnapshot(String name) {
-    return part(name) == Roster.Part.JOINER
+    return roleInScenario(name) == Roster.Part.JOINER
         || (!scenario.deployment().pruned().isEmpty()
-            && (part(name) == Roster.Part.NEWCOMER
+            && (roleInScenario(name) == Roster.Part.NEWCOMER
                 || rebuilt.contains(name)
                 || !scenario.nodeOf(name).equals(name)));
   }
@@ -363,7 +369,8 @@ final class Homes {
       Passphrase passphrase = Passphrase.read(home.validatorKey().resolveSibling("passphrase"));
       Files.delete(home.validatorKey());
       KeyFile.write(home.validatorKey(), keys, passphrase, new SecureRandom());
-      new SigningOrigin(new FileDisk(), home, new ValidatorId(keys.publicKey())).declareNew();
+      new SigningOrigin(new FileDisk(), home, new ValidatorId(keys.publicKey()))
+          .declareNeverSigned();
     } catch (IOException | KeyFileException e) {
       throw new IllegalStateException("cannot write " + home.validatorKey(), e);
     }
@@ -373,8 +380,8 @@ final class Homes {
     copyPins(node, pinFile(PairName.SOURCE));
     if (hasGenesis(node.name())) {
       terminal
-          .on(node.buildNetwork())
-          .setup()
+          .withBuildFor(node.requiredBuildNetwork())
+          .homeSetup()
           .importGenesis(genesis.folder(PairName.SOURCE), node.path());
     }
   }
@@ -391,13 +398,13 @@ final class Homes {
   }
 
   /** Reads a new genesis, and remembers its folder. */
-  GenesisPair loadDraft(Path folder) {
+  GenesisPair loadDraftGenesis(Path folder) {
     GenesisPair read = ScenarioGenesisFiles.read(folder);
     drafts.put(read.alpha().hash(), new Draft(read, folder));
     return read;
   }
 
-  Optional<GenesisPair> findDraft(Hash alpha) {
+  Optional<GenesisPair> findDraftGenesis(Hash alpha) {
     return Optional.ofNullable(drafts.get(alpha)).map(Draft::genesis);
   }
 

@@ -93,7 +93,7 @@ record HostileNode(Operator operator, NodeHome node) {
     if (!(ask(signer, recall.apply(Optional.empty())) instanceof SignerMessage.State before)) {
       return; // the signer does not serve this chain
     }
-    voteAgainstFinalBlocks(signer, key, chain);
+    checkConflictingVotesRefused(signer, key, chain);
     List<SignedVote> votes = readPeerVotes(chain);
     HostileRequests requests = new HostileRequests(key, head(chain), pair.committee(), votes);
     // The signer of a sole validator is a quorum, and can be led anywhere.
@@ -103,8 +103,11 @@ record HostileNode(Operator operator, NodeHome node) {
     ask(
         signer,
         new SignerMessage.Recall(
-            genesis, pair.committee(), List.of(requests.falseSplit()), Optional.empty()));
-    for (SignedVote proof : requests.falseProofs()) {
+            genesis,
+            pair.committee(),
+            List.of(requests.forgeChainEndingChange()),
+            Optional.empty()));
+    for (SignedVote proof : requests.forgeRollbackProofs()) {
       ask(signer, recall.apply(Optional.of(new OwnMessage.OfVote(proof))));
     }
 
@@ -114,7 +117,7 @@ record HostileNode(Operator operator, NodeHome node) {
                 .record()
                 .memory()
                 .commit()
-                .equals(Optional.of(requests.falseSplit().certificate()));
+                .equals(Optional.of(requests.forgeChainEndingChange().certificate()));
     recordCheck(
         "signer.serves",
         serves,
@@ -201,7 +204,7 @@ record HostileNode(Operator operator, NodeHome node) {
     operator.check(node.name(), check, ok, detail);
   }
 
-  private void voteAgainstFinalBlocks(SignerConnection signer, PublicKey key, ChainName chain)
+  private void checkConflictingVotesRefused(SignerConnection signer, PublicKey key, ChainName chain)
       throws IOException {
     ChainId id = run().homes().id(chain);
     for (CertifiedBlock block : driver().chains().firstAndNewestBlocks(chain)) {

@@ -68,13 +68,15 @@ record HostileRequests(
                       Optional.of(FAR)));
       return SignRequest.of(
           new BlockProposal(height, round, block, valid, key),
-          valid.flatMap(of -> polka(height, of, block, forges)),
+          valid.flatMap(of -> collectOrForgePolka(height, of, block, forges)),
           begun);
     }
     VoteType type = step == SigningStep.PREVOTE ? VoteType.PREVOTE : VoteType.PRECOMMIT;
     Optional<Hash> value = draws.of("nil").chance(0.7) ? Optional.of(block) : Optional.empty();
     return SignRequest.of(
-        new Vote(type, height, round, value, key), polka(height, round, block, forges), begun);
+        new Vote(type, height, round, value, key),
+        collectOrForgePolka(height, round, block, forges),
+        begun);
   }
 
   /** Returns whether no evidence can exist for a message. */
@@ -106,7 +108,7 @@ record HostileRequests(
   /**
    * Returns a split that would give the signer a terminal mark, with the signatures of the head.
    */
-  CommitteeChange falseSplit() {
+  CommitteeChange forgeChainEndingChange() {
     Header last = head.header();
     Header split =
         new Header(
@@ -131,7 +133,7 @@ record HostileRequests(
   }
 
   /** Returns false proofs of a rollback: genuine votes, and the same signatures at a far height. */
-  List<SignedVote> falseProofs() {
+  List<SignedVote> forgeRollbackProofs() {
     CommitCertificate commit = head.certificate();
     Stream<SignedVote> genuine =
         commit.signatures().stream()
@@ -161,7 +163,8 @@ record HostileRequests(
             .toList();
   }
 
-  private Optional<PolkaCertificate> polka(long height, int round, Hash block, boolean forges) {
+  private Optional<PolkaCertificate> collectOrForgePolka(
+      long height, int round, Hash block, boolean forges) {
     Function<PublicKey, Vote> prevote =
         voter -> new Vote(VoteType.PREVOTE, height, round, Optional.of(block), voter);
     List<SignedVote> prevotes =

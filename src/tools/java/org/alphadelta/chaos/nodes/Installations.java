@@ -53,7 +53,8 @@ final class Installations {
   }
 
   /** Finds the scenario's releases, and builds them for these networks if need be. */
-  void prepare(Terminal terminal, List<NetworkId> networks, Consumer<String> progress) {
+  void findAndBuildReleases(
+      Terminal terminal, List<NetworkId> networks, Consumer<String> progress) {
     scenario
         .deployment()
         .releases()
@@ -69,8 +70,8 @@ final class Installations {
               networks.forEach(
                   network ->
                       terminal
-                          .using(words -> Optional.of(launcher))
-                          .on(network)
+                          .withLaunchers(words -> Optional.of(launcher))
+                          .withBuildFor(network)
                           .type("version")
                           .orThrow());
             });
@@ -126,7 +127,7 @@ final class Installations {
   }
 
   /** Makes a host's later commands and starts use a release. A running process goes on. */
-  void install(String host, String release) {
+  void assignRelease(String host, String release) {
     previous.put(host, installedRelease(host));
     installed.put(host, release);
   }

@@ -73,7 +73,7 @@ final class JoinOperation implements LifeOperation {
   @Override
   public Stage begin(Arguments given, Stage now) {
     return given.flag("stays")
-        ? now.afterArrival(given.node(), now.pinned(terms(given)))
+        ? now.afterArrival(given.node(), now.pinFilePairFor(terms(given)))
         : now.afterArrival(given.node());
   }
 
@@ -86,7 +86,8 @@ final class JoinOperation implements LifeOperation {
   @Override
   public boolean isSafe(Arguments given, SafetyMargin margin) {
     return margin.isHonest(given.node())
-        && margin.hasSource(given.node(), begin(given, margin.stage()).place(given.node()));
+        && margin.hasPeerServingAllBlocks(
+            given.node(), begin(given, margin.stage()).pairOf(given.node()));
   }
 
   @Override
@@ -115,9 +116,9 @@ final class JoinOperation implements LifeOperation {
     if (given.flag("snapshot")) {
       operator.stage().signing().forEach(validator -> awaitSnapshot(operator, validator));
     }
-    maintenance.startNew(operator.stage().pinned(join), obtainPins(operator, join));
+    maintenance.startNew(operator.stage().pinFilePairFor(join), obtainPins(operator, join));
     if (given.flag("snapshot")) {
-      operator.driver().awaitWorking(List.of(node));
+      operator.driver().awaitNewBlocksOn(List.of(node));
       boolean hasOne =
           operator.run().readLog(node).contains(LogCode.GENESIS_SNAPSHOT_FETCHED.code());
       operator.check(
@@ -147,7 +148,7 @@ final class JoinOperation implements LifeOperation {
     OperatorDriver driver = operator.driver();
     PairName pair = driver.stage().pair();
     if (!join.pins().equals("recent")) {
-      return run.homes().pinFile(driver.stage().pinned(join));
+      return run.homes().pinFile(driver.stage().pinFilePairFor(join));
     }
     if (driver.stage().running().stream()
         .noneMatch(node -> !node.equals(join.node()) && driver.pairOf(node) == pair)) {
@@ -163,7 +164,7 @@ final class JoinOperation implements LifeOperation {
                     file,
                     run.homes().pinFile(pair),
                     driver
-                        .witnesses(driver.pairOf(join.node()))
+                        .findRespondingHonestNodes(driver.pairOf(join.node()))
                         .limit(1)
                         .map(NodeHome::restUri)
                         .toList()));

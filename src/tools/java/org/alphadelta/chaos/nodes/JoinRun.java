@@ -124,10 +124,10 @@ public final class JoinRun {
       Process process = Launch.start(command, System.getenv(), log);
       try {
         history.record(new Event.NodeStarted(name));
-        superviseNode(process, log);
+        awaitAndRecordRunEnd(process, log);
       } finally {
         Processes.terminateOrKill(List.of(process.toHandle()), STOPPING_TIME);
-        raised = releaseWatermarks();
+        raised = raiseWatermarksAndReleaseHold();
       }
     }
     return raised;
@@ -141,16 +141,16 @@ public final class JoinRun {
   }
 
   /** A node that never got the home's lock has signed nothing, and another process may hold it. */
-  private List<SignRecord> releaseWatermarks() {
-    if (!watermarks.isHeld()) {
+  private List<SignRecord> raiseWatermarksAndReleaseHold() {
+    if (!watermarks.hasForgedPositions()) {
       return List.of();
     }
     try (HomeLock lock = HomeFiles.lock(validator.config().home())) {
-      return watermarks.release();
+      return watermarks.raiseAndUnblockStart();
     }
   }
 
-  private void superviseNode(Process process, Path log) throws InterruptedException {
+  private void awaitAndRecordRunEnd(Process process, Path log) throws InterruptedException {
     BooleanSupplier cut = () -> !process.isAlive() || options.stop().getAsBoolean();
     Duration atMost = scenario.end().atMost();
     loop.runUntil(
@@ -167,7 +167,7 @@ public final class JoinRun {
     long end = loop.nowMillis() + SETTLING_TIME.toMillis();
     while (process.isAlive()
         && loop.nowMillis() < end
-        && !watermarks.missingSigningStates().isEmpty()) {
+        && !watermarks.computeRaisedSigningStates().isEmpty()) {
       loop.runUntil(POLL, () -> false);
     }
   }

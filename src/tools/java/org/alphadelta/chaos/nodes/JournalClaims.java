@@ -42,7 +42,7 @@ final class JournalClaims {
   }
 
   /** Reads the home of a process that has just ended, before an operator can change it. */
-  void recordHomeClaims() {
+  void recordClaimsFromHomeJournal() {
     List<JournalRecord> own = readRecords(node.layout());
     // A validator that leaves its cluster takes the records of all its holders along.
     long lastTerm =

@@ -49,13 +49,13 @@ final class Keepers {
   }
 
   /** Returns the honest running nodes of the newest chains, or none if these cannot decide. */
-  List<String> currentNodes() {
+  List<String> honestNodesOfNewestChains() {
     Stage now = driver.stage();
     return now.running().stream()
         .filter(
             node ->
                 now.hasQuorum()
-                    && now.place(node) == now.pair()
+                    && now.pairOf(node) == now.pair()
                     && run.homes().roster().isHonest(node))
         .toList();
   }
@@ -66,10 +66,10 @@ final class Keepers {
    */
   List<String> nodesWithBlocksSince(PairName first) {
     PairName newest = driver.stage().pair();
-    return currentNodes().stream()
+    return honestNodesOfNewestChains().stream()
         .filter(
             node ->
-                pinnedPair(first) == pinnedPair(newest)
+                pinFilePairFor(first) == pinFilePairFor(newest)
                     && !run.homes().isPruned(node)
                     && hasAllBlocks(node, first, newest))
         .toList();
@@ -88,23 +88,23 @@ final class Keepers {
    * Returns the chains whose pin file a payer uses on a pair. It takes a new file after a restart,
    * for mainnet, and for another network with new accounts.
    */
-  PairName pinnedPair(PairName pair) {
+  PairName pinFilePairFor(PairName pair) {
     GenesisParameters genesis = genesis(pair);
     return pair.previous()
-        .filter(old -> genesis.relaunch().isEmpty())
+        .filter(old -> genesis.relaunchSourceBlock().isEmpty())
         .filter(
             old ->
                 genesis.network() == genesis(old).network()
                     || (genesis.inherits() && genesis.network() != NetworkId.MAINNET))
-        .map(this::pinnedPair)
+        .map(this::pinFilePairFor)
         .orElse(pair);
   }
 
   /** Returns whether a later pair has the accounts and receipts of an earlier one. */
-  boolean inherits(PairName later, PairName earlier) {
+  boolean inheritsAccounts(PairName later, PairName earlier) {
     return later.compareTo(earlier) <= 0
-        || ((genesis(later).inherits() || genesis(later).relaunch().isPresent())
-            && inherits(later.previous().orElseThrow(), earlier));
+        || ((genesis(later).inherits() || genesis(later).relaunchSourceBlock().isPresent())
+            && inheritsAccounts(later.previous().orElseThrow(), earlier));
   }
 
   private GenesisParameters genesis(PairName pair) {

@@ -44,7 +44,7 @@ final class LagOperation implements LifeOperation {
 
   @Override
   public Optional<String> findObstacle(Arguments given, Stage now) {
-    return now.findStopped(given.node())
+    return now.describeIfStopped(given.node())
         .or(() -> unless(now.isObserver(given.node()), given.node() + " is no observer"));
   }
 
@@ -75,6 +75,6 @@ final class LagOperation implements LifeOperation {
 
   @Override
   public void perform(Operator operator, Arguments given) {
-    operator.trading().startLag(given.node());
+    operator.trading().cutOffFromPeers(given.node());
   }
 }

@@ -44,6 +44,6 @@ final class LeaveOperation extends CommitteeOperation {
         governance.submitChange(
             change.node(),
             governance.isFinalQuorumRefusal(change),
-            () -> governance.typeChange(change.node(), "validator leave --yes"));
+            () -> governance.typeWithTimeout(change.node(), "validator leave --yes"));
   }
 }

@@ -64,16 +64,16 @@ final class Life {
       }
     }
     run.loop().execute(calm);
-    return runCatchingOutcome(0, this::watchCalm).failure().isEmpty();
+    return runCatchingOutcome(0, this::awaitWorkingWithoutAlarms).failure().isEmpty();
   }
 
   /**
    * Gives critical conditions the time to end. Where time is virtual, they also get some to begin.
    */
-  private void watchCalm() {
-    driver.awaitWorking(driver.stage().running());
+  private void awaitWorkingWithoutAlarms() {
+    driver.awaitNewBlocksOn(driver.stage().running());
     if (Simulation.isActive()) {
-      clients.pauseAlpha(true);
+      clients.setAlphaTransfersPaused(true);
       Waiting.until(ALARM_DELAY, ALARM_POLL, driver::hasAlarm);
     }
     Waiting.until(Liveness.PATIENCE.plus(ALARM_DELAY), ALARM_POLL, () -> !driver.hasAlarm());
@@ -103,11 +103,11 @@ final class Life {
       run.reportProgress(outcome.label() + ": " + reason);
     }
     return new Event.OperationEnded(
-        number, outcome, reason, driver.lastAwaitedNode(), governance.takeSubject());
+        number, outcome, reason, driver.lastAwaitedNode(), governance.takeLastProposalId());
   }
 
   /** Call this before interrupting the life, so that an interrupted command is not blamed. */
-  void cancel() {
+  void markCancelled() {
     cancelled = true;
   }
 
@@ -119,14 +119,14 @@ final class Life {
     if (ended.failure().isPresent()) {
       return ended;
     }
-    Event.OperationEnded checked = runCatchingOutcome(number, () -> awaitRecovery(operation));
+    Event.OperationEnded checked = runCatchingOutcome(number, () -> repairAndAwaitNodes(operation));
     return checked.failure().isPresent() ? checked : ended;
   }
 
   private void announceAndPerform(Operation operation, int number) {
     if (number == 1) {
-      driver.stage().running().forEach(node -> operator.maintenance(node).startFirstTime());
-      driver.awaitWorking(driver.stage().running());
+      driver.stage().running().forEach(node -> operator.maintenance(node).saveKeysAndStart());
+      driver.awaitNewBlocksOn(driver.stage().running());
     }
     narrator.beforeOperation(operation, scene);
     run.reportProgress(number + "/" + run.scenario().life().size() + " " + operation.describe());
@@ -137,16 +137,16 @@ final class Life {
       throw new NotDone(OperationOutcome.SKIPPED, obstacle.get());
     }
     if (operation.has(Trait.NEEDS_BLOCKS)) {
-      driver.runNeedingQuorum(driver.stage().pair(), () -> operator.perform(number));
+      driver.runOrStallWithoutQuorum(driver.stage().pair(), () -> operator.perform(number));
     } else {
       operator.perform(number);
     }
   }
 
   /** An upgrade may activate or fail during any operation. */
-  private void awaitRecovery(Operation operation) {
-    driver.awaitClusters();
-    governance.finishLeftoverChanges();
+  private void repairAndAwaitNodes(Operation operation) {
+    driver.awaitClustersRecovered();
+    governance.awaitLeftoversAndSaveKeys();
     Stage before = attended;
     attended = driver.stage();
     if (attended.pair() != before.pair()) {
@@ -156,15 +156,15 @@ final class Life {
               node ->
                   operator
                       .maintenance(node)
-                      .recoverIfBarred(
+                      .recoverSigningIfTargetBarred(
                           before.pair(),
                           attended.pair(),
                           before.committee().members().size() == 1));
     }
     new Sentries(run).replaceForMainnetHandover(driver);
-    new Sentries(run).updateUpgradeHolds(driver);
+    new Sentries(run).reconfigureToStayOrFollow(driver);
     if (!operation.has(Trait.AWAITS_NO_BLOCKS)) {
-      driver.awaitWorking(
+      driver.awaitNewBlocksOn(
           driver.stage().running().stream()
               .filter(node -> !trading.isLagging(node))
               .filter(
@@ -176,7 +176,7 @@ final class Life {
               .toList());
     }
     new Sentries(run).recordLinks(driver);
-    driver.awaitClusters(); // a late step of an upgrade may have started one
+    driver.awaitClustersRecovered(); // a late step of an upgrade may have started one
     narrator.afterOperation(operation, scene);
   }
 }

@@ -79,7 +79,7 @@ final class Link {
     /** Returns the executor that makes the calls of {@link #onFrame}, one after the other. */
     Executor executor();
 
-    /** Must call {@link Link#release} when it is done with the frame, now or later. */
+    /** Must call {@link Link#releaseBufferQuota} when it is done with the frame, now or later. */
     void onFrame(Link link, Frame frame);
   }
 
@@ -202,13 +202,13 @@ final class Link {
   }
 
   /** Damages the stream below TLS, so that the receiver closes the connection. */
-  void corrupt() {
+  void injectDamagedTlsRecord() {
     enqueue(() -> to.plain().getOutputStream().write(DAMAGED_RECORD));
     open = false;
   }
 
   /** Reports that the listener holds this frame no longer. */
-  void release(Frame frame) {
+  void releaseBufferQuota(Frame frame) {
     unreleased.release(frame.weight());
   }
 
@@ -229,16 +229,16 @@ final class Link {
     try {
       readFrames();
       // On the listener's thread, so that the frames that it has not seen yet are written first.
-      listener.executor().execute(this::finish);
+      listener.executor().execute(this::closeWriterAndTunnels);
       boolean unused = writer.awaitTermination(LINGER.toMillis(), TimeUnit.MILLISECONDS);
     } catch (InterruptedException otherSideHasHungUp) {
-      listener.executor().execute(this::finish);
+      listener.executor().execute(this::closeWriterAndTunnels);
     } finally {
       ended.countDown();
     }
   }
 
-  private void finish() {
+  private void closeWriterAndTunnels() {
     open = false;
     writer.shutdown();
     tunnels.values().forEach(TunnelEnd::close);

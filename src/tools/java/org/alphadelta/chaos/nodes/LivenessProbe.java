@@ -21,7 +21,7 @@ final class LivenessProbe {
   }
 
   /** Sends one request, and returns the failure that it reveals. */
-  Optional<String> check(Duration timeout) {
+  Optional<String> probeForFailure(Duration timeout) {
     try {
       node.get("/livez", JsonNode.class, timeout);
       boolean hasReopened = hasClosed;

@@ -206,7 +206,7 @@ final class Logbook implements Terminal.Echo {
 
   /** Adds the state after the operation that has decided the verdict, or else at the end. */
   synchronized Result addDiagnosis(Result result) {
-    return result.withDiagnosis(
+    return result.withDiagnosisUnlessValid(
         result.properties().stream()
             .filter(property -> property.verdict() == result.verdict())
             .flatMap(property -> property.findings().stream())

@@ -33,7 +33,7 @@ final class LoseDiskOperation implements LifeOperation {
 
   @Override
   public Optional<String> findObstacle(Arguments given, Stage now) {
-    return Maintenance.findStoppedCluster(given.node(), now);
+    return Maintenance.findStoppedClusterObstacle(given.node(), now);
   }
 
   @Override
@@ -48,12 +48,12 @@ final class LoseDiskOperation implements LifeOperation {
 
   @Override
   public boolean applies(Arguments given, Stage now) {
-    return Maintenance.hasHome(given.node(), now);
+    return Maintenance.canWorkOnHome(given.node(), now);
   }
 
   @Override
   public boolean isSafe(Arguments given, SafetyMargin margin) {
-    return margin.canRecover(given.node()) && !margin.isReplaced(given.node());
+    return margin.canRecoverFromDiskLoss(given.node()) && !margin.isReplaced(given.node());
   }
 
   @Override
@@ -64,6 +64,6 @@ final class LoseDiskOperation implements LifeOperation {
   @Override
   public void perform(Operator operator, Arguments given) {
     operator.driver().moveSeatTo(operator.home(given.node()));
-    operator.maintenance(given.node()).rebuild();
+    operator.maintenance(given.node()).replaceHomeAndStart();
   }
 }

@@ -37,7 +37,7 @@ final class LoseSignerOperation implements LifeOperation {
 
   @Override
   public Optional<String> findObstacle(Arguments given, Stage now) {
-    return now.findStopped(given.node());
+    return now.describeIfStopped(given.node());
   }
 
   @Override
@@ -47,7 +47,7 @@ final class LoseSignerOperation implements LifeOperation {
 
   @Override
   public boolean isSafe(Arguments given, SafetyMargin margin) {
-    return margin.canRecover(given.node()) && !margin.isReplaced(given.node());
+    return margin.canRecoverFromDiskLoss(given.node()) && !margin.isReplaced(given.node());
   }
 
   @Override
@@ -57,6 +57,6 @@ final class LoseSignerOperation implements LifeOperation {
 
   @Override
   public void perform(Operator operator, Arguments given) {
-    operator.maintenance(given.node()).replaceSigner();
+    operator.maintenance(given.node()).rebuildSignerAfterDiskLoss();
   }
 }

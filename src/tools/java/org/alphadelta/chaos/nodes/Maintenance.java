@@ -47,16 +47,16 @@ record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
    * Returns whether operators can work on a node's home. A cluster needs its other machines for
    * that.
    */
-  static boolean hasHome(String node, Stage now) {
-    return now.places().containsKey(node) && findStoppedCluster(node, now).isEmpty();
+  static boolean canWorkOnHome(String node, Stage now) {
+    return now.places().containsKey(node) && findStoppedClusterObstacle(node, now).isEmpty();
   }
 
-  static Optional<String> findStoppedCluster(String node, Stage now) {
-    return now.isClustered(node) ? now.findStopped(node) : Optional.empty();
+  static Optional<String> findStoppedClusterObstacle(String node, Stage now) {
+    return now.isClustered(node) ? now.describeIfStopped(node) : Optional.empty();
   }
 
-  private Terminal buildTerminal() {
-    return run.terminal().on(node.buildNetwork());
+  private Terminal terminalForNodeBuild() {
+    return run.terminal().withBuildFor(node.requiredBuildNetwork());
   }
 
   Optional<SignerHost> signer() {
@@ -86,10 +86,10 @@ record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
   void startNew(PairName pinned, Path pins) {
     run.homes().configureNewcomer(node.name(), driver.stage().network(pinned), driver.stage());
     run.homes().copyPins(node, pins);
-    startFirstTime();
+    saveKeysAndStart();
   }
 
-  void startFirstTime() {
+  void saveKeysAndStart() {
     saveKeys();
     driver.machines(node.name()).forEach(driver::start);
   }
@@ -97,23 +97,23 @@ record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
   /** The new backup shares files with the one that it replaces. */
   void backUp(Path backup) {
     Path next = node.siblingPath("next-backup");
-    buildTerminal().adn("backup create %s --home %s", next, node.path());
+    terminalForNodeBuild().adn("backup create %s --home %s", next, node.path());
     run.terminal().shell("rm -rf %s; mv %s %s", backup, next, backup);
   }
 
-  boolean isLastCopy() {
-    return driver.isMember(node.name()) && !isClustered() && !hasOtherCopy(place());
+  boolean isOnlyNodeOfItsChains() {
+    return driver.isMember(node.name()) && !isClustered() && !hasOtherRunningNode(currentPair());
   }
 
-  private boolean hasOtherCopy(PairName pair) {
+  private boolean hasOtherRunningNode(PairName pair) {
     String own = run.scenario().nodeOf(node.name());
     return driver.stage().running().stream()
         .anyMatch(other -> !other.equals(own) && driver.pairOf(other) == pair);
   }
 
-  void restore(Path backup) {
-    Terminal build = buildTerminal();
-    driver.wipe(node);
+  void wipeAndRestore(Path backup) {
+    Terminal build = terminalForNodeBuild();
+    driver.killAndDeleteHome(node);
     build.adn("backup restore %s --home %s", backup, node.path());
     restoreKeys();
   }
@@ -134,12 +134,12 @@ record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
   void followUpgrade() {
     Stage next = driver.stage();
     if (isClustered() && next.network() == NetworkId.MAINNET) {
-      endCluster();
+      reduceClusterToOneMachine();
     }
     run.terminal().shell("touch %s", followedMarker());
     driver.retryUntilSuccess(node.name() + " to follow", () -> typeFollow(next));
     driver.record(new Event.NodePlaced(node.name(), next.pair()));
-    new Sentries(run).replace(node.name(), driver);
+    new Sentries(run).rebuildSentriesOf(node.name(), driver);
     if (next.network() == NetworkId.MAINNET && signer().isPresent()) {
       // The mainnet build opens no port before its signer has attested the genesis.
       driver.await(
@@ -155,7 +155,7 @@ record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
     signer().ifPresent(SignerHost::approveAll);
     List<String> options = new ArrayList<>();
     driver
-        .choose(otherWitnesses(next.pair()))
+        .chooseNextAfterRefusals(otherWitnesses(next.pair()))
         .ifPresent(other -> options.addAll(List.of("--node", other.restUri().toString())));
     if (next.network() == NetworkId.MAINNET
         && driver.chains().height(ChainName.of(next.pair(), ChainKind.ALPHA)) > 0) {
@@ -165,7 +165,9 @@ record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
   }
 
   private Stream<NodeHome> otherWitnesses(PairName pair) {
-    return driver.witnesses(pair).filter(other -> !other.node().key().equals(node.node().key()));
+    return driver
+        .findRespondingHonestNodes(pair)
+        .filter(other -> !other.node().key().equals(node.node().key()));
   }
 
   boolean isOn(PairName pair) {
@@ -182,22 +184,22 @@ record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
     return node.siblingPath("followed");
   }
 
-  boolean hasFollowed() {
+  boolean hasFollowedUpgradeLate() {
     return Files.exists(followedMarker());
   }
 
   /** A cluster hands over on one machine, which here is its first. */
-  void endCluster() {
+  void reduceClusterToOneMachine() {
     driver.moveSeatTo(node);
     driver.machines(node.name()).stream().skip(1).forEach(driver::stop);
     run.terminal().shell("rm -f %s/cluster.key", node.siblingPath("saved-keys"));
   }
 
-  void rebuild() {
-    tryWithoutDisk(
+  void replaceHomeAndStart() {
+    runDiskLossRecovery(
         () -> {
           replaceHome();
-          resume();
+          startAndTakeSeat();
         });
   }
 
@@ -207,14 +209,14 @@ record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
    * nodes that have left those chains may serve their blocks, but a failure is then the scenario's
    * mistake.
    */
-  void tryWithoutDisk(Runnable work) {
-    if (!isLastCopy()) {
+  void runDiskLossRecovery(Runnable work) {
+    if (!isOnlyNodeOfItsChains()) {
       work.run();
       return;
     }
     try {
       work.run();
-      driver.awaitWorking(List.of(node.name()));
+      driver.awaitNewBlocksOn(List.of(node.name()));
     } catch (MissionFailed failure) {
       throw NotDone.mistake(
           "%s did not recover, and no other node runs its chains: %s. Let an observer join them first."
@@ -223,13 +225,13 @@ record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
   }
 
   private Path pins() {
-    return run.homes().pinFile(driver.stage().place(node.name()));
+    return run.homes().pinFile(driver.stage().pairOf(node.name()));
   }
 
   /** Gives the node a new home, and leaves it stopped. */
   void replaceHome() {
-    driver.wipe(node);
-    signer().filter(SignerHost::isLocal).ifPresent(this::recoverSigningState);
+    driver.killAndDeleteHome(node);
+    signer().filter(SignerHost::isLocal).ifPresent(this::wipeAndRecoverSigner);
     if (isClustered()) {
       NodeHome holder = driver.seatHolder(node.name());
       NodeHome other = holder.equals(node) ? driver.machines(node.name()).get(1) : holder;
@@ -238,7 +240,7 @@ record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
           () -> driver.services().cluster(node.name()).addMachine(node, other));
     } else {
       Stage now = driver.stage();
-      initHome(run.homes().pinFile(now.place(node.name())), now.network(now.place(node.name())));
+      initHome(run.homes().pinFile(now.pairOf(node.name())), now.network(now.pairOf(node.name())));
     }
     // Sentries and their validator know each other by their node keys.
     if (new Sentries(run).configure(node.name(), driver.stage()) || ownsSigningState()) {
@@ -249,13 +251,13 @@ record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
     }
     saveKeys();
     run.homes().markRebuilt(node);
-    signer().ifPresent(this::supplyCertificate);
-    signer().ifPresent(SignerHost::serve);
+    signer().ifPresent(this::approveMissedUpgradeCertificate);
+    signer().ifPresent(SignerHost::startOrRestart);
   }
 
   /** A new home has no certificate for a signer that has missed the upgrade to its chains. */
-  private void supplyCertificate(SignerHost host) {
-    GenesisPair pair = requireNonNull(run.homes().pairs().get(driver.stage().place(node.name())));
+  private void approveMissedUpgradeCertificate(SignerHost host) {
+    GenesisPair pair = requireNonNull(run.homes().pairs().get(driver.stage().pairOf(node.name())));
     List<PublicKey> keys = run.homes().roster().find(node.name()).orElseThrow().keys();
     if (host.origin().hasStates(pair.id()) || keys.stream().noneMatch(pair.committee()::contains)) {
       return;
@@ -279,54 +281,54 @@ record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
                 options.addAll(
                     List.of(
                         "--signer",
-                        host.linkKey(),
+                        host.readLinkKey(),
                         "--validator-key",
                         node.node().key().hex(),
                         "--set",
                         "adn.signer.host=127.0.0.1",
                         "--set",
-                        host.portSetting(node))));
+                        host.formatPortSetting(node))));
     // The other validators may all be private, and a node without a genesis accepts no dial.
     if (!run.scenario().deployment().sentries().containsKey(node.name())) {
-      Stream.concat(run.scenario().deployment().allSentries().stream(), lastKeepers())
+      Stream.concat(run.scenario().deployment().allSentries().stream(), fallbackObserverPeers())
           .filter(peer -> !peer.equals(node.name()))
           .distinct()
           .forEach(peer -> options.addAll(List.of("--peer", run.homes().address(peer).toString())));
     }
-    run.homes().init(node.name(), network, options);
+    run.homes().runAdnInit(node.name(), network, options);
   }
 
   /** Returns the joiners that have the blocks, if no other validator of these chains runs. */
-  private Stream<String> lastKeepers() {
+  private Stream<String> fallbackObserverPeers() {
     Stage now = driver.stage();
-    return now.signing(place()).stream().allMatch(node.name()::equals)
+    return now.signing(currentPair()).stream().allMatch(node.name()::equals)
         ? now.running().stream()
             .filter(
                 one ->
-                    now.place(one) == place()
+                    now.pairOf(one) == currentPair()
                         && run.homes().node(one).node().part() == Roster.Part.JOINER)
         : Stream.empty();
   }
 
   /** Destroys the disk of the node's signer, and recovers the signer from its saved keys. */
-  void replaceSigner() {
+  void rebuildSignerAfterDiskLoss() {
     SignerHost host = signer().orElseThrow();
-    recoverSigningState(host);
-    host.serve();
+    wipeAndRecoverSigner(host);
+    host.startOrRestart();
   }
 
   /** Starts the node. A cluster's machine then gets the seat, to show that it can sign. */
-  void resume() {
+  void startAndTakeSeat() {
     driver.start(node);
     if (isClustered()) {
-      driver.awaitWorking(List.of(node.name()));
+      driver.awaitNewBlocksOn(List.of(node.name()));
       driver.moveSeatTo(node);
     }
   }
 
   void recoverSigningState() {
-    Terminal.Outcome recovered = recoverSigningState(this::place);
-    if (isLastCopy()) {
+    Terminal.Outcome recovered = recoverSigningState(this::currentPair);
+    if (isOnlyNodeOfItsChains()) {
       requireSafeWatermarks(recovered);
     }
   }
@@ -339,7 +341,7 @@ record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
     for (MatchResult line :
         WATERMARK.matcher(recovered.out() + recovered.err()).results().toList()) {
       ChainName chain =
-          ChainName.of(place(), Labeled.of(ChainKind.class, line.group(1)).orElseThrow());
+          ChainName.of(currentPair(), Labeled.of(ChainKind.class, line.group(1)).orElseThrow());
       long signed = driver.lastSignedHeight(chain, node.name());
       if (signed > Long.parseLong(line.group(2))) {
         throw new MissionFailed(
@@ -349,7 +351,7 @@ record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
     }
   }
 
-  private PairName place() {
+  private PairName currentPair() {
     return driver.pairOf(run.scenario().nodeOf(node.name()));
   }
 
@@ -360,31 +362,33 @@ record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
         "the recovery of " + node.name(),
         () -> {
           attempts.add(
-              buildTerminal()
+              terminalForNodeBuild()
                   .type(
                       "signer recover --home %s %s --yes",
-                      node.path(), recoveryOptions(pair.get())));
-          return requireNotReplaced(attempts.getLast());
+                      node.path(), awaitWitnessAndBuildOptions(pair.get())));
+          return requireValidatorNotReplaced(attempts.getLast());
         });
     return attempts.getLast();
   }
 
-  private void recoverSigningState(SignerHost host) {
-    host.loseDisk();
-    recoverSigningState(host, this::place);
+  private void wipeAndRecoverSigner(SignerHost host) {
+    host.wipeAndRestoreKeys();
+    recoverSigningState(host, this::currentPair);
   }
 
   private void recoverSigningState(SignerHost host, Supplier<PairName> pair) {
     driver.retryUntilSuccess(
         "the recovery of the signer of " + node.name(),
-        () -> requireNotReplaced(host.recover(pins(), recoveryOptions(pair.get()))));
+        () ->
+            requireValidatorNotReplaced(
+                host.recover(pins(), awaitWitnessAndBuildOptions(pair.get()))));
   }
 
   /**
    * No second attempt helps once the command has found that another key has taken the validator's
    * place.
    */
-  private Terminal.Outcome requireNotReplaced(Terminal.Outcome recovery) {
+  private Terminal.Outcome requireValidatorNotReplaced(Terminal.Outcome recovery) {
     boolean isReplaced =
         !driver.isMember(node.name())
             && run.scenario().life().stream()
@@ -400,7 +404,7 @@ record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
    * Follows "If the new chains are barred" in docs/runbooks/lost-disk.md, if the validator's last
    * recovery did not come before the upgrade of {@code source}.
    */
-  void recoverIfBarred(PairName source, PairName target, boolean wasAlone) {
+  void recoverSigningIfTargetBarred(PairName source, PairName target, boolean wasAlone) {
     GenesisPairId id = requireNonNull(run.homes().pairs().get(target)).id();
     if (signer()
         .map(SignerHost::origin)
@@ -429,13 +433,13 @@ record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
       }
       signer().get().stop();
       recoverSigningState(signer().get(), () -> target);
-      signer().get().serve();
+      signer().get().startOrRestart();
       return;
     }
     List<NodeHome> machines = driver.machines(node.name());
     machines.reversed().forEach(driver::stop);
     if (isClustered()) {
-      buildTerminal().type("cluster recover --restored --home %s", node.path());
+      terminalForNodeBuild().type("cluster recover --restored --home %s", node.path());
     }
     recoverSigningState(() -> target);
     machines.forEach(driver::start);
@@ -445,10 +449,10 @@ record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
    * Names another validator. If the chains wait for this one, no position is provably safe, and the
    * operator accepts the risk.
    */
-  private List<String> recoveryOptions(PairName pair) {
+  private List<String> awaitWitnessAndBuildOptions(PairName pair) {
     List<String> options =
         new ArrayList<>(
-            driver.canDecide(pair, run.scenario().nodeOf(node.name()))
+            driver.hasQuorumWithout(pair, run.scenario().nodeOf(node.name()))
                 ? List.of()
                 : List.of("--accept-double-signing"));
     awaitWitness(pair)
@@ -474,12 +478,15 @@ record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
         other -> other.member().status().flatMap(StatusJson::pair).map(PairJson::id);
     Waiting.until(
         WITNESS_PATIENCE,
-        () -> !hasOtherCopy(pair) || otherWitnesses(pair).map(runs).anyMatch(Optional::isPresent));
-    return driver.choose(otherWitnesses(pair).filter(other -> runs.apply(other).equals(id)));
+        () ->
+            !hasOtherRunningNode(pair)
+                || otherWitnesses(pair).map(runs).anyMatch(Optional::isPresent));
+    return driver.chooseNextAfterRefusals(
+        otherWitnesses(pair).filter(other -> runs.apply(other).equals(id)));
   }
 
   boolean isBehindMainnetSentries() {
-    return driver.stage().network(place()) == NetworkId.MAINNET
+    return driver.stage().network(currentPair()) == NetworkId.MAINNET
         && driver.stage().deployment().sentries().containsKey(node.name());
   }
 }

@@ -43,7 +43,7 @@ enum Malformed implements Labeled {
   record Signed(@Field(1) Bytes transaction, @Field(2) Signature signature) {}
 
   Bytes signedBy(Client client) {
-    ChainId chain = client.books().id();
+    ChainId chain = client.books().chainId();
     PublicKey sender = client.keys().publicKey();
     Terms terms =
         new Terms(

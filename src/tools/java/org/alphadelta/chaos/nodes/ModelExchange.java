@@ -56,11 +56,11 @@ final class ModelExchange {
 
   /** Credits new deposits, and returns whether any node has served its feed to the end. */
   boolean creditDeposits() {
-    return nodes().stream().anyMatch(this::tryReadFeed);
+    return nodes().stream().anyMatch(this::tryApplyFeedToLedger);
   }
 
   /** Like {@link #creditDeposits}, but begins a new feed if no node can continue the old one. */
-  boolean tryOpenFeed() {
+  boolean tryResumeOrRestartFeed() {
     return creditDeposits() || tryStartNewFeed();
   }
 
@@ -79,14 +79,15 @@ final class ModelExchange {
       return false;
     }
     for (String node :
-        Iterables.concat(keepers.nodesWithBlocksSince(newest), keepers.currentNodes())) {
+        Iterables.concat(
+            keepers.nodesWithBlocksSince(newest), keepers.honestNodesOfNewestChains())) {
       if (!readProvenAccounts(node, newest, ledger::height).isEmpty()) {
         boolean isWhole =
             ledger.pair() != newest && keepers.nodesWithBlocksSince(newest).contains(node);
         Terminal.Outcome feed =
             cashier.readHistory(node, newest, Optional.of(isWhole ? "genesis" : "now"));
         if (feed.exitCode() == ExitCode.DONE) {
-          ledger.beginNewFeed();
+          ledger.expectOpeningBalances();
           feed.out().lines().forEach(line -> ledger.applyFeedLine(Json.parse(line), node));
           return true;
         }
@@ -96,7 +97,7 @@ final class ModelExchange {
     return false;
   }
 
-  private synchronized boolean tryReadFeed(String node) {
+  private synchronized boolean tryApplyFeedToLedger(String node) {
     Terminal.Outcome outcome = cashier.readHistory(node, pinnedPair(), ledger.cursor());
     long lines = outcome.out().lines().count();
     if (lines > 2) {
@@ -124,13 +125,14 @@ final class ModelExchange {
       List<String> nodes = nodes();
       int exitCode =
           nodes.isEmpty() ? ExitCode.UNREACHABLE : pay(withdrawal, nodes.get(tries % nodes.size()));
-      if (exitCode == ExitCode.DONE || (exitCode == ExitCode.NO && cancel(cancellation))) {
+      if (exitCode == ExitCode.DONE
+          || (exitCode == ExitCode.NO && tryPayCancellation(cancellation))) {
         results++;
       }
     }
   }
 
-  private boolean cancel(Bill cancellation) {
+  private boolean tryPayCancellation(Bill cancellation) {
     return nodes().stream().anyMatch(node -> pay(cancellation, node) == ExitCode.DONE);
   }
 
@@ -141,15 +143,15 @@ final class ModelExchange {
   /**
    * Records the ledger's and the proven balances. Returns false if no node has all payments yet.
    */
-  synchronized boolean tryReconcile() {
+  synchronized boolean tryRecordReconciliation() {
     boolean isRefused = false;
     for (String node : nodes()) {
       Map<ChainName, JsonNode> proven =
           readProvenAccounts(
               node,
               driver.stage().pair(),
-              chain -> Math.max(cashier.paidUpTo(chain), ledger.height(chain)));
-      if (!proven.isEmpty() && tryReadFeed(node)) {
+              chain -> Math.max(cashier.lastPaymentHeight(chain), ledger.height(chain)));
+      if (!proven.isEmpty() && tryApplyFeedToLedger(node)) {
         proven.forEach((chain, account) -> recordBalances(node, chain, account));
         return true;
       }
@@ -164,8 +166,10 @@ final class ModelExchange {
   /** Records that the deposits so far cannot be reconciled, because no node works. */
   void recordUnreconciled() {
     Stream.of(ChainName.values())
-        .filter(chain -> cashier.paidUpTo(chain) > 0)
-        .forEach(chain -> cashier.record(new Event.FeedSkipped(chain, cashier.paidUpTo(chain))));
+        .filter(chain -> cashier.lastPaymentHeight(chain) > 0)
+        .forEach(
+            chain ->
+                cashier.record(new Event.FeedSkipped(chain, cashier.lastPaymentHeight(chain))));
   }
 
   /**

@@ -35,7 +35,7 @@ final class MoveOperation implements LifeOperation {
 
   @Override
   public Optional<String> findObstacle(Arguments given, Stage now) {
-    return Maintenance.findStoppedCluster(given.node(), now);
+    return Maintenance.findStoppedClusterObstacle(given.node(), now);
   }
 
   @Override
@@ -45,7 +45,7 @@ final class MoveOperation implements LifeOperation {
 
   @Override
   public boolean applies(Arguments given, Stage now) {
-    return Maintenance.hasHome(given.node(), now);
+    return Maintenance.canWorkOnHome(given.node(), now);
   }
 
   @Override
@@ -54,7 +54,8 @@ final class MoveOperation implements LifeOperation {
     Stage now = margin.stage();
     return margin.isHonest(node)
         && now.runs(node)
-        && (!now.deployment().tokens().contains(node) || margin.canDecide(now.place(node), node));
+        && (!now.deployment().tokens().contains(node)
+            || margin.hasHonestQuorumWithout(now.pairOf(node), node));
   }
 
   @Override
@@ -68,7 +69,7 @@ final class MoveOperation implements LifeOperation {
     Maintenance maintenance = operator.maintenance(given.node());
     operator.driver().stop(node);
     if (operator.stage().isClustered(given.node())) {
-      maintenance.rebuild();
+      maintenance.replaceHomeAndStart();
       return;
     }
     Path backup = node.siblingPath("move");
@@ -76,19 +77,19 @@ final class MoveOperation implements LifeOperation {
       moveWithTicket(maintenance, backup);
     } else {
       maintenance.backUp(backup);
-      maintenance.restore(backup);
+      maintenance.wipeAndRestore(backup);
       if (maintenance.signer().filter(SignerHost::isLocal).isPresent()) {
-        maintenance.replaceSigner();
+        maintenance.rebuildSignerAfterDiskLoss();
       }
     }
-    maintenance.resume();
+    maintenance.startAndTakeSeat();
   }
 
   /** The new machine has the old one's path and address, so the old home is set aside first. */
   private static void moveWithTicket(Maintenance maintenance, Path backup) {
     RunContext run = maintenance.run();
     NodeHome node = maintenance.node();
-    Terminal build = run.terminal().on(node.buildNetwork());
+    Terminal build = run.terminal().withBuildFor(node.requiredBuildNetwork());
     Path old = node.siblingPath("old");
     run.terminal().shell("rm -rf %s %s; mv %s %s", old, backup, node.path(), old);
     String ticket = build.adn("backup ticket --home %s", node.path()).path("ticket").asText();

@@ -77,7 +77,7 @@ public final class NetworkRun {
     refusals.addAll(deploymentRefusals(scenario));
     refusals.addAll(NodeLauncher.refusals(scenario));
 
-    ScenarioGenesisFiles.findRefusal(scenario).ifPresent(refusals::add);
+    ScenarioGenesisFiles.findTooShortPeriod(scenario).ifPresent(refusals::add);
 
     for (Rule rule : scenario.faults()) {
       Labeled.of(HostFault.class, rule.does())
@@ -196,7 +196,7 @@ public final class NetworkRun {
   public static UnaryOperator<Result> run(Scenario scenario, RunHistory history, Options options) {
     requirePossible(scenario);
     try {
-      return supervise(scenario, history, options)::addDiagnosis;
+      return setUpAndRun(scenario, history, options)::addDiagnosis;
     } catch (MissionFailed e) {
       throw new OperatorError(ExitCode.CANNOT_TELL, "Cannot set the network up: " + e.getMessage());
     } catch (IOException e) {
@@ -208,7 +208,7 @@ public final class NetworkRun {
     }
   }
 
-  private static Logbook supervise(Scenario scenario, RunHistory history, Options options)
+  private static Logbook setUpAndRun(Scenario scenario, RunHistory history, Options options)
       throws IOException, InterruptedException {
     Path directory = options.directory().toAbsolutePath();
     EventLoop loop = new EventLoop();
@@ -219,11 +219,15 @@ public final class NetworkRun {
     Installations installations = new Installations(scenario, computers);
     Terminal terminal =
         Terminal.open(directory.resolve("commands.sh"), logbook)
-            .through(computers)
-            .using(installations::launcherFor);
-    installations.prepare(terminal, networks(scenario).distinct().toList(), options.progress());
+            .withHost(computers)
+            .withLaunchers(installations::launcherFor);
+    installations.findAndBuildReleases(
+        terminal, networks(scenario).distinct().toList(), options.progress());
     if (networks(scenario).anyMatch(NetworkId.MAINNET::equals)) {
-      terminal.on(NetworkId.MAINNET).type("version").orThrow(); // builds it now, if need be
+      terminal
+          .withBuildFor(NetworkId.MAINNET)
+          .type("version")
+          .orThrow(); // builds it now, if need be
     }
     List<String> relayed = scenario.deployment().relays() ? Homes.names(scenario) : List.of();
     try (Relays relays = new Relays(relayed);
@@ -238,12 +242,12 @@ public final class NetworkRun {
             .nodes()
             .forEach(
                 node ->
-                    Simulation.markPeerPort(
+                    Simulation.registerPeerPortDelay(
                         node.member().p2pPort(), scenario.deployment().linkDelay()));
         relays
             .addresses()
             .values()
-            .forEach(door -> Simulation.markPeerPort(door.port(), Duration.ZERO));
+            .forEach(door -> Simulation.registerPeerPortDelay(door.port(), Duration.ZERO));
       }
       RunContext run =
           new RunContext(
@@ -262,12 +266,12 @@ public final class NetworkRun {
       run.subscribe(homes::onEvent);
 
       try (Services services = new Services(run)) {
-        services.deploy();
+        services.setUpSignersAndClusters();
         new Sentries(run).configure();
         try (NodeLauncher launcher = new NodeLauncher(run);
             Supervisor supervisor = new Supervisor(run, launcher, services, options)) {
           relays.serve(
-              relayed.parallelStream().map(name -> homes.node(name).backend()).toList(),
+              relayed.parallelStream().map(name -> homes.node(name).toRelayBackend()).toList(),
               supervisor.traffic());
           supervisor.run(options.stop());
           return logbook;

@@ -44,7 +44,7 @@ record NewBinary(Operator operator, Arguments given, Optional<String> release) {
   }
 
   /** Returns whether {@code only} is absent, or names this machine or signer. */
-  static boolean covers(Arguments given, String host) {
+  static boolean isHostSelected(Arguments given, String host) {
     return given.list("only").isEmpty() || given.list("only").contains(host);
   }
 
@@ -73,12 +73,12 @@ record NewBinary(Operator operator, Arguments given, Optional<String> release) {
     if (hasFlag("schema")) {
       migrateCluster(machines);
     } else {
-      machines.forEach(this::replaceRelease);
+      machines.forEach(this::restartOnTargetRelease);
     }
     signer.ifPresent(
         host -> {
           install(Release.signerOf(node));
-          host.serve();
+          host.startOrRestart();
         });
   }
 
@@ -88,7 +88,7 @@ record NewBinary(Operator operator, Arguments given, Optional<String> release) {
 
   /** Returns the release that a host gets, or empty if it keeps its own. */
   private Optional<String> findTargetRelease(String host) {
-    if (!covers(given, host)) {
+    if (!isHostSelected(given, host)) {
       return Optional.empty();
     }
     return release
@@ -99,14 +99,14 @@ record NewBinary(Operator operator, Arguments given, Optional<String> release) {
   private void install(String host) {
     String name = findTargetRelease(host).orElseThrow();
     run().terminal().comment("Install the release '" + name + "' on " + host + ".");
-    run().installations().install(host, name);
+    run().installations().assignRelease(host, name);
   }
 
   private Terminal terminal(NodeHome machine) {
-    return run().terminal(machine.name()).on(machine.buildNetwork());
+    return run().terminal(machine.name()).withBuildFor(machine.requiredBuildNetwork());
   }
 
-  private void replaceRelease(NodeHome machine) {
+  private void restartOnTargetRelease(NodeHome machine) {
     if (driver().stage().isClustered(given.node())) {
       retryUntilSuccess(machine, "cluster status");
     }
@@ -119,7 +119,7 @@ record NewBinary(Operator operator, Arguments given, Optional<String> release) {
       install(machine.name());
     }
     if (hasFlag("refused")) {
-      expectRefusal(machine, ExitCode.WRONG_BUILD);
+      checkStartRefused(machine, ExitCode.WRONG_BUILD);
       install(machine.name()); // goes back once more, to the newer release
     }
     driver().start(machine);
@@ -133,7 +133,7 @@ record NewBinary(Operator operator, Arguments given, Optional<String> release) {
     machines.forEach(this::stop);
     machines.forEach(machine -> install(machine.name()));
     String before = cluster.readJournalAndFiles();
-    expectRefusal(first, ExitCode.USAGE);
+    checkStartRefused(first, ExitCode.USAGE);
     cluster.migrateSchema();
     operator.check(
         first.name(),
@@ -161,7 +161,7 @@ record NewBinary(Operator operator, Arguments given, Optional<String> release) {
             given.node(),
             machine.name() + " to run version " + version,
             () -> machine.member().status().map(StatusJson::version).equals(Optional.of(version)));
-    driver().awaitWorking(List.of(given.node()));
+    driver().awaitNewBlocksOn(List.of(given.node()));
     if (driver().isMember(given.node())) {
       retryUntilSuccess(machine, "signer status");
     }
@@ -175,7 +175,7 @@ record NewBinary(Operator operator, Arguments given, Optional<String> release) {
   }
 
   /** Starts a stopped machine, which must exit with one line and leave its home as it was. */
-  private void expectRefusal(NodeHome machine, int exitCode) {
+  private void checkStartRefused(NodeHome machine, int exitCode) {
     String name = machine.name() + "-refused-" + run().loop().nowMillis();
     Set<String> before = readChecksums(machine.path());
     Process process =

@@ -23,7 +23,7 @@ record NodeFiles(RunContext run, OperatorDriver driver) {
     for (Computers.Place place : run.computers().places()) {
       Path backup = run.homes().node(place.node()).siblingPath("backup");
       if (!place.isSigner() && Files.exists(backup)) {
-        recordExit(
+        recordVerificationResult(
             place.node(),
             Event.FilesVerified.BACKUP,
             run.terminal().type("backup verify %s", backup));
@@ -61,11 +61,11 @@ record NodeFiles(RunContext run, OperatorDriver driver) {
   }
 
   private void verifyJournal(String node, Path home) {
-    recordExit(
+    recordVerificationResult(
         node, Event.FilesVerified.JOURNAL, run.terminal().type("journal verify --home %s", home));
   }
 
-  private void recordExit(String node, String command, Terminal.Outcome outcome) {
+  private void recordVerificationResult(String node, String command, Terminal.Outcome outcome) {
     String complaint = "";
     if (outcome.exitCode() != ExitCode.DONE) {
       Optional<String> finding =

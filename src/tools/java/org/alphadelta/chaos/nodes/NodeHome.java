@@ -28,14 +28,14 @@ record NodeHome(Roster.Node node, LiveMember member) {
   }
 
   /** Reads the node key, which changes when the node is rebuilt. */
-  PublicKey nodeKey() {
+  PublicKey readNodeKey() {
     return KeyFile.readPublicKey(new HomeLayout(path()).nodeKey()).orElseThrow();
   }
 
   /**
    * Returns a network of the build that this home needs now, as {@code deploy/adn-run} decides it.
    */
-  NetworkId buildNetwork() {
+  NetworkId requiredBuildNetwork() {
     return Files.exists(layout().upgradeInfo())
         ? NetworkId.MAINNET
         : ConfigLoader.readOneOrDefault(new HomeLayout(path()), Map.of(), ConfigKeys.NETWORK);
@@ -54,14 +54,14 @@ record NodeHome(Roster.Node node, LiveMember member) {
     return URI.create(member.node().toString());
   }
 
-  Relays.Backend backend() {
+  Relays.Backend toRelayBackend() {
     return new Relays.Backend(name(), member.nodeKeys(), member.p2pPort());
   }
 
   ProcessHost.Contact contact() {
     return new ProcessHost.Contact(
         name(),
-        nodeKey(),
+        readNodeKey(),
         ListenAddress.of(HomeSetup.loopback(member.p2pPort())),
         Optional.of(restUri()));
   }

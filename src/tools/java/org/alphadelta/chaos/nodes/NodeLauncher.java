@@ -71,7 +71,7 @@ final class NodeLauncher implements AutoCloseable {
             .flatMap(
                 one ->
                     scenario.deployment().machinesOf(one.node(), scenario.network()).stream()
-                        .filter(host -> NewBinary.covers(one.arguments(), host)));
+                        .filter(host -> NewBinary.isHostSelected(one.arguments(), host)));
     return Stream.concat(
             scenario.deployment().releases().values().stream().flatMap(one -> one.nodes().stream()),
             updated)
@@ -100,12 +100,12 @@ final class NodeLauncher implements AutoCloseable {
 
   Process start(NodeHome node) {
     List<String> words = List.of("start", "--home", node.path().toString());
-    if (node.buildNetwork() == NetworkId.MAINNET
+    if (node.requiredBuildNetwork() == NetworkId.MAINNET
         || run.installations().launcher(node.name()).isPresent()) {
       // The real mainnet jar takes no tools, so only a simulated node can lie there.
       Optional<NodeAgent> inside = Simulation.isActive() ? agent(node.name()) : Optional.empty();
       if (inside.isPresent()) {
-        run.terminal().on(NetworkId.MAINNET).started(words, logFile(node));
+        run.terminal().withBuildFor(NetworkId.MAINNET).logBackgroundStart(words, logFile(node));
         return run.processes()
             .start(
                 node.name(),
@@ -113,7 +113,7 @@ final class NodeLauncher implements AutoCloseable {
                 logFile(node));
       }
       return run.terminal()
-          .on(node.buildNetwork())
+          .withBuildFor(node.requiredBuildNetwork())
           .start(run.processes(), node.name(), logFile(node), "%s", words);
     }
     List<String> command =
@@ -121,7 +121,7 @@ final class NodeLauncher implements AutoCloseable {
             .map(agent -> agent.command(launch))
             .orElseGet(
                 () -> launch.node(node.member().home(), archiveWriter.equals(Optional.of(node))));
-    run.terminal().started(words, logFile(node));
+    run.terminal().logBackgroundStart(words, logFile(node));
     return run.processes().start(node.name(), command, logFile(node));
   }
 

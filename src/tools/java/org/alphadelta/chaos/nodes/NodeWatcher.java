@@ -84,7 +84,7 @@ final class NodeWatcher implements AutoCloseable {
   }
 
   /** Reports that the node has this block, or will have it in a moment. */
-  void expectBlock(ChainName chain, long height) {
+  void requestBlockFetch(ChainName chain, long height) {
     Long before = expected.put(chain, height);
     news.release(before == null || height >= before ? 1 : 0);
   }
@@ -175,7 +175,7 @@ final class NodeWatcher implements AutoCloseable {
         String path =
             "/%s/%s/block/%s?canonical=true&generation=%s"
                 .formatted(id.network(), id.kind().label(), height, id.generation());
-        Optional<Bytes> bytes = node.member().node().findBytes(path);
+        Optional<Bytes> bytes = node.member().node().getBytesIfFound(path);
         if (bytes.isPresent()) {
           CommittedBlock block = CommittedBlock.CODEC.decode(bytes.get()).orThrow();
           fetched.put(chain, height);
@@ -200,7 +200,7 @@ final class NodeWatcher implements AutoCloseable {
     LivenessProbe probe = new LivenessProbe(node.member().node());
     while (!closed) {
       probe
-          .check(PROBE_TIMEOUT)
+          .probeForFailure(PROBE_TIMEOUT)
           .ifPresent(
               why ->
                   runOnLoopUnlessClosed(

@@ -86,7 +86,7 @@ final class Nodes implements Machines {
     this.clusters = new ClusterFaults(run, this::get, services);
     for (NodeHome home : run.homes().nodes()) {
       SupervisedNode node = new SupervisedNode(run, home, launcher, this::onUnexpectedExit);
-      node.holdDown(UNBORN);
+      node.addStartHold(UNBORN);
       nodes.put(home.name(), node);
     }
     run.subscribe(this::onEvent);
@@ -102,14 +102,16 @@ final class Nodes implements Machines {
 
   boolean isResponsive(String machine) {
     SupervisedNode node = get(machine);
-    return node.isUp() && !node.isFrozen() && faultsOf(node).stream().noneMatch(hanging::contains);
+    return node.isUp()
+        && !node.isFrozen()
+        && activeFaultsOf(node).stream().noneMatch(hanging::contains);
   }
 
   /**
    * Returns whether a cluster still suffers from a timed fault of the operations up to this one.
    */
   boolean hasActiveClusterFault(int operation) {
-    return clusters.isBusy()
+    return clusters.hasBackgroundWork()
         || aimed.keySet().stream()
             .anyMatch(
                 rule ->
@@ -124,7 +126,7 @@ final class Nodes implements Machines {
   }
 
   /** Returns the host faults that are on for a node. */
-  List<Rule> faultsOf(SupervisedNode node) {
+  List<Rule> activeFaultsOf(SupervisedNode node) {
     return active.keySet().stream()
         .filter(rule -> rule.node().equals(Optional.of(node.home().name())))
         .toList();
@@ -135,23 +137,24 @@ final class Nodes implements Machines {
   }
 
   /** Keeps all nodes from starting again, and ignores the faults that start or end from now on. */
-  void endFaults() {
+  void disableFaultsAndRestarts() {
     over = true;
     syncsLeft.clear();
     power.cancelWaitingCuts();
     clusters.endAllFaults();
-    all().forEach(node -> node.holdDown(GONE));
+    all().forEach(node -> node.addStartHold(GONE));
   }
 
   private void onEvent(Event event) {
     if (event instanceof Event.NodeStarted(String name)) {
       get(name)
-          .simulated()
+          .simulatedProcess()
           .ifPresent(
               process -> {
-                process.onSync(file -> onSync(get(name), process, file));
-                process.hangDisk(file -> tryHangSync(get(name), file));
-                process.freezeDisk(() -> !active.isEmpty() && tryHangAccess(get(name)));
+                process.setSyncListener(file -> injectSyncFaultIfDue(get(name), process, file));
+                process.setSyncsHanging(file -> tryHangSync(get(name), file));
+                process.setAllFileAccessHanging(
+                    () -> !active.isEmpty() && tryHangAccess(get(name)));
               });
     }
     if (event instanceof Event.RuleFired fired
@@ -170,12 +173,12 @@ final class Nodes implements Machines {
     if (!over) {
       clusters
           .chooseTargetMachine(fault, rule, draws)
-          .ifPresent(own -> injectAimed(fault, rule, own, draws));
+          .ifPresent(own -> injectOnChosenMachine(fault, rule, own, draws));
     }
   }
 
   /** Starts a fault on the machine that {@code rule} names. {@link #lift} takes {@code given}. */
-  void injectAimed(HostFault fault, Rule given, Rule rule, Draws draws) {
+  void injectOnChosenMachine(HostFault fault, Rule given, Rule rule, Draws draws) {
     aimed.put(given, rule);
     if (fault.cutsPower()) {
       power.inject(fault, rule, draws);
@@ -194,26 +197,26 @@ final class Nodes implements Machines {
           SIGNER_POWER_LOSS ->
           throw new IllegalStateException(fault.label() + " is no fault of a process");
       case KILL -> {
-        node.holdDown(rule.id());
+        node.addStartHold(rule.id());
         node.kill();
-        recordFiredUnlessMissed(node, rule, "kills the process");
+        recordFiredUnlessNodeOff(node, rule, "kills the process");
       }
       case SHUTDOWN -> {
-        node.holdDown(rule.id());
+        node.addStartHold(rule.id());
         node.stop();
-        recordFiredUnlessMissed(node, rule, "stops the process");
+        recordFiredUnlessNodeOff(node, rule, "stops the process");
       }
       case SUSPEND -> {
         node.suspend(rule.id());
-        recordFiredUnlessMissed(node, rule, "suspends the machine");
+        recordFiredUnlessNodeOff(node, rule, "suspends the machine");
       }
       case PAUSE -> {
         node.freeze(rule.id());
-        recordFiredUnlessMissed(node, rule, "freezes the process");
+        recordFiredUnlessNodeOff(node, rule, "freezes the process");
       }
       case SIGNER_KILL -> {
         services.runInBackground(
-            () -> services.signer(node.home().name()).orElseThrow().holdDown(rule.id()));
+            () -> services.signer(node.home().name()).orElseThrow().killAndHoldDown(rule.id()));
         recordRuleFired(rule, "kills the signer");
       }
       case SIGNER_CUT -> {
@@ -245,7 +248,7 @@ final class Nodes implements Machines {
       case KILL_AT_SYNC, FAIL_AT_SYNC ->
           syncsLeft.put(rule, rule.arguments().number("sync").orElse(1));
       case RESTART_STORM -> killRepeatedly(rule, node);
-      case FLIPPED_BIT -> flipBit(rule, node, draws);
+      case FLIPPED_BIT -> killAndFlipSigningBit(rule, node, draws);
       case RESTORED_DISK -> copyDisk(rule, node);
       case CLOCK_JUMP, FULL_DISK, IO_ERROR, FAILED_FSYNC, SLOW_FSYNC, TORN_WRITE ->
           launcher.agent(node.home().name()).orElseThrow().inject(fault, rule);
@@ -281,11 +284,11 @@ final class Nodes implements Machines {
           () -> services.signer(node.home().name()).orElseThrow().release(rule.id()));
     }
     node.thaw(rule.id());
-    node.release(rule.id());
+    node.releaseStartHold(rule.id());
   }
 
   /** A fault misses its operation if the operators do not run its node at that time. */
-  private void recordFiredUnlessMissed(SupervisedNode node, Rule rule, String action) {
+  private void recordFiredUnlessNodeOff(SupervisedNode node, Rule rule, String action) {
     if (rule.during().isEmpty()
         || Stream.of(UNBORN, OperatorDriver.OPERATOR).noneMatch(node::isHeldDownBy)) {
       recordRuleFired(rule, action);
@@ -309,8 +312,9 @@ final class Nodes implements Machines {
   /**
    * Runs on a thread of the node. That is safe, because the simulator runs one thread at a time.
    */
-  private void onSync(SupervisedNode node, SimulatedProcess process, Path file) throws IOException {
-    for (Rule rule : faultsOf(node)) {
+  private void injectSyncFaultIfDue(SupervisedNode node, SimulatedProcess process, Path file)
+      throws IOException {
+    for (Rule rule : activeFaultsOf(node)) {
       if (syncsLeft.containsKey(rule) && syncsLeft.merge(rule, -1L, Long::sum) <= 0) {
         syncsLeft.remove(rule);
         if (active.remove(rule) == HostFault.FAIL_AT_SYNC) {
@@ -328,9 +332,9 @@ final class Nodes implements Machines {
     }
   }
 
-  /** Runs on a thread of the node, like {@link #onSync}. */
+  /** Runs on a thread of the node, like {@link #injectSyncFaultIfDue}. */
   private boolean tryHangSync(SupervisedNode node, Path file) {
-    for (Rule rule : faultsOf(node)) {
+    for (Rule rule : activeFaultsOf(node)) {
       if (!over
           && active.get(rule) == HostFault.HUNG_DISK
           && file.normalize()
@@ -352,9 +356,9 @@ final class Nodes implements Machines {
     return false;
   }
 
-  /** Runs on a thread of the node, like {@link #onSync}. */
+  /** Runs on a thread of the node, like {@link #injectSyncFaultIfDue}. */
   private boolean tryHangAccess(SupervisedNode node) {
-    for (Rule rule : faultsOf(node)) {
+    for (Rule rule : activeFaultsOf(node)) {
       if (!over && rule.arguments().flag("every-access")) {
         if (hanging.add(rule)) {
           run.loop().execute(() -> recordRuleFired(rule, "holds back every access to the disk"));
@@ -376,13 +380,13 @@ final class Nodes implements Machines {
     }
   }
 
-  private void flipBit(Rule rule, SupervisedNode node, Draws draws) {
+  private void killAndFlipSigningBit(Rule rule, SupervisedNode node, Draws draws) {
     ChainName chain = ChainName.of(node.record().newestPair(), ChainKind.ALPHA);
-    node.holdDown(rule.id());
+    node.addStartHold(rule.id());
     node.kill();
     node.runWhenDown(
         () -> {
-          if (disk(node).flipBit(rule.window().chain().orElse(chain), draws)) {
+          if (disk(node).flipSigningStateBit(rule.window().chain().orElse(chain), draws)) {
             run.loop().execute(() -> recordDamage(rule, "flips a bit in the signing state"));
           }
         });
@@ -399,7 +403,7 @@ final class Nodes implements Machines {
         .runInBackground(
             "image of " + node.home().name(),
             () -> {
-              disk(node).copyTo(folder);
+              disk(node).copyHomeTo(folder);
               image.complete(folder);
               run.loop().execute(() -> node.thaw(copying));
             });
@@ -410,7 +414,7 @@ final class Nodes implements Machines {
     node.kill();
     node.runWhenDown(
         () -> {
-          disk(node).restoreFrom(image.join());
+          disk(node).restoreHomeFrom(image.join());
           run.loop().execute(() -> recordDamage(rule, "restores an old copy of the disk"));
         });
   }
@@ -429,7 +433,7 @@ final class Nodes implements Machines {
   private StopCause onUnexpectedExit(SupervisedNode node, int exitCode) {
     if (exitCode == ExitCode.OTHER_BUILD
         && run.scenario().isLife()
-        && node.home().buildNetwork() == NetworkId.MAINNET) {
+        && node.home().requiredBuildNetwork() == NetworkId.MAINNET) {
       return StopCause.PLANNED;
     }
     if (over && (exitCode == ExitCode.DONE || exitCode > SIGNALLED)) {
@@ -437,27 +441,27 @@ final class Nodes implements Machines {
     }
     String name = node.home().name();
     List<Rule> faults =
-        faultsOf(node).stream()
+        activeFaultsOf(node).stream()
             .filter(rule -> breaksDisk(rule) || hanging.contains(rule))
             .filter(rule -> !syncsLeft.containsKey(rule))
             .toList();
     if (!faults.isEmpty() || troubledStart.getOrDefault(name, 0) == node.startCount()) {
-      faults.forEach(rule -> node.holdDown(rule.id()));
+      faults.forEach(rule -> node.addStartHold(rule.id()));
       return StopCause.DISK_FAULT;
     }
     if (exitCode == ExitCode.SAFETY_STOP && damaged.contains(name)) {
-      repair(node);
+      recoverSigningStateAndRestart(node);
       return StopCause.DISK_FAULT;
     }
     if (!node.home().node().byzantine()
         || crashes.merge(name, 1, Integer::sum) > MAX_BYZANTINE_CRASHES) {
-      node.holdDown(GONE);
+      node.addStartHold(GONE);
     }
     return StopCause.CRASHED;
   }
 
   /** Follows the runbook after a safety stop. The node stays down if the runbook cannot help. */
-  private void repair(SupervisedNode node) {
+  private void recoverSigningStateAndRestart(SupervisedNode node) {
     String name = node.home().name();
     List<NodeHome> others =
         all().stream()
@@ -465,15 +469,15 @@ final class Nodes implements Machines {
             .map(SupervisedNode::home)
             .toList();
     damaged.remove(name);
-    node.holdDown(REPAIR);
+    node.addStartHold(REPAIR);
     node.runWhenDown(
         () -> {
           Optional<String> refusal = disk(node).raiseWatermarks(others);
           run.loop()
               .execute(
                   () -> {
-                    refusal.ifPresent(why -> node.holdDown(GONE));
-                    node.release(REPAIR);
+                    refusal.ifPresent(why -> node.addStartHold(GONE));
+                    node.releaseStartHold(REPAIR);
                     run.reportProgress(
                         refusal
                             .map(why -> name + " stays down: " + why)

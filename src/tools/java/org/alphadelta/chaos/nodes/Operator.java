@@ -40,10 +40,10 @@ public final class Operator {
   void perform(int next) {
     number = next;
     Operation operation = operation();
-    trading.payroll().prepareFor(operation);
+    trading.payroll().finishOrdersUnlessContinuing(operation);
     if (!operation.has(Trait.KEEPS_LAG)) {
-      trading.reconnect(operation.node());
-      operation.newcomers().forEach(trading::reconnect);
+      trading.reconnectIfLagging(operation.node());
+      operation.newcomers().forEach(trading::reconnectIfLagging);
     }
     try {
       LifeOperation performer =
@@ -159,7 +159,7 @@ public final class Operator {
     machines.reversed().forEach(driver::stop);
     work.run();
     machines.forEach(driver::start);
-    driver.awaitWorking(machines.isEmpty() ? List.of() : List.of(node));
+    driver.awaitNewBlocksOn(machines.isEmpty() ? List.of() : List.of(node));
   }
 
   /** Waits for something that a node must do. {@code what} completes "waiting for". */

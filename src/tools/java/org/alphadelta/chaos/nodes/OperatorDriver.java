@@ -155,7 +155,7 @@ final class OperatorDriver {
    * Does work that needs new blocks. It is tried without a running quorum too, but then soon ends
    * as stalled.
    */
-  void runNeedingQuorum(PairName pair, Runnable work) {
+  void runOrStallWithoutQuorum(PairName pair, Runnable work) {
     stallMillis = stage().hasQuorum(pair) ? Long.MAX_VALUE : run.loop().nowMillis() + STALL_MILLIS;
     try {
       work.run();
@@ -206,7 +206,7 @@ final class OperatorDriver {
   }
 
   /** Does work that waits for these heights, so that the clients may hurry the chains to them. */
-  void hurryTo(Map<ChainName, Long> heights, Runnable waiting) {
+  void runWhileHurryingChains(Map<ChainName, Long> heights, Runnable waiting) {
     awaitedHeights = heights;
     try {
       waiting.run();
@@ -215,7 +215,10 @@ final class OperatorDriver {
     }
   }
 
-  /** Returns the heights of {@link #hurryTo}, while that runs. Any thread may call this. */
+  /**
+   * Returns the heights of {@link #runWhileHurryingChains}, while that runs. Any thread may call
+   * this.
+   */
   Map<ChainName, Long> awaitedHeights() {
     return awaitedHeights;
   }
@@ -289,7 +292,7 @@ final class OperatorDriver {
    * Types a command that a node may refuse for good, which ends the operation. The refusal of a
    * node that is behind counts for nothing, because that node judges by an outdated state.
    */
-  Terminal.Outcome typeOrEndIfRefused(
+  Terminal.Outcome typeOrThrowIfFinallyRefused(
       String node, Predicate<Terminal.Outcome> isFinal, Supplier<Terminal.Outcome> command) {
     waits.get().node = Optional.of(node);
     ChainName alpha = ChainName.of(pairOf(node), ChainKind.ALPHA);
@@ -319,7 +322,7 @@ final class OperatorDriver {
   }
 
   /** Tests for the stable codes with which a node begins its reasons. */
-  static Predicate<Terminal.Outcome> hasCode(String... codes) {
+  static Predicate<Terminal.Outcome> hasRefusalCode(String... codes) {
     return outcome -> Stream.of(codes).anyMatch(code -> outcome.err().contains(" " + code + ": "));
   }
 
@@ -367,9 +370,9 @@ final class OperatorDriver {
       String node, Class<? extends Payload> kind, Supplier<Terminal.Outcome> command) {
     retryUntilEffect(
         "a block with the transaction of " + node,
-        () -> chains.findIncluded(node, kind).isPresent(),
+        () -> chains.findIncludedTransaction(node, kind).isPresent(),
         command);
-    return chains.findIncluded(node, kind).orElseThrow();
+    return chains.findIncludedTransaction(node, kind).orElseThrow();
   }
 
   /**
@@ -432,7 +435,7 @@ final class OperatorDriver {
    * Waits out the timed faults of clusters whose last operation this is, because the runbooks of
    * the next one need the database and the other machines. A recovery in turn needs every machine.
    */
-  void awaitClusters() {
+  void awaitClustersRecovered() {
     if (!run.scenario().network().clustered().isEmpty()) {
       await(
           "the end of a cluster's fault",
@@ -465,7 +468,7 @@ final class OperatorDriver {
                 "cluster seat move %s --home %s %s",
                 machine.name(),
                 operatorMachine(node).path(),
-                canDecide(pairOf(node), "") ? List.of() : List.of("--force"));
+                hasQuorumWithout(pairOf(node), "") ? List.of() : List.of("--force"));
     if (outcome.err().contains("a disk failed in its last takeover")
         && run.scenario().faults().stream()
             .anyMatch(
@@ -478,7 +481,7 @@ final class OperatorDriver {
   }
 
   /** Returns the honest running nodes of some chains that respond now, validators first. */
-  Stream<NodeHome> witnesses(PairName pair) {
+  Stream<NodeHome> findRespondingHonestNodes(PairName pair) {
     return stage().running().stream()
         .filter(node -> pairOf(node) == pair && run.homes().roster().isHonest(node))
         .sorted(Comparator.comparing(node -> !isMember(node)))
@@ -487,7 +490,7 @@ final class OperatorDriver {
   }
 
   /** Chooses a node to name in a command. After a refusal, the operator tries the next one. */
-  Optional<NodeHome> choose(Stream<NodeHome> nodes) {
+  Optional<NodeHome> chooseNextAfterRefusals(Stream<NodeHome> nodes) {
     int refusals = waits.get().refusals;
     List<NodeHome> first = nodes.limit(refusals + 1L).toList();
     return first.stream().skip(refusals % Math.max(1, first.size())).findFirst();
@@ -495,13 +498,13 @@ final class OperatorDriver {
 
   /** Returns the chains on which a node belongs now. */
   PairName pairOf(String node) {
-    return stage().place(node);
+    return stage().pairOf(node);
   }
 
   /** Returns whether a node is a validator of the chains on which it belongs. */
   boolean isMember(String node) {
     Stage now = stage();
-    return now.members(now.place(node)).contains(node);
+    return now.members(now.pairOf(node)).contains(node);
   }
 
   /** Acts on a machine's process, on the loop's thread. */
@@ -512,18 +515,25 @@ final class OperatorDriver {
   /** Starts a fault on the machine that a rule names, and returns once it is in effect. */
   void inject(HostFault fault, Rule rule) {
     runOnLoop(
-        () -> nodes.injectAimed(fault, rule, rule, new Draws(run.scenario().seed()).of(operation)));
-    await("the start of " + fault.label(), () -> !run.loop().callAndWait(nodes.clusters()::isBusy));
+        () ->
+            nodes.injectOnChosenMachine(
+                fault, rule, rule, new Draws(run.scenario().seed()).of(operation)));
+    await(
+        "the start of " + fault.label(),
+        () -> !run.loop().callAndWait(nodes.clusters()::hasBackgroundWork));
   }
 
   /** Ends a fault of {@link #inject}, and returns once that has taken effect. */
   void lift(HostFault fault, Rule rule) {
     runOnLoop(() -> nodes.lift(fault, rule));
-    await("the end of " + fault.label(), () -> !run.loop().callAndWait(nodes.clusters()::isBusy));
+    await(
+        "the end of " + fault.label(),
+        () -> !run.loop().callAndWait(nodes.clusters()::hasBackgroundWork));
   }
 
   void start(NodeHome machine) {
-    actOnProcess(machine, process -> List.of(OPERATOR, Nodes.UNBORN).forEach(process::release));
+    actOnProcess(
+        machine, process -> List.of(OPERATOR, Nodes.UNBORN).forEach(process::releaseStartHold));
   }
 
   void stop(NodeHome machine) {
@@ -547,7 +557,7 @@ final class OperatorDriver {
     SupervisedNode process = nodes.get(machine.name());
     runOnLoop(
         () -> {
-          process.holdDown(OPERATOR);
+          process.addStartHold(OPERATOR);
           signal.accept(process);
         });
     await("the exit of " + machine.name(), () -> run.loop().callAndWait(process::isDown));
@@ -555,7 +565,7 @@ final class OperatorDriver {
   }
 
   /** Kills a machine and destroys its home. */
-  void wipe(NodeHome machine) {
+  void killAndDeleteHome(NodeHome machine) {
     kill(machine);
     run.terminal().shell("rm -r %s", machine.path());
     runOnLoop(nodes.get(machine.name()).record()::onRebuilt);
@@ -586,7 +596,7 @@ final class OperatorDriver {
         () ->
             chains.isUpgraded(chain.pair())
                 && chain.kind() == ChainKind.ALPHA
-                && !canDecide(chain.pair(), "");
+                && !hasQuorumWithout(chain.pair(), "");
     while (chains.height(chain) < height && !hasEnded.getAsBoolean()) {
       long next = chains.height(chain) + 1;
       await(
@@ -600,22 +610,22 @@ final class OperatorDriver {
    * validators among them have signed some. Chains whose honest running validators are too few need
    * not advance.
    */
-  void awaitWorking(List<String> some) {
+  void awaitNewBlocksOn(List<String> some) {
     // The next block may have been under way already.
     Map<ChainName, Long> goals =
         Maps.toMap(List.of(ChainName.values()), chain -> chains.height(chain) + 2);
-    hurryTo(
+    runWhileHurryingChains(
         goals,
         () -> {
           for (String node : some.stream().filter(run.homes().roster()::isHonest).toList()) {
             for (ChainKind kind : ChainKind.values()) {
-              awaitWorking(node, kind, goals);
+              awaitNewBlocksOn(node, kind, goals);
             }
           }
         });
   }
 
-  private void awaitWorking(String node, ChainKind kind, Map<ChainName, Long> goals) {
+  private void awaitNewBlocksOn(String node, ChainKind kind, Map<ChainName, Long> goals) {
     await(
         node,
         node
@@ -624,8 +634,8 @@ final class OperatorDriver {
             + ChainName.of(pairOf(node), kind).words(),
         () -> {
           ChainName chain = ChainName.of(pairOf(node), kind);
-          return !canDecide(chain.pair(), "")
-              || approveAndCheckProgress(node, chain, goals.getOrDefault(chain, 0L));
+          return !hasQuorumWithout(chain.pair(), "")
+              || approveSignerRequestsAndCheckHeight(node, chain, goals.getOrDefault(chain, 0L));
         });
   }
 
@@ -633,7 +643,7 @@ final class OperatorDriver {
    * Returns whether the running validators of some chains are a quorum without one node. Liars
    * count only on the newest chains.
    */
-  boolean canDecide(PairName pair, String without) {
+  boolean hasQuorumWithout(PairName pair, String without) {
     Stage now = stage();
     long running =
         now.signing(pair).stream()
@@ -645,10 +655,13 @@ final class OperatorDriver {
     return 3 * running > 2L * now.members(pair).size();
   }
 
-  private boolean approveAndCheckProgress(String node, ChainName chain, long height) {
+  private boolean approveSignerRequestsAndCheckHeight(String node, ChainName chain, long height) {
     // A chain that has no block yet may be waiting for any member's signer.
     for (String one : chains.height(chain) == 0 ? stage().signing(chain.pair()) : List.of(node)) {
-      services.signer(one).filter(any -> needsApproval(one)).ifPresent(SignerHost::approveAll);
+      services
+          .signer(one)
+          .filter(any -> needsSignerApproval(one))
+          .ifPresent(SignerHost::approveAll);
     }
     return (!isMember(node) || chains.lastSignedHeight(chain, node) >= height)
         && run.loop()
@@ -671,19 +684,20 @@ final class OperatorDriver {
   }
 
   /** The mainnet build opens no port before its signer has attested the genesis. */
-  private boolean needsApproval(String node) {
+  private boolean needsSignerApproval(String node) {
     NodeHome machine = seatHolder(node);
     return readConditionCodes(machine).anyMatch(ConditionCode.APPROVAL_NEEDED.label()::equals)
-        || (machine.buildNetwork() == NetworkId.MAINNET && machine.member().status().isEmpty());
+        || (machine.requiredBuildNetwork() == NetworkId.MAINNET
+            && machine.member().status().isEmpty());
   }
 
   /** Returns whether an honest node has a critical condition although its chains can decide. */
   boolean hasAlarm() {
     return stage().running().stream()
-        .filter(node -> run.homes().roster().isHonest(node) && canDecide(pairOf(node), ""))
+        .filter(node -> run.homes().roster().isHonest(node) && hasQuorumWithout(pairOf(node), ""))
         .flatMap(node -> machines(node).stream())
         .flatMap(OperatorDriver::readConditionCodes)
-        .anyMatch(code -> NoFalseAlarm.mustClear(code, run.scenario()));
+        .anyMatch(code -> NoFalseAlarm.mustClearAfterFaults(code, run.scenario()));
   }
 
   static Stream<String> readConditionCodes(NodeHome machine) {

@@ -22,7 +22,7 @@ final class Overload {
   }
 
   /** Queues behind the waiting messages, now and again and again. */
-  void measure() {
+  void measureLagRepeatedly() {
     long queued = run.loop().nowMillis();
     run.loop().execute(() -> onLagMeasured(run.loop().nowMillis() - queued));
   }
@@ -32,11 +32,11 @@ final class Overload {
     if (overloaded) {
       run.record(new Event.Overloaded(lagMillis));
     }
-    run.loop().schedule(overloaded ? 0 : PAUSE_MILLIS, this::measure);
+    run.loop().schedule(overloaded ? 0 : PAUSE_MILLIS, this::measureLagRepeatedly);
   }
 
   /** Returns how much of the time that has just passed does not count as run time. */
-  long excuse(long millis) {
+  long takeExcusedMillis(long millis) {
     if (!overloaded || excusedMillis >= MAX_LIMITS * run.scenario().end().atMost().toMillis()) {
       return 0;
     }

@@ -74,7 +74,7 @@ public record OwnValidator(NodeConfig config, PublicKey key, GenesisPair genesis
                 + validator.address(validator.key())
                 + ", which is not in the committee. Give the home of a committee member.");
       }
-      HomeFiles.findSigningOrigin(config).ifPresent(SigningOrigin::requireKnown);
+      HomeFiles.findSigningOrigin(config).ifPresent(SigningOrigin::requireAllSignaturesKnown);
       return validator;
     }
   }

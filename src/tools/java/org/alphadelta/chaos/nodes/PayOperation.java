@@ -45,7 +45,7 @@ final class PayOperation implements LifeOperation {
 
   @Override
   public Optional<String> findObstacle(Arguments given, Stage now) {
-    return now.findStopped(given.node());
+    return now.describeIfStopped(given.node());
   }
 
   @Override
@@ -76,8 +76,8 @@ final class PayOperation implements LifeOperation {
   @Override
   public void perform(Operator operator, Arguments given) {
     if (given.flag("admin")) {
-      operator.trading().payroll().start(given.node(), operator.number());
+      operator.trading().payroll().startPaymentsIfGuaranteed(given.node(), operator.number());
     }
-    operator.trading().pay(given.node(), operator.number());
+    operator.trading().sendDepositsAndWait(given.node(), operator.number());
   }
 }

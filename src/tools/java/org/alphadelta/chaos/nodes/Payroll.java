@@ -71,7 +71,7 @@ final class Payroll implements AutoCloseable {
   }
 
   /** Begins the orders of the operation with this number, if the node makes the promise. */
-  void start(String node, int number) {
+  void startPaymentsIfGuaranteed(String node, int number) {
     Stage now = driver.stage();
     if (!now.signing().contains(node)
         || !run.homes().roster().isHonest(node)
@@ -85,7 +85,7 @@ final class Payroll implements AutoCloseable {
     isOrdering = true;
     isWatching = true;
     for (NodeHome machine : driver.machines(node)) {
-      clients.add(run.loop().runInBackground("payroll", () -> orderUntilFinished(machine)));
+      clients.add(run.loop().runInBackground("payroll", () -> sendPaymentsUntilStopped(machine)));
     }
   }
 
@@ -120,7 +120,7 @@ final class Payroll implements AutoCloseable {
   }
 
   /** Ends the orders unless they go on during this operation, and waits for their blocks. */
-  void prepareFor(Operation operation) {
+  void finishOrdersUnlessContinuing(Operation operation) {
     if (continuesDuring(operation)) {
       return;
     }
@@ -140,7 +140,7 @@ final class Payroll implements AutoCloseable {
   }
 
   /** Each order has its own amount, by which the checker finds its transfers. */
-  private void orderUntilFinished(NodeHome machine) {
+  private void sendPaymentsUntilStopped(NodeHome machine) {
     NodeHome validator = run.homes().node(run.scenario().nodeOf(machine.name()));
     while (isOrdering) {
       long number = orders.incrementAndGet();
@@ -162,9 +162,9 @@ final class Payroll implements AutoCloseable {
     } catch (UncheckedIOException down) {
       return;
     }
-    long payment = cashier.recordStart(machine.name(), order);
+    long payment = cashier.recordPaymentStarted(machine.name(), order);
     try {
-      Hash id = admin.submit("/v1/admin/transfers", toRequest(order));
+      Hash id = admin.postAndReturnId("/v1/admin/transfers", toRequest(order));
       accepted.put(payment, id);
       cashier.record(new Event.PaymentEnded(payment, ExitCode.DONE, Optional.of(id)));
     } catch (OperatorError failure) {

@@ -91,7 +91,7 @@ final class PowerCuts implements Machines, Computers.Listener {
   @Override
   public boolean onSync(Place place, Computer.Sync sync) {
     for (Cut cut : waitingAt(place)) {
-      if (countsSync(cut, place, sync)
+      if (isMatchingSync(cut, place, sync)
           && waiting.merge(cut, 1L, Long::sum) >= cut.rule().arguments().number("sync").orElse(1)) {
         waiting.remove(cut);
         Place target = cut.fault() == HostFault.POWER_LOSS ? new Place(place.node(), false) : place;
@@ -109,7 +109,7 @@ final class PowerCuts implements Machines, Computers.Listener {
     return false;
   }
 
-  private boolean countsSync(Cut cut, Place place, Computer.Sync sync) {
+  private boolean isMatchingSync(Cut cut, Place place, Computer.Sync sync) {
     String file = computers.stableFileName(sync.file());
     if (cut.fault() == HostFault.POWER_LOSS) {
       return sync.isDone() && file.endsWith(".state");
@@ -117,7 +117,7 @@ final class PowerCuts implements Machines, Computers.Listener {
     Arguments arguments = cut.rule().arguments();
     return !sync.isDone()
         && file.contains(arguments.text("file").orElse(""))
-        && (cut.fault().countsSyncs()
+        && (cut.fault().strikesAtSync()
             ? place.isSigner() == cut.fault().needsSigner()
             : arguments.number("sync").isPresent() && matchesCommand(cut, sync.command()));
   }
@@ -143,7 +143,7 @@ final class PowerCuts implements Machines, Computers.Listener {
         run.loop()
             .callAndWait(
                 () -> {
-                  cutPowerAfterCommand(cut, place, command);
+                  cutPowerAndCheckOutputFiles(cut, place, command);
                   return true;
                 });
       }
@@ -151,8 +151,8 @@ final class PowerCuts implements Machines, Computers.Listener {
   }
 
   /** Cuts the power after a command has reported success, and looks for its output. */
-  private void cutPowerAfterCommand(Cut cut, Place place, List<String> command) {
-    List<Path> named = computers.pathsNamedIn(command).filter(Files::exists).toList();
+  private void cutPowerAndCheckOutputFiles(Cut cut, Place place, List<String> command) {
+    List<Path> named = computers.runPathsNamedIn(command).filter(Files::exists).toList();
     cutPower(cut, place, " after " + describeCommand(command));
     for (Path path : named) {
       run.record(
@@ -167,12 +167,15 @@ final class PowerCuts implements Machines, Computers.Listener {
   private void cutPower(Cut cut, Place place, String moment) {
     String id = cut.rule().id();
     if (place.isSigner()) {
-      services.runInBackground(() -> services.signer(place.node()).orElseThrow().holdDown(id));
+      services.runInBackground(
+          () -> services.signer(place.node()).orElseThrow().killAndHoldDown(id));
     } else {
       if (run.scenario().isInCluster(place.node())) {
-        services.cluster(run.scenario().nodeOf(place.node())).losePower(place.node());
+        services
+            .cluster(run.scenario().nodeOf(place.node()))
+            .hideDisconnectsFromDatabase(place.node());
       }
-      nodes.apply(place.node()).holdDown(id);
+      nodes.apply(place.node()).addStartHold(id);
       nodes.apply(place.node()).losePower();
       services.onArchivePowerLoss(place.node());
     }
@@ -203,7 +206,7 @@ final class PowerCuts implements Machines, Computers.Listener {
       services.runInBackground(
           () -> services.signer(place.node()).orElseThrow().release(rule.id()));
     } else {
-      nodes.apply(place.node()).release(rule.id());
+      nodes.apply(place.node()).releaseStartHold(rule.id());
     }
   }
 }

@@ -43,8 +43,8 @@ final class ProposeOperation extends ProposingOperation {
   public boolean applies(Arguments given, Stage now) {
     Forecast forecast = now.forecast();
     return now.pair().next().isPresent()
-        && forecast.mayVote()
-        && (forecast.isCalm() || forecast.upgrade().isPresent())
+        && forecast.hasTimeForAnotherVote()
+        && (forecast.hasNoPendingProposal() || forecast.upgrade().isPresent())
         && forecast.proposals() < Math.min(2, now.signing().size());
   }
 
@@ -75,6 +75,8 @@ final class ProposeOperation extends ProposingOperation {
             .skip(operator.number())
             .takeWhile(later -> !isCompletedBy(given, later))
             .count();
-    operator.governance().proposeUpgrade(operator.operation(), BLOCKS_PER_OPERATION * between);
+    operator
+        .governance()
+        .proposeUpgradeAndVote(operator.operation(), BLOCKS_PER_OPERATION * between);
   }
 }

@@ -102,7 +102,7 @@ abstract class ProposingOperation implements LifeOperation {
     boolean canPass =
         listed > 0 && Quorum.isConsensusQuorum(listed - terms(given).newcomers().size(), listed);
     if (!canPass
-        || !Progression.allows(
+        || !Progression.allowsUpgrade(
             now.network(), 0, vote.target(), vote.target() == now.network() ? 1 : 0)) {
       return OperationOutcome.REFUSED;
     }
@@ -119,10 +119,11 @@ abstract class ProposingOperation implements LifeOperation {
         expectedAfterDecision(given, now).network() != NetworkId.MAINNET
             || !now.deployment().sentries().keySet().containsAll(honestYes);
     return isOpen
-        && (!vote.passes() || now.approves(honestYes))
+        && (!vote.passes() || now.hasGovernorSupermajority(honestYes))
         && honestYes.stream().anyMatch(now.committee().governors()::contains)
         && now.signing().stream()
-            .allMatch(node -> margin.canSend(node) || terms(given).absent().contains(node));
+            .allMatch(
+                node -> margin.canSignTransactions(node) || terms(given).absent().contains(node));
   }
 
   @Override
@@ -137,7 +138,7 @@ abstract class ProposingOperation implements LifeOperation {
     List<String> yes = now.signing().stream().filter(node -> !against.contains(node)).toList();
 
     List<String> staying =
-        now.approves(yes) || drawing.fails() || dice.oneIn(8)
+        now.hasGovernorSupermajority(yes) || drawing.fails() || dice.oneIn(8)
             ? against
             : dice.sample(now.committee().governors().size() > 3 ? 1 : 0, against);
     Map<String, List<String>> lists =
@@ -196,8 +197,8 @@ abstract class ProposingOperation implements LifeOperation {
     others.addAll(terms.newcomers());
     Stage listed = now.afterChange(governors, others);
     boolean passes =
-        now.approves(yes)
-            && listed.approves(yes)
+        now.hasGovernorSupermajority(yes)
+            && listed.hasGovernorSupermajority(yes)
             && Quorum.isConsensusQuorum(yes.size(), listed.committee().members().size());
     return new Forecast.Vote(terms.target().orElse(now.network()), yes, listed.committee(), passes);
   }

@@ -54,7 +54,7 @@ final class RelaunchOperation implements LifeOperation {
 
   @Override
   public boolean applies(Arguments given, Stage now) {
-    return now.forecast().isCalm()
+    return now.forecast().hasNoPendingProposal()
         && now.pair().next().isPresent()
         && now.forecast().lagging().isEmpty()
         && !Quorum.isConsensusQuorum(

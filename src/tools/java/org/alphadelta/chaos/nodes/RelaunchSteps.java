@@ -119,11 +119,11 @@ final class RelaunchSteps {
         before.running().stream()
             .filter(
                 node ->
-                    before.place(node) == before.pair()
+                    before.pairOf(node) == before.pair()
                         && !lost.contains(node)
                         && run.homes().roster().isHonest(node))
             .toList();
-    reporting.forEach(founding::stopSigning);
+    reporting.forEach(founding::stopSigningAndCollectReports);
     reporting.forEach(node -> driver.start(run.homes().node(node)));
     driver.retryUntilSuccess("the genesis of the relaunch", founding::tryBuildGenesis);
     payers.forEach(payer -> driver.await("the end of a payment", () -> !payer.isAlive()));
@@ -133,9 +133,9 @@ final class RelaunchSteps {
         before.committee().members().size())) {
       lost.forEach(node -> driver.machines(node).forEach(driver::start));
     }
-    founding.startFounders();
+    founding.importGenesisAndStartFounders();
 
-    driver.awaitWorking(restart.founders());
+    driver.awaitNewBlocksOn(restart.founders());
     Stream.concat(paid.stream(), underWay.stream())
         .forEach(bill -> payUntilSuccess(bill, restart.founders()));
     for (String node : before.running()) {
@@ -183,10 +183,11 @@ final class RelaunchSteps {
       driver.actOnProcess(
           machine,
           node ->
-              node.simulated()
+              node.simulatedProcess()
                   .ifPresent(
                       process ->
-                          process.onSync(file -> process.pause(syncs.decrementAndGet() < 0))));
+                          process.setSyncListener(
+                              file -> process.pause(syncs.decrementAndGet() < 0))));
     }
     Waiting.until(Duration.ofMillis(DISASTER_MILLIS), () -> false);
     machines.forEach(driver::kill);
@@ -213,10 +214,10 @@ final class RelaunchSteps {
     }
 
     /** Leaves the node stopped. A cluster goes back to its first machine. */
-    void stopSigning(String node) {
+    void stopSigningAndCollectReports(String node) {
       driver.machines(node).reversed().forEach(driver::stop);
       NodeHome kept = run.homes().node(node);
-      Terminal build = run.terminal().on(kept.buildNetwork());
+      Terminal build = run.terminal().withBuildFor(kept.requiredBuildNetwork());
       if (driver.stage().isClustered(node)) {
         leaveCluster(kept, build);
       }
@@ -231,7 +232,7 @@ final class RelaunchSteps {
           .ifPresent(
               signer -> {
                 reports.add(stopReportFile(node));
-                signer.stopSigning(stopReportFile(node));
+                signer.stopSigningPermanently(stopReportFile(node));
               });
     }
 
@@ -275,7 +276,7 @@ final class RelaunchSteps {
      * success.
      */
     Terminal.Outcome tryBuildGenesis() {
-      Terminal build = run.terminal().on(driver.stage().network());
+      Terminal build = run.terminal().withBuildFor(driver.stage().network());
       Path file = folder.resolve("founding.txt");
       List<String> lines =
           new ArrayList<>(
@@ -322,14 +323,14 @@ final class RelaunchSteps {
     }
 
     /** Compares the hashes, and starts the founders. */
-    void startFounders() {
+    void importGenesisAndStartFounders() {
       String first = founders.getFirst();
-      Path copy = run.homes().genesis().folderAfter(driver.stage().pair());
+      Path copy = run.homes().genesis().findUnusedSuccessorFolder(driver.stage().pair());
       run.terminal().shell("cp -R %s %s", folder.resolve(first), copy);
-      GenesisPair genesis = run.homes().loadDraft(copy);
+      GenesisPair genesis = run.homes().loadDraftGenesis(copy);
       driver.record(new Event.GenesisCreated(pair, genesis));
       for (JsonNode end : Objects.requireNonNull(results.get(first)).path("restart")) {
-        recordShownBlocks(first, end);
+        recordOldChainLastBlocks(first, end);
       }
       results.forEach(
           (founder, result) -> {
@@ -342,7 +343,7 @@ final class RelaunchSteps {
             NodeHome node = run.homes().node(founder);
             Path own = folder.resolve(founder);
             run.terminal()
-                .on(node.buildNetwork())
+                .withBuildFor(node.requiredBuildNetwork())
                 .adn(
                     "genesis import %s --pins %s --home %s",
                     own.resolve("genesis.pair"), own.resolve("pins.json"), node.path());
@@ -352,7 +353,7 @@ final class RelaunchSteps {
     }
 
     /** Tells the checker the later blocks of a chain, and the last one if no node has stored it. */
-    private void recordShownBlocks(String founder, JsonNode end) {
+    private void recordOldChainLastBlocks(String founder, JsonNode end) {
       ChainName old =
           ChainName.of(
               pair.previous().orElseThrow(),

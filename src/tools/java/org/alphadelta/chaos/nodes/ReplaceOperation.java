@@ -43,7 +43,7 @@ final class ReplaceOperation extends CommitteeOperation {
 
   @Override
   public boolean isSafe(Arguments given, SafetyMargin margin) {
-    return super.isSafe(given, margin) && margin.hasSource("", margin.stage().pair());
+    return super.isSafe(given, margin) && margin.hasPeerServingAllBlocks("", margin.stage().pair());
   }
 
   @Override

@@ -64,7 +64,9 @@ final class RestoreOperation implements LifeOperation {
   public Optional<String> findObstacle(Arguments given, Stage now) {
     String node = given.node();
     boolean isCopy = given.flag("copy");
-    return (isCopy ? now.findStopped(node) : Maintenance.findStoppedCluster(node, now))
+    return (isCopy
+            ? now.describeIfStopped(node)
+            : Maintenance.findStoppedClusterObstacle(node, now))
         .or(
             () ->
                 unless(
@@ -91,7 +93,7 @@ final class RestoreOperation implements LifeOperation {
 
   @Override
   public boolean applies(Arguments given, Stage now) {
-    return Maintenance.hasHome(given.node(), now)
+    return Maintenance.canWorkOnHome(given.node(), now)
         && now.backups().contains(BackupOperation.backupName(given));
   }
 
@@ -103,7 +105,9 @@ final class RestoreOperation implements LifeOperation {
         now.network() == NetworkId.MAINNET
             && now.older().size() > 1
             && now.deployment().sentries().containsKey(given.node());
-    return !isCutOff && margin.canRecover(given.node()) && !margin.isReplaced(given.node());
+    return !isCutOff
+        && margin.canRecoverFromDiskLoss(given.node())
+        && !margin.isReplaced(given.node());
   }
 
   @Override
@@ -115,15 +119,15 @@ final class RestoreOperation implements LifeOperation {
   public void perform(Operator operator, Arguments given) {
     NodeHome node = operator.home(given.node());
     if (given.flag("copy")) {
-      tryStaleCopy(operator, node);
+      checkStaleCopyRefusesToSign(operator, node);
     } else {
-      operator.maintenance(node.name()).tryWithoutDisk(() -> restoreBackup(operator, node));
+      operator.maintenance(node.name()).runDiskLossRecovery(() -> restoreBackup(operator, node));
     }
   }
 
   private static boolean signsWithOthers(String node, Stage now) {
-    List<String> signers = now.signing(now.place(node));
-    return now.hasQuorum(now.place(node)) && signers.contains(node) && signers.size() > 1;
+    List<String> signers = now.signing(now.pairOf(node));
+    return now.hasQuorum(now.pairOf(node)) && signers.contains(node) && signers.size() > 1;
   }
 
   private static void restoreBackup(Operator operator, NodeHome node) {
@@ -133,13 +137,13 @@ final class RestoreOperation implements LifeOperation {
     Sentries sentries = new Sentries(operator.run());
     // Without a witness on its own chains, the runbook lets a late follower name the newest ones.
     boolean crosses =
-        maintenance.isLastCopy()
-            && maintenance.hasFollowed()
+        maintenance.isOnlyNodeOfItsChains()
+            && maintenance.hasFollowedUpgradeLate()
             && driver.pairOf(name) != driver.stage().pair();
-    maintenance.restore(node.siblingPath("backup"));
+    maintenance.wipeAndRestore(node.siblingPath("backup"));
     if (crosses) {
       driver.record(new Event.NodePlaced(name, driver.stage().pair()));
-      sentries.replace(name, driver);
+      sentries.rebuildSentriesOf(name, driver);
     }
     // The nodes of mainnet serve nothing from before the upgrade that led to it.
     if (driver.stage().network(driver.pairOf(name)) == NetworkId.MAINNET
@@ -151,13 +155,13 @@ final class RestoreOperation implements LifeOperation {
     if (maintenance.ownsSigningState()) {
       maintenance.recoverSigningState();
     }
-    maintenance.resume();
+    maintenance.startAndTakeSeat();
     Stage now = driver.stage();
     boolean hasSigner = maintenance.signer().isPresent();
     // Nothing tells a node with a signer of the handover if its only peers are sentries of mainnet.
     boolean isCutOff = hasSigner && maintenance.isBehindMainnetSentries();
-    if (now.place(name) == now.pair()
-        && (maintenance.hasFollowed()
+    if (now.pairOf(name) == now.pair()
+        && (maintenance.hasFollowedUpgradeLate()
             || (hasSigner && watchForBlockedSwap(maintenance, now))
             || isCutOff)) {
       driver.retryUntilEffect(
@@ -187,9 +191,9 @@ final class RestoreOperation implements LifeOperation {
   }
 
   /** Starts the stale copy, which must refuse to sign. The node then gets its newest home back. */
-  private static void tryStaleCopy(Operator operator, NodeHome node) {
+  private static void checkStaleCopyRefusesToSign(Operator operator, NodeHome node) {
     OperatorDriver driver = operator.driver();
-    driver.awaitWorking(List.of(node.name())); // Only a newer signature makes the copy stale.
+    driver.awaitNewBlocksOn(List.of(node.name())); // Only a newer signature makes the copy stale.
     driver.stop(node);
     Path newest = node.siblingPath("newest");
     operator
@@ -212,7 +216,7 @@ final class RestoreOperation implements LifeOperation {
     Process process =
         operator
             .terminal()
-            .on(node.buildNetwork())
+            .withBuildFor(node.requiredBuildNetwork())
             .start(run.processes(), name, run.logFile(name), "start --home %s", node.path());
     operator
         .driver()

@@ -53,7 +53,7 @@ final class RollBackOperation implements LifeOperation {
 
   @Override
   public Optional<String> findObstacle(Arguments given, Stage now) {
-    return now.findStopped(given.node());
+    return now.describeIfStopped(given.node());
   }
 
   @Override

@@ -41,7 +41,7 @@ final class RotateOperation extends CommitteeOperation {
 
   @Override
   public boolean isSafe(Arguments given, SafetyMargin margin) {
-    return super.isSafe(given, margin) && margin.canSend(given.node());
+    return super.isSafe(given, margin) && margin.canSignTransactions(given.node());
   }
 
   @Override
@@ -57,12 +57,12 @@ final class RotateOperation extends CommitteeOperation {
   private static Hash requestRotation(Operator operator, String node) {
     GovernanceOperations governance = operator.governance();
     operator.driver().services().signer(node).ifPresent(SignerHost::addKey);
-    governance.saveKeysAfterChange(node);
+    governance.markKeysForLaterSaving(node);
     return governance.submitChange(
         node,
         any -> false,
         () -> {
-          Terminal.Outcome outcome = governance.typeChange(node, "validator rotate-key --yes");
+          Terminal.Outcome outcome = governance.typeWithTimeout(node, "validator rotate-key --yes");
           Matcher request = KEY_REQUEST.matcher(outcome.err());
           if (request.find()) {
             distributeKey(operator, node, Path.of(request.group(1)), request.group(2));

@@ -39,7 +39,7 @@ record RunContext(
 
   /** Returns a terminal with a host's release, for commands that name none of its files. */
   Terminal terminal(String host) {
-    return terminal().using(words -> installations.launcher(host));
+    return terminal().withLaunchers(words -> installations.launcher(host));
   }
 
   /** Returns the log file of a process. */

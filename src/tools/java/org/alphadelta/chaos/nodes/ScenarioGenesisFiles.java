@@ -47,7 +47,7 @@ record ScenarioGenesisFiles(
   }
 
   /** Returns an unused folder for a genesis that is to follow a pair. */
-  Path folderAfter(PairName pair) {
+  Path findUnusedSuccessorFolder(PairName pair) {
     String name = "genesis" + (List.of(PairName.values()).indexOf(pair) + 1);
     return Stream.iterate(1, n -> n + 1)
         .map(n -> directory.resolveSibling(n == 1 ? name : name + "-" + n))
@@ -63,7 +63,7 @@ record ScenarioGenesisFiles(
   }
 
   /** Returns a sentence if a life's genesis or its proposals cannot have the given periods. */
-  static Optional<String> findRefusal(Scenario life) {
+  static Optional<String> findTooShortPeriod(Scenario life) {
     Map<String, Long> given = life.deployment().parameters();
     long leastNotice =
         given.getOrDefault("freeze", Defaults.FREEZE) + life.network().members().size();
@@ -87,7 +87,7 @@ record ScenarioGenesisFiles(
   }
 
   /** Returns the keys of the clients' accounts. */
-  List<KeyPair> clients() {
+  List<KeyPair> deriveClientKeys() {
     long count =
         Math.min(MAX_CLIENTS, (long) scenario.transfersPerSecond() * SECONDS_BETWEEN_TRANSFERS);
     return LongStream.range(0, count).mapToObj(i -> Roster.deriveKeys("client " + i)).toList();
@@ -95,7 +95,7 @@ record ScenarioGenesisFiles(
 
   GenesisPair create(NetworkId network) {
     terminal
-        .setup()
+        .homeSetup()
         .createGenesis(
             folder(PairName.SOURCE),
             new Generation(network, 0),
@@ -132,7 +132,8 @@ record ScenarioGenesisFiles(
   List<String> accountOptions(NetworkId network, List<PublicKey> validators) {
     Stream<PublicKey> traders =
         Stream.of(Trader.values()).filter(any -> scenario.hasPayments()).map(Trader::key);
-    return Streams.concat(validators.stream(), clients().stream().map(KeyPair::publicKey), traders)
+    return Streams.concat(
+            validators.stream(), deriveClientKeys().stream().map(KeyPair::publicKey), traders)
         .flatMap(key -> Stream.of("--account", new Address(network, key) + "=" + CREDITS))
         .toList();
   }

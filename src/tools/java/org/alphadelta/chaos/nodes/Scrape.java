@@ -11,7 +11,9 @@ import org.alphadelta.harness.MissionFailed;
 record Scrape(List<String> lines) {
   static Scrape of(LiveMember node) {
     Bytes text =
-        node.node().findBytes("/metrics").orElseThrow(() -> new MissionFailed("it has no metrics"));
+        node.node()
+            .getBytesIfFound("/metrics")
+            .orElseThrow(() -> new MissionFailed("it has no metrics"));
     return new Scrape(new String(text.toArray(), StandardCharsets.UTF_8).lines().toList());
   }
 

@@ -41,8 +41,8 @@ record Sentries(RunContext run) {
             node, "adn.p2p.guarded-peers", machines(validator).map(this::nodeKey).toList());
         if (staysOnOldChains(validator, stage)) {
           NodeHome sentry = run.homes().node(node);
-          run.homes().copyPins(sentry, run.homes().pinFile(stage.place(validator)));
-          String network = stage.network(stage.place(validator)).label();
+          run.homes().copyPins(sentry, run.homes().pinFile(stage.pairOf(validator)));
+          String network = stage.network(stage.pairOf(validator)).label();
           run.terminal()
               .configure(
                   sentry.path(), List.of("adn.network=" + network, "adn.genesis.follow=chain"));
@@ -66,7 +66,7 @@ record Sentries(RunContext run) {
    * Keeps sentries on the old chains while their validator has not voted Yes on the proposed
    * upgrade, and releases them if that upgrade fails.
    */
-  void updateUpgradeHolds(OperatorDriver driver) {
+  void reconfigureToStayOrFollow(OperatorDriver driver) {
     Stage stage = driver.stage();
     for (String validator : stage.deployment().sentries().keySet()) {
       for (NodeHome sentry : sentriesOf(validator).stream().map(run.homes()::node).toList()) {
@@ -85,7 +85,7 @@ record Sentries(RunContext run) {
    * Gives a validator new sentries on its present chains, with the keys and addresses of the old
    * ones.
    */
-  void replace(String validator, OperatorDriver driver) {
+  void rebuildSentriesOf(String validator, OperatorDriver driver) {
     for (String name : sentriesOf(validator)) {
       NodeHome sentry = run.homes().node(name);
       new Maintenance(run, driver, sentry).replaceHome();
@@ -106,8 +106,8 @@ record Sentries(RunContext run) {
                     sentriesOf(validator).stream()
                         .anyMatch(
                             sentry ->
-                                stage.network(stage.place(sentry)) == NetworkId.MAINNET
-                                    && run.homes().node(sentry).buildNetwork()
+                                stage.network(stage.pairOf(sentry)) == NetworkId.MAINNET
+                                    && run.homes().node(sentry).requiredBuildNetwork()
                                         != NetworkId.MAINNET))
             .map(run.homes()::node)
             .toList();
@@ -116,19 +116,19 @@ record Sentries(RunContext run) {
             driver.await(
                 node.name(),
                 "the handover of " + node.name(),
-                () -> node.buildNetwork() == NetworkId.MAINNET));
-    due.forEach(node -> replace(node.name(), driver));
+                () -> node.requiredBuildNetwork() == NetworkId.MAINNET));
+    due.forEach(node -> rebuildSentriesOf(node.name(), driver));
     List<String> open =
         stage.signing().stream()
             .filter(
                 node -> !privateValidators().contains(node) && run.homes().roster().isHonest(node))
             .toList();
-    if (!stage.approves(open)
+    if (!stage.hasGovernorSupermajority(open)
         || !Quorum.isConsensusQuorum(open.size(), stage.committee().members().size())) {
       due.forEach(node -> restartWithPeers(node, stage.signing(), driver));
       due.forEach(
           node ->
-              driver.awaitWorking(
+              driver.awaitNewBlocksOn(
                   sentriesOf(node.name()).stream().filter(stage.running()::contains).toList()));
       due.forEach(node -> restartWithPeers(node, List.of(), driver));
     }
@@ -182,7 +182,7 @@ record Sentries(RunContext run) {
   }
 
   private String nodeKey(String node) {
-    return run.homes().node(node).nodeKey().hex();
+    return run.homes().node(node).readNodeKey().hex();
   }
 
   private String address(String node) {

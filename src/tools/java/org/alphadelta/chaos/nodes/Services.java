@@ -44,7 +44,7 @@ final class Services implements AutoCloseable {
   }
 
   /** Gives the founders their signers and clusters, before any node starts. */
-  void deploy() throws IOException {
+  void setUpSignersAndClusters() throws IOException {
     Stage first = run.scenario().firstStage();
     for (String node : first.committee().members()) {
       if (first.hasSigner(node)) {
@@ -59,10 +59,10 @@ final class Services implements AutoCloseable {
                     .toList(),
                 signer(node));
         clusters.put(node, cluster);
-        cluster.form();
+        cluster.initAndAddMachines();
       }
     }
-    signers.values().forEach(SignerHost::serve);
+    signers.values().forEach(SignerHost::startOrRestart);
   }
 
   /** Does blocking work for the loop's thread, after all earlier such work. */
@@ -88,7 +88,7 @@ final class Services implements AutoCloseable {
     new TreeMap<>(clusters)
         .forEach(
             (node, cluster) -> {
-              cluster.reconnectDatabase();
+              cluster.startDatabaseAndHealLinks();
               SharedJournal.export(run, node);
             });
   }
@@ -105,7 +105,7 @@ final class Services implements AutoCloseable {
    * Starts a node's archive once it is complete, as {@code adn-archive.path} does, unless enough
    * archives with all chains run.
    */
-  synchronized void serveArchive(NodeHome node) {
+  synchronized void startArchiveIfNeeded(NodeHome node) {
     Path home = node.layout().archive().root();
     if (archives.containsKey(node.name()) && unpowered.remove(node.name())) {
       startArchive(node, Objects.requireNonNull(archives.get(node.name())));
@@ -122,7 +122,7 @@ final class Services implements AutoCloseable {
         LiveMember.of(node.name() + "-archive", home, ports.getFirst(), ports.getLast(), "");
     archives.put(node.name(), archive);
     if (Simulation.isActive()) {
-      Simulation.markPeerPort(archive.p2pPort(), run.scenario().deployment().linkDelay());
+      Simulation.registerPeerPortDelay(archive.p2pPort(), run.scenario().deployment().linkDelay());
     }
     unpowered.remove(node.name());
     startArchive(node, archive);
@@ -157,7 +157,7 @@ final class Services implements AutoCloseable {
                 run.logFile(archive.name()),
                 "start --archive --home %s",
                 home);
-    run.computers().plugIn(home, process);
+    run.computers().attachProcessToHomeComputer(home, process);
     archiveProcesses.put(node.name(), process);
   }
 
@@ -208,7 +208,7 @@ final class Services implements AutoCloseable {
             run.processes()
                 .start(
                     node + "-postgresql",
-                    cluster.databaseKeeperCommand(),
+                    cluster.detachDatabaseToKeeperCommand(),
                     run.logFile(node + "-postgresql")));
     clusters.clear();
     run.processes().leaveRunning();

@@ -89,7 +89,7 @@ final class SetParametersOperation implements LifeOperation {
 
   @Override
   public boolean applies(Arguments given, Stage now) {
-    return now.forecast().mayVote();
+    return now.forecast().hasTimeForAnotherVote();
   }
 
   @Override
@@ -116,7 +116,8 @@ final class SetParametersOperation implements LifeOperation {
   private static List<Arguments> outOfBounds(Stage now) {
     boolean hasVoted =
         now.forecast().past().stream()
-            .anyMatch(one -> one.hasRequest(Request.NewParameters.class) || one.races());
+            .anyMatch(
+                one -> one.hasRequest(Request.NewParameters.class) || one.racesParameterVote());
     return Stream.of(
             Map.entry("transfer-fee", 0L),
             Map.entry("new-account-fee", 0L),

@@ -30,7 +30,7 @@ final class SettleOperation implements LifeOperation {
 
   @Override
   public boolean applies(Arguments given, Stage now) {
-    return now.forecast().isCalm() && now.forecast().trades();
+    return now.forecast().hasNoPendingProposal() && now.forecast().trades();
   }
 
   @Override
@@ -40,6 +40,6 @@ final class SettleOperation implements LifeOperation {
 
   @Override
   public void perform(Operator operator, Arguments given) {
-    operator.trading().settle();
+    operator.trading().finishPaymentsAndReconcile();
   }
 }

@@ -64,20 +64,20 @@ final class SignerHost {
     this.saved = validator.siblingPath("signer-keys");
     this.tokens = validator.siblingPath("tokens");
     this.hasToken = run.scenario().deployment().tokens().contains(validator.name());
-    Terminal build = run.terminal().on(validator.buildNetwork());
+    Terminal build = run.terminal().withBuildFor(validator.requiredBuildNetwork());
     this.terminal = hasToken ? build.with("SOFTHSM2_CONF", tokens.resolve("softhsm2.conf")) : build;
     run.terminal().shell("mkdir -m 700 %s", saved);
     List<String> key = hasToken ? createToken() : List.of();
     terminal.adn(
         "signer init --home %s --network %s --from %s %s --yes",
-        home, validator.buildNetwork(), validator.path(), key);
+        home, validator.requiredBuildNetwork(), validator.path(), key);
     run.terminal()
         .configure(
             validator.path(),
             List.of(
-                "adn.signer.link-key=\"" + linkKey() + "\"",
+                "adn.signer.link-key=\"" + readLinkKey() + "\"",
                 "adn.signer.host=127.0.0.1",
-                portSetting(validator)));
+                formatPortSetting(validator)));
     saveKeys();
   }
 
@@ -88,11 +88,11 @@ final class SignerHost {
             "(umask 077; mkdir %s; cd %<s; echo %s >pin; echo directories.tokendir = \"$PWD\" >softhsm2.conf)",
             tokens, PIN);
     run.terminal().shell("cp -p %s %s %s", node.validatorKey(), node.passphrase(), saved);
-    return importKey(node.validatorKey());
+    return importKeyIntoNewToken(node.validatorKey());
   }
 
   /** Puts a key into a new token, and returns the option that names it. */
-  private List<String> importKey(Path file) {
+  private List<String> importKeyIntoNewToken(Path file) {
     String label = "adn" + ++keys;
     terminal.shell(
         "softhsm2-util --init-token --free --label %s --pin %s --so-pin %<s", label, PIN);
@@ -113,12 +113,12 @@ final class SignerHost {
         .shell("cp -pR %s %s %s", home.resolve("keys"), home.resolve("signer.conf"), saved);
   }
 
-  String linkKey() {
+  String readLinkKey() {
     return run.terminal().adn("signer status --home %s", home).path("link_key").asText();
   }
 
   /** Returns the setting with which a machine listens for this signer. */
-  String portSetting(NodeHome machine) {
+  String formatPortSetting(NodeHome machine) {
     return "adn.signer.port=" + portNumber(machine);
   }
 
@@ -135,13 +135,13 @@ final class SignerHost {
   /**
    * Starts the signer for the present node keys of its machines. A running signer is stopped first.
    */
-  synchronized void serve() {
+  synchronized void startOrRestart() {
     serving = true;
     nodes =
         ports.entrySet().stream()
             .map(
                 one ->
-                    run.homes().node(one.getKey()).nodeKey().hex()
+                    run.homes().node(one.getKey()).readNodeKey().hex()
                         + "@127.0.0.1:"
                         + portToDial(one.getValue()))
             .collect(Collectors.joining(","));
@@ -159,7 +159,7 @@ final class SignerHost {
               "signer serve --home %s --node %s",
               home,
               nodes);
-      run.computers().plugIn(home, process);
+      run.computers().attachProcessToHomeComputer(home, process);
     }
   }
 
@@ -175,7 +175,7 @@ final class SignerHost {
   }
 
   synchronized void cutLinks() {
-    relays.values().forEach(Relay::cut);
+    relays.values().forEach(Relay::holdAllTraffic);
   }
 
   /**
@@ -191,7 +191,7 @@ final class SignerHost {
   }
 
   /** Kills the signer, and keeps it from starting until {@link #release}. */
-  synchronized void holdDown(String reason) {
+  synchronized void killAndHoldDown(String reason) {
     heldDownBy.add(reason);
     kill();
   }
@@ -205,7 +205,7 @@ final class SignerHost {
   synchronized void kill() {
     run.processes()
         .pid(name())
-        .ifPresent(pid -> run.terminal().note("kill -9 " + pid + "   # " + name()));
+        .ifPresent(pid -> run.terminal().logWithoutRunning("kill -9 " + pid + "   # " + name()));
     run.processes().kill(name());
   }
 
@@ -219,7 +219,7 @@ final class SignerHost {
       Path file = saved.resolve("validator-" + keys + ".key");
       run.terminal()
           .adn("keys generate %s --passphrase-file %s", file, saved.resolve("passphrase"));
-      key = importKey(file);
+      key = importKeyIntoNewToken(file);
     }
     terminal.adn("signer add-key --home %s %s", home, key);
     saveKeys();
@@ -233,7 +233,7 @@ final class SignerHost {
     run.terminal().type("signer approve --certificate %s --home %s --yes", file, home);
   }
 
-  void dismiss(String request) {
+  void withdrawRequest(String request) {
     run.terminal().type("signer withdraw %s --home %s", request, home);
   }
 
@@ -245,7 +245,7 @@ final class SignerHost {
   }
 
   /** Destroys the signer's directory, and puts the saved keys into a new one. Tokens survive. */
-  synchronized void loseDisk() {
+  synchronized void wipeAndRestoreKeys() {
     stop();
     run.terminal()
         .shell(
@@ -254,20 +254,20 @@ final class SignerHost {
   }
 
   SigningOrigin origin() {
-    return SignerHome.of(home).origin();
+    return SignerHome.of(home).signingHistoryCompleteMarker();
   }
 
-  /** Stops the signer until {@link #serve}. */
+  /** Stops the signer until {@link #startOrRestart}. */
   synchronized void stop() {
     serving = false;
     kill();
   }
 
   /** Stops signing for good, and writes the report. */
-  void stopSigning(Path report) {
+  void stopSigningPermanently(Path report) {
     stop();
     terminal.adn("signer stop --home %s --out %s --yes", home, report);
-    serve();
+    startOrRestart();
   }
 
   Terminal.Outcome recover(Path pins, List<String> options) {

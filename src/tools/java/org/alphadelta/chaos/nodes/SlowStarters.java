@@ -27,7 +27,7 @@ final class SlowStarters {
     this.barrier = barrier;
     this.schedule = schedule;
     run.scenario().rules().stream()
-        .filter(rule -> Attacks.needsTimeToBegin(rule.does()))
+        .filter(rule -> Attacks.needsBackgroundPreparation(rule.does()))
         .forEach(rule -> waiting.put(rule.id(), rule));
   }
 

@@ -58,8 +58,9 @@ final class StartOperation implements LifeOperation {
     String node = given.node();
     Stage now = margin.stage();
     return !now.hasQuorum()
-        || margin.hasSource(node, now.place(node))
-        || (margin.hasSource(node, now.pair()) && now.deployment().pruned().isEmpty());
+        || margin.hasPeerServingAllBlocks(node, now.pairOf(node))
+        || (margin.hasPeerServingAllBlocks(node, now.pair())
+            && now.deployment().pruned().isEmpty());
   }
 
   @Override

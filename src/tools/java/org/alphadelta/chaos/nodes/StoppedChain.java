@@ -58,7 +58,7 @@ record StoppedChain(ChainName chain, long height, Optional<OwnMessage> lastSigne
           break; // Only pruning leaves gaps, between the blocks that prove changes and upgrades.
         }
       }
-      return Optional.of(new StoppedChain(chain, height, lastSigned(homes, node, chain)));
+      return Optional.of(new StoppedChain(chain, height, readLastSigned(homes, node, chain)));
     } catch (StoreDamage | UncheckedIOException e) {
       return Optional.empty();
     } finally {
@@ -74,7 +74,7 @@ record StoppedChain(ChainName chain, long height, Optional<OwnMessage> lastSigne
     }
   }
 
-  private static Optional<OwnMessage> lastSigned(Homes homes, NodeHome node, ChainName chain) {
+  private static Optional<OwnMessage> readLastSigned(Homes homes, NodeHome node, ChainName chain) {
     if (!Files.isDirectory(node.layout().signing()) || !homes.ownsSigningState(node.name())) {
       return Optional.empty();
     }

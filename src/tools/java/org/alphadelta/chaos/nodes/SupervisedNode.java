@@ -92,7 +92,7 @@ final class SupervisedNode {
   }
 
   /** Returns the current process, if it runs in the simulator. */
-  Optional<SimulatedProcess> simulated() {
+  Optional<SimulatedProcess> simulatedProcess() {
     return process.filter(SimulatedProcess.class::isInstance).map(SimulatedProcess.class::cast);
   }
 
@@ -122,8 +122,8 @@ final class SupervisedNode {
   }
 
   /** Returns whether the node is starting, and has not used up {@link #START_PATIENCE}. */
-  boolean isAwaited() {
-    return isStarting() && ageMillis() < START_PATIENCE.toMillis();
+  boolean isStartingWithinTimeLimit() {
+    return isStarting() && timeInStateMillis() < START_PATIENCE.toMillis();
   }
 
   /** Returns whether the current process has sent a proposal or vote of its own. */
@@ -142,17 +142,17 @@ final class SupervisedNode {
   }
 
   /** Returns how long the node has been in its current state. */
-  long ageMillis() {
+  long timeInStateMillis() {
     return run.loop().nowMillis() - sinceMillis;
   }
 
   /** Keeps the node from starting. A running process is not affected. */
-  void holdDown(String reason) {
+  void addStartHold(String reason) {
     heldDownBy.add(reason);
   }
 
   /** Ends a hold, and starts the node unless another hold remains. */
-  void release(String reason) {
+  void releaseStartHold(String reason) {
     heldDownBy.remove(reason);
     prepareStartIfDue();
   }
@@ -184,7 +184,7 @@ final class SupervisedNode {
     process.ifPresent(
         running ->
             run.terminal()
-                .note(
+                .logWithoutRunning(
                     (cause != StopCause.PLANNED ? "kill -9 " : "kill ")
                         + running.pid()
                         + "   # "
@@ -198,7 +198,7 @@ final class SupervisedNode {
   }
 
   /** Makes the relays lose all messages from and to this node, or ends that. */
-  void cutOff(boolean cut) {
+  void setCutOffFromPeers(boolean cut) {
     cuts += cut ? 1 : -1;
   }
 
@@ -214,13 +214,13 @@ final class SupervisedNode {
   /** Freezes a simulated process together with its monotonic clock, until {@link #thaw}. */
   void suspend(String reason) {
     suspendedBy.add(reason);
-    simulated().ifPresent(SimulatedProcess::suspend);
+    simulatedProcess().ifPresent(SimulatedProcess::suspend);
     freeze(reason);
   }
 
   void thaw(String reason) {
     if (suspendedBy.remove(reason) && suspendedBy.isEmpty()) {
-      simulated().ifPresent(SimulatedProcess::wake);
+      simulatedProcess().ifPresent(SimulatedProcess::wake);
     }
     if (frozenBy.remove(reason) && frozenBy.isEmpty()) {
       process.ifPresent(running -> run.processes().freeze(running, false));
@@ -231,7 +231,7 @@ final class SupervisedNode {
   /** The process knows its freezes best, because breakpoints and syncs pause it too. */
   private void recordFreezes() {
     for (SimulatedProcess.Freeze one :
-        simulated().map(SimulatedProcess::takeFreezes).orElse(List.of())) {
+        simulatedProcess().map(SimulatedProcess::takeFreezes).orElse(List.of())) {
       run.record(
           new Event.NodeThawed(home.name(), one.pausedMillis(), one.suspendedMillis(), isUp()));
     }
@@ -258,7 +258,7 @@ final class SupervisedNode {
   void onSigned(ChainName chain, Position position) {
     lastSigned.merge(chain, position, Comparators::max);
     long height = position.height() - (position.step() == SigningStep.PRECOMMIT ? 0 : 1);
-    watcher.ifPresent(current -> current.expectBlock(chain, height));
+    watcher.ifPresent(current -> current.requestBlockFetch(chain, height));
   }
 
   private void prepareStartIfDue() {
@@ -275,8 +275,8 @@ final class SupervisedNode {
             "disk of " + home.name(),
             () -> {
               work.forEach(Runnable::run);
-              List<StoppedChain> chains = readDisk(from);
-              run.loop().execute(() -> onDiskPrepared(chains));
+              List<StoppedChain> chains = readDiskAndRecordBlocks(from);
+              run.loop().execute(() -> launchProcessUnlessHeld(chains));
             });
   }
 
@@ -284,10 +284,10 @@ final class SupervisedNode {
    * Reads all blocks from the stopped node's disk, and records those that are new or differ. The
    * chains are recorded as opened, so that the checker sees what a restart would find.
    */
-  void auditDisk() {
+  void recordAllStoredBlocks() {
     Map<ChainName, Long> from = record.heights();
     from.replaceAll((chain, height) -> 1L);
-    List<StoppedChain> found = readDisk(from);
+    List<StoppedChain> found = readDiskAndRecordBlocks(from);
     run.loop()
         .execute(
             () -> {
@@ -309,7 +309,7 @@ final class SupervisedNode {
   }
 
   /** Reads these chains from the node's disk, and records their blocks from these heights on. */
-  private List<StoppedChain> readDisk(Map<ChainName, Long> from) {
+  private List<StoppedChain> readDiskAndRecordBlocks(Map<ChainName, Long> from) {
     List<StoppedChain> chains = new ArrayList<>();
     from.forEach(
         (chain, height) ->
@@ -323,7 +323,7 @@ final class SupervisedNode {
     return chains;
   }
 
-  private void onDiskPrepared(List<StoppedChain> chains) {
+  private void launchProcessUnlessHeld(List<StoppedChain> chains) {
     if (!heldDownBy.isEmpty() || !diskWork.isEmpty()) {
       enterState(State.DOWN);
       prepareStartIfDue();
@@ -333,14 +333,14 @@ final class SupervisedNode {
     starts++;
     lastSigned.clear();
     Process started = launcher.start(home);
-    run.computers().plugIn(home.path(), started);
+    run.computers().attachProcessToHomeComputer(home.path(), started);
     process = Optional.of(started);
     enterState(State.STARTING);
     if (isFrozen()) {
       run.processes().freeze(started, true);
     }
     if (!suspendedBy.isEmpty()) {
-      simulated().ifPresent(SimulatedProcess::suspend);
+      simulatedProcess().ifPresent(SimulatedProcess::suspend);
     }
     var unused = started.onExit().thenRun(() -> run.loop().execute(() -> onExited(started)));
     watcher = Optional.of(new NodeWatcher(run, home, record, this::onResponsive));
@@ -352,7 +352,7 @@ final class SupervisedNode {
    * Ctrl-C, or the SIGTERM of a CI's timeout, reaches all processes of the group, and a starting
    * node may die of it before the runner has noticed.
    */
-  private void awaitSignal(int exitCode) {
+  private void awaitRunnerInterruptIfSignalled(int exitCode) {
     if (!Simulation.isActive() && EXITS_BY_SIGNAL.contains(exitCode)) {
       Waiting.until(SIGNAL_DELAY, run.history()::isInterrupted);
     }
@@ -361,7 +361,7 @@ final class SupervisedNode {
   private void onExited(Process ended) {
     boolean ordered = state == State.DYING;
     if (!ordered) {
-      awaitSignal(ended.exitValue());
+      awaitRunnerInterruptIfSignalled(ended.exitValue());
     }
     recordFreezes();
     process = Optional.empty();
@@ -378,7 +378,7 @@ final class SupervisedNode {
               home.name(), counted.peerBytesSent(), counted.peerBytesReceived()));
     }
     if (!home.node().byzantine()) {
-      journal.recordHomeClaims();
+      journal.recordClaimsFromHomeJournal();
     }
     if (!ordered && cause != StopCause.PLANNED) {
       run.reportProgress(home.name() + " has stopped with " + detail);

@@ -71,7 +71,7 @@ final class Supervisor implements AutoCloseable {
     this.nodes = new Nodes(run, launcher, services);
     this.plan = new FaultPlan(run.scenario(), loop, run.history(), nodes);
     this.traffic = new Traffic(run, plan, barrier, nodes);
-    this.arrivals = new Arrivals(run, nodes, barrier, plan.schedule());
+    this.arrivals = new Arrivals(run, nodes, barrier, plan.ruleSchedule());
     this.overload = new Overload(run);
     this.clients = new Clients(run, nodes, options.facts(), options.workload());
     this.driver = new OperatorDriver(run, nodes, services);
@@ -84,7 +84,7 @@ final class Supervisor implements AutoCloseable {
     if (Simulation.isActive()) {
       run.subscribe(new TallyReader(run)::onEvent);
     }
-    run.subscribe(new SlowStarters(run, barrier, plan.schedule())::onEvent);
+    run.subscribe(new SlowStarters(run, barrier, plan.ruleSchedule())::onEvent);
   }
 
   Link.Listener traffic() {
@@ -102,13 +102,13 @@ final class Supervisor implements AutoCloseable {
         .forEach((pair, genesis) -> run.record(new Event.GenesisCreated(pair, genesis)));
     startNodes(stop);
     if (stop.getAsBoolean()) {
-      endScenario();
+      recordScenarioEnd();
     } else {
       runScenario(stop);
     }
     EndCause cause = end.orElseThrow();
-    traffic.end();
-    nodes.endFaults();
+    traffic.dropFurtherFrames();
+    nodes.disableFaultsAndRestarts();
     List<Thread> readers =
         nodes.all().stream()
             .filter(node -> node.isUp() && !node.isFrozen() && !node.home().node().byzantine())
@@ -116,7 +116,7 @@ final class Supervisor implements AutoCloseable {
             .toList();
     loop.runUntil(JOURNAL_LAG, () -> false);
     loop.runUntil(STOP_PATIENCE, () -> readers.stream().noneMatch(Thread::isAlive));
-    narrate(narrator::onRunEnding);
+    runNarratorHookAndWait(narrator::onRunEnding);
     loop.stopClock();
     NodeFiles files = new NodeFiles(run, driver);
     if (narrator.keepsNetwork()) {
@@ -124,18 +124,18 @@ final class Supervisor implements AutoCloseable {
       driver.services().leaveRunning();
     } else {
       stopNodes();
-      readDisks();
+      recordHonestNodesStoredData();
       files.verifyBackups();
     }
     if (cause == EndCause.FINISHED && run.scenario().isLife()) {
       files.verifyHomes();
-      narrate(narrator::onRunFinished);
+      runNarratorHookAndWait(narrator::onRunFinished);
     }
     driver.services().exportJournals();
     run.record(new Event.RunEnded(cause));
   }
 
-  private void endScenario() {
+  private void recordScenarioEnd() {
     EndCause cause =
         end.orElse(run.history().isInterrupted() ? EndCause.INTERRUPTED : EndCause.VIOLATION);
     end = Optional.of(cause);
@@ -143,7 +143,7 @@ final class Supervisor implements AutoCloseable {
     run.logbook().onScenarioEnded();
   }
 
-  private void narrate(Consumer<Scene> part) throws InterruptedException {
+  private void runNarratorHookAndWait(Consumer<Scene> part) throws InterruptedException {
     AtomicBoolean told = new AtomicBoolean();
     loop.runInBackground(
         "narrator",
@@ -161,17 +161,17 @@ final class Supervisor implements AutoCloseable {
       run.logbook().log(MergedLog.CLOCK_STARTED);
       plan.begin(() -> waitedMillis);
 
-      traffic.begin();
-      overload.measure();
+      traffic.startForwarding();
+      overload.measureLagRepeatedly();
       clients.sendPeriodically();
-      nodes.clusters().begin();
-      tick();
+      nodes.clusters().startStandbysAndSeatPolling();
+      pollProgressAndEndConditions();
       Thread operators = loop.runInBackground(Logbook.OPERATORS, this::runLife);
       try {
         loop.runUntil(() -> end.isPresent() || stop.getAsBoolean());
-        endScenario();
+        recordScenarioEnd();
       } finally {
-        life.cancel();
+        life.markCancelled();
         operators.interrupt();
       }
       loop.runUntil(STOP_PATIENCE, () -> !operators.isAlive());
@@ -195,7 +195,7 @@ final class Supervisor implements AutoCloseable {
     List<SupervisedNode> first =
         nodes.all().stream().filter(node -> run.homes().startsWithRun(node.home().name())).toList();
 
-    first.forEach(node -> node.release(Nodes.UNBORN));
+    first.forEach(node -> node.releaseStartHold(Nodes.UNBORN));
     loop.runUntil(
         SupervisedNode.START_PATIENCE,
         () ->
@@ -226,46 +226,52 @@ final class Supervisor implements AutoCloseable {
    * wait. They do not while a fault is on or a lie has yet to fire, because that would shorten its
    * test.
    */
-  private boolean needsTime(Rule rule) {
-    return plan.schedule().isOn(rule) && (rule.actor().isEmpty() || run.facts().fired(rule) == 0);
+  private boolean forbidsHurryingChains(Rule rule) {
+    return plan.ruleSchedule().isOn(rule)
+        && (rule.actor().isEmpty() || run.facts().countFirings(rule) == 0);
   }
 
-  private void tick() {
+  private void pollProgressAndEndConditions() {
     if (end.isPresent()) {
       return;
     }
     long now = loop.nowMillis();
     boolean starting =
-        nodes.all().stream().anyMatch(node -> node.isAwaited() && nodes.faultsOf(node).isEmpty());
+        nodes.all().stream()
+            .anyMatch(
+                node -> node.isStartingWithinTimeLimit() && nodes.activeFaultsOf(node).isEmpty());
     waitedMillis +=
-        starting || barrier.isHolding() ? now - tickedMillis : overload.excuse(now - tickedMillis);
+        starting || barrier.isHoldingChainBack()
+            ? now - tickedMillis
+            : overload.takeExcusedMillis(now - tickedMillis);
     tickedMillis = now;
-    arrivals.update();
+    arrivals.startJoinersAndUpdateHolds();
     if (starting
         || run.scenario().rules().stream()
-            .anyMatch(rule -> rule.duration().isPresent() && plan.schedule().isOn(rule))) {
+            .anyMatch(rule -> rule.duration().isPresent() && plan.ruleSchedule().isOn(rule))) {
       driver.resetDeadline();
     }
     if (Simulation.isActive()
         && !starting
-        && run.scenario().rules().stream().noneMatch(this::needsTime)) {
-      clients.hurryChains(driver.stage().pair(), driver.awaitedHeights());
+        && run.scenario().rules().stream().noneMatch(this::forbidsHurryingChains)) {
+      clients.sendTransfersToHurryChains(driver.stage().pair(), driver.awaitedHeights());
     }
     if (ticks++ % TICKS_PER_ARCHIVE_CHECK == 0) {
       nodes.all().stream()
           .filter(node -> node.isUp() && !node.home().node().byzantine())
-          .forEach(node -> driver.services().serveArchive(node.home()));
+          .forEach(node -> driver.services().startArchiveIfNeeded(node.home()));
     }
     isFinishing = isFinishing || (!run.scenario().isLife() && finishLine.isReached());
     boolean hasTime = now - waitedMillis < run.scenario().end().atMost().toMillis();
     if (isFinishing) {
-      if (clients.tryFinish() && !(hasTime && run.facts().liveness().awaitsDebts())) {
+      if (clients.tryFinishLastTransfers()
+          && !(hasTime && run.facts().liveness().hasDebtsNotYetOverdue())) {
         end = Optional.of(EndCause.FINISHED);
       }
-    } else if (!hasTime || (hasGivenUp && !run.facts().liveness().awaitsDebts())) {
+    } else if (!hasTime || (hasGivenUp && !run.facts().liveness().hasDebtsNotYetOverdue())) {
       end = Optional.of(EndCause.TIME_LIMIT);
     }
-    loop.schedule(TICK_MILLIS, this::tick);
+    loop.schedule(TICK_MILLIS, this::pollProgressAndEndConditions);
   }
 
   private void stopNodes() throws InterruptedException {
@@ -278,12 +284,12 @@ final class Supervisor implements AutoCloseable {
   }
 
   /** Reads all blocks and signing states from the disks of the honest nodes. */
-  private void readDisks() throws InterruptedException {
+  private void recordHonestNodesStoredData() throws InterruptedException {
     nodes.all().stream()
         .filter(node -> node.isDown() && !node.home().node().byzantine())
         .filter(
             node -> Files.exists(node.home().layout().config())) // else an operation was cut short
-        .forEach(SupervisedNode::auditDisk);
+        .forEach(SupervisedNode::recordAllStoredBlocks);
     run.scenario()
         .network()
         .clustered()

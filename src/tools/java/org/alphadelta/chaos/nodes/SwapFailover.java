@@ -29,7 +29,7 @@ record SwapFailover(Operator operator, String node) {
             .noneMatch(
                 one ->
                     one.yes().contains(node)
-                        && stage.approves(one.yes())
+                        && stage.hasGovernorSupermajority(one.yes())
                         && one.terms().targetNetwork() != NetworkId.MAINNET)) {
       throw NotDone.mistake(
           "'fails-over' needs a cluster that moves in the first upgrade, which must not be a handover.");
@@ -51,11 +51,11 @@ record SwapFailover(Operator operator, String node) {
     NodeHome swapper = awaitSeatHolder();
     operator.governance().approachActivation(SLOW_BLOCKS);
     killWhileSwapping(swapper);
-    operator.clients().pauseAlpha(false);
+    operator.clients().setAlphaTransfersPaused(false);
     awaitSignatures("cluster.signs", awaitSeatHolder());
 
     driver().start(swapper);
-    first.rebuild();
+    first.replaceHomeAndStart();
     awaitSignatures("cluster.signs.replaced", voter);
     driver().moveSeatTo(swapper);
     awaitSignatures("cluster.signs.returned", swapper);

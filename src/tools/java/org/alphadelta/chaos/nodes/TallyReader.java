@@ -37,7 +37,9 @@ final class TallyReader {
           .distinct()
           .forEach(
               id ->
-                  run.loop().runInBackground("tally of " + node, () -> readTally(node, chain, id)));
+                  run.loop()
+                      .runInBackground(
+                          "tally of " + node, () -> fetchAndRecordTally(node, chain, id)));
     }
   }
 
@@ -54,7 +56,7 @@ final class TallyReader {
     };
   }
 
-  private void readTally(String node, ChainName chain, Hash proposal) {
+  private void fetchAndRecordTally(String node, ChainName chain, Hash proposal) {
     ChainId id = run.homes().id(chain);
     String path =
         "/v1/proposals/%s/tally?network=%s&generation=%s"

@@ -35,7 +35,7 @@ enum Trader implements Labeled {
    * Returns the key file, and writes it if need be. It is not encrypted, which spares each command
    * a key derivation.
    */
-  synchronized Path keyFile(Path directory) {
+  synchronized Path writeKeyFileIfMissing(Path directory) {
     Path file = directory.resolve(label() + ".pem");
     try {
       if (!Files.exists(file)) {

@@ -23,8 +23,8 @@ import org.alphadelta.harness.Waiting;
 
 /**
  * The operations of payers and of an exchange. Their commands go on in the background until {@link
- * #settle}. A lagging node holds its payments for that long, so they meet the operations in between
- * on a machine of any speed.
+ * #finishPaymentsAndReconcile}. A lagging node holds its payments for that long, so they meet the
+ * operations in between on a machine of any speed.
  */
 final class Trading implements AutoCloseable {
   private static final long CREDITS = 250;
@@ -82,17 +82,17 @@ final class Trading implements AutoCloseable {
     return lagging.contains(node);
   }
 
-  void startLag(String node) {
+  void cutOffFromPeers(String node) {
     if (lagging.add(node)) {
-      driver.awaitWorking(List.of(node));
-      driver.actOnProcess(run.homes().node(node), process -> process.cutOff(true));
+      driver.awaitNewBlocksOn(List.of(node));
+      driver.actOnProcess(run.homes().node(node), process -> process.setCutOffFromPeers(true));
     }
   }
 
   /** Gives a node its peers back if it lags. */
-  void reconnect(String node) {
+  void reconnectIfLagging(String node) {
     if (lagging.remove(node)) {
-      driver.actOnProcess(run.homes().node(node), process -> process.cutOff(false));
+      driver.actOnProcess(run.homes().node(node), process -> process.setCutOffFromPeers(false));
     }
   }
 
@@ -107,9 +107,9 @@ final class Trading implements AutoCloseable {
    * Returns when each command has ended, or has sent its transfer to a lagging node. {@code number}
    * is that of the operation.
    */
-  void pay(String node, int number) {
+  void sendDepositsAndWait(String node, int number) {
 
-    paySteadily();
+    startSteadyPayer();
     PairName pair = driver.pairOf(node);
     boolean isPatient =
         pair == driver.stage().pair()
@@ -127,10 +127,10 @@ final class Trading implements AutoCloseable {
     }
     if (driver.stage().stayers().contains(node)
         && run.homes().roster().isHonest(node)
-        && driver.canDecide(pair, "")) {
+        && driver.hasQuorumWithout(pair, "")) {
       Stream.of(ChainKind.values()).forEach(kind -> cashier.payAfterSplit(node, kind));
     }
-    awaitOwedJobs("a payment through " + node, commands.keySet());
+    awaitJobsThatMustFinish("a payment through " + node, commands.keySet());
     Waiting.until(
         GRACE,
         () ->
@@ -141,42 +141,44 @@ final class Trading implements AutoCloseable {
                             || (isLagging(node)
                                 && one.getValue().toString().contains("sent transaction"))));
     Stream.of(ChainName.values())
-        .forEach(chain -> driver.awaitHeight(chain, cashier.paidUpTo(chain)));
+        .forEach(chain -> driver.awaitHeight(chain, cashier.lastPaymentHeight(chain)));
   }
 
   private List<Bill> createBills(int number) {
     List<Bill> bills = new ArrayList<>();
     keyed.stream()
         .findFirst()
-        .ifPresent(used -> bills.add(deposit(used.chain(), Trader.KEYED, CREDITS + 1, used.key())));
+        .ifPresent(
+            used -> bills.add(depositBill(used.chain(), Trader.KEYED, CREDITS + 1, used.key())));
     for (ChainKind kind : ChainKind.values()) {
       keyed.add(
-          deposit(
+          depositBill(
               kind, Trader.KEYED, CREDITS, Optional.of("order-" + number + "-" + kind.label())));
       for (long credits : List.of(CREDITS, CREDITS, Cashier.TOO_MUCH)) {
-        bills.add(deposit(kind, Trader.PLAIN, credits, Optional.empty()));
+        bills.add(depositBill(kind, Trader.PLAIN, credits, Optional.empty()));
       }
     }
     bills.addAll(keyed);
     return bills;
   }
 
-  private static Bill deposit(ChainKind chain, Trader from, long credits, Optional<String> key) {
+  private static Bill depositBill(
+      ChainKind chain, Trader from, long credits, Optional<String> key) {
     return new Bill(chain, from, Trader.EXCHANGE, credits, key);
   }
 
-  private void paySteadily() {
+  private void startSteadyPayer() {
     Iterator<ChainKind> chains = Iterables.cycle(ChainKind.values()).iterator();
     startRepeating(
         Trader.STEADY,
         () ->
-            keepers.currentNodes().stream()
+            keepers.honestNodesOfNewestChains().stream()
                 .filter(driver::isMember)
                 .findFirst()
                 .ifPresent(
                     node ->
                         cashier.pay(
-                            deposit(chains.next(), Trader.STEADY, CREDITS, Optional.empty()),
+                            depositBill(chains.next(), Trader.STEADY, CREDITS, Optional.empty()),
                             node,
                             GRACE,
                             new StringWriter())));
@@ -185,18 +187,26 @@ final class Trading implements AutoCloseable {
   /** Returns when the exchange has read its feed once, and has begun its withdrawals. */
   void startExchange(String node, int number) {
     exchange.preferNode(node);
-    driver.await("the exchange's feed", () -> exchange.tryOpenFeed() || !lagging.isEmpty());
+    driver.await(
+        "the exchange's feed", () -> exchange.tryResumeOrRestartFeed() || !lagging.isEmpty());
     startRepeating(Trader.EXCHANGE, exchange::creditDeposits);
     String key = "withdrawal-" + number;
-    PairName pinned = keepers.pinnedPair(driver.pairOf(node));
+    PairName pinned = keepers.pinFilePairFor(driver.pairOf(node));
     BooleanSupplier isOwed = () -> !keepers.nodesWithBlocksSince(pinned).isEmpty();
-    startJob(() -> exchange.withdraw(ChainKind.ALPHA, CREDITS, key + "a", this::pause), isOwed);
-    startJob(() -> exchange.withdraw(ChainKind.DELTA, CREDITS, key + "b", this::pause), isOwed);
     startJob(
-        () -> exchange.withdraw(ChainKind.ALPHA, Cashier.TOO_MUCH, key + "c", this::pause), isOwed);
+        () -> exchange.withdraw(ChainKind.ALPHA, CREDITS, key + "a", this::sleepAndCheckJobActive),
+        isOwed);
+    startJob(
+        () -> exchange.withdraw(ChainKind.DELTA, CREDITS, key + "b", this::sleepAndCheckJobActive),
+        isOwed);
+    startJob(
+        () ->
+            exchange.withdraw(
+                ChainKind.ALPHA, Cashier.TOO_MUCH, key + "c", this::sleepAndCheckJobActive),
+        isOwed);
   }
 
-  void settle() {
+  void finishPaymentsAndReconcile() {
     if (!tryFinishAndReconcile()) {
       throw NotDone.stalled();
     }
@@ -204,21 +214,21 @@ final class Trading implements AutoCloseable {
 
   /** Ends all business, and returns whether the chains have worked, so that it is reconciled. */
   private boolean tryFinishAndReconcile() {
-    lagging.stream().sorted().toList().forEach(this::reconnect);
+    lagging.stream().sorted().toList().forEach(this::reconnectIfLagging);
     repeating.clear();
-    if (keepers.currentNodes().isEmpty()) {
+    if (keepers.honestNodesOfNewestChains().isEmpty()) {
       interruptJobs();
       exchange.recordUnreconciled();
       return false;
     }
-    awaitOwedJobs("the end of all payments", jobs);
+    awaitJobsThatMustFinish("the end of all payments", jobs);
     Waiting.until(GRACE, () -> jobs.stream().allMatch(Job::isOver));
     interruptJobs();
-    driver.await("the exchange's reconciliation", exchange::tryReconcile);
+    driver.await("the exchange's reconciliation", exchange::tryRecordReconciliation);
     return true;
   }
 
-  private void awaitOwedJobs(String what, Collection<Job> some) {
+  private void awaitJobsThatMustFinish(String what, Collection<Job> some) {
     some.forEach(job -> driver.await(what, () -> job.isOver() || !job.isOwed().getAsBoolean()));
   }
 
@@ -229,12 +239,15 @@ final class Trading implements AutoCloseable {
     Waiting.until(GRACE, () -> left.stream().allMatch(Job::isOver));
   }
 
-  /** Repeats a trader's step until {@link #settle}, unless that is being done already. */
+  /**
+   * Repeats a trader's step until {@link #finishPaymentsAndReconcile}, unless that is being done
+   * already.
+   */
   private void startRepeating(Trader trader, Runnable step) {
     if (repeating.add(trader)) {
       startJob(
           () -> {
-            while (pause() && repeating.contains(trader)) {
+            while (sleepAndCheckJobActive() && repeating.contains(trader)) {
               step.run();
             }
           },
@@ -243,7 +256,7 @@ final class Trading implements AutoCloseable {
   }
 
   /** Waits between two commands, and returns whether the calling job goes on. */
-  private boolean pause() {
+  private boolean sleepAndCheckJobActive() {
     Waiting.until(PAUSE, PAUSE.dividedBy(4), () -> false);
     return jobs.stream().anyMatch(job -> job.thread().equals(Thread.currentThread()));
   }

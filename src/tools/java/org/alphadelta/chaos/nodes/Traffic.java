@@ -49,18 +49,18 @@ final class Traffic implements Link.Listener {
     this.plan = plan;
     this.barrier = barrier;
     this.nodes = nodes;
-    this.headStart = new HeadStart(run, plan.schedule());
+    this.headStart = new HeadStart(run, plan.ruleSchedule());
   }
 
   /** Lets messages flow. Until now, the nodes could only connect. */
-  void begin() {
+  void startForwarding() {
     flowing = true;
     early.forEach(Runnable::run);
     early.clear();
   }
 
   /** Drops all further frames without a record. */
-  void end() {
+  void dropFurtherFrames() {
     over = true;
   }
 
@@ -73,7 +73,7 @@ final class Traffic implements Link.Listener {
   public void onFrame(Link link, Link.Frame frame) {
     WireMessage message = frame.message().orElse(null);
     if (over) {
-      link.release(frame);
+      link.releaseBufferQuota(frame);
     } else if (message instanceof TunnelMessage tunnel) {
       onTunnelMessage(tunnel, link, frame);
     } else if (message instanceof PeerMessage.KeyProof
@@ -104,7 +104,7 @@ final class Traffic implements Link.Listener {
 
   private void onTunnelMessage(TunnelMessage message, Link link, Link.Frame frame) {
     if (run.scenario().deployment().sentries().isEmpty()) {
-      link.release(frame);
+      link.releaseBufferQuota(frame);
     } else if (message instanceof TunnelMessage.TunnelData
         && plan.mayAffect(transmission(link, message))) {
       recordAndRoute(transmission(link, message), link, frame);
@@ -120,11 +120,11 @@ final class Traffic implements Link.Listener {
 
   private static void forwardUnrecorded(Link link, Link.Frame frame) {
     link.write(frame);
-    link.release(frame);
+    link.releaseBufferQuota(frame);
   }
 
   private void recordAndRoute(Transmission message, Link link, Link.Frame frame) {
-    trackSignedPosition(message);
+    reportSenderPosition(message);
     Event.MessageSent sent = new Event.MessageSent(count++, message);
     run.record(sent);
     if (message.message() instanceof PeerMessage.Goodbye goodbye
@@ -133,13 +133,13 @@ final class Traffic implements Link.Listener {
           new Event.PeerDisconnected(
               message.from(), message.to(), goodbye.reason() + ": " + goodbye.text()));
     }
-    Route route = plan.route(message, keys.next(message));
+    Route route = plan.applyNetworkFaults(message, keys.nextRandomnessKey(message));
     if (route.lostTo().isPresent()) {
       run.record(new Event.MessageLost(sent, route.lostTo()));
       if (route.corrupted()) {
-        link.corrupt();
+        link.injectDamagedTlsRecord();
       }
-      link.release(frame);
+      link.releaseBufferQuota(frame);
       return;
     }
     AtomicInteger copies = new AtomicInteger(route.delaysMillis().size());
@@ -147,7 +147,7 @@ final class Traffic implements Link.Listener {
         () -> {
           deliver(sent, link, frame);
           if (copies.decrementAndGet() == 0) {
-            link.release(frame);
+            link.releaseBufferQuota(frame);
           }
         };
     route
@@ -156,9 +156,9 @@ final class Traffic implements Link.Listener {
   }
 
   /** Learns from a node's own proposals and votes where it is, sooner than its blocks can tell. */
-  private void trackSignedPosition(Transmission message) {
+  private void reportSenderPosition(Transmission message) {
     Roster roster = run.homes().roster();
-    Optional<Position> position = message.position().filter(at -> roster.isSigner(message));
+    Optional<Position> position = message.position().filter(at -> roster.isSignedBySender(message));
     if (position.isPresent()) {
       ChainName chain = message.chain().orElseThrow();
       nodes.get(message.from()).onSigned(chain, position.get());

@@ -50,7 +50,7 @@ final class TransferOperation implements LifeOperation {
 
   @Override
   public Optional<String> findObstacle(Arguments given, Stage now) {
-    return now.findStopped(given.node());
+    return now.describeIfStopped(given.node());
   }
 
   @Override
@@ -73,7 +73,8 @@ final class TransferOperation implements LifeOperation {
   public void perform(Operator operator, Arguments given) {
     operator
         .driver()
-        .runNeedingQuorum(operator.stage().place(given.node()), () -> sendCredits(operator, given));
+        .runOrStallWithoutQuorum(
+            operator.stage().pairOf(given.node()), () -> sendCredits(operator, given));
   }
 
   private static void sendCredits(Operator operator, Arguments given) {
@@ -90,9 +91,9 @@ final class TransferOperation implements LifeOperation {
         node,
         Payload.TransferPublic.class,
         () ->
-            driver.typeOrEndIfRefused(
+            driver.typeOrThrowIfFinallyRefused(
                 node,
-                OperatorDriver.hasCode("insufficient-balance")
+                OperatorDriver.hasRefusalCode("insufficient-balance")
                     .or(any -> operator.home(node).node().part() == Roster.Part.JOINER),
                 () ->
                     driver.type(

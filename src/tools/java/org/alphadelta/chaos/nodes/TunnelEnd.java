@@ -68,7 +68,7 @@ final class TunnelEnd {
       int uncredited = 0;
       while (received.take() instanceof TunnelData data) {
         inner.getOutputStream().write(data.content().toArray());
-        uncredited += TunnelData.weight(data.content());
+        uncredited += TunnelData.windowCostBytes(data.content());
         if (uncredited >= TunnelMessage.WINDOW_BYTES / 4) {
           node.accept(new TunnelCredit(id, uncredited));
           uncredited = 0;
@@ -86,7 +86,7 @@ final class TunnelEnd {
       int length;
       while ((length = inner.getInputStream().read(buffer)) > 0) {
         Bytes content = Bytes.of(Arrays.copyOf(buffer, length));
-        window.acquire(TunnelData.weight(content));
+        window.acquire(TunnelData.windowCostBytes(content));
         node.accept(new TunnelData(id, content));
       }
     } catch (IOException | InterruptedException e) {

@@ -50,7 +50,7 @@ final class UpdateOperation implements LifeOperation {
 
   @Override
   public Optional<String> findObstacle(Arguments given, Stage now) {
-    return now.findStopped(given.node());
+    return now.describeIfStopped(given.node());
   }
 
   @Override

@@ -26,7 +26,7 @@ final class UpgradeOperation extends ProposingOperation {
 
   @Override
   public boolean applies(Arguments given, Stage now) {
-    return now.forecast().isCalm() && now.pair().next().isPresent();
+    return now.forecast().hasNoPendingProposal() && now.pair().next().isPresent();
   }
 
   @Override

@@ -69,7 +69,7 @@ final class HeightStory {
    * Returns the decided height at which the most rules acted. Among equals, it is the one with the
    * fewest messages.
    */
-  Optional<Place> mostEventful() {
+  Optional<Place> findHeightWithMostRules() {
     SetMultimap<Place, String> rules = HashMultimap.create();
     messages.tamperings().forEach((copy, what) -> rules.put(copy.place(), what.rule()));
     Multiset<Place> traffic = HashMultiset.create();

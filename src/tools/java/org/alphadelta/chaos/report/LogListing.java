@@ -42,7 +42,7 @@ final class LogListing {
     filter.addText(" Only warnings and errors");
     int first = 0;
     for (int next = 1; next <= lines.size(); next++) {
-      if (next == lines.size() || title(lines.get(next)).isPresent()) {
+      if (next == lines.size() || findPhaseTitle(lines.get(next)).isPresent()) {
         long from = lines.get(first).millis();
         long until = next == lines.size() ? Long.MAX_VALUE : lines.get(next).millis();
         Element section = parent.add("details");
@@ -55,7 +55,7 @@ final class LogListing {
     }
   }
 
-  private static Optional<String> title(MergedLog.Line line) {
+  private static Optional<String> findPhaseTitle(MergedLog.Line line) {
     return Optional.of(line.text())
         .filter(text -> text.startsWith(MergedLog.PHASE))
         .map(text -> text.substring(MergedLog.PHASE.length()));
@@ -66,7 +66,7 @@ final class LogListing {
     long warnings = lines.subList(first, end).stream().filter(MergedLog.Line::isWarning).count();
     section
         .add("summary")
-        .addText(title(head).orElse(omitted > 0 ? "Earlier" : "The start"))
+        .addText(findPhaseTitle(head).orElse(omitted > 0 ? "Earlier" : "The start"))
         .add("span", "faint")
         .addText(
             " from %s, %s, %s"

@@ -60,13 +60,13 @@ final class Page {
             .findFirst();
     HeightStory story = new HeightStory(scenario, timeline, messages);
     Optional<MessageLog.Place> failed =
-        violation.flatMap(Page::place).filter(place -> !story.rows(place).isEmpty());
+        violation.flatMap(Page::findChainAndHeight).filter(place -> !story.rows(place).isEmpty());
     addHeader();
     addFindings();
     result.diagnosis().ifPresent(this::addDiagnosis);
-    addFacts();
+    addRunStatistics();
     addTakeovers();
-    addRules();
+    addOperationAndRuleTables();
     failed.ifPresent(place -> addDiagram(story, place, "where it went wrong"));
     addCharts(violation);
     if (!log.lines.isEmpty()) {
@@ -74,11 +74,11 @@ final class Page {
       log.draw(main.add("div", "log"), result.diagnosis().map(Diagnosis::millis));
     }
     if (failed.isEmpty()) {
-      story.mostEventful().ifPresent(place -> addDiagram(story, place, "as an example"));
+      story.findHeightWithMostRules().ifPresent(place -> addDiagram(story, place, "as an example"));
     }
     addCosts();
     addProperties();
-    addDetails();
+    addEventsAndScenarioText();
     String style =
         Resources.toString(Resources.getResource(Page.class, "report.css"), StandardCharsets.UTF_8);
     return HEAD
@@ -156,7 +156,7 @@ final class Page {
     }
   }
 
-  private void addFacts() {
+  private void addRunStatistics() {
     boolean simulated = timeline.mode != Mode.REAL;
     Element facts = main.add("dl");
     List<String> byzantine = scenario.byzantine();
@@ -242,7 +242,7 @@ final class Page {
     }
   }
 
-  private void addRules() {
+  private void addOperationAndRuleTables() {
     main.add("h2").addText("What was done");
     if (scenario.isLife()) {
       addOperations();
@@ -341,7 +341,7 @@ final class Page {
     }
   }
 
-  private static Optional<MessageLog.Place> place(Result.Finding finding) {
+  private static Optional<MessageLog.Place> findChainAndHeight(Result.Finding finding) {
     return finding.height().stream()
         .mapToObj(height -> new MessageLog.Place(finding.chain().orElse(ChainName.ALPHA), height))
         .findFirst();
@@ -379,7 +379,7 @@ final class Page {
     }
   }
 
-  private void addDetails() {
+  private void addEventsAndScenarioText() {
     main.add("h2").addText("Details");
     if (!timeline.notes.isEmpty()) {
       Element events = main.add("details");

@@ -18,7 +18,7 @@ record TimeAxis(long fromMillis, long untilMillis) {
 
   /** Draws the ticks below {@code y}, with grid lines from {@code top}. */
   void draw(Element svg, double top, double y) {
-    long step = step(untilMillis - fromMillis, MAX_TICKS);
+    long step = chooseTickStep(untilMillis - fromMillis, MAX_TICKS);
     for (long tick = Math.ceilDiv(fromMillis, step) * step; tick <= untilMillis; tick += step) {
       svg.addLine("grid", x(tick), top, x(tick), y + 4);
       svg.addLabel(
@@ -33,7 +33,7 @@ record TimeAxis(long fromMillis, long untilMillis) {
    * Returns the smallest of 1, 2, 5, 10, 20 and so on that divides a range into at most this many
    * parts.
    */
-  static long step(long range, int parts) {
+  static long chooseTickStep(long range, int parts) {
     for (long power = 1; ; power *= 10) {
       for (long step : new long[] {power, 2 * power, 5 * power}) {
         if (step * parts >= range) {

@@ -148,7 +148,7 @@ final class TimelineChart {
    * Draws the scale of a plot from 0 to at least {@code most}, and returns the position of a value.
    */
   private LongFunction<Double> drawScale(long most, String unit) {
-    long step = TimeAxis.step(most, 4);
+    long step = TimeAxis.chooseTickStep(most, 4);
     long top = Math.max(1, Math.ceilDiv(most, step)) * step;
     double bottom = y + PLOT;
     LongFunction<Double> position = value -> bottom - (double) PLOT * value / top;
@@ -216,13 +216,17 @@ final class TimelineChart {
     Set<List<Object>> drawn = new HashSet<>();
     messages
         .flights()
-        .filter(flight -> honest && flight.copy.from().equals(node) && isOwnLaterRound(flight.copy))
+        .filter(
+            flight ->
+                honest
+                    && flight.copy.from().equals(node)
+                    && isSelfSignedAfterRoundZero(flight.copy))
         .filter(flight -> drawn.add(List.of(flight.copy.place(), flight.copy.statement().round())))
         .forEach(this::drawRound);
     y += LANE;
   }
 
-  private boolean isOwnLaterRound(MessageLog.Copy copy) {
+  private boolean isSelfSignedAfterRoundZero(MessageLog.Copy copy) {
     return copy.statement().round() > 0
         && copy.statement()
             .signer()

@@ -193,7 +193,10 @@ public final class Batch {
     Outcome outcome;
     try {
       Outcome recorded = runner.runAndRecord(job.scenario(), job.mode(), place, simulators);
-      outcome = tryToKeep(recorded) ? runner.writeReports(recorded) : discard(job, recorded);
+      outcome =
+          tryReserveKeptRunSlot(recorded)
+              ? runner.writeReports(recorded)
+              : deleteRunFiles(job, recorded);
     } catch (OperatorError | IllegalStateException e) {
       if (isSingle()) {
         throw e;
@@ -222,18 +225,19 @@ public final class Batch {
     return places.add(place) ? place : place.resolveSibling(name + "-" + index);
   }
 
-  private synchronized boolean tryToKeep(Outcome run) {
+  private synchronized boolean tryReserveKeptRunSlot(Outcome run) {
     int most = run.verdict() != Verdict.VALID ? KEPT_OTHER_RUNS : options.keepsValidRuns() ? 1 : 0;
-    return kept.stream().filter(other -> areAlike(run, other)).count() < most && kept.add(run);
+    return kept.stream().filter(other -> haveSameScenarioModeAndVerdict(run, other)).count() < most
+        && kept.add(run);
   }
 
-  private static boolean areAlike(Outcome one, Outcome other) {
+  private static boolean haveSameScenarioModeAndVerdict(Outcome one, Outcome other) {
     return one.mode() == other.mode()
         && one.verdict() == other.verdict()
         && one.scenario().withSeed(other.scenario().seed()).equals(other.scenario());
   }
 
-  private Outcome discard(Job job, Outcome run) throws IOException {
+  private Outcome deleteRunFiles(Job job, Outcome run) throws IOException {
     Directories.delete(run.directory().orElseThrow().path());
     return new Outcome(run.scenario(), run.mode(), run.result(), Optional.empty(), commandFor(job));
   }
@@ -250,13 +254,13 @@ public final class Batch {
   }
 
   /** Returns one invalid simulated run of each scenario, with its files. */
-  public List<Outcome> shrinkable() {
+  public List<Outcome> findRunsToShrink() {
     List<Outcome> found = new ArrayList<>();
     for (Outcome run : outcomes()) {
       if (run.verdict() == Verdict.INVALID
           && run.mode() != Mode.REAL
           && run.directory().isPresent()
-          && found.stream().noneMatch(other -> areAlike(run, other))) {
+          && found.stream().noneMatch(other -> haveSameScenarioModeAndVerdict(run, other))) {
         found.add(run);
       }
     }
@@ -280,7 +284,7 @@ public final class Batch {
   }
 
   /** Returns a sentence for each real run whose verdict is not that of its simulation before. */
-  static List<String> disagreements(List<Outcome> runs) {
+  static List<String> describeSimVersusRealMismatches(List<Outcome> runs) {
     List<String> sentences = new ArrayList<>();
     for (int i = 1; i < runs.size(); i++) {
       Outcome simulated = runs.get(i - 1);
@@ -302,7 +306,9 @@ public final class Batch {
   }
 
   static int exitCode(List<Outcome> runs) {
-    return disagreements(runs).isEmpty() ? Outcome.exitCode(worst(runs).verdict()) : ExitCode.NO;
+    return describeSimVersusRealMismatches(runs).isEmpty()
+        ? Outcome.exitCode(worst(runs).verdict())
+        : ExitCode.NO;
   }
 
   /** Returns the code of the worst verdict. A batch that was cut short is at best unknown. */
@@ -327,7 +333,7 @@ public final class Batch {
     }
     ArrayNode disagreements = json.putArray("disagreements");
     if (!interrupted.getAsBoolean()) {
-      disagreements(outcomes()).forEach(disagreements::add);
+      describeSimVersusRealMismatches(outcomes()).forEach(disagreements::add);
     }
     ArrayNode all = json.putArray("runs");
     finished

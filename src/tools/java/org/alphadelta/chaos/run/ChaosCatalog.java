@@ -63,7 +63,8 @@ public record ChaosCatalog(
   }
 
   public static ChaosCatalog builtIn() {
-    return new ChaosCatalog(Behaviors.consensus().and(Attacks.behaviors()), List.of(), List.of());
+    return new ChaosCatalog(
+        Behaviors.consensusAttacks().and(Attacks.behaviors()), List.of(), List.of());
   }
 
   /**
@@ -117,7 +118,7 @@ public record ChaosCatalog(
 
   /** Returns everything that a scenario can name. */
   public Catalog names() {
-    List<CatalogEntry> entries = new ArrayList<>(engine().catalog().entries());
+    List<CatalogEntry> entries = new ArrayList<>(engineRunner().catalog().entries());
     for (Workload one : newWorkloads().toList()) {
       if (new Catalog(entries).find(one.name()).isPresent()) {
         throw OperatorError.usage(
@@ -218,7 +219,7 @@ public record ChaosCatalog(
       case ENGINE ->
           scenario.isLife() || !scenario.deployment().equals(Deployment.DEFAULT)
               ? List.of("A life, and the settings of a deployment, need whole nodes. Use --on sim.")
-              : Simulator.listRefusals(scenario);
+              : Simulator.listUnsupportedFeatures(scenario);
       case REAL ->
           Streams.concat(
                   NetworkRun.refusals(scenario).stream(),
@@ -244,12 +245,12 @@ public record ChaosCatalog(
   }
 
   /** Returns the simulator with these behaviours and properties. */
-  public EngineRunner engine() {
+  public EngineRunner engineRunner() {
     return EngineRunner.of(behaviors, this::newProperties);
   }
 
   Checker checkerOfOneNode(Scenario scenario) {
-    return Checker.ofOneNode(scenario, Ed25519.verifier(), newProperties());
+    return Checker.forSingleNodeHistory(scenario, Ed25519.verifier(), newProperties());
   }
 
   private List<Property> newProperties() {
@@ -264,7 +265,7 @@ public record ChaosCatalog(
   /** Returns a runner that simulates whole nodes in these simulators. The caller closes them. */
   public Runner runner(Mode mode, Path directory, Consumer<String> notes, Simulators simulators) {
     return mode == Mode.ENGINE
-        ? engine()
+        ? engineRunner()
         : new NodeRunner(this, mode, directory.resolve("run"), notes, simulators);
   }
 }

@@ -50,7 +50,7 @@ public final class CheckSet {
             new ScenarioSource(PREFIX + file.substring(0, file.length() - SUFFIX.length()), text));
       }
       lives.sort(
-          Comparator.comparingInt(CheckSet::seconds)
+          Comparator.comparingInt(CheckSet::statedDurationSeconds)
               .reversed()
               .thenComparing(ScenarioSource::name));
       return lives;
@@ -77,7 +77,7 @@ public final class CheckSet {
   }
 
   /** Returns the time that a life's file states, or 0. */
-  public static int seconds(ScenarioSource life) {
+  public static int statedDurationSeconds(ScenarioSource life) {
     Matcher stated = SECONDS.matcher(life.text());
     return stated.find() ? Integer.parseInt(stated.group(1)) : 0;
   }
@@ -107,7 +107,7 @@ public final class CheckSet {
    */
   public static List<Batch.Job> jobs(ChaosCatalog catalog, List<ScenarioSource> lives) {
     return lives.stream()
-        .sorted(Comparator.comparingInt(CheckSet::seconds).reversed())
+        .sorted(Comparator.comparingInt(CheckSet::statedDurationSeconds).reversed())
         .map(
             life -> {
               Mode mode = catalog.chooseMode(life, Optional.empty());
@@ -124,7 +124,7 @@ public final class CheckSet {
    * @param directory new or empty. It receives the files of the lives that are not valid.
    * @return the lives that have run, up to the first that is not valid
    */
-  public static List<Outcome> grade(
+  public static List<Outcome> runWithPatchedClasses(
       List<Path> classes, List<ScenarioSource> lives, int workers, Path directory)
       throws IOException {
     ChaosCatalog catalog =

@@ -13,14 +13,14 @@ public final class Interruption implements BooleanSupplier, AutoCloseable {
   private static final Duration LONGEST_CLEANUP = Duration.ofMinutes(1);
 
   private final CountDownLatch closed = new CountDownLatch(1);
-  private final Thread hook = new Thread(this::awaitCleanup, "end-chaos-run");
+  private final Thread hook = new Thread(this::requestStopAndAwaitCleanup, "end-chaos-run");
   private volatile boolean requested;
 
   public Interruption() {
     Runtime.getRuntime().addShutdownHook(hook);
   }
 
-  private void awaitCleanup() {
+  private void requestStopAndAwaitCleanup() {
     requested = true;
     if (!Uninterruptibles.awaitUninterruptibly(closed, LONGEST_CLEANUP)) {
       ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly);

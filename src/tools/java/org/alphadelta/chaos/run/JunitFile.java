@@ -76,7 +76,7 @@ final class JunitFile {
                 XmlEscapers.xmlContentEscaper()
                     .escape(
                         Stream.concat(test.evidence().stream(), Stream.of(replay))
-                            .map(Printable::line)
+                            .map(Printable::escapeLine)
                             .collect(Collectors.joining("\n"))))
             .append("</" + tag + "></testcase>\n");
       }

@@ -72,9 +72,9 @@ public final class ResultText {
       lines.addAll(describeDiagnosis(run, details));
     }
     if (details) {
-      lines.addAll(tabulate(run));
+      lines.addAll(formatDetailTables(run));
     }
-    lines.addAll(listFiles(run));
+    lines.addAll(formatFilesAndCommands(run));
     return lines;
   }
 
@@ -127,7 +127,7 @@ public final class ResultText {
     return Streams.stream(values).map(JsonNode::asText).toList();
   }
 
-  private static List<String> tabulate(JsonNode run) {
+  private static List<String> formatDetailTables(JsonNode run) {
     Table table = new Table();
     if (!run.path("operations").isEmpty()) {
       table.row("").row("Operations");
@@ -172,7 +172,7 @@ public final class ResultText {
     return table.lines();
   }
 
-  private static List<String> listFiles(JsonNode run) {
+  private static List<String> formatFilesAndCommands(JsonNode run) {
     Table files = new Table().row("");
     if (!run.path("culprits").isEmpty()) {
       List<String> names = Streams.stream(run.path("culprits")).map(JsonNode::asText).toList();
@@ -215,7 +215,7 @@ public final class ResultText {
     Table table =
         new Table().row("At " + formatMoment(found) + (operation.isObject() ? during : ""));
     JsonNode command = found.path("command");
-    if (command.isObject() && (details || isOpen(operation))) {
+    if (command.isObject() && (details || isOperationNotDone(operation))) {
       table.row(
           "  Last command ("
               + formatMoment(command)
@@ -258,7 +258,7 @@ public final class ResultText {
     return table.lines();
   }
 
-  private static boolean isOpen(JsonNode operation) {
+  private static boolean isOperationNotDone(JsonNode operation) {
     return !operation.path("outcome").asText().equals(OperationOutcome.DONE.label());
   }
 

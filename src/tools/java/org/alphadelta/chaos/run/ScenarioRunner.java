@@ -90,13 +90,15 @@ public record ScenarioRunner(
         switch (mode) {
           case SIM ->
               SimulatedRun.run(this, scenario, directory, true, Optional.empty(), simulators);
-          case ENGINE -> withHistory(directory, reader -> runOnEngine(scenario, reader));
+          case ENGINE -> runWritingHistoryFile(directory, reader -> runOnEngine(scenario, reader));
           case REAL ->
-              withHistory(directory, reader -> runOnNodes(scenario, reader, directory, narrators));
+              runWritingHistoryFile(
+                  directory, reader -> runOnNodes(scenario, reader, directory, narrators));
         };
     // The simulated machine knows only the properties that it can find in a jar.
     if (interrupted.getAsBoolean() || (mode == Mode.SIM && !catalog.properties().isEmpty())) {
-      result = checkHistory(scenario, directory.history()).withDiagnosis(result.diagnosis());
+      result =
+          checkHistory(scenario, directory.history()).withDiagnosisUnlessValid(result.diagnosis());
     }
     return new Outcome(
         scenario, mode, result, Optional.of(directory), directory.replayCommand(catalog.jars()));
@@ -114,21 +116,22 @@ public record ScenarioRunner(
 
   private Result runOnEngine(Scenario scenario, Consumer<Entry> reader) {
     if (catalog.jars().isEmpty()) {
-      return catalog.engine().run(scenario, reader, interrupted);
+      return catalog.engineRunner().run(scenario, reader, interrupted);
     }
-    return Watchdog.watch(
+    return Watchdog.runWithStepTimeout(
         LONGEST_STEP,
-        step -> catalog.engine().run(scenario, reader, () -> isInterruptedAfter(step)));
+        step ->
+            catalog.engineRunner().run(scenario, reader, () -> runStepAndCheckInterrupted(step)));
   }
 
   /** Gives a run a reader that writes the history file. */
-  Result withHistory(RunDirectory directory, Function<Consumer<Entry>, Result> run) {
+  Result runWritingHistoryFile(RunDirectory directory, Function<Consumer<Entry>, Result> run) {
     try (HistoryFile.Writer file = HistoryFile.openWriter(directory.history())) {
-      return run.apply(entry -> file.andThen(watcher).accept(withTrueCause(entry)));
+      return run.apply(entry -> file.andThen(watcher).accept(relabelEndIfInterrupted(entry)));
     }
   }
 
-  private boolean isInterruptedAfter(Runnable step) {
+  private boolean runStepAndCheckInterrupted(Runnable step) {
     step.run();
     return interrupted.getAsBoolean();
   }
@@ -146,7 +149,7 @@ public record ScenarioRunner(
                 || interrupted.getAsBoolean();
     RunHistory history = new RunHistory();
     history.subscribe(reader.andThen(checker));
-    history.watchInterruption(interrupted);
+    history.setInterruptionSource(interrupted);
     UnaryOperator<Result> explained =
         NetworkRun.run(
             scenario,
@@ -163,7 +166,7 @@ public record ScenarioRunner(
   }
 
   /** An engine takes every request to stop for a violation. Only this class knows the cause. */
-  private Entry withTrueCause(Entry entry) {
+  private Entry relabelEndIfInterrupted(Entry entry) {
     return entry.event() instanceof Event.RunEnded(Event.EndCause cause)
             && cause == Event.EndCause.VIOLATION
             && interrupted.getAsBoolean()

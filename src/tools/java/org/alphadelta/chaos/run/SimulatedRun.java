@@ -120,10 +120,10 @@ final class SimulatedRun implements Function<BinaryOperator<String>, String> {
       ScenarioRunner runner =
           new ScenarioRunner(
               catalog,
-              entry -> bufferEntry(outside, entry),
+              entry -> bufferEntryAndFlushIfDue(outside, entry),
               () -> isInterrupted,
               note -> {
-                flush(outside);
+                sendEntriesAndPollInterrupt(outside);
                 callOutside(outside, Topic.NOTE, note);
               });
       if (job.untilMillis().isPresent()) {
@@ -132,7 +132,9 @@ final class SimulatedRun implements Function<BinaryOperator<String>, String> {
       Function<Consumer<Entry>, Result> run =
           reader -> runner.runOnNodes(scenario, reader, directory, checker -> Narrator.SILENT);
       Result result =
-          job.writesHistory() ? runner.withHistory(directory, run) : run.apply(runner.watcher());
+          job.writesHistory()
+              ? runner.runWritingHistoryFile(directory, run)
+              : run.apply(runner.watcher());
       return encodeEnding(result);
     } catch (OperatorError e) {
       return Json.toTree(new Ending(Optional.empty(), e.exitCode(), e.lines())).toString();
@@ -149,7 +151,7 @@ final class SimulatedRun implements Function<BinaryOperator<String>, String> {
       return Json.toTree(new Ending(Optional.empty(), ExitCode.CANNOT_TELL, List.of(line)))
           .toString();
     } finally {
-      flush(outside);
+      sendEntriesAndPollInterrupt(outside);
     }
   }
 
@@ -163,12 +165,13 @@ final class SimulatedRun implements Function<BinaryOperator<String>, String> {
                   millis,
                   diagnosis -> {
                     file.close();
-                    return encodeEnding(checker.result().withDiagnosis(Optional.of(diagnosis)));
+                    return encodeEnding(
+                        checker.result().withDiagnosisUnlessValid(Optional.of(diagnosis)));
                   });
       return encodeEnding(
           runner
               .runOnNodes(scenario, file.andThen(runner.watcher()), directory, breakpoint)
-              .withDiagnosis(Optional.empty()));
+              .withDiagnosisUnlessValid(Optional.empty()));
     }
   }
 
@@ -176,7 +179,7 @@ final class SimulatedRun implements Function<BinaryOperator<String>, String> {
     return Json.toTree(new Ending(Optional.of(result), ExitCode.DONE, List.of())).toString();
   }
 
-  private void bufferEntry(BinaryOperator<String> outside, Entry entry) {
+  private void bufferEntryAndFlushIfDue(BinaryOperator<String> outside, Entry entry) {
     Event event = entry.event();
     boolean isFrequent =
         event instanceof Event.MessageSent
@@ -197,17 +200,17 @@ final class SimulatedRun implements Function<BinaryOperator<String>, String> {
     if (isMilestone
         || (!unreported.isEmpty()
             && entry.millis() >= unreported.getFirst().millis() + BATCH_MILLIS)) {
-      flush(outside);
+      sendEntriesAndPollInterrupt(outside);
     }
   }
 
-  private void flush(BinaryOperator<String> outside) {
+  private void sendEntriesAndPollInterrupt(BinaryOperator<String> outside) {
     String text = Json.toTree(new Reports(unreported)).toString();
     unreported.clear();
     isInterrupted = Boolean.parseBoolean(callOutside(outside, Topic.ENTRIES, text));
   }
 
   private static String callOutside(BinaryOperator<String> outside, Topic topic, String text) {
-    return Simulation.outside(() -> outside.apply(topic.name(), text));
+    return Simulation.callOutsideSandbox(() -> outside.apply(topic.name(), text));
   }
 }

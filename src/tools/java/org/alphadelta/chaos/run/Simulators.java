@@ -153,10 +153,10 @@ public final class Simulators implements AutoCloseable {
     BinaryOperator<String> outside =
         (topic, text) -> {
           out.println(Json.toTree(new Message(topic, text)));
-          return receive(in, Message.class).text();
+          return readJsonOrHalt(in, Message.class).text();
         };
     while (true) {
-      Order order = receive(in, Order.class);
+      Order order = readJsonOrHalt(in, Order.class);
       try {
         Sandbox sandbox = Sandbox.with(Json.mapList(order.jars(), Path::of));
         String ending = sandbox.run(order.seed(), SimulatedRun.class, outside);
@@ -169,7 +169,7 @@ public final class Simulators implements AutoCloseable {
     }
   }
 
-  private static <T> T receive(BufferedReader parent, Class<T> type) {
+  private static <T> T readJsonOrHalt(BufferedReader parent, Class<T> type) {
     String line = parent.lines().findFirst().orElse("");
     if (line.isEmpty()) {
       Runtime.getRuntime().halt(ExitCode.DONE);

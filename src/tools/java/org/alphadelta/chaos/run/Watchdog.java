@@ -26,7 +26,7 @@ final class Watchdog {
    * @param work must run its argument after each step
    * @throws OperatorError if a step takes longer than {@code patience}
    */
-  static <T> T watch(Duration patience, Function<Runnable, T> work) {
+  static <T> T runWithStepTimeout(Duration patience, Function<Runnable, T> work) {
     AtomicLong steps = new AtomicLong();
     FutureTask<T> task = new FutureTask<>(() -> work.apply(steps::incrementAndGet));
     Thread thread = Thread.ofPlatform().daemon().name("simulation").start(task);

@@ -28,7 +28,7 @@ record ArgumentReader(List<String> known) {
       }
     }
     keys.addAll(otherKeys);
-    rule.checkKeys(keys);
+    rule.reportUnknownKeys(keys);
     return arguments;
   }
 

@@ -31,7 +31,7 @@ record Cast(
 
   /** Reads the name of a chain that exists in this scenario. */
   Optional<ChainName> parseChain(ScenarioKey field) {
-    Optional<ChainName> chain = field.label("chain", List.of(ChainName.values()));
+    Optional<ChainName> chain = field.parseEnumChoice("chain", List.of(ChainName.values()));
     if (chain
         .filter(name -> List.of(PairName.values()).indexOf(name.pair()) > countUpgrades())
         .isPresent()) {

@@ -43,7 +43,7 @@ public record Defaults(Scenario.Network network, List<Rule> rules, List<Scenario
   }
 
   /** Returns the end of a life, which has no last height. */
-  public static Scenario.End endOf(List<Operation> life) {
+  public static Scenario.End endOfLife(List<Operation> life) {
     return new Scenario.End(
         ScenarioLimits.HEIGHT, Duration.ofMinutes(3).multipliedBy(life.size() + 1L));
   }

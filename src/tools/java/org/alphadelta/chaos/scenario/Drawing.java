@@ -41,7 +41,7 @@ public record Drawing(
             .filter(
                 node -> {
                   Operation use = new Operation(type, Arguments.ofNode(node));
-                  return use.applies(now) && (fails || !use.willComeToNothing(now));
+                  return use.applies(now) && (fails || !use.willBeRefusedOrStall(now));
                 })
             .toList();
     return chooseNode(nodes.isEmpty() ? founders : nodes);

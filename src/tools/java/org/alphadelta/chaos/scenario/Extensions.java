@@ -88,7 +88,7 @@ public final class Extensions {
     for (String name : classNames) {
       try {
         Class<?> candidate = Class.forName(name, false, loader);
-        if (type.isAssignableFrom(candidate) && isOffered(candidate)) {
+        if (type.isAssignableFrom(candidate) && isConcreteNamedClass(candidate)) {
           found.add(candidate.asSubclass(type));
         }
       } catch (UnsupportedClassVersionError e) {
@@ -112,7 +112,7 @@ public final class Extensions {
     return found.stream().<Supplier<T>>map(candidate -> () -> create(candidate)).toList();
   }
 
-  private boolean isOffered(Class<?> candidate) {
+  private boolean isConcreteNamedClass(Class<?> candidate) {
     return !Modifier.isAbstract(candidate.getModifiers())
         && !candidate.isAnonymousClass()
         && !candidate.isLocalClass()

@@ -34,7 +34,7 @@ public record Forecast(
   }
 
   /** Returns whether no proposal awaits an {@code activate}. */
-  public boolean isCalm() {
+  public boolean hasNoPendingProposal() {
     return proposals == 0;
   }
 
@@ -46,14 +46,14 @@ public record Forecast(
    * Returns whether there is time for another vote. Later, an upgrade might be certain before the
    * governors have voted.
    */
-  public boolean mayVote() {
+  public boolean hasTimeForAnotherVote() {
     return !isUpgrading() || past.getLast().upgrade().isPresent();
   }
 
   /** Returns whether a node has been through such a change, without a race. */
   public boolean hasChanged(Change.Kind kind, String node) {
     return past.stream()
-        .filter(one -> !one.races())
+        .filter(one -> !one.racesParameterVote())
         .flatMap(one -> one.change().stream())
         .anyMatch(change -> change.kind() == kind && change.node().equals(node));
   }

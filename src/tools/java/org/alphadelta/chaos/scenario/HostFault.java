@@ -166,13 +166,13 @@ public enum HostFault implements Labeled {
       "The machines notice the loss, and sign nothing twice.",
       CatalogEntry.ON_NODES,
       Set.of(Trait.CLUSTER, Trait.SERVER, Trait.LOSES_COMMITS),
-      copyParameter()),
+      databaseCopyKindParameter()),
   DATABASE_RESTORE(
       "Does the same while the standbys are down. The holder dies at the restore, and starts 8s after the stale standbys.",
       "No stale machine vouches for the database, and nothing is signed twice.",
       CatalogEntry.ON_NODES,
       Set.of(Trait.CLUSTER, Trait.SERVER, Trait.LOSES_COMMITS),
-      copyParameter()),
+      databaseCopyKindParameter()),
   DATABASE_FAILOVER(
       "Is short for 'database-rollback' with 'by = promotion'.",
       "The machines notice the loss, and sign nothing twice.",
@@ -360,7 +360,7 @@ public enum HostFault implements Labeled {
                 Parameter.Type.NODE,
                 "The node whose signature or step starts the fault. The default is any node.")
             : Parameter.required("node", Parameter.Type.NODE, "The node that suffers the fault."));
-    if (strikesOneMachine()) {
+    if (acceptsMachineParameter()) {
       parameters.add(
           Parameter.optional(
                   "machine",
@@ -378,7 +378,7 @@ public enum HostFault implements Labeled {
             label(), Category.HOST_FAULT, description, mustHold, modes, parameters, needs);
   }
 
-  private static Parameter copyParameter() {
+  private static Parameter databaseCopyKindParameter() {
     return Parameter.optional(
             "by",
             Parameter.Type.WORD,
@@ -401,7 +401,7 @@ public enum HostFault implements Labeled {
   }
 
   /** Returns the faults that a rule can name. */
-  public static Stream<HostFault> ofRules() {
+  public static Stream<HostFault> usableInRules() {
     return Stream.of(values()).filter(fault -> !fault.traits.contains(Trait.PREPARED));
   }
 
@@ -418,7 +418,7 @@ public enum HostFault implements Labeled {
   }
 
   /** Returns the fault that one of the {@link #failOverNames} means. */
-  public static HostFault ofFailOver(String name) {
+  public static HostFault parseFailOverName(String name) {
     HostFault aliased = FAIL_OVER_ALIASES.get(name);
     return aliased != null ? aliased : Labeled.of(HostFault.class, name).orElseThrow();
   }
@@ -455,12 +455,12 @@ public enum HostFault implements Labeled {
   }
 
   /** Returns whether a rule can choose the machine of a cluster that suffers the fault. */
-  public boolean strikesOneMachine() {
+  public boolean acceptsMachineParameter() {
     return traits.contains(Trait.ANY_MACHINE);
   }
 
   /** Returns "holder" or "standby" if the fault always strikes a machine that has this role. */
-  public Optional<String> role() {
+  public Optional<String> fixedVictimRole() {
     if (traits.contains(Trait.HOLDER)) {
       return Optional.of("holder");
     }
@@ -468,7 +468,7 @@ public enum HostFault implements Labeled {
   }
 
   /** Returns whether the fault stops, stalls, doubles or replaces a cluster's database server. */
-  public boolean strikesServer() {
+  public boolean strikesDatabaseServer() {
     return traits.contains(Trait.SERVER);
   }
 
@@ -492,12 +492,12 @@ public enum HostFault implements Labeled {
   }
 
   /** Returns whether the fault strikes at one sync, which only a simulated process can report. */
-  public boolean countsSyncs() {
+  public boolean strikesAtSync() {
     return traits.contains(Trait.AT_SYNC);
   }
 
   /** Returns whether the fault strikes once, and keeps nothing down for the rest of its rule. */
   public boolean isMomentary() {
-    return countsSyncs() || traits.contains(Trait.AT_COMMAND);
+    return strikesAtSync() || traits.contains(Trait.AT_COMMAND);
   }
 }

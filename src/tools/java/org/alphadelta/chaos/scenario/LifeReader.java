@@ -105,7 +105,7 @@ final class LifeReader {
             arguments,
             ownsKey || !field.get(EXPECT).isGiven() ? standard : readOutcomes(field.get(EXPECT)));
     operation.newcomers().forEach(name -> nodes.addNode(name, field));
-    if (operation.hasRequest(Request.Join.class) && !isAwaited(operation.node())) {
+    if (operation.hasRequest(Request.Join.class) && !isListedButNotJoined(operation.node())) {
       nodes.addNode(operation.node(), field);
     }
     describeIfNodeAbsent(operation)
@@ -115,7 +115,7 @@ final class LifeReader {
     if (operation.hasRequest(Request.Restart.class)) {
       present.clear();
     }
-    present.addAll(operation.arrivals());
+    present.addAll(operation.newlyStartedNodes());
   }
 
   private static Set<OperationOutcome> readOutcomes(ScenarioKey field) {
@@ -130,9 +130,9 @@ final class LifeReader {
   }
 
   /** Returns whether an upgrade has listed a node that has yet to join. */
-  private boolean isAwaited(String node) {
+  private boolean isListedButNotJoined(String node) {
     return hasEarlierOperation(one -> one.newcomers().contains(node))
-        && !hasEarlierOperation(one -> one.arrivals().contains(node));
+        && !hasEarlierOperation(one -> one.newlyStartedNodes().contains(node));
   }
 
   private boolean hasEarlierOperation(Predicate<Operation> wanted) {
@@ -145,8 +145,8 @@ final class LifeReader {
     return OperationType.unless(
         node.isEmpty()
             || present.contains(node)
-            || operation.arrivals().contains(node)
-            || (isVotedOn && isAwaited(node)),
+            || operation.newlyStartedNodes().contains(node)
+            || (isVotedOn && isListedButNotJoined(node)),
         "%s has not joined the present network, or is one machine of a cluster. Choose from %s."
             .formatted(node, String.join(", ", present)));
   }

@@ -56,7 +56,7 @@ final class NetworkReader {
   }
 
   Scenario.Network parseNetwork(ScenarioKey network) {
-    network.checkKeys(NETWORK_KEYS);
+    network.reportUnknownKeys(NETWORK_KEYS);
     List<String> governors = parseCommittee(network.get("governors"), 1, Defaults.GOVERNORS);
     List<String> validators = parseCommittee(network.get("validators"), 0, 0);
     if (nodes.size() > ScenarioLimits.VALIDATORS) {
@@ -90,7 +90,7 @@ final class NetworkReader {
   /** Reads the settings for whole nodes, and introduces the machines of the clusters. */
   Deployment parseDeployment(ScenarioKey field, Scenario.Network network) {
     Deployment standard = Deployment.DEFAULT;
-    ScenarioKey numbers = field.get("parameters").checkKeys(Deployment.PARAMETERS);
+    ScenarioKey numbers = field.get("parameters").reportUnknownKeys(Deployment.PARAMETERS);
     SortedMap<String, Long> parameters = new TreeMap<>();
     Deployment.PARAMETERS.forEach(
         key ->
@@ -102,7 +102,7 @@ final class NetworkReader {
         new Deployment(
             field
                 .get("starts-as")
-                .label("network", List.of(NetworkId.values()))
+                .parseEnumChoice("network", List.of(NetworkId.values()))
                 .orElse(standard.startsAs()),
             field.get("relays").flag().orElse(standard.relays()),
             field
@@ -111,8 +111,14 @@ final class NetworkReader {
                 .orElse(standard.linkDelay()),
             field.get("tokens").someOf("validator", network.members()),
             parseTexts(field.get("pruned")),
-            field.get("machines").count(2, ScenarioLimits.MACHINES).orElse(standard.machines()),
-            field.get("archives").count(0, ScenarioLimits.VALIDATORS).orElse(standard.archives()),
+            field
+                .get("machines")
+                .parseIntInRange(2, ScenarioLimits.MACHINES)
+                .orElse(standard.machines()),
+            field
+                .get("archives")
+                .parseIntInRange(0, ScenarioLimits.VALIDATORS)
+                .orElse(standard.archives()),
             parseTexts(field.get("settings")),
             parameters,
             parseSentries(field.get("sentries"), network),
@@ -135,7 +141,7 @@ final class NetworkReader {
   private SortedMap<String, List<String>> parseSentries(
       ScenarioKey block, Scenario.Network network) {
     SortedMap<String, List<String>> sentries = new TreeMap<>();
-    for (String validator : block.checkKeys(network.members()).keys()) {
+    for (String validator : block.reportUnknownKeys(network.members()).keys()) {
       ScenarioKey list = block.get(validator);
       if (list.elements().isEmpty() || list.elements().size() > Endpoint.MAX_SENTRIES) {
         list.reportProblem("Name 1 to " + Endpoint.MAX_SENTRIES + " sentries, as in [s1, s2].");
@@ -149,7 +155,8 @@ final class NetworkReader {
   private static SortedMap<String, Release> parseReleases(ScenarioKey block) {
     SortedMap<String, Release> releases = new TreeMap<>();
     for (String name : block.keys()) {
-      ScenarioKey one = block.get(name).checkKeys(List.of("commit", "installation", "nodes"));
+      ScenarioKey one =
+          block.get(name).reportUnknownKeys(List.of("commit", "installation", "nodes"));
       boolean isCommit = one.get("commit").isGiven();
       if (name.equals(Release.THIS)) {
         one.reportProblem("'this' is the release that runs the scenario. Choose another name.");
@@ -252,7 +259,10 @@ final class NetworkReader {
   Optional<Scenario.Joiner> parseJoiner(ScenarioKey joiner, Cast cast) {
     ScenarioKey name = joiner.isBlock() ? joiner.get("name") : joiner;
     if (joiner.isBlock()) {
-      joiner.checkKeys(List.of("name", "at", "chain")).get("at").checkKeys(List.of("height"));
+      joiner
+          .reportUnknownKeys(List.of("name", "at", "chain"))
+          .get("at")
+          .reportUnknownKeys(List.of("height"));
     }
     if (!name.isGiven()) {
       joiner.reportProblem("A joiner needs a name, as in { name = j1, at.height = 10 }.");

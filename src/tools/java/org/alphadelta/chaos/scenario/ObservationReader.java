@@ -46,7 +46,8 @@ record ObservationReader(Cast cast, Set<Mode> modes) {
     }
     return switch (key) {
       case "reports" -> {
-        ScenarioKey names = element.checkKeys(List.of("node", "condition", "names")).get("names");
+        ScenarioKey names =
+            element.reportUnknownKeys(List.of("node", "condition", "names")).get("names");
         Optional<List<String>> named =
             names.isGiven()
                 ? Optional.of(names.someOf("validator", cast.network().members()))
@@ -57,19 +58,19 @@ record ObservationReader(Cast cast, Set<Mode> modes) {
             (node, code) -> new Observation.Reports(node, code, named));
       }
       case "never-reports" -> {
-        element.checkKeys(List.of("node", "condition"));
+        element.reportUnknownKeys(List.of("node", "condition"));
         yield combine(
             readNode(element), readStatusCondition(element), Observation.NeverReports::new);
       }
       case "journals" -> readJournaled(element, Observation.Journals::new);
       case "never-journals" -> readJournaled(element, Observation.NeverJournals::new);
-      default -> readFailOver(element.checkKeys(List.of("node", "within", "reason")));
+      default -> readFailOver(element.reportUnknownKeys(List.of("node", "within", "reason")));
     };
   }
 
   private Optional<Observation> readJournaled(
       ScenarioKey element, BiFunction<String, String, Observation> create) {
-    element.checkKeys(List.of("node", "condition"));
+    element.reportUnknownKeys(List.of("node", "condition"));
     return combine(readNode(element), readCondition(element).map(ConditionCode::label), create);
   }
 
@@ -82,12 +83,13 @@ record ObservationReader(Cast cast, Set<Mode> modes) {
     }
     return combine(
         cluster,
-        require(element, "within").duration(Duration.ofMillis(1), ScenarioLimits.RUN_DURATION),
+        childOrReportMissing(element, "within")
+            .duration(Duration.ofMillis(1), ScenarioLimits.RUN_DURATION),
         (node, within) -> new Observation.FailsOver(node, within, reason));
   }
 
   private Optional<String> readNode(ScenarioKey element) {
-    return readMachine(require(element, "node"));
+    return readMachine(childOrReportMissing(element, "node"));
   }
 
   private Optional<String> readMachine(ScenarioKey name) {
@@ -100,19 +102,20 @@ record ObservationReader(Cast cast, Set<Mode> modes) {
   }
 
   private static Optional<ConditionCode> readCondition(ScenarioKey element) {
-    return require(element, "condition").label("condition", List.of(ConditionCode.values()));
+    return childOrReportMissing(element, "condition")
+        .parseEnumChoice("condition", List.of(ConditionCode.values()));
   }
 
   private static Optional<String> readStatusCondition(ScenarioKey element) {
     Optional<ConditionCode> code = readCondition(element);
-    if (code.isPresent() && !code.get().isInStatus()) {
+    if (code.isPresent() && !code.get().isShownInStatus()) {
       element.reportProblem(
           "No status has '" + code.get().label() + "'. Use 'journals' or 'never-journals'.");
     }
     return code.map(ConditionCode::label);
   }
 
-  private static ScenarioKey require(ScenarioKey element, String key) {
+  private static ScenarioKey childOrReportMissing(ScenarioKey element, String key) {
     if (!element.get(key).isGiven()) {
       element.reportProblem("Each element of '" + element.key() + "' needs '" + key + "'.");
     }

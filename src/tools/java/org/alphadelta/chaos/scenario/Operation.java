@@ -72,7 +72,7 @@ public record Operation(OperationType type, Arguments arguments, Set<OperationOu
   }
 
   /** Returns whether a change of the committee races a vote on new parameters. */
-  public boolean races() {
+  public boolean racesParameterVote() {
     return request(Request.CommitteeChange.class)
         .filter(Request.CommitteeChange::races)
         .isPresent();
@@ -98,7 +98,7 @@ public record Operation(OperationType type, Arguments arguments, Set<OperationOu
   }
 
   /** Returns the nodes that this operation starts for the first time. */
-  public List<String> arrivals() {
+  public List<String> newlyStartedNodes() {
     if (hasRequest(Request.Join.class)) {
       return List.of(node());
     }
@@ -136,14 +136,14 @@ public record Operation(OperationType type, Arguments arguments, Set<OperationOu
   }
 
   /** Returns whether the operation will probably leave the network as it is. */
-  public boolean willComeToNothing(Stage now) {
+  public boolean willBeRefusedOrStall(Stage now) {
     OperationOutcome outcome = expectedOutcome(now);
     return outcome == OperationOutcome.REFUSED || outcome == OperationOutcome.STALLED;
   }
 
   /** Returns the probable stage after the operation. No verdict may depend on it. */
   public Stage expectedAfter(Stage now) {
-    if (willComeToNothing(now)) {
+    if (willBeRefusedOrStall(now)) {
       return now;
     }
     Stage next = type.expectedAfter(arguments, now);

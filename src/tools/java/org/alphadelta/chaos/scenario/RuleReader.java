@@ -132,11 +132,12 @@ final class RuleReader {
     if (!at.isBlock()) {
       return at.reportWrongValue("a position such as { height = 20 } or { signs = precommit }");
     }
-    at.checkKeys(TRIGGER_KEYS);
+    at.reportUnknownKeys(TRIGGER_KEYS);
     Optional<Long> height = at.get("height").number(1, ScenarioLimits.HEIGHT);
     Optional<Long> round = at.get("round").number(0, ScenarioLimits.NUMBER);
-    Optional<SigningStep> signs = at.get("signs").label("message", SIGNATURES);
-    Optional<UpgradeStep> step = at.get("step").label("step", List.of(UpgradeStep.values()));
+    Optional<SigningStep> signs = at.get("signs").parseEnumChoice("message", SIGNATURES);
+    Optional<UpgradeStep> step =
+        at.get("step").parseEnumChoice("step", List.of(UpgradeStep.values()));
     Optional<String> by = at.get("by").oneOf("node", cast.nodes());
     if (at.keys().stream().allMatch("by"::equals)) {
       at.reportProblem("'at' needs a height, a round, 'signs', 'step' or 'change'.");

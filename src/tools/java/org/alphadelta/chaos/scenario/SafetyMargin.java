@@ -19,25 +19,25 @@ public record SafetyMargin(Stage stage, Set<String> faulty) {
 
   /** Returns whether the honest running governors can approve a proposal, or attest a genesis. */
   public boolean canApprove() {
-    return stage.approves(honest(stage.signing()));
+    return stage.hasGovernorSupermajority(honest(stage.signing()));
   }
 
   /**
    * Returns whether the honest running validators of some chains are a quorum without one node,
    * which may be "".
    */
-  public boolean canDecide(PairName pair, String without) {
+  public boolean hasHonestQuorumWithout(PairName pair, String without) {
     return 3 * honest(stage.signing(pair)).stream().filter(node -> !node.equals(without)).count()
         > 2L * stage.members(pair).size();
   }
 
   /** A signer suspends itself when a certificate shows it a forged vote of its validator. */
-  public boolean canSend(String node) {
+  public boolean canSignTransactions(String node) {
     return isHonest(node) || !stage.committee().hasSigner(node);
   }
 
   /** Returns whether other nodes serve all blocks up to the newest ones of these chains. */
-  public boolean hasSource(String node, PairName place) {
+  public boolean hasPeerServingAllBlocks(String node, PairName place) {
     List<String> serving =
         honest(stage.running()).stream()
             .filter(
@@ -47,8 +47,8 @@ public record SafetyMargin(Stage stage, Set<String> faulty) {
                         && !stage.deployment().pruned().contains(other)
                         && !stage.deployment().sentries().containsKey(other))
             .toList();
-    return serving.stream().anyMatch(other -> stage.place(other) == place)
-        && (stage.pair() == stage.founding()
+    return serving.stream().anyMatch(other -> stage.pairOf(other) == place)
+        && (stage.pair() == stage.foundingPair()
             || serving.stream()
                 .filter(stage.forecast().keepers()::contains)
                 .anyMatch(stage.signing()::contains));
@@ -58,12 +58,12 @@ public record SafetyMargin(Stage stage, Set<String> faulty) {
    * Returns whether a node gets over the loss of its blocks and its signing state. If the chains
    * wait for it, only honest peers can show it its last messages.
    */
-  public boolean canRecover(String node) {
-    PairName place = stage.place(node);
+  public boolean canRecoverFromDiskLoss(String node) {
+    PairName place = stage.pairOf(node);
     List<String> members = stage.members(place);
     return isHonest(node)
-        && hasSource(node, place)
-        && (canDecide(place, node)
+        && hasPeerServingAllBlocks(node, place)
+        && (hasHonestQuorumWithout(place, node)
             || (members.size() > 1 && honest(stage.signing(place)).equals(members)));
   }
 

@@ -221,14 +221,14 @@ public record Scenario(
    * Returns "holder" or "standby" if a fault chooses its machine by that role. Without a life, the
    * machines have no names, and the holder is the default.
    */
-  public Optional<String> targetRole(Rule fault) {
+  public Optional<String> targetMachineRole(Rule fault) {
     return fault
         .node()
         .filter(this::isInCluster)
         .flatMap(
             any ->
                 HostFault.of(fault)
-                    .flatMap(HostFault::role)
+                    .flatMap(HostFault::fixedVictimRole)
                     .or(() -> fault.arguments().text("machine"))
                     .or(() -> isLife() ? Optional.empty() : Optional.of("holder")));
   }
@@ -246,7 +246,7 @@ public record Scenario(
         .node()
         .map(
             node ->
-                targetRole(fault).isPresent()
+                targetMachineRole(fault).isPresent()
                     ? deployment.machinesOf(nodeOf(node), network)
                     : List.of(node))
         .orElse(List.of());

@@ -75,7 +75,7 @@ record ScenarioKey(String key, @Nullable ConfigValue value, int line, Problems p
   }
 
   /** Requires a block that has only these keys. */
-  ScenarioKey checkKeys(List<String> known) {
+  ScenarioKey reportUnknownKeys(List<String> known) {
     keys().stream()
         .filter(name -> !known.contains(name))
         .forEach(name -> problems.addUnknownName(get(name).line(), "key", name, known));
@@ -108,7 +108,7 @@ record ScenarioKey(String key, @Nullable ConfigValue value, int line, Problems p
     return Optional.of(text);
   }
 
-  <E extends Labeled> Optional<E> label(String noun, List<E> choices) {
+  <E extends Labeled> Optional<E> parseEnumChoice(String noun, List<E> choices) {
     List<String> labels = choices.stream().map(Labeled::label).toList();
     return oneOf(noun, labels).map(label -> choices.get(labels.indexOf(label)));
   }
@@ -129,7 +129,7 @@ record ScenarioKey(String key, @Nullable ConfigValue value, int line, Problems p
         .or(() -> reportWrongValue("a whole number" + range));
   }
 
-  Optional<Integer> count(int least, int most) {
+  Optional<Integer> parseIntInRange(int least, int most) {
     return number(least, most).map(Long::intValue);
   }
 

@@ -150,7 +150,7 @@ public final class ScenarioReader {
   private Scenario parseScenario(
       String file, BiFunction<NetworkReader, ScenarioKey, Scenario.Network> networks) {
     String name = file.substring(file.lastIndexOf('/') + 1).replaceFirst("(?<=.)\\.[^.]*$", "");
-    checkTopLevel();
+    reportUnknownTopLevelKeys();
     NetworkReader nodes = new NetworkReader(!root.get("life").elements().isEmpty());
     Scenario.Network network = networks.apply(nodes, root.get("network"));
 
@@ -174,8 +174,8 @@ public final class ScenarioReader {
     rules.putAll(parseRules(cast));
     Defaults defaults =
         new Defaults(network, List.copyOf(rules.keySet()), List.copyOf(joiners.keySet()));
-    Scenario.End end = life.isEmpty() ? parseEnd(defaults) : parseEnd(Defaults.endOf(life));
-    joiners.forEach((joiner, field) -> checkStart(joiner.height(), field, end));
+    Scenario.End end = life.isEmpty() ? parseEnd(defaults) : parseEnd(Defaults.endOfLife(life));
+    joiners.forEach((joiner, field) -> reportIfStartAfterEnd(joiner.height(), field, end));
 
     return new Scenario(
         name,
@@ -212,7 +212,7 @@ public final class ScenarioReader {
         network.signers());
   }
 
-  private void checkTopLevel() {
+  private void reportUnknownTopLevelKeys() {
     for (String key : root.keys()) {
       ScenarioKey field = root.get(key);
       if (NetworkReader.NETWORK_KEYS.contains(key)) {
@@ -224,9 +224,9 @@ public final class ScenarioReader {
   }
 
   private static int parseTransferRate(ScenarioKey load) {
-    return load.checkKeys(List.of("transfers-per-second", "workload"))
+    return load.reportUnknownKeys(List.of("transfers-per-second", "workload"))
         .get("transfers-per-second")
-        .count(0, ScenarioLimits.TRANSFERS_PER_SECOND)
+        .parseIntInRange(0, ScenarioLimits.TRANSFERS_PER_SECOND)
         .orElse(Defaults.TRANSFERS_PER_SECOND);
   }
 
@@ -251,7 +251,7 @@ public final class ScenarioReader {
   }
 
   private Scenario.End parseEnd(Defaults defaults) {
-    ScenarioKey end = root.get("end").checkKeys(END_KEYS);
+    ScenarioKey end = root.get("end").reportUnknownKeys(END_KEYS);
     boolean judgesCalm = root.get("expect").get("after-calm").isGiven();
     long calmHeight =
         parseCalmHeight(root.get("calm")).orElse(judgesCalm ? defaults.earliestCalmHeight() : 0);
@@ -273,7 +273,7 @@ public final class ScenarioReader {
   }
 
   private Scenario.End parseEnd(Scenario.End ofLife) {
-    ScenarioKey atMost = root.get("end").checkKeys(END_KEYS).get("at-most");
+    ScenarioKey atMost = root.get("end").reportUnknownKeys(END_KEYS).get("at-most");
     return new Scenario.End(
         ofLife.height(),
         atMost.duration(MILLISECOND, ScenarioLimits.RUN_DURATION).orElse(ofLife.atMost()));
@@ -291,14 +291,14 @@ public final class ScenarioReader {
     if (calm.is("never")) {
       return Optional.empty();
     }
-    calm.checkKeys(List.of("height", "at-latest"));
+    calm.reportUnknownKeys(List.of("height", "at-latest"));
     return Optional.of(
         new Scenario.Calm(
             parseCalmHeight(calm).orElse(standard.height()),
             parseCalmTime(calm).orElse(standard.atLatest())));
   }
 
-  private static void checkStart(long height, ScenarioKey where, Scenario.End end) {
+  private static void reportIfStartAfterEnd(long height, ScenarioKey where, Scenario.End end) {
     if (height > end.height()) {
       where.reportProblem(
           "This would start at height %s, but the run ends at height %s. Start earlier, or raise 'end.height'."
@@ -307,13 +307,15 @@ public final class ScenarioReader {
   }
 
   private Scenario.Expectations parseExpectations(ScenarioKey expect, Cast cast) {
-    expect.checkKeys(
+    expect.reportUnknownKeys(
         Stream.concat(
                 Stream.of("sometimes", "evidence-against", "after-calm", "operations"),
                 ObservationReader.KEYS.stream())
             .toList());
     ScenarioKey afterCalm =
-        expect.get("after-calm").checkKeys(List.of("decides-within-rounds", "all-caught-up"));
+        expect
+            .get("after-calm")
+            .reportUnknownKeys(List.of("decides-within-rounds", "all-caught-up"));
     if (afterCalm.isGiven() && root.get("calm").is("never")) {
       afterCalm.reportProblem("'after-calm' needs a calm period. Remove 'calm = never'.");
     }

@@ -42,7 +42,7 @@ final class ScenarioText {
           ConfigFactory.parseString(
               text, ConfigParseOptions.defaults().setIncluder(new NoIncludes()));
       if (config.isResolved()) {
-        refuseRepeatedLists(lines, problems);
+        reportRepeatedLists(lines, problems);
         return new ScenarioKey("", config.root(), 1, problems);
       }
       problems.add(
@@ -61,7 +61,7 @@ final class ScenarioText {
   }
 
   /** In HOCON a second list silently replaces the first, which would drop rules from the test. */
-  private static void refuseRepeatedLists(List<String> lines, Problems problems) {
+  private static void reportRepeatedLists(List<String> lines, Problems problems) {
     Set<String> seen = new HashSet<>();
     for (int i = 0; i < lines.size(); i++) {
       Matcher list = LIST.matcher(lines.get(i));

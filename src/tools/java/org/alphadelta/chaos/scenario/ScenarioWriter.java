@@ -267,7 +267,7 @@ public final class ScenarioWriter {
   private static void addCalmAndEnd(Scenario scenario, Keys file) {
     if (scenario.isLife()) {
       file.addUnlessDefault(
-          Defaults.endOf(scenario.life()).atMost(), "end.at-most", scenario.end().atMost());
+          Defaults.endOfLife(scenario.life()).atMost(), "end.at-most", scenario.end().atMost());
       return;
     }
     Defaults defaults = Defaults.of(scenario);

@@ -76,7 +76,7 @@ public record Stage(
   }
 
   /** Returns the first chains of the present network: those of the last restart, if any. */
-  public PairName founding() {
+  public PairName foundingPair() {
     return older.keySet().stream().min(Comparator.naturalOrder()).orElse(pair);
   }
 
@@ -114,7 +114,7 @@ public record Stage(
   }
 
   /** Returns the chains of a node, or the newest ones if it has not been started. */
-  public PairName place(String node) {
+  public PairName pairOf(String node) {
     return places.getOrDefault(node, pair);
   }
 
@@ -124,7 +124,7 @@ public record Stage(
   }
 
   public boolean isStayer(String node) {
-    return place(node) != pair && members(place(node)).contains(node);
+    return pairOf(node) != pair && members(pairOf(node)).contains(node);
   }
 
   public boolean isMember(String node) {
@@ -137,7 +137,7 @@ public record Stage(
 
   /** Returns whether a restart has left a node behind. */
   public boolean isDead(String node) {
-    return place(node).compareTo(founding()) < 0;
+    return pairOf(node).compareTo(foundingPair()) < 0;
   }
 
   /** Returns the joiners and former validators that follow upgrades. */
@@ -178,9 +178,9 @@ public record Stage(
    * Returns the chains whose pin file a joiner gets. The mainnet build takes no pin file of another
    * network.
    */
-  public PairName pinned(Request.Join join) {
+  public PairName pinFilePairFor(Request.Join join) {
     return join.pins().equals("first") && (network != NetworkId.MAINNET || join.stays())
-        ? founding()
+        ? foundingPair()
         : pair;
   }
 
@@ -191,7 +191,7 @@ public record Stage(
   public boolean joinsBehind(Request.Join join) {
     return committee.members().contains(join.node())
         && older.keySet().stream()
-            .filter(left -> left.compareTo(pinned(join)) >= 0)
+            .filter(left -> left.compareTo(pinFilePairFor(join)) >= 0)
             .anyMatch(left -> members(left).contains(join.node()));
   }
 
@@ -207,7 +207,7 @@ public record Stage(
    * Returns the members that the genesis of an upgrade lists. Without a governor's support, it
    * lists all.
    */
-  public List<String> listed(Request.Upgrade upgrade) {
+  public List<String> membersKeptByUpgrade(Request.Upgrade upgrade) {
     List<String> yes = supporters(upgrade);
     return committee.members().stream()
         .filter(
@@ -221,7 +221,7 @@ public record Stage(
   /**
    * Returns whether these nodes include enough governors to approve a proposal or attest a genesis.
    */
-  public boolean approves(List<String> voters) {
+  public boolean hasGovernorSupermajority(List<String> voters) {
     return 100 * voters.stream().filter(committee.governors()::contains).count()
         >= 67L * committee.governors().size();
   }
@@ -231,12 +231,13 @@ public record Stage(
    */
   public boolean runsQuorumOf(Change change) {
     List<String> next = change.applyTo(committee).members();
-    return 3 * next.stream().filter(node -> running().contains(node) && place(node) == pair).count()
+    return 3
+            * next.stream().filter(node -> running().contains(node) && pairOf(node) == pair).count()
         > 2L * next.size();
   }
 
   /** Returns the obstacle of every command that needs a running node. */
-  public Optional<String> findStopped(String node) {
+  public Optional<String> describeIfStopped(String node) {
     return OperationType.unless(!stopped.contains(node), node + " is stopped");
   }
 
@@ -248,7 +249,7 @@ public record Stage(
     return edit(
         next -> {
           next.stopped.remove(node);
-          next.placeSentries(false);
+          next.moveSentriesToValidatorChains(false);
         });
   }
 
@@ -271,7 +272,7 @@ public record Stage(
     return edit(
         next -> {
           next.move(node, place);
-          next.placeSentries(true);
+          next.moveSentriesToValidatorChains(true);
         });
   }
 
@@ -295,10 +296,10 @@ public record Stage(
           next.pair = pair.next().orElse(pair);
           next.network = target;
           observers().stream()
-              .filter(node -> target != NetworkId.MAINNET && place(node) == pair)
+              .filter(node -> target != NetworkId.MAINNET && pairOf(node) == pair)
               .forEach(node -> next.move(node, next.pair));
           yes.forEach(node -> next.move(node, next.pair));
-          next.placeSentries(false);
+          next.moveSentriesToValidatorChains(false);
         });
   }
 
@@ -334,7 +335,7 @@ public record Stage(
 
   /** Forecasts that a node keeps no blocks of the chains that upgrades have left. */
   public Stage afterLossOfOldBlocks(String node) {
-    return pair == founding()
+    return pair == foundingPair()
         ? this
         : withForecast(forecast.withKeepers(Sets.difference(forecast.keepers(), Set.of(node))));
   }
@@ -430,7 +431,7 @@ public record Stage(
      * Puts sentries on the chains of their validator. They get new homes if it follows late, or
      * once it has handed over.
      */
-    void placeSentries(boolean late) {
+    void moveSentriesToValidatorChains(boolean late) {
       for (var guarded : deployment.sentries().entrySet()) {
         PairName place = places.getOrDefault(guarded.getKey(), pair);
         if (!isMainnet(place) || !stopped.contains(guarded.getKey())) {

@@ -104,12 +104,12 @@ public final class ConsensusGuide implements Explorer.Guide {
     if (discoveries.isEmpty() || dice.oneIn(FRESH_EVERY)) {
       return generator.drawShortScenario(dice);
     }
-    Discovery parent = pickRare();
+    Discovery parent = pickRarelyVisitedDiscovery();
     Scenario varied = variations.vary(parent.scenario(), parent.place());
     return varied.equals(parent.scenario()) ? varied.withSeed(dice.seed()) : varied;
   }
 
-  private Discovery pickRare() {
+  private Discovery pickRarelyVisitedDiscovery() {
     double left =
         dice.fraction() * discoveries.values().stream().mapToDouble(Discovery::weight).sum();
     for (Map.Entry<String, Discovery> entry : discoveries.entrySet()) {

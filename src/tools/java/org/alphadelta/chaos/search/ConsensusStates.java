@@ -87,7 +87,7 @@ final class ConsensusStates implements Consumer<Entry> {
       roster = started.roster();
       members =
           roster.nodes().stream()
-              .filter(Roster.Node::isMember)
+              .filter(Roster.Node::isGenesisValidator)
               .map(Roster.Node::key)
               .distinct()
               .count();
@@ -101,7 +101,7 @@ final class ConsensusStates implements Consumer<Entry> {
     if (message instanceof ConsensusMessage.ProposalMessage m) {
       BlockProposal proposal = m.proposal().proposal();
       progress.proposals.putIfAbsent(proposal.round(), proposal);
-      if (isNew(sent.from(), proposal.proposer(), position, progress)) {
+      if (isNewOwnHonestSignature(sent.from(), proposal.proposer(), position, progress)) {
         onSigned(sent.from(), height, position, Optional.of(proposal.value()));
       }
     } else if (message instanceof ConsensusMessage.VoteMessage m) {
@@ -109,7 +109,7 @@ final class ConsensusStates implements Consumer<Entry> {
       if (vote.type() == VoteType.PREVOTE && vote.value().isPresent()) {
         addPrevote(new Polka(vote.round(), vote.value().get()), vote.validator(), progress);
       }
-      if (isNew(sent.from(), vote.validator(), position, progress)) {
+      if (isNewOwnHonestSignature(sent.from(), vote.validator(), position, progress)) {
         onSigned(sent.from(), height, position, vote.value());
       }
     }
@@ -123,7 +123,8 @@ final class ConsensusStates implements Consumer<Entry> {
   }
 
   /** Returns whether an honest node sends a signature of its own for the first time. */
-  private boolean isNew(String node, PublicKey signer, Position position, Progress progress) {
+  private boolean isNewOwnHonestSignature(
+      String node, PublicKey signer, Position position, Progress progress) {
     return position.compareTo(progress.lastSigned.getOrDefault(node, Position.NONE)) > 0
         && roster.find(node).filter(n -> !n.byzantine() && n.keys().contains(signer)).isPresent();
   }

@@ -58,14 +58,14 @@ public record EngineRunner(
     } catch (OperatorError refused) {
       return false;
     }
-    return Simulator.listRefusals(scenario).isEmpty();
+    return Simulator.listUnsupportedFeatures(scenario).isEmpty();
   }
 
   /** Returns everything that a scenario can name. */
   public Catalog catalog() {
     List<CatalogEntry> entries = new ArrayList<>(behaviors.entries());
     Stream.of(NetworkFault.values()).map(NetworkFault::entry).forEach(entries::add);
-    HostFault.ofRules().map(HostFault::entry).forEach(entries::add);
+    HostFault.usableInRules().map(HostFault::entry).forEach(entries::add);
     OperationList.builtIn().forEach(one -> entries.add(CatalogEntry.of(one.type())));
     entries.addAll(Checker.catalog());
     properties

@@ -124,7 +124,7 @@ public final class Explorer implements AutoCloseable {
    * @param cancelled also ends the present runs, which then do not count
    * @param goOn is asked before a run begins
    */
-  public Optional<Failure> explore(BooleanSupplier cancelled, BooleanSupplier goOn) {
+  public Optional<Failure> searchUntilFailure(BooleanSupplier cancelled, BooleanSupplier goOn) {
     while (!cancelled.getAsBoolean()) {
       CompletableFuture<?>[] running =
           uncounted.stream().filter(run -> !run.isDone()).toArray(CompletableFuture<?>[]::new);

@@ -58,7 +58,7 @@ public record Failure(
   }
 
   /** Runs a scenario, and returns its violation of the first property that {@code counts}. */
-  public static Optional<Failure> runAndFind(
+  public static Optional<Failure> runAndFindViolation(
       Scenario scenario,
       Runner runner,
       Consumer<Entry> reader,

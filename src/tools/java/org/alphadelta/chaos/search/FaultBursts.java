@@ -74,7 +74,7 @@ final class FaultBursts {
     Scenario stormy = scenario;
     Duration total = Duration.ZERO;
 
-    for (Window window : burstWindows(scenario, dice)) {
+    for (Window window : drawBurstWindows(scenario, dice)) {
       Duration length = dice.millis(2_000, 10_000);
       for (FaultBurst.Kind kind : dice.sample(dice.between(2, 4), kinds)) {
         stormy = withFault(stormy, kind, window, Optional.of(length), dice);
@@ -89,7 +89,7 @@ final class FaultBursts {
   }
 
   /** Spreads bursts over the heights. */
-  private static List<Window> burstWindows(Scenario scenario, Dice dice) {
+  private static List<Window> drawBurstWindows(Scenario scenario, Dice dice) {
     List<Window> windows = new ArrayList<>();
     long first = dice.between(1, 3);
     while (first < scenario.end().height() - 1) {
@@ -109,7 +109,8 @@ final class FaultBursts {
       Optional<Duration> length,
       Dice dice) {
     List<String> honest = ScenarioGenerator.honestValidators(scenario);
-    if (honest.isEmpty() || scenario.faults().stream().anyMatch(rule -> needsQuiet(rule, window))) {
+    if (honest.isEmpty()
+        || scenario.faults().stream().anyMatch(rule -> mayForgetSignaturesNear(rule, window))) {
       return scenario;
     }
     FaultBurst burst = new FaultBurst(scenario.network(), honest, window, length, dice);
@@ -117,8 +118,8 @@ final class FaultBursts {
     return rules.size() > ScenarioLimits.RULES ? scenario : scenario.withRules(rules);
   }
 
-  private static boolean needsQuiet(Rule rule, Window window) {
-    long height = RuleSchedule.firstHeight(rule);
+  private static boolean mayForgetSignaturesNear(Rule rule, Window window) {
+    long height = RuleSchedule.earliestStartHeight(rule);
     return Tolerance.mayForgetSignatures(rule)
         && (window.chain().isPresent()
             || (window.heights().first() <= height + 2 * QUIET_HEIGHTS

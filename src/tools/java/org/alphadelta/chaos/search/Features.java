@@ -62,7 +62,7 @@ public final class Features implements Consumer<Entry> {
           end.failure().isEmpty()
               && isDone == scenario.life().get(end.number() - 1).willSucceed(model);
       if (isAsExpected) {
-        recordOperation(end.number(), rule -> fired.contains(rule.id()));
+        recordFeatureOperationPairs(end.number(), rule -> fired.contains(rule.id()));
       }
     }
   }
@@ -76,13 +76,13 @@ public final class Features implements Consumer<Entry> {
   public static Set<String> plannedPairs(Scenario scenario) {
     Features all = new Features(scenario);
     IntStream.rangeClosed(1, scenario.life().size())
-        .forEach(n -> all.recordOperation(n, rule -> true));
+        .forEach(n -> all.recordFeatureOperationPairs(n, rule -> true));
     return all.met;
   }
 
-  private void recordOperation(int number, Predicate<Rule> acted) {
+  private void recordFeatureOperationPairs(int number, Predicate<Rule> acted) {
     Operation operation = scenario.life().get(number - 1);
-    for (Part part : parts(model, operation)) {
+    for (Part part : listNodeRolesInOperation(model, operation)) {
       Stream<String> rules =
           scenario.rules().stream()
               .filter(rule -> acted.test(rule) && rule.during().orElse(Span.ALL).contains(number))
@@ -102,30 +102,31 @@ public final class Features implements Consumer<Entry> {
    * "handover" for its Yes voters, and "staying" for the other running validators. A restart is a
    * "lost-key" for the validators that it loses.
    */
-  public static List<Part> parts(Scenario scenario, int number) {
-    return parts(scenario.expectedStageAfter(number - 1), scenario.life().get(number - 1));
+  public static List<Part> listNodeRolesInOperation(Scenario scenario, int number) {
+    return listNodeRolesInOperation(
+        scenario.expectedStageAfter(number - 1), scenario.life().get(number - 1));
   }
 
-  private static List<Part> parts(Stage before, Operation operation) {
+  private static List<Part> listNodeRolesInOperation(Stage before, Operation operation) {
     Stage after = operation.expectedAfter(before);
     List<Part> parts = new ArrayList<>();
     for (String node :
         operation.node().isEmpty()
             ? before.places().keySet().stream()
-                .filter(one -> before.place(one) == before.pair())
+                .filter(one -> before.pairOf(one) == before.pair())
                 .toList()
             : List.of(operation.node())) {
       String name = operation.name();
       if (!operation.willSucceed(before)) {
         name =
-            operation.willComeToNothing(before)
+            operation.willBeRefusedOrStall(before)
                 ? "refusal"
                 : operation.change().isPresent() ? "lapse" : "rejection";
       } else if (operation.hasRequest(Request.Restart.class)) {
         name = operation.arguments().list("lost").contains(node) ? "lost-key" : name;
       } else if (after.pair() != before.pair()) {
         String moving = after.network() == NetworkId.MAINNET ? "handover" : "upgrade";
-        name = after.place(node) != after.pair() ? "staying" : moving;
+        name = after.pairOf(node) != after.pair() ? "staying" : moving;
       }
       parts.add(new Part(node, name, featuresOf(node, before, operation)));
     }
@@ -142,9 +143,9 @@ public final class Features implements Consumer<Entry> {
     has.put("public", model.committee().validators().contains(node));
     has.put("pruned", model.deployment().pruned().contains(node));
     has.put(model.network().label(), true);
-    has.put("upgraded", model.place(node) != model.founding());
-    has.put("restarted", model.founding() != PairName.SOURCE);
-    has.put("racing", operation.races());
+    has.put("upgraded", model.pairOf(node) != model.foundingPair());
+    has.put("restarted", model.foundingPair() != PairName.SOURCE);
+    has.put("racing", operation.racesParameterVote());
     has.put("admin", operation.arguments().flag("admin"));
     has.put("stayer", model.isStayer(node));
     has.put("observer", model.isObserver(node));

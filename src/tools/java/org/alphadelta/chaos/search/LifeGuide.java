@@ -137,7 +137,7 @@ public final class LifeGuide implements Explorer.Guide {
    * Gives the clustered lives to {@code skipped} instead of running them. The other lives stay the
    * same.
    */
-  public void skipClusters(Consumer<Scenario> skipped) {
+  public void skipClusteredLives(Consumer<Scenario> skipped) {
     skipping = Optional.of(skipped);
   }
 
@@ -176,7 +176,7 @@ public final class LifeGuide implements Explorer.Guide {
     Set<String> done = new TreeSet<>();
     lastThemes.forEach(done::addAll);
     return pairs.entrySet().stream()
-        .map(life -> rate(life.getKey(), life.getValue(), done))
+        .map(life -> scoreCandidate(life.getKey(), life.getValue(), done))
         .sorted(
             Comparator.comparingLong(Candidate::essentials)
                 .thenComparingDouble(Candidate::worth)
@@ -190,7 +190,7 @@ public final class LifeGuide implements Explorer.Guide {
 
   private record Candidate(Scenario life, long essentials, double worth) {}
 
-  private Candidate rate(Scenario life, Set<String> pairs, Set<String> done) {
+  private Candidate scoreCandidate(Scenario life, Set<String> pairs, Set<String> done) {
     Set<String> added = Sets.difference(themes(pairs), done);
     // Few candidates have all essential themes, which leaves little choice among new pairs.
     boolean needsEssentials =
@@ -203,7 +203,7 @@ public final class LifeGuide implements Explorer.Guide {
             .mapToLong(
                 theme -> theme.startsWith(".* ") ? OPERATION_WEIGHT : begun < DENSE_LIVES ? 1 : 0)
             .sum(),
-        (novelty(pairs) + PAIRS_PER_THEME * added.size()) / estimateCost(life));
+        (scoreUncoveredPairs(pairs) + PAIRS_PER_THEME * added.size()) / estimateCost(life));
   }
 
   private Set<String> themes(Set<String> pairs) {
@@ -220,7 +220,7 @@ public final class LifeGuide implements Explorer.Guide {
   }
 
   /** A pair that was planned in vain counts less each time. */
-  private double novelty(Set<String> pairs) {
+  private double scoreUncoveredPairs(Set<String> pairs) {
     return pairs.stream()
         .mapToDouble(pair -> known.contains(pair) ? 0 : Math.pow(0.25, tried.count(pair)))
         .sum();

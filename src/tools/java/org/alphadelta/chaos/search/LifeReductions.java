@@ -30,7 +30,7 @@ final class LifeReductions {
   }
 
   /** Removes one operation, the last first, because it may need the earlier ones. */
-  static List<Scenario> withoutOperation(Failure failure) {
+  static List<Scenario> candidatesWithoutOneOperation(Failure failure) {
     return IntStream.iterate(failure.scenario().life().size(), n -> n > 0, n -> n - 1)
         .boxed()
         .flatMap(n -> removalCandidates(failure.scenario(), n))
@@ -48,7 +48,7 @@ final class LifeReductions {
               d.rules.stream()
                   .flatMap(rule -> renumberOperations(rule, number, d).stream())
                   .toList();
-          if (gone.arrivals().contains(gone.node())) {
+          if (gone.newlyStartedNodes().contains(gone.node())) {
             Deployment was = d.deployment;
             d.deployment =
                 was.with(
@@ -91,13 +91,13 @@ final class LifeReductions {
   }
 
   /** Leaves one optional argument of one operation out. */
-  static List<Scenario> withoutArgument(Failure failure) {
+  static List<Scenario> candidatesWithoutOneArgument(Failure failure) {
     List<Operation> life = failure.scenario().life();
     return IntStream.range(0, life.size())
         .boxed()
         .flatMap(
             i ->
-                withoutArgument(life.get(i))
+                candidatesWithoutOneArgument(life.get(i))
                     .map(
                         plain ->
                             ScenarioDraft.of(
@@ -109,7 +109,7 @@ final class LifeReductions {
         .toList();
   }
 
-  private static Stream<Operation> withoutArgument(Operation operation) {
+  private static Stream<Operation> candidatesWithoutOneArgument(Operation operation) {
     var given = operation.arguments().values();
     return operation.type().parameters().stream()
         .filter(one -> !one.required() && given.containsKey(one.name()))

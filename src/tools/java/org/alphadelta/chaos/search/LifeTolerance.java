@@ -32,7 +32,7 @@ final class LifeTolerance {
     if (!operation.applies(before)) {
       return false;
     }
-    if (operation.willComeToNothing(before)) {
+    if (operation.willBeRefusedOrStall(before)) {
       return before.hasQuorum()
           ? now.isHonest(operation.node()) && now.canApprove()
           : operation.expectedOutcome(before) == OperationOutcome.STALLED;
@@ -46,13 +46,13 @@ final class LifeTolerance {
     return (before.hasQuorum() || resumes)
         && operation.type().isSafe(operation.arguments(), now)
         && after.forecast().lagging().stream()
-            .allMatch(node -> next.hasSource(node, after.place(node)))
+            .allMatch(node -> next.hasPeerServingAllBlocks(node, after.pairOf(node)))
         && hasSourcesForPrunedClusters(now)
         && hasSourcesForPrunedClusters(next)
         && after.deployment().sentries().values().stream()
             .allMatch(sentries -> next.honest(sentries).stream().anyMatch(after::runs))
         && (after.hasQuorum()
-            ? next.canDecide(after.pair(), "") && (!mayBegin || next.canApprove())
+            ? next.hasHonestQuorumWithout(after.pair(), "") && (!mayBegin || next.canApprove())
             : mayHalt);
   }
 
@@ -61,6 +61,6 @@ final class LifeTolerance {
     Stage stage = margin.stage();
     return stage.running().stream()
         .filter(node -> stage.isClustered(node) && stage.deployment().pruned().contains(node))
-        .allMatch(node -> margin.hasSource(node, stage.place(node)));
+        .allMatch(node -> margin.hasPeerServingAllBlocks(node, stage.pairOf(node)));
   }
 }

@@ -91,7 +91,7 @@ record LifeTrouble(
   private static final List<HostFault> OF_CLUSTERS =
       Streams.concat(
               LASTING.stream(),
-              HostFault.ofRules()
+              HostFault.usableInRules()
                   .filter(kind -> kind.needsCluster() && !LEFT_TO_FAIL_OVER.contains(kind)),
               Stream.of(
                   HostFault.KILL,
@@ -110,13 +110,13 @@ record LifeTrouble(
   List<Rule> draw(boolean hasFaults) {
     Operation operation = life.getLast();
     List<RuleDraft> rules = new ArrayList<>();
-    if (operation.willComeToNothing(model)) {
+    if (operation.willBeRefusedOrStall(model)) {
       return List.of();
     }
     if (hasFaults
         && !operation.type().writingCommands().isEmpty()
         && !liars.contains(operation.node())
-        && canStrike(HostFault.COMMAND_POWER_LOSS)
+        && isSupportedByRunMode(HostFault.COMMAND_POWER_LOSS)
         && dice.oneIn(2)) {
       rules.add(
           new RuleDraft(HostFault.COMMAND_POWER_LOSS)
@@ -128,7 +128,7 @@ record LifeTrouble(
       for (String liar : liars.stream().filter(one -> !model.isDead(one)).toList()) {
         drawLies(liar, operation)
             .forEach(lie -> rules.add(new RuleDraft(lie.name()).byActor(liar)));
-        drawSlotGrab(liar, operation).ifPresent(rules::add);
+        drawConnectionSlotFlood(liar, operation).ifPresent(rules::add);
       }
       if (hasFaults) {
         drawFaults(operation).forEach(fault -> rules.add(fault.lasting(dice.millis(1000, 4000))));
@@ -177,12 +177,12 @@ record LifeTrouble(
   }
 
   /** It has one victim, because each of its 64 connections costs two TLS handshakes. */
-  private Optional<RuleDraft> drawSlotGrab(String liar, Operation operation) {
+  private Optional<RuleDraft> drawConnectionSlotFlood(String liar, Operation operation) {
     List<String> victims =
         model.running().stream()
             .filter(
                 node -> !liars.contains(node) && !model.deployment().sentries().containsKey(node))
-            .filter(node -> model.place(node) == model.place(liar))
+            .filter(node -> model.pairOf(node) == model.pairOf(liar))
             .toList();
     if (victims.isEmpty() || !meetsNeed(liar, Need.MEMBER, operation) || !dice.oneIn(12)) {
       return Optional.empty();
@@ -193,11 +193,11 @@ record LifeTrouble(
 
   private boolean meetsNeed(String liar, Need need, Operation operation) {
     return switch (need) {
-      case MEMBER -> model.signing(model.place(liar)).contains(liar);
+      case MEMBER -> model.signing(model.pairOf(liar)).contains(liar);
       case GOVERNOR -> model.committee().governors().contains(liar);
       case UPGRADE ->
           operation.upgrade().isPresent() || operation.hasRequest(Request.Activation.class);
-      case YES_VOTE -> operation.expectedAfter(model).place(liar) != model.place(liar);
+      case YES_VOTE -> operation.expectedAfter(model).pairOf(liar) != model.pairOf(liar);
       case JOINER -> operation.hasRequest(Request.Join.class);
       case LIFE -> true;
       case CLUSTER -> false;
@@ -249,7 +249,7 @@ record LifeTrouble(
 
   private RuleDraft drawTargetedFault(HostFault fault, String node) {
     RuleDraft rule = new RuleDraft(fault).onNode(node);
-    return model.isClustered(node) && fault.strikesOneMachine()
+    return model.isClustered(node) && fault.acceptsMachineParameter()
         ? rule.with(
             "machine",
             new Text(
@@ -281,9 +281,9 @@ record LifeTrouble(
         OF_CLUSTERS.stream()
             .filter(
                 kind ->
-                    canStrike(kind)
+                    isSupportedByRunMode(kind)
                         && (kind != HostFault.PEERS_CUT || model.deployment().relays())
-                        && !(mayEnd && kind.strikesServer()))
+                        && !(mayEnd && kind.strikesDatabaseServer()))
             .toList();
     HostFault first = dice.among(kinds);
     List<RuleDraft> faults = new ArrayList<>(List.of(drawClusterFault(first, node, after)));
@@ -310,9 +310,9 @@ record LifeTrouble(
                               SigningStep.PROPOSAL, SigningStep.PREVOTE, SigningStep.PRECOMMIT))));
       Window alpha =
           new Window(
-              Optional.of(ChainName.of(model.place(node), ChainKind.ALPHA)), Span.ALL, Span.ALL);
+              Optional.of(ChainName.of(model.pairOf(node), ChainKind.ALPHA)), Span.ALL, Span.ALL);
       faults.stream()
-          .filter(any -> model.founding() == PairName.SOURCE)
+          .filter(any -> model.foundingPair() == PairName.SOURCE)
           .forEach(fault -> fault.inWindow(alpha).at(at));
     }
     return faults;
@@ -364,7 +364,7 @@ record LifeTrouble(
                     HostFault.SUSPEND,
                     HostFault.POWER_LOSS,
                     HostFault.TOTAL_POWER_LOSS)
-                .filter(this::canStrike)
+                .filter(this::isSupportedByRunMode)
                 .toList());
     return kind == HostFault.TOTAL_POWER_LOSS
         ? List.of(new RuleDraft(kind))
@@ -383,13 +383,15 @@ record LifeTrouble(
   }
 
   private RuleDraft drawHostFault(String node, Stage after) {
-    boolean cutsPower = canStrike(HostFault.POWER_LOSS) && dice.oneIn(3);
+    boolean cutsPower = isSupportedByRunMode(HostFault.POWER_LOSS) && dice.oneIn(3);
     HostFault drawn =
         dice.among(
-            HostFault.ofRules()
+            HostFault.usableInRules()
                 .filter(
                     kind ->
-                        canStrike(kind) && !APART.contains(kind) && kind.cutsPower() == cutsPower)
+                        isSupportedByRunMode(kind)
+                            && !APART.contains(kind)
+                            && kind.cutsPower() == cutsPower)
                 .filter(kind -> !kind.needsSigner() || after.committee().hasSigner(node))
                 .filter(kind -> !kind.needsCluster())
                 .toList());
@@ -397,12 +399,12 @@ record LifeTrouble(
     if (drawn == HostFault.HUNG_DISK) {
       return fault.withFlag("every-access");
     }
-    return drawn.countsSyncs()
+    return drawn.strikesAtSync()
         ? fault.with("sync", new Arguments.Amount(dice.between(1, 30)))
         : fault;
   }
 
-  private boolean canStrike(HostFault fault) {
+  private boolean isSupportedByRunMode(HostFault fault) {
     return fault.runsOn(model.deployment().chooseMode());
   }
 }

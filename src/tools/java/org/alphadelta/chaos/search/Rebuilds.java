@@ -42,7 +42,7 @@ final class Rebuilds {
   /**
    * Adds signers and their faults. A signer keeps no blocks, so only one validator loses its disk.
    */
-  static Scenario addTo(Scenario stormy, Dice dice) {
+  static Scenario withSignersAndDiskLosses(Scenario stormy, Dice dice) {
     Scenario sound =
         stormy.withRules(
             stormy.rules().stream().filter(rule -> !Tolerance.mayForgetSignatures(rule)).toList());
@@ -52,7 +52,7 @@ final class Rebuilds {
     String victim = dice.among(signing);
     Rebuilds faults = new Rebuilds(sound, dice);
     for (int i = dice.between(2, MAX_INCIDENTS); i > 0; i--) {
-      faults.addIncident(victim, dice.among(signing), honest);
+      faults.addSignerAndDiskFaults(victim, dice.among(signing), honest);
     }
     Scenario.Signers signers =
         new Scenario.Signers(signing, Duration.ofMillis(dice.among(DISTANCES_MILLIS)));
@@ -71,7 +71,7 @@ final class Rebuilds {
    * Adds faults that meet at one height. Lost precommits keep that height open for the rebuilt
    * node.
    */
-  private void addIncident(String victim, String withSigner, List<String> honest) {
+  private void addSignerAndDiskFaults(String victim, String withSigner, List<String> honest) {
     long height = dice.between(1, (int) scenario.end().height());
     Window window = new Window(Optional.of(ChainName.ALPHA), Span.ALL, Span.ALL);
     Trigger moment = drawTrigger(height, victim);

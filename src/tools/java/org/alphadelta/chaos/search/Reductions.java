@@ -97,15 +97,17 @@ final class Reductions {
 
   private static Scenario without(Scenario scenario, Predicate<Rule> unwanted) {
     return scenario.withRules(
-        scenario.rules().stream().filter(r -> isPinned(scenario, r) || !unwanted.test(r)).toList());
+        scenario.rules().stream()
+            .filter(r -> isNeededForExpectedEvidence(scenario, r) || !unwanted.test(r))
+            .toList());
   }
 
-  private static boolean isPinned(Scenario scenario, Rule rule) {
+  private static boolean isNeededForExpectedEvidence(Scenario scenario, Rule rule) {
     return rule.actor().filter(scenario.expect().evidenceAgainst()::contains).isPresent();
   }
 
   /** Removes one optional part of the network, the load, or an unused calm period. */
-  static List<Scenario> withoutParts(Failure failure) {
+  static List<Scenario> candidatesWithoutOptionalPart(Failure failure) {
     Scenario scenario = failure.scenario();
     Scenario.Network n = scenario.network();
     List<Consumer<ScenarioDraft>> changes = new ArrayList<>();
@@ -234,11 +236,11 @@ final class Reductions {
 
   private static boolean startsAfter(Rule rule, long height) {
     return rule.window().heightChain().pair() == PairName.SOURCE
-        && RuleSchedule.firstHeight(rule) > height;
+        && RuleSchedule.earliestStartHeight(rule) > height;
   }
 
   /** Removes the heights before the failure, by moving every rule towards height 1. */
-  static List<Scenario> startingSooner(Failure failure) {
+  static List<Scenario> candidatesWithLoweredHeights(Failure failure) {
     Scenario scenario = failure.scenario();
     if (scenario.isLife()
         || !scenario.joiners().isEmpty()
@@ -265,7 +267,7 @@ final class Reductions {
     Scenario scenario = failure.scenario();
     List<Scenario> candidates = new ArrayList<>();
     for (Rule rule : scenario.rules()) {
-      if (!isPinned(scenario, rule)) {
+      if (!isNeededForExpectedEvidence(scenario, rule)) {
         for (Rule narrow : narrowedCandidates(rule, failure.height())) {
           candidates.add(
               scenario.withRules(
@@ -302,7 +304,7 @@ final class Reductions {
   }
 
   /** Gives the rules the ids that they have without a {@code name}. That changes their draws. */
-  static List<Scenario> withoutNames(Failure failure) {
+  static List<Scenario> withDefaultRuleIds(Failure failure) {
     Scenario scenario = failure.scenario();
     boolean numbered = scenario.rules().stream().anyMatch(rule -> rule.id().contains("#"));
     return numbered

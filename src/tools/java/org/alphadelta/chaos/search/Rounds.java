@@ -21,7 +21,7 @@ final class Rounds {
   private Rounds() {}
 
   /** Loses the first three proposals of each height, so that most validators get a later turn. */
-  static Scenario withLateDecisions(Scenario scenario) {
+  static Scenario withFirstProposalsDropped(Scenario scenario) {
     return withFaults(scenario, List.of(dropRule(MessageKind.PROPOSAL).rounds(new Span(0, 2))));
   }
 
@@ -36,13 +36,13 @@ final class Rounds {
     // Without the last validator's prevote, a polka needs each of the others.
     rules.add(
         dropRule(MessageKind.PROPOSAL).with("to", List.of(nodes.getLast())).rounds(singleRound(0)));
-    rules.add(lonePolka(nodes.getFirst(), 0));
+    rules.add(dropPrevotesFromRule(nodes.getFirst(), 0));
     int last = dice.between(1, 2);
     for (int round = 1; round <= last; round++) {
       rules.add(
           dice.oneIn(3)
               ? dropRule(MessageKind.PROPOSAL).rounds(singleRound(round))
-              : lonePolka(dice.among(nodes.subList(1, nodes.size())), round));
+              : dropPrevotesFromRule(dice.among(nodes.subList(1, nodes.size())), round));
     }
     // At height 1, validators need the answers of their peers before they sign anything.
     rules.forEach(rule -> rule.heights(new Span(2, scenario.end().height())));
@@ -66,7 +66,7 @@ final class Rounds {
   }
 
   /** Keeps a validator's prevote from the others, so that only this validator can count it. */
-  private static RuleDraft lonePolka(String node, int round) {
+  private static RuleDraft dropPrevotesFromRule(String node, int round) {
     return dropRule(MessageKind.PREVOTE).with("from", List.of(node)).rounds(singleRound(round));
   }
 

@@ -42,7 +42,7 @@ public final class ScenarioGenerator {
   /** One in this many seeds has only one to three validators, all of them honest. */
   private static final int TINY_EVERY = 10;
 
-  /** One in this many seeds of a campaign is given to {@link #withLoneLocks}. */
+  /** One in this many seeds of a campaign is given to {@link #withFaultsAfterLoneLocks}. */
   private static final int LONE_LOCK_EVERY = 12;
 
   /** A flood costs more than all other messages of a run, so it lasts only for these heights. */
@@ -91,7 +91,7 @@ public final class ScenarioGenerator {
     Dice dice = new Dice(seed);
     if (shape.signers()) {
       int size = SIGNER_SIZES.get(Math.floorMod(seed, SIGNER_SIZES.size()));
-      return Rebuilds.addTo(drawFaultyScenario(seed, size, shape, dice), dice);
+      return Rebuilds.withSignersAndDiskLosses(drawFaultyScenario(seed, size, shape, dice), dice);
     }
 
     int size =
@@ -104,7 +104,7 @@ public final class ScenarioGenerator {
   private Scenario drawFaultyScenario(long seed, int size, Shape shape, Dice dice) {
     Scenario quiet = faultFreeScenario("seed-" + seed, seed, size, shape);
     if (!shape.delta() && size == 4 && Math.floorMod(seed, LONE_LOCK_EVERY) == 6) {
-      return withLoneLocks(quiet, dice);
+      return withFaultsAfterLoneLocks(quiet, dice);
     }
     Scenario faulty = withFaultyValidators(quiet, dice);
     Scenario hurried = shape.minBlockInterval().isZero() ? faulty : withHurryingLiars(faulty);
@@ -115,10 +115,10 @@ public final class ScenarioGenerator {
    * Lets single validators lock, and then cuts their power or corrects the clocks. Nobody else has
    * seen the polka, so the peers cannot make up for what the validator forgets.
    */
-  private Scenario withLoneLocks(Scenario quiet, Dice dice) {
+  private Scenario withFaultsAfterLoneLocks(Scenario quiet, Dice dice) {
     Scenario lying =
         findBehaviour("lone-polka")
-            .map(kind -> withByzantine(quiet, kind, dice, rule -> rule))
+            .map(kind -> withByzantineIfTolerable(quiet, kind, dice, rule -> rule))
             .orElse(quiet);
     return FaultBursts.withBurstsAtLocks(lying, dice);
   }
@@ -140,7 +140,7 @@ public final class ScenarioGenerator {
   Scenario drawShortScenario(Dice dice) {
     int size = dice.among(SMALL_SIZES);
     return switch (dice.between(1, 11)) {
-      case 1, 2, 3, 4 -> withLoneLocks(smallScenario(4, 1, dice), dice);
+      case 1, 2, 3, 4 -> withFaultsAfterLoneLocks(smallScenario(4, 1, dice), dice);
       case 5, 6, 7 -> withAttacksAndBursts(smallScenario(size, dice.between(1, 3), dice), dice);
       case 8 -> Rounds.withRivalLocks(smallScenario(4, 4, dice), dice);
       case 9 -> Rounds.withStraggler(smallScenario(4, 2, dice), dice);
@@ -162,7 +162,7 @@ public final class ScenarioGenerator {
 
   private static Scenario withSingleBehaviour(Scenario network, CatalogEntry kind, Dice dice) {
     Scenario healthy = network.withSeed(dice.seed());
-    Scenario solo = withByzantine(healthy, kind, dice, rule -> rule);
+    Scenario solo = withByzantineIfTolerable(healthy, kind, dice, rule -> rule);
     return FaultBursts.withCalmPeriod(solo, new Scenario.Calm(1, Duration.ZERO));
   }
 
@@ -179,7 +179,7 @@ public final class ScenarioGenerator {
     }
     Scenario slow = smallScenario(4, 2, dice);
     behaviours.forEach(
-        kind -> solos.add(Rounds.withLateDecisions(withSingleBehaviour(slow, kind, dice))));
+        kind -> solos.add(Rounds.withFirstProposalsDropped(withSingleBehaviour(slow, kind, dice))));
     return dice.shuffled(solos);
   }
 
@@ -220,7 +220,7 @@ public final class ScenarioGenerator {
     int most = Tolerance.maxFaulty(frame.network().members().size());
     List<CatalogEntry> kinds = dice.sample(dice.oneIn(3) ? most : 1, behaviours);
     for (int i = dice.oneIn(4) ? dice.between(0, most) : most; i > 0 && !kinds.isEmpty(); i--) {
-      scenario = withByzantine(scenario, dice.among(kinds), dice, rule -> rule);
+      scenario = withByzantineIfTolerable(scenario, dice.among(kinds), dice, rule -> rule);
     }
     return scenario;
   }
@@ -238,16 +238,16 @@ public final class ScenarioGenerator {
   }
 
   /** Makes one more validator Byzantine, if the committee tolerates that. */
-  static Scenario withByzantine(
+  static Scenario withByzantineIfTolerable(
       Scenario scenario, CatalogEntry kind, Dice dice, UnaryOperator<Rule> change) {
 
-    return withFaulty(
+    return withFaultOnFirstTolerableNode(
         scenario,
         dice.shuffled(honestValidators(scenario)),
         node -> change.apply(behaviourRule(kind, node)));
   }
 
-  private static Scenario withFaulty(
+  private static Scenario withFaultOnFirstTolerableNode(
       Scenario scenario, List<String> nodes, Function<String, Rule> fault) {
     for (String node : nodes) {
       Scenario more =
@@ -271,7 +271,7 @@ public final class ScenarioGenerator {
             .at(Trigger.atHeight(height))
             .lasting(dice.millis(10, 1_500));
     Scenario damaged =
-        withFaulty(
+        withFaultOnFirstTolerableNode(
             scenario,
             dice.shuffled(honestValidators(scenario)),
             node -> damage.onNode(node).build());

@@ -48,10 +48,10 @@ public final class Shrinker {
           Reductions::withoutPastRules,
           Reductions::fewerExpectations,
           Reductions::endingAtFailure,
-          Reductions::withoutParts,
+          Reductions::candidatesWithoutOptionalPart,
           Reductions::withoutRuleGroups,
           Reductions::withoutOneRule,
-          Reductions::startingSooner,
+          Reductions::candidatesWithLoweredHeights,
           Reductions::withoutValidator);
 
   private interface Reduction extends Function<Failure, List<Scenario>> {}
@@ -105,7 +105,7 @@ public final class Shrinker {
     if (best.scenario().isLife()) {
       shrinkLife();
     } else {
-      shrinkSimulation();
+      shrinkEngineScenario();
     }
     String about = "A small scenario that violates " + best.property() + ".";
     Scenario smallest = ScenarioDraft.of(best.scenario(), d -> d.about = about);
@@ -120,21 +120,21 @@ public final class Shrinker {
             failure -> List.of(LifeReductions.withoutUnstartedOperations(failure)),
             Reductions::withoutRules,
             Reductions::withoutRuleGroups,
-            LifeReductions::withoutOperation,
+            LifeReductions::candidatesWithoutOneOperation,
             Reductions::withoutOneRule,
-            Reductions::withoutParts,
-            LifeReductions::withoutArgument,
+            Reductions::candidatesWithoutOptionalPart,
+            LifeReductions::candidatesWithoutOneArgument,
             Reductions::withoutValidator));
   }
 
-  private void shrinkSimulation() {
+  private void shrinkEngineScenario() {
     do {
       reduceToFixpoint(REMOVALS);
-    } while (removeWithOtherSeeds());
+    } while (tryRemovalsWithOtherSeeds());
     while (tryWithOtherSeeds(Reductions::endingEarlier, FEW_SEEDS)) {
       reduceToFixpoint(REMOVALS);
     }
-    tryWithOtherSeeds(Reductions::withoutNames, FEW_SEEDS);
+    tryWithOtherSeeds(Reductions::withDefaultRuleIds, FEW_SEEDS);
     reduceToFixpoint(
         Stream.<Reduction>concat(REMOVALS.stream(), Stream.of(Reductions::narrowedCandidates))
             .toList());
@@ -161,10 +161,10 @@ public final class Shrinker {
     }
   }
 
-  private boolean removeWithOtherSeeds() {
+  private boolean tryRemovalsWithOtherSeeds() {
     int most = best.scenario().rules().size() <= FEW_RULES ? FEW_SEEDS : MAX_SEEDS;
     for (int seeds = FEW_SEEDS; seeds <= most && !isCutShort; seeds *= 2) {
-      if (tryWithOtherSeeds(Reductions::startingSooner, seeds / 2)
+      if (tryWithOtherSeeds(Reductions::candidatesWithLoweredHeights, seeds / 2)
           || tryWithOtherSeeds(Reductions::withoutOneRule, seeds)
           || tryWithOtherSeeds(Reductions::withoutValidator, seeds / 4)) {
         return true;
@@ -174,14 +174,15 @@ public final class Shrinker {
   }
 
   private boolean tryWithOtherSeeds(Reduction reduction, int seeds) {
-    List<Scenario> candidates = reduction.apply(best).stream().filter(this::isSensible).toList();
+    List<Scenario> candidates =
+        reduction.apply(best).stream().filter(this::isEligibleCandidate).toList();
     LongStream all =
         LongStream.concat(LongStream.of(best.scenario().seed()), LongStream.rangeClosed(1, seeds));
     return adoptFirstFailing(
         all.boxed().flatMap(seed -> candidates.stream().map(c -> c.withSeed(seed))));
   }
 
-  private boolean isSensible(Scenario candidate) {
+  private boolean isEligibleCandidate(Scenario candidate) {
     return !candidate.equals(best.scenario())
         && (!tolerated || Tolerance.isTolerable(candidate))
         && runner.accepts(candidate);
@@ -190,7 +191,7 @@ public final class Shrinker {
   private boolean adoptFirstFailing(Stream<Scenario> candidates) {
     Iterator<Scenario> untried =
         Iterators.filter(
-            candidates.distinct().iterator(), c -> !tried.contains(c) && isSensible(c));
+            candidates.distinct().iterator(), c -> !tried.contains(c) && isEligibleCandidate(c));
     while (!isCutShort && untried.hasNext()) {
       if (runs == budget || cancelled.getAsBoolean()) {
         isCutShort = true;
@@ -213,6 +214,7 @@ public final class Shrinker {
   }
 
   private Optional<Failure> runCandidate(Scenario candidate) {
-    return Failure.runAndFind(candidate, runner, entry -> {}, best.property()::equals, cancelled);
+    return Failure.runAndFindViolation(
+        candidate, runner, entry -> {}, best.property()::equals, cancelled);
   }
 }

@@ -26,7 +26,10 @@ final class Tolerance {
   /** Returns whether fewer than a third are faulty in every committee, also after an upgrade. */
   static boolean isTolerable(Scenario scenario) {
     Set<String> faulty =
-        faultyNodes(scenario.rules().stream().filter(rule -> !isRebuild(rule, scenario)).toList());
+        faultyNodes(
+            scenario.rules().stream()
+                .filter(rule -> !isDiskRestoreWithRemoteSigner(rule, scenario))
+                .toList());
     if (scenario.isLife()) {
       return LifeTolerance.isTolerable(scenario, faulty);
     }
@@ -34,7 +37,7 @@ final class Tolerance {
     return members.stream().filter(faulty::contains).count() <= maxFaulty(members.size());
   }
 
-  private static boolean isRebuild(Rule rule, Scenario scenario) {
+  private static boolean isDiskRestoreWithRemoteSigner(Rule rule, Scenario scenario) {
     return rule.does().equals(HostFault.RESTORED_DISK.label())
         && rule.node().filter(scenario.network()::hasSigner).isPresent();
   }

@@ -25,9 +25,9 @@ record Variations(ScenarioGenerator generator, Dice dice) {
   Scenario vary(Scenario parent, ConsensusStates.Place place) {
     return switch (dice.between(0, 10)) {
       case 0, 1, 2 -> parent.withSeed(dice.seed());
-      case 3 -> withoutRule(parent);
-      case 4 -> withFault(trimRules(parent), Window.EVERYWHERE).withSeed(dice.seed());
-      case 5, 6 -> withFault(trimRules(parent), drawWindowFrom(place));
+      case 3 -> withoutRandomRule(parent);
+      case 4 -> withFault(withoutOneRuleIfTooMany(parent), Window.EVERYWHERE).withSeed(dice.seed());
+      case 5, 6 -> withFault(withoutOneRuleIfTooMany(parent), drawWindowFrom(place));
       case 7 -> withBehaviour(parent, Optional.empty());
       case 8 -> withCalmAfter(withBehaviour(parent, Optional.of(place)), place);
       case 9 -> withBehaviour(parent, Optional.of(place));
@@ -35,11 +35,11 @@ record Variations(ScenarioGenerator generator, Dice dice) {
     };
   }
 
-  private Scenario trimRules(Scenario scenario) {
-    return scenario.rules().size() > MANY_RULES ? withoutRule(scenario) : scenario;
+  private Scenario withoutOneRuleIfTooMany(Scenario scenario) {
+    return scenario.rules().size() > MANY_RULES ? withoutRandomRule(scenario) : scenario;
   }
 
-  private Scenario withoutRule(Scenario scenario) {
+  private Scenario withoutRandomRule(Scenario scenario) {
     return scenario.withRules(
         dice.sample(Math.max(0, scenario.rules().size() - 1), scenario.rules()));
   }
@@ -65,7 +65,7 @@ record Variations(ScenarioGenerator generator, Dice dice) {
     }
     CatalogEntry kind = dice.among(kinds);
     UnaryOperator<Rule> timed = rule -> from.map(place -> startingAt(rule, place)).orElse(rule);
-    Scenario more = ScenarioGenerator.withByzantine(scenario, kind, dice, timed);
+    Scenario more = ScenarioGenerator.withByzantineIfTolerable(scenario, kind, dice, timed);
     if (!more.equals(scenario) || scenario.byzantine().isEmpty()) {
       return more;
     }

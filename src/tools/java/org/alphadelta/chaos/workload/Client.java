@@ -28,6 +28,6 @@ public record Client(KeyPair keys, Books books, List<PublicKey> clients, Draws d
 
   public SignedTransaction sign(TransferPublic transfer, long sequence) {
     return SignedTransaction.sign(
-        new Transaction(books.id(), keys.publicKey(), sequence, transfer), keys);
+        new Transaction(books.chainId(), keys.publicKey(), sequence, transfer), keys);
   }
 }

@@ -82,12 +82,13 @@ public final class Mixed implements Workload {
     Draws draws = client.draws();
     TransferPublic terms = drawTerms(client, draws.of("first")).build();
     SignedTransaction first = client.sign(terms);
-    SignedTransaction old = previous.put(client.books().id(), client.keys().publicKey(), first);
-    if (!client.books().defects(first, client.books().height()).isEmpty()) {
+    SignedTransaction old =
+        previous.put(client.books().chainId(), client.keys().publicKey(), first);
+    if (!client.books().findTransactionDefects(first, client.books().height()).isEmpty()) {
       return List.of(first, client.sign(new TransferPublic(terms.recipient(), 1)));
     }
     return draws.of("has extra").chance(0.4)
-        ? withExtra(client, first, Objects.requireNonNullElse(old, first))
+        ? withEdgeCaseTransfer(client, first, Objects.requireNonNullElse(old, first))
         : List.of(first);
   }
 
@@ -150,7 +151,7 @@ public final class Mixed implements Workload {
     };
   }
 
-  private static List<SignedTransaction> withExtra(
+  private static List<SignedTransaction> withEdgeCaseTransfer(
       Client client, SignedTransaction valid, SignedTransaction old) {
     Draws draws = client.draws().of("extra");
     Books books = client.books();
@@ -184,7 +185,7 @@ public final class Mixed implements Workload {
               new SignedTransaction(client.sign(other.build()).transaction(), valid.signature()),
               valid);
       case OTHER_CHAIN -> {
-        ChainId own = books.id();
+        ChainId own = books.chainId();
         ChainId foreign =
             new ChainId(
                 own.network(),

@@ -82,7 +82,7 @@ final class PlayedChain implements AutoCloseable {
   }
 
   /** Starts the first height, once the real validator runs consensus on this chain. */
-  void begin() {
+  void scheduleFirstProposalOnce() {
     if (!begun) {
       begun = true;
       scheduleProposal(head.nextHeight());
@@ -141,7 +141,8 @@ final class PlayedChain implements AutoCloseable {
     CertifiedBlock certified = new CertifiedBlock(block, certificate);
     decided = Optional.of(certified);
     scheduleProposal(block.height() + 1);
-    if (!(BlockRules.check(head, block, alpha, TRUSTING) instanceof BlockVerdict.Valid valid)) {
+    if (!(BlockRules.validateAndExecute(head, block, alpha, TRUSTING)
+        instanceof BlockVerdict.Valid valid)) {
       throw new IllegalStateException("cannot execute block " + block.height());
     }
     head = Ledger.applied(head, certified, valid.executed()).storeIn(store);
@@ -173,7 +174,7 @@ final class PlayedChain implements AutoCloseable {
   private void propose(PlayedMember member, int round) {
     List<SignedTransaction> candidates = new ArrayList<>(pool.values());
     if (head.kind() == ChainKind.ALPHA) {
-      candidates.addAll(member.beginProposal());
+      candidates.addAll(member.attachRecentAndListUngossiped());
     }
     if (BlockBuilder.build(
             head, alpha, member.key(), System.currentTimeMillis(), candidates, TRUSTING)

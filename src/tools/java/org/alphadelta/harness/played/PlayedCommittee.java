@@ -134,7 +134,7 @@ public final class PlayedCommittee implements AutoCloseable {
     schedule(
         Duration.ZERO,
         () -> {
-          await(() -> real.height(ChainKind.ALPHA) >= 0 && tryIntroduce());
+          await(() -> real.height(ChainKind.ALPHA) >= 0 && tryGetRecognizedAsMember());
           keys.forEach(this::connect);
         });
   }
@@ -170,7 +170,7 @@ public final class PlayedCommittee implements AutoCloseable {
   }
 
   /** A node closes the first connection of a member from a new host, and accepts the next. */
-  private boolean tryIntroduce() {
+  private boolean tryGetRecognizedAsMember() {
     try (WireClient link = dial(keys.getLast())) {
       while (true) {
         if (link.next() instanceof PeerMessage.Recognition(var verdict)) {
@@ -209,7 +209,7 @@ public final class PlayedCommittee implements AutoCloseable {
         }
       }
     } catch (IOException e) {
-      fail(e);
+      recordFailureAndKillNode(e);
     }
   }
 
@@ -222,7 +222,7 @@ public final class PlayedCommittee implements AutoCloseable {
             kind,
             new ConsensusMessage.HeightAnswer(query.height(), List.of(), List.of(), List.of()));
         member.send(message);
-        chain(kind).begin();
+        chain(kind).scheduleFirstProposalOnce();
       }
       case PeerMessage.ConsensusFrame(var kind, ConsensusMessage.ValueRequest request) ->
           chain(kind)
@@ -272,14 +272,14 @@ public final class PlayedCommittee implements AutoCloseable {
           try {
             task.run();
           } catch (RuntimeException e) {
-            fail(e);
+            recordFailureAndKillNode(e);
           }
         };
     thread.schedule(guarded, delay.toNanos(), TimeUnit.NANOSECONDS);
   }
 
   /** Kills the node, so that the measurement ends at once. */
-  private void fail(Exception cause) {
+  private void recordFailureAndKillNode(Exception cause) {
     if (!thread.isShutdown() && failure.compareAndSet(null, cause)) {
       network.kill(real);
     }

@@ -71,7 +71,7 @@ final class PlayedMember {
   }
 
   /** Begins a proposal, and returns the transfers that only this member knows. */
-  List<SignedTransaction> beginProposal() {
+  List<SignedTransaction> attachRecentAndListUngossiped() {
     sender.setAttachedTransactions(recent.ids(clock.millis()));
     return List.copyOf(fresh);
   }

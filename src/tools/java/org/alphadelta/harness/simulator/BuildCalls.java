@@ -44,13 +44,13 @@ public final class BuildCalls {
   }
 
   @Replaces(Upgrades.class)
-  public static List<?> rules() {
-    return unlessMainnet(Upgrades.rules(), List.of());
+  public static List<?> journalChecks() {
+    return unlessMainnet(Upgrades.journalChecks(), List.of());
   }
 
   @Replaces(Upgrades.class)
-  public static List<?> actors() {
-    return unlessMainnet(Upgrades.actors(), List.of());
+  public static List<?> initialActorStates() {
+    return unlessMainnet(Upgrades.initialActorStates(), List.of());
   }
 
   @Replaces(Upgrades.class)
@@ -59,9 +59,9 @@ public final class BuildCalls {
   }
 
   @Replaces(Upgrades.class)
-  public static UpgradeProtocol.Upgrades succession(
+  public static UpgradeProtocol.Upgrades upgradeActorFactory(
       Journaling journaling, Predicate<NetworkId> runs) {
     return unlessMainnet(
-        Upgrades.succession(journaling, runs), (node, environment) -> Optional.empty());
+        Upgrades.upgradeActorFactory(journaling, runs), (node, environment) -> Optional.empty());
   }
 }

@@ -107,14 +107,14 @@ final class ClassRewriter extends ClassVisitor {
                   method.getName(),
                   Type.getMethodDescriptor(method),
                   false);
-          all.put(replacedBy(method, mark), new Replacement(mark.value(), target));
+          all.put(toReplacedMember(method, mark), new Replacement(mark.value(), target));
         }
       }
     }
     return all;
   }
 
-  private static Member replacedBy(Method method, Replaces mark) {
+  private static Member toReplacedMember(Method method, Replaces mark) {
     String name = mark.name().isEmpty() ? method.getName() : mark.name();
     Type[] parameters = Type.getArgumentTypes(method);
     boolean hasReceiver =
@@ -130,7 +130,7 @@ final class ClassRewriter extends ClassVisitor {
   /**
    * Returns the method that replaces a member. The owner and the descriptor are as in a class file.
    */
-  static Optional<Handle> replacement(
+  static Optional<Handle> findReplacement(
       String owner, String name, String descriptor, boolean hasReceiver) {
     for (Replacement one : REPLACEMENTS.get(new Member(name, descriptor, hasReceiver))) {
       if (Type.getInternalName(one.owner()).equals(owner)
@@ -215,7 +215,7 @@ final class ClassRewriter extends ClassVisitor {
       Optional<Handle> target =
           opcode == INVOKESPECIAL && !constructs
               ? Optional.empty()
-              : replacement(owner, name, packed, opcode != INVOKESTATIC && !constructs);
+              : findReplacement(owner, name, packed, opcode != INVOKESTATIC && !constructs);
       if (target.isEmpty()) {
         super.visitMethodInsn(opcode, owner, name, descriptor, isInterface);
         if (owner.equals("java/lang/Enum") && name.equals(Replaces.CONSTRUCTOR)) {
@@ -258,7 +258,7 @@ final class ClassRewriter extends ClassVisitor {
     public void visitFieldInsn(int opcode, String owner, String name, String descriptor) {
       Optional<Handle> target =
           opcode == GETSTATIC
-              ? replacement(owner, name, "()" + descriptor, false)
+              ? findReplacement(owner, name, "()" + descriptor, false)
               : Optional.empty();
       target.ifPresentOrElse(
           this::emitCall, () -> super.visitFieldInsn(opcode, owner, name, descriptor));
@@ -273,7 +273,7 @@ final class ClassRewriter extends ClassVisitor {
           && arguments[1] instanceof Handle method) {
         boolean hasReceiver =
             method.getTag() != H_INVOKESTATIC && method.getTag() != H_NEWINVOKESPECIAL;
-        replacement(method.getOwner(), method.getName(), method.getDesc(), hasReceiver)
+        findReplacement(method.getOwner(), method.getName(), method.getDesc(), hasReceiver)
             .ifPresent(
                 target -> {
                   arguments[1] = target;

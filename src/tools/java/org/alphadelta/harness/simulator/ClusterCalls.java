@@ -32,9 +32,9 @@ public final class ClusterCalls {
    * The simulated server announces the end of a holder's session, which spares a run the probes.
    */
   @Replaces(MachineSession.class)
-  public static void awaitChangeOrEnd(MachineSession self, long epoch, Duration atMost)
-      throws SQLException {
-    self.awaitChange(atMost);
+  public static void awaitSeatChangeOrHolderDisconnect(
+      MachineSession self, long epoch, Duration atMost) throws SQLException {
+    self.awaitSeatChange(atMost);
   }
 
   /** The JDK would not find the sandbox's copy of the driver. */

@@ -20,13 +20,14 @@ public final class Computer {
   /** Learns of each sync, on the thread that asks for it. */
   public interface SyncWatcher {
     /** Returns whether the power is about to fail. The process then gets no further. */
-    boolean halts(Sync sync);
+    boolean triggersPowerCut(Sync sync);
   }
 
   /**
    * A sync is reported twice: before it has had any effect, and when it is done.
    *
-   * @param command the words that were given to {@link #run}, or none for a plugged-in process
+   * @param command the words that were given to {@link #runInNewProcess}, or none for a plugged-in
+   *     process
    */
   public record Sync(Path file, boolean isDone, List<String> command) {}
 
@@ -52,29 +53,29 @@ public final class Computer {
   }
 
   /** Puts a simulated process that has just been started on this computer. */
-  public void plugIn(Process process) {
-    plugIn((SimulatedProcess) process, List.of());
+  public void attachProcess(Process process) {
+    attachProcess((SimulatedProcess) process, List.of());
   }
 
-  private void plugIn(SimulatedProcess process, List<String> command) {
+  private void attachProcess(SimulatedProcess process, List<String> command) {
     processes.keySet().removeIf(old -> !old.isAlive());
     processes.put(process, command);
     process.computer = Optional.of(this);
   }
 
-  void forked(SimulatedProcess parent, SimulatedProcess child) {
-    plugIn(child, processes.getOrDefault(parent, List.of()));
+  void onProcessForked(SimulatedProcess parent, SimulatedProcess child) {
+    attachProcess(child, processes.getOrDefault(parent, List.of()));
   }
 
   /**
    * Does the work of a command in a process of its own, which also gets the caller's interrupt.
    * Returns empty if the power has failed meanwhile.
    */
-  public <T> Optional<T> run(List<String> command, Supplier<T> work) {
+  public <T> Optional<T> runInNewProcess(List<String> command, Supplier<T> work) {
     SimulatedProcess caller = SimulatedProcess.current();
     SimulatedProcess process =
         caller.simulation.newProcess(caller.environment, caller.output.out(), caller.output.err());
-    plugIn(process, command);
+    attachProcess(process, command);
     process.uncaughtHandler = (thread, failure) -> caller.simulation.fail(failure);
     List<T> result = new ArrayList<>();
     Thread main =
@@ -100,9 +101,10 @@ public final class Computer {
     return result.stream().findFirst();
   }
 
-  boolean halts(SimulatedProcess process, Path file, boolean isDone) {
+  boolean reportSyncAndCheckPowerCut(SimulatedProcess process, Path file, boolean isDone) {
     return isAtRisk(file)
-        && watcher.halts(new Sync(file, isDone, processes.getOrDefault(process, List.of())));
+        && watcher.triggersPowerCut(
+            new Sync(file, isDone, processes.getOrDefault(process, List.of())));
   }
 
   /**
@@ -118,7 +120,7 @@ public final class Computer {
         WriteCache.deleteTree(directory);
       }
       temporary.clear();
-      return cache.cut(root, new SplittableRandom(seed));
+      return cache.loseUnsyncedChanges(root, new SplittableRandom(seed));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -37,13 +37,13 @@ final class Exec {
 
   Process start() throws IOException {
     while (words.getFirst().equals("env") || words.getFirst().matches("\\w+=.*")) {
-      assign(words.remove(), environment);
+      parseAssignmentInto(words.remove(), environment);
     }
     OutputStream out = open(builder.redirectOutput());
     OutputStream err = builder.redirectErrorStream() ? out : open(builder.redirectError());
     SimulatedProcess process = Simulation.current().newProcess(environment, out, err);
     SimulatedProcess parent = SimulatedProcess.current();
-    parent.computer.ifPresent(own -> own.forked(parent, process));
+    parent.computer.ifPresent(own -> own.onProcessForked(parent, process));
     List.of(out, err).forEach(stream -> process.open.put(stream, Path.of("")));
     switch (String.valueOf(Path.of(words.remove()).getFileName())) {
       case "adn" -> process.start(() -> runMain(Main.class.getName()));
@@ -53,17 +53,17 @@ final class Exec {
           if (option.equals("-cp")) {
             words.remove();
           } else if (option.startsWith("-D")) {
-            assign(option.substring(2), process.properties);
+            parseAssignmentInto(option.substring(2), process.properties);
           }
         }
         process.start(() -> runMain(words.remove()));
       }
-      default -> runForReal(process);
+      default -> runOutsideSimulation(process);
     }
     return process;
   }
 
-  private static void assign(String assignment, Map<String, String> values) {
+  private static void parseAssignmentInto(String assignment, Map<String, String> values) {
     String[] sides = assignment.split("=", 2);
     if (sides.length == 2) {
       values.put(sides[0], sides[1]);
@@ -84,17 +84,17 @@ final class Exec {
       ProcessCalls.exit(ExitCode.DONE);
     } catch (ReflectiveOperationException e) {
       SimulatedProcess.current()
-          .uncaught(Thread.currentThread(), Objects.requireNonNullElse(e.getCause(), e));
+          .onUncaughtException(Thread.currentThread(), Objects.requireNonNullElse(e.getCause(), e));
       ProcessCalls.exit(ExitCode.FAILURE);
     }
   }
 
-  private void runForReal(SimulatedProcess process) throws IOException {
+  private void runOutsideSimulation(SimulatedProcess process) throws IOException {
     Path out = Files.createTempFile("adn", ".out");
     Path err = Files.createTempFile("adn", ".err");
     try {
       int exitCode =
-          Simulation.outside(
+          Simulation.callOutsideSandbox(
               () -> {
                 Process real =
                     builder.redirectOutput(out.toFile()).redirectError(err.toFile()).start();

@@ -48,25 +48,25 @@ public final class FileCalls {
   private FileCalls() {}
 
   /** Each call that opens, changes or closes a file comes here, and so waits for a frozen disk. */
-  private static WriteCache awaitWriteCache() {
-    awaitAccess();
+  private static WriteCache awaitDiskAndReturnCache() {
+    awaitDiskUnfrozen();
     return SimulatedProcess.current().computer.map(own -> own.cache).orElse(NO_CACHE);
   }
 
-  private static void awaitAccess() {
-    SimulatedProcess.current().awaitAccess();
+  private static void awaitDiskUnfrozen() {
+    SimulatedProcess.current().awaitDiskUnfrozen();
   }
 
   private static void unregisterAndClose(Closeable resource) throws IOException {
     SimulatedProcess.current().open.remove(resource);
-    awaitWriteCache().closed(resource);
+    awaitDiskAndReturnCache().onClosed(resource);
     resource.close();
   }
 
   private static <T extends AutoCloseable> T registerOpen(T resource, Path path)
       throws IOException {
     SimulatedProcess.current().open.put(resource, path);
-    awaitWriteCache().opened(resource, path);
+    awaitDiskAndReturnCache().onOpened(resource, path);
     return resource;
   }
 
@@ -81,26 +81,27 @@ public final class FileCalls {
     WriteCache.Call<FileChannel> call = () -> FileChannel.open(file, options, attributes);
     return registerOpen(
         options.contains(StandardOpenOption.TRUNCATE_EXISTING)
-            ? awaitWriteCache().writing(call, file)
-            : awaitWriteCache().naming(call, file),
+            ? awaitDiskAndReturnCache().runRecordingFileWrite(call, file)
+            : awaitDiskAndReturnCache().runRecordingNameChange(call, file),
         file);
   }
 
   @Replaces(FileChannel.class)
   public static int write(FileChannel self, ByteBuffer bytes) throws IOException {
-    awaitWriteCache().changing(self, self.position(), self.position() + bytes.remaining());
+    awaitDiskAndReturnCache()
+        .saveRangeBeforeWrite(self, self.position(), self.position() + bytes.remaining());
     return self.write(bytes);
   }
 
   @Replaces(FileChannel.class)
   public static int write(FileChannel self, ByteBuffer bytes, long position) throws IOException {
-    awaitWriteCache().changing(self, position, position + bytes.remaining());
+    awaitDiskAndReturnCache().saveRangeBeforeWrite(self, position, position + bytes.remaining());
     return self.write(bytes, position);
   }
 
   @Replaces(FileChannel.class)
   public static FileChannel truncate(FileChannel self, long size) throws IOException {
-    awaitWriteCache().changing(self, size, Long.MAX_VALUE);
+    awaitDiskAndReturnCache().saveRangeBeforeWrite(self, size, Long.MAX_VALUE);
     return self.truncate(size);
   }
 
@@ -113,13 +114,13 @@ public final class FileCalls {
   public static void force(FileChannel self, boolean metadata) throws IOException {
     SimulatedProcess process = SimulatedProcess.current();
     process.reportSync(self);
-    process.awaitDisk(self);
+    process.awaitSyncLatency(self);
     if (!self.isOpen()) {
       throw new ClosedChannelException();
     }
-    process.riskPowerCut(self, false);
-    awaitWriteCache().synced(self);
-    process.riskPowerCut(self, true);
+    process.hangIfPowerFailsAtSync(self, false);
+    awaitDiskAndReturnCache().markSynced(self);
+    process.hangIfPowerFailsAtSync(self, true);
   }
 
   @Replaces(FileChannel.class)
@@ -142,9 +143,12 @@ public final class FileCalls {
   public static DB open(DBFactory self, File directory, Options options) throws IOException {
     Path path = directory.toPath();
     DB database =
-        registerOpen(awaitWriteCache().naming(() -> self.open(directory, options), path), path);
-    awaitWriteCache().syncedLog(database);
-    awaitWriteCache().synced(database);
+        registerOpen(
+            awaitDiskAndReturnCache()
+                .runRecordingNameChange(() -> self.open(directory, options), path),
+            path);
+    awaitDiskAndReturnCache().markBatchesSynced(database);
+    awaitDiskAndReturnCache().markSynced(database);
     return database;
   }
 
@@ -178,14 +182,14 @@ public final class FileCalls {
       DB database, WriteOptions options, Function<WriteOptions, Snapshot> write) {
     SimulatedProcess process = SimulatedProcess.current();
     if (options.sync()) {
-      process.awaitDisk(database);
+      process.awaitSyncLatency(database);
     }
     Snapshot written = write.apply(new WriteOptions().snapshot(options.snapshot()));
-    awaitWriteCache().logged(database);
+    awaitDiskAndReturnCache().recordUnsyncedBatch(database);
     if (options.sync()) {
-      process.riskPowerCut(database, false);
-      awaitWriteCache().syncedLog(database);
-      process.riskPowerCut(database, true);
+      process.hangIfPowerFailsAtSync(database, false);
+      awaitDiskAndReturnCache().markBatchesSynced(database);
+      process.hangIfPowerFailsAtSync(database, true);
       try {
         process.reportSync(database);
       } catch (IOException e) {
@@ -197,13 +201,15 @@ public final class FileCalls {
 
   @Replaces(Files.class)
   public static Path createFile(Path file, FileAttribute<?>[] attributes) throws IOException {
-    return awaitWriteCache().naming(() -> Files.createFile(file, attributes), file);
+    return awaitDiskAndReturnCache()
+        .runRecordingNameChange(() -> Files.createFile(file, attributes), file);
   }
 
   @Replaces(Files.class)
   public static Path createDirectory(Path directory, FileAttribute<?>[] attributes)
       throws IOException {
-    return awaitWriteCache().naming(() -> Files.createDirectory(directory, attributes), directory);
+    return awaitDiskAndReturnCache()
+        .runRecordingNameChange(() -> Files.createDirectory(directory, attributes), directory);
   }
 
   @Replaces(Files.class)
@@ -213,20 +219,22 @@ public final class FileCalls {
     if (parent != null && Files.notExists(parent)) {
       createDirectories(parent, attributes);
     }
-    return awaitWriteCache()
-        .naming(() -> Files.createDirectories(directory, attributes), directory);
+    return awaitDiskAndReturnCache()
+        .runRecordingNameChange(() -> Files.createDirectories(directory, attributes), directory);
   }
 
   @Replaces(Files.class)
   public static Path createTempFile(
       Path parent, String prefix, String suffix, FileAttribute<?>[] attributes) throws IOException {
-    return awaitWriteCache().named(Files.createTempFile(parent, prefix, suffix, attributes));
+    return awaitDiskAndReturnCache()
+        .recordCreatedPath(Files.createTempFile(parent, prefix, suffix, attributes));
   }
 
   @Replaces(Files.class)
   public static Path createTempDirectory(Path parent, String prefix, FileAttribute<?>[] attributes)
       throws IOException {
-    return awaitWriteCache().named(Files.createTempDirectory(parent, prefix, attributes));
+    return awaitDiskAndReturnCache()
+        .recordCreatedPath(Files.createTempDirectory(parent, prefix, attributes));
   }
 
   @Replaces(Files.class)
@@ -239,12 +247,14 @@ public final class FileCalls {
 
   @Replaces(Files.class)
   public static Path createLink(Path link, Path file) throws IOException {
-    return awaitWriteCache().naming(() -> Files.createLink(link, file), link);
+    return awaitDiskAndReturnCache()
+        .runRecordingNameChange(() -> Files.createLink(link, file), link);
   }
 
   @Replaces(Files.class)
   public static Path move(Path from, Path to, CopyOption[] options) throws IOException {
-    return awaitWriteCache().naming(() -> Files.move(from, to, options), from, to);
+    return awaitDiskAndReturnCache()
+        .runRecordingNameChange(() -> Files.move(from, to, options), from, to);
   }
 
   @Replaces(Files.class)
@@ -256,33 +266,36 @@ public final class FileCalls {
 
   @Replaces(Files.class)
   public static boolean deleteIfExists(Path path) throws IOException {
-    return awaitWriteCache().naming(() -> Files.deleteIfExists(path), path);
+    return awaitDiskAndReturnCache().runRecordingNameChange(() -> Files.deleteIfExists(path), path);
   }
 
   @Replaces(Files.class)
   public static Path copy(Path from, Path to, CopyOption[] options) throws IOException {
-    return awaitWriteCache().writing(() -> Files.copy(from, to, options), to);
+    return awaitDiskAndReturnCache().runRecordingFileWrite(() -> Files.copy(from, to, options), to);
   }
 
   @Replaces(Files.class)
   public static long copy(InputStream from, Path to, CopyOption[] options) throws IOException {
-    return awaitWriteCache().writing(() -> Files.copy(from, to, options), to);
+    return awaitDiskAndReturnCache().runRecordingFileWrite(() -> Files.copy(from, to, options), to);
   }
 
   @Replaces(Files.class)
   public static OutputStream newOutputStream(Path file, OpenOption[] options) throws IOException {
-    return awaitWriteCache().writing(() -> Files.newOutputStream(file, options), file);
+    return awaitDiskAndReturnCache()
+        .runRecordingFileWrite(() -> Files.newOutputStream(file, options), file);
   }
 
   @Replaces(Files.class)
   public static BufferedWriter newBufferedWriter(Path file, OpenOption[] options)
       throws IOException {
-    return awaitWriteCache().writing(() -> Files.newBufferedWriter(file, options), file);
+    return awaitDiskAndReturnCache()
+        .runRecordingFileWrite(() -> Files.newBufferedWriter(file, options), file);
   }
 
   @Replaces(Files.class)
   public static Path write(Path file, byte[] content, OpenOption[] options) throws IOException {
-    awaitWriteCache().writing(() -> Files.write(file, content, options), file);
+    awaitDiskAndReturnCache()
+        .runRecordingFileWrite(() -> Files.write(file, content, options), file);
     if (List.of(options).contains(StandardOpenOption.DSYNC)
         || List.of(options).contains(StandardOpenOption.SYNC)) {
       FileChannel channel = registerOpen(FileChannel.open(file), file);
@@ -303,55 +316,55 @@ public final class FileCalls {
 
   @Replaces(Files.class)
   public static Stream<Path> list(Path directory) throws IOException {
-    awaitAccess();
+    awaitDiskUnfrozen();
     return Files.list(directory).sorted();
   }
 
   @Replaces(FileChannel.class)
   public static int read(FileChannel self, ByteBuffer bytes, long position) throws IOException {
-    awaitAccess();
+    awaitDiskUnfrozen();
     return self.read(bytes, position);
   }
 
   @Replaces(FileChannel.class)
   public static long size(FileChannel self) throws IOException {
-    awaitAccess();
+    awaitDiskUnfrozen();
     return self.size();
   }
 
   @Replaces(DB.class)
   public static byte @Nullable [] get(DB self, byte[] key, ReadOptions options) {
-    awaitAccess();
+    awaitDiskUnfrozen();
     return self.get(key, options);
   }
 
   @Replaces(Files.class)
   public static boolean exists(Path path, LinkOption[] options) {
-    awaitAccess();
+    awaitDiskUnfrozen();
     return Files.exists(path, options);
   }
 
   @Replaces(Files.class)
   public static boolean notExists(Path path, LinkOption[] options) {
-    awaitAccess();
+    awaitDiskUnfrozen();
     return Files.notExists(path, options);
   }
 
   @Replaces(Files.class)
   public static boolean isDirectory(Path path, LinkOption[] options) {
-    awaitAccess();
+    awaitDiskUnfrozen();
     return Files.isDirectory(path, options);
   }
 
   @Replaces(Files.class)
   public static boolean isRegularFile(Path path, LinkOption[] options) {
-    awaitAccess();
+    awaitDiskUnfrozen();
     return Files.isRegularFile(path, options);
   }
 
   @Replaces(Files.class)
   public static byte[] readAllBytes(Path file) throws IOException {
-    awaitAccess();
+    awaitDiskUnfrozen();
     return Files.readAllBytes(file);
   }
 

@@ -118,9 +118,9 @@ public final class HttpCalls {
             .find(new InetSocketAddress(request.uri().getHost(), request.uri().getPort()))
             .orElseThrow(ConnectException::new);
     Loopback.End body = Loopback.pipe();
-    body.belongTo(port.process);
+    body.setOwner(port.process);
     CompletableFuture<Answer> head = new CompletableFuture<>();
-    port.process.execute(() -> serve(port, request, head, body));
+    port.process.runOnNewThread(() -> serve(port, request, head, body));
     if (!body.peer()
         .changes
         .await(
@@ -178,7 +178,8 @@ public final class HttpCalls {
         port.gateway.filter(any -> !port.isClosed()).orElseThrow(ConnectException::new);
     port.requestsInProgress++;
     try {
-      return gateway.answerUnlimited(toCall(request, lastEventId), request.headers()::firstValue);
+      return gateway.serveWithoutRateLimits(
+          toCall(request, lastEventId), request.headers()::firstValue);
     } finally {
       port.requestsInProgress--;
       port.changes.wakeAll();

@@ -46,12 +46,12 @@ final class Inode implements Closeable {
   }
 
   /** Notes that the file is new, so that none of its content is synced. */
-  void created() {
+  void markNeverSynced() {
     syncedSize = OptionalLong.of(0);
   }
 
   /** Saves the synced bytes of a range that is about to be written or cut off. */
-  void changing(long from, long to) throws IOException {
+  void saveSyncedSectors(long from, long to) throws IOException {
     if (handle instanceof RandomAccessFile file) {
       long size = syncedSize.orElse(file.length());
       syncedSize = OptionalLong.of(size);
@@ -64,7 +64,7 @@ final class Inode implements Closeable {
     }
   }
 
-  void synced() {
+  void markSynced() {
     syncedSize = OptionalLong.empty();
     syncedSectors.clear();
     unsyncedBytes = 0;
@@ -89,7 +89,7 @@ final class Inode implements Closeable {
   }
 
   /** Keeps some of the unsynced sectors, in a file of the old size, the new size or one between. */
-  void tear(SplittableRandom random) throws IOException {
+  void loseRandomUnsyncedSectors(SplittableRandom random) throws IOException {
     long old = syncedSize.orElseThrow();
     long growth = ((RandomAccessFile) handle).length() - old;
     double share = growth < 0 ? random.nextInt(2) : Math.min(1, random.nextDouble(2));
@@ -118,7 +118,7 @@ final class Inode implements Closeable {
   }
 
   /** Creates a copy of the file, or an empty directory. */
-  void reappear(Path path) throws IOException {
+  void recreateAt(Path path) throws IOException {
     if (handle instanceof RandomAccessFile file) {
       Files.copy(Channels.newInputStream(file.getChannel().position(0)), path);
     } else {

@@ -35,7 +35,7 @@ public final class LibraryCalls {
 
   @Replaces(ActorCell.class)
   public static void invoke(ActorCell self, Envelope message) {
-    SimulatedThread.current().preempt(PREEMPT_ONE_IN);
+    SimulatedThread.current().yieldWithChance(PREEMPT_ONE_IN);
     self.invoke(message);
   }
 
@@ -57,7 +57,7 @@ public final class LibraryCalls {
   }
 
   private static LoggerContext loggers() {
-    return SimulatedProcess.current().local(LoggerContext.class, LoggerContext::new);
+    return SimulatedProcess.current().processLocalValue(LoggerContext.class, LoggerContext::new);
   }
 
   @Replaces(LoggerFactory.class)

@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The ports and connections of the simulated machine. Bytes arrive in order, as soon as their
- * reader wakes up. Only the connections of a {@linkplain #markPeerPort peer port} can have a delay.
+ * reader wakes up. Only the connections of a {@linkplain #registerPeerPortDelay peer port} can have
+ * a delay.
  */
 final class Loopback {
   /** How many unread bytes block a writer. */
@@ -37,13 +38,13 @@ final class Loopback {
   /** The way between two peers. Its {@code carrier} delivers the bytes, also of a dead sender. */
   private record Wire(long delayNanos, SimulatedProcess carrier) {}
 
-  /** See {@link Simulation#markPeerPort}. */
-  void markPeerPort(int port, long delayNanos) {
+  /** See {@link Simulation#registerPeerPortDelay}. */
+  void registerPeerPortDelay(int port, long delayNanos) {
     wires.put(port, new Wire(delayNanos, SimulatedProcess.current()));
   }
 
   /** Gives an address with port 0 a free port. */
-  SocketAddress assign(SocketAddress address) {
+  SocketAddress assignPortIfZero(SocketAddress address) {
     SocketAddress free = address;
     while (address instanceof InetSocketAddress ip
         && ip.getPort() == 0
@@ -69,7 +70,7 @@ final class Loopback {
     if (find(address).isPresent()) {
       throw new BindException("Address already in use");
     }
-    Port port = new Port(assign(address));
+    Port port = new Port(assignPortIfZero(address));
     ports.put(port.address, port);
     port.process.open.put(port, Path.of(""));
     return port;
@@ -77,9 +78,9 @@ final class Loopback {
 
   End connect(InetAddress from, SocketAddress to) throws ConnectException {
     Port port = find(to).orElseThrow(() -> new ConnectException("Connection refused"));
-    End near = new End(assign(new InetSocketAddress(from, 0)), to, WINDOW_BYTES);
-    near.belongTo(SimulatedProcess.current());
-    near.peer.belongTo(port.process);
+    End near = new End(assignPortIfZero(new InetSocketAddress(from, 0)), to, WINDOW_BYTES);
+    near.setOwner(SimulatedProcess.current());
+    near.peer.setOwner(port.process);
     if (to instanceof InetSocketAddress ip && wires.get(ip.getPort()) instanceof Wire wire) {
       near.attachWire(wire);
     }
@@ -173,7 +174,7 @@ final class Loopback {
       return peer;
     }
 
-    void belongTo(SimulatedProcess process) {
+    void setOwner(SimulatedProcess process) {
       owner = Optional.of(process);
       process.open.put(this, Path.of(""));
     }
@@ -186,14 +187,14 @@ final class Loopback {
     }
 
     /** Lets something arrive at the other end, after all that was sent before. */
-    private void send(Runnable arrival) {
+    private void runAfterWireDelay(Runnable arrival) {
       if (wire == null || wire.delayNanos() == 0) {
         arrival.run();
         return;
       }
       Simulation simulation = wire.carrier().simulation;
       long heldNanos = Math.max(0, establishedNanos - simulation.nanos());
-      simulation.after(heldNanos + wire.delayNanos(), wire.carrier(), arrival);
+      simulation.scheduleAfter(heldNanos + wire.delayNanos(), wire.carrier(), arrival);
     }
 
     boolean isReadable() {
@@ -239,7 +240,7 @@ final class Loopback {
         if (wire != null) {
           owner.orElseThrow().peerBytesSent += packet.capacity();
         }
-        send(
+        runAfterWireDelay(
             () -> {
               peer.unread.add(packet.flip());
               peer.onChange.run();
@@ -295,7 +296,7 @@ final class Loopback {
     void stopWriting() {
       hasStoppedWriting = true;
       boolean closes = isClosed;
-      send(
+      runAfterWireDelay(
           () -> {
             peer.hasPeerStoppedWriting = true;
             peer.hasPeerClosed = closes;

@@ -47,7 +47,7 @@ public final class ProcessCalls {
 
   @Replaces(ProcessLocal.class)
   public static Object get(ProcessLocal<?> self) {
-    return SimulatedProcess.current().local(self, self.initial());
+    return SimulatedProcess.current().processLocalValue(self, self.initial());
   }
 
   @Replaces(System.class)

@@ -72,7 +72,7 @@ public final class RealDatabase implements AutoCloseable {
   /** At the end of a run, the carrier itself closes what is open. */
   private <T> T callOutsideSimulation(Callable<T> work) {
     try {
-      return Thread.currentThread().isVirtual() ? Simulation.outside(work) : work.call();
+      return Thread.currentThread().isVirtual() ? Simulation.callOutsideSandbox(work) : work.call();
     } catch (Exception e) {
       IllegalStateException failure =
           new IllegalStateException("The simulator's PostgreSQL has failed: " + e.getMessage(), e);

@@ -91,7 +91,7 @@ public final class Sandbox extends URLClassLoader {
    * Returns whether a thread is simulated. A node gives its threads a class loader below the
    * sandbox.
    */
-  static boolean runs(Thread thread) {
+  static boolean isSimulatedThread(Thread thread) {
     return thread.isVirtual()
         && Stream.iterate(thread.getContextClassLoader(), Objects::nonNull, ClassLoader::getParent)
             .anyMatch(loader -> loader.getClass().getName().equals(Sandbox.class.getName()));

@@ -51,7 +51,7 @@ final class SimulatedLink implements MachineLink {
   @Override
   public void open(Consumer<MachineMessage> receiver) {
     machine.publishOwnEntry(new MachinePort.Listed(self, true));
-    process.execute(() -> accept(receiver));
+    process.runOnNewThread(() -> accept(receiver));
   }
 
   private void accept(Consumer<MachineMessage> receiver) {
@@ -59,7 +59,7 @@ final class SimulatedLink implements MachineLink {
       while (true) {
         Loopback.End connection = port.accept();
         incoming.add(connection);
-        process.execute(() -> read(connection, receiver));
+        process.runOnNewThread(() -> read(connection, receiver));
       }
     } catch (IOException closed) {
       List.copyOf(incoming).forEach(Loopback.End::close);

@@ -116,7 +116,7 @@ public final class SimulatedProcess extends Process {
   }
 
   void start(Runnable main) {
-    simulation.after(
+    simulation.scheduleAfter(
         BOOT_NANOS,
         this,
         () ->
@@ -148,8 +148,8 @@ public final class SimulatedProcess extends Process {
   }
 
   /**
-   * Returns the bytes written to the connections of {@linkplain Simulation#markPeerPort peer
-   * ports}.
+   * Returns the bytes written to the connections of {@linkplain Simulation#registerPeerPortDelay
+   * peer ports}.
    */
   public long peerBytesSent() {
     return peerBytesSent;
@@ -165,11 +165,11 @@ public final class SimulatedProcess extends Process {
   }
 
   /** Runs a task on a new thread of this process. */
-  void execute(Runnable task) {
+  void runOnNewThread(Runnable task) {
     newThread("task", task).start();
   }
 
-  void perform(Runnable action) {
+  void runOrPostponeIfPaused(Runnable action) {
     if (isAlive() && (isPaused || suspension.isPresent())) {
       postponed.add(action);
     } else if (isAlive()) {
@@ -177,13 +177,13 @@ public final class SimulatedProcess extends Process {
     }
   }
 
-  void uncaught(Thread thread, Throwable failure) {
+  void onUncaughtException(Thread thread, Throwable failure) {
     uncaughtHandler.uncaughtException(thread, failure);
   }
 
   /** Returns this process's own value of something that is static in a real JVM. */
   @SuppressWarnings("unchecked")
-  <T> T local(Object key, Supplier<T> initial) {
+  <T> T processLocalValue(Object key, Supplier<T> initial) {
     if (!statics.containsKey(key)) {
       statics.put(key, initial.get());
     }
@@ -193,8 +193,8 @@ public final class SimulatedProcess extends Process {
   /** Does what SIGSTOP or SIGCONT does. */
   public void pause(boolean paused) {
     isPaused = paused;
-    trackFreeze();
-    postponed.forEach(action -> simulation.after(0, this, action));
+    recordFreezeStartOrEnd();
+    postponed.forEach(action -> simulation.scheduleAfter(0, this, action));
     postponed.clear();
   }
 
@@ -205,7 +205,7 @@ public final class SimulatedProcess extends Process {
   public void suspend() {
     if (suspension.isEmpty()) {
       suspension = Optional.of(new Suspension(simulation.nanos(), simulation.withdrawTimers(this)));
-      trackFreeze();
+      recordFreezeStartOrEnd();
     }
   }
 
@@ -216,13 +216,13 @@ public final class SimulatedProcess extends Process {
           suspendedNanos += simulation.nanos() - ended.sinceNanos();
           ended
               .timers()
-              .forEach(timer -> simulation.after(timer.leftNanos(), this, timer.action()));
+              .forEach(timer -> simulation.scheduleAfter(timer.leftNanos(), this, timer.action()));
         });
     suspension = Optional.empty();
     pause(isPaused);
   }
 
-  private void trackFreeze() {
+  private void recordFreezeStartOrEnd() {
     if (isPaused || suspension.isPresent()) {
       freezeStart = freezeStart.or(() -> Optional.of(new FreezeStart(nanos(), suspendedNanos)));
     } else if (freezeStart.isPresent()) {
@@ -247,7 +247,7 @@ public final class SimulatedProcess extends Process {
   }
 
   /** Replaces the listener for the syncs of files, directories and LevelDB. */
-  public void onSync(SyncListener listener) {
+  public void setSyncListener(SyncListener listener) {
     syncListener = listener;
   }
 
@@ -257,22 +257,24 @@ public final class SimulatedProcess extends Process {
   void reportSync(AutoCloseable file) throws IOException {
     syncListener.syncing(open.getOrDefault(file, Path.of("")));
     if (isPaused || !isAlive()) {
-      awaitDisk(file);
+      awaitSyncLatency(file);
     }
   }
 
   /** Never returns if the power fails before or after this sync. */
-  void riskPowerCut(AutoCloseable file, boolean isSynced) {
+  void hangIfPowerFailsAtSync(AutoCloseable file, boolean isSynced) {
     if (computer.isPresent()
-        && computer.get().halts(this, open.getOrDefault(file, Path.of("")), isSynced)) {
+        && computer
+            .get()
+            .reportSyncAndCheckPowerCut(this, open.getOrDefault(file, Path.of("")), isSynced)) {
       pause(true);
       ProcessCalls.neverReturn();
     }
   }
 
   /** Takes the time of a sync, in which other threads run. The real disk is spared. */
-  void awaitDisk(AutoCloseable file) {
-    awaitAccess();
+  void awaitSyncLatency(AutoCloseable file) {
+    awaitDiskUnfrozen();
     new WaitList()
         .awaitUninterruptibly(timing.nextLong(MIN_SYNC_NANOS, MAX_SYNC_NANOS), () -> false);
     while (isHung.test(open.getOrDefault(file, Path.of("")))) {
@@ -281,12 +283,12 @@ public final class SimulatedProcess extends Process {
   }
 
   /** Holds back every sync of this process, or lets them go on. */
-  public void hangDisk(boolean hung) {
-    hangDisk(file -> hung);
+  public void setSyncsHanging(boolean hung) {
+    setSyncsHanging(file -> hung);
   }
 
   /** Holds back the syncs of these files, directories and databases, and lets all others go on. */
-  public void hangDisk(Predicate<Path> hung) {
+  public void setSyncsHanging(Predicate<Path> hung) {
     isHung = hung;
   }
 
@@ -294,17 +296,19 @@ public final class SimulatedProcess extends Process {
    * Holds back every access of this process to its files, also those that only read, or lets them
    * go on. A network file system whose server is gone behaves like that.
    */
-  public void freezeDisk(boolean frozen) {
-    freezeDisk(() -> frozen);
+  public void setAllFileAccessHanging(boolean frozen) {
+    setAllFileAccessHanging(() -> frozen);
   }
 
-  /** Like {@link #freezeDisk(boolean)}. Each access asks, on the thread that makes it. */
-  public void freezeDisk(BooleanSupplier frozen) {
+  /**
+   * Like {@link #setAllFileAccessHanging(boolean)}. Each access asks, on the thread that makes it.
+   */
+  public void setAllFileAccessHanging(BooleanSupplier frozen) {
     isDiskFrozen = frozen;
   }
 
   /** Returns once the disk is not frozen. It takes no time otherwise. */
-  void awaitAccess() {
+  void awaitDiskUnfrozen() {
     while (isDiskFrozen.getAsBoolean()) {
       new WaitList().awaitUninterruptibly(TimeUnit.MILLISECONDS.toNanos(100), () -> false);
     }
@@ -332,7 +336,7 @@ public final class SimulatedProcess extends Process {
       exitCode = OptionalInt.of(code);
       for (AutoCloseable resource : List.copyOf(open.keySet())) {
         try {
-          computer.ifPresent(own -> own.cache.closed(resource));
+          computer.ifPresent(own -> own.cache.onClosed(resource));
           resource.close();
         } catch (Exception e) {
           simulation.fail(e);
@@ -346,7 +350,7 @@ public final class SimulatedProcess extends Process {
 
   @Override
   public void destroy() {
-    execute(
+    runOnNewThread(
         () -> {
           stopSignal = Optional.of(StopSignal.SIGTERM);
           exit(TERMINATED);
@@ -392,7 +396,7 @@ public final class SimulatedProcess extends Process {
           exited.awaitUninterruptibly(WaitList.FOREVER, () -> !isAlive());
           return this;
         },
-        current()::execute);
+        current()::runOnNewThread);
   }
 
   @Override

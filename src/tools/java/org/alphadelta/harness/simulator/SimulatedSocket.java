@@ -28,7 +28,9 @@ final class SimulatedSocket extends SocketImpl {
   protected void bind(InetAddress host, int wanted) {
     local = host;
     address = host;
-    localport = ((InetSocketAddress) network.assign(new InetSocketAddress(host, wanted))).getPort();
+    localport =
+        ((InetSocketAddress) network.assignPortIfZero(new InetSocketAddress(host, wanted)))
+            .getPort();
   }
 
   @Override

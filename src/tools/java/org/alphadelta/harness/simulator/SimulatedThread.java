@@ -76,7 +76,7 @@ final class SimulatedThread {
             Objects.requireNonNull(
                 invoke(NEW_THREAD, null, (Executor) this::schedule, name, 0, task));
     thread.setContextClassLoader(SimulatedThread.class.getClassLoader());
-    thread.setUncaughtExceptionHandler(process::uncaught);
+    thread.setUncaughtExceptionHandler(process::onUncaughtException);
   }
 
   private static Method accessJdkMethod(String type, String name) {
@@ -114,7 +114,7 @@ final class SimulatedThread {
   }
 
   /** Returns an exception with the stack of the thread that ran last. */
-  static IllegalStateException stuck(String predicate) {
+  static IllegalStateException stuckException(String predicate) {
     Thread last = Objects.requireNonNull(running).thread;
     IllegalStateException stuck =
         new IllegalStateException(
@@ -137,7 +137,7 @@ final class SimulatedThread {
     }
     isScheduled = true;
     long longest = random.nextInt(SLOW_ONE_IN) == 0 ? MAX_SLOW_WAKE_NANOS : MAX_WAKE_NANOS;
-    process.simulation.after(
+    process.simulation.scheduleAfter(
         hasTimedOut ? 0 : random.nextLong(MIN_WAKE_NANOS, longest),
         process,
         () -> resume(continuation));
@@ -162,7 +162,7 @@ final class SimulatedThread {
     isScheduled = false;
     running = this;
     mount(continuation);
-    while (!isScheduled && (needsARealThread() || !wokenFromOutside.isEmpty())) {
+    while (!isScheduled && (isWaitingForRealThread() || !wokenFromOutside.isEmpty())) {
       Runnable work = forCarrier;
       forCarrier = null;
       isUrgent = false;
@@ -193,11 +193,11 @@ final class SimulatedThread {
    * Returns whether the thread waits for a lock that a real thread holds, such as the JDK's
    * cleaner. That must take no virtual time.
    */
-  private boolean needsARealThread() {
+  private boolean isWaitingForRealThread() {
     Object blocker = LockSupport.getBlocker(thread);
     if (blocker != null && blocker.getClass().getName().endsWith("ReentrantLock$NonfairSync")) {
       Thread owner = (Thread) invoke(LOCK_OWNER, blocker);
-      if (owner != null && !Sandbox.runs(owner)) {
+      if (owner != null && !Sandbox.isSimulatedThread(owner)) {
         return true;
       }
       // A lock without an owner has just been released, most likely by a real thread.
@@ -209,14 +209,15 @@ final class SimulatedThread {
     return switch (thread.getState()) {
       case NEW, WAITING, TERMINATED -> false;
       case RUNNABLE, BLOCKED -> true;
-      case TIMED_WAITING -> throw stuck("waits in real time. Replace this call in TimeCalls");
+      case TIMED_WAITING ->
+          throw stuckException("waits in real time. Replace this call in TimeCalls");
     };
   }
 
   private Runnable awaitRealWakeUp() {
     try {
       return Optional.ofNullable(wokenFromOutside.poll(REAL_LOCK_SECONDS, TimeUnit.SECONDS))
-          .orElseThrow(() -> stuck("waits for a monitor of the JDK"));
+          .orElseThrow(() -> stuckException("waits for a monitor of the JDK"));
     } catch (InterruptedException e) {
       throw new IllegalStateException(e);
     }
@@ -226,7 +227,7 @@ final class SimulatedThread {
    * Runs work on the real thread below this one. No event is scheduled, so the rest of the run does
    * not depend on how often that happens.
    */
-  <T> T onCarrier(Callable<T> work) {
+  <T> T callOnCarrierThread(Callable<T> work) {
     FutureTask<T> task = new FutureTask<>(work);
     forCarrier = task;
     isUrgent = true;
@@ -239,7 +240,7 @@ final class SimulatedThread {
   }
 
   /** Lets other threads run first, with a chance of one in {@code oneIn}. */
-  void preempt(int oneIn) {
+  void yieldWithChance(int oneIn) {
     if (random.nextInt(oneIn) == 0) {
       isPreempted = true;
       Thread.yield();
@@ -250,7 +251,7 @@ final class SimulatedThread {
   /** Does what {@link LockSupport#parkNanos} does, in virtual time. */
   void park(long nanos) {
     long wait = waits;
-    process.simulation.after(
+    process.simulation.scheduleAfter(
         nanos,
         process,
         () -> {
@@ -263,7 +264,7 @@ final class SimulatedThread {
   }
 
   /** Gives a call a timeout in virtual time, by interrupting it. Returns empty after a timeout. */
-  <T, E extends Exception> Optional<T> within(long nanos, Blocking<T, E> call)
+  <T, E extends Exception> Optional<T> callWithVirtualTimeout(long nanos, Blocking<T, E> call)
       throws InterruptedException, E {
     interruptAfter(nanos, waits);
     try {
@@ -283,7 +284,7 @@ final class SimulatedThread {
   }
 
   private void interruptAfter(long nanos, long wait) {
-    process.simulation.after(
+    process.simulation.scheduleAfter(
         nanos,
         process,
         () -> {

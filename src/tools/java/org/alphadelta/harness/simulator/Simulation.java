@@ -81,7 +81,7 @@ public final class Simulation {
     while (carrier.isAlive()) {
       idleSeconds = seen == scheduled.get() ? idleSeconds + 1 : 0;
       if (idleSeconds == LONGEST_STEP.toSeconds()) {
-        throw SimulatedThread.stuck("has not returned for " + idleSeconds + " s");
+        throw SimulatedThread.stuckException("has not returned for " + idleSeconds + " s");
       }
       seen = scheduled.get();
       try {
@@ -100,7 +100,7 @@ public final class Simulation {
           throw new IllegalStateException("All simulated threads wait for each other.");
         }
         nowNanos = next.dueNanos();
-        next.process().perform(next.action());
+        next.process().runOrPostponeIfPaused(next.action());
       }
     } catch (RuntimeException | Error e) {
       fail(e);
@@ -118,8 +118,8 @@ public final class Simulation {
    * Runs code from outside the sandbox, which may wait in real time. Virtual time stands still
    * meanwhile.
    */
-  public static <T> T outside(Callable<T> work) {
-    return SimulatedThread.current().onCarrier(work);
+  public static <T> T callOutsideSandbox(Callable<T> work) {
+    return SimulatedThread.current().callOnCarrierThread(work);
   }
 
   /**
@@ -128,11 +128,14 @@ public final class Simulation {
    * new connection first takes a round trip for TCP's handshake. Nothing is lost, and there is no
    * slow start. The calling process must outlive the connections.
    */
-  public static void markPeerPort(int port, Duration delay) {
-    current().network.markPeerPort(port, delay.toNanos());
+  public static void registerPeerPortDelay(int port, Duration delay) {
+    current().network.registerPeerPortDelay(port, delay.toNanos());
   }
 
-  /** A process that {@link #stopAfter} has paused. {@code wasFrozen} if it was paused already. */
+  /**
+   * A process that {@link #pauseAndInspectAfter} has paused. {@code wasFrozen} if it was paused
+   * already.
+   */
   public record Stopped(SimulatedProcess process, boolean wasFrozen) {}
 
   /**
@@ -142,12 +145,16 @@ public final class Simulation {
    *
    * @param inspection receives the living processes, the program's own first
    */
-  public static void stopAfter(Duration time, Function<List<Stopped>, Object> inspection) {
+  public static void pauseAndInspectAfter(
+      Duration time, Function<List<Stopped>, Object> inspection) {
     Simulation simulation = current();
-    simulation.after(time.toNanos(), SimulatedProcess.current(), () -> simulation.stop(inspection));
+    simulation.scheduleAfter(
+        time.toNanos(),
+        SimulatedProcess.current(),
+        () -> simulation.pauseAllAndInspect(inspection));
   }
 
-  private void stop(Function<List<Stopped>, Object> inspection) {
+  private void pauseAllAndInspect(Function<List<Stopped>, Object> inspection) {
     List<Stopped> living =
         processes.stream()
             .filter(SimulatedProcess::isAlive)
@@ -156,7 +163,7 @@ public final class Simulation {
     living.forEach(one -> one.process().pause(true));
     SimulatedProcess inspector = newProcess(System.getenv(), System.out, System.err);
     inspector.uncaughtHandler = (thread, failure) -> fail(failure);
-    inspector.execute(() -> result.complete(inspection.apply(living)));
+    inspector.runOnNewThread(() -> result.complete(inspection.apply(living)));
   }
 
   static Simulation current() {
@@ -171,7 +178,7 @@ public final class Simulation {
    * Schedules an action that must not block. It is dropped if the process ends, and postponed while
    * the process is paused.
    */
-  void after(long nanos, SimulatedProcess process, Runnable action) {
+  void scheduleAfter(long nanos, SimulatedProcess process, Runnable action) {
     long due = nowNanos + Math.max(0, nanos);
     if (due >= 0) {
       queue.add(new Scheduled(due, scheduled.incrementAndGet(), process, action));

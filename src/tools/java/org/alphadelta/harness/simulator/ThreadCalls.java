@@ -56,7 +56,7 @@ public final class ThreadCalls {
 
   @Replaces(value = Thread.class, name = "yield")
   public static void letOthersRun() {
-    SimulatedThread.current().preempt(1);
+    SimulatedThread.current().yieldWithChance(1);
   }
 
   @Replaces(Thread.class)
@@ -139,14 +139,14 @@ public final class ThreadCalls {
     return new ForkJoinPool(1) {
       @Override
       public void execute(Runnable task) {
-        SimulatedProcess.current().execute(task);
+        SimulatedProcess.current().runOnNewThread(task);
       }
     };
   }
 
   /** Takes the place of the JDK's common pool. */
   public static Executor commonPool() {
-    return SimulatedProcess.current()::execute;
+    return SimulatedProcess.current()::runOnNewThread;
   }
 
   @Replaces(CompletableFuture.class)

@@ -94,7 +94,7 @@ public final class TimeCalls {
   private static boolean awaitWithTimeout(long timeout, TimeUnit unit, Wait wait)
       throws InterruptedException {
     return SimulatedThread.current()
-        .within(
+        .callWithVirtualTimeout(
             unit.toNanos(timeout),
             () -> {
               wait.run();
@@ -149,7 +149,9 @@ public final class TimeCalls {
   public static @Nullable Object poll(BlockingQueue<Object> self, long timeout, TimeUnit unit)
       throws InterruptedException {
     return self.isEmpty()
-        ? SimulatedThread.current().within(unit.toNanos(timeout), self::take).orElse(null)
+        ? SimulatedThread.current()
+            .callWithVirtualTimeout(unit.toNanos(timeout), self::take)
+            .orElse(null)
         : self.take();
   }
 
@@ -163,7 +165,7 @@ public final class TimeCalls {
   public static Object get(Future<Object> self, long timeout, TimeUnit unit)
       throws InterruptedException, ExecutionException, TimeoutException {
     if (SimulatedThread.current()
-        .within(unit.toNanos(timeout), () -> Optional.ofNullable(self.get()))
+        .callWithVirtualTimeout(unit.toNanos(timeout), () -> Optional.ofNullable(self.get()))
         .isEmpty()) {
       throw new TimeoutException();
     }
@@ -203,12 +205,12 @@ public final class TimeCalls {
       CompletableFuture<T> future, long nanos, Runnable completion) {
     SimulatedProcess process = SimulatedProcess.current();
     if (!future.isDone()) {
-      process.simulation.after(
+      process.simulation.scheduleAfter(
           nanos,
           process,
           () -> {
             if (!future.isDone()) {
-              process.execute(completion);
+              process.runOnNewThread(completion);
             }
           });
     }

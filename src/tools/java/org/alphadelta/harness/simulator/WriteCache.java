@@ -78,13 +78,13 @@ final class WriteCache implements Closeable {
   }
 
   /** Runs a call that may create, link or delete one name, or rename the first to the second. */
-  <T> T naming(Call<T> call, Path... paths) throws IOException {
+  <T> T runRecordingNameChange(Call<T> call, Path... paths) throws IOException {
     if (!Stream.of(paths).allMatch(isTracked)) {
       return call.run();
     }
     List<Optional<Inode>> before = new ArrayList<>();
     for (Path path : paths) {
-      before.add(trackInode(path));
+      before.add(findOrRegisterInode(path));
     }
     T result = call.run();
     List<Binding> change = new ArrayList<>();
@@ -99,66 +99,66 @@ final class WriteCache implements Closeable {
   }
 
   /** Notes a new file or directory whose name the JDK has chosen. */
-  Path named(Path path) throws IOException {
+  Path recordCreatedPath(Path path) throws IOException {
     findChangedBinding(path, Optional.empty()).map(List::of).ifPresent(changes::add);
     return path;
   }
 
   private Optional<Binding> findChangedBinding(Path path, Optional<Inode> before)
       throws IOException {
-    Optional<Inode> after = trackInode(path);
+    Optional<Inode> after = findOrRegisterInode(path);
     String text = String.valueOf(path.getFileName());
     return after.equals(before)
         ? Optional.empty()
-        : trackInode(path.resolveSibling("."))
+        : findOrRegisterInode(path.resolveSibling("."))
             .map(in -> new Binding(new Name(in, text), before, after));
   }
 
   /** Runs a call that may create a file, and may change any of its content. */
-  <T> T writing(Call<T> call, Path file) throws IOException {
-    Optional<Inode> before = trackInode(file);
+  <T> T runRecordingFileWrite(Call<T> call, Path file) throws IOException {
+    Optional<Inode> before = findOrRegisterInode(file);
     if (before.isPresent()) {
-      before.get().changing(0, Long.MAX_VALUE);
+      before.get().saveSyncedSectors(0, Long.MAX_VALUE);
     }
-    T result = naming(call, file);
-    Optional<Inode> after = trackInode(file);
+    T result = runRecordingNameChange(call, file);
+    Optional<Inode> after = findOrRegisterInode(file);
     if (!after.equals(before) && Files.isRegularFile(file)) {
-      after.ifPresent(Inode::created);
+      after.ifPresent(Inode::markNeverSynced);
     }
     return result;
   }
 
   /** Ties a channel or a LevelDB to its inode, which may get another name while it is open. */
-  void opened(AutoCloseable handle, Path path) throws IOException {
-    trackInode(path).ifPresent(inode -> open.put(handle, inode));
+  void onOpened(AutoCloseable handle, Path path) throws IOException {
+    findOrRegisterInode(path).ifPresent(inode -> open.put(handle, inode));
   }
 
-  void closed(AutoCloseable handle) {
+  void onClosed(AutoCloseable handle) {
     open.remove(handle);
   }
 
   /** Announces a write to a range of an open file, or its truncation. */
-  void changing(AutoCloseable channel, long from, long to) throws IOException {
+  void saveRangeBeforeWrite(AutoCloseable channel, long from, long to) throws IOException {
     Inode file = open.get(channel);
     if (file != null) {
-      file.changing(from, to);
+      file.saveSyncedSectors(from, to);
     }
   }
 
   /** Notes that an open LevelDB has appended a batch to its log. */
-  void logged(AutoCloseable database) {
+  void recordUnsyncedBatch(AutoCloseable database) {
     Optional.ofNullable(open.get(database)).ifPresent(at -> batches.merge(at, 1, Integer::sum));
   }
 
-  void syncedLog(AutoCloseable database) {
+  void markBatchesSynced(AutoCloseable database) {
     Optional.ofNullable(open.get(database)).ifPresent(batches::remove);
   }
 
   /** Makes the content of an open file, or the names in an open directory, durable. */
-  void synced(AutoCloseable handle) throws IOException {
+  void markSynced(AutoCloseable handle) throws IOException {
     Inode inode = open.get(handle);
     if (inode != null) {
-      inode.synced();
+      inode.markSynced();
       if (changes.removeIf(
           change -> change.stream().anyMatch(one -> one.name().directory().equals(inode)))) {
         releaseUnused();
@@ -173,7 +173,8 @@ final class WriteCache implements Closeable {
    * @param root contains all tracked files
    * @return the paths that have lost a change, each with a phrase that says what it has lost
    */
-  SortedMap<Path, String> cut(Path root, SplittableRandom random) throws IOException {
+  SortedMap<Path, String> loseUnsyncedChanges(Path root, SplittableRandom random)
+      throws IOException {
     boolean losesAll = random.nextBoolean();
     Supplier<Fate> fates =
         () ->
@@ -196,9 +197,10 @@ final class WriteCache implements Closeable {
       place.ifPresent(path -> lost.put(path, loss));
       if (unsynced > 0) {
         boolean isTorn = fate == Fate.TORN;
-        shortenLog(place.orElseThrow(), isTorn ? 1 + random.nextInt(unsynced) : unsynced, isTorn);
+        dropLastLevelDbBatches(
+            place.orElseThrow(), isTorn ? 1 + random.nextInt(unsynced) : unsynced, isTorn);
       } else if (fate == Fate.TORN) {
-        inode.tear(random.split());
+        inode.loseRandomUnsyncedSectors(random.split());
       } else {
         inode.revert();
       }
@@ -252,7 +254,7 @@ final class WriteCache implements Closeable {
     }
     Optional<Inode> replaced = change.getLast().before();
     if (replaced.isPresent()) {
-      replaced.get().reappear(target);
+      replaced.get().recreateAt(target);
       inodes.put(readFileKey(target).orElseThrow(), replaced.get());
       places.put(replaced.get(), target);
     }
@@ -263,7 +265,8 @@ final class WriteCache implements Closeable {
    * Drops the last batches from the newest log of a closed LevelDB. Older logs are left alone,
    * because a real thread decides when they become tables.
    */
-  private static void shortenLog(Path database, int count, boolean isTorn) throws IOException {
+  private static void dropLastLevelDbBatches(Path database, int count, boolean isTorn)
+      throws IOException {
     Optional<Path> newest =
         children(database).filter(file -> file.toString().endsWith(".log")).max(Path::compareTo);
     if (newest.isEmpty()) {
@@ -305,7 +308,7 @@ final class WriteCache implements Closeable {
         .map(directory::resolve);
   }
 
-  private Optional<Inode> trackInode(Path path) throws IOException {
+  private Optional<Inode> findOrRegisterInode(Path path) throws IOException {
     Optional<Object> key =
         isTracked.test(path) && !Files.isSymbolicLink(path) ? readFileKey(path) : Optional.empty();
     if (key.isPresent() && !inodes.containsKey(key.get())) {
@@ -344,7 +347,7 @@ final class WriteCache implements Closeable {
   /** Makes everything durable. The cache can be used again. */
   @Override
   public void close() throws IOException {
-    inodes.values().forEach(Inode::synced);
+    inodes.values().forEach(Inode::markSynced);
     List.of(open.keySet(), batches.keySet(), changes).forEach(Collection::clear);
     releaseUnused();
   }

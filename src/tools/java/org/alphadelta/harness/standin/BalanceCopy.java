@@ -60,12 +60,12 @@ public record BalanceCopy(
         };
     StateTree tree = state.trees().getFirst();
     Walk walk = new Walk();
-    StateOutline outline = walk.divide(tree.with(changes), writer);
+    StateOutline outline = walk.writeBalanceChunks(tree.with(changes), writer);
     Optional<PublicKey> payer = Optional.empty();
     if (walk.supply < 0) { // beyond 2^63 - 1
       payer = Optional.of(new PublicKey(walk.richest));
       changes.put(walk.richest, encodeAccount(walk.maxBalance - addedCredits));
-      outline = new Walk().divide(tree.with(changes), writer);
+      outline = new Walk().writeBalanceChunks(tree.with(changes), writer);
     }
     files.write(outline);
     return new BalanceCopy(
@@ -80,7 +80,7 @@ public record BalanceCopy(
    * Returns the accounts root of a genesis that has exactly the balances of this state, if only
    * these accounts have sent transactions since its own genesis.
    */
-  static Hash root(ChainState state, List<GenesisAccount> senders) {
+  static Hash rootWithSequencesReset(ChainState state, List<GenesisAccount> senders) {
     Map<Bytes, Bytes> unused = new HashMap<>();
     for (GenesisAccount sender : senders) {
       state
@@ -102,19 +102,21 @@ public record BalanceCopy(
     private long maxBalance;
     private Bytes richest = Bytes.EMPTY;
 
-    StateOutline divide(StateTree tree, BiConsumer<StatePart, StateChunk> out) {
+    StateOutline writeBalanceChunks(StateTree tree, BiConsumer<StatePart, StateChunk> out) {
       return StatePartitioner.divide(
-          Iterators.transform(Iterators.filter(tree.leaves(), this::isAccount), this::balanceOnly),
+          Iterators.transform(
+              Iterators.filter(tree.leaves(), this::acceptAccountOrCountReceipt),
+              this::tallyAndResetSequence),
           out);
     }
 
-    private boolean isAccount(Leaf leaf) {
+    private boolean acceptAccountOrCountReceipt(Leaf leaf) {
       boolean isReceipt = Receipt.isTreeKey(leaf.key());
       receipts += isReceipt ? 1 : 0;
       return !isReceipt;
     }
 
-    private Leaf balanceOnly(Leaf leaf) {
+    private Leaf tallyAndResetSequence(Leaf leaf) {
       Account account = Account.CODEC.decode(leaf.value()).orThrow();
       supply += account.balance();
       if (account.balance() > maxBalance) {

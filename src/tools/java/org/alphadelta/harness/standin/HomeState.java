@@ -46,7 +46,7 @@ public final class HomeState implements AutoCloseable {
   }
 
   /** Fails with exit code 2 if {@code directory} and any folder of a home contain each other. */
-  public static void requireApart(Path home, Path directory) throws IOException {
+  public static void requireNoPathOverlap(Path home, Path directory) throws IOException {
     Path copy = toRealPath(directory);
     for (Path folder : Volumes.dataFolders(new HomeLayout(home))) {
       if (copy.startsWith(toRealPath(folder)) || toRealPath(folder).startsWith(copy)) {
@@ -80,7 +80,7 @@ public final class HomeState implements AutoCloseable {
   }
 
   /** Copies the stores into the directory of {@code room}, where they stay until {@link #close}. */
-  public static HomeState read(Path home, Headroom room) throws IOException {
+  public static HomeState openCopyOf(Path home, Headroom room) throws IOException {
     HomeState state = new HomeState(readCurrentGenesis(home), room);
     try {
       for (ChainKind kind : ChainKind.values()) {
@@ -100,7 +100,7 @@ public final class HomeState implements AutoCloseable {
     if (!Volumes.shareMount(blocks, copy) || !Files.getOwner(blocks).equals(Files.getOwner(copy))) {
       room.requireDisk(new FileTree(new ReadOnlyDisk(), blocks).bytes());
     }
-    new StoreFiles(blocks).linkTo(copy);
+    new StoreFiles(blocks).copyWithHardLinksTo(copy);
     // The estimate reads the files, which the open store may compact.
     estimatedAccounts += AccountEstimate.of(copy);
     stores.put(kind, LevelBlockStore.open(copy));

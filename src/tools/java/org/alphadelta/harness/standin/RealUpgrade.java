@@ -50,7 +50,8 @@ record RealUpgrade(
   /**
    * Fails with exit code 3 unless the proposal is open and sound, or with 4 if a file is missing.
    */
-  static RealUpgrade find(HomeState state, Rehearsal.Request request) throws IOException {
+  static RealUpgrade readOpenProposal(HomeState state, Rehearsal.Request request)
+      throws IOException {
     GovernanceState governance = state.state(ChainKind.ALPHA).governance();
     Proposal proposal = selectProposal(governance, request.id(), state.height(ChainKind.ALPHA));
     HomeLayout home = new HomeLayout(request.home());
@@ -123,7 +124,7 @@ record RealUpgrade(
   }
 
   /** Returns the number of accounts that the target genesis of a chain has of its own. */
-  long countOwnAccounts(ChainKind kind) {
+  long countTargetGenesisAccounts(ChainKind kind) {
     GenesisParameters parameters = target.of(kind).parameters();
     return parameters.stored().map(AccountsRoot::count).orElse((long) parameters.accounts().size());
   }

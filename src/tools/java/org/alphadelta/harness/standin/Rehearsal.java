@@ -75,11 +75,11 @@ public final class Rehearsal {
     try {
       RealUpgrade real;
       RehearsalPlan plan;
-      try (HomeState state = HomeState.read(request.home(), room)) {
-        real = RealUpgrade.find(state, request);
+      try (HomeState state = HomeState.openCopyOf(request.home(), room)) {
+        real = RealUpgrade.readOpenProposal(state, request);
         if (real.isHandover()) {
           progress.accept("Try the mainnet build");
-          terminal.on(NetworkId.MAINNET).type("version").orThrow();
+          terminal.withBuildFor(NetworkId.MAINNET).type("version").orThrow();
         }
         progress.accept("Copy the balances to " + room.directory());
         plan = createStandInNetwork(state, real, terminal);
@@ -99,7 +99,7 @@ public final class Rehearsal {
     room.requireRoomForNodes(
         request.validators(),
         Stream.of(ChainKind.values())
-            .mapToLong(real::countOwnAccounts)
+            .mapToLong(real::countTargetGenesisAccounts)
             .reduce(state.estimatedAccounts(), LongMath::saturatedAdd));
     List<LiveMember> nodes =
         LiveNetwork.createHomes(
@@ -122,7 +122,7 @@ public final class Rehearsal {
         genesis,
         Optional.empty(),
         kind -> plan.sourceParameters(kind, state.parameters(kind), balanceCopy(kind).stored()));
-    LiveNetwork.installGenesis(genesis, nodes, terminal.setup());
+    LiveNetwork.installGenesis(genesis, nodes, terminal.homeSetup());
     return plan;
   }
 
@@ -146,7 +146,7 @@ public final class Rehearsal {
       nodes.proposeAndApprove(files, plan.activationHeight());
 
       progress.accept("Activate, and wait for both new chains");
-      nodes.activate(plan.activationHeight(), target);
+      nodes.activateAndAwaitNewChains(plan.activationHeight(), target);
       progress.accept("Compare the balances");
       // A graceful stop could write a class-data archive into the installation.
       network.members().forEach(network::kill);
@@ -158,7 +158,7 @@ public final class Rehearsal {
               plan.activationHeight());
       for (ChainKind kind : ChainKind.values()) {
         long measured = readBlockTimeMillis(home.blocks(target, kind), 1) - activated;
-        pauses.put(kind, LongMath.saturatedAdd(measured, plan.skippedMillis(kind)));
+        pauses.put(kind, LongMath.saturatedAdd(measured, plan.extraRealPauseMillis(kind)));
       }
     } catch (MissionFailed failed) {
       room.requireCanContinue();
@@ -177,13 +177,13 @@ public final class Rehearsal {
             Volumes.freeBytes(new HomeLayout(request.home()).chains()),
             footprint.residentBytes(),
             heapBytes),
-        RehearsalReport.omissions(
+        RehearsalReport.describeNotRehearsed(
             real, plan, copies.values().stream().mapToLong(BalanceCopy::receipts).sum()));
   }
 
   private void requireExpectedBalances(RealUpgrade real, RehearsalPlan plan, HomeLayout home)
       throws IOException {
-    try (HomeState after = HomeState.read(home.root(), room)) {
+    try (HomeState after = HomeState.openCopyOf(home.root(), room)) {
       for (ChainKind kind : ChainKind.values()) {
         Hash expected =
             real.inherits()
@@ -191,7 +191,8 @@ public final class Rehearsal {
                 : GenesisGenerator.initialTreeRoots(real.target().of(kind).parameters())
                     .getFirst()
                     .hash();
-        if (!BalanceCopy.root(after.state(kind), plan.senders()).equals(expected)) {
+        if (!BalanceCopy.rootWithSequencesReset(after.state(kind), plan.senders())
+            .equals(expected)) {
           throw new MissionFailed("The new " + kind + " has wrong balances.");
         }
       }
@@ -215,7 +216,7 @@ public final class Rehearsal {
         Objects.requireNonNull(heights.get(kind)),
         copy.accounts(),
         copy.supply(),
-        real.inherits() ? copy.accounts() : real.countOwnAccounts(kind),
+        real.inherits() ? copy.accounts() : real.countTargetGenesisAccounts(kind),
         Optional.ofNullable(pauses.get(kind)));
   }
 }

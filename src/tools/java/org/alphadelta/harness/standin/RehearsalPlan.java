@@ -41,7 +41,7 @@ record RehearsalPlan(GenesisPair realSource, GenesisPair realTarget, StandIns st
                 0,
                 real.rulesVersion(),
                 real.maxBlockBytes())
-            : standIns.fitParameters(real, MAX_INTERVAL_MILLIS);
+            : standIns.capIntervalAndExtendNotice(real, MAX_INTERVAL_MILLIS);
     return standIns
         .firstGenesisParameters(realSource.id().network(), kind, chain, List.of())
         .with(accounts);
@@ -77,7 +77,7 @@ record RehearsalPlan(GenesisPair realSource, GenesisPair realTarget, StandIns st
         real.network(),
         real.network() == realSource.id().network() ? 1 : 0,
         kind,
-        standIns.fitParameters(real.chain(), MAX_INTERVAL_MILLIS),
+        standIns.capIntervalAndExtendNotice(real.chain(), MAX_INTERVAL_MILLIS),
         deltaGate(),
         standIns.committee(),
         real.accounts(),
@@ -97,10 +97,10 @@ record RehearsalPlan(GenesisPair realSource, GenesisPair realTarget, StandIns st
   }
 
   /** Returns how much longer the real target chain would wait for its first block. */
-  long skippedMillis(ChainKind kind) {
+  long extraRealPauseMillis(ChainKind kind) {
     GenesisParameters real = realTarget.alpha().parameters();
     boolean gated = kind == ChainKind.DELTA;
-    long quick = realTarget.alpha().header().quickBlocks();
+    long quick = realTarget.alpha().header().initialBlocksWithoutInterval();
     long realBlocks = Math.max(0, (gated ? real.deltaMinAlphaBlocks() : 1) - quick);
     long blocks = Math.max(0, (gated ? deltaGate() : 1) - quick);
     return LongMath.saturatedMultiply(realBlocks, real.chain().blockIntervalMillis())

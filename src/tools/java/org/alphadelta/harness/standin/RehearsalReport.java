@@ -56,7 +56,7 @@ public record RehearsalReport(
     }
   }
 
-  static List<String> omissions(RealUpgrade real, RehearsalPlan plan, long receipts) {
+  static List<String> describeNotRehearsed(RealUpgrade real, RehearsalPlan plan, long receipts) {
     List<String> lines = new ArrayList<>();
     lines.add(
         "The vote. So far %s of %s voted Yes, and the rules of approval are %s. See 'adn proposal tally'."
@@ -81,10 +81,10 @@ public record RehearsalReport(
               + " of idempotent transfers. Each needs the disk space of three accounts.");
     }
     for (ChainKind kind : ChainKind.values()) {
-      if (plan.skippedMillis(kind) > 0) {
+      if (plan.extraRealPauseMillis(kind) > 0) {
         lines.add(
             "%s of the pause of %s, which were calculated from the proposed parameters."
-                .formatted(Durations.formatMeasured(plan.skippedMillis(kind)), kind));
+                .formatted(Durations.formatTenthsOrRounded(plan.extraRealPauseMillis(kind)), kind));
       }
     }
     return lines;
@@ -134,7 +134,7 @@ public record RehearsalReport(
                       one ->
                           one.chain()
                               + " "
-                              + Durations.formatMeasured(one.pauseMillis().orElseThrow()))
+                              + Durations.formatTenthsOrRounded(one.pauseMillis().orElseThrow()))
                   .collect(Collectors.joining(", ")));
     }
     lines.add(

@@ -109,7 +109,7 @@ final class StandInUpgrade {
   }
 
   /** Returns when both target chains have a block on every node. */
-  void activate(long activation, GenesisPairId target) {
+  void activateAndAwaitNewChains(long activation, GenesisPairId target) {
     setTargetHeight(activation);
     await(
         "the new chains",
@@ -127,7 +127,7 @@ final class StandInUpgrade {
   private void await(String what, Predicate<LiveMember> done) {
     BooleanSupplier allDone =
         () -> {
-          supervise();
+          checkNodesAndSampleFootprint();
           return network.members().stream().allMatch(done);
         };
     if (!Waiting.until(PATIENCE, POLL, allDone)) {
@@ -138,7 +138,7 @@ final class StandInUpgrade {
     }
   }
 
-  private void supervise() {
+  private void checkNodesAndSampleFootprint() {
     room.requireCanContinue();
     network
         .members()

@@ -70,11 +70,17 @@ public record StandIns(Committee committee) {
   public GenesisParameters firstGenesisParameters(
       NetworkId network, ChainKind kind, ChainParameters chain, List<GenesisAccount> accounts) {
     return GenesisParameters.of(
-        network, 0, kind, fitParameters(chain, Long.MAX_VALUE), DELTA_GATE, committee, accounts);
+        network,
+        0,
+        kind,
+        capIntervalAndExtendNotice(chain, Long.MAX_VALUE),
+        DELTA_GATE,
+        committee,
+        accounts);
   }
 
   /** Limits the block interval, and lengthens a notice that is too short for this committee. */
-  ChainParameters fitParameters(ChainParameters real, long maxIntervalMillis) {
+  ChainParameters capIntervalAndExtendNotice(ChainParameters real, long maxIntervalMillis) {
     long notice = Math.max(real.notice(), real.freeze() + committee.size());
     return new ChainParameters(
         Math.min(real.blockIntervalMillis(), maxIntervalMillis),

@@ -120,10 +120,11 @@ final class FollowCommand extends AdnCommand {
       return reportNothingToFollow(status, current);
     }
     GenesisPairId last = UpgradeCertificates.successor(missed.getLast().terms());
-    if (Progression.isFinal(last.network())) {
-      requireSeat(admin.get(STATUS, StatusJson.class));
+    if (Progression.isNeverUpgraded(last.network())) {
+      requireSeatHeldIfClustered(admin.get(STATUS, StatusJson.class));
     }
-    SentryAdvice.forFollowing(config, last.network(), context()::canRun).ifPresent(this::printNote);
+    SentryAdvice.findLateFollowWarning(config, last.network(), context()::canRun)
+        .ifPresent(this::printNote);
     warnAndConfirm(missed, status);
     for (UpgradeCertificate upgrade : missed) {
       try {
@@ -135,7 +136,7 @@ final class FollowCommand extends AdnCommand {
       }
       followAndAwaitUpgrade(upgrade, admin);
     }
-    boolean handedOver = Progression.isFinal(last.network());
+    boolean handedOver = Progression.isNeverUpgraded(last.network());
     print(
         handedOver
             ? "Handed over to "
@@ -155,7 +156,7 @@ final class FollowCommand extends AdnCommand {
     return own.seat().isPresent() ? admin.get("/v1/admin/holder/status", StatusJson.class) : own;
   }
 
-  private static void requireSeat(StatusJson status) {
+  private static void requireSeatHeldIfClustered(StatusJson status) {
     status
         .seat()
         .filter(seat -> !seat.held())
@@ -187,7 +188,7 @@ final class FollowCommand extends AdnCommand {
     if (trust.findDispute().isPresent()) {
       throw OperatorError.no(trust.findDispute().get().message());
     }
-    List<UpgradeCertificate> line = trust.succession().certificates();
+    List<UpgradeCertificate> line = trust.upgradesFromPinnedGeneration().certificates();
     for (int i = 0; i < named.size(); i++) {
       if (!line.stream()
           .map(UpgradeCertificate::activation)
@@ -236,7 +237,7 @@ final class FollowCommand extends AdnCommand {
           .lines()
           .forEach(this::printNote);
     }
-    confirm.require(
+    confirm.warnAndConfirm(
         shell(), "This node will leave the old chains, and can never sign there again.");
   }
 
@@ -261,7 +262,7 @@ final class FollowCommand extends AdnCommand {
   private void followAndAwaitUpgrade(UpgradeCertificate upgrade, NodeHttpClient admin)
       throws InterruptedException {
     GenesisPairId target = UpgradeCertificates.successor(upgrade.terms());
-    boolean isHandover = Progression.isFinal(target.network());
+    boolean isHandover = Progression.isNeverUpgraded(target.network());
     Path handedOver = home.requireHome().upgradeInfo();
     Deadline deadline = new Deadline(timeoutSeconds);
     String advice = "Run the command again, or see docs/runbooks/left-behind.md.";

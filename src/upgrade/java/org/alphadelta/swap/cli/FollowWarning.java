@@ -51,7 +51,7 @@ record FollowWarning(
                 "- This validator will sign on the new chains, whose committee has %s.",
                 Quantities.formatCount(next.size(), "member"))
             : "- This node is not in the first committee of the new chains, and will follow them without signing.");
-    if (Progression.isFinal(target.network())) {
+    if (Progression.isNeverUpgraded(target.network())) {
       lines.add(
           "- The node will exit with code 20, and the mainnet build must take over its home.");
     }
@@ -72,8 +72,8 @@ record FollowWarning(
     return lenientFormat(
         "%s. They will tolerate %s instead of %s, and fewer if others have left too.",
         lose,
-        Quantities.formatCount(Quorum.margin(members - 1, members), "fault"),
-        Quorum.margin(members, members));
+        Quantities.formatCount(Quorum.membersAboveQuorum(members - 1, members), "fault"),
+        Quorum.membersAboveQuorum(members, members));
   }
 
   private boolean hasOwnKeyIn(Committee committee) {

@@ -169,7 +169,7 @@ final class NodeChecks {
    * no longer be approved.
    */
   Check checkCommitteeSplit(Hash proposal) {
-    return node.find("/v1/proposals/" + proposal.hex() + "/tally", TallyJson.class)
+    return node.getIfFound("/v1/proposals/" + proposal.hex() + "/tally", TallyJson.class)
         .map(NodeChecks::checkCommitteeSplit)
         .orElseGet(
             () ->

@@ -100,7 +100,8 @@ final class PreflightCommand extends AdnCommand {
               Answer.NOT_YET,
               "this node's journal has no proposal" + id.map(i -> " with id " + i).orElse("")));
     } else {
-      SentryAdvice.forLeaving(config, proposal.get().terms().targetNetwork(), context()::canRun)
+      SentryAdvice.findYesVoteWarning(
+              config, proposal.get().terms().targetNetwork(), context()::canRun)
           .ifPresent(this::printNote);
       checks.addAll(runProposalChecks(preflight, environment, proposal.get()));
       running.ifPresent(node -> checks.add(node.checkCommitteeSplit(proposal.get().id())));

@@ -23,7 +23,8 @@ final class RetryCommand extends AdnCommand {
   @Override
   protected int run() throws IOException {
     Hash proposal =
-        AdminAccess.adminClient(home.path(), shell()).submit("/v1/admin/upgrades/retry", Map.of());
+        AdminAccess.adminClient(home.path(), shell())
+            .postAndReturnId("/v1/admin/upgrades/retry", Map.of());
     print(
         "Retrying the upgrade of proposal "
             + proposal

@@ -78,7 +78,7 @@ final class UpgradeStatusCommand extends AdnCommand {
           ExitCode.UNREACHABLE,
           "node unreachable: the node is stopped. Start it, or leave out --watch.");
     }
-    Watch.pollUntil(
+    Watch.pollAndPrintChanges(
         UpgradeStatusCommand::isDone,
         upgrades::get,
         UpgradeStatusCommand::formatUpgrades,

@@ -54,7 +54,7 @@ class ChaosNodeIT {
           byzantine.v2 = [{ does = outdated }]
           calm = never
           """,
-          new Catalog(Behaviors.consensus().entries()));
+          new Catalog(Behaviors.consensusAttacks().entries()));
 
   private final Set<String> fired = ConcurrentHashMap.newKeySet();
   private final Map<LiveMember, Process> processes = new HashMap<>();

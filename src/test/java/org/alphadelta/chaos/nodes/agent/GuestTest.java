@@ -27,7 +27,7 @@ class GuestTest {
 
   @BeforeEach
   void create(@TempDir Path home) {
-    Behaviors behaviors = Behaviors.consensus();
+    Behaviors behaviors = Behaviors.consensusAttacks();
     String text = "byzantine.v4 = [{ does = mute-votes, heights = \"2-3\" }]";
     guest =
         new Guest(

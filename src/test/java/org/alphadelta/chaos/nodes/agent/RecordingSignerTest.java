@@ -44,7 +44,7 @@ class RecordingSignerTest {
   void sign(@TempDir Path directory) {
     home = new HomeLayout(directory);
     origin = new SigningOrigin(new FileDisk(), home, new ValidatorId(KEY.publicKey()));
-    origin.declareNew();
+    origin.declareNeverSigned();
     SignedVote own = new Forger(CHAIN, KEY).vote(VoteType.PREVOTE, 10, 0, Optional.empty()).vote();
     SignRecord record =
         SignRecord.initial(CHAIN, new ValidatorId(KEY.publicKey()))
@@ -60,11 +60,11 @@ class RecordingSignerTest {
   @CsvSource({"PREVOTE, 10, 0", "PRECOMMIT, 10, 0", "PREVOTE, 10, 1000000", "PREVOTE, 12, 3"})
   void theHomeNeitherStopsAtAForgedVoteNorSignsItsStepAgain(VoteType type, long height, int round) {
     OwnMessage forged = new OwnMessage.OfVote(forger.vote(type, height, round, BLOCK).vote());
-    assertThat(origin.isKnown()).as("if the command is killed now").isFalse();
+    assertThat(origin.knowsAllSignatures()).as("if the command is killed now").isFalse();
 
-    SignRecord raised = watermarks.release().getFirst();
+    SignRecord raised = watermarks.raiseAndUnblockStart().getFirst();
 
-    assertThat(origin.isKnown()).isTrue();
+    assertThat(origin.knowsAllSignatures()).isTrue();
     assertThat(raised.contradicts(forged)).isFalse();
     assertThat(raised.checkSigning(forged)).isInstanceOf(SigningVerdict.Refused.class);
     assertThat(raised.watermark().height()).isEqualTo(height);
@@ -76,8 +76,8 @@ class RecordingSignerTest {
   @Test
   void leavesASigningStateThatIsPastTheForgedVotes() {
     forger.vote(VoteType.PRECOMMIT, 9, 4, BLOCK);
-    assertThat(watermarks.release()).isEmpty();
-    assertThat(origin.isKnown()).isTrue();
+    assertThat(watermarks.raiseAndUnblockStart()).isEmpty();
+    assertThat(origin.knowsAllSignatures()).isTrue();
   }
 
   @Test
@@ -87,6 +87,6 @@ class RecordingSignerTest {
             Ed25519.verifier()
                 .verify(KEY.publicKey(), far.vote().signingBytes(CHAIN), far.signature()))
         .isFalse();
-    assertThat(watermarks.isHeld()).isFalse();
+    assertThat(watermarks.hasForgedPositions()).isFalse();
   }
 }

@@ -27,7 +27,7 @@ final class AgentLink {
   }
 
   /** Waits for the signals that precede {@link Signal.Start}. The first is the setup. */
-  List<Signal> awaitBriefing() throws IOException {
+  List<Signal> awaitSetupSignals() throws IOException {
     List<Signal> signals = new ArrayList<>();
     while (true) {
       Signal next = link.receive().orElseThrow(() -> new IOException("the run has ended"));
@@ -59,7 +59,7 @@ final class AgentLink {
     Runtime.getRuntime().halt(ExitCode.FAILURE);
   }
 
-  void record(Event event) {
+  void sendEvent(Event event) {
     link.send(Signal.Happened.of(event));
   }
 
@@ -74,7 +74,7 @@ final class AgentLink {
   }
 
   /** Tells the agent why the behaviours cannot go on, and stops the node. */
-  void fail(String reason) {
+  void reportFailureAndExit(String reason) {
     link.send(new Signal.Failed(reason));
     exit(ExitCode.USAGE);
   }

@@ -64,7 +64,7 @@ public final class ChaosNode {
       throws IOException, ConfigException, KeyFileException {
     Dial.disableNameCache();
     AgentLink agent = new AgentLink(Path.of(System.getProperty(SOCKET, "")));
-    List<Signal> briefing = agent.awaitBriefing();
+    List<Signal> briefing = agent.awaitSetupSignals();
     System.exit(new ChaosNode(agent, (Signal.Setup) briefing.getFirst()).run(briefing, arguments));
   }
 
@@ -76,7 +76,7 @@ public final class ChaosNode {
     briefing.forEach(this::onSignal);
     agent.startReader(this::onSignal);
     NodeWiring real = NodeWiring.standard();
-    return Main.start(
+    return Main.runStartCommand(
         context,
         new NodeWiring(
             faults.wrapDisk(real.disk()),
@@ -94,24 +94,24 @@ public final class ChaosNode {
     // A liar whose key is at a signer has kept a copy, because no signer would sign its lies.
     Signer key =
         Files.exists(home.validatorKey())
-            ? HomeFiles.readKeys(config).all().getFirst()
-            : KeyFiles.find(home.root(), Roster.deriveKeys(setup.name()).publicKey())
+            ? HomeFiles.readValidatorKeys(config).all().getFirst()
+            : KeyFiles.findAndDecryptKey(home.root(), Roster.deriveKeys(setup.name()).publicKey())
                 .orElse(HomeFiles.readNodeKey(config));
     Watermarks watermarks = new Watermarks(home);
     Behaviors behaviors =
-        Behaviors.consensus()
+        Behaviors.consensusAttacks()
             .and(Attacks.behaviors())
             .and(Behaviors.load(setup.jars().stream().map(Path::of).toList()));
     if (setup.guest()) {
       RecordingSigner signer = new RecordingSigner(key, watermarks);
       NodeHost host = createHost(new NodeHost.Identity(config, signer));
       Guest guest = new Guest(host, parseScenario(behaviors), behaviors, signer);
-      host.setSendListener(guest::record);
+      host.setSendListener(guest::recordIfConsensusOrStatus);
       followers.add(guest::onEvent);
       return new Interception(host, guest);
     }
     try (HomeLock lock = HomeFiles.lock(home)) {
-      watermarks.coverStoredBlocks();
+      watermarks.raiseToCoverStoredVotes();
     }
     NodeHost host = createHost(new NodeHost.Identity(config, key));
     ScheduledAdversary adversary =
@@ -123,7 +123,7 @@ public final class ChaosNode {
   }
 
   private NodeHost createHost(NodeHost.Identity identity) {
-    NodeHost host = new NodeHost(setup, identity, thread, agent::record);
+    NodeHost host = new NodeHost(setup, identity, thread, agent::sendEvent);
     followers.add(host::onEvent);
     return host;
   }
@@ -134,7 +134,7 @@ public final class ChaosNode {
             Stream.of(
                     behaviors.entries().stream(),
                     Arrays.stream(NetworkFault.values()).map(NetworkFault::entry),
-                    HostFault.ofRules().map(HostFault::entry))
+                    HostFault.usableInRules().map(HostFault::entry))
                 .flatMap(entries -> entries)
                 .toList());
     return ScenarioReader.read("scenario", setup.scenario(), catalog);
@@ -153,7 +153,7 @@ public final class ChaosNode {
   }
 
   private void recordFired(String rule, String action) {
-    agent.record(new Event.RuleFired(rule, setup.name(), action, Optional.empty()));
+    agent.sendEvent(new Event.RuleFired(rule, setup.name(), action, Optional.empty()));
     agent.flush();
   }
 
@@ -161,7 +161,7 @@ public final class ChaosNode {
     if (!(failure instanceof OperatorError)) {
       failure.printStackTrace();
     }
-    agent.fail(
+    agent.reportFailureAndExit(
         failure instanceof OperatorError told
             ? String.join(" ", told.lines())
             : "The behaviours of " + setup.name() + " failed: " + failure + ". See its log.");

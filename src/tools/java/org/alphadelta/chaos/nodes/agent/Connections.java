@@ -53,15 +53,16 @@ final class Connections {
    * carries {@code whenWritten}, so that a peer that reads slowly still slows down the sender. If
    * they send none, the sender goes on at once.
    */
-  void handle(PeerConnection connection, Runnable whenWritten, Runnable behaviours) {
+  void runWithCurrentConnection(
+      PeerConnection connection, Runnable whenWritten, Runnable behaviours) {
     inHand = Optional.of(connection);
     written = whenWritten;
     behaviours.run();
     inHand = Optional.empty();
-    takeWritten().run();
+    takeWrittenCallback().run();
   }
 
-  private Runnable takeWritten() {
+  private Runnable takeWrittenCallback() {
     Runnable taken = written;
     written = NOTHING;
     return taken;
@@ -73,7 +74,7 @@ final class Connections {
     found.ifPresent(
         to ->
             PeerInterceptor.transmit(
-                to, outgoing.message(), found.equals(inHand) ? takeWritten() : NOTHING));
+                to, outgoing.message(), found.equals(inHand) ? takeWrittenCallback() : NOTHING));
     return found.isPresent();
   }
 

@@ -74,7 +74,7 @@ final class Guest implements Interceptor, RuleSchedule.Listener {
     if (incoming.message() instanceof GenesisMessage.Endpoints) {
       return;
     }
-    record(incoming);
+    recordIfConsensusOrStatus(incoming);
     adversary
         .filter(running -> incoming.pair() == PairName.SOURCE)
         .ifPresentOrElse(running -> running.onIncoming(incoming), () -> host.deliver(incoming));
@@ -120,7 +120,7 @@ final class Guest implements Interceptor, RuleSchedule.Listener {
   }
 
   /** Records a message that has arrived or has been put on the wire. */
-  void record(Transmission message) {
+  void recordIfConsensusOrStatus(Transmission message) {
     if (adversary.isPresent()
         && message.pair() == PairName.SOURCE
         && host.roster().find(message.from()).isPresent()

@@ -50,10 +50,10 @@ final class InjectedFaults {
   }
 
   InstantSource wrapClock(InstantSource real) {
-    return () -> real.instant().plusMillis(jumpMillis());
+    return () -> real.instant().plusMillis(reportAndSumJumpsMillis());
   }
 
-  private long jumpMillis() {
+  private long reportAndSumJumpsMillis() {
     long millis = 0;
     for (Signal.Inject jump : rulesOf(HostFault.CLOCK_JUMP)) {
       if (reportedJumps.add(jump.rule())) {
@@ -81,12 +81,12 @@ final class InjectedFaults {
     }
   }
 
-  private void beforeGrowth(String operation, Path path) {
+  private void throwIfDiskFullOrBroken(String operation, Path path) {
     throwIfActive(HostFault.FULL_DISK, operation, path, "No space left on device");
     throwIfActive(HostFault.IO_ERROR, operation, path, IO_ERROR);
   }
 
-  private void beforeSync(Path path) {
+  private void injectSyncDelayOrFailure(Path path) {
     for (Signal.Inject slow : rulesOf(HostFault.SLOW_FSYNC)) {
       fired.accept(slow.rule(), "delays the sync of " + path.getFileName());
       // The node's watchdog must see the delay as a part of the call, as with a real disk.
@@ -111,7 +111,7 @@ final class InjectedFaults {
 
     @Override
     public DiskFile create(Path file) {
-      beforeGrowth("create", file);
+      throwIfDiskFullOrBroken("create", file);
       return new FaultedFile(real.create(file), file);
     }
 
@@ -137,7 +137,7 @@ final class InjectedFaults {
 
     @Override
     public void syncDirectory(Path directory) {
-      beforeSync(directory);
+      injectSyncDelayOrFailure(directory);
       real.syncDirectory(directory);
     }
 
@@ -169,7 +169,7 @@ final class InjectedFaults {
 
     @Override
     public void write(long position, Bytes content) {
-      beforeGrowth("write", path);
+      throwIfDiskFullOrBroken("write", path);
       List<Signal.Inject> tearing = rulesOf(HostFault.TORN_WRITE);
       if (tearing.isEmpty()) {
         real.write(position, content);
@@ -187,7 +187,7 @@ final class InjectedFaults {
 
     @Override
     public void sync() {
-      beforeSync(path);
+      injectSyncDelayOrFailure(path);
       real.sync();
     }
 

@@ -15,7 +15,7 @@ record Interception(NodeHost host, Interceptor behaviours) implements PeerInterc
     PeerInterceptor.disableCompactBlocks(connection);
     host.execute(
         () -> {
-          host.learnPair(connection);
+          host.loadTargetGenesisIfMissing(connection);
           host.connections().onOpened(connection);
         });
   }
@@ -31,7 +31,8 @@ record Interception(NodeHost host, Interceptor behaviours) implements PeerInterc
         () -> {
           Transmission outgoing =
               new Transmission(host.name(), host.nameOf(to), host.pairOf(to), message);
-          host.connections().handle(to, written, () -> behaviours.onOutgoing(outgoing));
+          host.connections()
+              .runWithCurrentConnection(to, written, () -> behaviours.onOutgoing(outgoing));
         });
     return true;
   }
@@ -48,7 +49,8 @@ record Interception(NodeHost host, Interceptor behaviours) implements PeerInterc
           Transmission incoming =
               new Transmission(
                   host.nameOf(from), host.name(), host.pairOf(from), received.message());
-          host.connections().handle(from, () -> {}, () -> behaviours.onIncoming(incoming));
+          host.connections()
+              .runWithCurrentConnection(from, () -> {}, () -> behaviours.onIncoming(incoming));
           received.acknowledge();
         });
     return true;

@@ -71,7 +71,7 @@ public final class NodeAgent implements AutoCloseable {
   private NodeAgent(ChaosNodeSetup setup, boolean guest, Consumer<Event> events)
       throws IOException {
     this.setup = setup;
-    this.actor = ScheduledAdversary.actor(setup.scenario(), setup.name());
+    this.actor = ScheduledAdversary.ruleOwnerName(setup.scenario(), setup.name());
     this.events = events;
     this.directory = Files.createTempDirectory("adn-chaos");
     this.server =
@@ -118,7 +118,7 @@ public final class NodeAgent implements AutoCloseable {
    * Like {@link #open}, for a validator in a user's own network. The node switches its rules by
    * itself, and reports that. It reports {@link Event.ChainOpened} with the heights from which the
    * scenario counts, and {@link Event.MessageSent} for what it sends and receives from then on.
-   * After it has stopped, its home needs {@link Watermarks#release}.
+   * After it has stopped, its home needs {@link Watermarks#raiseAndUnblockStart}.
    */
   public static NodeAgent openGuest(ChaosNodeSetup setup, Consumer<Event> events) {
     return open(setup, true, events);
@@ -167,7 +167,7 @@ public final class NodeAgent implements AutoCloseable {
     } else if (event instanceof Event.KeyAdded added) {
       rememberAndSend("key " + added.key(), Signal.Happened.of(event));
     } else if (event instanceof Event.BlockStored stored && setup.scenario().isLife()) {
-      forwardCommitteeBlock(stored);
+      forwardBlockIfAffectsCommittee(stored);
     } else if (event instanceof Event.RunStarted
         || event instanceof Event.OperationStarted
         || event instanceof Event.CalmStarted
@@ -177,10 +177,10 @@ public final class NodeAgent implements AutoCloseable {
   }
 
   /** Tells once of each block that proposes or makes a change of the committee. */
-  private synchronized void forwardCommitteeBlock(Event.BlockStored stored) {
+  private synchronized void forwardBlockIfAffectsCommittee(Event.BlockStored stored) {
     Block block = stored.block().block();
     String subject = stored.chain() + " " + block.height();
-    if ((block.header().endsEpoch()
+    if ((block.header().changesCommittee()
             || !NodeHost.changesIn(block).isEmpty()
             || !NodeHost.yesVotersIn(block).isEmpty())
         && !briefing.containsKey(subject)) {
@@ -202,15 +202,16 @@ public final class NodeAgent implements AutoCloseable {
         rule.arguments()
             .duration("by")
             .orElse(fault == HostFault.CLOCK_JUMP ? CLOCK_JUMP : SLOW_FSYNC);
-    rememberAndSend(subject(fault, rule.id()), new Signal.Inject(rule.id(), fault, by.toMillis()));
+    rememberAndSend(
+        briefingKey(fault, rule.id()), new Signal.Inject(rule.id(), fault, by.toMillis()));
   }
 
   public synchronized void lift(HostFault fault, Rule rule) {
-    briefing.remove(subject(fault, rule.id()));
+    briefing.remove(briefingKey(fault, rule.id()));
     send(new Signal.Lift(rule.id()));
   }
 
-  private static String subject(HostFault fault, String rule) {
+  private static String briefingKey(HostFault fault, String rule) {
     return fault + " " + rule;
   }
 
@@ -237,7 +238,7 @@ public final class NodeAgent implements AutoCloseable {
   private void serve() {
     while (server.isOpen()) {
       try (SignalLink process = new SignalLink(server.accept())) {
-        setLink(Optional.of(process));
+        replaceLinkAndSendBriefing(Optional.of(process));
         for (var next = process.receive(); next.isPresent(); next = process.receive()) {
           receive(next.get());
         }
@@ -247,12 +248,12 @@ public final class NodeAgent implements AutoCloseable {
         failure.compareAndSet(
             null, "Cannot record an event of " + setup.name() + ": " + e.getMessage());
       } finally {
-        setLink(Optional.empty());
+        replaceLinkAndSendBriefing(Optional.empty());
       }
     }
   }
 
-  private synchronized void setLink(Optional<SignalLink> process) {
+  private synchronized void replaceLinkAndSendBriefing(Optional<SignalLink> process) {
     link = process;
     briefed = false;
     sendBriefingIfReady();
@@ -262,7 +263,7 @@ public final class NodeAgent implements AutoCloseable {
     if (signal instanceof Signal.Happened(String line)) {
       Event event = HistoryJson.decode(line);
       if (event instanceof Event.RuleFired fired) {
-        forgetTornWrite(fired.rule());
+        dropTornWriteFromBriefing(fired.rule());
       }
       events.accept(event);
     } else if (signal instanceof Signal.Failed(String reason)) {
@@ -272,8 +273,8 @@ public final class NodeAgent implements AutoCloseable {
     }
   }
 
-  private synchronized void forgetTornWrite(String rule) {
-    briefing.remove(subject(HostFault.TORN_WRITE, rule));
+  private synchronized void dropTornWriteFromBriefing(String rule) {
+    briefing.remove(briefingKey(HostFault.TORN_WRITE, rule));
   }
 
   @Override

@@ -72,16 +72,16 @@ final class NodeHost implements ProcessHost {
     if (event instanceof Event.GenesisCreated(PairName name, GenesisPair genesis)) {
       pairs.put(name, genesis);
     } else if (event instanceof Event.KeyAdded(String node, PublicKey key) && node.equals(name())) {
-      KeyFiles.find(home(), key).ifPresent(keys::add);
+      KeyFiles.findAndDecryptKey(home(), key).ifPresent(keys::add);
     } else if (event instanceof Event.BlockStored stored) {
       proposed.addAll(changesIn(stored.block().block()));
       yes.putAll(yesVotersIn(stored.block().block()));
-      updateCommittee(stored.chain(), stored.block().block().header());
+      inferNextCommitteeFromHeader(stored.chain(), stored.block().block().header());
     }
   }
 
   /** Finds the committee that a header names, among the results of all proposals. */
-  private void updateCommittee(ChainName chain, Header header) {
+  private void inferNextCommitteeFromHeader(ChainName chain, Header header) {
     CommitteeHistory known = committees(chain).orElseThrow();
     Committee now = known.current();
     Stream.concat(
@@ -93,7 +93,7 @@ final class NodeHost implements ProcessHost {
                         change.incomingApplication().stream()
                             .noneMatch(one -> now.contains(one.key())))
                 .flatMap(change -> tryApply(change, now).stream()))
-        .filter(next -> header.endsEpoch() && next.hash().equals(header.nextCommittee()))
+        .filter(next -> header.changesCommittee() && next.hash().equals(header.nextCommittee()))
         .findFirst()
         .ifPresent(
             next -> {
@@ -125,7 +125,7 @@ final class NodeHost implements ProcessHost {
   }
 
   /** Reads the target genesis from the home if the node has upgraded before the run noticed. */
-  void learnPair(PeerConnection connection) {
+  void loadTargetGenesisIfMissing(PeerConnection connection) {
     if (pairOf(connection) == PairName.TARGET && !pairs.containsKey(PairName.TARGET)) {
       new ChainDirectory(new FileDisk(), new HomeLayout(home()), connection.pair().orElseThrow())
           .readGenesis()
@@ -186,7 +186,7 @@ final class NodeHost implements ProcessHost {
   }
 
   @Override
-  public Optional<BlockTree> tree(ChainName chain, long height) {
+  public Optional<BlockTree> findBlockTree(ChainName chain, long height) {
     return genesis(chain.pair())
         .flatMap(
             pair ->

@@ -97,7 +97,7 @@ final class RecordingSigner implements Signer {
           position.round() < FAR_ROUND
               ? position
               : new Position(position.height(), Integer.MAX_VALUE, SigningStep.PRECOMMIT));
-      watermarks.recordForgedPositions(key.publicKey(), newest);
+      watermarks.saveForgedPositionsAndBlockStart(key.publicKey(), newest);
     }
     return true;
   }

@@ -38,14 +38,14 @@ final class ScheduledAdversary implements Interceptor {
   ScheduledAdversary(
       Host host, Scenario scenario, Behaviors behaviors, RuleSchedule.Listener listener) {
     this.scenario = scenario;
-    this.actor = actor(scenario, host.name());
+    this.actor = ruleOwnerName(scenario, host.name());
     this.rules = scenario.rulesOf(actor);
     this.schedule = new RuleSchedule(rules, host.scheduler(), listener);
     this.adversary = new Adversary(host, scenario, behaviors, schedule);
   }
 
   /** Returns the name under which the scenario lists a node's rules. Twins share them. */
-  static String actor(Scenario scenario, String node) {
+  static String ruleOwnerName(Scenario scenario, String node) {
     return scenario.byzantine().stream()
         .filter(
             name -> node.equals(name + Adversary.TWIN_SUFFIX) && scenario.rulesOf(node).isEmpty())
@@ -63,7 +63,7 @@ final class ScheduledAdversary implements Interceptor {
 
   void onEvent(Event event) {
     if (event instanceof Event.RuleStarted(String id)) {
-      findRule(id).ifPresent(schedule::start);
+      findRule(id).ifPresent(schedule::startIfWaiting);
       schedule.onHeightReached(ChainName.ALPHA, 1);
     } else if (event instanceof Event.RuleEnded(String id)) {
       findRule(id).ifPresent(schedule::endForGood);

@@ -32,7 +32,8 @@ final class SignalLink implements AutoCloseable {
   SignalLink(SocketChannel channel) {
     this.channel = channel;
     this.in = new BufferedReader(new InputStreamReader(Channels.newInputStream(channel), UTF_8));
-    this.writer = Thread.ofPlatform().daemon().name("chaos-signals-out").start(this::write);
+    this.writer =
+        Thread.ofPlatform().daemon().name("chaos-signals-out").start(this::writeQueuedUntilClosed);
   }
 
   /** Queues a signal. It is dropped if the link is closed. Any thread may call this. */
@@ -58,7 +59,7 @@ final class SignalLink implements AutoCloseable {
         .map(type -> (Signal) Json.read(line.substring(line.indexOf('{')), type));
   }
 
-  private void write() {
+  private void writeQueuedUntilClosed() {
     try {
       OutputStream out = new BufferedOutputStream(Channels.newOutputStream(channel));
       while (true) {

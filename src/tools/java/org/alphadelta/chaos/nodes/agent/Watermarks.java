@@ -34,17 +34,17 @@ public record Watermarks(HomeLayout home) {
   private static final String FORGED = "adn chaos join has signed up to ";
 
   /** Covers the key's vote in the newest block of each chain, which a start checks. */
-  void coverStoredBlocks() {
+  void raiseToCoverStoredVotes() {
     for (GenesisPair pair : ChainDirectory.readAllPairs(new FileDisk(), home)) {
       for (SignRecord record : readSigningStates()) {
         if (record.chain().equals(pair.id().chain(record.chain().kind()))) {
-          coverNewest(record, home.blocks(pair.id(), record.chain().kind()));
+          raiseIfNewestBlockContradicts(record, home.blocks(pair.id(), record.chain().kind()));
         }
       }
     }
   }
 
-  private void coverNewest(SignRecord record, Path blocks) {
+  private void raiseIfNewestBlockContradicts(SignRecord record, Path blocks) {
     long newest = StoredBlocks.readHeight(blocks);
     List<PublicKey> keys = new ValidatorKeyFiles(home.validatorKey()).readPublicKeys();
     for (CommittedBlock block : StoredBlocks.read(blocks, Set.of(newest)).blocks().values()) {
@@ -57,10 +57,10 @@ public record Watermarks(HomeLayout home) {
   }
 
   /**
-   * Notes durably how far behaviours have signed. Until {@link #release}, {@code adn start} refuses
-   * the home.
+   * Notes durably how far behaviours have signed. Until {@link #raiseAndUnblockStart}, {@code adn
+   * start} refuses the home.
    */
-  void recordForgedPositions(PublicKey key, Map<ChainId, Position> newest) {
+  void saveForgedPositionsAndBlockStart(PublicKey key, Map<ChainId, Position> newest) {
     List<String> lines = new ArrayList<>();
     newest.forEach(
         (chain, position) ->
@@ -71,14 +71,14 @@ public record Watermarks(HomeLayout home) {
                         .canonical()
                         .hex()));
     marker().set(lines);
-    new SigningOrigin(new FileDisk(), home, new ValidatorId(key)).suspend();
+    new SigningOrigin(new FileDisk(), home, new ValidatorId(key)).markSuspended();
   }
 
   /**
    * Returns the signing states that the home would need in order to cover what behaviours have
    * signed. It is empty once the node itself has signed later messages. The node may be running.
    */
-  public List<SignRecord> missingSigningStates() {
+  public List<SignRecord> computeRaisedSigningStates() {
     List<SignRecord> missing = new ArrayList<>();
     for (SignRecord forged : readForgedPositions()) {
       readSigningStates().stream()
@@ -86,13 +86,13 @@ public record Watermarks(HomeLayout home) {
               own ->
                   own.chain().equals(forged.chain()) && own.validator().equals(forged.validator()))
           .filter(own -> own.watermark().compareTo(forged.watermark()) <= 0)
-          .forEach(own -> missing.add(raiseTo(own, forged.watermark())));
+          .forEach(own -> missing.add(withWatermarkAt(own, forged.watermark())));
     }
     return missing;
   }
 
   /** Forgets the node's own message at an equal position, which a forged one would contradict. */
-  private static SignRecord raiseTo(SignRecord own, Position forged) {
+  private static SignRecord withWatermarkAt(SignRecord own, Position forged) {
     return own.watermark().equals(forged)
         ? new SignRecord(
             own.chain(), own.validator(), forged, Optional.empty(), own.ordinal(), own.lastHeight())
@@ -100,22 +100,24 @@ public record Watermarks(HomeLayout home) {
   }
 
   /**
-   * Stores the {@link #missingSigningStates} signing states, returns them, and lets the home start
-   * again.
+   * Stores the {@link #computeRaisedSigningStates} signing states, returns them, and lets the home
+   * start again.
    */
-  public List<SignRecord> release() {
-    List<SignRecord> raised = missingSigningStates();
+  public List<SignRecord> raiseAndUnblockStart() {
+    List<SignRecord> raised = computeRaisedSigningStates();
     raised.forEach(record -> FileSignState.overwrite(new FileDisk(), home, record));
-    if (isHeld()) {
+    if (hasForgedPositions()) {
       new SigningOrigin(new FileDisk(), home, readForgedPositions().getFirst().validator())
-          .resume();
+          .clearSuspended();
       marker().clear();
     }
     return raised;
   }
 
-  /** Returns whether behaviours have signed something since the last {@link #release}. */
-  public boolean isHeld() {
+  /**
+   * Returns whether behaviours have signed something since the last {@link #raiseAndUnblockStart}.
+   */
+  public boolean hasForgedPositions() {
     return !readForgedPositions().isEmpty();
   }
 
