@@ -1,5 +1,6 @@
 """Shows that the checks of the documentation site find faults. It needs Debian's Python, which has MkDocs."""
 
+import re
 import sys
 import tempfile
 import unittest
@@ -8,9 +9,12 @@ from types import SimpleNamespace
 
 from markdown import markdown
 from mkdocs.structure.files import File, Files
+from mkdocs.utils import get_theme_dir
 
-sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "deploy/packaging/site"))
+PACKAGING = Path(__file__).resolve().parents[1] / "deploy/packaging"
+sys.path[:0] = [str(PACKAGING), str(PACKAGING / "site")]
 import hooks
+import notices
 
 
 class SiteTest(unittest.TestCase):
@@ -27,6 +31,12 @@ class SiteTest(unittest.TestCase):
         with self.assertLogs(hooks.log, "WARNING") as logged:
             hooks.on_nav(SimpleNamespace(pages=[SimpleNamespace(file=files[0])]), Files(files))
         self.assertEqual([each.message.split()[0] for each in logged.records], ["new.md", "adr/0000-new.md"])
+
+    def test_the_notices_list_every_library_in_the_source_maps_of_the_theme(self):
+        maps = "".join(path.read_text(encoding="utf-8") for path in Path(get_theme_dir("material")).glob("assets/**/*.map"))
+        bundled = set(re.findall(r"node_modules/([\w-]+)/", maps))
+        self.assertIn("lunr", bundled)
+        self.assertEqual(bundled - {work["name"] for work in notices.describe_theme("1")["components"]}, set())
 
     def test_a_command_stays_code_inside_its_step(self):
         page = markdown(hooks.indent_lists("Steps:\n1. Run:\n\n       adn start\n2. Wait."))

@@ -98,6 +98,7 @@ class Contents(unittest.TestCase):
             self.assertIn(b"Wallets and exchanges", site["index.html"])
             self.assertIn(b"reference/public-api.html#get-readyz", site["search/search_index.js"])
             self.assertIn(b"Material for MkDocs", site["notices.txt"])
+            self.assertIn("pkg:pypi/mkdocs-material@", (FOLDER / (package + ".cdx.json")).read_text())
 
     def test_the_native_libraries_are_unpacked(self):
         for package in self.packages:

@@ -25,7 +25,7 @@ from typing import NamedTuple
 import formats
 from documents import REFERENCE, SITE, build_site
 from formats import Directory, File, Link, read, read_tree, sha256, text, under
-from notices import Libraries, hashes
+from notices import THEME, Libraries, describe_theme, hashes
 from runtime import Runtime, output, release_of, system
 
 HERE = Path(__file__).resolve().parent
@@ -131,6 +131,7 @@ class Packages:
         self.entry = read_tree(scratch / "entry")
         self.runtime, self.javadoc = runtime.result(), api.result()
         site.result()
+        self.theme = describe_theme(output("dpkg-query", "-Wf", "${source:Upstream-Version}", THEME))
         self.generated = under("docs/reference", read_tree(REFERENCE)) | under("site", read_tree(SITE))
         base, self.system_components = system(self.runtime.libraries())
         # Both images share these layers, and so do releases with the same JDK and libraries.
@@ -181,7 +182,7 @@ class Packages:
     def tarball(self, flavour):
         name = f"{flavour.package}-{self.version}"
         tree = self._installation(flavour, NATIVE)
-        sbom = self._sbom(flavour, tree)
+        sbom = self._sbom(flavour, tree, [self.theme])
         tree |= self._legal(sbom) | self._documents(flavour)
         tree |= {f"completions/adn.{shell}": script for shell, script in self.completions[flavour.builds[0]].items()}
         return name + ".tar.gz", formats.compress(formats.tar(under(name, tree), self.time)), sbom
@@ -189,7 +190,7 @@ class Packages:
     def debian(self, flavour):
         own = read_tree(HERE / "debian")
         installation = self._installation(flavour, [PLATFORM]) | under("runtime", self.runtime.tree)
-        sbom = self._sbom(flavour, installation, [self.runtime.component])
+        sbom = self._sbom(flavour, installation, [self.runtime.component, self.theme])
         documents = self._legal(sbom) | self._documents(flavour)
         documents |= {"copyright": own.pop("copyright"), "deploy": Link("../../../lib/adn/deploy")}
         version = self.version.replace("-", "~")  # a pre-release sorts before its release

@@ -30,6 +30,9 @@ SUPPLEMENTS = read_tree(Path(__file__).parent / "licenses")
 # The standard texts of these licences are complete. Any other needs the library's own, with its copyright line.
 STANDARD = {"Apache-2.0", "BUSL-1.1", "EPL-2.0", "LGPL-2.1-only", "MIT-0"}
 
+THEME = "mkdocs-material"
+THEME_NOTICES = Path(__file__).parent / "site/theme/notices.txt"
+
 
 def jar_name(component):
     classifier = re.search(r"[?&]classifier=([^&]+)", component["purl"])
@@ -49,6 +52,17 @@ def supplements(jar):
 
 def hashes(content):
     return [{"alg": "SHA-256", "content": sha256(content)}]
+
+
+def describe_theme(version):
+    """Returns the site's theme as a component, with the works that its notices list. It does not record their versions."""
+    works = {
+        name: {"type": "library", "bom-ref": "site/" + name, "name": name, "licenses": [{"license": {"id": licence}}]}
+        for licence, lines in re.findall(r"(?m)^(\S+):\n((?: +.*\n)+)", THEME_NOTICES.read_text(encoding="utf-8"))
+        for name in re.findall(r"(?m)^ +([\w-]+)", lines)
+    }
+    theme = works.pop(THEME)
+    return theme | {"version": version, "purl": f"pkg:pypi/{THEME}@{version}", "components": list(works.values())}
 
 
 class Libraries:
