@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.DoubleSummaryStatistics;
 import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
 import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.ledger.StoredAlphaView;
 import org.alphadelta.store.chain.LevelBlockStore;
@@ -87,8 +88,16 @@ final class StoreLoad implements AutoCloseable {
         Arrays.stream(threads, 0, Thread.enumerate(threads))
             .filter(thread -> thread.getName().equals("page-collector"))
             .findAny();
-    collector.ifPresent(Uninterruptibles::joinUninterruptibly);
+    collector.ifPresent(StoreLoad::joinWithoutPauses);
     return collector.isPresent();
+  }
+
+  /** The collector pauses for the sake of new blocks, but none is appended meanwhile. */
+  private static void joinWithoutPauses(Thread collector) {
+    while (collector.isAlive()) {
+      LockSupport.unpark(collector);
+      Uninterruptibles.joinUninterruptibly(collector, Duration.ofMillis(1));
+    }
   }
 
   /** Returns what this process has written, as soon as the merges in the background have ended. */

@@ -24,6 +24,7 @@ import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.FreeSpaceCheck;
 import org.alphadelta.store.disk.StoreClosed;
 import org.alphadelta.store.disk.StoreDamage;
+import org.alphadelta.store.disk.Volumes;
 import org.iq80.leveldb.WriteBatch;
 
 /**
@@ -243,6 +244,10 @@ final class AccountPages implements AutoCloseable {
     } finally {
       source.replacing.unlock();
     }
+  }
+
+  long measureFreeBytes() {
+    return Volumes.freeBytes(folder);
   }
 
   /** Returns the number of the newest page that is in a file. */

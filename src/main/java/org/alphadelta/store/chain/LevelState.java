@@ -1,13 +1,13 @@
 package org.alphadelta.store.chain;
 
 import com.google.common.collect.Lists;
-import com.google.common.util.concurrent.Uninterruptibles;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.LongStream;
@@ -186,7 +186,9 @@ final class LevelState {
             pages,
             page -> read(ACCOUNTS, page, Long.MAX_VALUE),
             roots,
-            Uninterruptibles::sleepUninterruptibly));
+            // A thread that waits for the collection can end a pause by unparking.
+            pause -> LockSupport.parkNanos(pause.toNanos()),
+            pages::measureFreeBytes));
   }
 
   Optional<BlockStore.Hold> tryHoldState(long height) {

@@ -9,6 +9,7 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import org.alphadelta.ledger.tree.StateNode;
 import org.alphadelta.ledger.tree.StateNode.Branch;
 import org.alphadelta.ledger.tree.StateNode.Stored;
@@ -27,7 +28,8 @@ import org.alphadelta.store.chain.StateNodes.Page;
  * therefore be appended during a collection, which looks only at pages up to its newest root.
  *
  * <p>Marking reads and hashes the whole tree. At full speed it would take a core from consensus, so
- * it pauses for as long as it is ahead of the blocks.
+ * it pauses for as long as it is ahead of the blocks, and the disk has room for what they write
+ * meanwhile.
  */
 final class PageCollector {
   /** A collection reads and rewrites the live pages. It waits for this many times more garbage. */
@@ -52,12 +54,17 @@ final class PageCollector {
   /** Marking keeps this pace with the blocks, so it ends halfway to the next collection. */
   private static final int WRITTEN_PER_MARKED = GROWTH / 2;
 
+  /** Marking pauses only if this much would stay free after the collected files had doubled. */
+  static final long SPARE_BYTES = 1L << 30;
+
   private final AccountPages pages;
   private final Function<Stored, StateNode> reader;
   private final List<Stored> roots;
   private final long limit;
   private final long lastPageAtStart;
   private final Consumer<Duration> sleeper;
+  private final LongSupplier freeBytes;
+  private final long minFreeBytesToPause;
 
   /** The files to collect, by their last page. */
   private final NavigableMap<Long, Marks> files = new TreeMap<>();
@@ -73,12 +80,15 @@ final class PageCollector {
    * @param reader reads and verifies a page
    * @param roots the accounts trees to keep, oldest first. All later trees are kept too.
    * @param sleeper pauses the calling thread
+   * @param freeBytes measures the free space of the pages' volume
    */
   PageCollector(
       AccountPages pages,
       Function<Stored, StateNode> reader,
       List<Stored> roots,
-      Consumer<Duration> sleeper) {
+      Consumer<Duration> sleeper,
+      LongSupplier freeBytes) {
+    this.freeBytes = freeBytes;
     this.sleeper = sleeper;
     this.lastPageAtStart = pages.lastPageNumberInFiles();
     this.pages = pages;
@@ -88,6 +98,8 @@ final class PageCollector {
     pages
         .sealFilesUpTo(limit)
         .forEach(file -> files.put(file.last(), new Marks(file, new BitSet())));
+    this.minFreeBytesToPause =
+        SPARE_BYTES + files.values().stream().mapToLong(marks -> marks.file().length()).sum();
   }
 
   /** Returns the page number that the oldest kept state must reach for the next collection. */
@@ -120,7 +132,9 @@ final class PageCollector {
     } else if (node instanceof Stored page && page.number() > marked) {
       markSlot(page.number());
       live++;
-      if (live % STEP_PAGES == 0 && isMarkingAheadOfWrites()) {
+      if (live % STEP_PAGES == 0
+          && isMarkingAheadOfWrites()
+          && freeBytes.getAsLong() >= minFreeBytesToPause) {
         sleeper.accept(PAUSE);
       }
       markLivePages(reader.apply(page), marked);

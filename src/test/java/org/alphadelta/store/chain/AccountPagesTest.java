@@ -362,7 +362,8 @@ class AccountPagesTest {
       open.database.commit(
           batch -> open.pages.add(batch, pages(1, live.getLast().intValue(), 8), false));
       for (int run = 0; run < 2; run++) {
-        new PageCollector(open.pages, page -> new StateNode.Empty(), roots, pause -> {}).run();
+        new PageCollector(open.pages, page -> new StateNode.Empty(), roots, pause -> {}, () -> 0)
+            .run();
         List<PageFiles.Slot> kept =
             open.pages.readAndReportDamage(
                 files -> files.readSlots(open.list().files().getFirst()));
@@ -372,8 +373,9 @@ class AccountPagesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"0, 4", "5, 2", "8, 0"})
-  void markingPausesOnlyWhileItIsAheadOfTheBlocks(int writtenSteps, int expectedPauses) {
+  @CsvSource({"0, 1000000, 4", "5, 1000000, 2", "8, 1000000, 0", "0, 1000, 0"})
+  void markingPausesOnlyWhileItIsAheadOfTheBlocksAndTheDiskHasRoom(
+      int writtenSteps, long roomBytes, int expectedPauses) {
     int live = 4 * PageCollector.STEP_PAGES;
     List<Stored> roots =
         LongStream.rangeClosed(1, live)
@@ -383,7 +385,12 @@ class AccountPagesTest {
     try (OpenState open = open(REAL)) {
       open.database.commit(batch -> open.pages.add(batch, pages(1, live, 8), false));
       PageCollector collector =
-          new PageCollector(open.pages, page -> new StateNode.Empty(), roots, pauses::add);
+          new PageCollector(
+              open.pages,
+              page -> new StateNode.Empty(),
+              roots,
+              pauses::add,
+              () -> PageCollector.SPARE_BYTES + roomBytes);
       open.database.commit(
           batch ->
               open.pages.add(
