@@ -3,13 +3,17 @@ package org.alphadelta;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Iterables;
+import com.google.common.collect.Lists;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.alphadelta.consensus.SourceEdit;
+import org.alphadelta.consensus.engine.EditedProduct;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -28,17 +32,35 @@ class SeededEditsTest {
     "cluster.SeededSeatBugsTest, chosen",
     "consensus.engine.SeededBugs, values"
   })
-  void everyEditStillApplies(String type, String method) throws ReflectiveOperationException {
+  void everyEditStillAppliesAndCompiles(String type, String method)
+      throws ReflectiveOperationException {
     Method bugs = Class.forName("org.alphadelta." + type).getDeclaredMethod(method);
     bugs.setAccessible(true);
-    List<SourceEdit> edits = new ArrayList<>();
+    List<List<SourceEdit>> builds = new ArrayList<>();
     for (Object bug : elements(bugs.invoke(null))) {
-      Iterables.filter(parts(bug), SourceEdit.class).forEach(edits::add);
+      List<SourceEdit> edits = Lists.newArrayList(Iterables.filter(parts(bug), SourceEdit.class));
+      builds.stream()
+          .filter(build -> applyTogether(Iterables.concat(build, edits)))
+          .findFirst()
+          .ifPresentOrElse(build -> build.addAll(edits), () -> builds.add(edits));
     }
 
-    assertThat(edits)
-        .isNotEmpty()
-        .allSatisfy(edit -> assertThat(edit.applied(SourceEdit.source(edit.in()))).isNotEmpty());
+    assertThat(Iterables.concat(builds)).isNotEmpty();
+    assertThat(builds).allSatisfy(build -> assertThat(EditedProduct.of(build)).isNotNull());
+  }
+
+  /** Bugs share a run of the compiler, unless they edit the same text. */
+  private static boolean applyTogether(Iterable<SourceEdit> edits) {
+    Map<Class<?>, String> sources = new HashMap<>();
+    try {
+      for (SourceEdit edit : edits) {
+        sources.put(
+            edit.in(), edit.applied(sources.computeIfAbsent(edit.in(), SourceEdit::source)));
+      }
+      return true;
+    } catch (IllegalStateException overlap) {
+      return false;
+    }
   }
 
   private static List<?> parts(Object bug) throws IllegalAccessException {

@@ -205,7 +205,7 @@ class SeededNodeBugsTest {
     JOURNAL_OMITS_MISSED_HEIGHTS(
         "health.DutyLog",
         "stretch.count() > 0",
-        "!(BUG && stretch.isPartOfOwnHistory()) && @",
+        "!(BUG && stretch.isOwn()) && @",
         journal("", "does = kill, node = v2, for = 6s", "misses-heights = [v2]")),
     JOURNAL_OMITS_A_PAUSE(
         "runtime.PauseDetector",

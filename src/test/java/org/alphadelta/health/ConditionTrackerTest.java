@@ -40,7 +40,7 @@ class ConditionTrackerTest {
   }
 
   @ParameterizedTest
-  @MethodSource("org.alphadelta.core.condition.ConditionCode#inStatus")
+  @MethodSource("org.alphadelta.core.condition.ConditionCode#codesShownInStatus")
   void eachConditionSwitchesOnAndOff(ConditionCode code) {
     assertThat(holds(HEALTHY, 60_000)).isEmpty();
     List<ConditionCode> active =

@@ -64,7 +64,7 @@ class ChainChannelTest {
                 getClass().getClassLoader(),
                 new Class<?>[] {BlockStore.class},
                 (store, method, arguments) ->
-                    method.getName().equals("split")
+                    method.getName().equals("splitProof")
                         ? Optional.of(split)
                         : changes.stream()
                             .skip((long) arguments[0])

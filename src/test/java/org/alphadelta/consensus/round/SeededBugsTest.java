@@ -108,7 +108,7 @@ class SeededBugsTest {
 
   @Test
   void anEditThatChangesNothingIsNotAccused() {
-    String same = "return Quorum.agreement(weight, total);";
+    String same = "class VoteKeeper";
     EditedProduct product = EditedProduct.of(List.of(new SourceEdit(VoteKeeper.class, same, same)));
     for (Net net : Net.values()) {
       assertThat(net.notices(product)).as("%s", net).isEmpty();
