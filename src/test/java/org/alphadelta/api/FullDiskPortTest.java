@@ -7,6 +7,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.util.List;
 import org.alphadelta.api.http.HttpServer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -23,11 +24,21 @@ class FullDiskPortTest {
               "adn_disk_free_bytes 4096.0",
               "adn_condition{code=\"disk-low\",severity=\"warning\"} 1.0",
               "adn_condition{code=\"chain-stalled\",severity=\"critical\"} 0.0");
-      for (String path : new String[] {"/readyz", "/testnet/alpha/height/latest"}) {
-        HttpResponse<String> refused = get(client, port, path);
-        assertThat(refused.statusCode()).isEqualTo(503);
-        assertThat(refused.body()).contains("urn:adn:problem:disk-full");
-      }
+      HttpRequest broadcast =
+          HttpRequest.newBuilder(URI.create("http://" + port + "/network/transaction/broadcast"))
+              .POST(HttpRequest.BodyPublishers.ofString("a transaction"))
+              .build();
+      assertThat(
+              List.of(
+                  get(client, port, "/readyz"),
+                  get(client, port, "/readyz?verbose"),
+                  get(client, port, "/testnet/alpha/height/latest"),
+                  client.send(broadcast, HttpResponse.BodyHandlers.ofString())))
+          .allSatisfy(
+              refused -> {
+                assertThat(refused.statusCode()).isEqualTo(503);
+                assertThat(refused.body()).contains("urn:adn:problem:disk-full");
+              });
     }
   }
 

@@ -11,7 +11,7 @@ import org.alphadelta.core.condition.ConditionCode;
 
 /**
  * The public routes of a node that waits for disk space. {@code /metrics} reports the full disk,
- * and other queries fail with status 503 and the code {@code disk-full}.
+ * and other requests fail with status 503 and the code {@code disk-full}.
  */
 public final class FullDiskRoutes {
   /** No route has a path with more segments. */
@@ -26,7 +26,11 @@ public final class FullDiskRoutes {
         HttpOperation.get(
             "/metrics", "The full disk", call -> Metrics.ofFullDisk(freeBytes.getAsLong())));
     for (int segments = 1; segments <= MAX_SEGMENTS; segments++) {
-      all.add(HttpOperation.get("/{any}".repeat(segments), "Any other query", call -> refusal()));
+      String path = "/{any}".repeat(segments);
+      all.add(HttpOperation.get(path, "Any other query", call -> refusal()).withAnyQuery());
+      all.add(
+          HttpOperation.post(path, "Any post", HttpOperation.Body.NONE, call -> refusal())
+              .withAnyQuery());
     }
     return all;
   }
