@@ -122,6 +122,9 @@ public final class AdminTokens implements HttpGateway.Gate {
   /** The tokens that a restart would find. */
   private volatile List<Hashed> stored;
 
+  /** Whether the file may hold tokens that this object does not know. */
+  private volatile boolean isUnreadable;
+
   /** Writes follow one another, and each stores the tokens that are valid when it begins. */
   private CompletableFuture<?> lastWrite = CompletableFuture.completedFuture(true);
 
@@ -158,13 +161,14 @@ public final class AdminTokens implements HttpGateway.Gate {
     return new AdminTokens(generateToken(), "", file);
   }
 
-  private static TokenFile read(AtomicFile file) {
+  private TokenFile read(AtomicFile file) {
     TokenFile empty = new TokenFile(List.of(), Optional.empty());
     try {
       return file.read(MAX_FILE_BYTES)
           .map(content -> Json.read(content.utf8(), TokenFile.class))
           .orElse(empty);
     } catch (Json.MalformedException | DiskFailure damaged) {
+      isUnreadable = true;
       LogCode.HTTP_TOKENS_UNREADABLE.log(
           "cannot read {}, so no named admin token works. Run 'adn token create' for each.",
           file.path());
@@ -342,7 +346,14 @@ public final class AdminTokens implements HttpGateway.Gate {
     }
     Predicate<Hashed> isMeant = one -> one.name().equals(name);
     if (!remove(isMeant) && stored.stream().noneMatch(isMeant)) {
-      throw NodeClient.notFoundError("token", name, "a name from 'adn token list'");
+      throw isUnreadable
+          ? refusal(
+              Status.UNEXPECTED,
+              NOT_STORED,
+              "Cannot read "
+                  + file.path()
+                  + ", so a restart may bring the token back. Delete the file, or stop the node, repair the file and try again.")
+          : NodeClient.notFoundError("token", name, "a name from 'adn token list'");
     }
     refusals.forget(name);
   }
@@ -401,6 +412,7 @@ public final class AdminTokens implements HttpGateway.Gate {
               TokenFile content = toTokenFile();
               file.replace(Json.write(content), Bytes.utf8("\n"));
               stored = content.tokens();
+              isUnreadable = false;
               return true;
             },
             Thread.ofPlatform().daemon().name("admin-tokens")::start);

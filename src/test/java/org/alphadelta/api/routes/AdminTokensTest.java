@@ -56,6 +56,16 @@ class AdminTokensTest {
   }
 
   @Test
+  void anUnreadableFileDoesNotProveThatATokenIsGone() throws IOException {
+    Files.writeString(directory.resolve("tokens"), "damaged");
+    AdminTokens tokens = start();
+    assertThatThrownBy(() -> tokens.revoke("alice")).hasMessageContaining("tokens-not-stored");
+
+    tokens.create("bob", Scope.NAMED, Optional.empty());
+    assertThatThrownBy(() -> tokens.revoke("alice")).hasMessageContaining("unknown-token");
+  }
+
+  @Test
   void tokensFromBeforeScopesKeepTheirRights() throws IOException {
     Files.writeString(
         directory.resolve("tokens"),
