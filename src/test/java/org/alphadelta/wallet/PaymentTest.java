@@ -17,6 +17,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.alphadelta.Records;
+import org.alphadelta.api.http.Refusals;
 import org.alphadelta.cli.Cli;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.AncestorProof;
@@ -102,6 +103,20 @@ class PaymentTest extends WalletFixture {
     node.isLosing = true;
     node.onOffer(signed -> node.held = Optional.of(signed));
     node.pay(signer, PAY).exitsWith(0);
+    assertThat(node.received()).isEqualTo(250);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "key, not-ready, --wait",
+    "key, deadline-passed, --wait",
+    "home, deadline-passed, --memo a"
+  })
+  void sendsTheSameTransferAgainAfterStatus503(String signer, String code, String option) {
+    assertThat(Refusals.status(code).code()).isEqualTo(503);
+    node.refuse(code, lost -> {});
+    node.pay(signer, "--amount 250 " + option).exitsWith(0);
+    assertThat(node.offered).hasSize(2).containsOnly(node.offered.getFirst());
     assertThat(node.received()).isEqualTo(250);
   }
 
