@@ -5,8 +5,8 @@ import org.alphadelta.p2p.budget.CostAccount;
 import org.alphadelta.p2p.budget.GroupedQueue;
 
 /**
- * Bounds the submissions that wait inside the node, whose queues cannot tell one client from
- * another. Free slots go round-robin, first by subnet and then by address. Thread-safe.
+ * Bounds the submissions or queries that wait inside the node, whose queues cannot tell one client
+ * from another. Free slots go round-robin, first by subnet and then by address. Thread-safe.
  */
 final class SubmissionSlots {
   static final int SLOTS = 4;

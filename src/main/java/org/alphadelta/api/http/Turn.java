@@ -23,6 +23,11 @@ public interface Turn {
         public <T> T submit(int transactions, Supplier<CompletionStage<T>> submission) {
           return await(submission.get());
         }
+
+        @Override
+        public <T> T query(Supplier<CompletionStage<T>> question) {
+          return RouteTable.await(question.get());
+        }
       };
 
   /** Waits, free of charge, for something that causes the node next to no work. */
@@ -34,4 +39,10 @@ public interface Turn {
    * is returned even if the request has to make room.
    */
   <T> T submit(int transactions, Supplier<CompletionStage<T>> submission);
+
+  /**
+   * Asks an actor for something that takes it some work, such as the status, once few other queries
+   * are in progress. The client pays a fixed price, however long the actor's mailbox is.
+   */
+  <T> T query(Supplier<CompletionStage<T>> question);
 }

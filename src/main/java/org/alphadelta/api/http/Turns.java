@@ -19,6 +19,9 @@ final class Turns {
   /** The mempool's work for one transaction. Signature checks have a budget of their own. */
   static final long TRANSACTION_NANOS = 40_000;
 
+  /** An estimate of the actors' work for one query. */
+  static final long QUERY_NANOS = 1_000_000;
+
   /** The most handlers that work at a time, which bounds their heap. */
   private static final int MAX_SERVED = 4;
 
@@ -29,6 +32,7 @@ final class Turns {
   private final Semaphore served = new Semaphore(MAX_SERVED, true);
   private final SubmissionSlots localSlots = new SubmissionSlots();
   private final SubmissionSlots remoteSlots = new SubmissionSlots();
+  private final SubmissionSlots querySlots = new SubmissionSlots();
 
   Turns(ClientTimeShare share, MonotonicClock clock) {
     this.share = share;
@@ -83,20 +87,39 @@ final class Turns {
     public <T> T submit(int transactions, Supplier<CompletionStage<T>> submission) {
       SubmissionSlots slots = client.isLocal() ? localSlots : remoteSlots;
       releaseAndCharge(transactions * TRANSACTION_NANOS);
+      acquireSlot(slots);
+      try {
+        return submission.get().toCompletableFuture().join();
+      } finally {
+        slots.release();
+        reacquireAfterSubmission();
+      }
+    }
+
+    @Override
+    public <T> T query(Supplier<CompletionStage<T>> question) {
+      if (client.isLocal()) {
+        return await(question.get());
+      }
+      releaseAndCharge(QUERY_NANOS);
+      acquireSlot(querySlots);
+      try {
+        return question.get().toCompletableFuture().join();
+      } finally {
+        querySlots.release();
+        acquire();
+      }
+    }
+
+    private void acquireSlot(SubmissionSlots slots) {
       activity.accept(Activity.QUEUED);
       try {
         slots.acquire(client);
       } catch (InterruptedException e) {
         throw HttpGateway.BUSY.toException();
       }
-      try {
-        // A client that disconnects must not free the slot, because its work is still queued.
-        activity.accept(Activity.SERVED);
-        return submission.get().toCompletableFuture().join();
-      } finally {
-        slots.release();
-        reacquireAfterSubmission();
-      }
+      // A client that disconnects must not free the slot, because its work is still queued.
+      activity.accept(Activity.SERVED);
     }
 
     /** Without a turn the handler still reports the result, or the client might pay again. */

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.alphadelta.api.http.Call;
 import org.alphadelta.api.http.Problem;
 import org.alphadelta.api.http.Status;
+import org.alphadelta.api.http.Turn;
 import org.alphadelta.chain.LedgerView;
 import org.alphadelta.chain.Liveness;
 import org.alphadelta.core.Hash;
@@ -33,11 +34,11 @@ record CommitteeView(LedgerView alpha, Set<PublicKey> seen, List<NodeStatus.Chai
 
   /** Returns the view of the Alpha chain that a request names. */
   static CommitteeView read(NodeClient client, Call call) {
-    return of(client, client.requireChain(call, ChainKind.ALPHA));
+    return of(client, client.requireChain(call, ChainKind.ALPHA), call.turn());
   }
 
   static CommitteeView ofRunning(NodeClient client) {
-    return of(client, client.requireCurrentChain(ChainKind.ALPHA));
+    return of(client, client.requireCurrentChain(ChainKind.ALPHA), Turn.UNLIMITED);
   }
 
   /**
@@ -45,8 +46,8 @@ record CommitteeView(LedgerView alpha, Set<PublicKey> seen, List<NodeStatus.Chai
    * validators and every newcomer, and connections alone those behind other nodes. A member whose
    * consensus messages have stopped does not count merely because it is connected.
    */
-  static CommitteeView of(NodeClient client, LedgerView alpha) {
-    NodeStatus status = client.status();
+  static CommitteeView of(NodeClient client, LedgerView alpha, Turn turn) {
+    NodeStatus status = turn.query(client.node()::status);
     Map<PublicKey, Long> signed = client.summaries().readLastSignedHeights(alpha);
     Set<PublicKey> seen = new TreeSet<>(signed.keySet());
     status.peers().forEach(peer -> peer.validator().ifPresent(seen::add));

@@ -76,7 +76,7 @@ public record NodeRoutes(NodePort node) {
   private HttpOperation statusRoute(
       String template, String summary, Function<NodeStatus, Record> view) {
     return HttpOperation.get(
-        template, summary, call -> Answer.ok(view.apply(await(node.status()))));
+        template, summary, call -> Answer.ok(view.apply(call.turn().query(node::status))));
   }
 
   private Answer serveEvidence(Call call) {
@@ -85,7 +85,7 @@ public record NodeRoutes(NodePort node) {
 
   private Answer serveUpgrade(Call call) {
     Hash proposal = call.pathHash("proposal");
-    for (NodeStatus.UpgradeProgress upgrade : await(node.status()).upgrades()) {
+    for (NodeStatus.UpgradeProgress upgrade : call.turn().query(node::status).upgrades()) {
       if (upgrade.proposal().equals(proposal)) {
         return Answer.ok(NodeResponses.upgrade(upgrade));
       }
@@ -108,6 +108,6 @@ public record NodeRoutes(NodePort node) {
   }
 
   private Answer serveMetrics(Call call) {
-    return Metrics.render(await(node.status()), node.names(), node.metrics().scrape());
+    return Metrics.render(call.turn().query(node::status), node.names(), node.metrics().scrape());
   }
 }

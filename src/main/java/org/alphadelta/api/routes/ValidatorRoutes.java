@@ -73,7 +73,7 @@ public record ValidatorRoutes(NodeClient client) {
     Optional<CommitteeView> alpha =
         client
             .findView(PairSelector.RUNNING, ChainKind.ALPHA)
-            .map(view -> CommitteeView.of(client, view));
+            .map(view -> CommitteeView.of(client, view, call.turn()));
     NetworkId network = client.node().network();
     ValidatorChanges changes = alpha.map(CommitteeView::changes).orElse(ValidatorChanges.EMPTY);
     return Answer.ok(

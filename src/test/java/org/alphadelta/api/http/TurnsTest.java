@@ -67,6 +67,48 @@ class TurnsTest {
   }
 
   @Test
+  void remoteQueriesAreBoundedAndTheirWaitIsFree() throws InterruptedException {
+    demand.beginWork();
+    for (int i = 0; i < SubmissionSlots.SLOTS; i++) {
+      start("10.0.0.1", turn -> turn.query(() -> reply));
+    }
+    Thread surplus =
+        start(
+            "10.0.0.1",
+            turn -> turn.query(() -> CompletableFuture.completedFuture(seen.add("surplus"))));
+    serve(
+        "127.0.0.1",
+        turn -> turn.query(() -> CompletableFuture.completedFuture(seen.add("local"))));
+    submit("10.0.0.2").join();
+
+    nanos.addAndGet(Duration.ofMinutes(1).toNanos());
+    reply.complete("reply");
+    surplus.join();
+    serve("10.0.0.1", turn -> seen.add("next"));
+
+    assertThat(seen).containsExactly("local", "10.0.0.2", "surplus", "next");
+  }
+
+  @Test
+  void eachQueryIsCharged() throws InterruptedException {
+    demand.beginWork();
+    reply.complete("reply");
+    Thread paused =
+        start(
+            "10.0.0.1",
+            turn -> {
+              for (long i = 0; i < ClientTimeShare.BURST_NANOS / Turns.QUERY_NANOS / 3; i++) {
+                turn.query(() -> reply);
+              }
+              return seen.add("done");
+            });
+
+    assertThat(seen).isEmpty();
+    nanos.addAndGet(ClientTimeShare.BURST_NANOS);
+    paused.join();
+  }
+
+  @Test
   void anIdleNodeDoesNotPause() {
     for (int i = 0; i < 10; i++) {
       serve("10.0.0.1", turn -> nanos.addAndGet(ClientTimeShare.BURST_NANOS));
