@@ -1,49 +1,23 @@
 package org.alphadelta.cli.genesis;
 
-import static com.google.common.base.Strings.lenientFormat;
-
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.access.HomeFiles;
-import org.alphadelta.access.InputFile;
-import org.alphadelta.access.SharedRecords;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.HomeOption;
-import org.alphadelta.client.WrongPins;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.NodeConfig;
-import org.alphadelta.config.PinFile;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
-import org.alphadelta.core.OperatorError;
-import org.alphadelta.core.Rejection;
-import org.alphadelta.core.Signer;
-import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.crypto.KeyFileException;
-import org.alphadelta.founding.GenesisAccounts;
-import org.alphadelta.genesis.AccountsRoot;
-import org.alphadelta.genesis.GenesisGenerator;
-import org.alphadelta.genesis.GenesisPair;
-import org.alphadelta.genesis.Pins;
-import org.alphadelta.genesis.SignedAttestation;
-import org.alphadelta.store.chain.ChainPointer;
-import org.alphadelta.store.chain.StateFiles;
-import org.alphadelta.store.disk.Disk;
-import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.founding.GenesisImporter;
 import org.alphadelta.store.disk.HomeLayout;
-import org.alphadelta.store.disk.HomeLock;
-import org.alphadelta.store.genesis.CachedGenesis;
-import org.alphadelta.store.genesis.CertificateStore;
-import org.alphadelta.store.genesis.GenesisCache;
-import org.alphadelta.store.signing.AttestationSlot;
-import org.alphadelta.store.signing.SigningOrigin;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -52,14 +26,6 @@ import picocli.CommandLine.Parameters;
 /**
  * {@code adn genesis import}: copies the genesis blocks of Alpha and Delta from a file into a
  * node's home directory.
- *
- * <p>The command verifies both blocks before it signs anything, and every write is idempotent. It
- * writes, in this order: the initial accounts, the signing state of both chains, the node's
- * signature over the genesis hashes if it is a governor, and a cached copy of the blocks. At its
- * next start, the node records the import in its journal and creates the chain directories.
- *
- * <p>The genesis of an upgrade is not signed here, because its proposal may lapse. The node accepts
- * and attests it once the upgrade is proven. Until then, another import replaces it.
  */
 @Command(
     name = "import",
@@ -73,8 +39,6 @@ import picocli.CommandLine.Parameters;
       "  adn genesis import genesis0/genesis.pair --home node1"
     })
 final class GenesisImport extends AdnCommand {
-
-  private final Disk disk = new FileDisk();
 
   @Parameters(
       paramLabel = "FILE",
@@ -95,212 +59,12 @@ final class GenesisImport extends AdnCommand {
     HomeLayout existing = home.requireHome();
     NodeConfig config = HomeFiles.loadConfig(existing, context());
     context().requireBuildSupports(config.network());
-    Pins pins = resolvePins(config);
-    GenesisPair pair = InputFile.read(file, GenesisPair.CODEC);
-    if (pair.id().network() != config.network()) {
-      throw OperatorError.no(
-          lenientFormat(
-              "%s is a genesis of %s, but this home is configured for %s.",
-              file, pair.id().network(), config.network()));
-    }
-    WrongPins.requireMatch(file, pair, pins, givenPins.orElse(existing.pins()));
-    Optional<Rejection> unknown = pair.checkRulesVersionSupported();
-    if (unknown.isPresent()) {
-      throw new OperatorError(ExitCode.WRONG_BUILD, file + ": " + unknown.get().message());
-    }
-    Optional<ValidatorId> validator =
-        config.role() == NodeConfig.NodeRole.OBSERVER
-            ? Optional.empty()
-            : Optional.of(HomeFiles.readValidatorId(config));
-    HomeLock lock = HomeFiles.lock(existing);
-    try {
-      requireNoOtherGenesis(existing, pair, pins);
-      List<AccountsRoot> missing =
-          GenesisAccounts.of(pair, GenesisAccounts.stateFilesBeside(file), progress())
-              .verifyAndCopy(Optional.of(new StateFiles(disk, existing.state())));
-      if (!Files.exists(existing.pins())) {
-        HomeFiles.createFile(
-            existing.pins(), PinFile.format(pins.withGenesisIfAbsent(pair.id())), false);
-      }
-      // Only the database knows what a clustered validator has signed.
-      Optional<ValidatorId> signer = validator.filter(key -> !SharedRecords.isClustered(existing));
-      if (signer.isPresent() && !tryCreateSignStates(config, pair.id(), signer.get())) {
-        signer = Optional.empty();
-      }
-      if (isOfUpgrade(pair)) {
-        printNote(
-            "note: the node will use this genesis once its peers prove the upgrade. A governor attests it then.");
-      }
-      Optional<Role> role = validator.flatMap(id -> findRole(existing, pair, id));
-      boolean attests =
-          !isOfUpgrade(pair) && signer.isPresent() && role.equals(Optional.of(Role.GOVERNOR));
-      Optional<SignedAttestation> attestation =
-          attests && !config.hasRemoteSigner()
-              ? HomeFiles.readValidatorKeys(config)
-                  .findSignerIn(pair.committee())
-                  .flatMap(key -> attest(existing, pair, key))
-              : Optional.empty();
-      if (attests && config.hasRemoteSigner()) {
-        printNote(
-            "note: the node will ask its signer to attest this genesis, which needs the approval of the signer's operator.");
-      }
-      missing.forEach(
-          one ->
-              printNote(
-                  "note: the state directory next to the genesis file does not contain "
-                      + one
-                      + ". The node will download them from its peers."));
-      new GenesisCache(disk, existing, cached -> Optional.empty())
-          .write(new CachedGenesis(pair, List.of()));
-      printResult(pair, role.map(Role::label).orElse("observer"), attestation);
-    } finally {
-      lock.close();
-    }
+    printResult(
+        new GenesisImporter(file, givenPins, shell()).importInto(existing, config, progress()));
     return ExitCode.DONE;
   }
 
-  /** Returns the home's pins or, if it has none, those of {@code --pins}. */
-  private Pins resolvePins(NodeConfig config) throws ConfigException {
-    Path own = config.home().pins();
-    if (!Files.exists(own)) {
-      return PinFile.read(
-          givenPins.orElseThrow(
-              () ->
-                  OperatorError.usage(
-                      config.home()
-                          + " has no pin file yet. Check the governors in "
-                          + file.resolveSibling("pins.json")
-                          + ", and name that file with --pins.")));
-    }
-    Pins pins = HomeFiles.readPins(config);
-    if (givenPins.isPresent() && !arePinsEquivalent(PinFile.read(givenPins.get()), pins)) {
-      throw OperatorError.usage(
-          givenPins.get()
-              + " differs from the home's pin file. To change whom the node trusts, replace "
-              + own
-              + " yourself.");
-    }
-    return pins;
-  }
-
-  /** An earlier import may have added the genesis hashes to the home's copy. */
-  private static boolean arePinsEquivalent(Pins given, Pins own) {
-    return own.genesis()
-        .filter(given::matchesGeneration)
-        .map(given::withGenesisIfAbsent)
-        .orElse(given)
-        .equals(own);
-  }
-
-  /**
-   * Fails with exit code 3 if the node already has a different genesis. Only an upgrade can replace
-   * a genesis.
-   */
-  private void requireNoOtherGenesis(HomeLayout layout, GenesisPair pair, Pins pins) {
-    Optional<GenesisPairId> current = new ChainPointer(disk, layout).read();
-    GenesisCache cache =
-        new GenesisCache(
-            disk,
-            layout,
-            cached ->
-                isOfUpgrade(cached.pair()) || !pins.matchesGeneration(cached.pair().id())
-                    ? Optional.empty()
-                    : GenesisGenerator.check(
-                        cached.pair(),
-                        new Pins(pins.network(), pins.generation(), pins.governors())));
-    Optional<GenesisPairId> cached =
-        switch (cache.readOrQuarantine()) {
-          case GenesisCache.Absent absent -> Optional.empty();
-          case GenesisCache.Valid valid ->
-              Optional.of(valid.genesis())
-                  .filter(held -> !isUnprovenUpgradeGenesis(layout, held))
-                  .map(held -> held.pair().id());
-          case GenesisCache.Damaged damaged -> {
-            printNote(
-                lenientFormat(
-                    "genesis.cache is damaged and was moved to %s: %s",
-                    damaged.quarantined(), damaged.reason()));
-            yield Optional.empty();
-          }
-        };
-    Optional<GenesisPairId> other =
-        current.or(() -> cached).filter(found -> !found.equals(pair.id()));
-    if (other.filter(found -> isOfUpgrade(pair) && pair.id().isLaterThan(found)).isPresent()) {
-      throw OperatorError.no(
-          lenientFormat(
-              "%s has the earlier genesis %s. To follow the upgrade to %s, keep the home's old pin file, start the node, and run 'adn upgrade follow'.",
-              layout.root(), other.get(), pair.id()));
-    }
-    if (other.isPresent()) {
-      throw OperatorError.no(
-          lenientFormat(
-              "%s already has the genesis %s. To import %s, use a new home.",
-              layout.root(), other.get(), pair.id()));
-    }
-  }
-
-  private static boolean isOfUpgrade(GenesisPair pair) {
-    return pair.alpha().header().predecessor().isPresent();
-  }
-
-  /** Returns whether this is the genesis of an upgrade of which the home holds no proof. */
-  private boolean isUnprovenUpgradeGenesis(HomeLayout layout, CachedGenesis held) {
-    return isOfUpgrade(held.pair())
-        && held.attestations().isEmpty()
-        && new CertificateStore(disk, layout).readAll().isEmpty();
-  }
-
-  /**
-   * Returns whether the validator may sign on the pair. A key from elsewhere must be recovered
-   * first.
-   */
-  private boolean tryCreateSignStates(
-      NodeConfig config, GenesisPairId pair, ValidatorId validator) {
-    HomeLayout layout = config.home();
-    SigningOrigin origin = new SigningOrigin(disk, layout, validator);
-    if (!config.hasRemoteSigner()
-        && !origin.knowsAllSignatures()
-        && !disk.exists(layout.genesisCache())) {
-      printNote("note: " + origin.recoveryAdvice());
-      return false;
-    }
-    HomeFiles.findSigningOrigin(config).ifPresent(SigningOrigin::requireAllSignaturesKnown);
-    if (!origin.tryInitializeNodeStates(pair, config.hasRemoteSigner())) {
-      throw OperatorError.safetyStop(origin.recoveryAdvice(pair));
-    }
-    return true;
-  }
-
-  private Optional<SignedAttestation> attest(
-      HomeLayout layout, GenesisPair pair, Signer validator) {
-    AttestationSlot slot =
-        new AttestationSlot(
-            disk, layout, pair.id().network(), pair.id().generation(), validator.publicKey());
-    return switch (slot.attest(pair, validator)) {
-      case AttestationSlot.Recorded recorded -> Optional.of(recorded.attestation());
-      case AttestationSlot.KeyMissing missing -> Optional.empty();
-      case AttestationSlot.Refused refused -> throw alreadyAttestedError(refused.earlier(), pair);
-    };
-  }
-
-  private static OperatorError alreadyAttestedError(SignedAttestation earlier, GenesisPair pair) {
-    return OperatorError.safetyStop(
-        lenientFormat(
-            "Refusing to attest %s: this governor has already attested %s. A governor may attest"
-                + " only one genesis per network and generation.",
-            pair.id(), earlier.attestation().pair()));
-  }
-
-  /** The genesis may name any key of this home's validator, also one that only its signer has. */
-  private static Optional<Role> findRole(
-      HomeLayout layout, GenesisPair pair, ValidatorId validator) {
-    return layout.validatorKeyFiles().readPublicKeys().stream()
-        .flatMap(key -> pair.committee().role(key).stream())
-        .findFirst()
-        .or(() -> pair.committee().key(validator).flatMap(pair.committee()::role));
-  }
-
-  private void printResult(GenesisPair pair, String role, Optional<SignedAttestation> attestation) {
+  private void printResult(GenesisImporter.Result imported) {
     record Report(
         NetworkId network,
         int generation,
@@ -308,12 +72,15 @@ final class GenesisImport extends AdnCommand {
         Hash deltaHash,
         String role,
         boolean attested) {}
-    GenesisPairId id = pair.id();
+    GenesisPairId id = imported.pair();
+    String role = imported.role().map(Role::label).orElse("observer");
     Report json =
         new Report(
-            id.network(), id.generation(), id.alpha(), id.delta(), role, attestation.isPresent());
-    List<String> lines = new ArrayList<>(List.of("imported " + pair.id(), "role     " + role));
-    attestation.ifPresent(signed -> lines.add("signed this governor's attestation of the genesis"));
+            id.network(), id.generation(), id.alpha(), id.delta(), role, imported.isAttested());
+    List<String> lines = new ArrayList<>(List.of("imported " + id, "role     " + role));
+    if (imported.isAttested()) {
+      lines.add("signed this governor's attestation of the genesis");
+    }
     print(lines, json);
   }
 }

@@ -22,7 +22,6 @@ import org.alphadelta.config.ConfigKeys;
 import org.alphadelta.config.ConfigLoader;
 import org.alphadelta.config.NearestKey;
 import org.alphadelta.config.NodeConfig;
-import org.alphadelta.config.PinFile;
 import org.alphadelta.config.ReferenceConf;
 import org.alphadelta.config.RemoteSignerKeys;
 import org.alphadelta.config.Setting;
@@ -30,20 +29,11 @@ import org.alphadelta.config.ValueFormat;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.NetworkId;
-import org.alphadelta.crypto.KeyFile;
 import org.alphadelta.crypto.KeyFileException;
-import org.alphadelta.crypto.KeyPair;
-import org.alphadelta.crypto.Passphrase;
-import org.alphadelta.crypto.PublicKeyFile;
-import org.alphadelta.crypto.SyncedFiles;
-import org.alphadelta.genesis.Pins;
-import org.alphadelta.store.disk.FileDisk;
-import org.alphadelta.store.disk.FormatFile;
+import org.alphadelta.founding.NewHome;
 import org.alphadelta.store.disk.HomeLayout;
-import org.alphadelta.store.signing.SigningOrigin;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -187,42 +177,18 @@ public final class InitCommand extends AdnCommand {
     HomeFiles.requireAbsentOrEmpty(created.root());
     String text = ReferenceConf.render(knownSettings(), configOverrides());
     NodeConfig config = ConfigLoader.loadFromText(created, text, context().settings());
-    Optional<PublicKey> remote = parseRemoteKey(config);
-    Optional<Pins> pinned = readPins();
-    Optional<Passphrase> given =
-        passphraseFile.isPresent()
-            ? Optional.of(Passphrase.read(passphraseFile.get()))
-            : Optional.empty();
+    NewHome planned =
+        NewHome.readInputs(
+            new NewHome.Request(
+                network.id(), observer, parseRemoteKey(config), pins, passphraseFile));
     if (!context().build().kind().canRun(network.id())) {
       printNote(
           lenientFormat(
               "note: this build (%s) cannot run %s. Start this home with a build that can.",
               context().build().kind(), network.id()));
     }
-    SyncedFiles.createPrivateDirectory(created.root());
-    new FormatFile(created).writeIfAbsent(new FileDisk());
-    SyncedFiles.createPrivateDirectory(created.keys());
-    SyncedFiles.createPrivateDirectory(created.configDirectory());
-    Passphrase passphrase = given.isPresent() ? given.get() : writeNewPassphrase(created);
-    PublicKey nodeKey = writeNewKey(config.nodeKeyFile(), passphrase);
-    Optional<PublicKey> validator =
-        observer || remote.isPresent()
-            ? remote
-            : Optional.of(writeNewKey(created.validatorKey(), passphrase));
-    if (remote.isPresent()) {
-      HomeFiles.createFile(
-          config.validatorFile(), PublicKeyFile.format(List.of(remote.get())), false);
-    }
-    if (validator.isPresent() && remote.isEmpty()) {
-      new SigningOrigin(new FileDisk(), created, new ValidatorId(validator.get()))
-          .declareNeverSigned();
-    }
-    if (pinned.isPresent()) {
-      HomeFiles.createFile(created.pins(), PinFile.format(pinned.get()), false);
-    }
-    // Write the configuration last, because this file marks the directory as a complete home.
-    HomeFiles.createFile(created.config(), text, false);
-    printResult(config, nodeKey, validator, pinned);
+    NewHome.Keys keys = planned.writeFiles(created, config, text, shell().random());
+    printResult(config, keys.node(), keys.validator());
     return ExitCode.DONE;
   }
 
@@ -299,34 +265,7 @@ public final class InitCommand extends AdnCommand {
     return chosen;
   }
 
-  private Optional<Pins> readPins() throws ConfigException {
-    if (pins.isEmpty()) {
-      return Optional.empty();
-    }
-    Pins read = PinFile.read(pins.get());
-    if (read.network() != network.id()) {
-      throw OperatorError.usage(
-          lenientFormat(
-              "%s is a pin file for %s, but --network is %s.",
-              pins.get(), read.network(), network.id()));
-    }
-    return Optional.of(read);
-  }
-
-  private Passphrase writeNewPassphrase(HomeLayout created) throws IOException {
-    Passphrase.Generated generated = Passphrase.generate(shell().random());
-    HomeFiles.createFile(created.passphrase(), generated.line(), true);
-    return generated.passphrase();
-  }
-
-  private PublicKey writeNewKey(Path file, Passphrase passphrase) throws KeyFileException {
-    KeyPair pair = KeyPair.generate(shell().random());
-    KeyFile.write(file, pair, passphrase, shell().random());
-    return pair.publicKey();
-  }
-
-  private void printResult(
-      NodeConfig config, PublicKey nodeKey, Optional<PublicKey> validator, Optional<Pins> pinned) {
+  private void printResult(NodeConfig config, PublicKey nodeKey, Optional<PublicKey> validator) {
     HomeLayout created = config.home();
     Optional<Address> address = validator.map(key -> new Address(network.id(), key));
     record Report(
@@ -345,7 +284,7 @@ public final class InitCommand extends AdnCommand {
             validator.map(key -> KeyJson.of(network.id(), key)),
             created.config().toString(),
             config.passphraseFile().toString(),
-            pinned.map(p -> created.pins().toString()));
+            pins.map(p -> created.pins().toString()));
     print(
         new Table()
             .row("home", created)
@@ -354,7 +293,7 @@ public final class InitCommand extends AdnCommand {
             .row("validator", address.map(Address::toString).orElse("none (observer)"))
             .row("passphrase", config.passphraseFile()),
         json);
-    if (pinned.isEmpty()) {
+    if (pins.isEmpty()) {
       printNote(
           "note: this home has no pin file yet. To join a network, copy its pin file to "
               + created.pins()
