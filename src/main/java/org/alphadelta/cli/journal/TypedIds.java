@@ -11,7 +11,7 @@ final class TypedIds {
 
   /** Returns whether the text looks like an event id rather than a time. */
   static boolean isEventId(String text) {
-    return text.matches("[a-z].*[ :/].*");
+    return text.matches("[a-z][^ :/]*[ :/][0-9]+");
   }
 
   /**

@@ -110,4 +110,20 @@ class TypedTimeTest {
     assertThat(LocalZone.find(Optional.ofNullable(variable), localtime))
         .isEqualTo(Optional.ofNullable(expected));
   }
+
+  @ParameterizedTest
+  @CsvSource({
+    "yesterday 10:02, false",
+    "today UTC, false",
+    "today Asia/Tokyo, false",
+    "today +01, false",
+    "sat 2026-01-31, false",
+    "10:02, false",
+    "governor 7, true",
+    "evidence-alpha:7, true",
+    "node@m1/7, true"
+  })
+  void noTimeIsTakenForAnEventId(String text, boolean isEventId) {
+    assertThat(TypedIds.isEventId(text)).isEqualTo(isEventId);
+  }
 }
