@@ -37,7 +37,7 @@ import org.alphadelta.journal.EventId;
  *   <li>Missed heights, absences and stalls are the <em>gaps</em>. One that lies within a
  *       validator's own record of missed heights is not told again.
  *   <li>Beside each gap go all observations of its validator at that time, and the faults of all
- *       other nodes.
+ *       other nodes. An absence leaves out the node that reports it.
  *   <li>Only a validator's own obstacles explain its missed heights. Anybody's explain a stall,
  *       unless that node ran other chains.
  *   <li>A fault that stands beside no gap of its validator, and beside no stall, is an incident by
@@ -319,6 +319,12 @@ final class IncidentJoiner {
     boolean overlaps = one.span().affectedBlockTimeRange().isConnected(incident.span().range());
     boolean isOwn = observerOf(one).equals(draft.subject());
     boolean mayBeSentry = observerOf(one).validator().isEmpty();
+    // A node counts an absence only at heights at which it has voted and seen a quorum itself.
+    if (incident.kind() == Kind.ABSENT
+        && !isOwn
+        && observerOf(one).equals(subjects.get(incident.origin()))) {
+      return false;
+    }
     return switch (incident.kind()) {
       // Had a killed node still run after its last record, it would have recorded this gap.
       case MISSED, ABSENT ->

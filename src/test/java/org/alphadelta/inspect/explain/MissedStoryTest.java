@@ -238,6 +238,13 @@ class MissedStoryTest {
   }
 
   @Test
+  void aNodesOwnRestartIsNotListedUnderTheAbsenceThatItReports() {
+    BadNight restarted = ofValidator(1).starts(100, "1").absent(101, 120);
+    assertThat(outline(told(restarted.records())))
+        .containsExactly("interrupted [unclean-restart]", "absent []");
+  }
+
+  @Test
   void aKillAfterAQuietDayIsNotTakenForADayOfDowntime() {
     BadNight killed = ofValidator(2).starts(86_400, "1").missed(ChainKind.ALPHA, 86_300, 86_401);
     BadNight other = ofValidator(1).condition("chain-stalled", 500, 520).absent(86_300, 86_401);
