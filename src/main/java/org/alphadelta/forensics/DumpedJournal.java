@@ -73,6 +73,15 @@ public final class DumpedJournal implements RecordSource {
   private static final String NAMES = "names.txt";
   private static final int MAX_TEXT_BYTES = 1 << 20;
 
+  static final Finding AUDIT_OMITTED =
+      Finding.of(
+          Finding.Kind.UNCHECKED,
+          "an audit was too long for this dump; its newest events are in "
+              + FOLDER
+              + "/"
+              + NEWEST_AUDIT
+              + "*, unsigned");
+
   private final Path folder;
   private final SortedMap<String, ExportFile> byStream = new TreeMap<>();
   private final List<Finding> findings = new ArrayList<>();
@@ -157,14 +166,7 @@ public final class DumpedJournal implements RecordSource {
         .ifPresent(all::add);
     try (DirectoryStream<Path> shortened = Files.newDirectoryStream(folder, NEWEST_AUDIT + "*")) {
       if (shortened.iterator().hasNext()) {
-        finding(
-                Finding.Kind.UNCHECKED,
-                "an audit was too long for this dump; its newest events are in "
-                    + FOLDER
-                    + "/"
-                    + NEWEST_AUDIT
-                    + "*, unsigned")
-            .ifPresent(all::add);
+        all.add(AUDIT_OMITTED);
       }
     }
     return new Journal(this, all, Optional.empty(), false)

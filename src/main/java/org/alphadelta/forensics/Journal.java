@@ -122,7 +122,9 @@ public record Journal(
     Set<String> known = new TreeSet<>();
     journals.forEach(journal -> known.addAll(journal.source().allStreams()));
     if (!known.contains(stream) && journals.stream().noneMatch(Journal::isDamaged)) {
-      if (journals.stream().anyMatch(journal -> journal.source().hasOnlyMachineStreams())) {
+      if (journals.stream()
+          .anyMatch(
+              journal -> journal.source().hasOnlyMachineStreams() || journal.omitsStream(stream))) {
         throw OperatorError.cannotTell(
             lenientFormat(
                 "The stream '%s' is not among those that could be read: %s",
@@ -133,6 +135,13 @@ public record Journal(
               "The journal has no stream '%s'. Its streams are: %s",
               stream, String.join(", ", known)));
     }
+  }
+
+  /** Returns whether this is a dump that claims to have left out a stream for its length. */
+  boolean omitsStream(String stream) {
+    return Streams.isAudit(stream)
+        && findings.contains(DumpedJournal.AUDIT_OMITTED)
+        && !source.allStreams().contains(stream);
   }
 
   /** Fails if the journal has no events of the machine that {@code --machine} names. */

@@ -60,13 +60,23 @@ final class JournalCheckpointFile {
     for (SignedNote note : readNotes(file)) {
       if (isSigned(file, note, key)) {
         parseCheckpoints(file, note)
-            .forEach(one -> one.checkAgainst(journal.source()).ifPresent(findings::add));
+            .forEach(one -> compareStream(one, journal).ifPresent(findings::add));
       } else {
         String what = "the checkpoint is not signed by " + key;
         findings.add(Finding.of(Finding.Kind.DAMAGED, file, 0, what));
       }
     }
     return findings;
+  }
+
+  /** Anybody can claim that an audit was too long for a dump, so that never passes as intact. */
+  private static Optional<Finding> compareStream(JournalStreamCheckpoint saved, Journal journal) {
+    return journal.omitsStream(saved.stream())
+        ? Optional.of(
+            Finding.of(
+                Finding.Kind.UNKNOWN,
+                "this dump lacks the audit, so compare the checkpoint with the home or an export"))
+        : saved.checkAgainst(journal.source());
   }
 
   private static boolean isSigned(Path file, SignedNote note, PublicKey key) {

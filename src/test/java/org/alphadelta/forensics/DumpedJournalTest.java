@@ -8,14 +8,23 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.inspect.Histories;
+import org.alphadelta.inspect.read.Finding;
 import org.alphadelta.inspect.read.RecordSource;
+import org.alphadelta.inspect.verify.JournalStreamCheckpoint;
 import org.alphadelta.journal.JournalRecord;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -55,5 +64,41 @@ class DumpedJournalTest {
         .hasMessageContaining("unpacks to more");
     assertThat(DumpedJournal.open(file, 100_000).orElseThrow().toJournal().findings())
         .anyMatch(finding -> finding.what().contains("reading ended"));
+  }
+
+  @Test
+  void anAuditThatADumpOmitsIsUnknownAndNotRolledBack(@TempDir Path directory) throws IOException {
+    List<JournalRecord> records = new ArrayList<>(Histories.decisions(2));
+    records.addAll(Histories.audit(2));
+    RecordSource whole = RecordSource.of(records);
+    KeyPair key = KeyPair.generate(new SecureRandom());
+    Path checkpoint =
+        Files.writeString(
+            directory.resolve("checkpoint"),
+            JournalStreamCheckpoint.sign(JournalStreamCheckpoint.of(whole), key).toString());
+    Journal shortened =
+        dumpWithoutAudit(directory.resolve("a.zip"), whole, "newest-audit-events.jsonl");
+    Journal robbed = dumpWithoutAudit(directory.resolve("b.zip"), whole, "names.txt");
+
+    assertThat(JournalCheckpointFile.compare(checkpoint, key.publicKey(), robbed))
+        .extracting(Finding::kind)
+        .containsExactly(Finding.Kind.ROLLED_BACK);
+    assertThat(JournalCheckpointFile.compare(checkpoint, key.publicKey(), shortened))
+        .extracting(Finding::kind)
+        .containsExactly(Finding.Kind.UNKNOWN);
+    assertThatThrownBy(() -> shortened.requireStream("audit"))
+        .isInstanceOfSatisfying(
+            OperatorError.class,
+            error -> assertThat(error.exitCode()).isEqualTo(ExitCode.CANNOT_TELL));
+  }
+
+  private static Journal dumpWithoutAudit(Path file, RecordSource source, String otherFile)
+      throws IOException {
+    try (FileSystem zip = FileSystems.newFileSystem(file, Map.of("create", "true"))) {
+      Path folder = Files.createDirectory(zip.getPath(DumpedJournal.FOLDER));
+      DumpedJournal.Writer.export(source, List.of("ratifier"), folder.resolve("events.jsonl"));
+      Files.createFile(folder.resolve(otherFile));
+    }
+    return Journal.ofExport(file);
   }
 }
