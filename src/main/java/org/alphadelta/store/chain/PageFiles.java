@@ -259,7 +259,7 @@ final class PageFiles implements AutoCloseable {
       List<Bytes> tables = new ArrayList<>();
       int at = 0;
       do {
-        Table table = files.readTable(file, tables.size(), at);
+        Table table = files.readNextTable(file, tables.size(), at);
         tables.add(table.bytes());
         at = table.endOffset();
       } while (at < file.length());
@@ -306,7 +306,7 @@ final class PageFiles implements AutoCloseable {
     int at = known.length;
     int checksum = known.checksum;
     while (at < file.length()) {
-      Table table = readTable(file, offsets.size(), at);
+      Table table = readNextTable(file, offsets.size(), at);
       each.accept(table);
       firsts.add(table.pageNumber(0));
       offsets.add(at);
@@ -317,6 +317,20 @@ final class PageFiles implements AutoCloseable {
       throw damageError(path(file), 0, "the file holds other account pages than this store wrote");
     }
     return new Groups(firsts, offsets, at, checksum);
+  }
+
+  /** Reads a table of a scan, which forged lengths could otherwise keep from ever ending. */
+  private Table readNextTable(PageFile file, int group, int at) {
+    Table table = readTable(file, group, at);
+    long end = table.firstPageOffset();
+    for (int entry = 0; entry < table.count(); entry++) {
+      end += Integer.toUnsignedLong(table.pageLength(entry));
+    }
+    if (end > file.length()) {
+      throw damageError(
+          path(file), at, "a table of account pages leads beyond the end of the file");
+    }
+    return table;
   }
 
   private Table readTable(PageFile file, int group, int at) {

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.alphadelta.core.Hash;
 import org.alphadelta.store.chain.PageList.PageFile;
 import org.alphadelta.store.disk.ClosedFile;
+import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.FileTree;
 import org.alphadelta.store.disk.StoreDamage;
@@ -88,7 +89,7 @@ public record StoreFiles(Path directory) {
     if (damages.isEmpty() && !isUnfinished()) {
       damages.addAll(asDamages(StoredSegments.checkFraming(directory)));
       if (damages.isEmpty()) {
-        findPageDamage().ifPresent(damages::add);
+        damages.addAll(asDamages(findPageDamage()));
       }
     }
     return new LevelFiles.Report(damages, torn);
@@ -126,11 +127,13 @@ public record StoreFiles(Path directory) {
    * copy of a damaged store is damaged too.
    *
    * @param closed copies or links each file whose bytes never change
+   * @throws StoreDamage if the store has blocks, but has lost its LevelDB
    */
   public void copyTo(Path to, DatabaseCopy databases, LevelCopy.Copier closed) throws IOException {
     StoreFiles target = new StoreFiles(to);
     for (int attempt = 0; attempt < COPY_ATTEMPTS; attempt++) {
       databases.update(directory, to);
+      requireDatabaseOfSegments();
       if (StoredPages.tryCopy(this, target, databases, closed)
           && StoredSegments.tryCopy(directory, to, closed)) {
         new IndexFiles(directory).copyPrunedIds(to, closed);
@@ -147,12 +150,22 @@ public record StoreFiles(Path directory) {
     copyTo(to, (from, copy) -> new LevelCopy(from, copy).updateWithLinks(), LevelCopy::linkOrCopy);
   }
 
-  private Optional<LevelFiles.Damage> findPageDamage() {
+  /** Without LevelDB no segment counts, so the copy would pass for an intact, empty store. */
+  private void requireDatabaseOfSegments() {
+    // In this order, because a node that is creating the store writes LevelDB first.
+    if (!new FileDisk().list(segments()).isEmpty() && !LevelCopy.isDatabase(directory)) {
+      throw SegmentFile.damageError(segments(), 0, "the LevelDB of these blocks is missing");
+    }
+  }
+
+  private List<StoreDamage> findPageDamage() {
     try (StoredPages pages = new StoredPages(this)) {
       pages.requireOpenable();
-      return Optional.empty();
+      return List.of();
     } catch (StoreDamage damage) {
-      return Optional.of(new LevelFiles.Damage(damage.file(), damage.offset(), damage.what()));
+      return List.of(damage);
+    } catch (DiskFailure failure) {
+      return List.of(StoreDamage.of(failure));
     }
   }
 }

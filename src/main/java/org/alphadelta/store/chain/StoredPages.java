@@ -16,6 +16,7 @@ import org.alphadelta.ledger.CommittedBlock;
 import org.alphadelta.ledger.tree.StateNode;
 import org.alphadelta.ledger.tree.StateNode.Stored;
 import org.alphadelta.store.chain.PageList.PageFile;
+import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.ReadOnlyDisk;
 import org.alphadelta.store.disk.StoreDamage;
@@ -158,7 +159,11 @@ final class StoredPages implements AutoCloseable {
         if (!isSkipped.test(files.path(file))) {
           files.verify(file);
         }
-      } catch (StoreDamage damage) {
+      } catch (StoreDamage | DiskFailure failure) {
+        StoreDamage damage =
+            failure instanceof DiskFailure unreadable
+                ? StoreDamage.of(unreadable)
+                : (StoreDamage) failure;
         if (isListed(store, file)) {
           damages.add(new LevelFiles.Damage(damage.file(), damage.offset(), damage.what()));
         }

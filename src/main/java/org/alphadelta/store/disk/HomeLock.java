@@ -79,12 +79,17 @@ public final class HomeLock implements AutoCloseable {
       if (!HELD.get().add(file)) {
         return new InUse(home.root(), OptionalLong.of(ProcessHandle.current().pid()));
       }
-      Optional<FileChannel> channel = tryLockFile(file);
-      if (channel.isEmpty()) {
-        HELD.get().remove(file);
-        return new InUse(home.root(), readPid(file));
+      Optional<FileChannel> channel = Optional.empty();
+      try {
+        channel = tryLockFile(file);
+        return channel.isPresent()
+            ? new Taken(new HomeLock(file, channel.get()))
+            : new InUse(home.root(), readPid(file));
+      } finally {
+        if (channel.isEmpty()) {
+          HELD.get().remove(file);
+        }
       }
-      return new Taken(new HomeLock(file, channel.get()));
     } catch (IOException e) {
       throw new DiskFailure("lock", home.lockFile(), e);
     }
@@ -94,7 +99,7 @@ public final class HomeLock implements AutoCloseable {
    * Takes the lock for a command that changes the home, and records the format of a new home.
    *
    * @throws OperatorError with exit code 10 if the home is in use, 11 if it has another format, or
-   *     1 if one of its folders is a link to nothing
+   *     13 if one of its folders is a link to nothing
    */
   public static HomeLock acquire(HomeLayout home) {
     Volumes.requireLinksResolve(home);
@@ -156,12 +161,17 @@ public final class HomeLock implements AutoCloseable {
     FileChannel channel =
         FileChannel.open(
             file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
-    if (channel.tryLock() == null) {
+    try {
+      if (channel.tryLock() != null) {
+        writePid(channel, ProcessHandle.current().pid());
+        return Optional.of(channel);
+      }
+    } catch (IOException | RuntimeException failure) {
       channel.close();
-      return Optional.empty();
+      throw failure;
     }
-    writePid(channel, ProcessHandle.current().pid());
-    return Optional.of(channel);
+    channel.close();
+    return Optional.empty();
   }
 
   private static void writePid(FileChannel channel, long pid) throws IOException {

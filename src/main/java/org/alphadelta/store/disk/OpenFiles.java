@@ -68,7 +68,7 @@ public final class OpenFiles implements AutoCloseable {
       throw new StoreClosed(path);
     }
     Handle handle =
-        takeIdleHandle(path).orElseGet(() -> new Handle(path, disk.open(path), current));
+        takeIdleHandle(path).orElseGet(() -> new Handle(path, openToRead(path), current));
     Optional<Handle> surplus = Optional.of(handle);
     try {
       T result = reading.apply(handle.file());
@@ -77,6 +77,11 @@ public final class OpenFiles implements AutoCloseable {
     } finally {
       surplus.ifPresent(unused -> unused.file().close());
     }
+  }
+
+  /** The copy of a write-protected home has hard links, which are write-protected too. */
+  private DiskFile openToRead(Path path) {
+    return disk instanceof FileDisk real ? real.openToRead(path) : disk.open(path);
   }
 
   private synchronized Optional<Handle> takeIdleHandle(Path path) {

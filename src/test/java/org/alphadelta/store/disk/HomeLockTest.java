@@ -1,9 +1,11 @@
 package org.alphadelta.store.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.BufferedReader;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.OptionalLong;
 import org.alphadelta.TestJvm;
@@ -50,6 +52,17 @@ class HomeLockTest {
   void isNotHeldWhereItWasNeverTaken() {
     assertThat(HomeLock.findHolder(new HomeLayout(directory))).isEmpty();
     assertThat(directory).isEmptyDirectory();
+  }
+
+  @Test
+  void isFreeAfterAFailedAttempt() throws Exception {
+    HomeLayout home = new HomeLayout(directory);
+    Files.createDirectory(home.lockFile());
+    assertThatThrownBy(() -> HomeLock.tryAcquire(home)).isInstanceOf(DiskFailure.class);
+    Files.delete(home.lockFile());
+
+    HomeLock.acquire(home).close();
+    assertThat(HomeLock.findHolder(home)).isEmpty();
   }
 
   /** Takes the lock in a process of its own and waits to be killed. */
