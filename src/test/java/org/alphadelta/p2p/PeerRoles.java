@@ -1,6 +1,7 @@
 package org.alphadelta.p2p;
 
 import java.util.List;
+import java.util.Optional;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.wire.PeerMessage.Recognition.Verdict;
 import org.alphadelta.wire.TunnelMessage;
@@ -32,5 +33,9 @@ public final class PeerRoles {
 
   public static void says(Verdict verdict, PeerConnection peer) {
     peer.standing().setRecognition(verdict);
+  }
+
+  public static void setRelay(PeerConnection tunnel, PeerConnection relay) {
+    tunnel.standing().setRelayAndAddress(Optional.of(relay), Optional.empty());
   }
 }

@@ -87,6 +87,11 @@ record ConnectionSlots(PublicKey self, int limit) {
       return range.map(AddressRange::subnet);
     }
 
+    /** A tunnel's range is no real host, so advertising it must not lift the limit. */
+    private boolean hasAddressLimit(Predicate<AddressRange> isKnownHost) {
+      return connection.isTunnel() || range.filter(isKnownHost.negate()).isPresent();
+    }
+
     private Kind kind() {
       if (!connection.inbound()) {
         return Kind.DIALED;
@@ -169,7 +174,7 @@ record ConnectionSlots(PublicKey self, int limit) {
     List<Slot> untrusted = untrustedSlots(claims, nowMillis);
 
     List<Slot> limited = new ArrayList<>(untrusted);
-    limited.removeIf(slot -> slot.range().filter(isKnownHost.negate()).isEmpty());
+    limited.removeIf(slot -> !slot.hasAddressLimit(isKnownHost));
     for (List<Slot> group : groupBy(limited, Slot::range)) {
       List<Slot> leaving =
           selectExcess(group, fractionOfLimit(RANGE_PART), maxPerOrigin, nowMillis);

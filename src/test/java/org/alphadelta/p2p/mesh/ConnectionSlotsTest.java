@@ -223,6 +223,21 @@ class ConnectionSlotsTest {
     assertThat(present).filteredOn(s -> s.range().equals(all.get(0).range())).hasSize(4);
   }
 
+  /** A validator can advertise any address, also the one that stands for tunnels. */
+  @Test
+  void aKnownHostHasNoLimitButTunnelsAlwaysHaveOne() {
+    List<ConnectionSlots.Slot> open =
+        IntStream.range(0, 5).mapToObj(i -> outsider(Scope.FULL, 0, 0)).toList();
+    assertThat(SLOTS.allocate(open, host -> true, 0).evictions()).isEmpty();
+
+    PeerConnection relay = member(6, 0).connection();
+    open.forEach(slot -> PeerRoles.setRelay(slot.connection(), relay));
+
+    assertThat(SLOTS.allocate(open, host -> true, 0).evictions())
+        .map(ConnectionSlots.Eviction::cause)
+        .containsExactly(ConnectionSlots.Cause.RANGE_FULL);
+  }
+
   @Test
   void manyAddressesOfOneNetworkGetHalfAndTheOthersTheRest() {
     List<ConnectionSlots.Slot> all = new ArrayList<>();
