@@ -168,13 +168,7 @@ public final class ChangeVoter
       case Propose propose -> proposeChange(journal, propose);
       case Vote vote -> castVote(journal, vote);
       case SignerAnswered answered -> onSignerAnswered(journal, answered);
-      case Refused refused -> {
-        unanswered.remove(refused.payload());
-        yield persist(
-            journal,
-            List.of(refused.abandoned()),
-            after -> refused.replyTo().tell(refused.result()));
-      }
+      case Refused refused -> onRefused(journal, refused);
       case Sent(Payload payload) -> {
         unanswered.remove(payload);
         yield Effect().none();
@@ -336,6 +330,22 @@ public final class ChangeVoter
           Optional.ofNullable(result).ifPresent(replyTo::tell);
           return new Sent(payload);
         });
+  }
+
+  private Effect<HashLinked<ChangeEvent>, Journaled<ChangeEvent, ChangeVoterState>> onRefused(
+      Journaled<ChangeEvent, ChangeVoterState> journal, Refused refused) {
+    unanswered.remove(refused.payload());
+    // The event names no ballot, so it would give up a Yes that has followed a refused No.
+    boolean isReplacedByYes =
+        refused.payload() instanceof Payload.VoteOnChange vote
+            && vote.ballot() != Ballot.YES
+            && journal.state().isSendingYes(vote.change());
+    return isReplacedByYes
+        ? reply(refused.replyTo(), refused.result())
+        : persist(
+            journal,
+            List.of(refused.abandoned()),
+            after -> refused.replyTo().tell(refused.result()));
   }
 
   /** Sends what is not on chain yet. Only a node that has caught up can know what that is. */

@@ -131,6 +131,29 @@ class ChangeVoterTest extends RestartedActorTest {
   }
 
   @Test
+  void theLateRefusalOfANoLeavesTheNextYesStanding() {
+    ChangeProposal open = proposed(2, REMOVE);
+    observe(CAUGHT_UP);
+    ChangeVoter.Vote no =
+        new ChangeVoter.Vote(open.id(), Ballot.NO, RequestDeadline.NEVER, operator.getRef());
+    changeVoter.tell(no);
+    ActorRef<CommandResult> replyToNo = submitted().replyTo().orElseThrow();
+    changeVoter.tell(
+        new ChangeVoter.Vote(open.id(), Ballot.YES, RequestDeadline.NEVER, operator.getRef()));
+    submitted();
+
+    CommandResult refusal =
+        new CommandResult.Refused(Rejection.of("approval-needed", "Ask the signer."));
+    replyToNo.tell(refusal);
+    operator.expectMessage(refusal);
+
+    assertThat(kinds()).containsExactly("ChangeProposed", "BallotCast", "BallotCast");
+    changeVoter.tell(no);
+    assertThat(operator.expectMessageClass(CommandResult.Refused.class).code())
+        .isEqualTo(ChangeVoterState.STILL_SENDING);
+  }
+
+  @Test
   void aCommandAfterItsDeadlineIsNotBegun() {
     ChangeProposal open = proposed(2, REMOVE);
     observe(CAUGHT_UP);
