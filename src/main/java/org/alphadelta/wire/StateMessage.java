@@ -47,10 +47,7 @@ public sealed interface StateMessage extends GenesisMessage {
    */
   record SnapshotRequest(@Field(1) GenesisPairId pair) implements StateMessage, Request {}
 
-  /**
-   * Carries an encoded {@link PairSnapshot}, and the number of validator changes that the sender
-   * can prove for each chain. Those may be newer than the snapshot, and are stated without one too.
-   */
+  /** Carries an encoded {@link PairSnapshot}. */
   record SnapshotResponse(@Field(value = 1, max = PairSnapshot.MAX_BYTES) Bytes content)
       implements StateMessage {}
 
