@@ -95,4 +95,22 @@ public final class ClusterKey {
       }
     };
   }
+
+  /**
+   * Like {@link #lazyReader}, and refuses another cluster's key. With that key, a command would
+   * take genuine rows for forged, and write MACs that no machine accepts.
+   */
+  static Supplier<KeyPair> lazyReaderOfRegistered(NodeConfig config, Seat seat) {
+    return () -> {
+      KeyPair key = lazyReader(config).get();
+      try {
+        if (!seat.validator().isEmpty()) {
+          requireRegistered(seat, config.home(), key.publicKey());
+        }
+        return key;
+      } catch (SQLException otherKey) {
+        throw OperatorError.usage(String.valueOf(otherKey.getMessage()));
+      }
+    };
+  }
 }

@@ -84,7 +84,8 @@ public final class Database {
   }
 
   /**
-   * Returns the clustered validator's database that {@code config} names.
+   * Returns the clustered validator's database that {@code config} names. Its files and records can
+   * be used only with the registered cluster key.
    *
    * @throws OperatorError with exit code 2 if the database belongs to a different validator
    */
@@ -96,7 +97,7 @@ public final class Database {
       if (own.isPresent()) {
         database.requireNoOtherValidator(seen, own.get().hex());
       }
-      return database;
+      return new Database(database.settings, ClusterKey.lazyReaderOfRegistered(config, seen));
     } catch (SQLException e) {
       throw database.toOperatorError(e);
     }

@@ -44,11 +44,14 @@ final class SharedStore implements SharedBlocks {
    */
   record Change(
       long size, Optional<String> position, boolean whole, SortedMap<Integer, Bytes> blocks) {
-    /** Returns a change that replaces the entire file. */
+    /**
+     * Returns a change that replaces the entire file. It always has a last piece, even an empty
+     * one, because the database would otherwise keep the old one.
+     */
     static Change ofWholeFile(Bytes content, Optional<String> position) {
       SortedMap<Integer, Bytes> blocks = new TreeMap<>();
-      for (int at = 0; at < content.length(); at += BLOCK) {
-        blocks.put(at / BLOCK, content.slice(at, Math.min(content.length(), at + BLOCK)));
+      for (Bytes piece : split(content, BLOCK)) {
+        blocks.put(blocks.size(), piece);
       }
       return new Change(content.length(), position, true, blocks);
     }

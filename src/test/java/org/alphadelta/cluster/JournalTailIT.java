@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,20 +16,30 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
 import org.alphadelta.Records;
+import org.alphadelta.access.HomeFiles;
 import org.alphadelta.api.FakeNode;
 import org.alphadelta.api.http.Answer;
 import org.alphadelta.api.http.Call;
 import org.alphadelta.api.http.HttpOperation;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.api.routes.EventRoutes;
+import org.alphadelta.config.ConfigLoader;
+import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.crypto.KeyFile;
+import org.alphadelta.crypto.Passphrase;
 import org.alphadelta.inspect.Histories;
 import org.alphadelta.inspect.read.Forgery;
 import org.alphadelta.inspect.read.RecordSource;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.JournalUnavailable;
 import org.alphadelta.node.JournaledActors;
+import org.alphadelta.store.disk.AtomicFile;
+import org.alphadelta.store.disk.HomeLayout;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -108,6 +119,72 @@ class JournalTailIT extends OnPostgres {
     try (HeldSeat seat = machine().take()) {
       assertThat(new SharedJournal(seat).allStreams()).containsExactly("node@m9");
     }
+  }
+
+  /** An outbox is rewritten without its finished records, so it is often empty afterwards. */
+  @Test
+  void aFileThatWasEmptiedIsNotTakenForForged() throws SQLException {
+    Machine next = new Machine(directory, "m2", server().port());
+    try (HeldSeat seat = machine().take();
+        JournalTail tail = tail()) {
+      var outbox =
+          new AtomicFile(machine().shares(seat).disk(), machine().home().outbox(Machine.CHAIN));
+      outbox.replace(Bytes.utf8("finished records"));
+      outbox.replace(Bytes.EMPTY);
+
+      tail.poll();
+
+      assertThat(tail.describeForgery()).isEmpty();
+    }
+    try (HeldSeat seat = next.take()) {
+      next.shares(seat);
+    }
+    assertThat(next.home().outbox(Machine.CHAIN)).isEmptyFile();
+  }
+
+  /** No machine would accept those MACs, and no command replaces a MAC. */
+  @Test
+  @Tag("full")
+  void oldRecordsAreTrustedOnlyWithTheRegisteredClusterKey() throws Exception {
+    try (HeldSeat seat = machine().take()) {
+      machine().firstSigns(seat).close();
+      seat.execute("UPDATE file SET mac = NULL");
+    }
+    HomeLayout home = machine().home();
+    NodeConfig config =
+        ConfigLoader.loadFromText(
+            home,
+            """
+  adn.network = devnet
+  adn.role = validator
+  adn.cluster.machine = m1
+  adn.cluster.database.tls = false
+  adn.cluster.database.servers = ["127.0.0.1:PORT"]
+  """
+                .replace("PORT", String.valueOf(server().port())),
+            List.of());
+    HomeFiles.createDirectories(home.keys());
+    HomeFiles.createFile(config.passphraseFile(), "a passphrase for tests", true);
+    KeyFile.write(
+        home.clusterKey(),
+        Machine.CLUSTER_KEY,
+        Passphrase.read(config.passphraseFile()),
+        new SecureRandom());
+    OldRecords withOtherKey = new OldRecords(Database.ofValidator(config), home);
+
+    assertThatThrownBy(() -> withOtherKey.addMissingMacs(Machine.VALIDATOR))
+        .isInstanceOfSatisfying(
+            OperatorError.class, error -> assertThat(error.exitCode()).isEqualTo(ExitCode.USAGE));
+
+    sql(
+        "UPDATE adn.seat SET epoch = epoch + 1, cluster_key = '"
+            + Machine.CLUSTER_KEY.publicKey().hex()
+            + "'");
+    assertThat(
+            new OldRecords(Database.ofValidator(config), home)
+                .addMissingMacs(Machine.VALIDATOR)
+                .files())
+        .isOne();
   }
 
   /** Otherwise the home would not warn when the MACs are removed later. */

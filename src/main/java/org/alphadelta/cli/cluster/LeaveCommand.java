@@ -5,8 +5,6 @@ import org.alphadelta.access.HomeFiles;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.ConfirmOption;
 import org.alphadelta.cli.HomeOption;
-import org.alphadelta.cluster.ClusterKey;
-import org.alphadelta.cluster.ClusterSettings;
 import org.alphadelta.cluster.Database;
 import org.alphadelta.cluster.Migration;
 import org.alphadelta.config.ConfigException;
@@ -35,7 +33,7 @@ final class LeaveCommand extends AdnCommand {
   protected int run() throws IOException, ConfigException, KeyFileException {
     HomeLayout existing = home.requireHome();
     NodeConfig config = HomeFiles.loadConfig(existing, context());
-    Database database = new Database(ClusterSettings.of(config), ClusterKey.lazyReader(config));
+    Database database = Database.ofValidator(config);
     ValidatorId validator = HomeFiles.readValidatorId(config);
     confirmation.warnAndConfirm(
         shell(),
