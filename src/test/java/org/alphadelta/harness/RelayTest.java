@@ -91,4 +91,18 @@ class RelayTest {
       }
     }
   }
+
+  @Test
+  void aSecondCutKeepsTheFirst() throws IOException {
+    try (ServerSocket server = server();
+        Relay relay = Relay.to(server.getLocalPort());
+        Socket near = dial(relay);
+        Socket far = server.accept()) {
+      relay.holdTrafficFrom(near.getLocalAddress().getHostAddress());
+      relay.holdTrafficFrom("127.0.0.9");
+      near.getOutputStream().write(1);
+      assertThatThrownBy(() -> read(far, SILENCE_MILLIS))
+          .isInstanceOf(SocketTimeoutException.class);
+    }
+  }
 }

@@ -2,13 +2,16 @@ package org.alphadelta.harness;
 
 import static org.alphadelta.harness.Terminal.words;
 
+import com.google.common.primitives.Doubles;
 import com.google.common.util.concurrent.Uninterruptibles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -41,17 +44,26 @@ public final class Postgres implements ClusterDatabase {
    * none is installed. These programs are not on the PATH.
    */
   public static Optional<Path> programs() {
-    if (!Files.isDirectory(INSTALLED)) {
+    return findNewestPrograms(INSTALLED);
+  }
+
+  static Optional<Path> findNewestPrograms(Path installed) {
+    if (!Files.isDirectory(installed)) {
       return Optional.empty();
     }
-    try (Stream<Path> versions = Files.list(INSTALLED)) {
+    try (Stream<Path> versions = Files.list(installed)) {
       return versions
-          .map(version -> version.resolve("bin"))
-          .filter(bin -> Files.isExecutable(bin.resolve("initdb")))
-          .max(Path::compareTo);
+          .filter(version -> Files.isExecutable(version.resolve("bin/initdb")))
+          .max(Comparator.comparingDouble(Postgres::parseVersion))
+          .map(version -> version.resolve("bin"));
     } catch (IOException e) {
       throw new IllegalStateException(e);
     }
+  }
+
+  /** Returns the number of a folder such as "9.6" or "17", or 0 if its name is no number. */
+  private static double parseVersion(Path folder) {
+    return Objects.requireNonNullElse(Doubles.tryParse(String.valueOf(folder.getFileName())), 0.0);
   }
 
   /**

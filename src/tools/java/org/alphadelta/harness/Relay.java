@@ -15,9 +15,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 
 /**
- * A TCP proxy that simulates a network partition. After {@link #cut}, the proxy forwards nothing,
- * not even the close of a connection. After {@link #heal}, the data that was held back arrives, as
- * when a lost network route returns. A proxy from {@link #between} also simulates distance.
+ * A TCP proxy that simulates a network partition. After {@link #holdAllTraffic}, the proxy forwards
+ * nothing, not even the close of a connection. After {@link #heal}, the data that was held back
+ * arrives, as when a lost network route returns. A proxy from {@link #between} also simulates
+ * distance.
  */
 public final class Relay implements AutoCloseable {
   private static final int CHUNK = 16 * 1024;
@@ -91,9 +92,9 @@ public final class Relay implements AutoCloseable {
     cut = from -> true;
   }
 
-  /** Cuts the connections that come from one address. */
+  /** Cuts the connections that come from one address. Earlier cuts stay. */
   public synchronized void holdTrafficFrom(String host) {
-    cut = from -> from.getHostAddress().equals(host);
+    cut = cut.or(from -> from.getHostAddress().equals(host));
   }
 
   /** Cuts the existing connections and accepts new ones, like a NAT that has lost its table. */

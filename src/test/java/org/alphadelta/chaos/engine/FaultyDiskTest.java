@@ -93,4 +93,19 @@ class FaultyDiskTest {
   private static String text(FaultyDisk disk, Path file) {
     return Optional.of(disk.open(file)).map(f -> f.read(0, 100).utf8()).orElseThrow();
   }
+
+  @Test
+  void aKillSyncsNoName() {
+    for (boolean syncs : new boolean[] {false, true}) {
+      FaultyDisk disk = synced("old!");
+      disk.rename(FILE, OTHER);
+      FaultyDisk restarted = disk.afterKill();
+      if (syncs) {
+        restarted.syncDirectory(DIRECTORY);
+      }
+      restarted.loseAllUnsyncedOnPowerLoss();
+      assertThat(restarted.afterPowerLoss(new Random(1)).files())
+          .containsExactly(syncs ? OTHER : FILE);
+    }
+  }
 }

@@ -161,6 +161,24 @@ class ChaosRunTest {
   }
 
   @Test
+  void codeThatLoopsIsAnError() {
+    AtomicBoolean ends = new AtomicBoolean();
+
+    assertThatThrownBy(
+            () ->
+                Watchdog.runWithStepTimeout(
+                    Duration.ofMillis(20),
+                    step -> {
+                      while (!ends.get()) {
+                        Thread.onSpinWait();
+                      }
+                      return 0;
+                    }))
+        .isInstanceOf(OperatorError.class);
+    ends.set(true);
+  }
+
+  @Test
   void anErrorInTheScenarioHasItsLine() {
     assertThatThrownBy(onEngine(TINY + "sead = 1")::assertValid)
         .isInstanceOf(OperatorError.class)

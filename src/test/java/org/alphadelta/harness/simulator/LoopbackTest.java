@@ -76,4 +76,16 @@ class LoopbackTest {
     assertThat(dialer.peer().isReadable()).isTrue();
     assertThat(SimulatedProcess.current().peerBytesSent()).isZero();
   }
+
+  @Test
+  void anInterruptDoesNotRestartATimeout() {
+    Thread waiter = Thread.currentThread();
+    long delayNanos = TimeUnit.MILLISECONDS.toNanos(DELAY_MILLIS);
+    long start = nowMillis();
+    Simulation.current().scheduleAfter(delayNanos, SimulatedProcess.current(), waiter::interrupt);
+
+    assertThat(new WaitList().awaitUninterruptibly(2 * delayNanos, () -> false)).isFalse();
+    assertThat(Thread.interrupted()).isTrue();
+    assertDelaysSince(start, 2);
+  }
 }

@@ -119,10 +119,16 @@ public final class FaultyDisk implements Disk {
     return withFiles(found);
   }
 
-  /** Returns the disk after the process was killed. All writes survive, synced or not. */
+  /**
+   * Returns the disk after the process was killed. All writes survive, but a later power loss may
+   * still take those that are not synced.
+   */
   public FaultyDisk afterKill() {
     dead = true;
-    return withFiles(names);
+    FaultyDisk disk = withFiles(names);
+    disk.durableNames = new TreeMap<>(durableNames);
+    disk.unsyncedNames.addAll(unsyncedNames);
+    return disk;
   }
 
   /** Returns an independent copy of the disk, for use as a backup. */

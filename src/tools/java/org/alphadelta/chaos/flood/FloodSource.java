@@ -110,7 +110,10 @@ final class FloodSource {
     ChainKind kind = randomChain();
     long height = height(kind);
     int round = random.nextInt(ROUNDS_WITH_DOUBLES);
-    return Bytes.concat(signedVote(kind, height, round), signedVote(kind, height, round));
+    Vote first = randomVote(height, round);
+    Vote second =
+        new Vote(first.type(), height, round, randomVote(height, round).value(), key.publicKey());
+    return Bytes.concat(signAndEncode(kind, first), signAndEncode(kind, second));
   }
 
   private FloodBatch garbage() {
@@ -144,7 +147,10 @@ final class FloodSource {
   }
 
   private byte[] signedVote(ChainKind kind, long height, int round) {
-    Vote vote = randomVote(height, round);
+    return signAndEncode(kind, randomVote(height, round));
+  }
+
+  private byte[] signAndEncode(ChainKind kind, Vote vote) {
     return encodeFrame(kind, new SignedVote(vote, key.sign(vote.signingBytes(pair.chain(kind)))));
   }
 

@@ -21,8 +21,11 @@ final class WaitList {
 
   /** Keeps an interrupt for later. */
   boolean awaitUninterruptibly(long nanos, BooleanSupplier condition) {
+    SimulatedProcess clock = SimulatedThread.current().process;
+    long start = clock.nanos();
     boolean interrupted = false;
-    while (!awaitUnlessInterrupted(nanos, condition) && Thread.interrupted()) {
+    while (!awaitUnlessInterrupted(nanos - (clock.nanos() - start), condition)
+        && Thread.interrupted()) {
       interrupted = true;
     }
     if (interrupted) {
