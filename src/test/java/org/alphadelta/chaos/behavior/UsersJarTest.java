@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -173,6 +174,18 @@ class UsersJarTest {
           .isInstanceOf(OperatorError.class)
           .hasMessageContaining(jar.toString());
     }
+  }
+
+  @Test
+  void refusesAClassForANewerJavaBesideOneThatLoads() throws IOException {
+    // The parent loader has the first class, so its file is not read.
+    Files.createFile(
+        Files.createDirectories(directory.resolve("java/lang")).resolve("Object.class"));
+    Files.write(directory.resolve("Newer.class"), HexFormat.of().parseHex("cafebabe00007fff0001"));
+
+    assertThatThrownBy(() -> Behaviors.load(List.of(directory)))
+        .isInstanceOf(OperatorError.class)
+        .hasMessageContaining("Newer");
   }
 
   private void services(String className) throws IOException {

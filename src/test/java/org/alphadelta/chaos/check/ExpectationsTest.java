@@ -176,4 +176,16 @@ class ExpectationsTest {
     assertThat(run.result(Event.EndCause.FINISHED, oneBlock).verdict()).isEqualTo(Verdict.INVALID);
     assertThat(run.result(Event.EndCause.FINISHED, broken).verdict()).isEqualTo(Verdict.UNKNOWN);
   }
+
+  @ParameterizedTest
+  @CsvSource({"true, VALID", "false, UNKNOWN"})
+  void theLockOfARestartIsThatOfTheKeyThatSignedLast(boolean isLocked, Verdict verdict) {
+    run.expecting(sometimes("restart-while-locked"));
+    run.votes(ALPHA, precommit(1, 0), isLocked ? null : A, "v1");
+    run.add(new Event.KeyAdded("v1", HandMadeRun.key("j")));
+    run.votes(ALPHA, precommit(2, 0), isLocked ? A : null, "j");
+    run.add(new Event.NodeStopped("v1", Event.StopCause.KILLED, ""));
+    run.add(new Event.NodeStarted("v1"));
+    assertThat(run.verdict("restart-while-locked")).isEqualTo(verdict);
+  }
 }

@@ -16,6 +16,7 @@ import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.ScenarioWriter;
 import org.alphadelta.core.OperatorError;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -47,16 +48,18 @@ class ExpectedObservationsTest {
           never-journals = { node = v3, condition = disk-slow }                | UNKNOWN
           journals = { node = v2, condition = disk-slow }                      | VALID
           journals = { node = v2, condition = chain-stalled }                  | INVALID
-          journals = { node = v3, condition = disk-slow }                      | INVALID
+          journals = { node = v3, condition = disk-slow }                      | UNKNOWN
           never-journals = { node = v2, condition = chain-stalled }            | VALID
           never-journals = { node = v2, condition = disk-slow }                | INVALID
           misses-heights = [v2]                                                | VALID
-          misses-heights = [v3]                                                | INVALID
+          misses-heights = [v1]                                                | INVALID
+          misses-heights = [v3]                                                | UNKNOWN
           fails-over = { node = v1, within = 3s, reason = "was silent" }       | VALID
           fails-over = { node = v1, within = 2s }                              | INVALID
           fails-over = { node = v1, within = 3s, reason = database }           | INVALID
           stays-live = [v2]                                                    | VALID
           stays-live = [v3]                                                    | INVALID
+          stays-live = [v1b]                                                   | UNKNOWN
           """)
   void judgesWhatTheScenarioStates(String expect, Verdict verdict) {
     Scenario scenario = read(expect, Mode.SIM);
@@ -111,5 +114,16 @@ class ExpectedObservationsTest {
     assertThatThrownBy(() -> read(expect, mode))
         .isInstanceOf(OperatorError.class)
         .hasMessageContainingAll("a.conf:2:", advice);
+  }
+
+  @Test
+  void aMachinesOwnJournalDoesNotShowWhetherItsClusterHasMissedHeights() {
+    HandMadeRun run = new HandMadeRun(Mode.REAL);
+    run.clustered = List.of("v1");
+    run.expecting(read("misses-heights = [v1]", Mode.REAL).expect());
+    run.add(new Event.NodeStopped("v1", Event.StopCause.KILLED, ""));
+    run.add(new Event.JournalRead("v1", false, List.of()));
+
+    assertThat(run.verdict("expected-missed-heights/v1")).isEqualTo(Verdict.UNKNOWN);
   }
 }

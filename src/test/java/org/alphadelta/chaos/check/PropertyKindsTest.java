@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.stream.Stream;
+import org.alphadelta.chaos.history.Entry;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.RunHistory;
 import org.alphadelta.chaos.history.Verdict;
 import org.alphadelta.chaos.scenario.Mode;
+import org.alphadelta.chaos.search.Failure;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -117,5 +120,34 @@ class PropertyKindsTest {
 
     assertThat(checker.result().verdict()).isEqualTo(verdict);
     assertThat(checker.result().summary()).contains(word);
+  }
+
+  @Test
+  void anOverloadPutsADebtOffAndDoesNotCancelIt() {
+    run.pass(50_000);
+    run.add(new Event.Overloaded(600));
+    run.pass(50_000);
+    Checker checker = run.checker(owing("v1", 0));
+    run.entries().forEach(checker);
+
+    assertThat(checker.facts().liveness().hasDebtsNotYetOverdue()).isTrue();
+    assertThat(judge(Event.EndCause.FINISHED, owing("v1", 0))).isEqualTo(Verdict.UNKNOWN);
+  }
+
+  @Test
+  void aSearchDoesNotCountARunAsValidIfAPropertyHasThrown() {
+    Property outdated =
+        new NamedProperty(NAME, "") {
+          @Override
+          public void onEvent(Event event, RunFacts facts, PropertyFindings findings) {
+            throw new NoSuchMethodError("isFinished");
+          }
+        };
+    Failure.Watch watch = new Failure.Watch();
+    watch.accept(new Entry(0, 0, new Event.RunEnded(Event.EndCause.FINISHED)));
+
+    assertThat(watch.verdict(run.scenario(), run.result())).isEqualTo(Verdict.VALID);
+    assertThat(watch.verdict(run.scenario(), run.result(Event.EndCause.FINISHED, outdated)))
+        .isEqualTo(Verdict.UNKNOWN);
   }
 }

@@ -275,7 +275,17 @@ public final class Checker implements Consumer<Entry> {
   }
 
   private static String describeFailure(Property property, Throwable e) {
-    return "The check of " + property.name() + " failed: " + e + ".";
+    return formatFailurePrefix(property.name()) + e + ".";
+  }
+
+  private static String formatFailurePrefix(String property) {
+    return "The check of " + property + " failed: ";
+  }
+
+  /** Returns whether a property has thrown an exception, and so has not judged the whole run. */
+  public static boolean hasThrown(Result.PropertyResult property) {
+    return property.findings().stream()
+        .anyMatch(one -> one.sentence().startsWith(formatFailurePrefix(property.name())));
   }
 
   /** Returns whether the property with this name is being checked, and is not violated so far. */

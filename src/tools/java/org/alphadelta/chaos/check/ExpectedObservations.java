@@ -51,11 +51,23 @@ final class ExpectedObservations {
      */
     abstract Optional<String> findUnmetExpectation();
 
+    /** Returns whether the answer is in a journal that the run has not read. */
+    boolean lacksJournal() {
+      return false;
+    }
+
     @Override
     public final void atEnd(RunFacts run, PropertyFindings findings) {
       findings.checked();
       Optional<String> difference = findUnmetExpectation();
       if (difference.isEmpty()) {
+        return;
+      }
+      if (lacksJournal()) {
+        findings.unknown(
+            "The journal of %s was not read, so nothing shows whether %s"
+                .formatted(node, description()),
+            node);
         return;
       }
       String sentence =
@@ -173,6 +185,7 @@ final class ExpectedObservations {
   private static final class Journals extends Awaited {
     private final String condition;
     private final Set<String> codes = new TreeSet<>();
+    private boolean wasRead;
 
     Journals(Observation.Journals expected) {
       super(
@@ -186,8 +199,14 @@ final class ExpectedObservations {
     @Override
     public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
       if (event instanceof Event.JournalRead read && !read.shared() && read.node().equals(node)) {
+        wasRead = true;
         codes.addAll(listConditions(read));
       }
+    }
+
+    @Override
+    boolean lacksJournal() {
+      return !wasRead;
     }
 
     @Override
@@ -241,6 +260,7 @@ final class ExpectedObservations {
 
   private static final class MissesHeights extends Awaited {
     private boolean hasMissed;
+    private boolean wasRead;
 
     MissesHeights(Observation.MissesHeights expected) {
       super("missed-heights", expected.node(), "", "journals missed heights");
@@ -250,10 +270,16 @@ final class ExpectedObservations {
     public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
       if (event instanceof Event.JournalRead read
           && run.scenario().nodeOf(read.node()).equals(run.scenario().nodeOf(node))) {
+        wasRead |= read.shared() || !run.scenario().isInCluster(node);
         hasMissed |=
             read.claims().stream()
                 .anyMatch(claim -> claim instanceof Claim.Missed missed && missed.own());
       }
+    }
+
+    @Override
+    boolean lacksJournal() {
+      return !wasRead;
     }
 
     @Override
@@ -336,6 +362,7 @@ final class ExpectedObservations {
 
   private static final class StaysLive extends NamedProperty {
     private final String node;
+    private boolean hasStarted;
 
     StaysLive(Observation.StaysLive expected) {
       super(
@@ -348,12 +375,22 @@ final class ExpectedObservations {
     @Override
     public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
       switch (event) {
-        case Event.NodeStarted e when e.node().equals(node) -> findings.checked();
+        case Event.NodeStarted e when e.node().equals(node) -> {
+          hasStarted = true;
+          findings.checked();
+        }
         case Event.LivenessFailed e when e.node().equals(node) ->
             findings.violation(
                 node + " failed /livez: " + FindingPhrases.withoutFinalPeriod(e.detail()) + ".",
                 node);
         default -> {}
+      }
+    }
+
+    @Override
+    public void atEnd(RunFacts run, PropertyFindings findings) {
+      if (!hasStarted) {
+        findings.unknown(node + " never started, so nothing shows whether it stays live.", node);
       }
     }
   }

@@ -87,7 +87,7 @@ public final class Liveness {
   public boolean owesProgress(String machine) {
     return endedMillis.isPresent()
         && isMeantToRun(machine)
-        && findExcuseForNoProgress(List.of(machine)).isEmpty();
+        && findLastingExcuse(List.of(machine)).isEmpty();
   }
 
   private boolean isMeantToRun(String machine) {
@@ -107,6 +107,11 @@ public final class Liveness {
     if (run.faults().wasOverloadedSince(run.millis() - PATIENCE.toMillis())) {
       return Optional.of("the machine was overloaded");
     }
+    return findLastingExcuse(nodes);
+  }
+
+  /** An overload is none, because it only restarts the patience. The debt must still be paid. */
+  private Optional<String> findLastingExcuse(List<String> nodes) {
     return run.life()
         .findStoppedSentriesExcuse()
         .or(() -> nodes.stream().flatMap(node -> findExcuseOfNode(node).stream()).findFirst());

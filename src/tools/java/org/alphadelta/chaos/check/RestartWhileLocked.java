@@ -1,8 +1,12 @@
 package org.alphadelta.chaos.check;
 
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import org.alphadelta.chaos.history.Event;
+import org.alphadelta.consensus.message.Position;
 import org.alphadelta.core.PublicKey;
 
 /**
@@ -40,17 +44,16 @@ final class RestartWhileLocked extends Situation {
   }
 
   private static boolean isLocked(String node, RunFacts run) {
-    PublicKey key = run.honestNodes().get(node);
-    return key != null
+    return run.isHonest(node)
         && run.chains().stream()
-            .map(ObservedChain::votes)
-            .anyMatch(
-                votes ->
-                    votes
-                        .findLastPrecommittedBlock(
-                            key,
-                            votes.lastSignedPosition(key).height(),
-                            votes.lastSignedPosition(key).round())
-                        .isPresent());
+            .filter(chain -> chain.name().pair() == run.life().pairOf(node))
+            .anyMatch(chain -> isLocked(run.node(node).keys(), chain.votes()));
+  }
+
+  /** A retired key never signs at the next height, so only the key that signed last counts. */
+  private static boolean isLocked(List<PublicKey> keys, ObservedVotes votes) {
+    PublicKey key = Collections.max(keys, Comparator.comparing(votes::lastSignedPosition));
+    Position last = votes.lastSignedPosition(key);
+    return votes.findLastPrecommittedBlock(key, last.height(), last.round()).isPresent();
   }
 }

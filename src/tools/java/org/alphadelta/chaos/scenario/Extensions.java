@@ -92,7 +92,8 @@ public final class Extensions {
           found.add(candidate.asSubclass(type));
         }
       } catch (UnsupportedClassVersionError e) {
-        problems.add("The class " + name + " is for a newer Java. Compile it with --release 21.");
+        throw OperatorError.usage(
+            "The class " + name + " is for a newer Java. Compile it with --release 21.");
       } catch (ClassNotFoundException | LinkageError e) {
         problems.add(
             "Cannot load the class %s (%s). Its directory must match its package, and its libraries need --with too."

@@ -5,6 +5,7 @@ import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import org.alphadelta.chaos.check.Checker;
 import org.alphadelta.chaos.history.Entry;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Result;
@@ -38,6 +39,9 @@ public record Failure(
     public Verdict verdict(Scenario scenario, Result result) {
       if (!result.violatedProperties().isEmpty()) {
         return Verdict.INVALID;
+      }
+      if (result.properties().stream().anyMatch(Checker::hasThrown)) {
+        return Verdict.UNKNOWN;
       }
       boolean isChecked =
           result.properties().stream()
