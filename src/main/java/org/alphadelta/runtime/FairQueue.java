@@ -116,7 +116,7 @@ public final class FairQueue<T> {
 
   private static <T> Turn<T> takeRoundRobin(PeerClass from, ClassQueue<T> queue) {
     String peer = queue.peers.keySet().iterator().next();
-    Deque<T> waiting = queue.peers.remove(peer);
+    Deque<T> waiting = Objects.requireNonNull(queue.peers.remove(peer));
     T work = waiting.removeFirst();
     if (!waiting.isEmpty()) {
       queue.peers.put(peer, waiting); // move the peer to the end

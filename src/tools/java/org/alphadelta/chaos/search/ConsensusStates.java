@@ -175,7 +175,7 @@ final class ConsensusStates implements Consumer<Entry> {
       return offered;
     }
     boolean same = lock.value().equals(proposal.value());
-    return offered + " " + same + " " + Integer.compare(validRound, lock.round());
+    return offered + " " + same + " " + Integer.signum(validRound - lock.round());
   }
 
   /** Returns how many locks or polkas there are, for how many blocks, and from how many rounds. */
