@@ -135,7 +135,7 @@ final class ConsensusPeers {
    * receive the message. A member gets the block only if it counts this node as a member too.
    */
   void broadcast(ConsensusMessage message, Committee committee, Consensus.Bodies bodies) {
-    sendToMembers(
+    sendCompactedIfPossible(
         peersOfClass(PeerClass.MEMBER)
             .filter(peer -> recognizesUsAs(peer, Verdict.MEMBER))
             .toList(),
@@ -153,7 +153,7 @@ final class ConsensusPeers {
   }
 
   /** A compact block goes ahead of its proposal, so the receiver does not ask for the body. */
-  private void sendToMembers(
+  private void sendCompactedIfPossible(
       List<PeerConnection> to,
       ConsensusMessage message,
       Committee committee,

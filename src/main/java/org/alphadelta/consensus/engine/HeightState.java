@@ -380,7 +380,7 @@ final class HeightState {
    * this type in this round, remembers the double vote, so that {@link #isRedundantDoubleVote} can
    * ignore further ones.
    */
-  void recordIfDoubleVote(Vote vote) {
+  void markAccusedIfDoubleVote(Vote vote) {
     if (driver.votes.findVote(vote.type(), vote.round(), vote.validator()).isPresent()) {
       accused.add(new Accusation(vote.validator(), vote.round(), vote.type()));
     }

@@ -122,7 +122,7 @@ final class MessageValidator {
         return;
       }
     }
-    height.recordIfDoubleVote(vote);
+    height.markAccusedIfDoubleVote(vote);
     runner.appendToLog(new LogEntry.VoteReceived(signed));
     runner.applyInput(height, new DriverInput.VoteSeen(signed));
   }

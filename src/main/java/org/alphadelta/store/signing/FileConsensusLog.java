@@ -111,14 +111,14 @@ public final class FileConsensusLog implements ConsensusLog {
   }
 
   public static FileConsensusLog open(Disk disk, Path path) throws IOException {
-    return new FailureLatch(path).call(() -> openUnchecked(disk, path));
+    return new FailureLatch(path).call(() -> openWithoutFailureLatch(disk, path));
   }
 
   /**
    * Opens the log like {@link #open}, but throws {@link StoreDamage} directly instead of wrapping
    * it in an {@code IOException}. The startup check uses this method.
    */
-  static FileConsensusLog openUnchecked(Disk disk, Path path) {
+  static FileConsensusLog openWithoutFailureLatch(Disk disk, Path path) {
     if (!disk.exists(path)) {
       new AtomicFile(disk, path).replace(emptyLogBytes());
     } else {

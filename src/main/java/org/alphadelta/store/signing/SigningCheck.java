@@ -352,7 +352,7 @@ public final class SigningCheck {
       signed.forEach(record -> found.accept(missingLogError(path, record)));
       return;
     }
-    FileConsensusLog log = FileConsensusLog.openUnchecked(disk, path);
+    FileConsensusLog log = FileConsensusLog.openWithoutFailureLatch(disk, path);
     try {
       log.tornTail().ifPresent(tail -> torn.add(new LevelFiles.Torn(path, tail.offset())));
       List<OwnMessage> own = new ArrayList<>();
