@@ -88,8 +88,8 @@ record StoredRun(RunDirectory directory, Path history, JsonNode result) {
       return name.isEmpty() || name.contains("/") ? scenario : scenario.withName(name);
     } catch (OperatorError e) {
       List<String> lines = new ArrayList<>(e.lines());
-      if (usedExtensionJars()) { // The jars of this command may lack a class that the scenario
-                                 // names.
+      // The jars of this command may lack a class that the scenario names.
+      if (usedExtensionJars()) {
         lines.add(jarHint());
       }
       throw new OperatorError(e.exitCode(), lines);
