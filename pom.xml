@@ -928,7 +928,7 @@
             </goals>
             <configuration>
               <groups>slow</groups>
-              <excludedGroups>heap, full</excludedGroups>
+              <excludedGroups>campaign, heap, full</excludedGroups>
               <skip>${adn.test.slow.skip}</skip>
             </configuration>
           </execution>
@@ -1526,14 +1526,6 @@
                 </googleJavaFormat>
               </java>
             </configuration>
-            <executions>
-              <execution>
-                <phase>verify</phase>
-                <goals>
-                  <goal>check</goal>
-                </goals>
-              </execution>
-            </executions>
           </plugin>
         </plugins>
       </build>

@@ -10,19 +10,26 @@ fail() {
 
 report_failure() {
   local code=$?
+  [ -z "${background_pid:-}" ] || kill -- "-$background_pid" 2>/dev/null || true
   [ "$code" -eq 0 ] || step "FAILED with exit code $code"
 }
 trap report_failure EXIT
 
-# side_by_side SCRIPT SCRIPT: runs two scripts that need one core each, and prints the second one's output after the first one's.
-side_by_side() {
-  local log second code=0
-  log=$(mktemp)
-  bash -ec "$2" >"$log" 2>&1 &
-  second=$!
-  bash -ec "$1" || code=$?
-  wait "$second" || code=$?
-  cat "$log" && rm "$log"
+# start_in_background SCRIPT: starts a script at a lower priority, one at a time. It has its own process group, which a failure ends.
+start_in_background() {
+  background_log=$(mktemp)
+  set -m
+  nice -n 5 bash -ec "$1" </dev/null >"$background_log" 2>&1 &
+  background_pid=$!
+  set +m
+}
+
+# Waits for that script, prints its output, and returns its exit code.
+await_background() {
+  local code=0
+  wait "$background_pid" || code=$?
+  background_pid=
+  cat "$background_log" && rm "$background_log"
   return $code
 }
 

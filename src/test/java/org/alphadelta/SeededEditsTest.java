@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Seeded bugs run only in the full suite. This test notices at once that their code has moved. */
 @NotInMainnetBuild
-@Tag("slow")
+@Tag("campaign")
 class SeededEditsTest {
   @ParameterizedTest
   @CsvSource({

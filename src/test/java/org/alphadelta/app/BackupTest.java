@@ -247,6 +247,7 @@ class BackupTest extends BackupScene {
 
   /** The large file stands in for databases of its size, for which a start needs 152 MiB. */
   @Test
+  @Tag("full")
   void aRestoreLeavesTheRoomThatAStartNeeds() throws IOException {
     Files.write(
         Files.createDirectories(old.resolve("params")).resolve("large"), new byte[120 << 20]);

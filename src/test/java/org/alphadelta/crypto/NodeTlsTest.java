@@ -28,6 +28,7 @@ import javax.net.ssl.SSLSession;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -37,6 +38,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Timeout(60)
 @Tag("slow")
 class NodeTlsTest {
+  private static java.security.KeyPair rsa;
+
   private static final KeyPair SERVER = KeyPair.ofSeed(Bytes.ofHex("11".repeat(32)));
   private static final KeyPair CLIENT = KeyPair.ofSeed(Bytes.ofHex("22".repeat(32)));
   private static final SelfSignedTrustManager TRUST = new SelfSignedTrustManager();
@@ -160,10 +163,14 @@ class NodeTlsTest {
     assertRefusedInBothRoles(thief, "TLSv1.3");
   }
 
+  @BeforeAll
+  static void generateRsaKey() throws Exception {
+    KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
+    generator.initialize(2048); // the default size takes seconds
+    rsa = generator.generateKeyPair();
+  }
+
   static List<ForeignTlsPeer> refused() throws Exception {
-    KeyPairGenerator rsaKeys = KeyPairGenerator.getInstance("RSA");
-    rsaKeys.initialize(2048); // the default size takes seconds
-    java.security.KeyPair rsa = rsaKeys.generateKeyPair();
     java.security.KeyPair ec = ForeignTlsPeer.generate("EC");
     java.security.KeyPair one = ForeignTlsPeer.generate("Ed25519");
     java.security.KeyPair two = ForeignTlsPeer.generate("Ed25519");

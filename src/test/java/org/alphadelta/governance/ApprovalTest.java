@@ -98,7 +98,7 @@ class ApprovalTest {
    * every set of Yes voters, and two minimums.
    */
   @Test
-  @Tag("slow")
+  @Tag("campaign")
   void agreesWithTheRuleAsWrittenForEverySmallCase() {
     long cases = 0;
     long approvals = 0;

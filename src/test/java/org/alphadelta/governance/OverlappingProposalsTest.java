@@ -64,6 +64,7 @@ class OverlappingProposalsTest {
   }
 
   @Test
+  @Tag("campaign")
   void atMostOneProposalIsApprovedAsPredictedAtItsFreeze() {
     int approved = 0;
     int withCompany = 0;

@@ -78,7 +78,7 @@ class TallyTest {
    * Otherwise some continuation makes it pass.
    */
   @Test
-  @Tag("slow")
+  @Tag("campaign")
   void canStillPassIsNeverWrong() {
     int impossible = 0;
     for (long seed = 0; seed < 400; seed++) {

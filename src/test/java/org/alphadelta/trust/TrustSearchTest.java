@@ -64,6 +64,7 @@ class TrustSearchTest {
   }
 
   @Test
+  @Tag("campaign")
   void aJoinerAcceptsOnlyTheTruthAndFinishesOrAsksForAPin(TestInfo test) {
     search(
         test,

@@ -19,6 +19,7 @@ import org.alphadelta.core.codec.Decoded;
 import org.alphadelta.core.codec.DecodingRejection;
 import org.alphadelta.governance.BallotCount;
 import org.alphadelta.ledger.Account;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -72,6 +73,7 @@ class MalformedBytesTest {
 
   @ParameterizedTest
   @MethodSource("codecs")
+  @Tag("campaign")
   void everyOtherFormOfAValueIsRefusedAtEveryDepth(AllCodecs codec) {
     for (Canonical sample : firstSamples(codec, 3)) {
       byte[] source = sample.canonical().toArray();

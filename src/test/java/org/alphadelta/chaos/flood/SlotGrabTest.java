@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A validator tries to take all connection slots of a node's peer layer, over real sockets. */
-@Tag("slow")
+@Tag("campaign")
 class SlotGrabTest {
   private static final int NEWCOMERS = 6;
 

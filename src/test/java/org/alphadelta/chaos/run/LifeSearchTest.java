@@ -35,6 +35,7 @@ import org.alphadelta.core.OperatorError;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("campaign")
 class LifeSearchTest {
   private static final ChaosCatalog CATALOG = ChaosCatalog.builtIn();
   private static final Scenario NOISY =

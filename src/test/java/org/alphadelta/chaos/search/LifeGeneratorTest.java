@@ -101,6 +101,7 @@ class LifeGeneratorTest {
   }
 
   @Test
+  @Tag("campaign")
   void drawsEveryOperationCommitteeSizeAndKindOfTrouble() {
     Catalog names = CATALOG.names();
     List<Scenario> lives =

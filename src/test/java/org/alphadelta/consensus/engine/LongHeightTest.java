@@ -22,6 +22,7 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.ledger.BlockLimits;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests consensus rules 33 to 35 on validator 3 of four. */
@@ -31,6 +32,7 @@ class LongHeightTest {
   private final EngineStage stage = new EngineStage(4, 3).ready();
 
   @Test
+  @Tag("campaign")
   void keepsItsLockAndLittleElseThroughAThousandRounds() {
     stage.hearsProposal(0, BODY_A).hearsVotes(PREVOTE, 0, Optional.of(A), 0, 1);
     fail(0);

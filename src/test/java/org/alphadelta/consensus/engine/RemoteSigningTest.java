@@ -517,6 +517,7 @@ class RemoteSigningTest {
 
   @ParameterizedTest
   @EnumSource(names = {"AWAY", "SLOW", "REFUSING"})
+  @Tag("campaign")
   void votesForAProposalThatFoundNoRoomOnceItsSignerAnswers(Mood before) {
     startedWhile(before);
     attack(0, 11, RemoteSigningTest::fullBlock);

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.alphadelta.runtime.ProcessorDemand;
 import org.alphadelta.wire.PeerClass;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Simulates peers that cause 0.1 ms of work as often as they are allowed to. */
@@ -118,17 +117,17 @@ class WorkBudgetTest {
 
   /** Half a second of work at once, a long time after the last. */
   @Test
-  @Tag("slow")
   void unusedBudgetAccumulatesOnlyBriefly() {
     budget.chargeCpu(PeerClass.UNTRUSTED, CostAccount.single("first"), WORK, 0);
     budget.chargeCpu(PeerClass.MEMBER, CostAccount.single("member"), WORK, 0);
     Duration outsider = Duration.ZERO;
     Duration member = Duration.ZERO;
-    for (int i = 0; i < 5_000; i++) {
+    for (int i = 0; i < 500; i++) {
       outsider =
           budget.chargeCpu(
-              PeerClass.UNTRUSTED, CostAccount.single("address " + i), WORK, 100 * SECOND);
-      member = budget.chargeCpu(PeerClass.MEMBER, CostAccount.single("member"), WORK, 100 * SECOND);
+              PeerClass.UNTRUSTED, CostAccount.single("address " + i), 10 * WORK, 100 * SECOND);
+      member =
+          budget.chargeCpu(PeerClass.MEMBER, CostAccount.single("member"), 10 * WORK, 100 * SECOND);
     }
     assertThat(outsider).isGreaterThan(Duration.ofSeconds(3));
     assertThat(member).isGreaterThan(Duration.ofMillis(200));

@@ -29,6 +29,7 @@ import org.alphadelta.wire.Endpoint;
 import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.Scope;
 import org.alphadelta.wire.Wanted;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Uses a node with 16 slots. Its key sorts between two other nodes' keys. */
@@ -381,6 +382,7 @@ class ConnectionSlotsTest {
    * dropped, and agree and withdraw. They also name the honest observer and the honest sentry.
    */
   @Test
+  @Tag("campaign")
   void everyOwnerHasItsShareAndNoMoreUnderRandomChangesOfOwnership() {
     Set<ConnectionSlots.Cause> causes = EnumSet.noneOf(ConnectionSlots.Cause.class);
     for (int seed = 0; seed < 20; seed++) {

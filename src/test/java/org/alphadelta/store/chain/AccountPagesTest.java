@@ -45,6 +45,7 @@ import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.StoreDamage;
 import org.alphadelta.store.leveldb.LevelCopy;
 import org.alphadelta.store.leveldb.LevelFiles;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -154,6 +155,7 @@ class AccountPagesTest {
   }
 
   @Test
+  @Tag("campaign")
   void survivesAPowerCutAtEverySyncOfBlocksAndCollections() {
     PowerCuts power = new PowerCuts();
     try (OpenState open = open(power.disk)) {

@@ -425,6 +425,7 @@ class BlockIndexesTest {
   }
 
   @Test
+  @Tag("campaign")
   void aPowerCutAtAnyStepLosesNothing() throws IOException {
     Faults.everywhere(
         fresh -> {
