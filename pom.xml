@@ -819,8 +819,9 @@
 
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
+        <!-- 3.16.0 warns in every clean build, because the tools are compiled before the folder of the tests exists. -->
         <artifactId>maven-compiler-plugin</artifactId>
-        <version>3.16.0</version>
+        <version>3.14.1</version>
         <configuration>
           <release>21</release>
           <parameters>true</parameters>
