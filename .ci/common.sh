@@ -15,11 +15,11 @@ report_failure() {
 }
 trap report_failure EXIT
 
-# start_in_background SCRIPT: starts a script at a lower priority, one at a time. It has its own process group, which a failure ends.
+# start_in_background SCRIPT: starts a script that needs one core, one at a time. It has its own process group, which a failure ends.
 start_in_background() {
   background_log=$(mktemp)
   set -m
-  nice -n 5 bash -ec "$1" </dev/null >"$background_log" 2>&1 &
+  bash -ec "$1" </dev/null >"$background_log" 2>&1 &
   background_pid=$!
   set +m
 }

@@ -1,6 +1,7 @@
 package org.alphadelta.harness.simulator;
 
 import java.io.OutputStream;
+import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -21,6 +22,8 @@ import java.util.function.Function;
  * wake-up takes, and so the order of everything.
  */
 public final class Simulation {
+  private static final Duration POLL = Duration.ofSeconds(1);
+
   private static final Duration LONGEST_STEP = Duration.ofSeconds(60);
 
   /** Above every real process id, so that no signal can reach a real process. */
@@ -74,18 +77,28 @@ public final class Simulation {
     return simulation.result.join();
   }
 
-  /** Counts the seconds one by one, so that a JVM that was stopped for long does not seem stuck. */
+  /**
+   * Counts the seconds one by one, so that a JVM that was stopped for long does not seem stuck. A
+   * step that computes is charged only its CPU time, because the machine may be overloaded.
+   */
   private void awaitEnd() {
     long seen = -1;
-    long idleSeconds = 0;
+    long cpuNanos = 0;
+    Duration spent = Duration.ZERO;
     while (carrier.isAlive()) {
-      idleSeconds = seen == scheduled.get() ? idleSeconds + 1 : 0;
-      if (idleSeconds == LONGEST_STEP.toSeconds()) {
-        throw SimulatedThread.stuckException("has not returned for " + idleSeconds + " s");
+      long usedNanos =
+          ManagementFactory.getThreadMXBean().getThreadCpuTime(carrier.threadId()) - cpuNanos;
+      cpuNanos += usedNanos;
+      spent =
+          seen == scheduled.get()
+              ? spent.plus(usedNanos > 0 ? Duration.ofNanos(usedNanos) : POLL)
+              : Duration.ZERO;
+      if (spent.compareTo(LONGEST_STEP) >= 0) {
+        throw SimulatedThread.stuckException("has not returned for " + spent.toSeconds() + " s");
       }
       seen = scheduled.get();
       try {
-        carrier.join(Duration.ofSeconds(1));
+        carrier.join(POLL);
       } catch (InterruptedException e) {
         fail(e);
       }
