@@ -195,7 +195,7 @@ groups:
         for: 15s
         annotations:
           summary: "{{ $labels.instance }} receives no more blocks."
-          next_step: "Check this node's other conditions and its peers, then contact the operators of the missing validators. 'adn status' names them."
+          next_step: "Check this node's other conditions and its peers. If validators are missing, contact their operators. 'adn status' names them."
           runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/stalled-chain.md"
 
       # The node may stop for this very reason, so the alert outlasts it by an hour.

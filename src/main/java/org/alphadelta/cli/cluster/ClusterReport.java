@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.Table;
 import org.alphadelta.cluster.Overview;
@@ -94,8 +95,22 @@ record ClusterReport(Overview overview, int unseen, boolean asynchronous) {
                   ? ", and every other machine is ready."
                   : ". It is the only machine.");
       case AT_RISK -> "At risk: " + signs + ", but " + String.join(", and ", listProblems()) + ".";
-      case NOT_SIGNING -> "Not signing: " + endSentence(overview.whyNotSigning().orElseThrow());
+      case NOT_SIGNING ->
+          "Not signing: "
+              + endSentence(overview.whyNotSigning().orElseThrow())
+              + describeStoppedStandbys();
     };
+  }
+
+  /** The cause of "Not signing" already says so if the holder, or every machine, is not running. */
+  private String describeStoppedStandbys() {
+    if (overview.machines().stream().noneMatch(Overview.Machine::runs)) {
+      return "";
+    }
+    return overview.machines().stream()
+        .filter(one -> !one.runs() && !one.name().equals(overview.seat().holder()))
+        .map(one -> " " + one.name() + " is not running.")
+        .collect(Collectors.joining());
   }
 
   /** Returns the only line that can be given without the database. {@code outage} says why. */
@@ -128,7 +143,11 @@ record ClusterReport(Overview overview, int unseen, boolean asynchronous) {
 
   private Table tabulateMachines() {
     Table table = new Table().row("Machine", "Blocks behind", "State");
-    overview.machines().forEach(one -> table.row(one.name(), one.lag(), describeState(one)));
+    for (Overview.Machine one : overview.machines()) {
+      // The lag is measured against the holder.
+      String lag = overview.seat().holder().isEmpty() ? "Unknown" : String.valueOf(one.lag());
+      table.row(one.name(), lag, describeState(one));
+    }
     describeNeverConnectedMachines().ifPresent(clause -> table.row(clause + "."));
     return table;
   }

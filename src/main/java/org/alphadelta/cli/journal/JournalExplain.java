@@ -169,12 +169,13 @@ final class JournalExplain extends AdnCommand {
               + "' is unknown, because it may be in the lacking events.");
     }
     if (story.sentences().isEmpty()) {
-      throw OperatorError.no(
-          "The journal has no events for "
-              + topic.label()
-              + id.map(text -> " " + text).orElse("")
-              + ". "
-              + suggestOtherJournal(home));
+      String answer =
+          topic == Question.Topic.EVIDENCE
+              ? "The journal records no double signing"
+              : "The journal has no events for "
+                  + topic.label()
+                  + id.map(text -> " " + text).orElse("");
+      throw OperatorError.no(answer + ". " + suggestOtherJournal(home));
     }
     List<Story.Sentence> cited = story.sentences();
     record Sentence(String text, List<String> events) {}

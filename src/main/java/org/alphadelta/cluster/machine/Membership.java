@@ -93,7 +93,7 @@ public final class Membership implements MachineLink {
         try {
           runActorSystem(receiver);
           LogCode.CLUSTER_MEMBERSHIP.log(
-              "this machine has dropped out of its cluster and joins it again");
+              "this machine has dropped out of its cluster and joins it again. That is usual after another machine has failed, and does not affect signing: the database decides who signs");
         } catch (RuntimeException | ExecutionException e) {
           LogCode.CLUSTER_MEMBERSHIP.log("cannot join the other machines: " + e.getMessage());
           Thread.sleep(AFTER_FAILURE);

@@ -131,7 +131,7 @@ public enum ConditionCode implements Labeled {
       2,
       "stalled-chain",
       "This node has received no block for three times the expected duration of a height.",
-      "Check this node's other conditions and its peers, then contact the operators of the missing validators."),
+      "Check this node's other conditions and its peers. If validators are missing, contact their operators."),
   EVIDENCE_FOUND(
       CRITICAL,
       0,

@@ -42,7 +42,11 @@ public record PeerLog(NetworkId network, ValidatorNames names) {
 
   private String describe(PeerConnection peer) {
     return peer.firstMemberKey()
-            .map(key -> "validator " + names.format(new Address(network, key)))
+            .map(
+                key ->
+                    names.isOwn(key)
+                        ? "another machine of this validator"
+                        : "validator " + names.format(new Address(network, key)))
             .orElse("node " + peer.nodeKey().brief())
         + " at "
         + peer.address();
