@@ -172,9 +172,10 @@ class Packages:
 
     def _documents(self, flavour):
         """Returns the pages, their site and the examples. The wallet finds its verifier at the same path as in a checkout."""
-        tree = {path.name: read(path) for path in SOURCES.glob("*.md")} | self.generated
+        tree = {path.name: read(path) for path in SOURCES.glob("*.md")}
         for folder in ("docs", "spec", "examples", "src/main/proto", "src/main/resources/org/alphadelta/console/verifier"):
             tree |= under(folder, read_tree(SOURCES / folder))
+        tree |= self.generated  # replaces the placeholders in docs/reference
         if "network-upgrades" in flavour.builds:
             tree |= under("javadoc", self.javadoc)
         return tree | {"examples/wallet/.npmrc": read(SOURCES / "examples/wallet/.npmrc")}

@@ -69,8 +69,11 @@ def on_files(files, config):
     if not REFERENCE.is_dir():
         raise PluginError("The generated reference is missing. Run .ci/site once.")
     for path in sorted(REFERENCE.iterdir()):
+        if placeholder := files.get_file_from_path("reference/" + path.name):
+            files.remove(placeholder)
         files.append(File("reference/" + path.name, str(REFERENCE.parent), config.site_dir, False))
-    paths = sorted([*DOCS.rglob("*.md"), *SOURCES.glob("*.md")])
+    placeholders = {DOCS / "reference" / path.name for path in REFERENCE.iterdir()}
+    paths = sorted({*DOCS.rglob("*.md"), *SOURCES.glob("*.md")} - placeholders)
     for path in paths:  # the list grows
         text, name = read_as_page(path), name_in_site(path)
         if DOCS not in path.parents:
