@@ -170,7 +170,7 @@ public final class AdminTokens implements HttpGateway.Gate {
     } catch (Json.MalformedException | DiskFailure damaged) {
       isUnreadable = true;
       LogCode.HTTP_TOKENS_UNREADABLE.log(
-          "cannot read {}, so no named admin token works. Run 'adn token create' for each.",
+          "cannot read {}, so no named admin token works. If the file has another owner, change that and restart. Otherwise run 'adn token create' for each.",
           file.path());
       return empty;
     }
