@@ -53,10 +53,11 @@
     <maven.test.skip>false</maven.test.skip>
 
     <!--
-      Test tiers, chosen by JUnit tags (see CONTRIBUTING.md). `mvn test` runs untagged *Test classes. `mvn verify` adds those
-      tagged slow, and the process tests (*IT) tagged mission. .ci/run adds the other process tests, .ci/full those tagged full.
+      Test tiers, chosen by JUnit tags (see CONTRIBUTING.md). `mvn test` runs the *Test classes that are untagged or slow, in one JVM.
+      `mvn verify` adds those tagged heap, and the process tests (*IT) tagged mission.
+      .ci/run adds the other process tests, .ci/full those tagged full.
     -->
-    <adn.test.excluded>slow, campaign, full</adn.test.excluded>
+    <adn.test.excluded>heap, campaign, full</adn.test.excluded>
     <adn.test.parallel>true</adn.test.parallel>
     <adn.test.slow.skip>${maven.test.skip}</adn.test.slow.skip>
     <adn.it.tags>mission &amp; !full</adn.it.tags>
@@ -918,23 +919,12 @@
             <id>default-test</id>
             <configuration>
               <excludedGroups>${adn.test.excluded}</excludedGroups>
+              <!-- With a small young generation, collections stop all tests for a tenth of the time. -->
+              <argLine>@{adn.test.agent} ${adn.test.jvm} ${adn.test.heap} ${adn.test.jit} -Xms2g -Xmx2g -Xmn1200m</argLine>
             </configuration>
           </execution>
           <execution>
-            <!-- Tests that take seconds: @Tag("slow"). -->
-            <id>slow</id>
-            <phase>integration-test</phase>
-            <goals>
-              <goal>test</goal>
-            </goals>
-            <configuration>
-              <groups>slow</groups>
-              <excludedGroups>campaign, heap, full</excludedGroups>
-              <skip>${adn.test.slow.skip}</skip>
-            </configuration>
-          </execution>
-          <execution>
-            <!-- Simulations and exhaustive searches, which take up to a minute each: @Tag("campaign"). .ci/run calls this execution. -->
+            <!-- Simulations, exhaustive searches and classes that take up to a minute: @Tag("campaign"). .ci/run calls this execution. -->
             <id>campaigns</id>
             <phase>none</phase>
             <goals>
@@ -1327,6 +1317,19 @@
       <properties>
         <adn.build>network-upgrades</adn.build>
         <adn.flag.network-upgrades>network-upgrades</adn.flag.network-upgrades>
+      </properties>
+    </profile>
+
+    <profile>
+      <!-- -Dadn.quick skips the slow tests, like the static checks. -->
+      <id>quick</id>
+      <activation>
+        <property>
+          <name>adn.quick</name>
+        </property>
+      </activation>
+      <properties>
+        <adn.test.excluded>slow, campaign, full</adn.test.excluded>
       </properties>
     </profile>
 

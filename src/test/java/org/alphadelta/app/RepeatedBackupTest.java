@@ -36,8 +36,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests what a backup reads of the files that the backup before it has. */
-@Tag("slow")
 @NotInMainnetBuild
+@Tag("campaign")
 class RepeatedBackupTest extends BackupScene {
   private static final int HEIGHT = 70;
 

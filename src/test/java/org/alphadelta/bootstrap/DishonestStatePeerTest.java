@@ -82,7 +82,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs {@link StateFetcher} against dishonest peers, on the test's thread and in simulated time. An
  * honest peer connects only after the attacker has acted, so no test passes by avoiding the attack.
  */
-@Tag("slow")
+@Tag("campaign")
 class DishonestStatePeerTest {
   private static final GenesisPair PAIR = Pairs.testnet(Actors.committee(4, 0), 1_000);
   private static final int MAX_TICKS = 1_000;

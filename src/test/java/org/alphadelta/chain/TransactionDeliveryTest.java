@@ -45,7 +45,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A transaction that an observer accepted is offered until it is in a block, or is dropped. */
-@Tag("slow")
+@Tag("campaign")
 class TransactionDeliveryTest extends ActorSystemTest {
   private static final GenesisPair SOURCE = Pairs.testnet(4);
   private static final Duration PAUSE = Duration.ofMillis(TransactionTracker.MAX_PAUSE_MILLIS);

@@ -57,7 +57,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Runs both chains of a sole validator in real time, with real consensus, stores and signing
  * states. The test plays the node and the peers.
  */
-@Tag("slow")
+@Tag("campaign")
 class ValidatorPairTest {
   private static final GenesisPair PAIR = Pairs.testnet(1);
   private static final Hash NOTHING = Sha256.plain(Bytes.EMPTY);

@@ -469,6 +469,7 @@ class GenesisCommandsTest {
   }
 
   @Test
+  @Tag("campaign")
   void createRefusesMoreAccountsThanFitAParameterFile() {
     String options = "--generation 0" + " --account=x=1".repeat(40_001);
 

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@Tag("slow")
+@Tag("campaign")
 class KeyFileTest {
   private static final KeyPair PAIR = KeyPair.ofSeed(Bytes.ofHex("07".repeat(32)));
   private static final Passphrase PASSPHRASE = Passphrase.of("richtig pferd \u2013 batterie");

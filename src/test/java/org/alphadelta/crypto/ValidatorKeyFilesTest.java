@@ -19,6 +19,7 @@ import org.alphadelta.core.chain.Role;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.store.disk.AtomicFile;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,6 +47,7 @@ class ValidatorKeyFilesTest {
   }
 
   @Test
+  @Tag("campaign")
   void aPreparedKeySurvivesARestartAndIsOfferedUntilTheChainNamesIt() throws Exception {
     PublicKey next = load(true).rotation().prepareNextKey().publicKey();
     assertThat(Files.getPosixFilePermissions(home.resolve("keys").resolve(SECOND)))

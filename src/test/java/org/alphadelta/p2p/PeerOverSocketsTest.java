@@ -49,7 +49,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Hostile and honest peers of one listening node, over TLS on loopback and in real time. */
-@Tag("slow")
+@Tag("campaign")
 class PeerOverSocketsTest {
   private static final String HERE = "127.0.0.1";
   private static final PeerMessage BLOCKS = new PeerMessage.BlocksRequest(ChainKind.ALPHA, 1, 1);

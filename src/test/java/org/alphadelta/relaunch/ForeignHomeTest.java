@@ -76,7 +76,7 @@ import org.junit.jupiter.api.Test;
  * A restart believes only what the founder's pin file proves, whoever has written the old home, and
  * at any moment of a validator change or an upgrade.
  */
-@Tag("slow")
+@Tag("campaign")
 class ForeignHomeTest extends RelaunchScene {
   /** Governors 1 to 3 vote Yes. Governor 4 and the public validator 5 stay. */
   private static final GenesisPair SOURCE = Pairs.testnet(Actors.committee(4, 1), 1000);

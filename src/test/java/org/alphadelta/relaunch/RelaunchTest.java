@@ -43,12 +43,14 @@ import org.alphadelta.runtime.Pairs;
 import org.alphadelta.store.chain.StateFiles;
 import org.alphadelta.store.disk.FileDisk;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Validators 1 and 2 have survived as Alice and Bob, and 3 and 4 are lost. Alice's old home has two
  * blocks of each chain. Bob is only a key, and may be dishonest.
  */
+@Tag("campaign")
 class RelaunchTest extends RelaunchScene {
   private static final ChainParameters OLD_PARAMETERS =
       new ChainParameters(2_000, 50_000, 30_000, 3_000, 1_000_000, 3_000, 7, 1_900, 0, 0);

@@ -28,9 +28,9 @@ import org.junit.jupiter.api.io.TempDir;
  * <p>Only seed 1 runs by default. {@code -Dtrust.seeds=FIRST-LAST} selects others, and {@code
  * -Dtrust.trial=N} one trial of each.
  */
-@Tag("slow")
 @Timeout(value = 2, unit = TimeUnit.HOURS)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("campaign")
 class TrustSearchTest {
   /** Together, the seeds from 1 up to this one meet every expected event. */
   private static final int COVERING_SEEDS = 9;
@@ -64,7 +64,6 @@ class TrustSearchTest {
   }
 
   @Test
-  @Tag("campaign")
   void aJoinerAcceptsOnlyTheTruthAndFinishesOrAsksForAPin(TestInfo test) {
     search(
         test,

@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Tests that decoding any bytes gives either a rejection or a value that encodes to exactly those
  * bytes.
  */
+@Tag("campaign")
 class MalformedBytesTest {
   /** {@link DecoderFuzzer} tries many more. */
   private static final int TRIES = 500;
@@ -73,7 +74,6 @@ class MalformedBytesTest {
 
   @ParameterizedTest
   @MethodSource("codecs")
-  @Tag("campaign")
   void everyOtherFormOfAValueIsRefusedAtEveryDepth(AllCodecs codec) {
     for (Canonical sample : firstSamples(codec, 3)) {
       byte[] source = sample.canonical().toArray();

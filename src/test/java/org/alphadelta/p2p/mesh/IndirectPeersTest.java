@@ -66,7 +66,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Connects validators through relays and sentries, over real sockets. */
-@Tag("slow")
+@Tag("campaign")
 class IndirectPeersTest {
 
   private static final PeerMessage QUERY =

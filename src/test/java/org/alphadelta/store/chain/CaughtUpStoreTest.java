@@ -20,6 +20,7 @@ import org.alphadelta.ledger.LedgerStep;
 import org.alphadelta.ledger.TestChains;
 import org.alphadelta.runtime.Pairs;
 import org.alphadelta.wire.PeerMessage.BlocksResponse;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -77,6 +78,7 @@ class CaughtUpStoreTest {
   }
 
   @Test
+  @Tag("campaign")
   void keepsFewCertificatesAndServesTheNextNodeFromEveryHeight() {
     try (LevelBlockStore full = open("full", Retention.STANDARD.withAccountIndex(true));
         LevelBlockStore first = open("first", Retention.STANDARD.withAccountIndex(true));

@@ -36,10 +36,12 @@ import org.alphadelta.runtime.Pairs;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two validators leave a chain, whose store later prunes four groups of headers. */
+@Tag("campaign")
 class HeaderPruningTest {
   private static final Retention SHORT = new Retention(3, 5, 0);
   private static final GenesisPair PAIR = Pairs.testnet(4);

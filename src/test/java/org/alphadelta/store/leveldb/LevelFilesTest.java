@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-@Tag("slow")
+@Tag("campaign")
 class LevelFilesTest {
   private static final LevelFiles.Report SOUND = new LevelFiles.Report(List.of(), List.of());
   private static final long SEED = 11;
