@@ -211,6 +211,7 @@ class MainnetHandoverIT {
 
   @Test
   @EnabledOnOs(OS.LINUX)
+  @Tag("full")
   void theHandoverKeepsTheNativeEngineThoughTheTemporaryFolderIsUseless(@TempDir Path own) {
     Path home;
     // Only a handover that inherits accounts opens a store.

@@ -17,6 +17,7 @@ import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.FormatFile;
 import org.alphadelta.store.disk.HomeLayout;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -74,6 +75,7 @@ class ReleasedHomeIT {
 
   @ParameterizedTest
   @MethodSource("releases")
+  @Tag("full")
   void aBackupHasTheFormatOfItsHomeAndRestores(String release, @TempDir Path directory)
       throws IOException {
     Path home = directory.resolve("home");

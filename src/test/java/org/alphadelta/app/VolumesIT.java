@@ -21,6 +21,7 @@ import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.leveldb.LevelEngine;
 import org.iq80.leveldb.DB;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -121,6 +122,7 @@ class VolumesIT {
   }
 
   @Test
+  @Tag("full")
   void aStartAwaitsRoomForAMergeOnlyWhereTheDatabasesAre() throws IOException {
     HomeLayout home = new HomeLayout(SoleValidator.used(directory).home());
     Path signing = volumes.mount(home.signing(), "size=45m");
@@ -143,6 +145,7 @@ class VolumesIT {
 
   /** The home's own volume has fewer free bytes, and must not get the blame. */
   @Test
+  @Tag("full")
   void aVolumeWithoutInodesIsNamedAndAwaited() throws IOException {
     Path home = volumes.mount(SoleValidator.used(directory).home(), "size=200m");
     Path chains = volumes.mount(new HomeLayout(home).chains(), "size=2g,nr_inodes=400");

@@ -22,7 +22,7 @@ class ChecksumsTest {
   private static final Hash HASH = Sha256.plain();
 
   @Test
-  @Tag("campaign")
+  @Tag("full")
   void readsTheListOfAHomeOfOneTerabyte() throws IOException {
     readsWhatItWrites(1_000_000_000_000L / TABLE_BYTES);
   }

@@ -38,6 +38,7 @@ import org.alphadelta.wire.GenesisMessage;
 import org.alphadelta.wire.ListenAddress;
 import org.alphadelta.wire.PeerMessage;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -199,6 +200,7 @@ class ByzantineGenesisIT {
 
   /** Half of the silent peers never complete the handshake. The others send attestations first. */
   @Test
+  @Tag("full")
   void fiveHundredSilentPeersAndAnHonestOneCostSeconds() throws IOException {
     for (int i = 0; i < 250; i++) {
       mute.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));

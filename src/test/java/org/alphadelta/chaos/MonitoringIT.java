@@ -30,6 +30,7 @@ import org.alphadelta.metrics.Scrape;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -59,6 +60,7 @@ class MonitoringIT {
    * metrics of a clustered validator, which only the dashboard for clusters may see.
    */
   @Test
+  @Tag("full")
   void alertsFireAndEveryPanelHasData() throws IOException {
     try (LiveNetwork network = LiveNetwork.found(directory.resolve("network"), 4, 200);
         HttpServer clustered =

@@ -40,6 +40,7 @@ class SidePathsIT {
         "late-way-to-mainnet",
         "snapshot-joiner-journal"
       })
+  @Tag("full")
   void isValid(String life) throws IOException {
     ChaosCatalog catalog = ChaosCatalog.builtIn();
     String text = Files.readString(Path.of(".ci/lives", life + ".conf"));
@@ -52,6 +53,7 @@ class SidePathsIT {
   }
 
   @Test
+  @Tag("full")
   void aRestoredValidatorBehindASentrySaysThatItIsBarredAndReachesMainnet() throws IOException {
     isValid("private-restore-on-mainnet");
 

@@ -44,35 +44,26 @@ class ConsoleIT {
   @TempDir private Path directory;
 
   @Test
-  @Timeout(value = 15, unit = TimeUnit.MINUTES)
-  void everyPageFollowsAnUpgrade() {
-    followAnUpgrade(new Chromium(false));
+  void everyPageShowsARunningNetwork() {
+    withNetwork(new Chromium(false), scene -> {});
   }
 
   /** Saves screenshots in target/console-screenshots. */
   @Test
   @Tag("full")
   @Timeout(value = 15, unit = TimeUnit.MINUTES)
-  void everyPageIsAccessibleInBothLayoutsAndThemes() {
-    followAnUpgrade(new Chromium(true));
+  void everyPageFollowsAnUpgradeAndIsAccessibleInBothLayoutsAndThemes() {
+    Chromium browser = new Chromium(true);
+    withNetwork(browser, scene -> followAnUpgrade(scene, browser));
   }
 
-  private void followAnUpgrade(Chromium browser) {
+  private void withNetwork(Chromium browser, Sequel sequel) {
     try (browser;
         LiveNetwork network = LiveNetwork.found(directory, 4, ChainTiming.ON_DEMAND)) {
       ConsoleScene scene = new ConsoleScene(network, browser);
       scene.begin();
       check(browser, page -> page.beforeProposal(scene));
-      scene.beginVoting();
-      check(browser, page -> page.duringVoting(scene));
-      scene.approve();
-      check(browser, page -> page.beforeActivation(scene));
-      browser.sharedTab().leave();
-      scene.upgrade();
-      browser.forgiveUnavailable();
-      check(browser, page -> page.afterUpgrade(scene));
-      changeAValidator(scene, browser);
-      restartTheNode(scene, browser);
+      sequel.play(scene);
     } catch (Exception | AssertionError failure) {
       failures.add(failure);
     }
@@ -83,6 +74,19 @@ class ConsoleIT {
                     () -> {
                       throw failure;
                     }));
+  }
+
+  private void followAnUpgrade(ConsoleScene scene, Chromium browser) throws Exception {
+    scene.beginVoting();
+    check(browser, page -> page.duringVoting(scene));
+    scene.approve();
+    check(browser, page -> page.beforeActivation(scene));
+    browser.sharedTab().leave();
+    scene.upgrade();
+    browser.forgiveUnavailable();
+    check(browser, page -> page.afterUpgrade(scene));
+    changeAValidator(scene, browser);
+    restartTheNode(scene, browser);
   }
 
   /** The page of the validators follows a change from its proposal to the new committee. */
@@ -179,5 +183,9 @@ class ConsoleIT {
 
   private interface Moment {
     void check(PageChecks page) throws Exception;
+  }
+
+  private interface Sequel {
+    void play(ConsoleScene scene) throws Exception;
   }
 }

@@ -87,6 +87,7 @@ class AttacksIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"turncoats", "key-thief"})
+  @Tag("full")
   void attacksWithChangingKeysAreWithstood(String name) throws IOException {
     ChaosRun.text(read(name)).assertValid();
   }

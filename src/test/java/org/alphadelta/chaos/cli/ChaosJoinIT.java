@@ -15,10 +15,12 @@ import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code adn chaos join} among three ordinary validators. */
+@Tag("full")
 class ChaosJoinIT {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
 

@@ -12,6 +12,7 @@ import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.core.Durations;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.harness.Simulated;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 /** A user's operation fails, and the user looks for the cause. */
 @NotInMainnetBuild
 @ResourceLock(Simulated.SANDBOX)
+@Tag("full")
 class ExplainedFailureIT {
   /** Its parameter has the name of one that means new validators in an upgrade. */
   private static final String OPERATION =

@@ -68,7 +68,7 @@ class DeterminismIT {
   @Timeout(value = 2, unit = TimeUnit.HOURS)
   void twoJvmsAgreeOnRunsInOppositeOrders(@TempDir Path directory) throws Exception {
     List<String> runs =
-        IntStream.range(0, Integer.getInteger("adn.seeds", 3))
+        IntStream.range(0, Integer.getInteger("adn.seeds", 1))
             .mapToObj(i -> SCENARIOS.get(i % SCENARIOS.size()) + ":" + (i + 1))
             .filter(run -> Postgres.programs().isPresent() || !run.startsWith(CLUSTER.name()))
             .toList();

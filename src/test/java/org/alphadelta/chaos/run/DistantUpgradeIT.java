@@ -12,6 +12,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 /** The means of the scenario {@code forty}, on a network that is small enough for a test. */
 @Tag("simulated")
 @ResourceLock(Simulated.SANDBOX)
+@Tag("full")
 class DistantUpgradeIT {
   private static final long DELAY_MILLIS = 100;
 

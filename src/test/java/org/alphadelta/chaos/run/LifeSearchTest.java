@@ -161,7 +161,7 @@ class LifeSearchTest {
 
   /** With two jobs, the first life cannot end before the third has begun. */
   @Test
-  @Tag("campaign")
+  @Tag("full")
   void aSlowLifeHoldsUpNoOtherAndChangesNoChoice() {
     List<List<Long>> seeds = new ArrayList<>();
     for (int jobs = 1; jobs <= 2; jobs++) {

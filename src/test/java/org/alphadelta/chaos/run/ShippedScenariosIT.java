@@ -40,6 +40,7 @@ class ShippedScenariosIT {
 
   /** The engine, which {@link ShippedScenariosTest} uses, has no validator changes. */
   @Test
+  @Tag("full")
   void killsAroundChangesAreSurvived() {
     ChaosRun.shipped("kills-around-changes").assertValid();
   }

@@ -16,6 +16,7 @@ import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.search.Runner;
 import org.alphadelta.harness.Simulated;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
@@ -33,6 +34,7 @@ class SimulatorsIT {
   @TempDir private Path directory;
 
   @Test
+  @Tag("full")
   void aWorkerRepeatsTheRunOfThisJvmAndStaysUntilItIsClosed() {
     List<Entry> here = history(catalog.runner(Mode.SIM, directory, note -> {}));
 
