@@ -44,12 +44,12 @@ import org.alphadelta.store.chain.LevelBlockStore;
 import org.alphadelta.store.chain.Retention;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Alice and Bob found a network from Alice's old home. Bob is only a key, and may be dishonest. */
 abstract class RelaunchScene {
-  @TempDir static Path homes;
+  @TempDir Path homes;
 
   @TempDir Path directory;
   GenesisPair old;
@@ -58,8 +58,8 @@ abstract class RelaunchScene {
   private final List<Object> reports = new ArrayList<>();
   private int runs;
 
-  @BeforeAll
-  static void aliceCreatesHerNewHome() throws IOException {
+  @BeforeEach
+  void aliceCreatesHerNewHome() throws IOException {
     Cli.init(homes.resolve("new"), "testnet");
   }
 
