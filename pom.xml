@@ -54,12 +54,11 @@
 
     <!--
       Test tiers, chosen by JUnit tags (see CONTRIBUTING.md). `mvn test` runs the *Test classes that are untagged or slow, in one JVM.
-      `mvn verify` adds those tagged heap, and the process tests (*IT) tagged mission.
-      .ci/run adds the other process tests, .ci/full those tagged full.
+      `mvn verify` adds the process tests (*IT) tagged mission.
+      .ci/run adds those tagged heap or campaign and the other process tests, .ci/full those tagged full.
     -->
     <adn.test.excluded>heap, campaign, full</adn.test.excluded>
     <adn.test.parallel>true</adn.test.parallel>
-    <adn.test.slow.skip>${maven.test.skip}</adn.test.slow.skip>
     <adn.it.tags>mission &amp; !full</adn.it.tags>
     <adn.it.parallel>true</adn.it.parallel>
     <!-- Ends a test JVM whose test ignores the interrupt of its own time limit. -->
@@ -933,13 +932,13 @@
             <configuration>
               <groups>campaign</groups>
               <excludedGroups>full</excludedGroups>
-              <argLine>${adn.test.jvm} ${adn.test.heap}</argLine>
+              <argLine>${adn.test.jvm} -Xms2g -Xmx2g -Xmn1g</argLine>
             </configuration>
           </execution>
           <execution>
-            <!-- Tests that measure the heap need a JVM that no other test has used. They are tagged slow and heap. -->
+            <!-- Tests that measure the heap need a JVM that no other test has used. They are tagged slow and heap. .ci/run calls this execution. -->
             <id>heap</id>
-            <phase>integration-test</phase>
+            <phase>none</phase>
             <goals>
               <goal>test</goal>
             </goals>
@@ -947,7 +946,6 @@
               <includes>
                 <include>**/*HeapTest.java</include>
               </includes>
-              <skip>${adn.test.slow.skip}</skip>
             </configuration>
           </execution>
           <execution>
@@ -981,7 +979,6 @@
               <environmentVariables>
                 <LC_ALL>C</LC_ALL>
               </environmentVariables>
-              <skip>${adn.test.slow.skip}</skip>
             </configuration>
           </execution>
         </executions>
@@ -1321,7 +1318,7 @@
     </profile>
 
     <profile>
-      <!-- -Dadn.quick skips the slow tests, like the static checks. -->
+      <!-- -Dadn.quick skips the slow tests. -->
       <id>quick</id>
       <activation>
         <property>
@@ -1344,7 +1341,6 @@
       <properties>
         <adn.test.excluded/>
         <adn.test.parallel>false</adn.test.parallel>
-        <adn.test.slow.skip>true</adn.test.slow.skip>
       </properties>
     </profile>
 
@@ -1358,7 +1354,6 @@
       </activation>
       <properties>
         <adn.it.tags/>
-        <adn.test.slow.skip>true</adn.test.slow.skip>
       </properties>
     </profile>
 
@@ -1430,13 +1425,8 @@
     </profile>
 
     <profile>
-      <!-- Static checks, which the compiler makes on the files that it compiles. -Dadn.quick skips them. -->
+      <!-- Static checks, which the compiler makes on the files that it compiles. They double its time. .ci/run requires them. -->
       <id>checked</id>
-      <activation>
-        <property>
-          <name>!adn.quick</name>
-        </property>
-      </activation>
       <properties>
         <!-- Only checks that fail the build are enabled. Warnings go unread and double the time. -->
         <errorprone>-Xplugin:ErrorProne -XepDisableAllWarnings -XepOpt:NullAway:AnnotatedPackages=org.alphadelta</errorprone>

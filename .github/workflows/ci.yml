@@ -16,7 +16,7 @@ jobs:
   run:
     runs-on: ubuntu-24.04
     timeout-minutes: 60
-    # .ci/run installs its tools from Debian. It needs privileges for the namespaces in which it installs the packages.
+    # .ci/run installs its tools from Debian. It needs privileges for the namespaces and mounts of its tests.
     container:
       image: node:22-bookworm
       options: --privileged --init

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A process with {@code ulimit -n} that runs out of file descriptors. */
-@Tag("slow")
+@Tag("campaign")
 class FewDescriptorsTest {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final String SAYS = "cannot accept connections";

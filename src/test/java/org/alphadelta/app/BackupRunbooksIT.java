@@ -44,6 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @NotInMainnetBuild
 @Simulated
+@Tag("full")
 class BackupRunbooksIT {
   private static final Duration PATIENCE = Duration.ofSeconds(150);
 
@@ -93,7 +94,6 @@ class BackupRunbooksIT {
   }
 
   @Test
-  @Tag("full")
   void aBackupFromBeforeAnUpgradeFollowsTheVoteThatCameAfterIt() throws IOException {
     ChainTiming timing = new ChainTiming(100, 120);
     start(timing);
@@ -131,7 +131,6 @@ class BackupRunbooksIT {
   }
 
   @Test
-  @Tag("full")
   void theOnlyValidatorContinuesFromItsBackupIfTheOperatorAcceptsThat() throws IOException {
     try (SoleValidator sole = SoleValidator.found(directory)) {
       words.put("node1", sole.home().toString());

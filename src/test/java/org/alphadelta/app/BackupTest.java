@@ -51,8 +51,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests backups and restores of a validator that has signed, without a running node. */
-@Tag("slow")
 @NotInMainnetBuild
+@Tag("campaign")
 class BackupTest extends BackupScene {
   @Test
   void aBackupHoldsNoSecretAndSignsNothingEvenIfCopiedByHand() throws IOException {

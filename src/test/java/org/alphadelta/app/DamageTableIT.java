@@ -133,6 +133,7 @@ class DamageTableIT {
   @TempDir private Path directory;
 
   @Test
+  @Tag("full")
   void everyDamageIsRefusedRestoredOrHarmless() throws IOException {
     assertThat(steady(Files.readString(TABLE)))
         .containsSubsequence(steady(tables(kind -> !kind.agreement)));

@@ -12,10 +12,12 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import org.alphadelta.harness.HomeSetup;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks that a node can join a validator when both use only IPv6. */
+@Tag("full")
 class IpV6IT {
   @TempDir private static Path directory;
 

@@ -10,6 +10,7 @@ import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.leveldb.LevelEngine;
 import org.iq80.leveldb.impl.DbImpl;
 import org.iq80.leveldb.util.Slices;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A home on LevelDB's Java engine, and its way back to the native one. */
 @NotInMainnetBuild
 @EnabledOnOs(OS.LINUX)
+@Tag("full")
 class JavaEngineIT {
   @TempDir private Path directory;
 

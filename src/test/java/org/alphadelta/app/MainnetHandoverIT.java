@@ -138,6 +138,7 @@ class MainnetHandoverIT {
   }
 
   @Test
+  @Tag("full")
   void aTestnetValidatorGoesOnAsMainnetWithItsOldChainInAnArchive() throws IOException {
     Path home = copy("goes-on");
     JsonNode info = JSON.readTree(home.resolve("upgrade-info.json").toFile());

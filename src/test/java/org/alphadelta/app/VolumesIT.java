@@ -82,6 +82,7 @@ class VolumesIT {
 
   @Test
   @EnabledOnOs(value = OS.LINUX, architectures = "amd64")
+  @Tag("full")
   void nativeLibrariesLoadFromTheHomeAndLeaveNoFile() throws IOException {
     Path home = SoleValidator.used(directory).home();
     Path temporary = volumes.mount(directory.resolve("tmp"), "noexec,size=10m");

@@ -27,8 +27,7 @@ class MainnetBuildIT {
     Path jar = Path.of(ChildMaven.property("adn.jar"));
     if (!isMainnet()) {
       // Skip the static checks, because the current build has already run them on these sources.
-      ChildMaven.Outcome outcome =
-          ChildMaven.run("-Dmainnet", "-Dadn.quick", "-Dmaven.test.skip=true", "package");
+      ChildMaven.Outcome outcome = ChildMaven.run("-Dmainnet", "-Dmaven.test.skip=true", "package");
       assertThat(outcome.exitCode())
           .describedAs(String.join(System.lineSeparator(), outcome.lines()))
           .isZero();

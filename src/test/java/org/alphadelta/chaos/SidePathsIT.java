@@ -28,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Simulates short lives from {@code .ci/lives}, in which a node leaves the path of a Yes voter. */
 @NotInMainnetBuild
 @ResourceLock(Simulated.SANDBOX)
+@Tag("full")
 class SidePathsIT {
   @TempDir private Path directory;
   private final Set<String> conditions = ConcurrentHashMap.newKeySet();
@@ -40,7 +41,6 @@ class SidePathsIT {
         "late-way-to-mainnet",
         "snapshot-joiner-journal"
       })
-  @Tag("full")
   void isValid(String life) throws IOException {
     ChaosCatalog catalog = ChaosCatalog.builtIn();
     String text = Files.readString(Path.of(".ci/lives", life + ".conf"));
@@ -53,7 +53,6 @@ class SidePathsIT {
   }
 
   @Test
-  @Tag("full")
   void aRestoredValidatorBehindASentrySaysThatItIsBarredAndReachesMainnet() throws IOException {
     isValid("private-restore-on-mainnet");
 
@@ -61,7 +60,6 @@ class SidePathsIT {
   }
 
   @Test
-  @Tag("full")
   void aRecoveredSignerBarsItsRestoredNodeWhichGetsPastMissingParameters() throws IOException {
     isValid("restore-with-a-signer-past-dropped-chains");
 

@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the journal commands on an intact journal, a damaged journal and an export. */
-@Tag("slow")
+@Tag("campaign")
 class JournalCommandsTest {
   private static final int OK = 0;
   private static final int NO = 3;

@@ -36,7 +36,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 @Timeout(60)
-@Tag("slow")
+@Tag("campaign")
 class NodeTlsTest {
   private static java.security.KeyPair rsa;
 

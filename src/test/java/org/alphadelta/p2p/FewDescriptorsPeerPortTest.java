@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A process with {@code ulimit -n} whose peer port runs out of file descriptors. */
-@Tag("slow")
+@Tag("campaign")
 class FewDescriptorsPeerPortTest {
   private static final String HERE = "127.0.0.1";
   private static final String SAYS = "paused accepting connections";

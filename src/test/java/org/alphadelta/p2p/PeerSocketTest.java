@@ -42,7 +42,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests a listening node's TCP and TLS layers. The node's timeouts are too long to help. */
-@Tag("slow")
+@Tag("campaign")
 class PeerSocketTest {
   private static final String HERE = "127.0.0.1";
   private static final PeerMessage STATUS =

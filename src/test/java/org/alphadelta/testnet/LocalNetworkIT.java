@@ -32,6 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Uses a local network and rehearses its upgrade, through the launcher of an installation. */
+@Tag("full")
 class LocalNetworkIT {
   private static final Path CHECKOUT = Path.of(System.getProperty("adn.basedir", "."));
   private static final String BUILD = System.getProperty("adn.build", "dev");
@@ -87,7 +88,6 @@ class LocalNetworkIT {
   }
 
   @Test
-  @Tag("full")
   void theFirstExamplesOfTheReadmeWork() throws Exception {
     assumeTrue(Postgres.programs().isPresent(), "PostgreSQL is not installed");
     List<String> readme = readmeCommands("# adn");
@@ -173,7 +173,6 @@ class LocalNetworkIT {
   }
 
   @Test
-  @Tag("full")
   void aTransferOfACopyIsInvalidOnItsOriginal() {
     adn("testnet up --dir %s", base());
     adn("tx transfer --home %s --chain alpha --to %s --amount 7 --wait", home(), BOB);
@@ -196,7 +195,6 @@ class LocalNetworkIT {
   }
 
   @Test
-  @Tag("full")
   void severalStandInsRehearseAnUpgradeThatDropsTheBalances() throws IOException {
     adn("testnet up --dir %s", base());
     propose("--accounts " + Files.writeString(directory.resolve("accounts"), BOB + "=5"));
@@ -208,7 +206,6 @@ class LocalNetworkIT {
   }
 
   @Test
-  @Tag("full")
   void theMainnetBuildTakesOverInARehearsal() throws Exception {
     assumeTrue(Files.exists(directory.resolve("mainnet/adn.jar")), "the mainnet build is missing");
     adn("testnet up --dir %s", base());

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
+@Tag("campaign")
 class UsersJarTest {
   private static final Path EXAMPLE = Path.of("examples/chaos-behaviour");
 
@@ -76,7 +77,6 @@ class UsersJarTest {
   }
 
   @Test
-  @Tag("slow")
   void everyClassOfTheGuideCompilesAsPrinted() throws IOException {
     String guides =
         Files.readString(Path.of("docs/tasks/write-a-liar.md"))
@@ -94,7 +94,6 @@ class UsersJarTest {
   }
 
   @Test
-  @Tag("slow")
   void theExampleCompilesFiresAndIsChecked() {
     Result result = example(directory).on(Mode.ENGINE).assertValid();
 

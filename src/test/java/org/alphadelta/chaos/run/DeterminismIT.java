@@ -33,6 +33,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  */
 @Tag("simulated")
 @ResourceLock(Simulated.SANDBOX)
+@Tag("full")
 class DeterminismIT {
   private static final ScenarioSource CLUSTER =
       new ScenarioSource(

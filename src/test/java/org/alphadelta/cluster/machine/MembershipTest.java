@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Machines find each other over sockets, each at a loopback address of its own. */
-@Tag("slow")
+@Tag("campaign")
 class MembershipTest {
   private static final Duration PATIENCE = Duration.ofSeconds(90);
   private final KeyPair key = KeyPair.generate(new SecureRandom());

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@Tag("slow")
+@Tag("campaign")
 class StatePartitionerTest {
   private static final List<Leaf> MANY = leaves(20_000);
 

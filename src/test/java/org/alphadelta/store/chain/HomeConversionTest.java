@@ -40,7 +40,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@Tag("slow")
+@Tag("campaign")
 class HomeConversionTest {
   private static final Retention INDEXED = Retention.STANDARD.withAccountIndex(true);
   private static final int OLD_HEIGHT = 140;
