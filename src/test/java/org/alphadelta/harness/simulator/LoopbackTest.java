@@ -88,4 +88,14 @@ class LoopbackTest {
     assertThat(Thread.interrupted()).isTrue();
     assertDelaysSince(start, 2);
   }
+
+  @Test
+  void aSimulatedThreadThatComputesIsChargedOnlyItsCpuTime() {
+    StepTimeout timeout =
+        new StepTimeout(Simulation.current().carrier, () -> 0, Duration.ofDays(1));
+    for (int i = 0; i < StepTimeout.POLLS; i++) {
+      timeout.chargeInterval();
+    }
+    assertThat(timeout.hasExpired()).isFalse();
+  }
 }

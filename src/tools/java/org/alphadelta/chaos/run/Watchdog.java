@@ -2,9 +2,6 @@ package org.alphadelta.chaos.run;
 
 import com.google.common.base.Throwables;
 import com.google.common.util.concurrent.Uninterruptibles;
-import java.lang.management.ManagementFactory;
-import java.lang.management.ThreadInfo;
-import java.lang.management.ThreadMXBean;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Objects;
@@ -15,14 +12,12 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.harness.simulator.StepTimeout;
 
 /** Gives up a simulation in which a user's behaviour or property does not return. */
 final class Watchdog {
   private static final Pattern NOT_THE_USERS =
       Pattern.compile("(java|jdk|sun|com\\.google|org\\.alphadelta)\\..*");
-
-  /** The patience is spent in so many polls, so that a pause of the whole JVM costs only one. */
-  private static final int POLLS = 20;
 
   private Watchdog() {}
 
@@ -36,37 +31,21 @@ final class Watchdog {
     AtomicLong steps = new AtomicLong();
     FutureTask<T> task = new FutureTask<>(() -> work.apply(steps::incrementAndGet));
     Thread thread = Thread.ofPlatform().daemon().name("simulation").start(task);
-    ThreadMXBean threads = ManagementFactory.getThreadMXBean();
-    Duration poll = patience.dividedBy(POLLS);
-    Duration spent = Duration.ZERO;
+    StepTimeout timeout = new StepTimeout(thread, steps::get, patience);
     while (true) {
-      long before = steps.get();
-      long cpuNanos = threads.getThreadCpuTime(thread.threadId());
       try {
-        return Objects.requireNonNull(Uninterruptibles.getUninterruptibly(task, poll));
+        return Objects.requireNonNull(
+            Uninterruptibles.getUninterruptibly(task, timeout.pollInterval()));
       } catch (ExecutionException e) {
         Throwables.throwIfUnchecked(Objects.requireNonNullElse(e.getCause(), e));
         throw new IllegalStateException(e);
       } catch (TimeoutException e) {
-        spent =
-            steps.get() == before
-                ? spent.plus(measureSpentTime(threads, thread, cpuNanos, poll))
-                : Duration.ZERO;
-        if (spent.compareTo(patience) >= 0) {
+        timeout.chargeInterval();
+        if (timeout.hasExpired()) {
           throw stuckError(thread, patience);
         }
       }
     }
-  }
-
-  /** A thread that computes is charged only its CPU time, because the machine may be overloaded. */
-  private static Duration measureSpentTime(
-      ThreadMXBean threads, Thread thread, long earlierCpuNanos, Duration poll) {
-    ThreadInfo info = threads.getThreadInfo(thread.threadId());
-    long usedNanos = threads.getThreadCpuTime(thread.threadId()) - earlierCpuNanos;
-    boolean computes =
-        info != null && info.getThreadState() == Thread.State.RUNNABLE && !info.isInNative();
-    return computes && usedNanos > 0 ? Duration.ofNanos(usedNanos) : poll;
   }
 
   private static OperatorError stuckError(Thread thread, Duration patience) {

@@ -1,7 +1,6 @@
 package org.alphadelta.harness.simulator;
 
 import java.io.OutputStream;
-import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -22,7 +21,6 @@ import java.util.function.Function;
  * wake-up takes, and so the order of everything.
  */
 public final class Simulation {
-  private static final Duration POLL = Duration.ofSeconds(1);
 
   private static final Duration LONGEST_STEP = Duration.ofSeconds(60);
 
@@ -77,28 +75,16 @@ public final class Simulation {
     return simulation.result.join();
   }
 
-  /**
-   * Counts the seconds one by one, so that a JVM that was stopped for long does not seem stuck. A
-   * step that computes is charged only its CPU time, because the machine may be overloaded.
-   */
   private void awaitEnd() {
-    long seen = -1;
-    long cpuNanos = 0;
-    Duration spent = Duration.ZERO;
+    StepTimeout timeout = new StepTimeout(carrier, scheduled::get, LONGEST_STEP);
     while (carrier.isAlive()) {
-      long usedNanos =
-          ManagementFactory.getThreadMXBean().getThreadCpuTime(carrier.threadId()) - cpuNanos;
-      cpuNanos += usedNanos;
-      spent =
-          seen == scheduled.get()
-              ? spent.plus(usedNanos > 0 ? Duration.ofNanos(usedNanos) : POLL)
-              : Duration.ZERO;
-      if (spent.compareTo(LONGEST_STEP) >= 0) {
-        throw SimulatedThread.stuckException("has not returned for " + spent.toSeconds() + " s");
+      if (timeout.hasExpired()) {
+        throw SimulatedThread.stuckException(
+            "has not returned for " + LONGEST_STEP.toSeconds() + " s");
       }
-      seen = scheduled.get();
       try {
-        carrier.join(POLL);
+        carrier.join(timeout.pollInterval());
+        timeout.chargeInterval();
       } catch (InterruptedException e) {
         fail(e);
       }
