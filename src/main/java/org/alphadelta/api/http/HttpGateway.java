@@ -101,7 +101,8 @@ public final class HttpGateway {
     this.requests = new RequestSlots(policy);
     double share = policy.timePercent() / 100.0;
     MonotonicClock clock = MonotonicClock.system();
-    this.turns = new Turns(new ClientTimeShare(share, demand, clock), clock);
+    this.turns =
+        new Turns(new ClientTimeShare(share, demand, clock), clock, Turns.QUERY_SLOT_TIMEOUT);
     this.reading = new ClientTimeShare(share / READING_PART, demand, clock);
     this.vital = new ClientTimeShare(share / VITAL_PART, ProcessorDemand.alwaysBusy(), clock);
   }

@@ -1,6 +1,7 @@
 package org.alphadelta.api.http;
 
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import org.alphadelta.p2p.budget.CostAccount;
 import org.alphadelta.p2p.budget.GroupedQueue;
 
@@ -14,21 +15,25 @@ final class SubmissionSlots {
   private final GroupedQueue<CountDownLatch> waiting = new GroupedQueue<>();
   private int free = SLOTS;
 
-  void acquire(Client client) throws InterruptedException {
+  /** Returns false if the client gets no slot in time. */
+  boolean tryAcquire(Client client, long timeoutNanos) throws InterruptedException {
     CostAccount account = CostAccount.of(client.range());
     CountDownLatch granted = new CountDownLatch(1);
     synchronized (this) {
       if (free > 0) {
         free--;
-        return;
+        return true;
       }
       waiting.add(account, granted);
     }
+    boolean isGranted = false;
     try {
-      granted.await();
-    } catch (InterruptedException e) {
-      cancelWait(account, granted);
-      throw e;
+      isGranted = granted.await(timeoutNanos, TimeUnit.NANOSECONDS);
+      return isGranted;
+    } finally {
+      if (!isGranted) {
+        cancelWait(account, granted);
+      }
     }
   }
 

@@ -1,6 +1,7 @@
 package org.alphadelta.api.http;
 
 import java.io.InterruptedIOException;
+import java.time.Duration;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
@@ -22,6 +23,9 @@ final class Turns {
   /** An estimate of the actors' work for one query. */
   static final long QUERY_NANOS = 1_000_000;
 
+  /** How long a query waits for a slot. A node that hangs frees slots only very slowly. */
+  static final Duration QUERY_SLOT_TIMEOUT = Duration.ofSeconds(10);
+
   /** The most handlers that work at a time, which bounds their heap. */
   private static final int MAX_SERVED = 4;
 
@@ -29,14 +33,16 @@ final class Turns {
 
   private final ClientTimeShare share;
   private final MonotonicClock clock;
+  private final Duration querySlotTimeout;
   private final Semaphore served = new Semaphore(MAX_SERVED, true);
   private final SubmissionSlots localSlots = new SubmissionSlots();
   private final SubmissionSlots remoteSlots = new SubmissionSlots();
   private final SubmissionSlots querySlots = new SubmissionSlots();
 
-  Turns(ClientTimeShare share, MonotonicClock clock) {
+  Turns(ClientTimeShare share, MonotonicClock clock, Duration querySlotTimeout) {
     this.share = share;
     this.clock = clock;
+    this.querySlotTimeout = querySlotTimeout;
   }
 
   /**
@@ -87,7 +93,7 @@ final class Turns {
     public <T> T submit(int transactions, Supplier<CompletionStage<T>> submission) {
       SubmissionSlots slots = client.isLocal() ? localSlots : remoteSlots;
       releaseAndCharge(transactions * TRANSACTION_NANOS);
-      acquireSlot(slots);
+      acquireSlot(slots, Long.MAX_VALUE);
       try {
         return submission.get().toCompletableFuture().join();
       } finally {
@@ -102,7 +108,7 @@ final class Turns {
         return await(question.get());
       }
       releaseAndCharge(QUERY_NANOS);
-      acquireSlot(querySlots);
+      acquireSlot(querySlots, querySlotTimeout.toNanos());
       try {
         return question.get().toCompletableFuture().join();
       } finally {
@@ -111,10 +117,12 @@ final class Turns {
       }
     }
 
-    private void acquireSlot(SubmissionSlots slots) {
+    private void acquireSlot(SubmissionSlots slots, long timeoutNanos) {
       activity.accept(Activity.QUEUED);
       try {
-        slots.acquire(client);
+        if (!slots.tryAcquire(client, timeoutNanos)) {
+          throw HttpGateway.BUSY.toException();
+        }
       } catch (InterruptedException e) {
         throw HttpGateway.BUSY.toException();
       }

@@ -19,7 +19,8 @@ import org.junit.jupiter.api.Timeout;
 class TurnsTest {
   private final AtomicLong nanos = new AtomicLong();
   private final ProcessorDemand demand = new ProcessorDemand(nanos::get);
-  private final Turns turns = new Turns(new ClientTimeShare(0.25, demand, nanos::get), nanos::get);
+  private final ClientTimeShare share = new ClientTimeShare(0.25, demand, nanos::get);
+  private Turns turns = new Turns(share, nanos::get, Duration.ofDays(1));
   private final CompletableFuture<String> reply = new CompletableFuture<>();
   private final List<String> seen = new CopyOnWriteArrayList<>();
 
@@ -87,6 +88,24 @@ class TurnsTest {
     serve("10.0.0.1", turn -> seen.add("next"));
 
     assertThat(seen).containsExactly("local", "10.0.0.2", "surplus", "next");
+  }
+
+  @Test
+  void aQueryThatGetsNoSlotInTimeIsDismissedAndKeepsNone() throws InterruptedException {
+    turns = new Turns(share, nanos::get, Duration.ZERO);
+    CompletableFuture<String> first = new CompletableFuture<>();
+    Thread answered = start("10.0.0.1", turn -> turn.query(() -> first));
+    for (int i = 1; i < SubmissionSlots.SLOTS; i++) {
+      start("10.0.0.1", turn -> turn.query(() -> reply));
+    }
+    start("10.0.0.2", turn -> seen.add(turn.query(() -> first)));
+
+    first.complete("served");
+    answered.join();
+    serve("10.0.0.2", turn -> seen.add(turn.query(() -> first)));
+    reply.complete("reply");
+
+    assertThat(seen).containsExactly("dismissed", "served");
   }
 
   @Test
