@@ -134,12 +134,16 @@ class PropertyKindsTest {
     assertThat(judge(Event.EndCause.FINISHED, owing("v1", 0))).isEqualTo(Verdict.UNKNOWN);
   }
 
-  @Test
-  void aSearchDoesNotCountARunAsValidIfAPropertyHasThrown() {
+  @ParameterizedTest
+  @CsvSource({"0", "20"})
+  void aSearchDoesNotCountARunAsValidIfAPropertyHasThrown(int earlierDoubts) {
     Property outdated =
         new NamedProperty(NAME, "") {
           @Override
           public void onEvent(Event event, RunFacts facts, PropertyFindings findings) {
+            for (int i = 0; i < earlierDoubts; i++) {
+              findings.unknown("Doubt " + i + ".");
+            }
             throw new NoSuchMethodError("isFinished");
           }
         };

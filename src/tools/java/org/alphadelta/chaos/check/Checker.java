@@ -41,7 +41,7 @@ public final class Checker implements Consumer<Entry> {
 
     void stopAsUnknown(String sentence) {
       active = false;
-      findings.unknown(sentence);
+      findings.reportUnfinishedCheck(sentence);
     }
   }
 
@@ -355,7 +355,7 @@ public final class Checker implements Consumer<Entry> {
       try {
         watch.property.atEnd(run, findings);
       } catch (RuntimeException | Error e) {
-        findings.unknown(describeFailure(watch.property, e));
+        findings.reportUnfinishedCheck(describeFailure(watch.property, e));
       }
     }
   }

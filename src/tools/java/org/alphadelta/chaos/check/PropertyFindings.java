@@ -150,6 +150,13 @@ public final class PropertyFindings {
     addIfNew(doubts, createFinding(sentence, nodes));
   }
 
+  /**
+   * Reports why the property was not checked to the end. No number of earlier doubts hides this.
+   */
+  void reportUnfinishedCheck(String sentence) {
+    doubts.add(createFinding(sentence));
+  }
+
   /** Reports a clause as a violation, or as unknown if there is an excuse. */
   void reportViolationUnlessExcused(Optional<String> excuse, String clause, String... nodes) {
     excuse.ifPresentOrElse(
