@@ -66,9 +66,18 @@ public final class AdminAccess {
 
   /** Returns a client for the admin port if the environment gives both its number and a token. */
   public static Optional<NodeHttpClient> findClientInEnvironment(OperatorShell shell) {
-    return Optional.ofNullable(Ints.tryParse(shell.environment().getOrDefault(PORT, "")))
-        .filter(port -> port >= 1 && port <= 65_535)
+    return Optional.ofNullable(shell.environment().get(PORT))
+        .map(AdminAccess::parsePort)
         .flatMap(port -> findToken(shell).map(token -> NodeHttpClient.forAdminPort(port, token)));
+  }
+
+  private static int parsePort(String text) {
+    Integer port = Ints.tryParse(text);
+    if (port == null || port < 1 || port > 65_535) {
+      throw OperatorError.usage(
+          PORT + " is not a port from 1 to 65535. Set it to the number of the node's admin port.");
+    }
+    return port;
   }
 
   /** Asks the admin port for the public port. */
