@@ -36,10 +36,17 @@ public record ScratchFolder(Path path) implements AutoCloseable {
    * system's. It is also deleted if the command is interrupted.
    */
   public static ScratchFolder createPreferablyIn(Path parent) throws IOException {
-    Path path =
-        Files.isWritable(parent)
-            ? Files.createTempDirectory(parent, ".adn")
-            : Files.createTempDirectory("adn");
+    return Files.isWritable(parent)
+        ? deleteAtExit(Files.createTempDirectory(parent, ".adn"))
+        : createUntilExit();
+  }
+
+  /** Creates a directory in the system's temporary one. It is deleted when the process exits. */
+  public static ScratchFolder createUntilExit() throws IOException {
+    return deleteAtExit(Files.createTempDirectory("adn"));
+  }
+
+  private static ScratchFolder deleteAtExit(Path path) {
     Runtime.getRuntime()
         .addShutdownHook(new Thread(() -> new FileTree(new FileDisk(), path).delete()));
     return new ScratchFolder(path);

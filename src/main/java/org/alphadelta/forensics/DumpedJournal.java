@@ -24,10 +24,12 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.alphadelta.access.AdminAccess;
 import org.alphadelta.access.CommandContext;
 import org.alphadelta.access.HomeFiles;
 import org.alphadelta.access.NameLookup;
+import org.alphadelta.access.ScratchFolder;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.client.NodeHttpClient;
 import org.alphadelta.config.ConfigException;
@@ -86,12 +88,12 @@ public final class DumpedJournal implements RecordSource {
   private final SortedMap<String, ExportFile> byStream = new TreeMap<>();
   private final List<Finding> findings = new ArrayList<>();
 
-  private DumpedJournal(Path folder) throws IOException {
+  private DumpedJournal(Path folder, UnaryOperator<Path> toSeekable) throws IOException {
     this.folder = folder;
     try (DirectoryStream<Path> files =
         Files.newDirectoryStream(folder, EVENTS + "{,@*}" + EXPORT)) {
       for (Path file : files) {
-        ExportFile export = ExportFile.open(file);
+        ExportFile export = ExportFile.open(file, toSeekable.apply(file));
         String name = MoreFiles.getNameWithoutExtension(file);
         export
             .streams()
@@ -118,7 +120,7 @@ public final class DumpedJournal implements RecordSource {
                 "The journal in %s unpacks to more than %s MiB or %s files, so it is not read. If you trust the archive, unzip it and give journal/events.jsonl as --file.",
                 file, maxBytes >> 20, MAX_FILES));
       }
-      DumpedJournal dump = new DumpedJournal(folder);
+      DumpedJournal dump = new DumpedJournal(folder, DumpedJournal::unpackEntry);
       if (dump.byStream.isEmpty()
           && dump.findings.isEmpty()
           && dump.readLines(CHECKPOINT).isEmpty()) {
@@ -128,6 +130,20 @@ public final class DumpedJournal implements RecordSource {
     } catch (IOException | ProviderNotFoundException e) {
       throw OperatorError.no(
           file + " is a damaged archive, or has no journal. Create one with 'adn debug dump'.");
+    }
+  }
+
+  /** Exports are read in pages, and each page would inflate a ZIP entry again from its start. */
+  private static Path unpackEntry(Path entry) {
+    try (InputStream in = Files.newInputStream(entry)) {
+      Path copy = ScratchFolder.createUntilExit().path().resolve(EVENTS + EXPORT);
+      Files.copy(in, copy);
+      return copy;
+    } catch (IOException e) {
+      throw OperatorError.cannotTell(
+          "Cannot unpack the dump's journal into the temporary directory ("
+              + e.getMessage()
+              + "). Make room there, or name another with ADN_JAVA_OPTS=-Djava.io.tmpdir=DIR.");
     }
   }
 
@@ -348,7 +364,8 @@ public final class DumpedJournal implements RecordSource {
     /** Signs the exports with the node key, unless one is incomplete or damaged. */
     public void sign(Path folder, HomeLayout home, CommandContext context)
         throws IOException, ConfigException, KeyFileException {
-      DumpedJournal written = new DumpedJournal(Files.createDirectories(folder));
+      DumpedJournal written =
+          new DumpedJournal(Files.createDirectories(folder), UnaryOperator.identity());
       List<JournalStreamCheckpoint> all = JournalStreamCheckpoint.of(written, written.allStreams());
       if (!isSound || all.isEmpty()) {
         throw OperatorError.no("the journal is empty, damaged or not wholly exported");

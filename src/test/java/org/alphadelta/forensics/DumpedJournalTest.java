@@ -24,6 +24,7 @@ import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.inspect.Histories;
 import org.alphadelta.inspect.read.Finding;
 import org.alphadelta.inspect.read.RecordSource;
+import org.alphadelta.inspect.read.Timeline;
 import org.alphadelta.inspect.verify.JournalStreamCheckpoint;
 import org.alphadelta.journal.JournalRecord;
 import org.junit.jupiter.api.Tag;
@@ -90,6 +91,15 @@ class DumpedJournalTest {
         .isInstanceOfSatisfying(
             OperatorError.class,
             error -> assertThat(error.exitCode()).isEqualTo(ExitCode.CANNOT_TELL));
+  }
+
+  @Test
+  void readingAPageDoesNotInflateTheArchiveAgain(@TempDir Path directory) throws IOException {
+    Path file = directory.resolve("dump.zip");
+    Journal dump = dumpWithoutAudit(file, RecordSource.of(Histories.decisions(2)), "names.txt");
+    Files.write(file, new byte[0]);
+
+    assertThat(Timeline.recordsWithoutAudit(dump.source())).hasSize(2);
   }
 
   private static Journal dumpWithoutAudit(Path file, RecordSource source, String otherFile)

@@ -73,6 +73,7 @@ public final class ExportFile implements RecordSource {
   }
 
   private final Path file;
+  private final Path content;
   private final SortedMap<String, Index> streams = new TreeMap<>();
   private final List<Finding> findings = new ArrayList<>();
 
@@ -81,13 +82,19 @@ public final class ExportFile implements RecordSource {
   /** A record, and the name under which its stream is shown. */
   private record Parsed(String stream, JournalRecord record) {}
 
-  private ExportFile(Path file) {
+  private ExportFile(Path file, Path content) {
     this.file = file;
+    this.content = content;
   }
 
   /** Scans the file once to index its streams and to find invalid lines. */
   public static ExportFile open(Path file) throws IOException {
-    ExportFile export = new ExportFile(file);
+    return open(file, file);
+  }
+
+  /** Reads {@code content}, which is a copy of {@code file}. Findings name the original. */
+  public static ExportFile open(Path file, Path content) throws IOException {
+    ExportFile export = new ExportFile(file, content);
     export.forEachLine(
         0,
         (offset, line) -> {
@@ -183,11 +190,8 @@ public final class ExportFile implements RecordSource {
   }
 
   private void forEachLine(long from, Lines lines) throws IOException {
-    try (InputStream in = Files.newInputStream(file)) {
-      // The JDK loses its place in an uncompressed ZIP entry if a skip precedes the first read.
-      if (from > 0 && in.read() >= 0) {
-        in.skipNBytes(from - 1);
-      }
+    try (InputStream in = Files.newInputStream(content)) {
+      in.skipNBytes(from);
       ByteArrayOutputStream line = new ByteArrayOutputStream();
       long begin = from;
       long at = from;
