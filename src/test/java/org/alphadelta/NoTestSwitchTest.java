@@ -53,7 +53,6 @@ class NoTestSwitchTest {
   private static final List<String> READERS_OF_PROPERTIES =
       List.of(
           "Commands",
-          "HomeLock",
           "Launcher",
           "LevelEngine",
           "NativeEd25519",

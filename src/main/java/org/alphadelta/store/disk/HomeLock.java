@@ -1,7 +1,5 @@
 package org.alphadelta.store.disk;
 
-import static com.google.common.base.Strings.lenientFormat;
-
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -100,13 +98,11 @@ public final class HomeLock implements AutoCloseable {
   /**
    * Takes the lock for a command that changes the home, and records the format of a new home.
    *
-   * @throws OperatorError with exit code 2 if root would write to another user's home, 10 if the
-   *     home is in use, 11 if it has another format, or 13 if one of its folders is a link to
-   *     nothing
+   * @throws OperatorError with exit code 10 if the home is in use, 11 if it has another format, or
+   *     13 if one of its folders is a link to nothing
    */
   public static HomeLock acquire(HomeLayout home) {
     Volumes.requireLinksResolve(home);
-    refuseRootInForeignHome(home);
     HomeLock lock =
         switch (tryAcquire(home)) {
           case Taken taken -> taken.lock();
@@ -120,25 +116,6 @@ public final class HomeLock implements AutoCloseable {
     } catch (RuntimeException refused) {
       lock.close();
       throw refused;
-    }
-  }
-
-  /**
-   * The node could not use the files that root would leave. The lock file shows who uses the home,
-   * even if the directory is a volume with another owner.
-   */
-  private static void refuseRootInForeignHome(HomeLayout home) {
-    Path owned = Files.exists(home.lockFile()) ? home.lockFile() : home.root();
-    try {
-      if ("root".equals(System.getProperty("user.name"))
-          && !Files.getAttribute(owned, "unix:uid").equals(0)) {
-        throw OperatorError.usage(
-            lenientFormat(
-                "%s belongs to the user %s, who could not use the files that root writes. Run the command as that user, or give the home to root with 'chown -R'.",
-                owned, Files.getOwner(owned).getName()));
-      }
-    } catch (IOException e) {
-      throw new DiskFailure("lock", home.lockFile(), e);
     }
   }
 

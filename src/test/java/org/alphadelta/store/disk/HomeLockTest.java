@@ -2,7 +2,6 @@ package org.alphadelta.store.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.BufferedReader;
 import java.nio.charset.StandardCharsets;
@@ -10,8 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.OptionalLong;
 import org.alphadelta.TestJvm;
-import org.alphadelta.core.OperatorError;
-import org.alphadelta.harness.SystemCommand;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -66,22 +63,6 @@ class HomeLockTest {
 
     HomeLock.acquire(home).close();
     assertThat(HomeLock.findHolder(home)).isEmpty();
-  }
-
-  @Test
-  void rootLocksOnlyAHomeThatRootUses() throws Exception {
-    assumeTrue(SystemCommand.isRoot());
-    HomeLayout home = new HomeLayout(directory);
-    Files.setAttribute(directory, "unix:uid", 65_534);
-    assertThatThrownBy(() -> HomeLock.acquire(home)).isInstanceOf(OperatorError.class);
-    assertThat(directory).isEmptyDirectory();
-
-    Files.createFile(home.lockFile());
-    HomeLock.acquire(home).close();
-
-    Files.setAttribute(directory, "unix:uid", 0);
-    Files.setAttribute(home.lockFile(), "unix:uid", 65_534);
-    assertThatThrownBy(() -> HomeLock.acquire(home)).isInstanceOf(OperatorError.class);
   }
 
   /** Takes the lock in a process of its own and waits to be killed. */
