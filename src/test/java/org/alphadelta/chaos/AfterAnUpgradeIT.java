@@ -87,7 +87,10 @@ class AfterAnUpgradeIT {
       upgrade.activate();
       network.members().forEach(member -> await("upgrade", member::hasUpgraded));
       network.stop(List.of(behind));
-      await("deleted blocks", () -> keepsUp(governor, 1, 210));
+      // Blocks are pruned a segment at a time, and so later than the setting says.
+      await(
+          "deleted blocks",
+          () -> keepsUp(governor, 1, 210) && governor.ask("/network/alpha/block/1").isEmpty());
 
       for (ChainKind kind : ChainKind.values()) {
         Directories.delete(new HomeLayout(behind.home()).chain(upgrade.target(), kind));
