@@ -16,7 +16,7 @@ import os
 import re
 import subprocess
 import sys
-from collections import defaultdict
+from collections import Counter, defaultdict
 from pathlib import Path
 from statistics import median
 from typing import Any, Iterator, NamedTuple
@@ -25,6 +25,7 @@ Json = dict[str, Any]
 
 ROOT = Path(__file__).resolve().parent.parent
 MIB = 1 << 20
+TCP_ESTABLISHED = "01"
 TRANSFERS_PER_SECOND = 20
 STEP_MINUTES = 2.5
 SAMPLE_SECONDS = 15
@@ -61,8 +62,8 @@ MEASURES = {
     "heap": Measure("heap after a full collection, MiB", 4),
     # Each chain has a write buffer of 18 MiB.
     "resident": Measure("resident memory without mapped tables, MiB", 36),
-    # The clients' connections come and go, and so do the threads of pools.
-    "files": Measure("open files and sockets", 8),
+    # The peers' connections come and go, and so do the threads of pools.
+    "files": Measure("open files and sockets, without those of the load", 8),
     "threads": Measure("threads", 4),
     # A transfer leaves an account, up to four outdated copies of it, a copy in the snapshot, and its id.
     "chains": Measure("disk: chains and snapshots, MiB", 36, per_transfer=1 / 1024),
@@ -132,6 +133,27 @@ def resident(smaps: str) -> float:
     return sum(int(size) for name, size in mappings if not name.endswith(".sst")) / 1024
 
 
+def read_descriptors(pid: int) -> list[str]:
+    """Returns what each file descriptor of a process refers to, such as a path or 'socket:[INODE]'."""
+    targets = []
+    for link in Path(f"/proc/{pid}/fd").iterdir():
+        with contextlib.suppress(FileNotFoundError):
+            targets.append(os.readlink(link))
+    return targets
+
+
+def drop_descriptors_of_load(targets: list[str], tcp_table: str, rest_port: int, generation: int) -> list[str]:
+    """Returns the descriptors that the load does not explain. `tcp_table` has the lines of /proc/net/tcp and tcp6.
+
+    The load explains one descriptor for each connection that a client keeps open, and one for each data file of the running chains.
+    What a leak leaves still counts: a second descriptor, a closed connection, a deleted file, or a file of older chains.
+    """
+    rows = [line.split() for line in tcp_table.splitlines()]
+    clients = {f"socket:[{row[9]}]" for row in rows if row[1].endswith(f":{rest_port:04X}") and row[3] == TCP_ESTABLISHED}
+    data_files = {one for one in targets if re.search(rf"/chains/\w+-g{generation}-.*\.(pages|blocks|run)$", one)}
+    return sorted((Counter(targets) - Counter(clients | data_files)).elements())
+
+
 def sample(folder: Path, node: str, pid: int, collects: bool) -> Json:
     """Measures a node, with sizes in MiB. If it `collects` the garbage, it also saves the largest classes in heap/."""
     home = folder / "run/homes" / node
@@ -143,6 +165,9 @@ def sample(folder: Path, node: str, pid: int, collects: bool) -> Json:
     disk = {name: int(size) / 1024 for size, name in re.findall(r"(\d+)\t.*/(.*)", sizes)}
     generation = int(last(r"^adn_generation (.+)", metrics))
     height = last(rf'^adn_height{{chain="alpha",generation="{generation}".* (.+)', metrics)
+    targets = read_descriptors(pid)
+    tcp_table = "".join(table.read_text() for table in Path(f"/proc/{pid}/net").glob("tcp*"))
+    unexplained = drop_descriptors_of_load(targets, tcp_table, port, generation)
     found = {
         "node": node,
         "pid": pid,
@@ -152,7 +177,9 @@ def sample(folder: Path, node: str, pid: int, collects: bool) -> Json:
         "cpu_seconds": last(r"^process_cpu_seconds_total (.+)", metrics),
         "resident": resident(Path(f"/proc/{pid}/smaps").read_text()),
         "threads": last(r"Threads:\s+(\d+)", status),
-        "files": len(os.listdir(f"/proc/{pid}/fd")),
+        "files": len(unexplained),
+        "all_files": len(targets),
+        "descriptors": [one.removeprefix(f"{home}/") for one in unexplained if not one.endswith(".jar")],
         "chains": disk.get("chains", 0) + disk.get("state", 0),
         "records": sum(size for name, size in disk.items() if name not in ("chains", "state")),
         "folders": disk,

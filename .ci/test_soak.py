@@ -54,6 +54,14 @@ class SoakTest(unittest.TestCase):
         smaps = "".join(f"0-1 r--s {name}\nSize: 9 kB\nKernelPageSize: 4 kB\nRss: {size} kB\n" for name, size in mappings.items())
         self.assertEqual(5, soak.resident(smaps))
 
+    def test_only_live_clients_and_data_files_are_left_out_of_the_descriptors(self):
+        # A client, a client that has closed its end, and a peer.
+        sockets = [("1054", "01", 1), ("1054", "08", 2), ("1022", "01", 3)]
+        table = "".join(f"0: 0100007F:{port} 0100007F:9000 {state} 0:0 0:0 0 0 0 {inode}\n" for port, state, inode in sockets)
+        page = "/home/chains/devnet-g2-440daaf9/alpha/blocks/pages/000035.pages"
+        counted = ["socket:[2]", "socket:[3]", page, f"{page} (deleted)", page.replace("g2", "g1")]
+        self.assertCountEqual(counted, soak.drop_descriptors_of_load(["socket:[1]", page, *counted], table, 4180, 2))
+
     def test_the_short_form_has_every_step(self):
         between = soak.scenario(4).split("does = upgrade")[1]
         self.assertEqual([], [one for step in soak.STEPS for one in step if one not in between])
