@@ -34,8 +34,10 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.crypto.KeyFile;
 import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.harness.Launch;
 import org.alphadelta.harness.OperatorCommands;
 import org.alphadelta.harness.Simulated;
+import org.alphadelta.harness.SystemCommand;
 import org.alphadelta.harness.Terminal;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
@@ -156,8 +158,10 @@ class DebugDumpIT extends OnSimulatedCluster {
     return file;
   }
 
+  /** Runs a process, because the command deletes what it has unpacked only when it exits. */
   private static String journal(String line, Object... values) {
-    return OperatorCommands.run(Terminal.words("journal " + line, values));
+    return SystemCommand.run(
+        Launch.ofBuiltJar().adn(Terminal.words("journal " + line, values), false));
   }
 
   private static Map<String, String> parts(Path dump) throws IOException {
