@@ -152,7 +152,6 @@ install_tools() {
   command -v softhsm2-util >/dev/null || apt_install softhsm2 || echo "No SoftHSM: keys in a PKCS#11 token will not be tested."
   command -v zsh >/dev/null || apt_install zsh || echo "No zsh: its completion will not be tested."
   command -v fish >/dev/null || apt_install fish || echo "No fish: its completion will not be tested."
-  command -v ip >/dev/null || apt_install iproute2 || echo "No iproute2: ClusterGuideIT cannot create its network namespaces."
   # Tests start their own servers, so the packages must not start any for the system.
   has_postgres || {
     apt_install postgresql-common &&
@@ -166,10 +165,16 @@ install_tools() {
   install_server haproxy haproxy || echo "No HAProxy: ReverseProxyIT will be skipped."
   install_server prometheus prometheus || echo "No Prometheus: MonitoringIT will be skipped."
   command -v openssl >/dev/null || apt_install openssl || echo "No OpenSSL: RestTlsIT will be skipped."
-  [ -x /lib/systemd/systemd ] || apt_install systemd || echo "No systemd: the packages will not be installed."
-  for package in umoci crun; do
-    command -v $package >/dev/null || apt_install $package || echo "No $package: the packages will not be installed."
-  done
   install_mkdocs
   mvn -v
+}
+
+# Installs the tools that .ci/full needs beside those.
+install_tools_of_full_run() {
+  local package
+  command -v ip >/dev/null || apt_install iproute2 || echo "No iproute2: ClusterGuideIT cannot create its network namespaces."
+  [ -x /lib/systemd/systemd ] || apt_install systemd || echo "No systemd: the packages cannot be installed."
+  for package in umoci crun; do
+    command -v $package >/dev/null || apt_install $package || echo "No $package: the packages cannot be installed."
+  done
 }

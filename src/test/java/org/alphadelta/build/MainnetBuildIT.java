@@ -26,7 +26,6 @@ class MainnetBuildIT {
   void mainnetJarHoldsNoTraceOfUpgradeCode() throws Exception {
     Path jar = Path.of(ChildMaven.property("adn.jar"));
     if (!isMainnet()) {
-      // Skip the static checks, because the current build has already run them on these sources.
       ChildMaven.Outcome outcome = ChildMaven.run("-Dmainnet", "-Dmaven.test.skip=true", "package");
       assertThat(outcome.exitCode())
           .describedAs(String.join(System.lineSeparator(), outcome.lines()))

@@ -46,8 +46,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Searches each kind of frame for the shape that grows most when it is decoded, and measures it on
  * the heap. The shapes follow from the records, so a new kind or field needs no change here.
  */
-@Tag("slow")
-@Tag("heap")
+@Tag("full")
 class FrameMemoryTest {
   private static final int SEEDS = 60;
   private static final int MEASURED_BYTES = 1 << 19;
