@@ -124,7 +124,7 @@ def last(pattern: str, text: str) -> float:
 
 def minute(folder: Path) -> float:
     """Returns the time of a running life, by the clock of its history."""
-    return last(r'"millis":(\d+),', output("tail", "-n2", folder / "run/history.jsonl")) / 60_000
+    return last(r'^\{"index":\d+,"millis":(\d+),', output("tail", "-n2", folder / "run/history.jsonl")) / 60_000
 
 
 def resident(smaps: str) -> float:

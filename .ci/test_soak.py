@@ -1,7 +1,9 @@
 """Checks that the soak finds planted leaks, and passes noise."""
 
 import random
+import tempfile
 import unittest
+from pathlib import Path
 
 import soak
 
@@ -31,6 +33,12 @@ def planted(name, extra):
 class SoakTest(unittest.TestCase):
     def test_noise_and_warming_up_pass(self):
         self.assertEqual([], findings(healthy()))
+
+    def test_the_time_is_that_of_the_last_entry_and_not_of_an_event_that_it_quotes(self):
+        with tempfile.TemporaryDirectory() as folder:
+            Path(folder, "run").mkdir()
+            Path(folder, "run/history.jsonl").write_text('{"index":7,"millis":120000,"claims":[{"millis":60000,"what":"x"}]}\n')
+            self.assertEqual(2, soak.minute(Path(folder)))
 
     def test_a_steady_leak_is_found_in_each_measure(self):
         for name, measure in soak.MEASURES.items():
