@@ -7,6 +7,7 @@ import java.lang.ProcessBuilder.Redirect;
 import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -20,10 +21,14 @@ import org.alphadelta.core.ExitCode;
 /**
  * Starts a command line on the simulated machine. {@code java} and the {@code adn} launcher run
  * their main class in a new simulated process. Any other program, such as {@code cp}, really runs
- * to its end while virtual time stands still.
+ * to its end while virtual time stands still. One that takes too long is killed, and its standard
+ * error says so.
  */
 final class Exec {
   private static final long REAL_PROGRAM_SECONDS = 30;
+  private static final String KILLED =
+      "adn: the simulator killed this program after %s s of real time. Is the machine overloaded?\n"
+          .formatted(REAL_PROGRAM_SECONDS);
 
   private final ProcessBuilder builder;
   private final Deque<String> words;
@@ -99,8 +104,11 @@ final class Exec {
                 Process real =
                     builder.redirectOutput(out.toFile()).redirectError(err.toFile()).start();
                 real.getOutputStream().close();
-                real.waitFor(REAL_PROGRAM_SECONDS, TimeUnit.SECONDS);
-                return real.destroyForcibly().waitFor();
+                if (!real.waitFor(REAL_PROGRAM_SECONDS, TimeUnit.SECONDS)) {
+                  real.destroyForcibly().waitFor();
+                  Files.writeString(err, KILLED, StandardOpenOption.APPEND);
+                }
+                return real.exitValue();
               });
       Files.copy(out, process.output.out());
       Files.copy(err, process.output.err());
