@@ -180,8 +180,7 @@ class UndisturbedLifeIT {
 
   @Test
   void aNodeThatKeepsUpRequestsNoBlockAndRepeatsNoAddressOrRoute() {
-    assertThat(listMessages())
-        .map(one -> one.message().frameKind())
+    assertThat(listMessages().stream().map(one -> one.message().frameKind()).distinct())
         .contains(FrameKind.CHAIN_STATUS)
         .doesNotContain(FrameKind.BLOCKS_REQUEST, FrameKind.ENDPOINTS, FrameKind.ROUTES);
   }

@@ -45,7 +45,8 @@ public final class BlockSync<P> {
 
   /**
    * How long a node that is one block behind waits for consensus before it requests the block from
-   * peers.
+   * peers. A committee member counts from the last time that no peer claimed to be ahead. Any other
+   * node counts from its last block, because peers need not send it consensus messages.
    */
   static final long PATIENCE_MILLIS = 400;
 
@@ -120,7 +121,7 @@ public final class BlockSync<P> {
   private Optional<Asked<P>> asked = Optional.empty();
   private boolean endsAtSplit;
   private long turns;
-  private long advancedAtMillis;
+  private long patientSinceMillis;
   private long silentUntilMillis;
 
   /**
@@ -135,7 +136,7 @@ public final class BlockSync<P> {
     this.owner = owner;
     this.own = own;
     this.untrusted = untrusted;
-    this.advancedAtMillis = nowMillis;
+    this.patientSinceMillis = nowMillis;
     this.silentUntilMillis = nowMillis;
   }
 
@@ -212,8 +213,7 @@ public final class BlockSync<P> {
       return Gap.NONE;
     }
     List<P> trusted = peers().stream().filter(untrusted.negate()).toList();
-    boolean isMember = head.committee().keys().stream().anyMatch(own);
-    List<P> counted = trusted.isEmpty() && !isMember ? peers() : trusted;
+    List<P> counted = trusted.isEmpty() && !isMember(head) ? peers() : trusted;
     long pruned =
         counted.stream()
             .filter(peer -> lacks.getOrDefault(peer, 0L) == head.nextHeight())
@@ -221,6 +221,10 @@ public final class BlockSync<P> {
             .distinct()
             .count();
     return new Gap((int) pruned, (int) counted.stream().map(owner).distinct().count());
+  }
+
+  private boolean isMember(ChainHead head) {
+    return head.committee().keys().stream().anyMatch(own);
   }
 
   /**
@@ -246,7 +250,10 @@ public final class BlockSync<P> {
       return Optional.empty();
     }
     long have = lastBufferedHeight(head);
-    boolean patient = nowMillis - advancedAtMillis < PATIENCE_MILLIS;
+    if (isMember(head) && states.values().stream().allMatch(peer -> peer.claim() <= have)) {
+      patientSinceMillis = nowMillis;
+    }
+    boolean patient = nowMillis - patientSinceMillis < PATIENCE_MILLIS;
     Optional<P> chosen =
         choosePeer(have + (patient ? 1 : 0), nowMillis)
             .filter(peer -> offers.isEmpty() || !untrusted.test(peer))
@@ -384,7 +391,7 @@ public final class BlockSync<P> {
    * new chain head.
    */
   public void onHeadAdvanced(ChainHead head, long nowMillis) {
-    advancedAtMillis = nowMillis;
+    patientSinceMillis = nowMillis;
     Optional.ofNullable(offers.peekFirst())
         .filter(offer -> offer.batch().height() == head.height())
         .flatMap(Offer::from)

@@ -104,6 +104,20 @@ class BlockSyncTest {
     assertThat(due(genesis, BlockSync.PATIENCE_MILLIS)).contains("a");
   }
 
+  /** Some peer is always the first to store a block, and announces it before this node has it. */
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void onlyAMemberWaitsForConsensusAfterALongHeight(boolean isMember) {
+    BlockSync<String> idle = new BlockSync<>(key -> isMember, peer -> false, peer -> peer, 0);
+    idle.onPeerJoined("a");
+    assertThat(idle.takeDueRequest(genesis, START)).isEmpty();
+    idle.onHeightClaimed("a", 1);
+
+    long dueMillis = START + BlockSync.PATIENCE_MILLIS;
+    assertThat(idle.takeDueRequest(genesis, dueMillis - 1).isEmpty()).isEqualTo(isMember);
+    assertThat(idle.takeDueRequest(genesis, dueMillis).isPresent()).isEqualTo(isMember);
+  }
+
   @Test
   void twoBlocksBehindNothingIsWaitedFor() {
     joined("a", 2);
