@@ -70,8 +70,11 @@ class ScriptedFaultsIT {
   private static final Set<String> PERIODS =
       Set.of("node-paused", "node-suspended", "disk-slow", "node-stuck");
 
-  /** A node samples once a second, and a slow sync ends up to 3 s after its fault. */
+  /** A node samples once a second, and may need the disk before it notices a fault. */
   private static final long PERIOD_ERROR_MILLIS = 3_000;
+
+  /** The last sync that {@link Row#SLOW_FSYNC} delays can outlast the fault by this much. */
+  private static final long SLOW_SYNC_MILLIS = 3_000;
 
   /** A node counts as stuck for this long after a hang, while it reads its messages. */
   private static final long RECOVERY_MILLIS = 3_000;
@@ -134,7 +137,7 @@ class ScriptedFaultsIT {
     FAILED_FSYNC(ALONE, "failed-fsync, node = v1", 3, "v1: failed", ""),
     SLOW_FSYNC(
         FOUR,
-        "slow-fsync, node = v2, by = 3s",
+        "slow-fsync, node = v2, by = " + SLOW_SYNC_MILLIS + "ms",
         12,
         "v2: disk-slow missed",
         "v2: node-behind not-signing; *: margin-lost"),
@@ -503,9 +506,13 @@ class ScriptedFaultsIT {
             .anyMatch(millis -> isNear(millis, traces.faultMillis));
         long lastedMillis =
             1_000L * row.seconds + (trace.endsWith("node-stuck") ? RECOVERY_MILLIS : 0);
+        long endMillis =
+            row == Row.SLOW_FSYNC
+                ? traces.lastFiredMillis + SLOW_SYNC_MILLIS
+                : traces.faultMillis + lastedMillis;
         assertThat(traces.ends.get(trace))
             .as("end of %s: %s", trace, story)
-            .anyMatch(millis -> isNear(millis, traces.faultMillis + lastedMillis));
+            .anyMatch(millis -> isNear(millis, endMillis));
       }
     }
   }
@@ -535,12 +542,13 @@ class ScriptedFaultsIT {
         MultimapBuilder.treeKeys().arrayListValues().build();
 
     private long faultMillis = Long.MAX_VALUE;
+    private long lastFiredMillis;
     private long shutdownMillis = Long.MAX_VALUE;
 
     void add(Entry entry) {
       switch (entry.event()) {
         case Event.OperationStarted e when e.number() == 2 -> faultMillis = entry.millis();
-
+        case Event.RuleFired e -> lastFiredMillis = entry.millis();
         case Event.ShutdownStarted e -> shutdownMillis = entry.millis();
         // A real database is read only through this export.
         case Event.JournalExported(String node, List<Claim.Seat> seats) ->
