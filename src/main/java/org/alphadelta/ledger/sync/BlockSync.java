@@ -45,8 +45,8 @@ public final class BlockSync<P> {
 
   /**
    * How long a node that is one block behind waits for consensus before it requests the block from
-   * peers. A committee member counts from the last time that no peer claimed to be ahead. Any other
-   * node counts from its last block, because peers need not send it consensus messages.
+   * peers. It counts from the last time that no peer claimed to be ahead. If it had to fetch its
+   * last block, it counts from that block, because consensus messages may not reach it at all.
    */
   static final long PATIENCE_MILLIS = 400;
 
@@ -120,6 +120,7 @@ public final class BlockSync<P> {
   private final Deque<Offer<P>> offers = new ArrayDeque<>();
   private Optional<Asked<P>> asked = Optional.empty();
   private boolean endsAtSplit;
+  private boolean wasLastBlockFetched;
   private long turns;
   private long patientSinceMillis;
   private long silentUntilMillis;
@@ -213,7 +214,8 @@ public final class BlockSync<P> {
       return Gap.NONE;
     }
     List<P> trusted = peers().stream().filter(untrusted.negate()).toList();
-    List<P> counted = trusted.isEmpty() && !isMember(head) ? peers() : trusted;
+    boolean isMember = head.committee().keys().stream().anyMatch(own);
+    List<P> counted = trusted.isEmpty() && !isMember ? peers() : trusted;
     long pruned =
         counted.stream()
             .filter(peer -> lacks.getOrDefault(peer, 0L) == head.nextHeight())
@@ -221,10 +223,6 @@ public final class BlockSync<P> {
             .distinct()
             .count();
     return new Gap((int) pruned, (int) counted.stream().map(owner).distinct().count());
-  }
-
-  private boolean isMember(ChainHead head) {
-    return head.committee().keys().stream().anyMatch(own);
   }
 
   /**
@@ -250,7 +248,7 @@ public final class BlockSync<P> {
       return Optional.empty();
     }
     long have = lastBufferedHeight(head);
-    if (isMember(head) && states.values().stream().allMatch(peer -> peer.claim() <= have)) {
+    if (!wasLastBlockFetched && states.values().stream().allMatch(peer -> peer.claim() <= have)) {
       patientSinceMillis = nowMillis;
     }
     boolean patient = nowMillis - patientSinceMillis < PATIENCE_MILLIS;
@@ -391,10 +389,13 @@ public final class BlockSync<P> {
    * new chain head.
    */
   public void onHeadAdvanced(ChainHead head, long nowMillis) {
+    Optional<P> supplier =
+        Optional.ofNullable(offers.peekFirst())
+            .filter(offer -> offer.batch().height() == head.height())
+            .flatMap(Offer::from);
     patientSinceMillis = nowMillis;
-    Optional.ofNullable(offers.peekFirst())
-        .filter(offer -> offer.batch().height() == head.height())
-        .flatMap(Offer::from)
+    wasLastBlockFetched = supplier.isPresent();
+    supplier
         .map(this::schedulingStateOf)
         .ifPresent(
             helpful -> {

@@ -30,7 +30,7 @@ class BlockSyncTest {
   void asksOnlyPeersThatClaimToBeAhead() {
     sync.onPeerJoined("a");
     assertThat(due(genesis, START)).isEmpty();
-    sync.onHeightClaimed("a", 1);
+    sync.onHeightClaimed("a", 2);
     assertThat(sync.takeDueRequest(genesis, START)).contains(new BlockSync.Ask<>("a", 1, 50));
   }
 
@@ -104,18 +104,35 @@ class BlockSyncTest {
     assertThat(due(genesis, BlockSync.PATIENCE_MILLIS)).contains("a");
   }
 
-  /** Some peer is always the first to store a block, and announces it before this node has it. */
+  /**
+   * Some peer is always the first to store a block, and announces it before this node has it. A
+   * standby behind sentries holds a member's key but hears no votes, so the key must not decide.
+   */
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void onlyAMemberWaitsForConsensusAfterALongHeight(boolean isMember) {
-    BlockSync<String> idle = new BlockSync<>(key -> isMember, peer -> false, peer -> peer, 0);
-    idle.onPeerJoined("a");
-    assertThat(idle.takeDueRequest(genesis, START)).isEmpty();
-    idle.onHeightClaimed("a", 1);
+  void waitsAfterALongHeightOnlyIfConsensusDeliveredTheLastBlock(boolean isMember) {
+    BlockSync<String> node = new BlockSync<>(key -> isMember, peer -> false, peer -> peer, 0);
+    chains.alphaTo(2);
+    List<CommittedBlock> blocks = TestChains.committed(chains.alphaBlocks);
+    node.onPeerJoined("a");
+    node.onHeightClaimed("a", 1);
+    assertThat(node.takeDueRequest(genesis, START)).isPresent();
+    node.onResponse("a", blocks.subList(0, 1), genesis, START);
+    ChainHead fetched = chains.alphaHeads.get(1);
+    node.onHeadAdvanced(fetched, START);
 
-    long dueMillis = START + BlockSync.PATIENCE_MILLIS;
-    assertThat(idle.takeDueRequest(genesis, dueMillis - 1).isEmpty()).isEqualTo(isMember);
-    assertThat(idle.takeDueRequest(genesis, dueMillis).isPresent()).isEqualTo(isMember);
+    assertThat(node.takeDueRequest(fetched, 2 * START)).isEmpty();
+    node.onHeightClaimed("a", 2);
+    assertThat(node.takeDueRequest(fetched, 2 * START)).isPresent();
+    ChainHead decided = chains.alphaHeads.get(2);
+    node.onHeadAdvanced(decided, 2 * START);
+    node.onResponse("a", blocks.subList(1, 2), decided, 2 * START);
+
+    assertThat(node.takeDueRequest(decided, 3 * START)).isEmpty();
+    node.onHeightClaimed("a", 3);
+    long dueMillis = 3 * START + BlockSync.PATIENCE_MILLIS;
+    assertThat(node.takeDueRequest(decided, dueMillis - 1)).isEmpty();
+    assertThat(node.takeDueRequest(decided, dueMillis)).isPresent();
   }
 
   @Test
