@@ -256,8 +256,7 @@ class DatabaseStatesIT extends OnPostgres {
   }
 
   private void signsWhenFree(MachinePoller poller) throws Exception {
-    try (HeldSeat seat =
-        machine.database().takeSeat(Machine.VALIDATOR, poller.awaitNextAction().look())) {
+    try (HeldSeat seat = machine.take(poller.awaitNextAction().look())) {
       sign(machine.firstSigns(seat), 1);
     }
     assertThat(signing().secondsAgo()).isPresent();

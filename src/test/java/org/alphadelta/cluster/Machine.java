@@ -7,6 +7,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import org.alphadelta.consensus.message.Position;
 import org.alphadelta.consensus.message.SigningStep;
@@ -41,6 +42,12 @@ final class Machine {
 
   private final Database database;
   private final HomeLayout home;
+
+  /**
+   * The driver closes a connection that has become garbage, so a seat that a test does not keep
+   * would be lost at the next collection.
+   */
+  private final List<HeldSeat> seats = new CopyOnWriteArrayList<>();
 
   Machine(Path directory, String name, int port) {
     this.home = new HomeLayout(directory.resolve(name));
@@ -87,7 +94,20 @@ final class Machine {
   }
 
   HeldSeat take() throws SQLException {
-    return database.takeSeat(VALIDATOR, look());
+    return take(look());
+  }
+
+  HeldSeat take(SeatPoll seen) throws SQLException {
+    return keepOpen(database.takeSeat(VALIDATOR, seen));
+  }
+
+  HeldSeat take(SeatWatch.Free claim) throws SQLException {
+    return keepOpen(database.takeSeat(VALIDATOR, claim));
+  }
+
+  private HeldSeat keepOpen(HeldSeat seat) {
+    seats.add(seat);
+    return seat;
   }
 
   SeatPoll look() throws SQLException {

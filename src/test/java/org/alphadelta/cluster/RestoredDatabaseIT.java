@@ -163,9 +163,9 @@ class RestoredDatabaseIT extends OnPostgres {
       seen(second, one);
       server().restore();
       SeatWatch.Remind call = (SeatWatch.Remind) until(first, SeatWatch.Remind.class);
-      one.beside(one.database().takeSeat(Machine.VALIDATOR, call.look())).restoreLostSignatures();
+      one.beside(one.take(call.look())).restoreLostSignatures();
       SeatWatch.Free free = (SeatWatch.Free) until(second, SeatWatch.Free.class);
-      HeldSeat seat = two.database().takeSeat(Machine.VALIDATOR, free.look());
+      HeldSeat seat = two.take(free.look());
       assertThat(two.signs(seat).load().orElseThrow().watermark()).isEqualTo(position(2));
     }
   }
@@ -340,8 +340,7 @@ class RestoredDatabaseIT extends OnPostgres {
     SeatPoll before = one.look();
     server().kill();
     server().startServer();
-    assertThatThrownBy(() -> one.database().takeSeat(Machine.VALIDATOR, before))
-        .hasMessageContaining("server has changed");
+    assertThatThrownBy(() -> one.take(before)).hasMessageContaining("server has changed");
     assertThat(one.database().readRecovery().silent()).containsExactly("m1");
   }
 

@@ -533,8 +533,7 @@ class SeatIT extends OnPostgres {
     SeatPoll seen = one.look();
     spareOf(one);
     server().query("UPDATE adn.flyway_schema_history SET version = '99'");
-    assertThatThrownBy(() -> one.database().takeSeat(Machine.VALIDATOR, seen))
-        .hasMessageContaining("version 99");
+    assertThatThrownBy(() -> one.take(seen)).hasMessageContaining("version 99");
   }
 
   @Test

@@ -42,9 +42,7 @@ class TakeoverIT extends OnPostgres {
   }
 
   private static HeldSeat claim(Machine machine, MachinePoller poller) throws Exception {
-    return machine
-        .database()
-        .takeSeat(Machine.VALIDATOR, (SeatWatch.Free) poller.awaitNextAction());
+    return machine.take((SeatWatch.Free) poller.awaitNextAction());
   }
 
   @Test
@@ -76,9 +74,8 @@ class TakeoverIT extends OnPostgres {
       Machine.beat(second, Map.of());
       SeatWatch.Free claim = new SeatWatch.Free(one.look(), "idle", 2);
 
-      two.database().takeSeat(Machine.VALIDATOR, claim);
-      assertThatThrownBy(() -> one.database().takeSeat(Machine.VALIDATOR, claim))
-          .isInstanceOf(SQLException.class);
+      two.take(claim);
+      assertThatThrownBy(() -> one.take(claim)).isInstanceOf(SQLException.class);
       second.writeHeightsMissedInTakeover(Machine.CHAIN, 10);
       one.take(); // as a command does
 
