@@ -129,7 +129,7 @@ class ClusteredValidatorIT extends OnPostgres {
   @Test
   @Tag("full")
   void aSuspendedHolderLosesTheSeatAndCanTakeItBack() throws IOException {
-    SoleValidator sole = SoleValidator.found(directory);
+    SoleValidator sole = foundSlowChain();
     join(sole.home(), 0);
     Path home = another(sole);
     join(home, 1);
@@ -610,8 +610,8 @@ class ClusteredValidatorIT extends OnPostgres {
   }
 
   /**
-   * The database keeps 100 blocks for a machine that is down, so the second must start within
-   * those.
+   * The database keeps only 100 blocks for a machine that is behind, and these machines have no
+   * peers. The seat must therefore move before the holder has decided that many.
    */
   private SoleValidator foundSlowChain() {
     return SoleValidator.create(
