@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.alphadelta.cli.VotePreflight;
 import org.alphadelta.config.Setting;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
@@ -35,6 +36,10 @@ public final class Upgrades {
 
   public static List<Journaled<?, ?>> initialActorStates() {
     return List.of();
+  }
+
+  public static VotePreflight votePreflight() {
+    return VotePreflight.NONE;
   }
 
   public static List<Object> commands() {

@@ -22,7 +22,11 @@ import org.alphadelta.runtime.Journaled;
  *     class
  */
 public record CliContext(
-    Shell shell, BuildInfo build, List<Setting<?>> settings, Supplier<JournalTypes> journal)
+    Shell shell,
+    BuildInfo build,
+    List<Setting<?>> settings,
+    Supplier<JournalTypes> journal,
+    VotePreflight preflight)
     implements CommandContext {
   /**
    * What this build knows about journals.

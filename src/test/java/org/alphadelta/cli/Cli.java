@@ -99,7 +99,8 @@ public final class Cli {
         shell,
         info,
         List.of(),
-        () -> new CliContext.JournalTypes(codecs, List.of(), JournaledActors.initialStates()));
+        () -> new CliContext.JournalTypes(codecs, List.of(), JournaledActors.initialStates()),
+        VotePreflight.NONE);
   }
 
   public Outcome run(Object... arguments) {

@@ -3,6 +3,7 @@ package org.alphadelta.testnet;
 import java.util.List;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.Typed;
+import org.alphadelta.cli.VotePreflight;
 import org.alphadelta.cli.root.Commands;
 import org.alphadelta.config.BuildInfo;
 import org.alphadelta.journal.NodeEvents;
@@ -25,7 +26,8 @@ final class ScriptTerminal {
             typed.shell(),
             new BuildInfo(build, "1.2.3", List.of()),
             List.of(),
-            () -> new CliContext.JournalTypes(NodeEvents.codecs(), List.of(), List.of()));
+            () -> new CliContext.JournalTypes(NodeEvents.codecs(), List.of(), List.of()),
+            VotePreflight.NONE);
     String[] texts = new String[arguments.length];
     for (int i = 0; i < texts.length; i++) {
       texts[i] = arguments[i].toString();

@@ -24,6 +24,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.Typed;
+import org.alphadelta.cli.VotePreflight;
 import org.alphadelta.cli.root.Commands;
 import org.alphadelta.config.BuildInfo;
 import org.alphadelta.config.PinFile;
@@ -390,7 +391,8 @@ class ChainSwapTest {
             List.of(UpgradeCommand.FREE_SPACE),
             () ->
                 new CliContext.JournalTypes(
-                    CODECS, List.of(() -> new SuccessionCheck(Ed25519.verifier())), List.of()));
+                    CODECS, List.of(() -> new SuccessionCheck(Ed25519.verifier())), List.of()),
+            VotePreflight.NONE);
     int is =
         Commands.buildTreeFor(context, verb[0])
             .orElseGet(() -> Commands.of(context, List.of(new UpgradeCommand())))

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.alphadelta.cli.VotePreflight;
 import org.alphadelta.config.Setting;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
@@ -17,6 +18,7 @@ import org.alphadelta.swap.ChainSwap;
 import org.alphadelta.swap.StandbySwap;
 import org.alphadelta.swap.SuccessionCheck;
 import org.alphadelta.swap.SwapCodecs;
+import org.alphadelta.swap.cli.HomePreflight;
 import org.alphadelta.swap.cli.UpgradeCommand;
 
 /**
@@ -48,6 +50,11 @@ public final class Upgrades {
   /** Returns the initial state of the event-sourced upgrade actor, for replaying its journal. */
   public static List<Journaled<?, ?>> initialActorStates() {
     return List.of(ChainSwap.initialState());
+  }
+
+  /** Returns the checks that precede a Yes vote. */
+  public static VotePreflight votePreflight() {
+    return HomePreflight::runForVote;
   }
 
   /** Returns the {@code adn upgrade} commands. */

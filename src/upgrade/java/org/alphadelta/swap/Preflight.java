@@ -20,6 +20,8 @@ import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.home.MainnetHandover;
 import org.alphadelta.ipfs.Gateways;
+import org.alphadelta.proposal.PreflightResult.Answer;
+import org.alphadelta.proposal.PreflightResult.Check;
 import org.alphadelta.runtime.NodeEnvironment;
 import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.HomeLayout;
@@ -36,24 +38,6 @@ import org.alphadelta.store.genesis.ParameterStore;
  */
 public record Preflight(NodeEnvironment environment, int freeSpaceMib, boolean isRunning) {
   private static final long MIB = 1024 * 1024;
-
-  public enum Answer {
-    OK("ok"),
-    NOT_YET("not yet"),
-    FAILS("fails");
-
-    private final String label;
-
-    Answer(String label) {
-      this.label = label;
-    }
-
-    public String label() {
-      return label;
-    }
-  }
-
-  public record Check(String name, Answer answer, String detail) {}
 
   public List<Check> runMachineChecks() {
     List<Check> checks = new ArrayList<>();

@@ -306,7 +306,8 @@ final class DumpCommand extends AdnCommand {
       CliContext own = context();
       Shell shell =
           new Shell(both, both, shell().environment(), Optional.empty(), shell().random());
-      var captured = new CliContext(shell, own.build(), own.settings(), own.journal());
+      var captured =
+          new CliContext(shell, own.build(), own.settings(), own.journal(), own.preflight());
       parent.commands.apply(captured, arguments[0]).orElseThrow().execute(arguments);
       Files.writeString(to, text.toString());
     };

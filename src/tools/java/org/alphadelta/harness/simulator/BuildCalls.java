@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.alphadelta.app.Upgrades;
+import org.alphadelta.cli.VotePreflight;
 import org.alphadelta.config.BuildInfo;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.runtime.Journaling;
@@ -51,6 +52,11 @@ public final class BuildCalls {
   @Replaces(Upgrades.class)
   public static List<?> initialActorStates() {
     return unlessMainnet(Upgrades.initialActorStates(), List.of());
+  }
+
+  @Replaces(Upgrades.class)
+  public static VotePreflight votePreflight() {
+    return unlessMainnet(Upgrades.votePreflight(), VotePreflight.NONE);
   }
 
   @Replaces(Upgrades.class)

@@ -24,8 +24,8 @@ import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.ledger.BlockExecutor;
-import org.alphadelta.swap.Preflight.Answer;
-import org.alphadelta.swap.Preflight.Check;
+import org.alphadelta.proposal.PreflightResult.Answer;
+import org.alphadelta.proposal.PreflightResult.Check;
 
 /**
  * The checks of {@code adn upgrade preflight} that need a running node. One compares this machine's
@@ -128,17 +128,13 @@ final class NodeChecks {
   }
 
   /** Returns the node's own verdict, which rests on the clocks that its peers announce. */
-  private Check fetchNodeClockVerdict() {
+  Check fetchNodeClockVerdict() {
     return node.get("/v1/node/status", StatusJson.class).conditions().stream()
         .filter(one -> one.code().equals(CLOCK_WRONG) || one.sentence().contains(CLOCK_WRONG))
         .findFirst()
         .map(one -> new Check("clock", Answer.FAILS, one.sentence()))
         .orElse(
-            new Check(
-                "clock",
-                Answer.OK,
-                "block times are ahead because of earlier wrong clocks; the node reports no"
-                    + " difference from its peers' clocks"));
+            new Check("clock", Answer.OK, "the node reports no difference from its peers' clocks"));
   }
 
   /** Returns whether this validator is the only member of its Alpha committee. */

@@ -1,7 +1,6 @@
 package org.alphadelta.swap.cli;
 
 import java.io.IOException;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -9,34 +8,20 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.alphadelta.access.HashPrefix;
-import org.alphadelta.access.HomeFiles;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.HomeOption;
-import org.alphadelta.cli.NodeOption;
 import org.alphadelta.cli.Table;
 import org.alphadelta.config.ConfigException;
-import org.alphadelta.config.IpfsKeys;
-import org.alphadelta.config.Launcher;
-import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
-import org.alphadelta.core.OperatorError;
-import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.core.chain.GenesisPairId;
-import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.forensics.Journal;
 import org.alphadelta.governance.GovernorEvent;
 import org.alphadelta.governance.Proposal;
 import org.alphadelta.journal.Streams;
-import org.alphadelta.proposal.SentryAdvice;
-import org.alphadelta.runtime.NodeEnvironment;
-import org.alphadelta.store.chain.ChainPointer;
-import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.proposal.PreflightResult.Answer;
+import org.alphadelta.proposal.PreflightResult.Check;
 import org.alphadelta.store.disk.HomeLayout;
-import org.alphadelta.swap.Preflight;
-import org.alphadelta.swap.Preflight.Answer;
-import org.alphadelta.swap.Preflight.Check;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -69,29 +54,11 @@ final class PreflightCommand extends AdnCommand {
   @Override
   protected int run() throws IOException, ConfigException, InterruptedException {
     HomeLayout existing = home.requireHome();
-    NodeConfig config = HomeFiles.loadConfig(existing, context());
-    NodeEnvironment environment =
-        new NodeEnvironment(
-                new FileDisk(),
-                existing,
-                Ed25519.verifier(),
-                Optional.empty(),
-                HomeFiles.readPins(config))
-            .with(IpfsKeys.gateways(config.settings(), shell().environment()));
+    HomePreflight preflight = new HomePreflight(context(), existing);
     Journal journal = Journal.ofHome(existing.root(), context());
-    Optional<NodeChecks> running =
-        NodeOption.findRunningNode(existing, context())
-            .map(node -> new NodeChecks(node, InstantSource.system()));
-    Preflight preflight =
-        new Preflight(
-            environment, config.settings().get(UpgradeCommand.FREE_SPACE), running.isPresent());
     progress().showActivity("Checking");
-    List<Check> checks = new ArrayList<>(preflight.runMachineChecks());
-    checks.add(
-        running.isPresent()
-            ? running.get().checkClock()
-            : new Check(
-                "clock", Answer.NOT_YET, "the node is stopped; start it to compare clocks"));
+    List<Check> checks = new ArrayList<>(preflight.checkMachine());
+    checks.add(preflight.checkClock());
     Optional<Proposal> proposal = findProposal(journal);
     if (proposal.isEmpty()) {
       checks.add(
@@ -100,45 +67,11 @@ final class PreflightCommand extends AdnCommand {
               Answer.NOT_YET,
               "this node's journal has no proposal" + id.map(i -> " with id " + i).orElse("")));
     } else {
-      SentryAdvice.findYesVoteWarning(
-              config, proposal.get().terms().targetNetwork(), context()::canRun)
-          .ifPresent(this::printNote);
-      checks.addAll(runProposalChecks(preflight, environment, proposal.get()));
-      running.ifPresent(node -> checks.add(node.checkCommitteeSplit(proposal.get().id())));
+      checks.addAll(
+          preflight.checkProposal(proposal.get(), id.isPresent() ? Answer.FAILS : Answer.NOT_YET));
     }
     return printResult(
         proposal.map(Proposal::id).or(() -> id.flatMap(HashPrefix::asFullHash)), checks);
-  }
-
-  private List<Check> runProposalChecks(
-      Preflight preflight, NodeEnvironment environment, Proposal proposal)
-      throws IOException, InterruptedException {
-    GenesisPairId source =
-        new ChainPointer(environment.disk(), environment.home())
-            .read()
-            .orElseThrow(
-                () ->
-                    OperatorError.no(
-                        home.path()
-                            + " has no chain yet. Start the node on the source chain first."));
-    Hash computed =
-        proposal
-            .terms()
-            .id(source.chain(ChainKind.ALPHA), proposal.proposer(), proposal.sequence());
-    if (!computed.equals(proposal.id())) {
-      return List.of(
-          new Check(
-              "proposal",
-              id.isPresent() ? Answer.FAILS : Answer.NOT_YET,
-              "the proposal is for a different chain than " + source));
-    }
-    List<Check> checks = new ArrayList<>();
-    checks.add(
-        new Check(
-            "proposal", Answer.OK, "activates at height " + proposal.terms().activationHeight()));
-    checks.add(Preflight.checkBuild(context()::canRun, Launcher.ofProcess(), proposal.terms()));
-    checks.addAll(preflight.runGenesisChecks(source, proposal.terms()));
-    return checks;
   }
 
   /**

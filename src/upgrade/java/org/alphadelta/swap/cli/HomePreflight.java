@@ -1,0 +1,119 @@
+package org.alphadelta.swap.cli;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.access.HomeFiles;
+import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.NodeOption;
+import org.alphadelta.config.ConfigException;
+import org.alphadelta.config.IpfsKeys;
+import org.alphadelta.config.Launcher;
+import org.alphadelta.config.NodeConfig;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.crypto.Ed25519;
+import org.alphadelta.governance.Proposal;
+import org.alphadelta.proposal.PreflightResult;
+import org.alphadelta.proposal.PreflightResult.Answer;
+import org.alphadelta.proposal.PreflightResult.Check;
+import org.alphadelta.proposal.SentryAdvice;
+import org.alphadelta.runtime.NodeEnvironment;
+import org.alphadelta.store.chain.ChainPointer;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.swap.Preflight;
+
+/** Collects the checks of a home and a proposal, for {@code upgrade preflight} and for a Yes. */
+public final class HomePreflight {
+  private final CliContext context;
+  private final NodeConfig config;
+  private final NodeEnvironment environment;
+  private final Optional<NodeChecks> running;
+  private final Preflight preflight;
+
+  HomePreflight(CliContext context, HomeLayout home) throws IOException, ConfigException {
+    this.context = context;
+    config = HomeFiles.loadConfig(home, context);
+    environment =
+        new NodeEnvironment(
+                new FileDisk(),
+                home,
+                Ed25519.verifier(),
+                Optional.empty(),
+                HomeFiles.readPins(config))
+            .with(IpfsKeys.gateways(config.settings(), context.shell().environment()));
+    running =
+        NodeOption.findRunningNode(home, context)
+            .map(node -> new NodeChecks(node, InstantSource.system()));
+    preflight =
+        new Preflight(
+            environment, config.settings().get(UpgradeCommand.FREE_SPACE), running.isPresent());
+  }
+
+  /** Implements {@link org.alphadelta.cli.VotePreflight}, so it takes the node's word on clocks. */
+  public static PreflightResult runForVote(CliContext context, Path home, Proposal proposal)
+      throws IOException, ConfigException, InterruptedException {
+    HomePreflight all = new HomePreflight(context, HomeFiles.requireHome(home));
+    List<Check> checks = new ArrayList<>(all.checkMachine());
+    all.running.map(NodeChecks::fetchNodeClockVerdict).ifPresent(checks::add);
+    checks.addAll(all.checkProposal(proposal, Answer.FAILS));
+    return new PreflightResult(checks);
+  }
+
+  List<Check> checkMachine() {
+    return preflight.runMachineChecks();
+  }
+
+  /** Waits for a block of another validator, which may take half a minute. */
+  Check checkClock() throws InterruptedException {
+    return running.isPresent()
+        ? running.get().checkClock()
+        : new Check("clock", Answer.NOT_YET, "the node is stopped; start it to compare clocks");
+  }
+
+  /**
+   * Returns the checks that depend on the proposal.
+   *
+   * @param forOtherChains the answer if the proposal is not for the home's current chains
+   */
+  List<Check> checkProposal(Proposal proposal, Answer forOtherChains)
+      throws IOException, InterruptedException {
+    SentryAdvice.findYesVoteWarning(config, proposal.terms().targetNetwork(), context::canRun)
+        .ifPresent(context.shell()::printNote);
+    GenesisPairId source = readCurrentChains();
+    Hash computed =
+        proposal
+            .terms()
+            .id(source.chain(ChainKind.ALPHA), proposal.proposer(), proposal.sequence());
+    List<Check> checks = new ArrayList<>();
+    if (computed.equals(proposal.id())) {
+      checks.add(
+          new Check(
+              "proposal", Answer.OK, "activates at height " + proposal.terms().activationHeight()));
+      checks.add(Preflight.checkBuild(context::canRun, Launcher.ofProcess(), proposal.terms()));
+      checks.addAll(preflight.runGenesisChecks(source, proposal.terms()));
+    } else {
+      checks.add(
+          new Check(
+              "proposal", forOtherChains, "the proposal is for a different chain than " + source));
+    }
+    running.ifPresent(node -> checks.add(node.checkCommitteeSplit(proposal.id())));
+    return checks;
+  }
+
+  private GenesisPairId readCurrentChains() {
+    return new ChainPointer(environment.disk(), environment.home())
+        .read()
+        .orElseThrow(
+            () ->
+                OperatorError.no(
+                    environment.home().root()
+                        + " has no chain yet. Start the node on the source chain first."));
+  }
+}
