@@ -78,8 +78,11 @@ final class Entry {
   }
 
   private boolean needsMainnet() {
-    return Files.exists(home.resolve("upgrade-info.json"))
-        || option("--network", variable("ADN_NETWORK")).equals("mainnet")
+    String current = textOf(home.resolve("chains/current"));
+    if (!current.isEmpty()) {
+      return current.startsWith("mainnet ");
+    }
+    return option("--network", variable("ADN_NETWORK")).equals("mainnet")
         || MAINNET.matcher(textOf(home.resolve("config/adn.conf"))).find();
   }
 

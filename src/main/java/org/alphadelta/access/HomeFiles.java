@@ -28,15 +28,16 @@ import org.alphadelta.crypto.PublicKeyFile;
 import org.alphadelta.crypto.SyncedFiles;
 import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.genesis.Pins;
-import org.alphadelta.store.chain.HomeView;
+import org.alphadelta.store.chain.ChainPointer;
 import org.alphadelta.store.disk.AtomicFile;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.FileTree;
 import org.alphadelta.store.disk.FormatFile;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.HomeLock;
-import org.alphadelta.store.disk.StoreDamage;
+import org.alphadelta.store.disk.ReadOnlyDisk;
 import org.alphadelta.store.disk.Volumes;
+import org.alphadelta.store.genesis.GenesisFiles;
 import org.alphadelta.store.signing.SigningHold;
 import org.alphadelta.store.signing.SigningOrigin;
 
@@ -108,41 +109,42 @@ public final class HomeFiles {
   }
 
   /**
-   * Reads the node's pin file, which lists the network and the governors that the operator trusts.
-   * Fails with exit code 2 if it is missing, or names another network than the configuration.
+   * Returns the pins with which the home's node runs: the governors that the operator trusts, as
+   * {@link HomePins} relates them to the home's chains. Fails with exit code 2 if the pin file is
+   * missing or is for other chains.
    */
   public static Pins readPins(NodeConfig config) throws ConfigException {
-    if (Files.notExists(config.home().pins())) {
+    HomeLayout home = config.home();
+    if (Files.notExists(home.pins())) {
       throw OperatorError.usage(
-          config.home().pins()
+          home.pins()
               + " is missing. Copy the network's pin file there. To found a network, run 'adn"
               + " genesis import' with --pins first.");
     }
-    Pins pins = PinFile.read(config.home().pins());
-    if (pins.network() != config.network()) {
+    Pins pins = PinFile.read(home.pins());
+    Optional<GenesisPairId> current = GenesisFiles.read(new ReadOnlyDisk(), home).current();
+    if (current.isPresent()) {
+      return new HomePins(home, pins).resolveFor(current.get());
+    }
+    if (pins.network() != config.network() && home.pairNames(new ReadOnlyDisk()).isEmpty()) {
       throw OperatorError.usage(
           lenientFormat(
               "%s is a pin file for %s, but this home is configured for %s. Replace the pin file,"
                   + " or correct adn.network.",
-              config.home().pins(), pins.network(), config.network()));
+              home.pins(), pins.network(), config.network()));
     }
     return pins;
   }
 
   /**
-   * Returns the network of the chains that the node currently runs, or the configured network if
-   * the node has no chains yet. After an upgrade, the node may run a different network than its
-   * configuration names.
+   * Returns the network that a home runs, and with it the build that it needs. The file {@code
+   * chains/current} says that. {@code adn.network} counts only until that file exists.
    */
   public static NetworkId readCurrentNetwork(NodeConfig config) {
-    try {
-      return new HomeView(config.home())
-          .readCurrentPair()
-          .map(GenesisPairId::network)
-          .orElse(config.network());
-    } catch (StoreDamage damage) {
-      return config.network(); // the node repairs chains/current at its next start
-    }
+    return new ChainPointer(new ReadOnlyDisk(), config.home())
+        .readIfIntact()
+        .map(GenesisPairId::network)
+        .orElse(config.network());
   }
 
   /**

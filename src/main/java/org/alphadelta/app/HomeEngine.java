@@ -1,5 +1,6 @@
 package org.alphadelta.app;
 
+import org.alphadelta.access.HomeFiles;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.config.NodeConfig.NodeRole;
 import org.alphadelta.core.Bytes;
@@ -21,14 +22,12 @@ final class HomeEngine {
   /**
    * Loads the engine, and records in the home whether it is the Java engine.
    *
-   * @param network the network that the node will run, which after a handover is not the configured
-   *     one
    * @throws OperatorError if the native library cannot be loaded, or a mainnet validator has none
    */
-  static void loadAndRecordLevelDbEngine(Disk disk, NodeConfig config, NetworkId network) {
+  static void loadAndRecordLevelDbEngine(Disk disk, NodeConfig config) {
     LevelEngine engine = LevelEngine.current();
     if (engine == LevelEngine.JAVA
-        && network == NetworkId.MAINNET
+        && HomeFiles.readCurrentNetwork(config) == NetworkId.MAINNET
         && config.role() == NodeRole.VALIDATOR) {
       throw OperatorError.usage(
           "A mainnet validator does not run on LevelDB's Java engine, which is only for development. Use Linux on x86-64 or arm64, and do not set "

@@ -93,7 +93,6 @@ final class LateFiles {
    */
   static void requireChainsVolumeMounted(HomeLayout home) throws IOException {
     if (isEmptyDirectory(home.chains())
-        && Files.notExists(home.upgradeInfo())
         && new SigningFolder(home)
             .readEntries().stream()
                 .anyMatch(

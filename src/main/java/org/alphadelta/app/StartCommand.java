@@ -1,5 +1,7 @@
 package org.alphadelta.app;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
@@ -11,7 +13,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.alphadelta.access.HomeFiles;
+import org.alphadelta.access.HomePins;
 import org.alphadelta.access.OperatorErrors;
 import org.alphadelta.access.SharedRecords;
 import org.alphadelta.cli.AdnCommand;
@@ -20,7 +24,6 @@ import org.alphadelta.cluster.ClusterKey;
 import org.alphadelta.cluster.ClusterSettings;
 import org.alphadelta.cluster.Database;
 import org.alphadelta.cluster.Migration;
-import org.alphadelta.config.BuildInfo;
 import org.alphadelta.config.ClusterKeys;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.ConfigKeys;
@@ -31,6 +34,7 @@ import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicText;
 import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.crypto.KeyFileException;
 import org.alphadelta.crypto.KeyPair;
@@ -40,6 +44,7 @@ import org.alphadelta.home.StartCheck;
 import org.alphadelta.log.LogAppender;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.runtime.UpgradeProtocol;
+import org.alphadelta.store.chain.ChainPointer;
 import org.alphadelta.store.chain.HomeConversion;
 import org.alphadelta.store.chain.Retention;
 import org.alphadelta.store.disk.Disk;
@@ -126,26 +131,33 @@ final class StartCommand extends AdnCommand {
   private int runNode() throws IOException, ConfigException, KeyFileException {
     HomeLayout existing = home.requireHome();
     NodeConfig config = HomeFiles.loadConfig(existing, context());
-    Optional<GenesisPairId> handedOver = MainnetHandover.findMainnetPair(disk, existing);
-    requireBuildSupportsNetwork(config, handedOver);
+    restoreLostPointer(existing);
+    Optional<GenesisPairId> mainnet = MainnetHandover.findMainnetPair(disk, existing);
+    requireBuildOfHome(config, mainnet);
     if (config.role() == NodeRole.VALIDATOR) {
       SigningHold.of(existing).requireNone(); // before the keys, which a retired home may have lost
     }
     LateFiles.requireSecrets(config);
     awaitDiskSpaceIfRequested(config, existing);
     if (config.isClustered()
-        && handedOver.filter(mainnetHandover(existing)::hasChainsToArchive).isPresent()) {
+        && mainnet.filter(mainnetHandover(existing)::hasChainsToArchive).isPresent()) {
       try (HomeLock lock = HomeFiles.lock(existing)) {
-        loadLevelDbEngine(config, handedOver);
+        HomeEngine.loadAndRecordLevelDbEngine(disk, config);
       }
       leaveCluster(config);
     }
-    return runNode(HomeFiles.loadConfig(existing, context()), handedOver);
+    return runNode(HomeFiles.loadConfig(existing, context()), mainnet);
   }
 
-  private void loadLevelDbEngine(NodeConfig config, Optional<GenesisPairId> handedOver) {
-    HomeEngine.loadAndRecordLevelDbEngine(
-        disk, config, handedOver.map(GenesisPairId::network).orElse(config.network()));
+  private void restoreLostPointer(HomeLayout existing) {
+    Optional<GenesisPairId> lost = mainnetHandover(existing).findPairOfLostPointer();
+    if (lost.isPresent()) {
+      try (HomeLock lock = HomeFiles.lock(existing)) {
+        new ChainPointer(disk, existing).pointAt(lost.get());
+      }
+      LogCode.STORAGE_RECOVERED.log(
+          "chains/current was missing or damaged; it names {} again", lost.get());
+    }
   }
 
   private void awaitDiskSpaceIfRequested(NodeConfig config, HomeLayout layout) {
@@ -155,40 +167,33 @@ final class StartCommand extends AdnCommand {
     }
   }
 
-  private int runNode(NodeConfig config, Optional<GenesisPairId> handedOver)
+  private int runNode(NodeConfig config, Optional<GenesisPairId> mainnet)
       throws IOException, ConfigException, KeyFileException {
     HomeLayout existing = config.home();
     Pins pinned = HomeFiles.readPins(config);
     try (HomeLock lock = HomeFiles.lock(existing)) {
-      loadLevelDbEngine(config, handedOver);
+      HomeEngine.loadAndRecordLevelDbEngine(disk, config);
       if (config.isClustered()) {
 
         return runClusteredNode(
             config,
-            handedOver
-                .map(pair -> mainnetHandover(existing).derivePins(pinned, pair))
-                .orElse(pinned));
+            mainnet.map(pair -> mainnetHandover(existing).derivePins(pinned, pair)).orElse(pinned));
       }
       requireUnclusteredHome(existing);
       LateFiles.requireChainsVolumeMounted(existing);
       List<PublicText> recovered = checkAndRepairHome(existing);
-      context()
-          .requireBuildSupports(
-              handedOver
-                  .map(GenesisPairId::network)
-                  .orElseGet(() -> HomeFiles.readCurrentNetwork(config)));
       PortCheck.requireFree(config, LogCode.NODE_WAITING::log);
       KeyPair nodeKey = HomeFiles.readNodeKey(config);
       try (KeySource source = KeySource.open(config, nodeKey)) {
 
         HomeFiles.findSigningOrigin(config).ifPresent(SigningOrigin::requireAllSignaturesKnown);
-        if (handedOver.filter(mainnetHandover(existing)::hasChainsToArchive).isPresent()) {
+        if (mainnet.filter(mainnetHandover(existing)::hasChainsToArchive).isPresent()) {
           new HomeConversion(disk, existing).run(false); // The handover opens the stores.
         }
         Retention retention = StartSettings.retention(config.settings());
         long now = wiring.clock().millis();
         Pins pins =
-            handedOver
+            mainnet
                 .map(
                     pair ->
                         KeySource.retryUntilSigned(
@@ -269,21 +274,18 @@ final class StartCommand extends AdnCommand {
   }
 
   /**
-   * Checks that this build of adn can run the node. Fails with exit code 20 if the node has been
-   * upgraded to mainnet, so that the operator must start the mainnet build instead. Otherwise fails
-   * with exit code 11 if this build cannot run the node's network.
+   * Fails unless this build runs the home's network. The exit code is 20 if the home has mainnet
+   * chains, so that a service manager starts the mainnet build, and otherwise 11.
    */
-  private void requireBuildSupportsNetwork(NodeConfig config, Optional<GenesisPairId> handedOver) {
-    BuildInfo build = context().build();
-    if (handedOver.filter(pair -> !build.kind().canRun(pair.network())).isPresent()
-        && build.kind().canRun(config.network())) {
+  private void requireBuildOfHome(NodeConfig config, Optional<GenesisPairId> mainnet) {
+    if (mainnet.isPresent() && !context().canRun(NetworkId.MAINNET)) {
       throw new OperatorError(
           ExitCode.OTHER_BUILD,
-          "this home was handed over and continues as "
-              + handedOver.get()
-              + ": start the mainnet build");
+          lenientFormat(
+              "this home runs %s. Start the mainnet build: ADN_BUILD=mainnet adn start --home %s",
+              mainnet.get(), config.home().root()));
     }
-    context().requireBuildSupports(handedOver.map(GenesisPairId::network).orElse(config.network()));
+    context().requireBuildSupports(HomeFiles.readCurrentNetwork(config));
   }
 
   /**
@@ -301,26 +303,27 @@ final class StartCommand extends AdnCommand {
                 ConfigKeys.GENESIS_FOLLOW.key(),
                 NodeConfig.Follow.CHAIN.label()),
             context());
-    context().requireBuildSupports(config.network());
-    Pins pinned = HomeFiles.readPins(config);
+    MainnetHandover handover = mainnetHandover(existing);
     awaitDiskSpaceIfRequested(config, existing);
     try (HomeLock lock = HomeFiles.lock(existing)) {
-      loadLevelDbEngine(config, Optional.empty());
-      MainnetHandover handover = mainnetHandover(existing);
       Optional<GenesisPairId> served = handover.findPairForArchiveMode();
-      served.ifPresent(pair -> context().requireBuildSupports(pair.network()));
+      context().requireBuildSupports(served.map(GenesisPairId::network).orElse(config.network()));
+      Pins pinned = HomeFiles.readPins(config);
+      HomeEngine.loadAndRecordLevelDbEngine(disk, config);
       if (served.filter(pair -> disk.exists(existing.droppedMarker(pair))).isPresent()) {
         throw OperatorError.usage(
             "The chains of this archive were dropped, so it has nothing to serve. Disable its service.");
       }
       List<PublicText> recovered = checkAndRepairHome(existing);
       PortCheck.requireFree(config, LogCode.NODE_WAITING::log);
-      Pins proven = served.map(pair -> handover.derivePins(pinned, pair)).orElse(pinned);
       Optional<GenesisPairId> earlier =
           handover
               .readCachedPairId()
               .filter(first -> served.filter(pair -> pair.isLaterThan(first)).isPresent());
-      Pins pins = earlier.map(first -> handover.derivePins(pinned, first)).orElse(proven);
+      Function<GenesisPairId, Pins> derive =
+          pair -> handover.derivePins(new HomePins(existing, pinned).resolveFor(pair), pair);
+      Pins proven = served.map(derive).orElse(pinned);
+      Pins pins = earlier.map(derive).orElse(proven);
       return new NodeProcess(
               new NodeProcess.Definition(context(), config, pins, true),
               new NodeProcess.Keys(KeyPair.generate(shell().random()), Optional.empty()),

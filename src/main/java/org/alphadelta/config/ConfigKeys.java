@@ -25,8 +25,9 @@ public final class ConfigKeys {
           Setting.required(
               "adn.network",
               ValueFormat.labelled(NetworkId.values(), NetworkId::label),
-              "The network that this node joins. It has no default, so that a node never "
-                  + "joins a network by accident."));
+              "The network that a new home joins. It has no default, so that a node never "
+                  + "joins a network by accident. Once the home has chains, the file "
+                  + "chains/current names its network, and this key is ignored."));
   public static final Setting<NodeConfig.NodeRole> ROLE =
       KEYS.add(
           "adn.role",

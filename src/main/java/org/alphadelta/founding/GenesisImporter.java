@@ -22,6 +22,7 @@ import org.alphadelta.core.Rejection;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.crypto.KeyFileException;
 import org.alphadelta.genesis.AccountsRoot;
@@ -81,11 +82,12 @@ public final class GenesisImporter {
       throws IOException, ConfigException, KeyFileException {
     Pins pins = resolvePins(config);
     GenesisPair pair = InputFile.read(file, GenesisPair.CODEC);
-    if (pair.id().network() != config.network()) {
+    NetworkId network = HomeFiles.readCurrentNetwork(config);
+    if (pair.id().network() != network) {
       throw OperatorError.no(
           lenientFormat(
-              "%s is a genesis of %s, but this home is configured for %s.",
-              file, pair.id().network(), config.network()));
+              "%s is a genesis of %s, but this home is for %s.",
+              file, pair.id().network(), network));
     }
     WrongPins.requireMatch(file, pair, pins, givenPins.orElse(existing.pins()));
     Optional<Rejection> unknown = pair.checkRulesVersionSupported();

@@ -16,8 +16,8 @@ import org.alphadelta.ledger.ChainHead;
  *
  * <p>A node follows every upgrade, with three exceptions. A validator that did not vote Yes stays.
  * So does a node whose operator has set {@code adn.genesis.follow = chain}, and one whose build
- * cannot run the new network. A Yes, {@code adn upgrade follow} and a pin file of a later
- * generation each override these. A recovery on later chains overrides the first.
+ * cannot run the new network. A Yes and {@code adn upgrade follow} each override these. A recovery
+ * on later chains overrides the first.
  *
  * @param keys the keys of this node's validator, whether or not it may sign now
  * @param current the verified pair to which the node has moved last, if any
@@ -189,7 +189,9 @@ public record FollowPolicy(
       boolean swaps =
           holdsKeyIn(upgrade.committee()) && works.test(UpgradeCertificates.source(upgrade));
       if (hasSignStateOnlyAfterUpgrade(upgrades.subList(i, upgrades.size()), works)
-          || (!swaps && isFollowingAllowed(upgrade.terms()) && !staysOnSource(upgrade))) {
+          || (!swaps
+              && (hasFollowed(upgrade) || isFollowingAllowed(upgrade.terms()))
+              && !staysOnSource(upgrade))) {
         joined = i + 1;
       } else if (!hasCarriedOutUpgrade(upgrade, works)) {
         break;
@@ -216,6 +218,11 @@ public record FollowPolicy(
     return works.test(UpgradeCertificates.successor(upgrade.terms()))
         && (!staysOnSource(upgrade)
             || statusOf(UpgradeCertificates.source(upgrade)) == PairStatus.LEFT);
+  }
+
+  /** A setting never takes a home back to chains that it has left. An archive serves those. */
+  private boolean hasFollowed(UpgradeCertificate upgrade) {
+    return !rule.isArchive() && statusOf(UpgradeCertificates.source(upgrade)) == PairStatus.LEFT;
   }
 
   private boolean isFollowingAllowed(ProposalTerms upgrade) {

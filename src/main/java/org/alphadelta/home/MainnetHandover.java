@@ -18,6 +18,7 @@ import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.genesis.Dispute;
@@ -29,6 +30,7 @@ import org.alphadelta.genesis.Succession;
 import org.alphadelta.genesis.Trust;
 import org.alphadelta.journal.HashChain;
 import org.alphadelta.journal.JournalAnchor;
+import org.alphadelta.log.LogCode;
 import org.alphadelta.store.chain.ChainDirectory;
 import org.alphadelta.store.chain.ChainPointer;
 import org.alphadelta.store.chain.Retention;
@@ -61,7 +63,8 @@ import org.alphadelta.store.signing.JournalAnchorFile;
  * another volume, so it is assembled in place. First the mainnet chains get their inherited
  * accounts, and the pin file, certificates, parameter files and states are copied. Then the journal
  * is moved, and then the old chains. The archive's {@code chains/current} is written last, and
- * marks it as complete. {@code signing/} stays in place. Every step can be repeated after a crash.
+ * marks it as complete. {@code signing/} stays in place, and named admin tokens end. Every step can
+ * be repeated after a crash.
  *
  * <p>The caller must hold the home's lock and must have checked its files.
  */
@@ -69,15 +72,26 @@ public record MainnetHandover(Disk disk, HomeLayout home, SignatureVerifier veri
   private static final int CONFIGURATION_LIMIT = 1 << 20;
 
   /**
-   * Returns the id of the mainnet Alpha and Delta chains that an upgrade has prepared in this home,
-   * or empty if the home was not upgraded to mainnet.
+   * Returns the mainnet chains that a home runs, or empty if it has none or runs another network.
    */
   public static Optional<GenesisPairId> findMainnetPair(Disk disk, HomeLayout home) {
-    return disk.exists(home.upgradeInfo())
-        ? GenesisFiles.read(disk, home).pairs().stream()
-            .map(GenesisSummary::pair)
-            .max(GenesisPairId.BY_SUCCESSION)
-        : Optional.empty();
+    return new ChainPointer(disk, home)
+        .readIfIntact()
+        .filter(pair -> pair.network() == NetworkId.MAINNET);
+  }
+
+  /**
+   * Returns the chains of a home that has only mainnet chains, but has lost {@code chains/current}.
+   * Its {@code adn.network} may still name testnet, whose build could not write the file again.
+   */
+  public Optional<GenesisPairId> findPairOfLostPointer() {
+    if (new ChainPointer(disk, home).readIfIntact().isPresent()) {
+      return Optional.empty();
+    }
+    return GenesisFiles.read(disk, home).pairs().stream()
+        .map(GenesisSummary::pair)
+        .min(GenesisPairId.BY_SUCCESSION)
+        .filter(first -> first.network() == NetworkId.MAINNET);
   }
 
   /**
@@ -131,7 +145,6 @@ public record MainnetHandover(Disk disk, HomeLayout home, SignatureVerifier veri
         .filter(pair -> !isArchiveUnfinished())
         .flatMap(pair -> readEarlierPairs(readGenesis(pair)).reversed().stream().findFirst())
         .map(GenesisPair::id)
-        .or(() -> findMainnetPair(disk, home))
         .or(() -> new ChainPointer(disk, home).read());
   }
 
@@ -317,15 +330,24 @@ public record MainnetHandover(Disk disk, HomeLayout home, SignatureVerifier veri
         .ifPresent(
             content -> new AtomicFile(disk, archive.committeeHistoriesFile()).replace(content));
     copyParameters(archive);
+    endAdminTokens();
     archiveJournal(archive);
     genesisCache(archive).write(new CachedGenesis(last, List.of()));
     genesisCache(home).write(new CachedGenesis(now, List.of()));
-    new ChainPointer(disk, home).pointAt(now.id());
     for (GenesisPair pair : earlier) {
       for (ChainKind kind : ChainKind.values()) {
         archiveMempool(pair.id().chain(kind));
       }
       new FileTree(disk, home.pair(pair.id())).moveTo(archive.pair(pair.id()));
+    }
+  }
+
+  /** A token that was good for test credits must not spend real ones, or govern mainnet. */
+  private void endAdminTokens() {
+    if (disk.exists(home.adminTokens())) {
+      LogCode.HTTP_TOKENS_ENDED.log(
+          "the named admin tokens have ended with the handover. Create those that mainnet needs with 'adn token create'.");
+      new AtomicFile(disk, home.adminTokens()).delete();
     }
   }
 

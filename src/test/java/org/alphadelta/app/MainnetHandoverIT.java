@@ -167,9 +167,7 @@ class MainnetHandoverIT {
     assertThat(upgrades("start", "--archive", "--home", home.toString()).exitCode())
         .as("mainnet is no archive")
         .isEqualTo(WRONG_BUILD);
-    // An operator may bring configuration and pins up to date.
-    Files.writeString(
-        new HomeLayout(home).config(), "\nadn.network = mainnet\n", StandardOpenOption.APPEND);
+    // An operator may bring the pin file up to date.
     Files.delete(new HomeLayout(home).pins());
     HomeSetup.copyPins(directory.resolve("genesis1"), home);
     try (Adn.RunningNode again = mainnet(home, "mainnet-again")) {
@@ -480,7 +478,7 @@ class MainnetHandoverIT {
   }
 
   @Test
-  void aHandoverThatEndedBeforeItMovedThePointerIsTakenOver() {
+  void aHandoverThatEndedBeforeItMovedThePointerIsFinishedByTheOldBuild() throws IOException {
     Path home = copy("old-pointer");
     HomeLayout layout = new HomeLayout(home);
     ChainPointer pointer = new ChainPointer(new FileDisk(), layout);
@@ -490,8 +488,11 @@ class MainnetHandoverIT {
         .filter(pair -> !successor.equals(Optional.of(pair)))
         .forEach(pointer::pointAt);
 
-    assertThat(upgrades("start", "--home", home.toString()).exitCode()).isEqualTo(OTHER_BUILD);
-    takeOver(new FileDisk(), home);
+    assertThat(OtherBuild.run(BuildInfo.Kind.MAINNET, "start", "--home", "" + home).exitCode())
+        .isEqualTo(WRONG_BUILD);
+    try (Adn.RunningNode node = testnet(home, "old-pointer")) {
+      assertThat(node.awaitEnd()).as(node.log()).isEqualTo(OTHER_BUILD);
+    }
 
     assertThat(pointer.read()).isEqualTo(successor);
   }

@@ -38,7 +38,7 @@ class SupervisorIT {
       echo "$ADN_BUILD $*" >>starts
       code=$(head -n 1 codes)
       sed 1d codes >codes.new && mv codes.new codes
-      [ "$code" = 20 ] && touch home/upgrade-info.json
+      [ "$code" = 20 ] && mkdir -p home/chains/testnet-g0 && echo "mainnet 0" >home/chains/current
       [ -n "$code" ] && exit "$code"
       while :; do sleep 0.1; done
       """;

@@ -125,11 +125,6 @@ class SeededNodeBugsTest {
         "!governor || upgrade.isMainnetHandover()",
         "@ != BUG",
         life(ALONE + "life = [{ does = upgrade }, { does = upgrade }]")),
-    POINTER_MOVED_FIRST(
-        "swap.SwapFiles",
-        "AtomicFile info =",
-        "if (BUG) writeCurrentPairIfNewer(upgrade.target()); @",
-        crashes("HANDOVER", "kill at sync upgrade-info")),
     ONE_STATE_TAKEN_FOR_BOTH(
         "swap.SigningFiles",
         "origin.mustHaveStates(upgrade.target())",

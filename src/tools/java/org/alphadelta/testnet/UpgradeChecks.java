@@ -319,6 +319,6 @@ record UpgradeChecks(
   /** Returns the home that has a node's first journal, which a handover moves to the archive. */
   private Path homeOfPreUpgradeJournal(String node) {
     HomeLayout home = home(node);
-    return (Files.exists(home.upgradeInfo()) ? home.archive() : home).root();
+    return (Files.exists(home.archive().currentPairFile()) ? home.archive() : home).root();
   }
 }

@@ -313,8 +313,7 @@ public final class SwapFiles {
       if (info.read(INFO_LIMIT).filter(content::equals).isEmpty()) {
         info.replace(content);
       }
-      // Write chains/current last. Without upgrade-info.json, this build would refuse a current
-      // pair on a network that it cannot run.
+      // This comes last, because from now on only the mainnet build starts in this home.
       writeCurrentPairIfNewer(upgrade.target());
       return Optional.empty();
     } catch (DiskFailure failure) {

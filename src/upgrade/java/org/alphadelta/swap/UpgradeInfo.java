@@ -7,8 +7,8 @@ import org.alphadelta.core.chain.GenesisPairId;
 
 /**
  * The file {@code upgrade-info.json}, which the node writes at the end of an upgrade to mainnet. It
- * tells operators and process supervisors which build of adn to start next, and with which genesis.
- * The node itself does not rely on the file's content.
+ * is a note for the operator. No program reads it, because {@code chains/current} chooses the
+ * build.
  */
 final class UpgradeInfo {
   private static final JsonMapper JSON = new JsonMapper();

@@ -58,7 +58,7 @@ final class GenesisImport extends AdnCommand {
   protected int run() throws IOException, ConfigException, KeyFileException {
     HomeLayout existing = home.requireHome();
     NodeConfig config = HomeFiles.loadConfig(existing, context());
-    context().requireBuildSupports(config.network());
+    context().requireBuildSupports(HomeFiles.readCurrentNetwork(config));
     printResult(
         new GenesisImporter(file, givenPins, shell()).importInto(existing, config, progress()));
     return ExitCode.DONE;

@@ -4,25 +4,19 @@ import static com.google.common.base.Strings.lenientFormat;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.alphadelta.access.HomeFiles;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CommandGroup;
 import org.alphadelta.cli.HomeOption;
 import org.alphadelta.cli.ShowsAddresses;
-import org.alphadelta.client.WrongPins;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.ExitCode;
-import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.KeyFileException;
 import org.alphadelta.genesis.Pins;
-import org.alphadelta.store.disk.FileDisk;
-import org.alphadelta.store.genesis.GenesisFiles;
-import org.alphadelta.store.genesis.GenesisSummary;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -80,19 +74,12 @@ public final class ConfigCommand extends CommandGroup {
       List<PublicKey> remote =
           config.hasRemoteSigner() ? HomeFiles.readRemoteSignerPublicKeys(config) : List.of();
       Pins pins = HomeFiles.readPins(config);
-      for (GenesisSummary held : GenesisFiles.read(new FileDisk(), config.home()).pairs()) {
-        Optional<String> wrong =
-            WrongPins.describeMismatch(held.pair(), held.committee(), pins, config.home().pins());
-        if (pins.matchesGeneration(held.pair()) && wrong.isPresent()) {
-          throw OperatorError.usage("The genesis in " + config.home() + ": " + wrong.get());
-        }
-      }
       record Report(boolean valid, NetworkId network, int generation, int governors) {}
-      Report json = new Report(true, config.network(), pins.generation(), pins.governors().size());
+      Report json = new Report(true, pins.network(), pins.generation(), pins.governors().size());
       print(
           lenientFormat(
                   "valid: %s g%s, %s pinned governors",
-                  config.network(), pins.generation(), pins.governors().size())
+                  pins.network(), pins.generation(), pins.governors().size())
               + (remote.isEmpty() ? "" : ", validator key at a remote signer"),
           json);
       return ExitCode.DONE;

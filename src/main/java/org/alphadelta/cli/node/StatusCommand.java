@@ -32,7 +32,6 @@ import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.FreeSpaceCheck;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.HomeLock;
-import org.alphadelta.store.disk.StoreDamage;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -92,12 +91,7 @@ public final class StatusCommand extends AdnCommand {
   }
 
   private static Optional<String> readPairDirectory(HomeLayout home) {
-    try {
-      return new ChainPointer(new FileDisk(), home).read().map(GenesisPairId::directory);
-    } catch (StoreDamage damage) {
-      // A running node does not need the file, and repairs it at its next start.
-      return Optional.empty();
-    }
+    return new ChainPointer(new FileDisk(), home).readIfIntact().map(GenesisPairId::directory);
   }
 
   private static boolean isRunning(Path home) throws IOException {

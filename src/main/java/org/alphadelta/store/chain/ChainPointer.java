@@ -9,6 +9,7 @@ import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.store.disk.AtomicFile;
 import org.alphadelta.store.disk.Disk;
+import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.StoreDamage;
 
@@ -38,6 +39,15 @@ public final class ChainPointer {
    */
   public Optional<GenesisPairId> read() {
     return file.read(LIMIT).map(this::parse);
+  }
+
+  /** Like {@link #read}, but empty for a damaged file too. The next start repairs that. */
+  public Optional<GenesisPairId> readIfIntact() {
+    try {
+      return read();
+    } catch (StoreDamage | DiskFailure damage) {
+      return Optional.empty();
+    }
   }
 
   /**

@@ -19,6 +19,7 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.ledger.CommittedBlock;
@@ -208,8 +209,9 @@ public final class SigningCheck {
    */
   private void reportMissingAttestations(
       GenesisPairId current, GenesisFiles genesis, List<SignRecord> records) {
+    // The mainnet build attests before it archives the old chains.
     boolean handedOver =
-        disk.exists(home.upgradeInfo())
+        current.network() == NetworkId.MAINNET
             && genesis.pairs().stream().anyMatch(p -> p.pair().network() != current.network());
     for (GenesisSummary pair : genesis.pairs()) {
       GenesisPairId id = pair.pair();
