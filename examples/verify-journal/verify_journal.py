@@ -709,8 +709,11 @@ governor.status-recorded.1 chain:hash proposal:hash height:u64 status:1-5
 governor.parameters-pinned.1 chain:hash cid:cid size:u64
 governor.genesis-rebuilt.1 chain:hash proposal:hash alpha:hash delta:hash matches:0-1
 governor.vote-cast.1 chain:hash proposal:hash ballot:1-3
+governor.vote-cast.2 chain:hash proposal:hash ballot:1-3 voter:key
+governor.vote-abandoned.1 chain:hash proposal:hash ballot:1-3 reason:text
 governor.yes-dismissed.1 chain:hash proposal:hash
 governor.readiness-attested.1 chain:hash proposal:hash alpha:hash delta:hash
+governor.readiness-attested.2 chain:hash proposal:hash alpha:hash delta:hash voter:key
 
 Rule name:text need:u64 have:u64 ok:0-1
 Decision committee:u32 committed:u32 rules:Rule*

@@ -1,12 +1,15 @@
 package org.alphadelta.governance;
 
+import com.google.common.collect.Maps;
 import com.google.common.collect.Streams;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.CommitteeHistory;
 import org.alphadelta.governance.ChangeEvent.BallotAbandoned;
@@ -74,6 +77,16 @@ public record ChangeVoterState(
                   ? ballots.minus(step.id())
                   : ballots);
     };
+  }
+
+  /**
+   * Returns this state without the decisions of other validators, whose journal a home may have
+   * been given. Ask only the result what this validator is sending.
+   */
+  public ChangeVoterState withOnlyDecisionsOf(Predicate<PublicKey> isOwn) {
+    return with(
+        requests.stream().filter(one -> isOwn.test(one.sender())).toList(),
+        ballots.minusAll(Maps.filterValues(ballots, one -> !isOwn.test(one.voter())).keySet()));
   }
 
   /**
@@ -158,11 +171,6 @@ public record ChangeVoterState(
   /** Returns whether this validator is sending a Yes on a change. */
   public boolean isSendingYes(Hash change) {
     return ballots.containsKey(change);
-  }
-
-  /** Returns whether the same vote is already being sent. */
-  public boolean isSending(BallotCast vote) {
-    return findPendingBallot(vote.id()).equals(Optional.of(vote));
   }
 
   /**

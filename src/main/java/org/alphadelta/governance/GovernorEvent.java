@@ -1,5 +1,6 @@
 package org.alphadelta.governance;
 
+import java.util.Optional;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
@@ -25,6 +26,12 @@ public sealed interface GovernorEvent extends Canonical {
    * chain, such events differ from one validator's journal to another's.
    */
   sealed interface Own extends GovernorEvent {}
+
+  /** A decision to sign something. It binds only the validator that it names. */
+  sealed interface OwnDecision extends Own {
+    /** Returns the key that is to sign. Releases up to 0.4.0 did not record it. */
+    Optional<PublicKey> voter();
+  }
 
   /** An upgrade proposal was included in a block. */
   @Encoded(maxBytes = Committee.MAX_BYTES)
@@ -126,7 +133,20 @@ public sealed interface GovernorEvent extends Canonical {
    * This validator decided to vote on an upgrade proposal. The vote is sent as a transaction only
    * after this event is in the journal.
    */
-  record VoteCast(@Field(1) Hash chain, @Field(2) Hash proposal, @Field(3) Ballot ballot)
+  record VoteCast(
+      @Field(1) Hash chain,
+      @Field(2) Hash proposal,
+      @Field(3) Ballot ballot,
+      @Field(4) Optional<PublicKey> voter)
+      implements OwnDecision {}
+
+  /** The signer or the mempool has refused this validator's No or Abstain, so it was not cast. */
+  @Encoded(maxBytes = 4 * Codec.SMALL_BYTES)
+  record VoteAbandoned(
+      @Field(1) Hash chain,
+      @Field(2) Hash proposal,
+      @Field(3) Ballot ballot,
+      @Field(4) String reason)
       implements Own {}
 
   /**
@@ -140,6 +160,10 @@ public sealed interface GovernorEvent extends Canonical {
    * it computed. The report is sent as a transaction only after this event is in the journal.
    */
   record ReadinessAttested(
-      @Field(1) Hash chain, @Field(2) Hash proposal, @Field(3) Hash alpha, @Field(4) Hash delta)
-      implements Own {}
+      @Field(1) Hash chain,
+      @Field(2) Hash proposal,
+      @Field(3) Hash alpha,
+      @Field(4) Hash delta,
+      @Field(5) Optional<PublicKey> voter)
+      implements OwnDecision {}
 }

@@ -1,9 +1,11 @@
 package org.alphadelta.governance;
 
+import com.google.common.collect.Maps;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.Hash;
@@ -83,15 +85,30 @@ public final class GovernorState {
         .toList();
   }
 
+  /**
+   * Returns this state without the decisions of other validators, whose journal a home may have
+   * been given. Ask only the result what this validator has decided.
+   */
+  public GovernorState withOnlyDecisions(Predicate<GovernorEvent.OwnDecision> isOwn) {
+    return new GovernorState(
+        chains,
+        pinned,
+        rebuilt,
+        votes.minusAll(Maps.filterValues(votes, vote -> !isOwn.test(vote)).keySet()),
+        attested.minusAll(Maps.filterValues(attested, ready -> !isOwn.test(ready)).keySet()));
+  }
+
   /** Returns whether this validator has decided on a Yes, or a chain holds its Yes. */
   public boolean hasVotedYes(Hash proposal, List<PublicKey> ownKeys) {
-    return Stream.concat(
-            ownVote(proposal).map(VoteCast::ballot).stream(),
-            chains.values().stream()
-                .flatMap(
-                    chain -> ownKeys.stream().flatMap(key -> chain.vote(proposal, key).stream()))
-                .map(CastBallot::ballot))
-        .anyMatch(Ballot.YES::equals);
+    return ownVote(proposal).filter(own -> own.ballot() == Ballot.YES).isPresent()
+        || findCountedVote(proposal, ownKeys).filter(own -> own.ballot() == Ballot.YES).isPresent();
+  }
+
+  /** Returns this validator's vote on a proposal, as the journal has seen it in a block. */
+  public Optional<CastBallot> findCountedVote(Hash proposal, List<PublicKey> ownKeys) {
+    return chains.values().stream()
+        .flatMap(chain -> ownKeys.stream().flatMap(key -> chain.vote(proposal, key).stream()))
+        .findFirst();
   }
 
   public Optional<GenesisRebuilt> findRebuiltGenesis(Hash proposal) {
@@ -142,6 +159,11 @@ public final class GovernorState {
           new GovernorState(chains, pinned, rebuilt.plus(e.proposal(), e), votes, attested);
       case VoteCast e ->
           new GovernorState(chains, pinned, rebuilt, votes.plus(e.proposal(), e), attested);
+      case GovernorEvent.VoteAbandoned e ->
+          // A later vote may have replaced the refused one.
+          ownVote(e.proposal()).filter(own -> own.ballot() == e.ballot()).isPresent()
+              ? new GovernorState(chains, pinned, rebuilt, votes.minus(e.proposal()), attested)
+              : this;
       case YesDismissed e ->
           new GovernorState(chains, pinned, rebuilt, votes.minus(e.proposal()), attested);
       case ReadinessAttested e ->
@@ -206,7 +228,7 @@ public final class GovernorState {
 
   private GovernorDecision castVote(GovernorCommand.CastVote c) {
     Optional<Ballot> decided = ownVote(c.proposal()).map(VoteCast::ballot);
-    if (decided.filter(b -> b == Ballot.YES).isPresent()) {
+    if (c.ballot() != Ballot.YES && decided.filter(b -> b == Ballot.YES).isPresent()) {
       return new Refused(GovernanceRejections.yesIsFinal(c.ballot()));
     }
     GovernanceOutcome rules =
@@ -232,7 +254,7 @@ public final class GovernorState {
         events.add(own);
       }
     }
-    events.add(new VoteCast(chain, c.proposal(), c.ballot()));
+    events.add(new VoteCast(chain, c.proposal(), c.ballot(), Optional.of(c.self())));
     return new Decided(events);
   }
 
@@ -264,7 +286,11 @@ public final class GovernorState {
       case GovernanceOutcome.Accepted accepted ->
           decisionOf(
               new ReadinessAttested(
-                  c.context().chain().genesis(), c.proposal(), own.alpha(), own.delta()));
+                  c.context().chain().genesis(),
+                  c.proposal(),
+                  own.alpha(),
+                  own.delta(),
+                  Optional.of(c.self())));
     };
   }
 

@@ -10,8 +10,8 @@ import org.alphadelta.core.codec.Field;
 
 /**
  * The payload of an event with its block's time. It is stored under {@link
- * EventCodec#manifestWithBlockTime}. The time stays outside the event, so that no state and no
- * comparison of events depends on it.
+ * EventCodec#nextManifest}. The time stays outside the event, so that no state and no comparison of
+ * events depends on it.
  *
  * @param event the canonical bytes of the event, as in the version without a time
  */

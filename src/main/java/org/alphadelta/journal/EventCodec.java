@@ -10,6 +10,7 @@ import org.alphadelta.core.chain.FromBlock;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Decoded;
+import org.alphadelta.governance.GovernorEvent.OwnDecision;
 
 /**
  * Describes how one kind of journal event is stored and displayed. A stored encoding never changes.
@@ -17,7 +18,6 @@ import org.alphadelta.core.codec.Decoded;
  *
  * @param manifest the name stored with each event: its stream, kind and version, such as {@code
  *     governor.vote-recorded.1}
- * @code type} counts as malformed
  * @param formatter renders the event as a sentence for users
  * @param subject returns the proposal, upgrade or joining of a network that the event is about
  */
@@ -66,14 +66,22 @@ public record EventCodec<E extends Canonical>(
   }
 
   /**
-   * Returns the next version's manifest, whose payload is a {@link BlockEvent}, if there is one.
+   * Returns the manifest of the type's second form, if it has one. That of a {@link FromBlock}
+   * event wraps it in a {@link BlockEvent}, and that of an {@link OwnDecision} names the voter.
    */
-  Optional<String> manifestWithBlockTime() {
+  Optional<String> nextManifest() {
     int version = manifest.lastIndexOf('.') + 1;
-    return FromBlock.class.isAssignableFrom(type)
+    return FromBlock.class.isAssignableFrom(type) || OwnDecision.class.isAssignableFrom(type)
         ? Optional.of(
             manifest.substring(0, version) + (Digits.toLong(manifest.substring(version)) + 1))
         : Optional.empty();
+  }
+
+  /** Returns the manifest under which an event is stored without its block's time. */
+  String manifestOf(Object event) {
+    return event instanceof OwnDecision decision && decision.voter().isPresent()
+        ? nextManifest().orElseThrow()
+        : manifest;
   }
 
   Optional<Correlation> correlation(Object event) {
@@ -82,7 +90,7 @@ public record EventCodec<E extends Canonical>(
 
   /** Decodes a payload into an event, or reports it as malformed. */
   EventReading decode(String stored, Bytes payload, Names names) {
-    if (stored.equals(manifest)) {
+    if (stored.equals(manifest) || !FromBlock.class.isAssignableFrom(type)) {
       return decode(stored, payload, Optional.empty(), names);
     }
     return switch (BlockEvent.CODEC.decode(payload)) {
@@ -97,6 +105,8 @@ public record EventCodec<E extends Canonical>(
     return switch (Codec.forType(type).decode(event)) {
       case Decoded.Malformed<E> malformed ->
           new EventReading.Malformed(stored, malformed.rejection().sentence());
+      case Decoded.Ok<E> ok when blockMillis.isEmpty() && !stored.equals(manifestOf(ok.value())) ->
+          new EventReading.Malformed(stored, "it has the fields of another version");
       case Decoded.Ok<E> ok ->
           new EventReading.Known(ok.value(), blockMillis, () -> formatter.apply(ok.value(), names));
     };

@@ -36,7 +36,7 @@ public final class EventCodecs {
     this.names = names;
     for (EventCodec<?> codec : codecs) {
       if (byManifest.put(codec.manifest(), codec) != null
-          || codec.manifestWithBlockTime().map(dated -> byManifest.put(dated, codec)).isPresent()
+          || codec.nextManifest().map(dated -> byManifest.put(dated, codec)).isPresent()
           || byType.put(codec.type().getName(), codec) != null) {
         throw new IllegalArgumentException("two codecs for one manifest or type: " + codec);
       }

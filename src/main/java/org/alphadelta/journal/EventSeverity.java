@@ -55,6 +55,7 @@ final class EventSeverity {
           "cache-quarantined",
           "request-abandoned",
           "ballot-abandoned",
+          "vote-abandoned",
           "yes-dismissed" ->
           Severity.WARNING;
       default -> Severity.INFO;

@@ -13,6 +13,7 @@ import org.alphadelta.governance.GovernorEvent.ReadinessAttested;
 import org.alphadelta.governance.GovernorEvent.ReadinessRecorded;
 import org.alphadelta.governance.GovernorEvent.StatusRecorded;
 import org.alphadelta.governance.GovernorEvent.TallyRecorded;
+import org.alphadelta.governance.GovernorEvent.VoteAbandoned;
 import org.alphadelta.governance.GovernorEvent.VoteCast;
 import org.alphadelta.governance.GovernorEvent.VoteRecorded;
 import org.alphadelta.governance.GovernorEvent.YesDismissed;
@@ -92,10 +93,17 @@ final class GovernorCodecs {
               new EventCodec<>(
                   "governor.vote-cast.1",
                   VoteCast.class,
+                  (e, names) ->
+                      lenientFormat(
+                          "%s voted %s on proposal %s.",
+                          nameVoter(e, names), e.ballot(), e.proposal().brief())),
+              new EventCodec<>(
+                  "governor.vote-abandoned.1",
+                  VoteAbandoned.class,
                   e ->
                       lenientFormat(
-                          "This validator voted %s on proposal %s.",
-                          e.ballot(), e.proposal().brief())),
+                          "The vote %s on proposal %s was not cast, because it was refused (%s).",
+                          e.ballot(), e.proposal().brief(), e.reason())),
               new EventCodec<>(
                   "governor.yes-dismissed.1",
                   YesDismissed.class,
@@ -106,11 +114,13 @@ final class GovernorCodecs {
               new EventCodec<>(
                   "governor.readiness-attested.1",
                   ReadinessAttested.class,
-                  e ->
+                  (e, names) ->
                       lenientFormat(
-                          "This validator attested that it is ready for proposal %s: alpha %s,"
-                              + " delta %s.",
-                          e.proposal().brief(), e.alpha().brief(), e.delta().brief()))));
+                          "%s attested that it is ready for proposal %s: alpha %s, delta %s.",
+                          nameVoter(e, names),
+                          e.proposal().brief(),
+                          e.alpha().brief(),
+                          e.delta().brief()))));
 
   private GovernorCodecs() {}
 
@@ -127,6 +137,7 @@ final class GovernorCodecs {
       case StatusRecorded e -> Correlation.proposal(e.proposal());
       case GenesisRebuilt e -> Correlation.proposal(e.proposal());
       case VoteCast e -> Correlation.proposal(e.proposal());
+      case VoteAbandoned e -> Correlation.proposal(e.proposal());
       case YesDismissed e -> Correlation.proposal(e.proposal());
       case ReadinessAttested e -> Correlation.proposal(e.proposal());
       case ParametersPinned e -> Optional.empty();
@@ -144,6 +155,13 @@ final class GovernorCodecs {
         event.proposal().terms().targetGeneration(),
         event.proposal().terms().activationHeight(),
         event.proposal().votingEndsHeight());
+  }
+
+  private static String nameVoter(GovernorEvent.OwnDecision event, Names names) {
+    return event
+        .voter()
+        .map(key -> "Validator " + names.forChain(event.chain()).format(key))
+        .orElse("This validator");
   }
 
   static String formatBallotCount(BallotCount count) {

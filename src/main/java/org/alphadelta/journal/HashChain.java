@@ -62,7 +62,7 @@ public record HashChain(@Field(1) String stream, @Field(2) long sequence, @Field
             stream,
             sequence + 1,
             link,
-            codec.manifest(),
+            codec.manifestOf(event),
             event.canonical(),
             timeMillis,
             link,

@@ -33,7 +33,7 @@ public record HashLinked<E extends Canonical>(JournalRecord record, E event) {
             record.stream(),
             record.sequence(),
             record.previous(),
-            codecs.codecOf(event).manifestWithBlockTime().orElseThrow(),
+            codecs.codecOf(event).nextManifest().orElseThrow(),
             new BlockEvent(event.canonical(), blockMillis).canonical(),
             record.timeMillis(),
             record.link(),

@@ -127,6 +127,8 @@ public enum LogCode {
   GOVERNANCE_GENESIS_REBUILT(INFO, ALL, "The node has rebuilt a proposal's genesis."),
   GOVERNANCE_GENESIS_FAILED(WARN, FEW, "A proposal's genesis cannot be built, so Yes is refused."),
   GOVERNANCE_VOTE_CAST(INFO, ALL, "This validator has voted."),
+  GOVERNANCE_VOTE_ABANDONED(
+      INFO, ALL, "This validator's No or Abstain was refused, and is not cast."),
   GOVERNANCE_YES_DISMISSED(
       INFO, ALL, "This validator has given up a Yes that its signer has dismissed."),
   GOVERNANCE_VOTE_RECORDED(INFO, ALL, "A block holds a validator's vote."),

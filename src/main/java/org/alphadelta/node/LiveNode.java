@@ -25,6 +25,7 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
@@ -36,6 +37,7 @@ import org.alphadelta.governance.Ballot;
 import org.alphadelta.journal.AdminEvent;
 import org.alphadelta.ledger.Account;
 import org.alphadelta.ledger.Draft;
+import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.pool.TransactionFate;
 import org.alphadelta.metrics.NodeMetrics;
@@ -243,6 +245,13 @@ public final class LiveNode implements NodePort {
       ChainKind kind, Draft draft, RequestDeadline deadline) {
     RequestDeadline due = deadline.atMost(ASK_TIMEOUT);
     return ask(replyTo -> new NodeQueries.Submit(kind, draft, due, replyTo));
+  }
+
+  @Override
+  public CompletionStage<CommandResult> decideChange(
+      Payload payload, Optional<Rejection> objection, RequestDeadline deadline) {
+    RequestDeadline due = deadline.atMost(ASK_TIMEOUT);
+    return ask(replyTo -> new NodeQueries.DecideChange(payload, objection, due, replyTo));
   }
 
   @Override

@@ -11,6 +11,7 @@ import org.alphadelta.consensus.signing.SignRecord;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.journal.DutyEvent;
 import org.alphadelta.journal.HomeEvent;
 import org.alphadelta.journal.NodeEvent;
@@ -160,6 +161,18 @@ record NodeHistory(
                 changes.add(
                     new NodeEvent.SignStateEnded(record.chain(), record.validator(), mark)));
     return changes;
+  }
+
+  /**
+   * Returns whether the journal records another validator's signing state for a chain. A decision
+   * of 0.4.0 names no validator, so this is the only sign that it is not this validator's.
+   */
+  boolean hasSigningStateOfOther(Hash genesis, ValidatorKeys own) {
+    return signStates.keySet().stream()
+        .filter(state -> state.startsWith(genesis + " "))
+        .anyMatch(
+            state ->
+                own.all().stream().noneMatch(key -> state.endsWith(" " + key.publicKey().hex())));
   }
 
   private static String signStateKey(ChainId chain, ValidatorId key) {

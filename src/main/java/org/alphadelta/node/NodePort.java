@@ -11,6 +11,7 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
@@ -23,6 +24,7 @@ import org.alphadelta.governance.Ballot;
 import org.alphadelta.journal.AdminEvent;
 import org.alphadelta.ledger.Account;
 import org.alphadelta.ledger.Draft;
+import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.pool.TransactionFate;
 import org.alphadelta.metrics.NodeMetrics;
@@ -112,12 +114,19 @@ public interface NodePort {
   CompletionStage<CommandResult> castVote(Hash proposal, Ballot ballot, RequestDeadline deadline);
 
   /**
-   * Signs a transaction with one of this validator's keys and submits it. Use {@link #castVote} for
-   * votes on upgrades, because they must be journaled first. A validator change, or a vote on one,
-   * is journaled and resent by this method.
+   * Signs a transaction with one of this validator's keys and submits it. Votes and validator
+   * changes must be journaled first, so use {@link #castVote} or {@link #decideChange} for them.
    */
   CompletionStage<CommandResult> signAndSubmit(
       ChainKind kind, Draft draft, RequestDeadline deadline);
+
+  /**
+   * Journals and submits a validator change, or a vote on one.
+   *
+   * @param objection a reason to refuse it, unless this validator has already decided the same
+   */
+  CompletionStage<CommandResult> decideChange(
+      Payload payload, Optional<Rejection> objection, RequestDeadline deadline);
 
   /** Retries a blocked upgrade now. An accepted result carries the proposal id. */
   CompletionStage<CommandResult> retryUpgrade(RequestDeadline deadline);

@@ -76,6 +76,13 @@ record NodeQueries(
       ChainKind kind, Draft draft, RequestDeadline deadline, ActorRef<CommandResult> replyTo)
       implements OfTerm {}
 
+  record DecideChange(
+      Payload payload,
+      Optional<Rejection> objection,
+      RequestDeadline deadline,
+      ActorRef<CommandResult> replyTo)
+      implements OfTerm {}
+
   record RetryUpgrade(RequestDeadline deadline, ActorRef<CommandResult> replyTo)
       implements OfTerm {}
 
@@ -136,13 +143,17 @@ record NodeQueries(
     switch (request) {
       case Cast(Hash proposal, Ballot ballot, var deadline, var replyTo) ->
           term.governor().tell(new Governor.Cast(proposal, ballot, deadline, replyTo));
-      case Submit(var kind, Draft draft, var deadline, var replyTo)
-          when draft.payload() instanceof Payload.ProposeChange asked ->
-          term.changeVoter().tell(new ChangeVoter.Propose(asked.change(), deadline, replyTo));
-      case Submit(var kind, Draft draft, var deadline, var replyTo)
-          when draft.payload() instanceof Payload.VoteOnChange vote ->
+      case DecideChange(Payload payload, var objection, var deadline, var replyTo) ->
           term.changeVoter()
-              .tell(new ChangeVoter.Vote(vote.change(), vote.ballot(), deadline, replyTo));
+              .tell(
+                  payload instanceof Payload.VoteOnChange vote
+                      ? new ChangeVoter.Vote(
+                          vote.change(), vote.ballot(), objection, deadline, replyTo)
+                      : new ChangeVoter.Propose(
+                          ((Payload.ProposeChange) payload).change(),
+                          objection,
+                          deadline,
+                          replyTo));
       case Submit submit -> onSubmit(submit);
       case FollowUpgrade follow -> followUpgrade(follow, term);
       case RetryUpgrade retry -> retry.replyTo().tell(retryUpgrade(term));

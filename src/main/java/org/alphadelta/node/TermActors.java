@@ -14,10 +14,12 @@ import org.alphadelta.bootstrap.GenesisStore;
 import org.alphadelta.bootstrap.HolderGenesis;
 import org.alphadelta.chain.EvidenceKeeper;
 import org.alphadelta.chain.TermWiring;
+import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.governance.ScheduledActivation;
 import org.alphadelta.p2p.mesh.Peers;
 import org.alphadelta.runtime.AuditWriter;
+import org.alphadelta.runtime.Journaled;
 import org.alphadelta.runtime.LocalMessage;
 import org.alphadelta.runtime.NodeEnvironment;
 import org.alphadelta.runtime.Term;
@@ -75,7 +77,8 @@ record TermActors(
             notificationAdapter(node, Governor.Notification.class),
             store,
             upgrade,
-            setup.environment().keys());
+            setup.environment().keys(),
+            chain -> isJournalOwn(setup, term, chain));
     return new TermActors(
         spawnOnDiskDispatcher(
             node, Governor.create(environment, term.journaling(), links), "governor"),
@@ -97,6 +100,17 @@ record TermActors(
                 held ->
                     spawnOnDiskDispatcher(node, NodeJournal.create(setup, term), "holder-journal")),
         term.tenure().map(held -> NodeChildren.spawnAudit(node, term, "holder-audit")));
+  }
+
+  private static boolean isJournalOwn(NodeSetup setup, Term term, Hash chain) {
+    return Journaled.findState(term.journaling().states().all(), NodeHistory.class)
+        .flatMap(
+            history ->
+                setup
+                    .environment()
+                    .keys()
+                    .filter(own -> !history.hasSigningStateOfOther(chain, own)))
+        .isPresent();
   }
 
   private static ActorRef<EvidenceKeeper.Command> spawnEvidenceKeeper(

@@ -1,9 +1,10 @@
 package org.alphadelta.runtime;
 
+import java.util.Optional;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Rejection;
 
-/** The result of an operator's command: accepted or refused. */
+/** The result of an operator's command: accepted, recorded for later, or refused. */
 public sealed interface CommandResult {
   /** The refusal of a command whose {@link RequestDeadline} has passed. */
   CommandResult TOO_LATE = new Refused(RequestDeadline.PASSED);
@@ -15,6 +16,19 @@ public sealed interface CommandResult {
   static CommandResult notReady(String message) {
     return new Refused(Rejection.of(NOT_READY, message));
   }
+
+  /** Returns the answer to a journaled decision whose transaction waits for something. */
+  static CommandResult waitingFor(String obstacle) {
+    return new Recorded(Optional.of(obstacle));
+  }
+
+  /**
+   * The command's decision is in the journal or on the chain, but the command has made no
+   * transaction.
+   *
+   * @param waitsFor completes the sentence "It waits for"; empty if a block holds the decision
+   */
+  record Recorded(Optional<String> waitsFor) implements CommandResult {}
 
   /**
    * The command was accepted. {@code id} is the hash of the resulting transaction or stored file.

@@ -5,8 +5,6 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.persistence.typed.javadsl.Effect;
-import com.google.common.base.Ascii;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -15,7 +13,6 @@ import java.util.Set;
 import java.util.function.Function;
 import org.alphadelta.chain.ChainPair;
 import org.alphadelta.core.Hash;
-import org.alphadelta.core.Printable;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.Signer;
@@ -46,7 +43,6 @@ import org.alphadelta.runtime.JournaledBehavior;
 import org.alphadelta.runtime.Journaling;
 import org.alphadelta.runtime.LocalMessage;
 import org.alphadelta.runtime.NodeEnvironment;
-import org.alphadelta.runtime.Replies;
 import org.alphadelta.runtime.RequestDeadline;
 import org.alphadelta.signer.SignerChannels;
 
@@ -71,14 +67,25 @@ public final class ChangeVoter
       Hash alphaGenesis, ChainHead head, boolean behind, Optional<ActorRef<ChainPair.Command>> pair)
       implements Command {}
 
-  /** Asks to propose a change, or to request this validator's own. */
+  /**
+   * Asks to propose a change, or to request this validator's own.
+   *
+   * @param objection the caller's reason against it, which counts unless it is already decided
+   */
   public record Propose(
-      ValidatorChange change, RequestDeadline deadline, ActorRef<CommandResult> replyTo)
+      ValidatorChange change,
+      Optional<Rejection> objection,
+      RequestDeadline deadline,
+      ActorRef<CommandResult> replyTo)
       implements Command {}
 
-  /** Asks to vote Yes or No on a change. */
+  /** Asks to vote Yes or No on a change. {@code objection} is as in {@link Propose}. */
   public record Vote(
-      Hash change, Ballot ballot, RequestDeadline deadline, ActorRef<CommandResult> replyTo)
+      Hash change,
+      Ballot ballot,
+      Optional<Rejection> objection,
+      RequestDeadline deadline,
+      ActorRef<CommandResult> replyTo)
       implements Command {}
 
   /** The mempool or the signer has refused an operator's command, so it must not be resent. */
@@ -106,18 +113,16 @@ public final class ChangeVoter
     GovernanceState state() {
       return head.state().governance();
     }
+
+    boolean hasCounted(BallotCast cast) {
+      return state().changes().get(cast.id()).stream()
+          .flatMap(change -> change.votes().stream())
+          .anyMatch(vote -> vote.voter().equals(cast.voter()) && vote.ballot() == cast.ballot());
+    }
   }
 
   /** The most Alpha chains that are tracked. Each upgrade adds one. */
   private static final int MAX_CHAINS = 16;
-
-  /**
-   * Longer than the admin port waits, so that a refusal is never lost while the operator listens.
-   */
-  private static final Duration REPLY_TIMEOUT = Duration.ofSeconds(30);
-
-  /** The most characters of a refusal in the journal. A remote signer may have written it. */
-  private static final int MAX_REASON = 400;
 
   private final ActorContext<Command> context;
   private final NodeEnvironment environment;
@@ -161,10 +166,6 @@ public final class ChangeVoter
       case Observe observe when observe.head().kind() == ChainKind.DELTA ->
           onDeltaHead(journal, observe);
       case Observe observe -> onAlphaHead(journal, observe);
-      case Propose late when late.deadline().hasPassed() ->
-          reply(late.replyTo(), CommandResult.TOO_LATE);
-      case Vote late when late.deadline().hasPassed() ->
-          reply(late.replyTo(), CommandResult.TOO_LATE);
       case Propose propose -> proposeChange(journal, propose);
       case Vote vote -> castVote(journal, vote);
       case SignerAnswered answered -> onSignerAnswered(journal, answered);
@@ -192,7 +193,7 @@ public final class ChangeVoter
     if (events.size() == ChangeVoterState.MAX_STEPS) {
       return persist(journal, events, after -> {}); // the next report continues
     }
-    ChangeVoterState informed = journal.state();
+    ChangeVoterState informed = withOwnDecisions(journal.state());
     for (ChangeEvent step : events) {
       informed = informed.withEvent(step);
     }
@@ -204,7 +205,7 @@ public final class ChangeVoter
           handled.put(chain, state.changes());
           current
               .filter(alpha -> !observed.behind())
-              .ifPresent(alpha -> sendDueTransactions(after, alpha));
+              .ifPresent(alpha -> sendDueTransactions(withOwnDecisions(after), alpha));
         });
   }
 
@@ -229,38 +230,55 @@ public final class ChangeVoter
     ChangeRequested asked =
         new ChangeRequested(
             alpha.chain(), ownKey().orElseThrow(), propose.change(), alpha.head().height());
+    ChangeVoterState state = withOwnDecisions(journal.state());
+    Payload payload = new Payload.ProposeChange(asked.change());
+    if (state.isSending(asked)) {
+      return Effect().none().thenRun(() -> sendStanding(alpha, payload, propose.replyTo()));
+    }
     Optional<Rejection> refused =
-        journal.state().checkMaySend(asked, nextBlockContext(alpha.head()), alpha.state());
+        checkDeadline(propose.deadline())
+            .or(() -> state.checkMaySend(asked, nextBlockContext(alpha.head()), alpha.state()))
+            .or(propose::objection);
     if (refused.isPresent()) {
       return reply(propose.replyTo(), new CommandResult.Refused(refused.get()));
     }
-    Payload payload = new Payload.ProposeChange(asked.change());
-    return journal.state().isSending(asked)
-        ? Effect().none().thenRun(() -> send(alpha, payload, Optional.of(propose.replyTo())))
-        : persist(
-            journal,
-            List.of(asked),
-            after ->
-                sendFirstAttempt(
-                    alpha,
-                    payload,
-                    why -> new RequestAbandoned(alpha.chain(), asked.change(), why),
-                    propose.replyTo()));
+    return persist(
+        journal,
+        List.of(asked),
+        after ->
+            sendFirstAttempt(
+                alpha,
+                payload,
+                why -> new RequestAbandoned(alpha.chain(), asked.change(), why),
+                propose.replyTo()));
   }
 
   private Effect<HashLinked<ChangeEvent>, Journaled<ChangeEvent, ChangeVoterState>> castVote(
       Journaled<ChangeEvent, ChangeVoterState> journal, Vote vote) {
+    ChangeVoterState state = withOwnDecisions(journal.state());
+    boolean isYes = vote.ballot() == Ballot.YES;
+    boolean repeatsYes = isYes && state.isSendingYes(vote.change());
     if (running.isEmpty() || ownKey().isEmpty()) {
-      return reply(vote.replyTo(), notReadyResult());
+      return reply(
+          vote.replyTo(),
+          repeatsYes ? CommandResult.waitingFor("this node to open Alpha.") : notReadyResult());
     }
     Running alpha = running.get();
     BallotCast cast =
         new BallotCast(alpha.chain(), vote.change(), ownKey().orElseThrow(), vote.ballot());
+    Payload payload = new Payload.VoteOnChange(cast.id(), cast.ballot());
+    if (repeatsYes) {
+      return Effect().none().thenRun(() -> sendStanding(alpha, payload, vote.replyTo()));
+    }
+    if (alpha.hasCounted(cast)) {
+      return reply(vote.replyTo(), new CommandResult.Recorded(Optional.empty()));
+    }
     Optional<Rejection> refused =
-        journal.state().checkMaySend(cast, nextBlockContext(alpha.head()), alpha.state());
+        checkDeadline(vote.deadline())
+            .or(() -> state.checkMaySend(cast, nextBlockContext(alpha.head()), alpha.state()))
+            .or(vote::objection);
     Optional<SignerChannels> signer = SignerChannels.of(environment.keys());
     if (signer.isPresent()
-        && journal.state().isSendingYes(vote.change())
         && refused.filter(ChangeVoterState.StillSending.class::isInstance).isPresent()) {
       long created = alpha.state().changes().get(vote.change()).orElseThrow().createdAtHeight();
       context.pipeToSelf(
@@ -271,18 +289,20 @@ public final class ChangeVoter
     if (refused.isPresent()) {
       return reply(vote.replyTo(), new CommandResult.Refused(refused.get()));
     }
-    Payload payload = new Payload.VoteOnChange(cast.id(), cast.ballot());
-    return journal.state().isSending(cast)
-        ? Effect().none().thenRun(() -> send(alpha, payload, Optional.of(vote.replyTo())))
-        : persist(
-            journal,
-            List.of(cast),
-            after ->
-                sendFirstAttempt(
-                    alpha,
-                    payload,
-                    why -> new BallotAbandoned(alpha.chain(), cast.id(), why),
-                    vote.replyTo()));
+    return persist(
+        journal,
+        List.of(cast),
+        after -> {
+          if (isYes) {
+            sendStanding(alpha, payload, vote.replyTo());
+          } else {
+            sendFirstAttempt(
+                alpha,
+                payload,
+                why -> new BallotAbandoned(alpha.chain(), cast.id(), why),
+                vote.replyTo());
+          }
+        });
   }
 
   private Effect<HashLinked<ChangeEvent>, Journaled<ChangeEvent, ChangeVoterState>>
@@ -314,22 +334,31 @@ public final class ChangeVoter
       ActorRef<CommandResult> replyTo) {
     sent.recordSent(payload, alpha.head().height());
     unanswered.add(payload);
-    context.pipeToSelf(
-        Replies.<ChainPair.Command, CommandResult>ask(
-            alpha.pair(),
-            mempool -> new ChainPair.Submit(ChainKind.ALPHA, payload, Optional.of(mempool)),
-            REPLY_TIMEOUT,
-            context.getSystem().scheduler()),
-        (result, late) -> {
-          if (result instanceof CommandResult.Refused refused) {
-            String why =
-                Printable.escapeLine(Rejection.describe(refused.found(), refused.expected()));
-            return new Refused(
-                payload, abandon.apply(Ascii.truncate(why, MAX_REASON, "...")), result, replyTo);
-          }
-          Optional.ofNullable(result).ifPresent(replyTo::tell);
-          return new Sent(payload);
-        });
+    OperatorAnswers.sendOnce(
+        context,
+        alpha.pair(),
+        submissionOf(payload),
+        replyTo,
+        refusal ->
+            refusal
+                .<Command>map(
+                    why ->
+                        new Refused(
+                            payload,
+                            abandon.apply(OperatorAnswers.describeForJournal(why)),
+                            why,
+                            replyTo))
+                .orElseGet(() -> new Sent(payload)));
+  }
+
+  private void sendStanding(Running alpha, Payload payload, ActorRef<CommandResult> replyTo) {
+    sent.recordSent(payload, alpha.head().height());
+    OperatorAnswers.sendStanding(context, alpha.pair(), submissionOf(payload), replyTo);
+  }
+
+  private static Function<ActorRef<CommandResult>, ChainPair.Command> submissionOf(
+      Payload payload) {
+    return mempool -> new ChainPair.Submit(ChainKind.ALPHA, payload, Optional.of(mempool));
   }
 
   private Effect<HashLinked<ChangeEvent>, Journaled<ChangeEvent, ChangeVoterState>> onRefused(
@@ -338,8 +367,7 @@ public final class ChangeVoter
     // The event names no ballot, so it would give up a Yes that has followed a refused No.
     boolean isReplacedByYes =
         refused.payload() instanceof Payload.VoteOnChange vote
-            && vote.ballot() != Ballot.YES
-            && journal.state().isSendingYes(vote.change());
+            && withOwnDecisions(journal.state()).isSendingYes(vote.change());
     return isReplacedByYes
         ? reply(refused.replyTo(), refused.result())
         : persist(
@@ -370,18 +398,27 @@ public final class ChangeVoter
         .filter(
             payload ->
                 !unanswered.contains(payload) && sent.isSendDue(payload, alpha.head().height()))
-        .forEach(payload -> send(alpha, payload, Optional.empty()));
+        .forEach(payload -> resend(alpha, payload));
   }
 
-  private void send(Running alpha, Payload payload, Optional<ActorRef<CommandResult>> replyTo) {
+  private void resend(Running alpha, Payload payload) {
     sent.recordSent(payload, alpha.head().height());
-    alpha.pair().tell(new ChainPair.Submit(ChainKind.ALPHA, payload, replyTo));
+    alpha.pair().tell(new ChainPair.Submit(ChainKind.ALPHA, payload, Optional.empty()));
   }
 
   private Effect<HashLinked<ChangeEvent>, Journaled<ChangeEvent, ChangeVoterState>> reply(
       ActorRef<CommandResult> to, CommandResult result) {
     to.tell(result);
     return Effect().none();
+  }
+
+  private static Optional<Rejection> checkDeadline(RequestDeadline deadline) {
+    return deadline.hasPassed() ? Optional.of(RequestDeadline.PASSED) : Optional.empty();
+  }
+
+  private ChangeVoterState withOwnDecisions(ChangeVoterState state) {
+    return state.withOnlyDecisionsOf(
+        key -> environment.keys().filter(own -> own.holds(key)).isPresent());
   }
 
   private Optional<PublicKey> ownKey() {

@@ -13,6 +13,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.alphadelta.bootstrap.GenesisStore;
 import org.alphadelta.bootstrap.ServedGenesis;
@@ -21,7 +23,6 @@ import org.alphadelta.core.Cid;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
-import org.alphadelta.core.RemoteSigner;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
@@ -38,6 +39,7 @@ import org.alphadelta.governance.Proposal;
 import org.alphadelta.governance.ProposalStatus;
 import org.alphadelta.journal.HashLinked;
 import org.alphadelta.journal.Streams;
+import org.alphadelta.ledger.Payload;
 import org.alphadelta.runtime.BoundedMap;
 import org.alphadelta.runtime.CommandResult;
 import org.alphadelta.runtime.Journaled;
@@ -87,6 +89,10 @@ public final class Governor
       Cast cast, GovernorCommand.DismissYes dismiss, Optional<String> whyYesStands)
       implements Command {}
 
+  /** The mempool or the signer has answered for a No or an Abstain. */
+  private record Attempted(Hash chain, Cast cast, Optional<CommandResult.Refused> refusal)
+      implements Command {}
+
   /** The genesis store has reported why the accounts of some open proposals are not stored. */
   private record Obstructed(Map<Hash, Rejection> byProposal) implements Command {}
 
@@ -121,12 +127,15 @@ public final class Governor
    *
    * @param ours the keys of the node's validator, even in a term that may not sign. The genesis
    *     store needs to know their Yes votes.
+   * @param isJournalOwn tests by an Alpha genesis hash whether the decisions on that chain that
+   *     name no validator are this validator's
    */
   public record Links(
       ActorRef<Notification> node,
       ActorRef<GenesisStore.Command> genesisStore,
       Optional<ActorRef<UpgradeProtocol.Command>> upgrade,
-      Optional<ValidatorKeys> ours) {}
+      Optional<ValidatorKeys> ours,
+      Predicate<Hash> isJournalOwn) {}
 
   private final Links links;
   private final NodeEnvironment environment;
@@ -215,6 +224,7 @@ public final class Governor
         takePostponedYes().ifPresent(yes -> refuseVote(yes.cast(), yes.missing()));
         yield castVote(journal, cast, missing -> postponeYes(cast, missing));
       }
+      case Attempted attempted -> onAttempted(journal, attempted);
       case SignerAnswered answered -> onSignerAnswered(journal, answered);
       case YesDue due ->
           takePostponedYes()
@@ -264,12 +274,16 @@ public final class Governor
       Journaled<GovernorEvent, GovernorState> journal,
       Cast cast,
       Consumer<Rejection> whenPostponed) {
+    GovernorState state = withOwnDecisions(journal.state());
+    Optional<Signer> self = environment.validator();
+    Optional<Observe> chain = chainOf(cast.proposal());
+    if (self.isPresent() && tryAnswerRepeatedVote(state, chain, cast)) {
+      return Effect().none();
+    }
     if (cast.deadline().hasPassed()) {
       refuseVote(cast, RequestDeadline.PASSED);
       return Effect().none();
     }
-    Optional<Signer> self = environment.validator();
-    Optional<Observe> chain = chainOf(cast.proposal());
     if (self.isEmpty() || chain.isEmpty()) {
       String why =
           self.isEmpty()
@@ -282,8 +296,7 @@ public final class Governor
       return Effect().none();
     }
     GovernanceSnapshot snapshot = chain.get().snapshot();
-    PublicKey voter =
-        environment.validatorIn(snapshot.sourceCommittee()).orElse(self.get()).publicKey();
+    PublicKey voter = voterOn(snapshot);
     // This comes first, because a failed attempt adds an obstacle.
     Optional<GenesisPairId> rebuilt =
         cast.ballot() == Ballot.YES ? rebuildGenesis(snapshot, cast.proposal()) : Optional.empty();
@@ -297,9 +310,9 @@ public final class Governor
             rebuilt,
             Optional.ofNullable(obstacles().get(cast.proposal())),
             attestations.checkSufficient(snapshot));
-    return switch (journal.state().decide(vote)) {
+    return switch (state.decide(vote)) {
       case GovernorDecision.Decided decided ->
-          persistWithDerivedEvents(journal, decided, after -> duties.sendVote(chain.get(), cast));
+          persistWithDerivedEvents(journal, decided, after -> sendVote(chain.get(), cast));
       case GovernorDecision.Postponed(Rejection missing) -> {
         whenPostponed.accept(missing);
         yield Effect().none();
@@ -308,11 +321,7 @@ public final class Governor
         if (why instanceof GovernanceRejections.GenesisNotRebuilt) {
           duties.fetchParameterFiles(snapshot, cast.proposal());
         }
-        boolean isHandled =
-            self.get() instanceof RemoteSigner
-                && (tryAnswerRepeatedVote(journal.state(), chain.get(), voter, cast)
-                    || tryAskSignerWhetherYesDismissed(journal.state(), snapshot, voter, cast));
-        if (!isHandled) {
+        if (!tryAskSignerWhetherYesDismissed(state, snapshot, voter, cast)) {
           refuseVote(cast, why);
         }
         yield Effect().none();
@@ -321,30 +330,87 @@ public final class Governor
   }
 
   /**
-   * Answers a vote that the operator repeats after approving it at the signer. The node may have
-   * resent a Yes by then.
+   * Answers a vote that a block holds, or a Yes that this validator is still sending. Neither is a
+   * new decision, so nothing can refuse it.
    *
-   * @return false if the vote is no repeat
+   * @return false if the vote is no such repeat
    */
-  private boolean tryAnswerRepeatedVote(
-      GovernorState state, Observe chain, PublicKey voter, Cast cast) {
-    if (cast.ballot() == Ballot.YES
-        && hasUnsentYes(state, chain.snapshot(), voter, cast.proposal())) {
-      duties.sendVote(chain, cast);
-      return true;
-    }
+  private boolean tryAnswerRepeatedVote(GovernorState state, Optional<Observe> chain, Cast cast) {
     Optional<CastBallot> counted =
-        chain
-            .snapshot()
-            .state()
-            .vote(cast.proposal(), voter)
+        state
+            .findCountedVote(cast.proposal(), duties.ownKeys())
             .filter(vote -> vote.ballot() == cast.ballot())
             .filter(
                 vote ->
-                    state.ownVote(cast.proposal()).stream()
-                        .allMatch(own -> own.ballot() == vote.ballot()));
-    counted.ifPresent(vote -> cast.replyTo().tell(new CommandResult.Accepted(vote.transaction())));
-    return counted.isPresent();
+                    vote.ballot() == Ballot.YES
+                        || state.ownVote(cast.proposal()).stream()
+                            .allMatch(own -> own.ballot() == vote.ballot()));
+    if (counted.isPresent()) {
+      cast.replyTo().tell(new CommandResult.Accepted(counted.get().transaction()));
+    } else if (cast.ballot() != Ballot.YES
+        || !state.hasVotedYes(cast.proposal(), duties.ownKeys())) {
+      return false;
+    } else if (chain.isEmpty()) {
+      cast.replyTo().tell(CommandResult.waitingFor("this node to open the proposal's chain."));
+    } else if (hasUnsentYes(
+        state, chain.get().snapshot(), voterOn(chain.get().snapshot()), cast.proposal())) {
+      sendVote(chain.get(), cast);
+    } else {
+      return false; // voting has ended without it
+    }
+    return true;
+  }
+
+  /** Submits a journaled vote. A Yes stands whatever the mempool says, because it is resent. */
+  private void sendVote(Observe chain, Cast cast) {
+    Payload vote = new Payload.CastVote(cast.proposal(), cast.ballot());
+    duties.recordSent(vote, chain.snapshot());
+    Function<ActorRef<CommandResult>, Submission> submission =
+        mempool -> new Submission(vote, Optional.of(mempool));
+    if (cast.ballot() == Ballot.YES) {
+      OperatorAnswers.sendStanding(context, chain.replyTo(), submission, cast.replyTo());
+    } else {
+      Hash genesis = chain.snapshot().alphaGenesisHash();
+      OperatorAnswers.sendOnce(
+          context,
+          chain.replyTo(),
+          submission,
+          cast.replyTo(),
+          refusal -> new Attempted(genesis, cast, refusal));
+    }
+  }
+
+  private Effect<HashLinked<GovernorEvent>, Journaled<GovernorEvent, GovernorState>> onAttempted(
+      Journaled<GovernorEvent, GovernorState> journal, Attempted attempted) {
+    if (attempted.refusal().isEmpty()) {
+      return Effect().none();
+    }
+    Cast cast = attempted.cast();
+    CommandResult.Refused refusal = attempted.refusal().get();
+    GovernorEvent abandoned =
+        new GovernorEvent.VoteAbandoned(
+            attempted.chain(),
+            cast.proposal(),
+            cast.ballot(),
+            OperatorAnswers.describeForJournal(refusal));
+    return persist(journal, List.of(abandoned), after -> cast.replyTo().tell(refusal));
+  }
+
+  private GovernorState withOwnDecisions(GovernorState state) {
+    return state.withOnlyDecisions(
+        decision ->
+            decision
+                .voter()
+                .map(duties.ownKeys()::contains)
+                .orElseGet(() -> links.isJournalOwn().test(decision.chain())));
+  }
+
+  private PublicKey voterOn(GovernanceSnapshot chain) {
+    return environment
+        .validatorIn(chain.sourceCommittee())
+        .or(environment::validator)
+        .orElseThrow()
+        .publicKey();
   }
 
   /**
@@ -473,7 +539,7 @@ public final class Governor
           GovernorCommand command,
           Consumer<GovernorState> then,
           Consumer<Rejection> refused) {
-    switch (journal.state().decide(command)) {
+    switch (withOwnDecisions(journal.state()).decide(command)) {
       case GovernorDecision.Decided decided -> {
         return persistWithDerivedEvents(journal, decided, then);
       }
@@ -491,11 +557,12 @@ public final class Governor
           Consumer<GovernorState> then) {
     List<GovernorEvent> events = new ArrayList<>(decided.events());
 
-    events.addAll(followUps.deriveEvents(journal.state(), events, snapshots()));
+    events.addAll(followUps.deriveEvents(withOwnDecisions(journal.state()), events, snapshots()));
     return persist(
         journal,
         events,
-        after -> {
+        all -> {
+          GovernorState after = withOwnDecisions(all);
           duties.publishTrackedProposals(
               after, snapshots().stream().map(GovernanceSnapshot::pair).toList());
           publishWarnings();

@@ -57,14 +57,9 @@ final class GovernorDuties {
     this.parameters = parameters;
   }
 
-  /**
-   * Submits the operator's vote as a transaction, after it has been journaled. The mempool replies
-   * to the operator.
-   */
-  void sendVote(Observe chain, Governor.Cast cast) {
-    Payload vote = new Payload.CastVote(cast.proposal(), cast.ballot());
-    sent.recordSent(vote, chain.snapshot().height());
-    chain.replyTo().tell(new Submission(vote, Optional.of(cast.replyTo())));
+  /** Notes that the operator's vote has just been submitted, so that no copy follows at once. */
+  void recordSent(Payload vote, GovernanceSnapshot chain) {
+    sent.recordSent(vote, chain.height());
   }
 
   /**
@@ -142,7 +137,7 @@ final class GovernorDuties {
         && running.generation() >= terms.targetGeneration();
   }
 
-  private List<PublicKey> ownKeys() {
+  List<PublicKey> ownKeys() {
     return links.ours().stream()
         .flatMap(keys -> keys.all().stream())
         .map(Signer::publicKey)

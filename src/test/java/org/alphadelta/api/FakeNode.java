@@ -32,6 +32,7 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Rejection;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.AncestorProof;
 import org.alphadelta.core.chain.ChainId;
@@ -324,6 +325,14 @@ public final class FakeNode implements NodePort {
   }
 
   @Override
+  public CompletionStage<CommandResult> decideChange(
+      Payload payload, Optional<Rejection> objection, RequestDeadline deadline) {
+    return objection.isPresent()
+        ? CompletableFuture.completedFuture(new CommandResult.Refused(objection.get()))
+        : signAndSubmit(ChainKind.ALPHA, Draft.of(payload), deadline);
+  }
+
+  @Override
   public CompletionStage<CommandResult> pinParameters(Bytes content, RequestDeadline deadline) {
     return verdict("pin " + content.length() + " bytes", Sha256.plain(content));
   }
@@ -442,7 +451,7 @@ public final class FakeNode implements NodePort {
     events.addAll(
         Collections.nCopies(
             stream.equals(Streams.GOVERNOR) ? votes : 1,
-            new GovernorEvent.VoteCast(chain, world.proposal.id(), Ballot.YES)));
+            new GovernorEvent.VoteCast(chain, world.proposal.id(), Ballot.YES, Optional.empty())));
     return Histories.linked(stream, events, 1_790_000_000_000L).stream()
         .map(HashLinked::record)
         .toList();

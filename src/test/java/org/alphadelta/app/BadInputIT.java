@@ -439,7 +439,7 @@ class BadInputIT {
   }
 
   @Test
-  void refusesASecondYesAndAVoteAfterTheEnd() {
+  void refusesANoAfterAYesAndAVoteAfterTheEnd() {
     Path terms = validator().draft("far.terms", SoleValidator.FAR);
     String proposal = id(validator().propose(terms));
     assertThat(validator().vote(proposal, "yes").status()).isEqualTo(202);
@@ -447,7 +447,7 @@ class BadInputIT {
         .until(
             "/v1/proposals/" + proposal + "/votes",
             votes -> votes.body().path("votes").path(0).path("readiness").isObject());
-    says(vote(proposal, "yes"), NO, List.of("refused by the node: yes-is-final"));
+    assertThat(validator().vote(proposal, "yes").status()).isEqualTo(202);
     says(vote(proposal, "no"), NO, List.of("refused by the node: yes-is-final"));
     SoleValidator.command(
         "proposal", "withdraw", proposal, "--home", validator().home().toString(), "--yes");

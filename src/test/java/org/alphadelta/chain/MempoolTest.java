@@ -127,6 +127,7 @@ class MempoolTest extends ActorSystemTest {
     relay.tell(new TransactionRelay.Submit(transaction, false, sender.getRef()));
     return switch (sender.receiveMessage()) {
       case CommandResult.Accepted accepted -> "accepted";
+      case CommandResult.Recorded recorded -> throw new AssertionError(recorded);
       case CommandResult.Refused refused -> refused.code();
     };
   }
@@ -455,6 +456,7 @@ class MempoolTest extends ActorSystemTest {
     mempool.tell(new Mempool.Submit(draft, RequestDeadline.NEVER, Optional.of(sender.getRef())));
     return switch (sender.receiveMessage()) {
       case CommandResult.Accepted(Hash id) -> id.hex();
+      case CommandResult.Recorded recorded -> throw new AssertionError(recorded);
       case CommandResult.Refused refused -> refused.code();
     };
   }

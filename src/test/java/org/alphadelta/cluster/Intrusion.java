@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.alphadelta.cli.Typed;
 import org.alphadelta.core.Bytes;
@@ -98,7 +99,8 @@ record Intrusion(ClusterDatabase database, LiveNetwork network, LiveMember m1, L
             "SELECT encode(event_payload, 'hex') FROM adn.event_journal WHERE persistence_id = 'governor'"
                 + " ORDER BY sequence_number DESC LIMIT 1");
     JournalRecord last = JournalRecord.CODEC.decode(Bytes.ofHex(hex)).orThrow();
-    var vote = new GovernorEvent.VoteCast(network.pair().alpha(), proposal, Ballot.YES);
+    var vote =
+        new GovernorEvent.VoteCast(network.pair().alpha(), proposal, Ballot.YES, Optional.empty());
     JournalRecord forged =
         new HashChain(last.stream(), last.sequence(), last.link())
             .buildNextRecord(vote, Histories.CODECS, last.timeMillis())

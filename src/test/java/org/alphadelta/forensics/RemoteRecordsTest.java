@@ -92,7 +92,9 @@ class RemoteRecordsTest {
   }
 
   private static JournalRecord vote(long millis) {
-    GovernorEvent own = new GovernorEvent.VoteCast(Histories.CHAIN, Histories.PROPOSAL, Ballot.YES);
+    GovernorEvent own =
+        new GovernorEvent.VoteCast(
+            Histories.CHAIN, Histories.PROPOSAL, Ballot.YES, Optional.empty());
     return Histories.linked("governor", List.of(own), millis).getFirst().record();
   }
 

@@ -131,7 +131,11 @@ class GovernorStateTest {
     assertThat(take(decideReadiness()))
         .containsExactly(
             new GovernorEvent.ReadinessAttested(
-                CHAIN, id, terms.alphaExpectedHash(), terms.deltaExpectedHash()));
+                CHAIN,
+                id,
+                terms.alphaExpectedHash(),
+                terms.deltaExpectedHash(),
+                Optional.of(v(2))));
   }
 
   @Test
@@ -145,11 +149,11 @@ class GovernorStateTest {
   }
 
   @Test
-  void aSecondYesIsRefusedBeforeAndAfterTheChainHasTheFirst() {
+  void aSecondYesIsNoNewDecision() {
     observe();
     prepare();
     take(decideVote(Ballot.YES));
-    assertThat(code(decideVote(Ballot.YES))).isEqualTo("yes-is-final");
+    assertThat(decideVote(Ballot.YES)).isEqualTo(new GovernorDecision.Decided(List.of()));
     assertThat(code(decideVote(Ballot.NO))).isEqualTo("yes-is-final");
     polls.vote(v(2), id, Ballot.YES);
     assertThat(code(decideVote(Ballot.YES))).isEqualTo("yes-is-final");

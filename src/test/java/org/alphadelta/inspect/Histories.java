@@ -134,7 +134,7 @@ public final class Histories {
     events.add(
         new GovernorEvent.GenesisRebuilt(
             CHAIN, PROPOSAL, TERMS.alphaExpectedHash(), TERMS.deltaExpectedHash(), true));
-    events.add(new GovernorEvent.VoteCast(CHAIN, PROPOSAL, Ballot.YES));
+    events.add(new GovernorEvent.VoteCast(CHAIN, PROPOSAL, Ballot.YES, Optional.empty()));
     events.add(new GovernorEvent.StatusRecorded(CHAIN, PROPOSAL, 50, ProposalStatus.APPROVED));
     return events;
   }

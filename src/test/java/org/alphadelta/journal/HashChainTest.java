@@ -22,7 +22,8 @@ class HashChainTest {
   private static final EventCodecs CODECS = NodeEvents.codecs();
   private static final Hash CHAIN = Sha256.plain(Bytes.utf8("chain"));
   private static final GovernorEvent EVENT =
-      new GovernorEvent.VoteCast(CHAIN, Sha256.plain(Bytes.utf8("proposal")), Ballot.NO);
+      new GovernorEvent.VoteCast(
+          CHAIN, Sha256.plain(Bytes.utf8("proposal")), Ballot.NO, Optional.empty());
 
   private static final Hash PROPOSAL = Sha256.plain(Bytes.utf8("proposal"));
 

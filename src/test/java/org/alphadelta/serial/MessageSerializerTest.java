@@ -12,6 +12,7 @@ import akka.serialization.Serializers;
 import akka.testkit.javadsl.TestKit;
 import com.typesafe.config.ConfigFactory;
 import java.io.NotSerializableException;
+import java.util.Optional;
 import org.alphadelta.cluster.machine.MachineMessage;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Sha256;
@@ -67,7 +68,10 @@ class MessageSerializerTest {
         HashChain.start("governor")
             .buildNextRecord(
                 new GovernorEvent.VoteCast(
-                    Sha256.plain(Bytes.utf8("c")), Sha256.plain(Bytes.utf8("p")), Ballot.YES),
+                    Sha256.plain(Bytes.utf8("c")),
+                    Sha256.plain(Bytes.utf8("p")),
+                    Ballot.YES,
+                    Optional.empty()),
                 NodeEvents.codecs(),
                 77);
     JournalSerializer serializer = new JournalSerializer(NodeEvents.codecs());

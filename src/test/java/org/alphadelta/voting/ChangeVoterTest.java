@@ -60,7 +60,9 @@ class ChangeVoterTest extends RestartedActorTest {
   @Test
   void resendsAProposalAfterARestartUntilItIsOnChain() {
     observe(CAUGHT_UP);
-    changeVoter.tell(new ChangeVoter.Propose(REMOVE, RequestDeadline.NEVER, operator.getRef()));
+    changeVoter.tell(
+        new ChangeVoter.Propose(
+            REMOVE, Optional.empty(), RequestDeadline.NEVER, operator.getRef()));
     Payload sent = submitted().draft().payload();
     assertThat(kinds()).containsExactly("ChangeRequested");
 
@@ -80,7 +82,9 @@ class ChangeVoterTest extends RestartedActorTest {
   @Test
   void neverResendsACommandThatItsOperatorSawRefused() {
     observe(CAUGHT_UP);
-    changeVoter.tell(new ChangeVoter.Propose(REMOVE, RequestDeadline.NEVER, operator.getRef()));
+    changeVoter.tell(
+        new ChangeVoter.Propose(
+            REMOVE, Optional.empty(), RequestDeadline.NEVER, operator.getRef()));
     ActorRef<CommandResult> first = submitted().replyTo().orElseThrow();
     chains.alphaTo(chains.alpha.height() + SentTransactions.RESEND_BLOCKS);
     observe(CAUGHT_UP);
@@ -99,10 +103,12 @@ class ChangeVoterTest extends RestartedActorTest {
     ChangeProposal open = proposed(2, REMOVE);
     observe(CAUGHT_UP);
     changeVoter.tell(
-        new ChangeVoter.Vote(open.id(), Ballot.YES, RequestDeadline.NEVER, operator.getRef()));
+        new ChangeVoter.Vote(
+            open.id(), Ballot.YES, Optional.empty(), RequestDeadline.NEVER, operator.getRef()));
     submitted();
     changeVoter.tell(
-        new ChangeVoter.Vote(open.id(), Ballot.NO, RequestDeadline.NEVER, operator.getRef()));
+        new ChangeVoter.Vote(
+            open.id(), Ballot.NO, Optional.empty(), RequestDeadline.NEVER, operator.getRef()));
     assertThat(operator.expectMessageClass(CommandResult.Refused.class).code())
         .isEqualTo(ChangeVoterState.STILL_SENDING);
 
@@ -114,18 +120,84 @@ class ChangeVoterTest extends RestartedActorTest {
   }
 
   @Test
+  void aJournaledYesIsNeverAnsweredWithARefusal() {
+    ChangeProposal open = proposed(2, REMOVE);
+    observe(CAUGHT_UP);
+    Rejection full = Rejection.of("mempool-full", "Not now.");
+    for (Optional<Rejection> objection : List.of(Optional.<Rejection>empty(), Optional.of(full))) {
+      changeVoter.tell(
+          new ChangeVoter.Vote(
+              open.id(), Ballot.YES, objection, RequestDeadline.NEVER, operator.getRef()));
+      submitted().replyTo().orElseThrow().tell(new CommandResult.Refused(full));
+      operator.expectMessageClass(CommandResult.Recorded.class);
+    }
+    chains.alphaTo(chains.alpha.height() + SentTransactions.RESEND_BLOCKS);
+    observe(CAUGHT_UP);
+    Pairs.include(chains, 1, submitted().draft().payload());
+    observe(CAUGHT_UP);
+    changeVoter.tell(
+        new ChangeVoter.Vote(
+            open.id(), Ballot.YES, Optional.empty(), RequestDeadline.NEVER, operator.getRef()));
+    operator.expectMessage(new CommandResult.Recorded(Optional.empty()));
+  }
+
+  @Test
+  void anObjectionRefusesANewRequestButNotOneThatIsBeingSent() {
+    observe(CAUGHT_UP);
+    Rejection why = Rejection.of("no-quorum", "Too few are online.");
+    var objected =
+        new ChangeVoter.Propose(REMOVE, Optional.of(why), RequestDeadline.NEVER, operator.getRef());
+    changeVoter.tell(objected);
+    operator.expectMessage(new CommandResult.Refused(why));
+
+    changeVoter.tell(
+        new ChangeVoter.Propose(
+            REMOVE, Optional.empty(), RequestDeadline.NEVER, operator.getRef()));
+    submitted();
+    changeVoter.tell(objected);
+    submitted().replyTo().orElseThrow().tell(new CommandResult.Refused(why));
+    operator.expectMessageClass(CommandResult.Recorded.class);
+  }
+
+  @Test
+  void anotherValidatorsDecisionsAreNotSentAndBarNoVote() {
+    ChangeProposal open = proposed(2, add(7));
+    observe(CAUGHT_UP);
+    changeVoter.tell(
+        new ChangeVoter.Vote(
+            open.id(), Ballot.YES, Optional.empty(), RequestDeadline.NEVER, operator.getRef()));
+    changeVoter.tell(
+        new ChangeVoter.Propose(
+            REMOVE, Optional.empty(), RequestDeadline.NEVER, operator.getRef()));
+    submitted();
+    submitted();
+
+    self = Actors.pair(3);
+    restart();
+    observe(CAUGHT_UP);
+    assertSendsNothing();
+    changeVoter.tell(
+        new ChangeVoter.Vote(
+            open.id(), Ballot.NO, Optional.empty(), RequestDeadline.NEVER, operator.getRef()));
+    assertThat(submitted().draft().payload())
+        .isEqualTo(new Payload.VoteOnChange(open.id(), Ballot.NO));
+  }
+
+  @Test
   void aNoIsNeverSignedAgainUnasked() {
     ChangeProposal open = proposed(2, REMOVE);
     observe(CAUGHT_UP);
     changeVoter.tell(
-        new ChangeVoter.Vote(open.id(), Ballot.NO, RequestDeadline.NEVER, operator.getRef()));
+        new ChangeVoter.Vote(
+            open.id(), Ballot.NO, Optional.empty(), RequestDeadline.NEVER, operator.getRef()));
     submitted();
     restart();
     observe(CAUGHT_UP);
     assertSendsNothing();
 
     changeVoter.tell(
-        new ChangeVoter.Vote(open.id(), Ballot.YES, RequestDeadline.NEVER, operator.getRef()));
+        new ChangeVoter.Vote(
+            open.id(), Ballot.YES, Optional.empty(), RequestDeadline.NEVER, operator.getRef()));
     assertThat(submitted().draft().payload())
         .isEqualTo(new Payload.VoteOnChange(open.id(), Ballot.YES));
   }
@@ -135,11 +207,13 @@ class ChangeVoterTest extends RestartedActorTest {
     ChangeProposal open = proposed(2, REMOVE);
     observe(CAUGHT_UP);
     ChangeVoter.Vote no =
-        new ChangeVoter.Vote(open.id(), Ballot.NO, RequestDeadline.NEVER, operator.getRef());
+        new ChangeVoter.Vote(
+            open.id(), Ballot.NO, Optional.empty(), RequestDeadline.NEVER, operator.getRef());
     changeVoter.tell(no);
     ActorRef<CommandResult> replyToNo = submitted().replyTo().orElseThrow();
     changeVoter.tell(
-        new ChangeVoter.Vote(open.id(), Ballot.YES, RequestDeadline.NEVER, operator.getRef()));
+        new ChangeVoter.Vote(
+            open.id(), Ballot.YES, Optional.empty(), RequestDeadline.NEVER, operator.getRef()));
     submitted();
 
     CommandResult refusal =
@@ -158,9 +232,10 @@ class ChangeVoterTest extends RestartedActorTest {
     ChangeProposal open = proposed(2, REMOVE);
     observe(CAUGHT_UP);
     RequestDeadline passed = RequestDeadline.after(Duration.ZERO);
-    changeVoter.tell(new ChangeVoter.Vote(open.id(), Ballot.YES, passed, operator.getRef()));
+    changeVoter.tell(
+        new ChangeVoter.Vote(open.id(), Ballot.YES, Optional.empty(), passed, operator.getRef()));
     operator.expectMessage(CommandResult.TOO_LATE);
-    changeVoter.tell(new ChangeVoter.Propose(REMOVE, passed, operator.getRef()));
+    changeVoter.tell(new ChangeVoter.Propose(REMOVE, Optional.empty(), passed, operator.getRef()));
     operator.expectMessage(CommandResult.TOO_LATE);
     assertThat(kinds()).containsExactly("ChangeProposed");
   }
@@ -170,14 +245,16 @@ class ChangeVoterTest extends RestartedActorTest {
     ChangeProposal open = proposed(2, REMOVE);
     observe(CAUGHT_UP);
     changeVoter.tell(
-        new ChangeVoter.Vote(open.id(), Ballot.YES, RequestDeadline.NEVER, operator.getRef()));
+        new ChangeVoter.Vote(
+            open.id(), Ballot.YES, Optional.empty(), RequestDeadline.NEVER, operator.getRef()));
     submitted();
     DismissingKey key = new DismissingKey(v(1));
     self = key;
     restart();
     observe(BEHIND);
     ChangeVoter.Vote no =
-        new ChangeVoter.Vote(open.id(), Ballot.NO, RequestDeadline.NEVER, operator.getRef());
+        new ChangeVoter.Vote(
+            open.id(), Ballot.NO, Optional.empty(), RequestDeadline.NEVER, operator.getRef());
     changeVoter.tell(no);
     assertThat(operator.expectMessageClass(CommandResult.Refused.class).code())
         .isEqualTo("yes-is-final");
@@ -283,7 +360,11 @@ class ChangeVoterTest extends RestartedActorTest {
   private void assertSendsNothing() {
     changeVoter.tell(
         new ChangeVoter.Vote(
-            PAIR.id().alpha(), Ballot.YES, RequestDeadline.NEVER, operator.getRef()));
+            PAIR.id().alpha(),
+            Ballot.YES,
+            Optional.empty(),
+            RequestDeadline.NEVER,
+            operator.getRef()));
     operator.expectMessageClass(CommandResult.Refused.class);
     pair.expectNoMessage(Duration.ZERO);
   }

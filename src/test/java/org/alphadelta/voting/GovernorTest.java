@@ -50,6 +50,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests validator 2's governor with a real chain, journal and parameter store. */
 class GovernorTest extends RestartedActorTest {
@@ -66,6 +67,9 @@ class GovernorTest extends RestartedActorTest {
 
   private ActorRef<Governor.Command> governor;
   private Hash proposal;
+
+  /** Where the mempool answers the last submission that wanted an answer. */
+  private Optional<ActorRef<CommandResult>> mempoolReply = Optional.empty();
 
   @BeforeEach
   void begin() {
@@ -87,7 +91,8 @@ class GovernorTest extends RestartedActorTest {
                     told.getRef().narrow(),
                     told.getRef().narrow(),
                     Optional.of(told.getRef().narrow()),
-                    Optional.of(ValidatorKeys.of(Actors.pair(SELF))))),
+                    environment.keys().or(() -> Optional.of(ValidatorKeys.of(Actors.pair(SELF)))),
+                    chain -> true)),
             "governor");
     assertThat(next()).isEqualTo(new Governor.Recovered());
     attestedBy(3);
@@ -112,10 +117,17 @@ class GovernorTest extends RestartedActorTest {
     governor.tell(new Governor.Observe(Pairs.snapshot(SOURCE, chains), told.getRef().narrow()));
   }
 
-  /** Returns the next message, skipping the routine reports to the upgrade actor. */
+  /**
+   * Returns the next message, skipping the routine reports to the upgrade actor. A submission whose
+   * answer is for the operator is returned with the operator's address.
+   */
   private Object next() {
     while (true) {
       Object message = told.receiveMessage();
+      if (message instanceof Submission sent && sent.replyTo().isPresent()) {
+        mempoolReply = sent.replyTo();
+        return new Submission(sent.payload(), Optional.of(operator()));
+      }
       if (!(message instanceof UpgradeProtocol.Supported)) {
         return message;
       }
@@ -278,7 +290,8 @@ class GovernorTest extends RestartedActorTest {
                 TARGET.alpha().hash(),
                 TARGET.delta().hash(),
                 true),
-            new GovernorEvent.VoteCast(SOURCE.alpha().hash(), proposal, Ballot.YES));
+            new GovernorEvent.VoteCast(
+                SOURCE.alpha().hash(), proposal, Ballot.YES, Optional.of(Actors.v(SELF))));
   }
 
   @Test
@@ -482,21 +495,107 @@ class GovernorTest extends RestartedActorTest {
     key.dismiss();
     cast(proposal, Ballot.NO);
 
-    assertThat(ActorSystemRun.awaitMessage(told, Submission.class::isInstance))
-        .isEqualTo(
-            new Submission(new Payload.CastVote(proposal, Ballot.NO), Optional.of(operator())));
+    assertThat(
+            ((Submission) ActorSystemRun.awaitMessage(told, Submission.class::isInstance))
+                .payload())
+        .isEqualTo(new Payload.CastVote(proposal, Ballot.NO));
     assertThat(life.journal(Streams.GOVERNOR))
         .contains(new GovernorEvent.YesDismissed(SOURCE.alpha().hash(), proposal));
   }
 
   @Test
-  void refusesASecondYesAlsoAfterARestart() {
+  void aYesBarsANoAlsoAfterARestart() {
     decideYes();
-    assertThat(refusal(proposal, Ballot.YES).code()).isEqualTo("yes-is-final");
     assertThat(refusal(proposal, Ballot.NO).code()).isEqualTo("yes-is-final");
     restart();
     observe();
-    assertThat(refusal(proposal, Ballot.YES).code()).isEqualTo("yes-is-final");
+    assertThat(refusal(proposal, Ballot.NO).code()).isEqualTo("yes-is-final");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"mempool-full", "needs-approval", "not-ready", "yes-is-final"})
+  void aJournaledYesIsNeverAnsweredWithARefusal(String code) {
+    CommandResult refusal = new CommandResult.Refused(Rejection.of(code, "Not now."));
+    decideYes();
+    mempoolReply.orElseThrow().tell(refusal);
+    CommandResult first = answer();
+    assertThat(first).isInstanceOf(CommandResult.Recorded.class);
+
+    cast(proposal, Ballot.YES);
+    assertThat(order()).isEqualTo(vote(proposal, Optional.of(operator())));
+    mempoolReply.orElseThrow().tell(refusal);
+    assertThat(answer()).isEqualTo(first);
+  }
+
+  @Test
+  void aJournaledYesIsAnsweredThoughTheSignerIsSilent() {
+    decideYes();
+    life.time.timePasses(OperatorAnswers.STANDING_TIMEOUT);
+    assertThat(answer()).isInstanceOf(CommandResult.Recorded.class);
+  }
+
+  @Test
+  void aRepeatedYesIsAnsweredBeforeItsChainOpensAndAfterABlockHoldsIt() {
+    decideYes();
+    restart();
+    cast(proposal, Ballot.YES);
+    assertThat(answer()).isInstanceOf(CommandResult.Recorded.class);
+
+    includeOwnYes();
+    observe();
+    cast(proposal, Ballot.YES);
+    assertThat(answer())
+        .isEqualTo(
+            new CommandResult.Accepted(
+                chains
+                    .alpha
+                    .state()
+                    .governance()
+                    .vote(proposal, Actors.v(SELF))
+                    .orElseThrow()
+                    .transaction()));
+  }
+
+  @Test
+  void theJournalSaysThatARefusedNoWasNotCast() {
+    observe();
+    cast(proposal, Ballot.NO);
+    order();
+    mempoolReply
+        .orElseThrow()
+        .tell(new CommandResult.Refused(Rejection.of("same-ballot", "It is pending.")));
+    assertThat(answer()).isInstanceOf(CommandResult.Recorded.class);
+    assertThat(life.journal(Streams.GOVERNOR)).last().isInstanceOf(GovernorEvent.VoteCast.class);
+
+    cast(proposal, Ballot.NO);
+    order();
+    CommandResult refusal = new CommandResult.Refused(Rejection.of("mempool-full", "Not now."));
+    mempoolReply.orElseThrow().tell(refusal);
+    assertThat(answer()).isEqualTo(refusal);
+    assertThat(life.journal(Streams.GOVERNOR))
+        .last()
+        .isInstanceOf(GovernorEvent.VoteAbandoned.class);
+  }
+
+  @Test
+  void anotherValidatorsYesAndReadinessAreNotSentAndBarNoVote() {
+    decideYes();
+    includeOwnYes();
+    observe();
+    assertThat(orders()).anyMatch(Submission.class::isInstance);
+
+    environment = environment.withKeys(Optional.of(ValidatorKeys.of(Actors.pair(3))));
+    restart();
+    observe();
+    assertThat(orders()).noneMatch(Submission.class::isInstance);
+    cast(proposal, Ballot.NO);
+    assertThat(order())
+        .isEqualTo(
+            new Submission(new Payload.CastVote(proposal, Ballot.NO), Optional.of(operator())));
+  }
+
+  private CommandResult answer() {
+    return (CommandResult) ActorSystemRun.awaitMessage(told, CommandResult.class::isInstance);
   }
 
   @Test

@@ -158,7 +158,7 @@ final class JournalBook {
         "03:04:12",
         new GovernorEvent.GenesisRebuilt(
             chain, approved, terms.alphaExpectedHash(), terms.deltaExpectedHash(), true));
-    at("03:05:00", new GovernorEvent.VoteCast(chain, approved, Ballot.YES));
+    at("03:05:00", new GovernorEvent.VoteCast(chain, approved, Ballot.YES, Optional.empty()));
     votes();
     at(
         "03:06:00",
@@ -185,7 +185,9 @@ final class JournalBook {
     book.begin(4);
     book.rejection();
     book.at("03:04:10", new GovernorEvent.ProposalRecorded(book.chain, WORLD.proposal));
-    book.at("03:05:20", new GovernorEvent.VoteCast(book.chain, book.approved, Ballot.NO));
+    book.at(
+        "03:05:20",
+        new GovernorEvent.VoteCast(book.chain, book.approved, Ballot.NO, Optional.empty()));
     book.votes();
     book.start("03:13:40", "no end is recorded, so it was killed or the machine stopped");
     book.blockMillis = isDated ? WORLD.certificate.activation().timeMillis() : 0;

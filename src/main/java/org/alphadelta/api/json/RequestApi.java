@@ -8,6 +8,7 @@ import java.util.Optional;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.governance.Ballot;
@@ -41,6 +42,17 @@ public interface RequestApi {
 
   /** Asks the node to sign and submit a vote. */
   record VoteRequestJson(Hash proposal, Ballot ballot) {}
+
+  /**
+   * The response to a vote that the node has journaled. It has either the {@code id} of the vote's
+   * transaction, or says what the vote waits for. The node resends a Yes until a block holds it.
+   *
+   * @param voter absent in releases up to 0.4.0
+   */
+  record RecordedVoteJson(
+      @JsonInclude(NON_ABSENT) Optional<Hash> id,
+      Optional<Address> voter,
+      @JsonInclude(NON_ABSENT) Optional<String> waitsFor) {}
 
   /**
    * Asks the node to sign and submit an upgrade proposal. {@code terms} is the content of the

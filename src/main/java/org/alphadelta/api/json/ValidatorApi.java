@@ -360,14 +360,17 @@ public interface ValidatorApi {
   record DepartureRequestJson(Optional<Boolean> force) {}
 
   /**
-   * The response to a proposal, vote or request that is journaled and in the mempool.
+   * The response to a proposal, vote or request that is journaled.
    *
+   * @param transaction absent for a vote that waits, or that a block already holds
+   * @param waitsFor what a vote waits for. The node resends a Yes until a block holds it.
    * @param summary the change in a few words
    * @param outlook the quorum check; empty after a No
    */
   record SubmittedChangeJson(
       Hash changeId,
-      Hash transaction,
+      Optional<Hash> transaction,
+      Optional<String> waitsFor,
       Address sender,
       String summary,
       Optional<OutlookJson> outlook) {}

@@ -49,7 +49,7 @@ final class AdminDoor {
 
   /** The refusals that a caller may get although its request was carried out. */
   private static final Set<String> UNDECIDED =
-      Set.of(Problem.OUTCOME_UNKNOWN, ValidatorAdminRoutes.ID_UNKNOWN, AdminTokens.NOT_STORED);
+      Set.of(Problem.OUTCOME_UNKNOWN, AdminTokens.NOT_STORED);
 
   private final Function<List<AdminEvent>, CompletionStage<Boolean>> journal;
   private final ScopeRefusals refusals;

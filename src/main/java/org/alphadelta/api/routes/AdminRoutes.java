@@ -23,6 +23,7 @@ import org.alphadelta.api.json.NodeApi.PeersJson;
 import org.alphadelta.api.json.NodeApi.StatusJson;
 import org.alphadelta.api.json.RequestApi.AcceptedJson;
 import org.alphadelta.api.json.RequestApi.ProposalRequestJson;
+import org.alphadelta.api.json.RequestApi.RecordedVoteJson;
 import org.alphadelta.api.json.RequestApi.TransferRequestJson;
 import org.alphadelta.api.json.RequestApi.VoteRequestJson;
 import org.alphadelta.chain.LedgerView;
@@ -117,11 +118,11 @@ public record AdminRoutes(NodePort node, Optional<HolderPort> holder, AccessRout
         List.of(
             change(
                 Scope.GOVERN,
-                post("castVote", "/votes", "Vote on a proposal", SMALL)
+                AdminRoute.post("/votes", "Vote on a proposal", SMALL)
+                    .withOperationId("castVote", RecordedVoteJson.class)
                     .withRequestType(VoteRequestJson.class),
                 AdminRoutes::parseVote,
-                (vote, deadline) ->
-                    awaitResponse(node.castVote(vote.id(), vote.ballot(), deadline))),
+                this::castVote),
             change(
                 Scope.GOVERN,
                 post("submitProposal", "/proposals", "Submit a proposal", TERMS)
@@ -248,6 +249,19 @@ public record AdminRoutes(NodePort node, Optional<HolderPort> holder, AccessRout
         sender,
         sequence,
         transfer.genesisHash());
+  }
+
+  private Answer castVote(AdminCommand.CastVote vote, RequestDeadline deadline) {
+    CommandResult result = await(node.castVote(vote.id(), vote.ballot(), deadline));
+    Optional<Address> voter =
+        node.keys().map(own -> new Address(node.network(), own.current().publicKey()));
+    return switch (result) {
+      case CommandResult.Accepted(Hash id) ->
+          Answer.accepted(new RecordedVoteJson(Optional.of(id), voter, Optional.empty()));
+      case CommandResult.Recorded(Optional<String> waitsFor) ->
+          Answer.accepted(new RecordedVoteJson(Optional.empty(), voter, waitsFor));
+      case CommandResult.Refused refused -> ChainRoutes.toResponse(refused, any -> false);
+    };
   }
 
   private Answer signAndSubmit(Payload payload, RequestDeadline deadline) {

@@ -361,6 +361,8 @@ public record ChainRoutes(NodeClient client) {
     return switch (result) {
       case CommandResult.Accepted(Hash id) ->
           Answer.accepted(new AcceptedJson(id, Json.trueOrAbsent(missedSplit.test(id))));
+      case CommandResult.Recorded recorded ->
+          throw new IllegalArgumentException("only a journaled decision can wait: " + recorded);
       case CommandResult.Refused refused ->
           Problem.of(Refusals.status(refused.code()), refused).toAnswer();
     };

@@ -49,7 +49,6 @@ import org.alphadelta.governance.ChangeOutlook;
 import org.alphadelta.governance.ChangeProposal;
 import org.alphadelta.governance.ChangeRules;
 import org.alphadelta.governance.ValidatorChange;
-import org.alphadelta.ledger.Draft;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.Transaction;
 import org.alphadelta.runtime.CommandResult;
@@ -60,7 +59,6 @@ import org.alphadelta.runtime.RequestDeadline;
  * rules, and pass the chain's rejections on unchanged.
  */
 record ValidatorAdminRoutes(NodeClient client) {
-  static final String ID_UNKNOWN = "id-unknown";
 
   private static final HttpOperation.Body SMALL =
       new HttpOperation.Body(List.of(Answer.JSON), 4 * 1024);
@@ -213,6 +211,7 @@ record ValidatorAdminRoutes(NodeClient client) {
                   asked.rationale());
           case PARAMETERS -> parseParameterChange(asked);
         },
+        Optional.empty(),
         deadline);
   }
 
@@ -222,14 +221,13 @@ record ValidatorAdminRoutes(NodeClient client) {
     ChangeProposal proposal = view.requireChange(id);
     Optional<ChangeOutlook> outlook =
         view.predictEffect(proposal).filter(one -> vote.ballot() == Ballot.YES);
-    // If the chain would refuse the vote anyway, its reason is the more useful one.
-    if (proposal.awaitsVoteOf(currentKey(view), view.committee())) {
-      outlook.ifPresent(one -> requireOnlineQuorumUnlessForced(view, one, vote.isForced()));
-    }
     return response(
         view,
         id,
-        submitTransaction(new Payload.VoteOnChange(id, vote.ballot()), deadline),
+        decide(
+            new Payload.VoteOnChange(id, vote.ballot()),
+            checkQuorum(view, outlook, vote.isForced()),
+            deadline),
         proposal.change(),
         outlook);
   }
@@ -247,23 +245,22 @@ record ValidatorAdminRoutes(NodeClient client) {
     Application next =
         Application.sign(
             view.alpha().chain(), requireKeys().rotation().prepareNextKey(), Optional.of(self));
-    return submitChange(view, new ValidatorChange.Rotate(self, next), deadline);
+    return submitChange(view, new ValidatorChange.Rotate(self, next), Optional.empty(), deadline);
   }
 
   private SubmittedChangeJson submitLeaveRequest(
       AdminCommand.LeaveCommittee command, RequestDeadline deadline) {
     CommitteeView view = CommitteeView.ofRunning(client);
     ValidatorChange leave = new ValidatorChange.Leave(currentKey(view));
-    view.predictEffect(leave)
-        .ifPresent(outlook -> requireOnlineQuorumUnlessForced(view, outlook, command.isForced()));
-    return submitChange(view, leave, deadline);
+    return submitChange(
+        view, leave, checkQuorum(view, view.predictEffect(leave), command.isForced()), deadline);
   }
 
-  private static void requireOnlineQuorumUnlessForced(
-      CommitteeView view, ChangeOutlook outlook, boolean isForced) {
-    if (!isForced) {
-      outlook.checkQuorumSeen(view.network()).ifPresent(ValidatorAdminRoutes::throwRejection);
-    }
+  private static Optional<Rejection> checkQuorum(
+      CommitteeView view, Optional<ChangeOutlook> outlook, boolean isForced) {
+    return isForced
+        ? Optional.empty()
+        : outlook.flatMap(one -> one.checkQuorumSeen(view.network()));
   }
 
   /**
@@ -271,11 +268,20 @@ record ValidatorAdminRoutes(NodeClient client) {
    * the transaction's id reveals.
    */
   private SubmittedChangeJson submitChange(
-      CommitteeView view, ValidatorChange change, RequestDeadline deadline) {
+      CommitteeView view,
+      ValidatorChange change,
+      Optional<Rejection> objection,
+      RequestDeadline deadline) {
     ChainId chain = view.alpha().chain();
     PublicKey self = currentKey(view);
     Payload payload = new Payload.ProposeChange(change);
-    Hash transaction = submitTransaction(payload, deadline);
+    CommandResult result = decide(payload, objection, deadline);
+    if (result instanceof CommandResult.Recorded(Optional<String> waitsFor)) {
+      throw unknownIdError(
+          "The node has recorded this change before, and is still sending it."
+              + waitsFor.map(what -> " It waits for " + what).orElse(""));
+    }
+    Hash transaction = ((CommandResult.Accepted) result).id();
     long first = view.alpha().state().account(self).nextSequence();
     long sequence =
         LongStream.range(first, first + MAX_PENDING)
@@ -283,34 +289,43 @@ record ValidatorAdminRoutes(NodeClient client) {
             .findFirst()
             .orElseThrow(
                 () ->
-                    toException(
-                        Rejection.of(
-                            ID_UNKNOWN,
-                            "The change was sent as transaction "
-                                + transaction
-                                + " while the validator's key or chain changed. Run `adn proposal list` to see its id.")));
+                    unknownIdError(
+                        "The change was sent as transaction "
+                            + transaction
+                            + " while the validator's key or chain changed."));
     return response(
-        view, change.id(chain, self, sequence), transaction, change, view.predictEffect(change));
+        view, change.id(chain, self, sequence), result, change, view.predictEffect(change));
   }
 
-  private Hash submitTransaction(Payload payload, RequestDeadline deadline) {
-    return switch (await(
-        client.node().signAndSubmit(ChainKind.ALPHA, Draft.of(payload), deadline))) {
-      case CommandResult.Accepted(Hash transaction) -> transaction;
-      case CommandResult.Refused why ->
-          throw toException(Rejection.of(why.code(), why.found(), why.expected()));
-    };
+  /** The change may well be made, so this must not be a refusal. */
+  private static ProblemException unknownIdError(String why) {
+    return Problem.outcomeUnknown(why + " Run `adn proposal list` to see its id.").toException();
+  }
+
+  /** Returns the node's answer, unless that is a refusal. */
+  private CommandResult decide(
+      Payload payload, Optional<Rejection> objection, RequestDeadline deadline) {
+    CommandResult result = await(client.node().decideChange(payload, objection, deadline));
+    if (result instanceof CommandResult.Refused why) {
+      throwRejection(Rejection.of(why.code(), why.found(), why.expected()));
+    }
+    return result;
   }
 
   private SubmittedChangeJson response(
       CommitteeView view,
       Hash id,
-      Hash transaction,
+      CommandResult result,
       ValidatorChange change,
       Optional<ChangeOutlook> outlook) {
     return new SubmittedChangeJson(
         id,
-        transaction,
+        result instanceof CommandResult.Accepted(Hash transaction)
+            ? Optional.of(transaction)
+            : Optional.empty(),
+        result instanceof CommandResult.Recorded(Optional<String> waitsFor)
+            ? waitsFor
+            : Optional.empty(),
         new Address(view.network(), currentKey(view)),
         change.summary(key -> new Address(view.network(), key).toString()),
         outlook.map(one -> OutlookJson.of(view.network(), one)));

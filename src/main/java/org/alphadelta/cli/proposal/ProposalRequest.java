@@ -1,6 +1,7 @@
 package org.alphadelta.cli.proposal;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.alphadelta.access.HashPrefix;
@@ -8,15 +9,26 @@ import org.alphadelta.access.OperatorErrors;
 import org.alphadelta.api.json.ChainApi.DropJson;
 import org.alphadelta.api.json.ChainApi.TransactionStatus;
 import org.alphadelta.api.json.ChainApi.TransactionStatusJson;
+import org.alphadelta.api.json.GovernanceApi.BallotJson;
+import org.alphadelta.api.json.GovernanceApi.TallyJson;
+import org.alphadelta.api.json.GovernanceApi.VoteJson;
+import org.alphadelta.api.json.GovernanceApi.VotesJson;
+import org.alphadelta.api.json.Json;
+import org.alphadelta.api.json.RequestApi.RecordedVoteJson;
+import org.alphadelta.api.json.RequestApi.VoteRequestJson;
 import org.alphadelta.api.json.ValidatorApi.ChangeDetailJson;
 import org.alphadelta.cli.InclusionOption;
 import org.alphadelta.cli.validator.GovernanceCommand;
 import org.alphadelta.client.Deadline;
+import org.alphadelta.client.NodeHttpClient;
 import org.alphadelta.client.NodeLink;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.governance.Ballot;
+import org.alphadelta.governance.ProposalStatus;
 import org.alphadelta.ledger.pool.DropReasons;
 import org.alphadelta.proposal.ProposalLookup;
 import picocli.CommandLine.Command;
@@ -24,10 +36,29 @@ import picocli.CommandLine.Command;
 /** Base class of the subcommands of {@code adn proposal} that send a transaction. */
 @Command
 abstract class ProposalRequest extends GovernanceCommand {
-  /** A transaction about a proposal. {@code height} is that of its block, if that is known. */
-  record Report(Optional<Hash> proposalId, Hash transaction, Optional<Long> height) {
+  /**
+   * A transaction about a proposal.
+   *
+   * @param transaction absent if the node has not made one for this command
+   * @param height that of its block, if that is known
+   * @param waitsFor what a recorded vote waits for, if it has no transaction yet
+   */
+  record Report(
+      Optional<Hash> proposalId,
+      Optional<Hash> transaction,
+      Optional<Long> height,
+      Optional<String> waitsFor) {
+    Report(Optional<Hash> proposalId, Hash transaction, Optional<Long> height) {
+      this(proposalId, Optional.of(transaction), height, Optional.empty());
+    }
+
     String line() {
-      return "transaction " + transaction + height.map(block -> " in block " + block).orElse("");
+      return transaction
+          .map(id -> "transaction " + id + height.map(block -> " in block " + block).orElse(""))
+          .orElseGet(
+              () ->
+                  "The vote is recorded, and need not be repeated. It waits for "
+                      + waitsFor.orElse("a block."));
     }
   }
 
@@ -100,6 +131,68 @@ abstract class ProposalRequest extends GovernanceCommand {
           DropReasons.isFinal(drop.reason()) ? ExitCode.NO : ExitCode.CANNOT_TELL,
           "Transaction " + id + " was " + InclusionOption.describeDrop(drop));
     }
+  }
+
+  /** Sends a vote on an upgrade, and prints what has become of it. */
+  final int sendAndPrintVote(NodeHttpClient admin, Hash proposal, Ballot ballot)
+      throws IOException, ConfigException, InterruptedException {
+    RecordedVoteJson vote =
+        admin.post(
+            "/v1/admin/votes",
+            "application/json",
+            Json.write(new VoteRequestJson(proposal, ballot)),
+            RecordedVoteJson.class);
+    // A Yes outlives a dropped transaction, so only the proposal shows what becomes of it.
+    if (vote.id().isPresent() && (ballot != Ballot.YES || vote.voter().isEmpty())) {
+      return awaitIfAskedAndPrint(proposal, vote.id().get());
+    }
+    Report report = new Report(Optional.of(proposal), vote.id(), Optional.empty(), vote.waitsFor());
+    if (shouldWait()) {
+      if (vote.waitsFor().isPresent()) {
+        printNote(report.line());
+      }
+      BallotJson counted = awaitCountedVote(proposal, vote.voter().orElseThrow(), ballot);
+      report =
+          new Report(Optional.of(proposal), counted.transaction(), Optional.of(counted.height()));
+    }
+    print(report.line(), report);
+    return ExitCode.DONE;
+  }
+
+  private BallotJson awaitCountedVote(Hash proposal, Address voter, Ballot ballot)
+      throws IOException, ConfigException, InterruptedException {
+    progress().showActivity("Waiting for a block");
+    NodeLink link = new NodeLink(this::publicClient, OperatorErrors::of);
+    String path = "/v1/proposals/" + proposal;
+    Deadline deadline = startDeadline();
+    do {
+      // The votes are read last, so they include every block that the tally has seen.
+      Optional<TallyJson> tally =
+          deadline.tryRequest(
+              () -> link.sendRequest(node -> node.getIfFound(path + "/tally", TallyJson.class)));
+      Optional<VotesJson> votes =
+          deadline.tryRequest(
+              () -> link.sendRequest(node -> node.getIfFound(path + "/votes", VotesJson.class)));
+      for (VoteJson vote : votes.map(VotesJson::votes).orElse(List.of())) {
+        if (vote.cast().voter().key().equals(voter.key()) && vote.cast().ballot() == ballot) {
+          return vote.cast();
+        }
+      }
+      if (votes.isPresent()
+          && tally
+              .filter(
+                  now ->
+                      now.status() != ProposalStatus.OPEN || now.height() >= now.votingEndsHeight())
+              .isPresent()) {
+        throw OperatorError.no(
+            "Voting on proposal " + proposal.brief() + " has ended, and this vote does not count.");
+      }
+    } while (deadline.awaitNextPoll());
+    throw deadline.timeoutError(
+        "a block with the vote",
+        "It is recorded, and may still be counted. Check with 'adn proposal tally "
+            + proposal.brief()
+            + "'.");
   }
 
   /** Prints the id of a transaction that the node has accepted. */

@@ -13,7 +13,6 @@ import org.alphadelta.access.OperatorErrors;
 import org.alphadelta.api.json.GovernanceApi.ProposalJson;
 import org.alphadelta.api.json.GovernanceApi.TermsJson;
 import org.alphadelta.api.json.Json;
-import org.alphadelta.api.json.RequestApi.VoteRequestJson;
 import org.alphadelta.api.json.ValidatorApi.ChangeDetailJson;
 import org.alphadelta.api.json.ValidatorApi.ChangeJson;
 import org.alphadelta.api.json.ValidatorApi.ChangeVoteRequestJson;
@@ -106,6 +105,15 @@ final class ProposalVote extends ProposalRequest {
         sendChangeRequest(
             "/changes/" + change + "/vote",
             Json.write(new ChangeVoteRequestJson(ballot, Optional.of(force))));
+    if (sent.waitsFor().isPresent()) {
+      Report waiting =
+          new Report(Optional.of(change), Optional.empty(), Optional.empty(), sent.waitsFor());
+      if (!shouldWait()) {
+        print(waiting.line(), waiting);
+        return ExitCode.DONE;
+      }
+      printNote(waiting.line());
+    }
     Function<ChangeJson, Optional<Long>> counted =
         now ->
             now.votes().stream()
@@ -119,7 +127,7 @@ final class ProposalVote extends ProposalRequest {
     Optional<Long> height = counted.apply(after);
     print(
         ValidatorText.formatSummary(after),
-        new Report(Optional.of(change), sent.transaction(), height));
+        new Report(Optional.of(change), sent.transaction(), height, Optional.empty()));
     if (height.isEmpty() && after.status().isApproved() != (ballot == Ballot.YES)) {
       printNote(
           "The vote came too late and was not counted. The change is " + after.status() + ".");
@@ -140,8 +148,7 @@ final class ProposalVote extends ProposalRequest {
     } else {
       tryLoadConfig().flatMap(SentryAdvice::findStayBehindWarning).ifPresent(this::printNote);
     }
-    return awaitIfAskedAndPrint(
-        proposal, admin.postAndReturnId("/v1/admin/votes", new VoteRequestJson(proposal, ballot)));
+    return sendAndPrintVote(admin, proposal, ballot);
   }
 
   /**

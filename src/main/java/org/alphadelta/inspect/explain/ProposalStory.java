@@ -202,6 +202,10 @@ public final class ProposalStory {
         own = Optional.of(new Vote(e.chain(), e.ballot(), Role.GOVERNOR, record.id()));
         draft.addSentence(record);
       }
+      case GovernorEvent.VoteAbandoned e -> {
+        own = own.filter(vote -> vote.ballot() != e.ballot());
+        draft.addSentence(record);
+      }
       case GovernorEvent.YesDismissed e -> {
         own = Optional.empty();
         draft.addSentence(record);

@@ -125,6 +125,8 @@ public final class DecidedFacts {
       ownKeys.add(rotate.application().key());
     } else if (event instanceof GovernorEvent.VoteCast e) {
       ownVotes.put(e.proposal(), new OwnVote(e.ballot(), record.id()));
+    } else if (event instanceof GovernorEvent.VoteAbandoned e) {
+      ownVotes.computeIfPresent(e.proposal(), (id, own) -> own.ballot() == e.ballot() ? null : own);
     } else if (event instanceof GovernorEvent.YesDismissed e) {
       ownVotes.remove(e.proposal());
     } else if (event instanceof GovernorEvent.VoteRecorded e && ownKeys.contains(e.voter())) {

@@ -38,8 +38,8 @@ import org.alphadelta.journal.JournalRecord;
  */
 final class GovernorCheck implements SemanticCheck {
   private final RecordedGovernance before;
-  private final Map<Hash, Ballot> cast = new TreeMap<>();
-  private final Set<Hash> attested = new TreeSet<>();
+  private final Map<Hash, VoteCast> cast = new TreeMap<>();
+  private final Map<Hash, ReadinessAttested> attested = new TreeMap<>();
   private final Map<Hash, GenesisRebuilt> rebuilt = new TreeMap<>();
   private final Set<Cid> pinned = new TreeSet<>();
 
@@ -58,10 +58,15 @@ final class GovernorCheck implements SemanticCheck {
         case TallyRecorded e -> checkTally(e, wrong);
         case StatusRecorded e -> checkProposalClosedOnce(e, wrong);
         case VoteCast e -> checkOwnVote(e, wrong);
+        case GovernorEvent.VoteAbandoned e -> {
+          checkProposalKnown(e, e.proposal(), wrong);
+          reportUnless(e.ballot() != Ballot.YES, wrong, "a Yes is abandoned, which is final");
+        }
         case YesDismissed e -> {
           checkProposalKnown(e, e.proposal(), wrong);
+          VoteCast dismissed = cast.remove(e.proposal());
           reportUnless(
-              cast.remove(e.proposal()) == Ballot.YES,
+              dismissed != null && dismissed.ballot() == Ballot.YES,
               wrong,
               "a Yes is dismissed that this validator had not cast");
         }
@@ -164,15 +169,20 @@ final class GovernorCheck implements SemanticCheck {
           wrong,
           "this validator voted Yes without having rebuilt a matching genesis");
     }
+    VoteCast last = cast.put(e.proposal(), e);
     reportUnless(
-        cast.put(e.proposal(), e.ballot()) != Ballot.YES,
+        last == null || last.ballot() != Ballot.YES || !last.voter().equals(e.voter()),
         wrong,
         "this validator voted " + e.ballot() + " after voting Yes, which is final");
   }
 
   private void checkOwnReadiness(ReadinessAttested e, Consumer<String> wrong) {
     checkProposalKnown(e, e.proposal(), wrong);
-    reportUnless(attested.add(e.proposal()), wrong, "this validator attested readiness twice");
+    ReadinessAttested last = attested.put(e.proposal(), e);
+    reportUnless(
+        last == null || !last.voter().equals(e.voter()),
+        wrong,
+        "this validator attested readiness twice");
     GenesisRebuilt own = rebuilt.get(e.proposal());
     reportUnless(
         own != null && own.alpha().equals(e.alpha()) && own.delta().equals(e.delta()),

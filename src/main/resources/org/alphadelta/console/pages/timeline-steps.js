@@ -56,7 +56,7 @@ function checked(upgrade) {
 }
 
 function votes(upgrade) {
-  const events = upgrade.all('vote-cast', 'vote-recorded', 'tally-recorded');
+  const events = upgrade.all('vote-cast', 'vote-abandoned', 'vote-recorded', 'tally-recorded');
   const { yes, no, abstain } = upgrade.votes;
   const step = { name: 'votes', title: 'Votes', events };
   if (upgrade.events.length === 0) {
@@ -64,7 +64,8 @@ function votes(upgrade) {
     const text = `The upgrade certificate holds ${count(proven, 'Yes vote')}.`;
     return { ...step, state: 'done', note: `${proven} yes`, text };
   }
-  const own = upgrade.last('vote-cast')?.fields?.ballot;
+  const last = upgrade.all('vote-cast', 'vote-abandoned').at(-1);
+  const own = last === upgrade.last('vote-cast') ? last?.fields?.ballot : undefined;
   return {
     ...step,
     state: isVoting(upgrade) ? 'active' : 'done',

@@ -82,7 +82,9 @@ class JournalDiffTest {
   private static List<GovernorEvent> withOwnVote(Ballot ballot) {
     List<GovernorEvent> events = new ArrayList<>(Histories.governor());
     events.removeIf(GovernorEvent.Own.class::isInstance);
-    events.add(new GovernorEvent.VoteCast(events.getFirst().chain(), Histories.PROPOSAL, ballot));
+    events.add(
+        new GovernorEvent.VoteCast(
+            events.getFirst().chain(), Histories.PROPOSAL, ballot, Optional.empty()));
     return events;
   }
 

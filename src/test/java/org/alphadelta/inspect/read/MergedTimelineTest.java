@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
@@ -28,7 +29,7 @@ class MergedTimelineTest {
   private static final GovernorEvent YES = Histories.vote(1, Role.GOVERNOR, Ballot.YES, 11);
   private static final GovernorEvent NO = Histories.vote(1, Role.GOVERNOR, Ballot.NO, 11);
   private static final GovernorEvent OWN =
-      new GovernorEvent.VoteCast(Histories.CHAIN, Histories.PROPOSAL, Ballot.YES);
+      new GovernorEvent.VoteCast(Histories.CHAIN, Histories.PROPOSAL, Ballot.YES, Optional.empty());
 
   @Test
   void aFactIsShownOnceAtItsBlockTimeEvenIfOneCopyHasNone() {

@@ -147,7 +147,9 @@ class JournalVerifierTest {
         told("is closed a second time", "governor", h -> h.governor.add(h.governor.get(13))),
         told("the readiness of", "governor", h -> h.governor.add(h.governor.get(8))),
         appended(
-            "after voting Yes", "governor", new GovernorEvent.VoteCast(CHAIN, PROPOSAL, Ballot.NO)),
+            "after voting Yes",
+            "governor",
+            new GovernorEvent.VoteCast(CHAIN, PROPOSAL, Ballot.NO, Optional.empty())),
         replaced(
             "the event says matches=",
             "governor",

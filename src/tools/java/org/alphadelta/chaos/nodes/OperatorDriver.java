@@ -392,7 +392,7 @@ final class OperatorDriver {
       Terminal.Outcome outcome = run.terminal().type(line + " --home %s", all);
       Optional<String> request =
           SignerSetup.findRequestId(outcome.out() + outcome.err()).filter(approved::add);
-      if (outcome.exitCode() == ExitCode.DONE || request.isEmpty()) {
+      if (request.isEmpty()) {
         return outcome;
       }
       services.signer(node).orElseThrow().approve(request.get());
