@@ -226,6 +226,7 @@ class Packages:
         tree |= {
             # The kernel passes an interpreter only one argument, so the options are in a file.
             "usr/bin/adn": text("#!/usr/lib/adn/runtime/bin/java @/usr/lib/adn/entry/options\n", 0o755),
+            "usr/lib/adn/adn": Link("../../bin/adn"),  # A node looks for the builds beside its launcher.
             "usr/lib/adn/entry/options": text("-Xint -Xmx32m -XX:+UseSerialGC -XX:-UsePerfData"
                                               " --enable-native-access=ALL-UNNAMED -cp /usr/lib/adn/entry Entry\n"),
             "etc/passwd": text(f"root:x:0:0::/:/nonexistent\nadn:x:{IMAGE_USER}:{IMAGE_USER}::/var/lib/adn:/nonexistent\n"),

@@ -50,9 +50,10 @@ final class Entry {
     boolean signer = Collections.indexOfSubList(arguments, List.of("signer", "serve")) == 0;
     String kind = arguments.indexOf("backup") == 0 ? "command|bulk" : "command";
     command.addAll(options("all|" + (node || signer ? "node" : kind)));
-    if (node && !chosen.matches("(?s).*(-Xshare:|SharedArchiveFile=|-XX:AOT).*")) {
+    if (node && !arguments.contains("--check") && !chosen.matches("(?s).*(-Xshare:|SharedArchiveFile=|-XX:AOT).*")) {
       command.addAll(classData(build));
     }
+    command.add("-Dadn.launcher=" + INSTALLATION + "/adn");
     command.add("-Djava.library.path=" + INSTALLATION + "/native");
     if (!chosen.isEmpty()) {
       add(command, chosen);

@@ -25,15 +25,7 @@ final class HomeEngine {
    * @throws OperatorError if the native library cannot be loaded, or a mainnet validator has none
    */
   static void loadAndRecordLevelDbEngine(Disk disk, NodeConfig config) {
-    LevelEngine engine = LevelEngine.current();
-    if (engine == LevelEngine.JAVA
-        && HomeFiles.readCurrentNetwork(config) == NetworkId.MAINNET
-        && config.role() == NodeRole.VALIDATOR) {
-      throw OperatorError.usage(
-          "A mainnet validator does not run on LevelDB's Java engine, which is only for development. Use Linux on x86-64 or arm64, and do not set "
-              + LevelEngine.PROPERTY
-              + ".");
-    }
+    LevelEngine engine = requireEngineFor(config, HomeFiles.readCurrentNetwork(config));
     HomeLayout home = config.home();
     NativeLibrary.preferDirectory(home.temporary());
     try {
@@ -47,6 +39,20 @@ final class HomeEngine {
           .orElse(failure);
     }
     writeOrDeleteJavaMarker(disk, home, engine);
+  }
+
+  /** Returns this process's engine, and fails with exit code 2 if it may not run the network. */
+  static LevelEngine requireEngineFor(NodeConfig config, NetworkId network) {
+    LevelEngine engine = LevelEngine.current();
+    if (engine == LevelEngine.JAVA
+        && network == NetworkId.MAINNET
+        && config.role() == NodeRole.VALIDATOR) {
+      throw OperatorError.usage(
+          "A mainnet validator does not run on LevelDB's Java engine, which is only for development. Use Linux on x86-64 or arm64, and do not set "
+              + LevelEngine.PROPERTY
+              + ".");
+    }
+    return engine;
   }
 
   private static void writeOrDeleteJavaMarker(Disk disk, HomeLayout home, LevelEngine engine) {

@@ -218,7 +218,7 @@ final class NodeProcess {
 
   /** Runs the node like {@link #run}, but returns the reason for stopping. */
   Stop runToEnd(List<PublicText> recovered) throws IOException {
-    Optional<String> smallHeap = settings.heapShare().checkHeapSize();
+    Optional<String> smallHeap = StartSettings.heapShare(config).checkHeapSize();
     if (smallHeap.isPresent()) {
       return new Stop(ExitCode.USAGE, smallHeap.get());
     }

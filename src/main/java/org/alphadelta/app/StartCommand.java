@@ -18,12 +18,14 @@ import org.alphadelta.access.HomeFiles;
 import org.alphadelta.access.HomePins;
 import org.alphadelta.access.OperatorErrors;
 import org.alphadelta.access.SharedRecords;
+import org.alphadelta.api.RestSettings;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.HomeOption;
 import org.alphadelta.cluster.ClusterKey;
 import org.alphadelta.cluster.ClusterSettings;
 import org.alphadelta.cluster.Database;
 import org.alphadelta.cluster.Migration;
+import org.alphadelta.config.BuildInfo;
 import org.alphadelta.config.ClusterKeys;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.ConfigKeys;
@@ -38,12 +40,14 @@ import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.crypto.KeyFileException;
 import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.Pins;
 import org.alphadelta.home.MainnetHandover;
 import org.alphadelta.home.StartCheck;
 import org.alphadelta.log.LogAppender;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.runtime.UpgradeProtocol;
+import org.alphadelta.store.chain.ChainDirectory;
 import org.alphadelta.store.chain.ChainPointer;
 import org.alphadelta.store.chain.HomeConversion;
 import org.alphadelta.store.chain.Retention;
@@ -52,6 +56,7 @@ import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.FreeSpaceCheck;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.HomeLock;
+import org.alphadelta.store.disk.ReadOnlyDisk;
 import org.alphadelta.store.disk.StoreDamage;
 import org.alphadelta.store.signing.SigningHold;
 import org.alphadelta.store.signing.SigningOrigin;
@@ -67,7 +72,11 @@ import picocli.CommandLine.Option;
 @Command(
     name = "start",
     description = "Run a node until it is stopped.",
-    footer = {"  adn start --home node1", "  adn start --archive --home node1/archive"})
+    footer = {
+      "  adn start --home node1",
+      "  adn start --check --home node1",
+      "  adn start --archive --home node1/archive"
+    })
 final class StartCommand extends AdnCommand {
   private final Disk disk;
   private final NodeWiring wiring;
@@ -88,6 +97,20 @@ final class StartCommand extends AdnCommand {
               + "Meanwhile, /metrics reports the full disk.")
   private boolean waitForSpace;
 
+  @Option(
+      names = "--check",
+      description =
+          "Only check the installation, the configuration, the keys and the pin file. This "
+              + "locks, writes and signs nothing, so the node may be running.")
+  private boolean check;
+
+  @Option(
+      names = "--after-handover",
+      description =
+          "With --check, check the start that follows an upgrade of this home to mainnet. "
+              + "'adn upgrade preflight' does that for you.")
+  private boolean afterHandover;
+
   StartCommand(NodeWiring wiring) {
     this.disk = wiring.disk();
     this.wiring = wiring;
@@ -95,6 +118,9 @@ final class StartCommand extends AdnCommand {
 
   @Override
   protected int run() throws IOException, ConfigException, KeyFileException {
+    if (afterHandover && !check) {
+      throw OperatorError.usage("--after-handover needs --check. Add that, or leave both out.");
+    }
     LogAppender.setFormat(
         ConfigLoader.readOneOrDefault(
             new HomeLayout(home.path()), shell().environment(), ConfigKeys.LOG_FORMAT));
@@ -102,6 +128,9 @@ final class StartCommand extends AdnCommand {
     SigningHold.of(new HomeLayout(home.path())).requireRestoreFinished();
     LateFiles.requireHome(new HomeLayout(home.path()));
     HomeLayout layout = home.requireHome();
+    if (check) {
+      return checkStart(layout);
+    }
     LateFiles.awaitUnlocked(layout, LogCode.NODE_WAITING::log);
     try {
       return archive ? runArchiveNode() : runNode();
@@ -128,6 +157,67 @@ final class StartCommand extends AdnCommand {
             + ". Check the disk, and start the node again.");
   }
 
+  /**
+   * Takes those steps of a start that only read. It leaves out the ports and the stores, which a
+   * running node has in use.
+   */
+  private int checkStart(HomeLayout existing)
+      throws IOException, ConfigException, KeyFileException {
+    InstalledJars.requireIntact();
+    NodeConfig config =
+        archive ? loadArchiveConfig(existing) : HomeFiles.loadConfig(existing, context());
+    NetworkId network = findNetworkToCheck(config);
+    context().requireBuildSupports(network);
+    Pins pinned = HomeFiles.readPins(config);
+    if (network == NetworkId.MAINNET) {
+      MainnetHandover readOnly =
+          new MainnetHandover(new ReadOnlyDisk(), existing, Ed25519.verifier());
+      new ChainPointer(disk, existing).read().ifPresent(pair -> readOnly.provePins(pinned, pair));
+    }
+    HomeEngine.requireEngineFor(config, network).load();
+    Optional<String> smallHeap = StartSettings.heapShare(config).checkHeapSize();
+    if (smallHeap.isPresent()) {
+      throw OperatorError.usage(smallHeap.get());
+    }
+    // An archive is a home of its own, in which the configuration's relative paths must work too.
+    RestSettings.of(
+        archive && afterHandover ? new NodeConfig(existing.archive(), config.settings()) : config);
+    if (!archive) {
+      checkKeys(config);
+    }
+    BuildInfo build = context().build();
+    record Report(String version, String build, NetworkId network) {}
+    print(
+        lenientFormat(
+            "ok: adn %s (%s build) can start %s in %s",
+            build.version(), build.kind(), network, existing.root()),
+        new Report(build.version(), build.kind().label(), network));
+    return ExitCode.DONE;
+  }
+
+  private NetworkId findNetworkToCheck(NodeConfig config) {
+    if (archive) {
+      return findArchivedNetwork(config);
+    }
+    return afterHandover ? NetworkId.MAINNET : HomeFiles.readCurrentNetwork(config);
+  }
+
+  private NetworkId findArchivedNetwork(NodeConfig config) {
+    return mainnetHandover(config.home())
+        .findPairForArchiveMode()
+        .map(GenesisPairId::network)
+        .orElse(config.network());
+  }
+
+  private static void checkKeys(NodeConfig config) throws KeyFileException {
+    LateFiles.requireSecrets(config);
+    HomeFiles.readNodeKey(config);
+    if (config.role() == NodeRole.VALIDATOR) {
+      HomeFiles.readValidatorId(config);
+      HomeFiles.findSigningOrigin(config).ifPresent(SigningOrigin::requireAllSignaturesKnown);
+    }
+  }
+
   private int runNode() throws IOException, ConfigException, KeyFileException {
     HomeLayout existing = home.requireHome();
     NodeConfig config = HomeFiles.loadConfig(existing, context());
@@ -146,17 +236,20 @@ final class StartCommand extends AdnCommand {
       }
       leaveCluster(config);
     }
-    return runNode(HomeFiles.loadConfig(existing, context()), mainnet);
+    return runNode(HomeFiles.loadConfig(existing, context()));
   }
 
-  private void restoreLostPointer(HomeLayout existing) {
-    Optional<GenesisPairId> lost = mainnetHandover(existing).findPairOfLostPointer();
+  private void restoreLostPointer(HomeLayout existing) throws IOException {
+    Optional<GenesisPair> lost = mainnetHandover(existing).findGenesisOfLostChains();
     if (lost.isPresent()) {
+      GenesisPairId pair = lost.get().id();
       try (HomeLock lock = HomeFiles.lock(existing)) {
-        new ChainPointer(disk, existing).pointAt(lost.get());
+        LateFiles.requireChainsVolumeMounted(existing);
+        new ChainDirectory(disk, existing, pair).createIfAbsent(lost.get());
+        new ChainPointer(disk, existing).pointAt(pair);
       }
       LogCode.STORAGE_RECOVERED.log(
-          "chains/current was missing or damaged; it names {} again", lost.get());
+          "chains/current was missing or damaged; it names {} again", pair);
     }
   }
 
@@ -167,8 +260,7 @@ final class StartCommand extends AdnCommand {
     }
   }
 
-  private int runNode(NodeConfig config, Optional<GenesisPairId> mainnet)
-      throws IOException, ConfigException, KeyFileException {
+  private int runNode(NodeConfig config) throws IOException, ConfigException, KeyFileException {
     HomeLayout existing = config.home();
     Pins pinned = HomeFiles.readPins(config);
     try (HomeLock lock = HomeFiles.lock(existing)) {
@@ -177,11 +269,14 @@ final class StartCommand extends AdnCommand {
 
         return runClusteredNode(
             config,
-            mainnet.map(pair -> mainnetHandover(existing).derivePins(pinned, pair)).orElse(pinned));
+            MainnetHandover.findMainnetPair(disk, existing)
+                .map(pair -> mainnetHandover(existing).derivePins(pinned, pair))
+                .orElse(pinned));
       }
       requireUnclusteredHome(existing);
       LateFiles.requireChainsVolumeMounted(existing);
       List<PublicText> recovered = checkAndRepairHome(existing);
+      Optional<GenesisPairId> mainnet = MainnetHandover.findMainnetPair(disk, existing);
       PortCheck.requireFree(config, LogCode.NODE_WAITING::log);
       KeyPair nodeKey = HomeFiles.readNodeKey(config);
       try (KeySource source = KeySource.open(config, nodeKey)) {
@@ -294,20 +389,12 @@ final class StartCommand extends AdnCommand {
    */
   private int runArchiveNode() throws IOException, ConfigException {
     HomeLayout existing = home.requireHome();
-    NodeConfig config =
-        HomeFiles.loadConfig(
-            existing,
-            Map.of(
-                ConfigKeys.ROLE.key(),
-                NodeRole.OBSERVER.label(),
-                ConfigKeys.GENESIS_FOLLOW.key(),
-                NodeConfig.Follow.CHAIN.label()),
-            context());
+    NodeConfig config = loadArchiveConfig(existing);
     MainnetHandover handover = mainnetHandover(existing);
     awaitDiskSpaceIfRequested(config, existing);
     try (HomeLock lock = HomeFiles.lock(existing)) {
       Optional<GenesisPairId> served = handover.findPairForArchiveMode();
-      context().requireBuildSupports(served.map(GenesisPairId::network).orElse(config.network()));
+      context().requireBuildSupports(findArchivedNetwork(config));
       Pins pinned = HomeFiles.readPins(config);
       HomeEngine.loadAndRecordLevelDbEngine(disk, config);
       if (served.filter(pair -> disk.exists(existing.droppedMarker(pair))).isPresent()) {
@@ -333,6 +420,17 @@ final class StartCommand extends AdnCommand {
                   (node, environment) -> earlier.map(first -> archiveUpgradeStub(served, node)))
           .run(recovered);
     }
+  }
+
+  private NodeConfig loadArchiveConfig(HomeLayout existing) throws ConfigException {
+    return HomeFiles.loadConfig(
+        existing,
+        Map.of(
+            ConfigKeys.ROLE.key(),
+            NodeRole.OBSERVER.label(),
+            ConfigKeys.GENESIS_FOLLOW.key(),
+            NodeConfig.Follow.CHAIN.label()),
+        context());
   }
 
   /**

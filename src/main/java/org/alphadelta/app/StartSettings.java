@@ -38,7 +38,7 @@ record StartSettings(CliContext context, NodeConfig config, KeyPair nodeKey) {
   private static final Duration HANDSHAKE = Duration.ofSeconds(10);
   private static final Duration SILENCE = Duration.ofSeconds(30);
 
-  HeapShare heapShare() {
+  static HeapShare heapShare(NodeConfig config) {
     return new HeapShare(
         Runtime.getRuntime().maxMemory(),
         config.settings().get(ConfigKeys.P2P_MEMORY),
@@ -62,7 +62,7 @@ record StartSettings(CliContext context, NodeConfig config, KeyPair nodeKey) {
                 .flatMap(sentry -> sentry.nodeKey().stream())
                 .collect(Collectors.toSet()),
             Set.copyOf(config.settings().get(ConfigKeys.P2P_GUARDED_PEERS))),
-        heapShare(),
+        heapShare(config),
         HANDSHAKE,
         SILENCE,
         "adn " + context.build().version() + " " + context.build().kind(),

@@ -28,6 +28,7 @@ import org.alphadelta.genesis.KnownHistories;
 import org.alphadelta.genesis.Pins;
 import org.alphadelta.genesis.Succession;
 import org.alphadelta.genesis.Trust;
+import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.journal.HashChain;
 import org.alphadelta.journal.JournalAnchor;
 import org.alphadelta.log.LogCode;
@@ -48,7 +49,6 @@ import org.alphadelta.store.genesis.CachedGenesis;
 import org.alphadelta.store.genesis.CertificateStore;
 import org.alphadelta.store.genesis.GenesisCache;
 import org.alphadelta.store.genesis.GenesisFiles;
-import org.alphadelta.store.genesis.GenesisSummary;
 import org.alphadelta.store.genesis.ParameterStore;
 import org.alphadelta.store.genesis.TrustStore;
 import org.alphadelta.store.signing.AttestationSlot;
@@ -81,17 +81,25 @@ public record MainnetHandover(Disk disk, HomeLayout home, SignatureVerifier veri
   }
 
   /**
-   * Returns the chains of a home that has only mainnet chains, but has lost {@code chains/current}.
-   * Its {@code adn.network} may still name testnet, whose build could not write the file again.
+   * Returns the mainnet genesis of a home that has lost {@code chains/current}, or all of {@code
+   * chains/}, since its handover. The caller must restore them, because {@code adn.network} would
+   * otherwise count again. This method writes nothing.
    */
-  public Optional<GenesisPairId> findPairOfLostPointer() {
-    if (new ChainPointer(disk, home).readIfIntact().isPresent()) {
+  public Optional<GenesisPair> findGenesisOfLostChains() {
+    if (GenesisFiles.read(disk, home).current().isPresent()) {
       return Optional.empty();
     }
-    return GenesisFiles.read(disk, home).pairs().stream()
-        .map(GenesisSummary::pair)
-        .min(GenesisPairId.BY_SUCCESSION)
-        .filter(first -> first.network() == NetworkId.MAINNET);
+    return genesisCache(home)
+        .readUnverified()
+        .map(CachedGenesis::pair)
+        .filter(genesis -> genesis.id().network() == NetworkId.MAINNET)
+        .filter(
+            genesis ->
+                new CertificateStore(disk, home)
+                    .readAll().stream()
+                        .anyMatch(
+                            one ->
+                                UpgradeCertificates.successor(one.terms()).equals(genesis.id())));
   }
 
   /**
@@ -167,36 +175,42 @@ public record MainnetHandover(Disk disk, HomeLayout home, SignatureVerifier veri
         : Optional.empty();
   }
 
+  /** Like {@link #provePins}, and records those upgrades as part of the home's own history. */
+  public Pins derivePins(Pins pinned, GenesisPairId pair) {
+    Pins proven = provePins(pinned, pair);
+    if (!pinned.matchesGeneration(pair)) {
+      // The node runs with the returned pins, and must go on serving the certificates before them.
+      new TrustStore(disk, home, pinned, verifier)
+          .updateAndSave(known -> known.withUpgradesConfirmedUpTo(pair.chain(ChainKind.ALPHA)));
+    }
+    return proven;
+  }
+
   /**
    * Returns the governors of the chain pair {@code pair}. It starts from {@code pinned}, the
    * governors that the operator trusts, and follows the home's upgrade certificates from one
-   * upgrade to the next.
+   * upgrade to the next. It writes nothing.
    *
    * @throws StoreDamage if no certificates lead to {@code pair}, or if two certificates contradict
    *     each other
    */
-  public Pins derivePins(Pins pinned, GenesisPairId pair) {
-    if (pinned.network() == pair.network() && pinned.generation() == pair.generation()) {
+  public Pins provePins(Pins pinned, GenesisPairId pair) {
+    if (pinned.matchesGeneration(pair)) {
       return pinned;
     }
-    TrustStore store = new TrustStore(disk, home, pinned, verifier);
-    Trust trust = store.get();
-    Pins proven =
-        trust
-            .upgradesFromPinnedGeneration()
-            .findPrefixTo(pair)
-            .map(Succession::newestPins)
-            .filter(governors -> governors.isCompatibleWithPinnedGenesis(pair))
-            .orElseThrow(
-                () ->
-                    unprovenError(
-                        trust
-                            .findDispute()
-                            .map(Dispute::message)
-                            .orElse(describeMissingCertificates(pinned, pair))));
-    // The node runs with the returned pins, and must go on serving the certificates before them.
-    store.updateAndSave(known -> known.withUpgradesConfirmedUpTo(pair.chain(ChainKind.ALPHA)));
-    return proven;
+    Trust trust = new TrustStore(disk, home, pinned, verifier).get();
+    return trust
+        .upgradesFromPinnedGeneration()
+        .findPrefixTo(pair)
+        .map(Succession::newestPins)
+        .filter(governors -> governors.isCompatibleWithPinnedGenesis(pair))
+        .orElseThrow(
+            () ->
+                unprovenError(
+                    trust
+                        .findDispute()
+                        .map(Dispute::message)
+                        .orElse(describeMissingCertificates(pinned, pair))));
   }
 
   private static String describeMissingCertificates(Pins pinned, GenesisPairId pair) {

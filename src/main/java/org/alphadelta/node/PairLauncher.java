@@ -205,7 +205,7 @@ final class PairLauncher {
                   ExitCode.USAGE,
                   "This home has dropped the chains of "
                       + id
-                      + ". Remove 'adn.genesis.follow = chain', or use the pin file of later chains."));
+                      + ". Restore signing/certificates, or use the pin file of its newest chains."));
       return;
     }
     directory.createIfAbsent(start.pair());

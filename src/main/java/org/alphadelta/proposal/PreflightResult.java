@@ -6,6 +6,8 @@ import java.util.List;
 public record PreflightResult(List<Check> checks) {
   public enum Answer {
     OK("ok"),
+    /** Does not stand in the way, but the operator should know it. */
+    NOTE("note"),
     NOT_YET("not yet"),
     FAILS("fails");
 

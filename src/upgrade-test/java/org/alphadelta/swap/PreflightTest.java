@@ -9,16 +9,19 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.alphadelta.Records;
 import org.alphadelta.config.BuildInfo;
 import org.alphadelta.config.Launcher;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.genesis.AccountsRoot;
 import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.GenesisParameters;
+import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.ipfs.FakeGateway;
 import org.alphadelta.ledger.Account;
@@ -90,34 +93,29 @@ class PreflightTest {
 
   @Test
   void aBuildThatCannotRunTheTargetFails() {
-    assertThat(
-            Preflight.checkBuild(
-                    BuildInfo.Kind.DEV::canRun, Optional.empty(), WORLD.proposal.terms())
-                .answer())
+    assertThat(Preflight.checkBuild(BuildInfo.Kind.DEV::canRun, WORLD.proposal.terms()).answer())
         .isEqualTo(Answer.FAILS);
     assertThat(
-            Preflight.checkBuild(
-                    BuildInfo.Kind.NETWORK_UPGRADES::canRun,
-                    Optional.empty(),
-                    WORLD.proposal.terms())
+            Preflight.checkBuild(BuildInfo.Kind.NETWORK_UPGRADES::canRun, WORLD.proposal.terms())
                 .answer())
         .isEqualTo(Answer.OK);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"mainnet/adn.jar", "pom.xml"})
-  void aHandoverFailsUntilTheLauncherHasTheMainnetBuild(String installed) throws Exception {
-    ProposalTerms terms = new SwapWorld(NetworkId.MAINNET, List.of(1, 2, 3, 5)).proposal.terms();
+  void aRunningNodeNoticesThatTheMainnetBuildIsMissing(String installed) throws Exception {
+    GenesisPairId target =
+        UpgradeCertificates.successor(
+            new SwapWorld(NetworkId.MAINNET, List.of(1, 2, 3, 5)).proposal.terms());
     Optional<Launcher> launcher = Optional.of(new Launcher(home.resolve("adn")));
+    Predicate<NetworkId> runs = BuildInfo.Kind.NETWORK_UPGRADES::canRun;
 
-    Check without = Preflight.checkBuild(BuildInfo.Kind.NETWORK_UPGRADES::canRun, launcher, terms);
-    assertThat(without.answer()).isEqualTo(Answer.FAILS);
-    assertThat(without.detail()).contains(" at " + home.resolve("mainnet/adn.jar"));
+    assertThat(Obstacle.checkInstalledBuilds(runs, launcher, target).map(Obstacle::kind))
+        .contains(Obstacle.Kind.OTHER_BUILD);
 
     Files.createDirectories(home.resolve(installed).getParent());
     Files.createFile(home.resolve(installed));
-    assertThat(Preflight.checkBuild(BuildInfo.Kind.NETWORK_UPGRADES::canRun, launcher, terms))
-        .isEqualTo(new Check("build", Answer.OK, "hands over to the build for mainnet"));
+    assertThat(Obstacle.checkInstalledBuilds(runs, launcher, target)).isEmpty();
   }
 
   @Test

@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.alphadelta.config.IpfsKeys;
-import org.alphadelta.config.Launcher;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.chain.GenesisPairId;
@@ -61,7 +60,9 @@ public record Preflight(NodeEnvironment environment, int freeSpaceMib, boolean i
             .map(GenesisSummary::pair)
             .toList();
     return MainnetHandover.findArchiveProblem(environment.disk(), environment.home(), pairs)
-        .map(problem -> new Check("archive", Answer.FAILS, String.join(" ", problem.lines())));
+        .map(
+            problem ->
+                new Check("archive folder", Answer.FAILS, String.join(" ", problem.lines())));
   }
 
   private Check checkWritable(HomeLayout home) {
@@ -76,25 +77,11 @@ public record Preflight(NodeEnvironment environment, int freeSpaceMib, boolean i
     }
   }
 
-  /**
-   * Checks that adn can run the network that a proposed upgrade leads to. For mainnet, the separate
-   * mainnet build must be installed. Any other network must be supported by this build.
-   */
-  public static Check checkBuild(
-      Predicate<NetworkId> runs, Optional<Launcher> launcher, ProposalTerms terms) {
-    NetworkId target = terms.targetNetwork();
-    String good = runs.test(target) ? "runs " + target : "hands over to the build for " + target;
-    GenesisPairId chains = UpgradeCertificates.successor(terms);
-    // An obstacle is public, so it lacks the path.
-    String place =
-        launcher
-            .filter(any -> Upgrade.isMainnetHandover(chains))
-            .flatMap(Launcher::findMissingMainnetJar)
-            .map(jar -> " at " + jar)
-            .orElse("");
-    return Obstacle.checkInstalledBuilds(runs, launcher, chains)
-        .map(obstacle -> new Check("build", Answer.FAILS, obstacle.sentence() + place))
-        .orElseGet(() -> new Check("build", Answer.OK, good));
+  /** Checks that this build can run the network of an upgrade that needs no handover. */
+  public static Check checkBuild(Predicate<NetworkId> runs, ProposalTerms terms) {
+    return Obstacle.checkRunningBuild(runs, UpgradeCertificates.successor(terms))
+        .map(obstacle -> new Check("build", Answer.FAILS, obstacle.sentence()))
+        .orElseGet(() -> new Check("build", Answer.OK, "runs " + terms.targetNetwork()));
   }
 
   /**

@@ -58,6 +58,13 @@ public final class GenesisCache {
     new CheckedFile(disk, path, CachedGenesis.MAX_BYTES).replace(genesis.canonical());
   }
 
+  /** Returns the cached genesis if the file is intact. It neither verifies nor changes anything. */
+  public Optional<CachedGenesis> readUnverified() {
+    return file().read() instanceof CheckedFile.Content(Bytes content)
+        ? CachedGenesis.CODEC.decode(content).toOptional()
+        : Optional.empty();
+  }
+
   private CheckedFile file() {
     boolean later = disk.exists(home.laterGenesisCache());
     return new CheckedFile(

@@ -3,6 +3,7 @@ package org.alphadelta.harness.simulator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.alphadelta.app.InstalledJars;
 import org.alphadelta.app.Upgrades;
 import org.alphadelta.cli.VotePreflight;
 import org.alphadelta.config.BuildInfo;
@@ -28,6 +29,10 @@ public final class BuildCalls {
         BuildInfo.ofJar(modules).version(),
         modules);
   }
+
+  /** A simulated process has no jars of its own. */
+  @Replaces(InstalledJars.class)
+  public static void requireIntact() {}
 
   @Replaces(Upgrades.class)
   public static boolean present() {

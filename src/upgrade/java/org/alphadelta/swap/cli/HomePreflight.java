@@ -17,6 +17,7 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.governance.Proposal;
 import org.alphadelta.proposal.PreflightResult;
@@ -96,7 +97,11 @@ public final class HomePreflight {
       checks.add(
           new Check(
               "proposal", Answer.OK, "activates at height " + proposal.terms().activationHeight()));
-      checks.add(Preflight.checkBuild(context::canRun, Launcher.ofProcess(), proposal.terms()));
+      if (proposal.terms().targetNetwork() == NetworkId.MAINNET) {
+        checks.addAll(new HandoverChecks(context, config.home(), Launcher.ofProcess()).run());
+      } else {
+        checks.add(Preflight.checkBuild(context::canRun, proposal.terms()));
+      }
       checks.addAll(preflight.runGenesisChecks(source, proposal.terms()));
     } else {
       checks.add(
