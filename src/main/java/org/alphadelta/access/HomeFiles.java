@@ -28,6 +28,7 @@ import org.alphadelta.crypto.PublicKeyFile;
 import org.alphadelta.crypto.SyncedFiles;
 import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.genesis.Pins;
+import org.alphadelta.home.HomePins;
 import org.alphadelta.store.chain.ChainPointer;
 import org.alphadelta.store.disk.AtomicFile;
 import org.alphadelta.store.disk.FileDisk;

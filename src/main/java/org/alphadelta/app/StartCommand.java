@@ -15,7 +15,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import org.alphadelta.access.HomeFiles;
-import org.alphadelta.access.HomePins;
 import org.alphadelta.access.OperatorErrors;
 import org.alphadelta.access.SharedRecords;
 import org.alphadelta.api.RestSettings;
@@ -42,6 +41,7 @@ import org.alphadelta.crypto.KeyFileException;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.Pins;
+import org.alphadelta.home.HomePins;
 import org.alphadelta.home.MainnetHandover;
 import org.alphadelta.home.StartCheck;
 import org.alphadelta.log.LogAppender;
@@ -169,7 +169,7 @@ final class StartCommand extends AdnCommand {
     NetworkId network = findNetworkToCheck(config);
     context().requireBuildSupports(network);
     Pins pinned = HomeFiles.readPins(config);
-    if (network == NetworkId.MAINNET) {
+    if (network == MainnetHandover.TARGET) {
       MainnetHandover readOnly =
           new MainnetHandover(new ReadOnlyDisk(), existing, Ed25519.verifier());
       new ChainPointer(disk, existing).read().ifPresent(pair -> readOnly.provePins(pinned, pair));
@@ -199,7 +199,7 @@ final class StartCommand extends AdnCommand {
     if (archive) {
       return findArchivedNetwork(config);
     }
-    return afterHandover ? NetworkId.MAINNET : HomeFiles.readCurrentNetwork(config);
+    return afterHandover ? MainnetHandover.TARGET : HomeFiles.readCurrentNetwork(config);
   }
 
   private NetworkId findArchivedNetwork(NodeConfig config) {
@@ -373,7 +373,7 @@ final class StartCommand extends AdnCommand {
    * chains, so that a service manager starts the mainnet build, and otherwise 11.
    */
   private void requireBuildOfHome(NodeConfig config, Optional<GenesisPairId> mainnet) {
-    if (mainnet.isPresent() && !context().canRun(NetworkId.MAINNET)) {
+    if (mainnet.isPresent() && !context().canRun(mainnet.get().network())) {
       throw new OperatorError(
           ExitCode.OTHER_BUILD,
           lenientFormat(

@@ -28,7 +28,7 @@ public record BackupManifest(int format, Origin origin, List<Chain> chains, int 
    * Where and when a backup was made.
    *
    * @param created the time in ISO 8601, such as {@code 2026-12-26T18:40:00Z}
-   * @param network the network in the home's configuration
+   * @param network the network that the home runs. Up to 0.4.0, it was that of its configuration.
    * @param validator the validator's public key; empty for an observer
    * @param clustered whether the home is one machine of a clustered validator
    * @param remoteSigner whether a remote signer owns the signing state

@@ -13,10 +13,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.alphadelta.consensus.signing.SignRecord;
 import org.alphadelta.core.Hash;
 import org.alphadelta.home.JournalRepair;
+import org.alphadelta.home.MainnetHandover;
 import org.alphadelta.journal.Dated;
 import org.alphadelta.journal.HashChain;
 import org.alphadelta.journal.HomeEvent;
@@ -29,8 +31,10 @@ import org.alphadelta.store.disk.FileTree;
 import org.alphadelta.store.disk.FormatFile;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.Quarantine;
+import org.alphadelta.store.disk.ReadOnlyDisk;
 import org.alphadelta.store.disk.StoreDamage;
 import org.alphadelta.store.disk.Volumes;
+import org.alphadelta.store.genesis.CertificateStore;
 import org.alphadelta.store.signing.FileSignState;
 import org.alphadelta.store.signing.SigningHold;
 import org.alphadelta.store.signing.SigningOrigin;
@@ -43,6 +47,11 @@ import org.alphadelta.store.signing.SigningOrigin;
  * goes to its quarantine. Its keys and configuration stay, and its signing states never fall.
  */
 public final class Restore {
+  /** The files with which a plan compares the destination's configuration and pin file. */
+  private static final Pattern IDENTIFIES_CHAINS =
+      Pattern.compile(
+          "(config|params|(follower/)?signing/certificates)/.*|chains/(current|[^/]+/genesis\\.pair)");
+
   /** The line in the marker once the old data is safe. Any data is then from this restore. */
   private static final String WRITING = "writing";
 
@@ -86,7 +95,7 @@ public final class Restore {
       throws IOException {
     Restore restore = new Restore(disk, backup, to.home(), now);
     HomeLayout saved = new HomeLayout(scratch);
-    backup.extract(path -> isSignState(path) || path.startsWith("config/"), saved);
+    backup.extract(path -> isSignState(path) || IDENTIFIES_CHAINS.matcher(path).matches(), saved);
     if (!Files.exists(saved.config())) {
       throw backup.invalidBackupError("it has no configuration");
     }
@@ -94,6 +103,7 @@ public final class Restore {
     try {
       SignStates.readAll(saved);
       HomeCheck.readPins(saved);
+      new CertificateStore(new ReadOnlyDisk(), saved).readAll();
     } catch (StoreDamage damage) {
       throw backup.invalidBackupError(damage.what());
     }
@@ -213,6 +223,9 @@ public final class Restore {
                       new RestoreNote(
                           now.toEpochMilli(),
                           hasAlreadyQuarantinedOldData() ? List.of() : readJournalEnds()));
+      if (backup.manifest().origin().network() == MainnetHandover.TARGET) {
+        MainnetHandover.endAdminTokensOfEarlierNetwork(disk, home);
+      }
       markRestoringAndQuarantineData(note);
       writeFiles();
       HomeCheck.runStartCheck(disk, home, backup.manifest().origin());

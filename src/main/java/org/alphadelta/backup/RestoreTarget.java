@@ -14,9 +14,11 @@ import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.ValidatorKeyFiles;
 import org.alphadelta.genesis.Pins;
+import org.alphadelta.home.HomePins;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.FileTree;
@@ -77,7 +79,7 @@ public record RestoreTarget(HomeLayout home, Optional<NetworkId> network, boolea
   /**
    * Fails with exit code 3 unless the backup is of this home's validator, network and chains.
    *
-   * @param saved the backup's pin file and signing states, unpacked
+   * @param saved the backup's signing states, and the files that identify its chains, unpacked
    */
   void requireMatchingBackup(BackupManifest manifest, HomeLayout saved) {
     BackupManifest.Origin origin = manifest.origin();
@@ -90,20 +92,25 @@ public record RestoreTarget(HomeLayout home, Optional<NetworkId> network, boolea
               key.get().brief(),
               origin.validator().map(one -> "the validator " + one.brief()).orElse("an observer")));
     }
-    if (network.filter(own -> own != origin.network()).isPresent()) {
+    Optional<GenesisPairId> chains = GenesisFiles.read(new ReadOnlyDisk(), saved).current();
+    if (chains.isEmpty() && network.filter(own -> own != origin.network()).isPresent()) {
       throw mismatchError(
           "is configured for " + network.get() + ", but the backup for " + origin.network());
     }
-    Optional<Pins> pins = HomeCheck.readPins(saved);
-    if (HomeCheck.readPins(home)
-        .filter(own -> pins.filter(p -> areConflicting(own, p)).isPresent())
-        .isPresent()) {
+    if (HomeCheck.readPins(home).filter(own -> !fitsBackup(own, saved, chains)).isPresent()) {
       throw mismatchError("pins the governors of another network than the backup");
     }
     if (isMachine && !origin.clustered()) {
       throw mismatchError("belongs to a clustered validator, but the backup to a single machine");
     }
     requireBackupCoversLocalChains(manifest, saved);
+  }
+
+  /** The home keeps its own pin file, and must be able to start with it. */
+  private static boolean fitsBackup(Pins own, HomeLayout saved, Optional<GenesisPairId> chains) {
+    return chains.isPresent()
+        ? new HomePins(saved, own).findFor(chains.get()).isPresent()
+        : HomeCheck.readPins(saved).stream().noneMatch(other -> areConflicting(own, other));
   }
 
   /** A pin file of another generation may belong to the same network. */

@@ -61,6 +61,11 @@ public record CliContext(
     return build.kind().canRun(network);
   }
 
+  /** Returns the version of adn, such as {@code 0.4.0}. */
+  public String version() {
+    return build.version();
+  }
+
   /** Fails with exit code 11 if this build cannot run the network. */
   public void requireBuildSupports(NetworkId network) {
     if (!build.kind().canRun(network)) {

@@ -69,15 +69,16 @@ import org.alphadelta.store.signing.JournalAnchorFile;
  * <p>The caller must hold the home's lock and must have checked its files.
  */
 public record MainnetHandover(Disk disk, HomeLayout home, SignatureVerifier verifier) {
+  /** The only network to which an upgrade leads through a handover. */
+  public static final NetworkId TARGET = NetworkId.MAINNET;
+
   private static final int CONFIGURATION_LIMIT = 1 << 20;
 
   /**
    * Returns the mainnet chains that a home runs, or empty if it has none or runs another network.
    */
   public static Optional<GenesisPairId> findMainnetPair(Disk disk, HomeLayout home) {
-    return new ChainPointer(disk, home)
-        .readIfIntact()
-        .filter(pair -> pair.network() == NetworkId.MAINNET);
+    return new ChainPointer(disk, home).readIfIntact().filter(pair -> pair.network() == TARGET);
   }
 
   /**
@@ -92,7 +93,7 @@ public record MainnetHandover(Disk disk, HomeLayout home, SignatureVerifier veri
     return genesisCache(home)
         .readUnverified()
         .map(CachedGenesis::pair)
-        .filter(genesis -> genesis.id().network() == NetworkId.MAINNET)
+        .filter(genesis -> genesis.id().network() == TARGET)
         .filter(
             genesis ->
                 new CertificateStore(disk, home)
@@ -344,7 +345,7 @@ public record MainnetHandover(Disk disk, HomeLayout home, SignatureVerifier veri
         .ifPresent(
             content -> new AtomicFile(disk, archive.committeeHistoriesFile()).replace(content));
     copyParameters(archive);
-    endAdminTokens();
+    endAdminTokensOfEarlierNetwork(disk, home);
     archiveJournal(archive);
     genesisCache(archive).write(new CachedGenesis(last, List.of()));
     genesisCache(home).write(new CachedGenesis(now, List.of()));
@@ -356,12 +357,18 @@ public record MainnetHandover(Disk disk, HomeLayout home, SignatureVerifier veri
     }
   }
 
-  /** A token that was good for test credits must not spend real ones, or govern mainnet. */
-  private void endAdminTokens() {
-    if (disk.exists(home.adminTokens())) {
+  /**
+   * Deletes the named admin tokens of a home that is about to run mainnet, if it still has chains
+   * of an earlier network. A token for test credits must not spend real ones, or govern mainnet.
+   */
+  public static void endAdminTokensOfEarlierNetwork(Disk disk, HomeLayout home) {
+    if (disk.exists(home.adminTokens())
+        && GenesisFiles.read(disk, home).pairs().stream()
+            .anyMatch(held -> held.pair().network() != TARGET)) {
       LogCode.HTTP_TOKENS_ENDED.log(
           "the named admin tokens have ended with the handover. Create those that mainnet needs with 'adn token create'.");
       new AtomicFile(disk, home.adminTokens()).delete();
+      disk.syncDirectory(home.root());
     }
   }
 

@@ -20,6 +20,7 @@ import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.genesis.Pins;
+import org.alphadelta.harness.Directories;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.ProposedUpgrade;
@@ -167,6 +168,31 @@ class HomeNetworkIT {
 
     assertThat(pay(node, faucet, NetworkId.MAINNET).err()).contains("no-token");
     assertThat(pay(node, createToken(node, "payroll"), NetworkId.MAINNET).exitCode()).isZero();
+  }
+
+  @Test
+  void aBackupFromMainnetFitsEitherPinFileAndEndsTheTokensOfTestnet() throws IOException {
+    LiveNetwork network = foundTestnet(1);
+    LiveMember node = network.members().getFirst();
+    ProposedUpgrade upgrade = ProposedUpgrade.submitInheriting(network, ON_DEMAND);
+    createToken(node, "faucet");
+    upgrade.approve(network.members());
+    upgrade.activate();
+    awaitExit(network, node);
+    HomeLayout stale = new HomeLayout(directory.resolve("stale"));
+    Directories.copy(node.home(), stale.root());
+    network.start(node, MAINNET_BUILD);
+    awaitBlocks(network.members(), upgrade.target());
+    network.stop(List.of(node));
+    Terminal mainnet = terminal().withBuildFor(NetworkId.MAINNET);
+    Path backup = directory.resolve("backup");
+    mainnet.adn("backup create %s --home %s", backup, node.home());
+
+    copyNewPins(node);
+    mainnet.adn("backup restore %s --home %s --yes", backup, node.home());
+    mainnet.adn("backup restore %s --home %s --yes", backup, stale.root());
+
+    assertThat(stale.adminTokens()).doesNotExist();
   }
 
   private String createToken(LiveMember node, String name) throws IOException {

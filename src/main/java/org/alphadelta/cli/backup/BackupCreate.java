@@ -89,7 +89,7 @@ final class BackupCreate extends AdnCommand {
     var origin =
         new BackupManifest.Origin(
             Instant.now().truncatedTo(ChronoUnit.SECONDS).toString(),
-            config.network(),
+            HomeFiles.readCurrentNetwork(config),
             SignStates.findValidator(existing),
             SharedRecords.isClustered(existing),
             config.hasRemoteSigner(),

@@ -19,9 +19,9 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
-import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.crypto.Ed25519;
+import org.alphadelta.governance.Progression;
 import org.alphadelta.ledger.CommittedBlock;
 import org.alphadelta.ledger.OwnSignatures;
 import org.alphadelta.store.chain.StoredBlocks;
@@ -211,7 +211,7 @@ public final class SigningCheck {
       GenesisPairId current, GenesisFiles genesis, List<SignRecord> records) {
     // The mainnet build attests before it archives the old chains.
     boolean handedOver =
-        current.network() == NetworkId.MAINNET
+        Progression.isNeverUpgraded(current.network())
             && genesis.pairs().stream().anyMatch(p -> p.pair().network() != current.network());
     for (GenesisSummary pair : genesis.pairs()) {
       GenesisPairId id = pair.pair();

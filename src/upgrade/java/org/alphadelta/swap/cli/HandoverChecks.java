@@ -92,12 +92,12 @@ record HandoverChecks(CliContext context, HomeLayout home, Optional<Launcher> la
   /** Another version may lack the rules, the formats or the events that this one has written. */
   private Optional<String> findOtherVersion(String out) {
     String version = readField(out, "/version").orElse("unknown");
-    return version.equals(context.build().version())
+    return version.equals(context.version())
         ? Optional.empty()
         : Optional.of(
             lenientFormat(
                 "is version %s, but this build is %s. Install both builds in the same version.",
-                version, context.build().version()));
+                version, context.version()));
   }
 
   /** A program that gives no reason of its own was stopped by its launcher or by the JVM. */

@@ -17,9 +17,9 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
-import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.governance.Proposal;
+import org.alphadelta.home.MainnetHandover;
 import org.alphadelta.proposal.PreflightResult;
 import org.alphadelta.proposal.PreflightResult.Answer;
 import org.alphadelta.proposal.PreflightResult.Check;
@@ -97,7 +97,7 @@ public final class HomePreflight {
       checks.add(
           new Check(
               "proposal", Answer.OK, "activates at height " + proposal.terms().activationHeight()));
-      if (proposal.terms().targetNetwork() == NetworkId.MAINNET) {
+      if (proposal.terms().targetNetwork() == MainnetHandover.TARGET) {
         checks.addAll(new HandoverChecks(context, config.home(), Launcher.ofProcess()).run());
       } else {
         checks.add(Preflight.checkBuild(context::canRun, proposal.terms()));

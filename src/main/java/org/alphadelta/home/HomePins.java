@@ -1,4 +1,4 @@
-package org.alphadelta.access;
+package org.alphadelta.home;
 
 import static com.google.common.base.Strings.lenientFormat;
 
@@ -51,26 +51,25 @@ public final class HomePins {
   }
 
   /**
-   * Returns the pins with which the home runs or serves a pair of its chains. They are never for a
-   * later generation than that pair.
-   *
-   * @throws OperatorError with exit code 2 if the pin file is for other chains
+   * Returns the pins with which the home runs or serves a pair of its chains, or empty if the pin
+   * file is for other chains. They are never for a later generation than that pair.
    */
-  public Pins resolveFor(GenesisPairId pair) {
+  public Optional<Pins> findFor(GenesisPairId pair) {
     Optional<GenesisSummary> held = findHeld(pair);
     if (pinned.isBeforePinnedGeneration(pair)) {
       return held.filter(any -> isPredecessorOfPinnedGenesis(pair))
-          .map(genesis -> Pins.of(pair, genesis.committee()))
-          .orElseThrow(() -> otherChainsError(pair));
+          .map(genesis -> Pins.of(pair, genesis.committee()));
     }
     boolean fits =
         pinned.matchesGeneration(pair)
             ? pinned.isCompatibleWithPinnedGenesis(pair) && held.stream().allMatch(this::isPinned)
             : knownGeneses().anyMatch(this::isPinned);
-    if (!fits) {
-      throw otherChainsError(pair);
-    }
-    return pinned;
+    return fits ? Optional.of(pinned) : Optional.empty();
+  }
+
+  /** Like {@link #findFor}, but fails with exit code 2 if the pin file is for other chains. */
+  public Pins resolveFor(GenesisPairId pair) {
+    return findFor(pair).orElseThrow(() -> otherChainsError(pair));
   }
 
   /** Is empty for a damaged genesis, which the node fetches again. */
