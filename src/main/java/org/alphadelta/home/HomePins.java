@@ -142,9 +142,9 @@ public final class HomePins {
     return OperatorError.usage(
         lenientFormat(
             "%s runs %s, but %s names %s, and no upgrade in this home links the two. Put the"
-                + " earlier pin file back, which stays valid after upgrades. If the network has"
-                + " been upgraded, then start the node and run 'adn upgrade follow'. For any other"
-                + " chains, create a new home.",
+                + " earlier pin file back, or get one with 'adn genesis pin' from a node of these"
+                + " chains that you trust. To reach upgraded chains, then start the node and run"
+                + " 'adn upgrade follow'. For any other chains, create a new home.",
             home.root(), pair, home.pins(), named));
   }
 }
