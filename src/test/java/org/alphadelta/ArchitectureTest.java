@@ -231,6 +231,7 @@ public class ArchitectureTest {
             "FollowCommand",
             "Opener",
             "Preflight",
+            "ProposeCommand",
             "ValidatorAdminRoutes",
             // These pass on a signer's refusal, whose wording is public.
             "GenesisAcceptance",
@@ -510,7 +511,7 @@ public class ArchitectureTest {
           "org.alphadelta.home.MainnetHandover", "whether this build takes over",
           "org.alphadelta.app.HomeEngine", "whether a validator may use the Java engine",
           "org.alphadelta.cli.NetworkOption", "the default of an option",
-          "org.alphadelta.cli.genesis.GenesisCreate", "whether the choice of accounts is needed");
+          "org.alphadelta.cli.genesis.GenesisOptions", "whether the choice of accounts is needed");
 
   @ArchTest
   static final ArchRule noNetworkIsTreatedUnlikeAnother =

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
  * A test that runs nodes of a devnet or testnet: a mainnet build refuses to start them, so there is
  * nothing to test there. In the two other builds it always runs.
  */
-@Target(ElementType.TYPE)
+@Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)
 @DisabledIfSystemProperty(
     named = "adn.build",

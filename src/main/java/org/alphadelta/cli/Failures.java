@@ -33,7 +33,8 @@ public final class Failures implements IParameterExceptionHandler, IExecutionExc
   @Override
   public int handleParseException(ParameterException mistake, String[] args) {
     return report(
-        OperatorError.usage(UsageErrors.describe(mistake)),
+        OperatorError.usage(
+            OldNames.findRemoval(List.of(args)).orElseGet(() -> UsageErrors.describe(mistake))),
         mistake.getCommandLine(),
         List.of(args));
   }

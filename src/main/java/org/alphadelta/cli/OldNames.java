@@ -2,10 +2,11 @@ package org.alphadelta.cli;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
- * The names that commands had in 0.3.0, which keep working for one release. They are replaced
- * before a command line is parsed, so help, completion and suggestions never see them.
+ * The names that commands had in earlier releases, which keep working for one release. They are
+ * replaced before a command line is parsed, so help, completion and suggestions never see them.
  */
 public final class OldNames {
   private record Renaming(List<String> old, List<String> current) {
@@ -23,9 +24,18 @@ public final class OldNames {
           new Renaming("validator propose parameters", "proposal set-parameters"),
           new Renaming("log level", "debug log-level"),
           new Renaming("certificate verify", "verify certificate"),
-          new Renaming("proof verify", "verify proof"));
+          new Renaming("proof verify", "verify proof"),
+          new Renaming("proposal verify", "proposal show --verify"));
 
   private OldNames() {}
+
+  /** Returns the error for a command that has been removed, which names its successor. */
+  public static Optional<String> findRemoval(List<String> words) {
+    return startsWith(words, List.of("proposal", "draft"))
+        ? Optional.of(
+            "'adn proposal draft' is gone. Use 'adn upgrade propose', which takes --params DIR too, and writes files with --out DIR.")
+        : Optional.empty();
+  }
 
   /** Returns a command line with its command's current name, and tells the user if that differs. */
   public static List<String> toCurrentNameWithNote(List<String> words, Shell shell) {

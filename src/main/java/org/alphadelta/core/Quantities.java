@@ -1,7 +1,6 @@
 package org.alphadelta.core;
 
 import java.util.Locale;
-import java.util.OptionalLong;
 
 /** Formats numbers with their units, for text output. JSON has the plain numbers. */
 public final class Quantities {
@@ -44,20 +43,6 @@ public final class Quantities {
   /** Returns, for example, {@code 1,000}. */
   public static String formatNumber(long count) {
     return String.format(Locale.ROOT, "%,d", count);
-  }
-
-  /** Returns a height and, if it is above {@code now}, how far ahead it is. */
-  public static String formatHeightWithDistance(
-      long height, long now, OptionalLong intervalMillis) {
-    if (height <= now) {
-      return Long.toString(height);
-    }
-    long ahead = height - now;
-    String distance =
-        intervalMillis.isPresent()
-            ? formatBlocksWithDuration(ahead, intervalMillis.getAsLong())
-            : formatCount(ahead, "block");
-    return height + " (in " + distance + ")";
   }
 
   /** Returns, for example, {@code 1 block} or {@code 1,000 blocks}. */

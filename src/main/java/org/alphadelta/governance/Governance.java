@@ -1,6 +1,5 @@
 package org.alphadelta.governance;
 
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.core.Hash;
@@ -27,13 +26,6 @@ import org.alphadelta.governance.GovernanceOutcome.Refused;
  * </ul>
  */
 public final class Governance {
-  /**
-   * The order in which upgrade proposals with the same activation height are evaluated: oldest
-   * first, then by id.
-   */
-  static final Comparator<Proposal> FIRST_COME =
-      Comparator.comparingLong(Proposal::createdAtHeight).thenComparing(Proposal::id);
-
   private Governance() {}
 
   /**
@@ -208,7 +200,7 @@ public final class Governance {
     List<Proposal> due =
         state.openProposals().stream()
             .filter(p -> p.terms().activationHeight() == context.height())
-            .sorted(FIRST_COME)
+            .sorted(DecisionOrder.OF_PROPOSALS)
             .toList();
     GovernanceState after = state;
     for (Proposal proposal : due) {

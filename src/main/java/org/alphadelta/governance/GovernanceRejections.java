@@ -67,7 +67,7 @@ public final class GovernanceRejections {
             + " is not in the committee. Only committee members can take part in governance.");
   }
 
-  static Rejection upgradeApproved(Hash approved) {
+  public static Rejection upgradeApproved(Hash approved) {
     return Rejection.of(
         UPGRADE_APPROVED,
         "This chain has already approved upgrade "
@@ -311,7 +311,7 @@ public final class GovernanceRejections {
     return new GenesisNotRebuilt(
         "This node has not rebuilt the genesis blocks of proposal "
             + proposal
-            + ". Check its parameter files with `adn proposal verify`, then try again.");
+            + ". Check its parameter files with `adn proposal show ID --verify`, then try again.");
   }
 
   static Rejection genesisDiffers(Hash alpha, Hash delta, Hash alphaExpected, Hash deltaExpected) {

@@ -1,7 +1,5 @@
 package org.alphadelta.governance;
 
-import static java.util.Comparator.comparingLong;
-
 import java.util.Optional;
 import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.Committee;
@@ -45,9 +43,7 @@ public final class ScheduledActivation {
     return state.openProposals().stream()
         .filter(proposal -> height >= activationHeight(proposal) - freeze)
         .filter(proposal -> Approval.evaluate(proposal, state, committee).approved())
-        .min(
-            comparingLong(ScheduledActivation::activationHeight)
-                .thenComparing(Governance.FIRST_COME));
+        .min(DecisionOrder.OF_PROPOSALS);
   }
 
   private static long activationHeight(Proposal proposal) {

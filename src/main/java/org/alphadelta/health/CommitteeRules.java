@@ -149,16 +149,17 @@ final class CommitteeRules {
     }
     if (proposal.hasWonParameterVote()) {
       return now.height() <= proposal.noticeEndsHeight()
-          ? "has its votes; its notice ends at height " + proposal.noticeEndsHeight()
+          ? "has its votes; its notice ends at height "
+              + facts.formatHeight(proposal.noticeEndsHeight())
           : "has served its notice, and expires unless it is approved by height "
-              + proposal.expiryHeight();
+              + facts.formatHeight(proposal.expiryHeight());
     }
     return lenientFormat(
         "has %s of %s Yes votes%s; voting ends at height %s",
         proposal.count(Ballot.YES),
         ChangeSchedule.votesNeeded(now.committee()),
         proposal.awaitsNewcomerSyncProof() ? " and awaits the new key's confirmation" : "",
-        proposal.votingEndsHeight());
+        facts.formatHeight(proposal.votingEndsHeight()));
   }
 
   private Condition changeCondition(ConditionCode code, ChangeProposal proposal, String text) {

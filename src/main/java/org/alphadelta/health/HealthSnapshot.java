@@ -2,12 +2,14 @@ package org.alphadelta.health;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import org.alphadelta.chain.Freshness;
 import org.alphadelta.chain.Liveness;
 import org.alphadelta.chain.MemberHeights;
 import org.alphadelta.consensus.signing.Bar;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.HeightForecast;
 import org.alphadelta.core.Labeled;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
@@ -46,6 +48,12 @@ public record HealthSnapshot(
     List<PublicKey> offenders,
     Machine machine,
     Optional<Seat> seat) {
+
+  /** Returns a future height of Alpha with its estimated time. */
+  String formatHeight(long height) {
+    return new HeightForecast(upgrades.height(), nowMillis, upgrades.blockIntervalMillis())
+        .format(height);
+  }
 
   /**
    * The search for a genesis.
@@ -194,6 +202,7 @@ public record HealthSnapshot(
    */
   public record Upgrades(
       long height,
+      OptionalLong blockIntervalMillis,
       List<Proposal> open,
       Optional<Long> activation,
       boolean stale,

@@ -161,14 +161,13 @@ final class UpgradeRules {
     boolean needed = proposal.awaitsVote() && proposal.canStillPass() && blocksLeft > 0;
     String voting =
         blocksLeft > 0
-            ? lenientFormat(
-                "voting ends at height %s, in %s blocks", proposal.votingEndsHeight(), blocksLeft)
+            ? "voting ends at height " + facts.formatHeight(proposal.votingEndsHeight())
             : "voting has ended";
     String sentence =
         lenientFormat(
             "proposal %s for an upgrade at height %s %s%s; %s",
             proposal.id().brief(),
-            proposal.activationHeight(),
+            facts.formatHeight(proposal.activationHeight()),
             proposal.dropsBalances() ? "drops all balances and " : "",
             needed ? "waits for this validator's vote" : "is open",
             proposal.canStillPass() ? voting : "it cannot be approved any more");
@@ -191,7 +190,7 @@ final class UpgradeRules {
 
   private static List<Condition> scheduledUpgradeConditions(HealthSnapshot facts, long activation) {
     long blocksLeft = activation - facts.upgrades().height();
-    String when = lenientFormat("at height %s, in %s blocks", activation, blocksLeft);
+    String when = "at height " + facts.formatHeight(activation);
     Condition scheduled =
         nodeCondition(facts, UPGRADE_SCHEDULED, "an upgrade takes effect " + when)
             .with("activation_height", activation)

@@ -321,6 +321,9 @@ final class StatusBoard {
     current.map(foreseen::get).ifPresent(obstacles::addAll);
     return new HealthSnapshot.Upgrades(
         alphaHead(current).map(ChainHead::height).orElse(0L),
+        alphaHead(current).stream()
+            .mapToLong(head -> head.parameters().blockIntervalMillis())
+            .findFirst(),
         alphaHead(current).map(facts::openProposals).orElse(List.of()),
         announced.flatMap(UpgradeAnnouncements::activationHeight),
         announced.filter(UpgradeAnnouncements::isThisNodeUnawareOfUpgrade).isPresent(),

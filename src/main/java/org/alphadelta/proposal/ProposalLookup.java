@@ -2,25 +2,36 @@ package org.alphadelta.proposal;
 
 import static com.google.common.base.Strings.lenientFormat;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
+import org.alphadelta.access.CommandContext;
 import org.alphadelta.access.HashPrefix;
+import org.alphadelta.access.HomeFiles;
+import org.alphadelta.access.HomeGenesis;
 import org.alphadelta.api.json.GenesisApi.GenesisCertificateJson;
 import org.alphadelta.api.json.GenesisApi.ParameterFileJson;
 import org.alphadelta.api.json.GenesisApi.UpgradeCertificateJson;
 import org.alphadelta.api.json.GovernanceApi.ProposalJson;
 import org.alphadelta.api.json.GovernanceApi.ProposalsJson;
+import org.alphadelta.api.json.GovernanceApi.RuleJson;
+import org.alphadelta.api.json.GovernanceApi.TallyJson;
 import org.alphadelta.api.json.Json;
+import org.alphadelta.api.json.RivalJson;
 import org.alphadelta.api.json.ValidatorApi.ChangeJson;
+import org.alphadelta.client.LightClient;
 import org.alphadelta.client.NodeHttpClient;
 import org.alphadelta.client.RemoteGenesis;
+import org.alphadelta.config.ConfigException;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.HeightForecast;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.Succession;
+import org.alphadelta.governance.DecisionOrder;
+import org.alphadelta.governance.ProposalStatus;
 
 /**
  * Finds proposals on a node. An upgrade replaces the chain that holds its proposal, so the search
@@ -73,6 +84,16 @@ public record ProposalLookup(NodeHttpClient node) {
         .findFirst();
   }
 
+  /** Returns a light client that trusts the genesis in a home or, without one, the node's. */
+  public LightClient createLightClient(Optional<Path> home, CommandContext context)
+      throws IOException, ConfigException {
+    return RemoteGenesis.createClientTrustingGenesis(
+        node,
+        home.isPresent()
+            ? HomeGenesis.read(HomeFiles.requireHome(home.get()), context)
+            : RemoteGenesis.fetchPair(node));
+  }
+
   public ChangeLookup changeLookup() {
     return new ChangeLookup(node);
   }
@@ -106,12 +127,44 @@ public record ProposalLookup(NodeHttpClient node) {
                 .map(ParameterFileJson::canonical));
   }
 
-  /** Returns the interval of Alpha's empty blocks in milliseconds, if the node states it. */
-  public OptionalLong fetchBlockIntervalMillis() {
-    return node.getIfFound("/v1/validators").stream()
-        .mapToLong(all -> all.at("/alpha/parameters/block_interval_millis").asLong())
-        .filter(millis -> millis > 0)
-        .findFirst();
+  /**
+   * Returns the forecast from Alpha's present height. It has times if the node states the interval.
+   */
+  public HeightForecast fetchForecast(long height) {
+    return new HeightForecast(
+        height,
+        System.currentTimeMillis(),
+        node.getIfFound("/v1/validators").stream()
+            .mapToLong(all -> all.at("/alpha/parameters/block_interval_millis").asLong())
+            .filter(millis -> millis > 0)
+            .findFirst());
+  }
+
+  /** Returns the rivals in a tally. For a node of 0.4.0, they follow from its other tallies. */
+  public List<RivalJson> fetchRivals(TallyJson tally) {
+    if (tally.status() != ProposalStatus.OPEN) {
+      return List.of();
+    }
+    return tally
+        .rivals()
+        .orElseGet(
+            () ->
+                fetchRivals(
+                    fetchSubresource(tally.proposalId(), "", ProposalJson.class).decisionOrder(),
+                    fetchForecast(tally.height())));
+  }
+
+  List<RivalJson> fetchRivals(DecisionOrder own, HeightForecast forecast) {
+    List<RivalJson.Contender> all = new ArrayList<>();
+    for (ProposalJson one : fetchProposals("", 0, 0)) {
+      if (one.status() == ProposalStatus.OPEN) {
+        TallyJson tally = fetchSubresource(one.proposalId(), "/tally", TallyJson.class);
+        if (tally.canStillPass()) {
+          all.add(new RivalJson.Contender(one, tally.rules().stream().allMatch(RuleJson::ok)));
+        }
+      }
+    }
+    return RivalJson.listFor(own, all, forecast);
   }
 
   /** Returns an error that says why the node has no upgrade proposal with this id. */

@@ -420,7 +420,7 @@ class BadInputIT {
                 1,
                 validator().home())),
         NO,
-        List.of("found|expected"));
+        List.of("impossible-heights"));
     assertThat(directory.resolve("never.terms")).doesNotExist();
     Path terms = validator().draft("past.terms", 1);
     says(

@@ -17,6 +17,7 @@ import java.util.regex.Pattern;
 import org.alphadelta.access.HomeFiles;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.Cli;
+import org.alphadelta.cli.Typed;
 import org.alphadelta.harness.Directories;
 import org.alphadelta.harness.Simulated;
 import org.alphadelta.toolbox.CommandTree;
@@ -50,8 +51,8 @@ class HelpExamplesIT {
           "genesis0",
           "adn genesis export",
           "genesis.pair",
-          "adn proposal draft",
-          "upgrade.terms",
+          "adn upgrade propose",
+          "draft",
           "adn tx sign",
           "pay.tx");
 
@@ -71,6 +72,8 @@ class HelpExamplesIT {
           "adn journal explain conditions disk-low",
           3,
           "adn proposal submit",
+          3,
+          "adn upgrade propose --home node1 --network",
           3,
           "adn keys new-validator",
           3,
@@ -144,14 +147,22 @@ class HelpExamplesIT {
     words.put("axtest1[^ ]+|alice", sole.address());
     // Two days of quick blocks pass the horizon, and traffic can shorten any period of them.
     words.put("--voting-period 2d", "--voting-period 2h --yes");
+    words.put("--activate-in 7d", "--yes");
     words.put("--network testnet", "--network " + SoleValidator.NETWORK);
-    words.put("--activation-height [0-9]+", "--activation-height " + SoleValidator.FAR);
-    words.put("(--min-governors|--min-height) [0-9]+", "$1 1");
+
+    words.put("(--min-height) [0-9]+", "$1 1");
     words.put("--accept|--network mainnet --inherit-accounts", "$0 --yes");
     files.put("node1", sole.home());
     files.put("node2", sole.home());
     files.put("next", sole.genesis(1));
-    files.put("upgrade.terms", terms);
+    files.put("draft", directory.resolve("draft"));
+    SoleValidator.command(
+        Typed.words(
+            Typed.DRAFT + " --home %s",
+            files.get("draft"),
+            sole.genesis(1),
+            SoleValidator.FAR,
+            sole.home()));
     files.put("genesis.pair", sole.pair());
     files.put("pins.json", sole.genesis(0).resolve("pins.json"));
     files.put("passphrase", sole.home().resolve("keys/passphrase"));

@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.util.List;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.cli.Cli;
-import org.alphadelta.cli.Typed;
 import org.alphadelta.harness.ChainTiming;
 import org.alphadelta.harness.Simulated;
 import org.junit.jupiter.api.Test;
@@ -51,21 +50,11 @@ class IdentityIT {
   }
 
   private void upgrade(SoleValidator sole) {
-    Path next = directory.resolve("next");
-    Path terms = directory.resolve("terms");
     long activation =
         5
             + ChainTiming.ON_DEMAND.activationHeight(
                 sole.get("/network/alpha/height/latest").body().path("height").asLong());
-    new Cli()
-        .type("genesis create --from %s --yes --out %s --block-interval-ms 100", sole.home(), next)
-        .exitsWith(0);
-    new Cli()
-        .type(Typed.DRAFT + " --home %s", terms, next, String.valueOf(activation), sole.home())
-        .exitsWith(0);
-    new Cli()
-        .type("proposal submit %s --yes --params %s --home %s", terms, next, sole.home())
-        .exitsWith(0);
+    type(sole, "upgrade propose --yes --block-interval-ms 100 --activation-height " + activation);
     String id = sole.newestProposal(0).path("proposal_id").asText();
     type(sole, "proposal vote " + id + " yes --yes");
     sole.until(

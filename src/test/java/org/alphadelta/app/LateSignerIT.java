@@ -94,14 +94,15 @@ class LateSignerIT {
   private ProposedUpgrade propose(LiveNetwork network, LiveMember node) throws IOException {
     ProposedUpgrade.await("a block", () -> node.newestHeight() > ChainTiming.DELTA_GATE);
     Path next = directory.resolve("next");
-    Path terms = directory.resolve("terms");
     adn(
         "genesis create --from %s --yes --network mainnet --inherit-accounts --out %s",
         node.home(), next);
     long activation = TIMING.activationHeight(node.newestHeight());
-    adn(Typed.DRAFT + " --home %s --readiness-required", terms, next, activation, node.home());
+
     JsonNode submitted =
-        adn("proposal submit %s --yes --params %s --home %s --wait", terms, next, node.home());
+        adn(
+            "upgrade propose --yes --params %s --activation-height %s --home %s --wait",
+            next, activation, node.home());
     return new ProposedUpgrade(
         submitted.path("proposal_id").asText(),
         InputFile.read(next.resolve("genesis.pair"), GenesisPair.CODEC).id(),

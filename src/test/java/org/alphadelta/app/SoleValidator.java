@@ -27,6 +27,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
+import org.alphadelta.access.InputFile;
 import org.alphadelta.cli.Typed;
 import org.alphadelta.client.NodeHttpClient;
 import org.alphadelta.config.BuildInfo;
@@ -43,6 +44,8 @@ import org.alphadelta.crypto.KeyFile;
 import org.alphadelta.crypto.KeyFileException;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.crypto.Passphrase;
+import org.alphadelta.genesis.GenesisGenerator;
+import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.harness.BlockTrigger;
 import org.alphadelta.harness.ChainTiming;
 import org.alphadelta.harness.Directories;
@@ -54,6 +57,8 @@ import org.alphadelta.harness.ProposedUpgrade;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.Transaction;
+import org.alphadelta.proposal.ParameterFiles;
+import org.alphadelta.runtime.Pairs;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.leveldb.LevelEngine;
 
@@ -420,14 +425,18 @@ final class SoleValidator implements AutoCloseable {
    */
   Path draft(String name, long activationHeight) {
     Path terms = directory.resolve(name);
-    command(
-        Typed.words(
-            Typed.DRAFT + " --source %s --readiness-required",
-            terms,
-            genesis(1),
-            activationHeight,
-            pair()));
-    return terms;
+    try {
+      GenesisPair source = InputFile.readValidGenesis(pair());
+      GenesisPair target =
+          GenesisGenerator.generatePair(
+              ParameterFiles.read(genesis(1).resolve("alpha.params")),
+              ParameterFiles.read(genesis(1).resolve("delta.params")),
+              Optional.of(source.id().alpha()));
+      return Files.write(
+          terms, Pairs.terms(source, target, activationHeight).canonical().toArray());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /** Submits the terms, waits until the proposal is in the chain state, and returns it. */

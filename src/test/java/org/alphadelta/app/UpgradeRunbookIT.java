@@ -26,9 +26,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Types {@code docs/tasks/upgrade-a-network.md} on a network that has no default parameter, and
- * whose balances are no longer those of its genesis. It prints the transcript, from which the
- * page's sample output comes.
+ * Types the first upgrade of {@code docs/tasks/upgrade-a-network.md}, without its change of
+ * network. The chains have no default parameter, and their balances are no longer those of their
+ * genesis.
  */
 @NotInMainnetBuild
 @Simulated
@@ -36,10 +36,6 @@ class UpgradeRunbookIT {
   private static final Runbook PAGE = new Runbook(Path.of("docs/tasks/upgrade-a-network.md"));
   private static final String RICH = new Address(SoleValidator.NETWORK, Actors.v(1)).toString();
   private static final String PAID = new Address(SoleValidator.NETWORK, Actors.v(2)).toString();
-
-  /** These need a glob, an IPFS node, the tools jar or a stopped node. */
-  private static final String ELSEWHERE =
-      "adn (verify certificate|proposal publish|upgrade rehearse|block drop) .*";
 
   @TempDir private Path directory;
   private SoleValidator validator;
@@ -64,8 +60,8 @@ class UpgradeRunbookIT {
       JsonNode before = get("/network/genesis");
 
       PAGE.commands().stream()
-          .takeWhile(command -> !command.startsWith("adn proposal withdraw"))
-          .filter(command -> !command.matches(ELSEWHERE))
+          .takeWhile(command -> !command.contains("mainnet"))
+          .map(command -> command.replaceAll(" --network testnet| --activate-in \\w+", ""))
           .forEach(this::type);
 
       JsonNode after = get("/network/genesis");
@@ -87,7 +83,8 @@ class UpgradeRunbookIT {
 
   private void theProposalCanStillBeVerified() {
     JsonNode verified =
-        SoleValidator.command("proposal", "verify", proposal, "--node", validator.node().rest());
+        SoleValidator.command(
+            "proposal", "show", "--verify", proposal, "--node", validator.node().rest());
     assertThat(verified.path("status").asText()).isEqualTo("approved");
     assertThat(verified.at("/changes/differences")).isEmpty();
     assertThat(verified.at("/changes/old/delta/supply").asLong())
@@ -98,14 +95,14 @@ class UpgradeRunbookIT {
   private void type(String command) {
     awaitTurnOf(command);
     String[] words =
-        Stream.of(Runbook.arguments(command.replace(" yes ", " yes --yes ")))
+        Stream.of(Runbook.arguments(command.replaceFirst(" (yes|propose) ", " $1 --yes ")))
             .map(this::filled)
             .toArray(String[]::new);
     Adn.Outcome outcome = Adn.run(words);
     System.out.println("$ " + command + "\n" + outcome.err() + outcome.out());
     assertThat(outcome.exitCode()).as("%s%n%s", command, outcome).isZero();
     assertThat(outcome.err() + outcome.out()).as(command).doesNotContainIgnoringCase("drops all");
-    if (command.startsWith("adn proposal submit")) {
+    if (command.startsWith("adn upgrade propose")) {
       proposal = validator.newestProposal(0).path("proposal_id").asText();
     }
   }
@@ -113,8 +110,8 @@ class UpgradeRunbookIT {
   private String filled(String word) {
     return switch (word) {
       case "node1" -> validator.home().toString();
-      case "next", "upgrade.terms" -> directory.resolve(word).toString();
-      case "ID", "dad852e6..." -> proposal;
+
+      case "ID" -> proposal;
       case "ADDRESS" -> PAID;
       default -> word;
     };
@@ -122,11 +119,7 @@ class UpgradeRunbookIT {
 
   /** Lets the time pass that a reader would wait before this command. */
   private void awaitTurnOf(String command) {
-    if (command.startsWith("adn upgrade preflight")) {
-      validator.until(
-          "/v1/journal/streams/governor/events",
-          events -> events.body().toString().contains("genesis-rebuilt"));
-    } else if (command.startsWith("adn upgrade status --watch")) {
+    if (command.startsWith("adn upgrade status --watch")) {
       validator.until(
           "/v1/proposals/" + proposal + "/tally",
           tally -> !tally.body().path("committed").isEmpty());

@@ -79,7 +79,7 @@ class GovernanceIT {
   }
 
   private void proposalVerifyRebuildsBothGenesisBlocksBeforeAnyoneVotes() {
-    assertThat(adn(0, "proposal", "verify", id, "--home", node.home()))
+    assertThat(adn(0, "proposal", "show", "--verify", id, "--home", node.home()))
         .contains(proposal("alpha_expected_hash"), proposal("delta_expected_hash"));
   }
 

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.alphadelta.app.Upgrades;
 import org.alphadelta.cli.root.Commands;
 import org.alphadelta.config.BuildInfo;
 import org.alphadelta.crypto.QuickKeys;
@@ -111,7 +112,7 @@ public final class Cli {
     // As in Main, because building all commands takes longer than most of them run.
     int exitCode =
         Commands.buildTreeFor(context, texts)
-            .orElseGet(() -> Commands.buildFullTree(context, List.of()))
+            .orElseGet(() -> Commands.buildFullTree(context, Upgrades.commands()))
             .execute(texts);
     return new Outcome(exitCode, out.toString(), err.toString());
   }
@@ -121,9 +122,9 @@ public final class Cli {
     return run((Object[]) Typed.words(line, values));
   }
 
-  /** Drafts a proposal for height 100000 and prints it as JSON. */
-  Outcome draft(Path terms, Path parameters, Path source) {
-    return type(Typed.DRAFT + " --source %s -o json", terms, parameters, 100_000, source);
+  /** Drafts a proposal for height 100000 from a home, and prints it as JSON. */
+  Outcome draft(Path out, Path parameters, Path home) {
+    return type(Typed.DRAFT + " --home %s -o json", out, parameters, 100_000, home);
   }
 
   /** Creates a home with keys that are quick to read, and returns its validator's address. */

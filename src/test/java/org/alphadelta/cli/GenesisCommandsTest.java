@@ -3,7 +3,6 @@ package org.alphadelta.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -11,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.TestFiles;
 import org.alphadelta.access.InputFile;
 import org.alphadelta.config.BuildInfo;
@@ -127,13 +127,14 @@ class GenesisCommandsTest {
   }
 
   @Test
+  @NotInMainnetBuild
   void aSuccessorIsCreatedFromAStoppedHome() throws Exception {
     imports(pair).exitsWith(0);
 
     cli.type("genesis create --from %s --out %s", home, directory.resolve("next")).exitsWith(0);
 
-    Cli.Outcome drafted = cli.draft(directory.resolve("terms"), directory.resolve("next"), pair);
-    assertThat(drafted.err()).isEmpty();
+    Cli.Outcome drafted = cli.draft(directory.resolve("terms"), directory.resolve("next"), home);
+    assertThat(drafted.err()).doesNotContain("DROPS");
     assertThat(drafted.json().path("drops_balances").asBoolean()).isFalse();
     assertThat(drafted.json().at("/changes/differences")).isEmpty();
   }
@@ -448,15 +449,18 @@ class GenesisCommandsTest {
   }
 
   @Test
+  @NotInMainnetBuild
   void draftWritesTermsAndCheckRejectsInvalidTerms() throws Exception {
     createWith("next", "--generation 1");
-    Path terms = directory.resolve("upgrade.terms");
+    imports(pair).exitsWith(0);
+    Path draft = directory.resolve("draft");
+    Path terms = draft.resolve("upgrade.terms");
 
-    Cli.Outcome drafted = cli.draft(terms, directory.resolve("next"), pair).exitsWith(0);
+    Cli.Outcome drafted = cli.draft(draft, directory.resolve("next"), home).exitsWith(0);
     assertThat(drafted.json().path("drops_balances").asBoolean()).isTrue();
     assertThat(drafted.json().path("target_generation").asInt()).isEqualTo(1);
-    assertThat(new JsonMapper().readTree(Files.readString(directory.resolve("upgrade.terms.json"))))
-        .isEqualTo(drafted.json());
+    assertThat(drafted.json().path("readiness_required").asBoolean()).isTrue();
+    cli.run("proposal", "show", draft, "--source", pair).exitsWith(0);
     cli.run("proposal", "show", terms, "--source", pair).exitsWith(0);
     create("theirs", "testnet", other);
 
@@ -478,34 +482,37 @@ class GenesisCommandsTest {
   }
 
   @Test
+  @NotInMainnetBuild
   void draftWritesNothingIfAnOutputFileExists() throws IOException {
     createWith("next", "--generation 1");
     Path next = directory.resolve("next");
-    Path copy = Files.writeString(directory.resolve("t.json"), "mine");
+    imports(pair).exitsWith(0);
 
-    cli.draft(copy, next, pair).isRefused(2, copy.toString());
-    cli.draft(directory.resolve("t"), next, pair).isRefused(2, copy.toString());
-    assertThat(copy).hasContent("mine");
-    assertThat(directory.resolve("t")).doesNotExist();
+    cli.draft(next, next, home).isRefused(2, next.toString());
+    assertThat(next.resolve("upgrade.terms")).doesNotExist();
   }
 
   @Test
+  @NotInMainnetBuild
   void aFileInPlaceOfADirectoryIsAUsageError() {
-    cli.draft(directory.resolve("t"), pins, pair).isRefused(2, pins.toString());
+    imports(pair).exitsWith(0);
+    cli.draft(directory.resolve("t"), pins, home).isRefused(2, pins.toString());
     createWith("genesis/pins.json/next", "--generation 1").isRefused(2, pins.toString());
   }
 
   @Test
   void proposalVerifyDoesNotIgnoreAPinFile() {
-    cli.type("proposal verify %s --home %s --pins %s", "ab".repeat(32), home, pins)
+    cli.type("proposal show %s --home %s --pins %s", "ab".repeat(32), home, pins)
         .isRefused(2, "--pins");
   }
 
   @Test
+  @NotInMainnetBuild
   void draftRefusesAForbiddenTarget() {
     createWith("next", "--generation 2");
 
-    cli.draft(directory.resolve("t"), directory.resolve("next"), pair)
+    imports(pair).exitsWith(0);
+    cli.draft(directory.resolve("t"), directory.resolve("next"), home)
         .isRefused(3, "forbidden-target");
     assertThat(directory.resolve("t")).doesNotExist();
   }

@@ -60,7 +60,7 @@ class HostileTextTest {
         "proposal show ID",
         "proposal tally ID --votes",
         "proposal tally ID",
-        "proposal verify ID --params .",
+        "proposal show ID --verify --params .",
         "journal streams",
         "journal show governor",
         "journal verify",

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -23,6 +24,7 @@ import org.alphadelta.access.NameLookup;
 import org.alphadelta.api.json.ChainApi.ChainIdJson;
 import org.alphadelta.api.json.ChainApi.CommitteeAtJson;
 import org.alphadelta.api.json.ChainApi.CommitteeJson;
+import org.alphadelta.api.json.ChainApi.HeadJson;
 import org.alphadelta.api.json.ChainApi.TransactionJson;
 import org.alphadelta.api.json.ChainApi.TransactionStatusJson;
 import org.alphadelta.api.json.GenesisApi.AttestationJson;
@@ -31,6 +33,7 @@ import org.alphadelta.api.json.GenesisApi.GenesisPairJson;
 import org.alphadelta.api.json.GenesisApi.PairJson;
 import org.alphadelta.api.json.GenesisApi.UpgradeCertificateJson;
 import org.alphadelta.api.json.GovernanceApi.ProposalJson;
+import org.alphadelta.api.json.GovernanceApi.ProposalsJson;
 import org.alphadelta.api.json.GovernanceApi.TallyJson;
 import org.alphadelta.api.json.JournalApi.RecordsJson;
 import org.alphadelta.api.json.Json;
@@ -56,6 +59,7 @@ import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.KeyFile;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.crypto.Passphrase;
+import org.alphadelta.founding.GenesisFolder;
 import org.alphadelta.genesis.GenesisEvent;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
@@ -203,18 +207,33 @@ class NodeCommandsTest {
   }
 
   @Test
+  void aYesThatCannotBeVerifiedIsNotSent() {
+    node.on("POST /v1/admin/votes", 202, "{\"id\":\"" + ID + "\"}");
+
+    assertThat(run("proposal vote ID yes --yes --home HOME").exitCode()).isNotZero();
+    assertThat(node.asked()).noneMatch(request -> request.startsWith("POST"));
+  }
+
+  @Test
   void aYesVoteNeedsConfirmation() {
     node.on("POST /v1/admin/votes", 202, "{\"id\":\"" + ID + "\"}");
 
-    Cli.Outcome alone = cli.run("proposal", "vote", ID, "yes", "--home", home).exitsWith(6);
+    Cli.Outcome alone = run("proposal vote ID yes --force --home HOME").exitsWith(6);
     assertThat(alone.err()).contains("cannot be changed").contains("--yes");
 
-    new Cli().answering("n").run("proposal", "vote", ID, "yes", "--home", home).exitsWith(6);
+    new Cli()
+        .answering("n")
+        .run("proposal", "vote", ID, "yes", "--force", "--home", home)
+        .exitsWith(6);
     cli.run("proposal", "withdraw", ID, "--home", home).exitsWith(6);
     assertThat(node.asked()).noneMatch(request -> request.startsWith("POST"));
 
-    new Cli().answering("y").run("proposal", "vote", ID, "yes", "--home", home).exitsWith(0);
-    assertThat(cli.type("proposal vote %s yes --home %s --yes", ID, home).exitsWith(0).err())
+    new Cli()
+        .answering("y")
+        .run("proposal", "vote", ID, "yes", "--force", "--home", home)
+        .exitsWith(0);
+    assertThat(
+            cli.type("proposal vote %s yes --force --home %s --yes", ID, home).exitsWith(0).err())
         .startsWith("warning: ")
         .contains(ID);
   }
@@ -237,15 +256,16 @@ class NodeCommandsTest {
                 CommitteeJson.of(NetworkId.TESTNET, source.committee()),
                 source.committee().canonical()));
 
-    Cli.Outcome early = run("proposal vote ID yes --yes --home HOME").exitsWith(0);
-    assertThat(early.errLines().getFirst()).contains("DROPS ALL BALANCES");
+    Cli.Outcome early = run("proposal vote ID yes --force --yes --home HOME").exitsWith(0);
+    assertThat(early.errLines().get(1)).as("after the failed proof").contains("DROPS ALL BALANCES");
     assertThat(early.err()).contains(Responses.address(4).toString());
 
     for (ChainKind kind : ChainKind.values()) {
       new ParameterStore(new FileDisk(), new HomeLayout(home))
           .write(target.of(kind).parameters().canonical());
     }
-    assertThat(run("proposal vote ID yes --home HOME").exitsWith(6).err()).contains("21 credits");
+    assertThat(run("proposal vote ID yes --force --home HOME").exitsWith(6).err())
+        .contains("21 credits");
   }
 
   @Test
@@ -258,7 +278,7 @@ class NodeCommandsTest {
     refused(run("proposal vote abcd yes --yes --home HOME"), 3, "unknown-proposal");
     assertThat(node.asked()).noneMatch(request -> request.startsWith("POST"));
 
-    assertThat(run("proposal vote 5F5F5F5F5F... yes --yes --home HOME").exitsWith(0).err())
+    assertThat(run("proposal vote 5F5F5F5F5F... yes --force --yes --home HOME").exitsWith(0).err())
         .contains(ID);
     assertThat(node.asked().getLast()).contains(ID);
   }
@@ -350,6 +370,28 @@ class NodeCommandsTest {
   }
 
   @Test
+  void theRivalsOnANodeOfTheLastReleaseFollowFromItsTallies() {
+    GenesisPair source = Pairs.testnet(4);
+    TestChains chains = Pairs.chains(source);
+    ProposalTerms terms = Pairs.terms(source, Pairs.successor(source, 3, 7), 45);
+    List<Hash> ids = List.of(Pairs.propose(chains, 1, terms), Pairs.propose(chains, 2, terms));
+    List<ProposalJson> open =
+        Json.mapList(
+            ids,
+            id -> ProposalJson.of(chains.alpha.state().governance().proposal(id).orElseThrow()));
+    node.on("GET /v1/proposals?skip=0", new ProposalsJson(7, open, Optional.empty()));
+    for (ProposalJson one : open) {
+      ObjectNode tally = (ObjectNode) Json.toTree(Responses.tally("rule", true));
+      tally.put("proposal_id", one.proposalId().hex()).remove("rivals");
+      node.on("GET /v1/proposals/" + one.proposalId(), one)
+          .on("GET /v1/proposals/" + one.proposalId() + "/tally", 200, tally.toString());
+    }
+
+    assertThat(run("proposal tally " + ids.getLast() + " --home HOME").exitsWith(0).out())
+        .contains("withdraw " + ids.getFirst().brief());
+  }
+
+  @Test
   void aTallySaysHowFarItsHeightsAre() {
     node.on("GET /v1/proposals/" + ID + "/tally", Responses.tally("rule", true))
         .on(
@@ -357,7 +399,8 @@ class NodeCommandsTest {
             200,
             "{\"alpha\":{\"parameters\":{\"block_interval_millis\":600000}}}");
 
-    assertThat(run("proposal tally ID --home HOME").out()).contains("30 (in 23 blocks, about 4 h)");
+    assertThat(run("proposal tally ID --home HOME").out())
+        .contains("30 (in about 4 h, at ", "40 (in about 6 h, at ");
   }
 
   /** Serves certificates of upgrades of testnet g0 at height 45, with these proposal ids. */
@@ -495,8 +538,9 @@ class NodeCommandsTest {
 
   @Test
   void submitPinsBothParameterFilesBeforeItProposes() throws Exception {
-    ChainId alpha = genesis().id().chain(ChainKind.ALPHA);
-    Path terms = draft();
+    GenesisPair source = Pairs.testnet(4);
+    ChainId alpha = source.id().chain(ChainKind.ALPHA);
+    Path terms = draft(source);
     ProposalTerms drafted = InputFile.read(terms, ProposalTerms.CODEC);
     Transaction body = new Transaction(alpha, Actors.v(1), 7, new Payload.SubmitProposal(drafted));
     TransactionJson sent =
@@ -506,12 +550,14 @@ class NodeCommandsTest {
         .on("POST /v1/admin/proposals", 202, "{\"id\":\"" + ID + "\"}");
 
     Cli.Outcome submitted =
-        cli.type("proposal submit %s --home %s --params %s", terms, home, directory.resolve("next"))
+        cli.type(
+                "proposal submit %s --yes --home %s --params %s",
+                terms, home, directory.resolve("next"))
             .exitsWith(0);
 
     assertThat(submitted.errLines().getFirst()).contains("DROPS ALL BALANCES");
     assertThat(submitted.out()).contains(drafted.id(alpha, Actors.v(1), 7).hex());
-    assertThat(node.asked().get(2))
+    assertThat(node.asked().stream().filter(one -> one.startsWith("POST")).toList().get(2))
         .contains(InputFile.read(terms, ProposalTerms.CODEC).canonical().hex());
     refused(
         cli.run("proposal", "submit", terms, "--home", home),
@@ -523,7 +569,7 @@ class NodeCommandsTest {
   void verifyTakesTheChainFromItsHomeAndNotFromTheNode() throws Exception {
     serveGenesis(genesis());
     Files.copy(directory.resolve("genesis/pins.json"), home.resolve("config/pins.json"));
-    refused(cli.run("proposal", "verify", ID, "--home", home), 3, "no genesis");
+    refused(cli.run("proposal", "show", "--verify", ID, "--home", home), 3, "no genesis");
   }
 
   @Test
@@ -625,15 +671,26 @@ class NodeCommandsTest {
     return InputFile.read(directory.resolve("genesis/genesis.pair"), GenesisPair.CODEC);
   }
 
-  private Path draft() {
-    run(
-        "genesis create --network testnet --generation 1 --governor ADDRESS --out "
-            + directory.resolve("next"));
-    Path terms = directory.resolve("upgrade.terms");
-
-    cli.draft(terms, directory.resolve("next"), directory.resolve("genesis/genesis.pair"))
-        .exitsWith(0);
-    return terms;
+  /**
+   * Serves the chains at height 1, and writes a file of terms apart from its genesis, as 0.4.0 did.
+   */
+  private Path draft(GenesisPair source) throws IOException {
+    ChainIdJson alpha = ChainIdJson.of(source.id().chain(ChainKind.ALPHA));
+    serveGenesis(source);
+    node.on(
+            "GET /network/alpha/height/latest",
+            new HeadJson(alpha, 1, source.alpha().hash(), Optional.empty()))
+        .on(
+            "GET /testnet/alpha/committee/latest?generation=0",
+            new CommitteeAtJson(
+                alpha,
+                1,
+                CommitteeJson.of(NetworkId.TESTNET, source.committee()),
+                source.committee().canonical()));
+    GenesisPair target = Pairs.successor(source, 3, 7);
+    GenesisFolder.create(directory.resolve("next"), target);
+    return Files.write(
+        directory.resolve("upgrade.terms"), Pairs.terms(source, target, 40).canonical().toArray());
   }
 
   private void serveGenesis(GenesisPair pair) {

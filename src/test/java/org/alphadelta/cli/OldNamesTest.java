@@ -32,6 +32,18 @@ class OldNamesTest {
   }
 
   @Test
+  void foldedCommandsNameTheirSuccessors() {
+    Typed draft = new Typed();
+    Typed verify = new Typed();
+
+    assertThat(Main.run(draft.shell(), Typed.words("proposal draft terms --params next")))
+        .isEqualTo(2);
+    assertThat(draft.err()).hasLineCount(1).contains("adn upgrade propose");
+    assertThat(Main.run(verify.shell(), Typed.words("proposal verify --help"))).isZero();
+    assertThat(verify.err()).contains("'adn proposal show --verify'");
+  }
+
+  @Test
   void argumentsThatLookLikeAnOldNameStay() {
     List<String> words = List.of("genesis", "diff", "proof", "verify");
 

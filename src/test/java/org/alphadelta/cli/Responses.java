@@ -114,7 +114,8 @@ public final class Responses {
         List.of(),
         List.of(address(3)),
         remaining,
-        new ToleranceJson("none", 1, "1", 5, GovernorBound.of(4)));
+        new ToleranceJson("none", 1, "1", 5, GovernorBound.of(4)),
+        Optional.of(List.of()));
   }
 
   public static ProblemJson problem(int status, String code, String detail, Optional<String> hint) {

@@ -11,8 +11,8 @@ import java.util.stream.Stream;
 
 /** Captures the output of a command that runs without a terminal. */
 public final class Typed {
-  /** Takes the file to write, the folder of the new genesis, and the activation height. */
-  public static final String DRAFT = "proposal draft %s --params %s --activation-height %s";
+  /** Takes the directory to write, the folder of the new genesis, and the activation height. */
+  public static final String DRAFT = "upgrade propose --out %s --params %s --activation-height %s";
 
   private final StringWriter out = new StringWriter();
   private final StringWriter err = new StringWriter();

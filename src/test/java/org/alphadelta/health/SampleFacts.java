@@ -5,6 +5,7 @@ import static org.alphadelta.governance.Actors.v;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import org.alphadelta.chain.Freshness;
@@ -80,6 +81,7 @@ public final class SampleFacts {
               Optional.empty()),
           new HealthSnapshot.Upgrades(
               100,
+              OptionalLong.of(2_000),
               List.of(),
               Optional.empty(),
               false,

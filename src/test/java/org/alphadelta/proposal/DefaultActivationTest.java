@@ -3,7 +3,6 @@ package org.alphadelta.proposal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import java.util.stream.Stream;
 import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.governance.Actors;
@@ -13,20 +12,15 @@ import org.junit.jupiter.api.Test;
 
 class DefaultActivationTest {
   @Test
-  void theHeightIsValidFromNowUntilTheStatedDeadline() {
+  void theHeightLeavesTimeToSubmitTheProposal() {
     ChainParameters chain =
         Pairs.first(NetworkId.TESTNET, Actors.committee(4, 0)).alpha().parameters().chain();
     for (int members : List.of(1, 200)) {
-      DefaultActivation proposed = DefaultActivation.of(70, chain, members);
+      long height = DefaultActivation.heightAt(70, chain, members);
 
-      assertThat(proposed.submitBy()).isGreaterThan(71);
-      assertThat(
-              Stream.of(71L, proposed.submitBy(), proposed.submitBy() + 1)
-                  .map(
-                      at ->
-                          ProposalRules.checkHeights(proposed.height(), at, chain, members)
-                              .isEmpty()))
-          .containsExactly(true, true, false);
+      assertThat(ProposalRules.checkHeights(height, 71, chain, members)).isEmpty();
+      assertThat(ProposalRules.checkHeights(height, 71 + chain.votingPeriod() / 4, chain, members))
+          .isEmpty();
     }
   }
 }

@@ -187,7 +187,7 @@ public final class Pairs {
         target.alpha().parameters().cid(),
         delta.hash(),
         target.delta().parameters().cid(),
-        3,
+        target.alpha().parameters().deltaMinAlphaBlocks(),
         1,
         0,
         true,

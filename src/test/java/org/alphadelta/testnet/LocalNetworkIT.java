@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.alphadelta.api.json.Json;
-import org.alphadelta.cli.Typed;
 import org.alphadelta.harness.HomeSetup;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.Postgres;
@@ -217,12 +216,9 @@ class LocalNetworkIT {
 
   private String propose(String differences) {
     assertThat(Waiting.until(PATIENCE, () -> LiveMember.in(home()).newestHeight() > 1)).isTrue();
-    Path next = directory.resolve("next");
-    adn(
-        "genesis create --from %s --yes --out %s --block-interval-ms 200 %s",
-        home(), next, differences);
-    adn(Typed.DRAFT + " --home %s", next + "/terms", next, 100_000, home());
-    return adn("proposal submit %s/terms --yes --home %s --wait", next, home())
+    return adn(
+            "upgrade propose --home %s --yes --wait --activation-height 100000 --block-interval-ms 200 %s",
+            home(), differences)
         .path("proposal_id")
         .asText();
   }

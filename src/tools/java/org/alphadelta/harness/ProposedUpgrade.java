@@ -115,11 +115,10 @@ public record ProposedUpgrade(
    */
   public static void propose(LiveNetwork network, LiveMember proposer, long activation) {
     Path parameters = network.directory().resolve("successor");
-    Path terms = parameters.resolve(proposer.name() + "-" + activation + ".terms");
-    List<String> files = words("%s --params %s --home %s", terms, parameters, proposer.home());
     OperatorCommands.json(
-        words("proposal draft %s --activation-height %s --readiness-required", files, activation));
-    OperatorCommands.json(words("proposal submit %s --yes", files));
+        words(
+            "upgrade propose --yes --params %s --activation-height %s --home %s",
+            parameters, activation, proposer.home()));
   }
 
   private static List<ProposalJson> proposals(LiveMember member) {
@@ -144,11 +143,11 @@ public record ProposedUpgrade(
 
   /**
    * Casts a validator's vote on the upgrade. First waits until the validator's node has rebuilt the
-   * proposed genesis blocks.
+   * proposed genesis blocks. A failed check of its machine does not stop the vote.
    */
   public void vote(LiveMember member, String ballot) {
     awaitRebuild(member);
-    adn("proposal", "vote", id, ballot, "--home", member.home(), "--yes");
+    adn("proposal", "vote", id, ballot, "--home", member.home(), "--yes", "--force");
   }
 
   public void awaitRebuild(LiveMember member) {

@@ -85,7 +85,7 @@ record UpgradeChecks(
         () ->
             Optional.of(scene.node(voter)).filter(node -> node.has("governor", "genesis-rebuilt")));
     return check.tryCommand(
-        "proposal verify %s --home %s", proposal.hex(), scene.node(voter).home());
+        "proposal show %s --verify --home %s", proposal.hex(), scene.node(voter).home());
   }
 
   /** Runs when blocks hold all votes and readiness reports. */
@@ -128,7 +128,7 @@ record UpgradeChecks(
       List<String> approved = check.log().takeSignerApprovedCommands();
       check.recordCheckOfAll(
           "signer.approvals",
-          List.of("adn tx transfer", "adn proposal submit", "adn proposal vote"),
+          List.of("adn tx transfer", "adn upgrade propose", "adn proposal vote"),
           command -> approved.stream().anyMatch(typed -> typed.startsWith(command)),
           "were refused until the signer's operator approved them");
     }
@@ -204,8 +204,8 @@ record UpgradeChecks(
         scene
             .terminal()
             .type(
-                "proposal submit %s --yes --params %s --home %s",
-                files.resolve("upgrade.terms"), files, home(noVoters().getFirst()).root());
+                "upgrade propose --yes --params %s --home %s",
+                files, home(noVoters().getFirst()).root());
     scene.recordInspection(
         "split.once",
         second.exitCode() == ExitCode.NO && second.err().contains("upgrade-approved"),

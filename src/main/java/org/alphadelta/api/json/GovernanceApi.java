@@ -20,6 +20,7 @@ import org.alphadelta.core.chain.Role;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.governance.BallotCount;
 import org.alphadelta.governance.CastBallot;
+import org.alphadelta.governance.DecisionOrder;
 import org.alphadelta.governance.Proposal;
 import org.alphadelta.governance.ProposalStatus;
 import org.alphadelta.governance.ProposalTerms;
@@ -70,6 +71,10 @@ public interface GovernanceApi {
           p.publics().no(),
           p.publics().abstain(),
           TermsJson.of(p.terms()));
+    }
+
+    public DecisionOrder decisionOrder() {
+      return new DecisionOrder(terms.activationHeight(), createdAtHeight, proposalId);
     }
   }
 
@@ -194,6 +199,7 @@ public interface GovernanceApi {
    *
    * @param divergent the voters whose computed genesis hashes differ from those in the proposal
    * @param stayers the validators that would remain on the old (source) chain
+   * @param rivals the other open proposals that can still pass; a node of 0.4.0 does not list them
    */
   record TallyJson(
       Hash proposalId,
@@ -211,13 +217,18 @@ public interface GovernanceApi {
       List<Address> committed,
       List<Address> divergent,
       List<ValidatorJson> stayers,
-      ToleranceJson tolerates) {
+      ToleranceJson tolerates,
+      Optional<List<RivalJson>> rivals) {
     /**
      * Converts a tally to JSON. {@code lastSeen} maps each validator to the last height that it
      * signed.
      */
     public static TallyJson of(
-        Proposal proposal, Tally t, long freezeHeight, Map<PublicKey, Long> lastSeen) {
+        Proposal proposal,
+        Tally t,
+        long freezeHeight,
+        Map<PublicKey, Long> lastSeen,
+        List<RivalJson> rivals) {
       NetworkId source = proposal.terms().sourceNetwork();
       return new TallyJson(
           t.proposal(),
@@ -240,7 +251,8 @@ public interface GovernanceApi {
               t.oldChain().members(),
               ChainApi.formatTolerance(t.newChain().faults()),
               t.newChain().members(),
-              t.newChain().governors()));
+              t.newChain().governors()),
+          Optional.of(rivals));
     }
   }
 

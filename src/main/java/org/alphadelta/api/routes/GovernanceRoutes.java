@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -23,18 +24,23 @@ import org.alphadelta.api.json.GovernanceApi.TallyJson;
 import org.alphadelta.api.json.GovernanceApi.VoteJson;
 import org.alphadelta.api.json.GovernanceApi.VotesJson;
 import org.alphadelta.api.json.Json;
+import org.alphadelta.api.json.RivalJson;
 import org.alphadelta.chain.LedgerView;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.HeightForecast;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.genesis.Genesis;
+import org.alphadelta.governance.Approval;
 import org.alphadelta.governance.ClosedProposal;
+import org.alphadelta.governance.DecisionOrder;
 import org.alphadelta.governance.GovernanceState;
 import org.alphadelta.governance.Proposal;
+import org.alphadelta.governance.ProposalStatus;
 import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.governance.Tally;
 
@@ -172,7 +178,35 @@ public final class GovernanceRoutes {
             parameters.freeze(),
             view.height(),
             new TreeSet<>(seen.keySet()));
-    return TallyJson.of(proposal, tally, proposal.freezeHeight(parameters), seen);
+    return TallyJson.of(
+        proposal,
+        tally,
+        proposal.freezeHeight(parameters),
+        seen,
+        proposal.status() == ProposalStatus.OPEN
+            ? listRivals(view, proposal, parameters)
+            : List.of());
+  }
+
+  /** All open proposals have the same voters and parameters, because a change lets them lapse. */
+  private static List<RivalJson> listRivals(
+      LedgerView view, Proposal proposal, ChainParameters parameters) {
+    GovernanceState state = view.state().governance();
+    Committee voters = electorate(view, proposal);
+    return RivalJson.listFor(
+        DecisionOrder.of(proposal),
+        state.openProposals().stream()
+            .filter(
+                one -> Tally.canStillPass(one, state, voters, parameters.freeze(), view.height()))
+            .map(
+                one ->
+                    new RivalJson.Contender(
+                        ProposalJson.of(one), Approval.evaluate(one, state, voters).approved()))
+            .toList(),
+        new HeightForecast(
+            view.height(),
+            System.currentTimeMillis(),
+            OptionalLong.of(parameters.blockIntervalMillis())));
   }
 
   /** Returns the committee that votes or voted on a proposal. It never changes under a vote. */

@@ -22,7 +22,7 @@ final class AccountOptions {
       names = "--inherit-accounts",
       description =
           "For an upgrade: each new chain starts with the accounts that its source chain has "
-              + "when the upgrade activates (default with --from, except for mainnet).")
+              + "when the upgrade activates (default if that chain is known, except for mainnet).")
   private boolean inherits;
 
   @Option(

@@ -1,7 +1,5 @@
 package org.alphadelta.cli.genesis;
 
-import static com.google.common.base.Strings.lenientFormat;
-
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -21,7 +19,6 @@ import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.genesis.GenesisPair;
-import org.alphadelta.governance.Progression;
 import org.alphadelta.proposal.SourcePair;
 import org.alphadelta.store.disk.HomeLayout;
 import picocli.CommandLine.Option;
@@ -65,21 +62,15 @@ final class LineageOptions {
       description =
           "For an upgrade without --from, the genesis hash of the Alpha chain that is being "
               + "upgraded. If it is omitted, the genesis.pair file of an upgrade is not written, "
-              + "and 'adn proposal draft' supplies the hash later.")
+              + "and 'adn upgrade propose' supplies the hash later.")
   private Optional<Hash> predecessor = Optional.empty();
 
-  /**
-   * The place of a new genesis.
-   *
-   * @param source the chains that it replaces, if {@code --from} was given
-   * @param node a node of those chains, if one may be running
-   */
-  record Lineage(
-      NetworkId network,
-      int generation,
-      Optional<Hash> predecessor,
-      Optional<SourcePair> source,
-      Optional<NodeHttpClient> node) {}
+  private Optional<NodeHttpClient> sourceNode = Optional.empty();
+
+  /** Returns the node of {@code --from} after {@link #read}, if it may be running. */
+  Optional<NodeHttpClient> node() {
+    return sourceNode;
+  }
 
   /** Reads the source, if any. Fails with exit code 2 for a missing or impossible option. */
   Lineage read(CliContext context) throws IOException, ConfigException {
@@ -92,8 +83,7 @@ final class LineageOptions {
         throw OperatorError.usage(
             "Give --network and --generation, or start from a running network with --from.");
       }
-      return new Lineage(
-          network.get(), generation.get(), predecessor, Optional.empty(), Optional.empty());
+      return new Lineage(network.get(), generation.get(), predecessor, Optional.empty());
     }
     if (isUrl) {
       NodeHttpClient node = NodeHttpClient.at(parseUrl(from.get()));
@@ -118,23 +108,13 @@ final class LineageOptions {
 
   private Lineage successorOf(SourcePair source, Optional<NodeHttpClient> node) {
     GenesisPairId id = source.pair().id();
-    NetworkId target = network.orElse(id.network());
-    int number = generation.orElse(target == id.network() ? id.generation() + 1 : 0);
-    if (!Progression.allowsUpgrade(id.network(), id.generation(), target, number)) {
-      throw OperatorError.usage(
-          lenientFormat(
-              "%s g%s cannot be upgraded to %s g%s. Possible targets: %s.",
-              id.network(),
-              id.generation(),
-              target,
-              number,
-              Progression.describeAllowedTargets(id.network(), id.generation())));
-    }
+    Lineage place = Lineage.after(source, network, generation);
     if (!predecessor.orElse(id.alpha()).equals(id.alpha())) {
       throw OperatorError.usage(
           "--predecessor is not the Alpha genesis hash of --from, which is " + id.alpha() + ".");
     }
-    return new Lineage(target, number, Optional.of(id.alpha()), Optional.of(source), node);
+    sourceNode = node;
+    return place;
   }
 
   private static Optional<NodeHttpClient> findRunningNode(Path home, CliContext context)

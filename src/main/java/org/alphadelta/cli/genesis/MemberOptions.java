@@ -26,7 +26,7 @@ final class MemberOptions {
       names = "--governor",
       paramLabel = "[NAME=]ADDRESS",
       description =
-          "Address of a governor (a validator whose vote decides on upgrades). With --from, "
+          "Address of a governor (a validator whose vote decides on upgrades). In an upgrade, "
               + "adds the member or changes its role or name; a member's name can stand for its address. Can be repeated.")
   private List<String> governors = new ArrayList<>();
 
@@ -35,14 +35,14 @@ final class MemberOptions {
       paramLabel = "[NAME=]ADDRESS",
       description =
           "Address of a public validator (a validator that takes part in consensus but, "
-              + "unlike a governor, does not vouch for a genesis). With --from, adds the member "
+              + "unlike a governor, does not vouch for a genesis). In an upgrade, adds the member "
               + "or changes its role or name; a member's name can stand for its address. Can be repeated.")
   private List<String> publics = new ArrayList<>();
 
   @Option(
       names = "--remove",
       paramLabel = "VALIDATOR",
-      description = "With --from, a member that the new chains do not have. Can be repeated.")
+      description = "In an upgrade, a member that the new chains do not have. Can be repeated.")
   private List<String> removed = new ArrayList<>();
 
   /**

@@ -46,7 +46,18 @@ public record UpgradeChanges(
 
   /** Returns the whole comparison as a table, followed by the bound of the new governors. */
   public List<String> formatTable() {
-    List<String> lines = new ArrayList<>(formatTable(row -> true));
+    return withGovernorBound(formatTable(row -> true));
+  }
+
+  /** Like {@link #formatTable()}, but with only the lines that differ. */
+  public List<String> formatShortTable() {
+    List<String> lines = new ArrayList<>(formatDifferences());
+    lines.add((lines.isEmpty() ? "All" : "All other") + " members and parameters stay the same.");
+    return withGovernorBound(lines);
+  }
+
+  private List<String> withGovernorBound(List<String> table) {
+    List<String> lines = new ArrayList<>(table);
     GovernorBound bound = GovernorBound.of(countGovernors(target));
     lines.add("governors of the target chain: " + bound.summary());
     bound
@@ -84,6 +95,7 @@ public record UpgradeChanges(
 
   private List<Row> rows() {
     List<Row> rows = new ArrayList<>();
+    rows.add(Row.of("network", source.network().toString(), target.network().toString()));
     rows.addAll(accountAndSupplyRows("alpha.", source.alpha(), target.alpha()));
     rows.addAll(accountAndSupplyRows("delta.", source.delta(), target.delta()));
     rows.addAll(memberRows());

@@ -2,8 +2,6 @@ package org.alphadelta.cli.journal;
 
 import static com.google.common.base.Strings.lenientFormat;
 
-import java.nio.file.Path;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -103,8 +101,8 @@ final class EventFilterOptions {
         selected,
         Set.copyOf(wanted),
         proposal.map(id -> requireKnownPrefix(id, journals)).orElse(""),
-        since.map(typed -> parseTimeMillis("--since", typed, notes)).orElse(0L),
-        until.map(typed -> parseTimeMillis("--until", typed, notes)).orElse(Long.MAX_VALUE),
+        since.map(typed -> TypedTime.parseFromNow("--since", typed, notes)).orElse(0L),
+        until.map(typed -> TypedTime.parseFromNow("--until", typed, notes)).orElse(Long.MAX_VALUE),
         text,
         severity);
   }
@@ -137,16 +135,5 @@ final class EventFilterOptions {
    */
   private static String shortTypeName(String type) {
     return type.matches("[^.]+[.].+[.][0-9]+") ? EventCodecs.kindOf(type) : type;
-  }
-
-  /**
-   * Parses a time or an age into Unix milliseconds. {@code notes} is told the zone of a local time.
-   */
-  static long parseTimeMillis(String option, String text, Consumer<String> notes) {
-    return new TypedTime(
-            Instant.ofEpochMilli(System.currentTimeMillis()),
-            LocalZone.find(Optional.ofNullable(System.getenv("TZ")), Path.of("/etc/localtime")),
-            notes)
-        .parseMillis(option, text);
   }
 }

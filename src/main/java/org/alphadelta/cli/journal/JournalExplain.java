@@ -205,12 +205,10 @@ final class JournalExplain extends AdnCommand {
           "The topic 'missed' reads the events of all machines. Leave out --machine.");
     }
     long from =
-        since
-            .map(text -> EventFilterOptions.parseTimeMillis("--since", text, this::printNote))
-            .orElse(0L);
+        since.map(text -> TypedTime.parseFromNow("--since", text, this::printNote)).orElse(0L);
     long to =
         until
-            .map(text -> EventFilterOptions.parseTimeMillis("--until", text, this::printNote))
+            .map(text -> TypedTime.parseFromNow("--until", text, this::printNote))
             .orElse(Long.MAX_VALUE);
     if (from > to) {
       throw OperatorError.usage("--since is later than --until. Swap them.");

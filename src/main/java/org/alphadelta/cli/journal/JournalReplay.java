@@ -73,7 +73,7 @@ final class JournalReplay extends JournalVerb {
         to.filter(TypedIds::isEventId).map(text -> TypedIds.parseEventId("--to", text));
     long untilMillis =
         to.filter(text -> event.isEmpty())
-            .map(text -> EventFilterOptions.parseTimeMillis("--to", text, this::printNote))
+            .map(text -> TypedTime.parseFromNow("--to", text, this::printNote))
             .orElse(Long.MAX_VALUE);
     // Streams that have passed the --to time. They stay finished even if a later event has an
     // earlier time, because a replay cannot skip events.

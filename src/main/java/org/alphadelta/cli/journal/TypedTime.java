@@ -4,6 +4,7 @@ import static com.google.common.base.Strings.lenientFormat;
 import static java.util.Objects.requireNonNullElse;
 
 import java.math.BigDecimal;
+import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -28,7 +29,7 @@ import org.alphadelta.core.OperatorError;
  *
  * @param localZone empty if this machine's zone is not certain
  */
-record TypedTime(Instant now, Optional<ZoneId> localZone, Consumer<String> notes) {
+public record TypedTime(Instant now, Optional<ZoneId> localZone, Consumer<String> notes) {
   private static final Pattern TIMESTAMP =
       Pattern.compile(
           "(?:(?<weekday>(?:mon|tue|wed|thu|fri|sat|sun)[a-z]*) )?"
@@ -41,6 +42,17 @@ record TypedTime(Instant now, Optional<ZoneId> localZone, Consumer<String> notes
           .withResolverStyle(ResolverStyle.STRICT);
   private static final DateTimeFormatter ABBREVIATION =
       DateTimeFormatter.ofPattern("zzz", Locale.US);
+
+  /**
+   * Parses a time or an age into Unix milliseconds. {@code notes} is told the zone of a local time.
+   */
+  public static long parseFromNow(String option, String text, Consumer<String> notes) {
+    return new TypedTime(
+            Instant.ofEpochMilli(System.currentTimeMillis()),
+            LocalZone.find(Optional.ofNullable(System.getenv("TZ")), Path.of("/etc/localtime")),
+            notes)
+        .parseMillis(option, text);
+  }
 
   /**
    * Returns Unix milliseconds. For a local time, it passes the zone that it used to {@code notes}.

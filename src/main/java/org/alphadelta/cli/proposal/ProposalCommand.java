@@ -13,7 +13,7 @@ import picocli.CommandLine.Command;
 @Command(
     name = "proposal",
     description = {
-      "Propose, review and vote on upgrades and on changes of the validators or parameters.",
+      "Review and vote on proposals, and propose changes of the validators or parameters. 'adn upgrade propose' proposes an upgrade.",
       "Proposing is not voting: the proposer votes like every other governor."
     },
     footer = {
@@ -32,9 +32,7 @@ public final class ProposalCommand extends CommandGroup {
     List<Class<?>> all =
         new ArrayList<>(
             List.of(
-                ProposalDraft.class,
                 ProposalPublish.class,
-                ProposalVerify.class,
                 ProposalList.class,
                 ProposalShow.class,
                 ProposalTally.class,

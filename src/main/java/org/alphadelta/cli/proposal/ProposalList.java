@@ -19,6 +19,7 @@ import org.alphadelta.cli.validator.ValidatorText;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.HeightForecast;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.governance.ChangeStatus;
 import org.alphadelta.governance.ProposalStatus;
@@ -61,21 +62,21 @@ final class ProposalList extends AdnCommand {
 
   private record Row(
       Hash id, boolean closed, long height, String line, Optional<Rationale> rationale) {
-    static Row of(ProposalJson one) {
+    static Row of(ProposalJson one, HeightForecast forecast) {
       return new Row(
           one.proposalId(),
           one.status() != ProposalStatus.OPEN,
           one.createdAtHeight(),
-          ProposalText.formatSummary(one),
+          ProposalText.formatSummary(one, forecast),
           one.terms().rationale());
     }
 
-    static Row of(ChangeJson one) {
+    static Row of(ChangeJson one, HeightForecast forecast) {
       return new Row(
           one.changeId(),
           !one.status().isPending(),
           one.createdAtHeight(),
-          ValidatorText.formatSummary(one),
+          ValidatorText.formatSummary(one, forecast),
           one.rationale());
     }
   }
@@ -91,8 +92,11 @@ final class ProposalList extends AdnCommand {
         .filter(skip -> skip <= limit)
         .ifPresent(skip -> upgrades.addAll(lookup.fetchProposals("", skip, limit)));
     List<ChangeJson> changes = lookup.changeLookup().fetchPendingAndRecent(limit);
+    HeightForecast forecast = lookup.fetchForecast(first.height());
     List<Row> all =
-        Stream.concat(upgrades.stream().map(Row::of), changes.stream().map(Row::of))
+        Stream.concat(
+                upgrades.stream().map(one -> Row.of(one, forecast)),
+                changes.stream().map(one -> Row.of(one, forecast)))
             .sorted(Comparator.comparing(Row::closed).thenComparingLong(row -> -row.height()))
             .toList();
     List<Row> rows =

@@ -1,6 +1,7 @@
 package org.alphadelta.cli.proposal;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -17,6 +18,7 @@ import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.RequestApi.RecordedVoteJson;
 import org.alphadelta.api.json.RequestApi.VoteRequestJson;
 import org.alphadelta.api.json.ValidatorApi.ChangeDetailJson;
+import org.alphadelta.cli.ConfirmOption;
 import org.alphadelta.cli.InclusionOption;
 import org.alphadelta.cli.validator.GovernanceCommand;
 import org.alphadelta.client.Deadline;
@@ -30,12 +32,13 @@ import org.alphadelta.core.chain.Address;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.governance.ProposalStatus;
 import org.alphadelta.ledger.pool.DropReasons;
+import org.alphadelta.proposal.AccountCounts;
 import org.alphadelta.proposal.ProposalLookup;
 import picocli.CommandLine.Command;
 
 /** Base class of the subcommands of {@code adn proposal} that send a transaction. */
 @Command
-abstract class ProposalRequest extends GovernanceCommand {
+public abstract class ProposalRequest extends GovernanceCommand {
   /**
    * A transaction about a proposal.
    *
@@ -60,6 +63,13 @@ abstract class ProposalRequest extends GovernanceCommand {
                   "The vote is recorded, and need not be repeated. It waits for "
                       + waitsFor.orElse("a block."));
     }
+  }
+
+  /** Waits for the node's count of its accounts only if a person will read it. */
+  final Duration countingPatience(ConfirmOption confirmation) {
+    return !confirmation.isGiven() && shell().terminal().isPresent()
+        ? AccountCounts.THOROUGH
+        : AccountCounts.BRIEF;
   }
 
   final ProposalLookup proposalLookup() throws IOException, ConfigException {

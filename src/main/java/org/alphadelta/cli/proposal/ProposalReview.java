@@ -2,35 +2,41 @@ package org.alphadelta.cli.proposal;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import org.alphadelta.api.json.GovernanceApi.TermsJson;
 import org.alphadelta.api.json.Json;
+import org.alphadelta.api.json.RivalJson;
 import org.alphadelta.cli.genesis.UpgradeChanges;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.GenesisHeader;
+import org.alphadelta.founding.AccountsFile;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Rationale;
 import org.alphadelta.proposal.AccountCounts;
 import org.alphadelta.proposal.PairSummary;
 import org.alphadelta.proposal.ProposalLookup;
+import org.alphadelta.proposal.ProposalSource;
 import org.alphadelta.proposal.ProposedFiles;
 import org.alphadelta.proposal.SourcePair;
+import org.alphadelta.proposal.UpgradeDraft;
 
 /**
- * Tells a voter what a proposal changes. Whether it drops the balances follows from the terms
- * alone, so that is known even if nothing else is.
+ * Tells a voter what a proposal changes, and what follows from that. Whether it drops the balances
+ * follows from the terms alone, so that is known even if nothing else is.
  *
  * @param changes empty if the source chains are not available
  * @param notes say why something is unknown
+ * @param rivals the other open proposals that can still pass
  */
 public record ProposalReview(
-    boolean dropsBalances,
-    Optional<UpgradeChanges> changes,
-    List<String> notes,
-    Optional<Rationale> rationale) {
+    TermsJson terms, Optional<UpgradeChanges> changes, List<String> notes, List<RivalJson> rivals) {
   private static final String WARNING =
       "warning: this proposal DROPS ALL BALANCES. The new chains have only the accounts that their"
           + " genesis lists.";
@@ -67,10 +73,20 @@ public record ProposalReview(
       reason = unavailable.lines().getFirst();
     }
     return new ProposalReview(
-        dropsBalances(terms),
+        terms,
         Optional.empty(),
         List.of("Cannot compare the proposal with its source chains. " + reason),
-        terms.rationale());
+        List.of());
+  }
+
+  static ProposalReview ofDraft(UpgradeDraft draft, ProposalSource source, Duration patience) {
+    AccountCounts counts =
+        new AccountCounts(
+            source.node(),
+            draft.folder().map(one -> one.resolve(AccountsFile.STATE)).stream().toList(),
+            patience);
+    return of(TermsJson.of(draft.terms()), source.chains(), draft.target(), counts)
+        .withRivals(source.fetchRivals(draft.terms()));
   }
 
   /** Compares the terms with their source. Parameter files count only if they yield the terms. */
@@ -92,7 +108,7 @@ public record ProposalReview(
     ProposalReview plain = of(terms, PairSummary.ofRunning(source, counts), after);
     ProposalReview review =
         source.findPeriodWarning(target.alpha().parameters()).map(plain::withNote).orElse(plain);
-    return review.dropsBalances && !isSupplyKnown(after)
+    return dropsBalances(terms) && !isSupplyKnown(after)
         ? review.withNote(
             "The new supply needs the proposal's 'state' directory, or more time. Run 'adn proposal"
                 + " show' with --home or --params.")
@@ -100,16 +116,16 @@ public record ProposalReview(
   }
 
   private static ProposalReview of(TermsJson terms, PairSummary before, PairSummary after) {
-    boolean drops = dropsBalances(terms);
+
     return new ProposalReview(
-        drops,
-        Optional.of(UpgradeChanges.of(!drops, before, after)),
+        terms,
+        Optional.of(UpgradeChanges.of(!dropsBalances(terms), before, after)),
         isSupplyKnown(before)
             ? List.of()
             : List.of(
                 "The old supply needs a running node, or more time. 'adn proposal show' waits for"
                     + " the node's count."),
-        terms.rationale());
+        List.of());
   }
 
   private static boolean isSupplyKnown(PairSummary pair) {
@@ -119,24 +135,43 @@ public record ProposalReview(
   private ProposalReview withNote(String note) {
     List<String> all = new ArrayList<>(notes);
     all.add(note);
-    return new ProposalReview(dropsBalances, changes, all, rationale);
+    return new ProposalReview(terms, changes, all, rivals);
   }
 
-  /** Returns a command's own lines, followed by the comparison and the proposer's words. */
-  List<String> appendToLines(List<String> own) {
+  ProposalReview withRivals(List<RivalJson> all) {
+    return new ProposalReview(terms, changes, notes, all);
+  }
+
+  /** Returns a command's own lines, followed by the whole comparison and the rest of the review. */
+  List<String> formatInFull(List<String> own, Predicate<PublicKey> isOwn) {
+    return format(own, UpgradeChanges::formatTable, isOwn);
+  }
+
+  /** Like {@link #formatInFull}, but without the rows that stay the same. */
+  List<String> formatForPrompt(List<String> own, Predicate<PublicKey> isOwn) {
+    return format(own, UpgradeChanges::formatShortTable, isOwn);
+  }
+
+  private List<String> format(
+      List<String> own, Function<UpgradeChanges, List<String>> table, Predicate<PublicKey> isOwn) {
     List<String> lines = new ArrayList<>(own);
-    changes.ifPresent(all -> lines.addAll(all.formatTable()));
+    terms.rationale().map(Rationale::sentence).ifPresent(lines::add);
+    changes.map(table).ifPresent(lines::addAll);
     notes.forEach(note -> lines.add("note: " + note));
-    rationale.map(Rationale::sentence).ifPresent(lines::add);
+    lines.addAll(new Consequences(terms, changes, isOwn).format());
+    lines.addAll(ProposalText.formatRivals(rivals));
     return lines;
   }
 
   /** Returns a command's own JSON object with the keys of this review. */
-  ObjectNode mergeIntoJson(Object own) {
-    ObjectNode json = JsonNodeFactory.instance.objectNode().put("drops_balances", dropsBalances);
+  public ObjectNode mergeIntoJson(Object own, Predicate<PublicKey> isOwn) {
+    ObjectNode json =
+        JsonNodeFactory.instance.objectNode().put("drops_balances", dropsBalances(terms));
     json.setAll((ObjectNode) Json.toTree(own));
     json.set("changes", changes.map(Json::toTree).orElseGet(json::nullNode));
     json.set("notes", Json.toTree(notes));
+    json.set("consequences", Json.toTree(new Consequences(terms, changes, isOwn).sentences()));
+    json.set("rivals", Json.toTree(rivals));
     return json;
   }
 }

@@ -1,34 +1,56 @@
 package org.alphadelta.cli.proposal;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 import org.alphadelta.access.HashPrefix;
+import org.alphadelta.access.HomeFiles;
 import org.alphadelta.access.InputFile;
+import org.alphadelta.api.json.ChainApi.ChainIdJson;
 import org.alphadelta.api.json.GovernanceApi.ProposalJson;
 import org.alphadelta.api.json.GovernanceApi.TallyJson;
 import org.alphadelta.api.json.GovernanceApi.TermsJson;
+import org.alphadelta.cli.AdnCommand;
+import org.alphadelta.cli.MinHeightOption;
 import org.alphadelta.cli.NodeOption;
 import org.alphadelta.cli.OutputFormat;
 import org.alphadelta.cli.validator.ValidatorText;
+import org.alphadelta.client.LightClient;
+import org.alphadelta.client.RemoteGenesis;
 import org.alphadelta.config.ConfigException;
+import org.alphadelta.config.PinFile;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.HeightForecast;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.founding.GenesisFolder;
+import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.ProposalStatus;
 import org.alphadelta.governance.ProposalTerms;
+import org.alphadelta.ipfs.Gateways;
 import org.alphadelta.proposal.AccountCounts;
 import org.alphadelta.proposal.ProposalLookup;
+import org.alphadelta.proposal.ProposalSource;
 import org.alphadelta.proposal.ProposedFiles;
+import org.alphadelta.proposal.ProvenProposal;
+import org.alphadelta.proposal.SourcePair;
+import org.alphadelta.proposal.UpgradeDraft;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.Spec;
 
-/** {@code adn proposal show}: prints a proposal of a node, or checks and prints a draft. */
+/** {@code adn proposal show}: prints or verifies a proposal of a node, or checks a draft. */
 @Command(
     name = "show",
     description = {
@@ -37,39 +59,86 @@ import picocli.CommandLine.Parameters;
     },
     footer = {
       "  adn proposal show 5f0c93ab --home node1",
-      "  adn proposal show upgrade.terms --home node1"
+      "  adn proposal show 5f0c93ab --node http://127.0.0.1:4180 --pins pins.json --out proposed",
+      "  adn proposal show draft --home node1"
     })
-final class ProposalShow extends ReviewingCommand {
+final class ProposalShow extends AdnCommand {
   @Parameters(
-      paramLabel = "ID|FILE",
-      description = "Proposal id or its first digits, or a file from 'adn proposal draft'.")
+      paramLabel = "ID|DIR",
+      description = "Proposal id or its first digits, or a draft from 'adn upgrade propose --out'.")
   private Path subject = Path.of("");
 
   @Option(
       names = "--params",
       paramLabel = "DIR",
       description =
-          "Directory with the parameter files (default: the node's copies, or the directory of FILE).")
+          "Directory with the parameter files (default: the node's copies, or the draft's).")
   private Optional<Path> params = Optional.empty();
 
   @Mixin private final NodeOption node = new NodeOption();
-  @Mixin private final SourceChain source = new SourceChain();
+
+  @Option(
+      names = "--source",
+      paramLabel = "FILE",
+      description =
+          "For a draft, in place of a node: the genesis file of the chains that are to be upgraded. It lists only the first validators.")
+  private Optional<Path> source = Optional.empty();
+
+  @Option(
+      names = "--verify",
+      description =
+          "Read an upgrade with a Merkle proof and rebuild its genesis, as a Yes vote does. Exits with 3 if the result differs, or 4 if a parameter file is missing. --pins, --min-height, --gateway and --out imply it.")
+  private boolean verifies;
+
+  @Option(
+      names = "--pins",
+      paramLabel = "FILE",
+      description =
+          "With --node, the pin file of the governors that must have signed the node's genesis.")
+  private Optional<Path> pins = Optional.empty();
+
+  @Mixin private final MinHeightOption minHeight = new MinHeightOption();
+
+  @Mixin private final GatewayOption gateway = new GatewayOption();
+
+  @Option(
+      names = "--out",
+      paramLabel = "DIR",
+      description =
+          "Write the proposed genesis and its pin file here, for new validators and later joiners.")
+  private Optional<Path> out = Optional.empty();
+
+  @Spec private CommandSpec spec = CommandSpec.create();
 
   @Override
-  protected int run() throws IOException, ConfigException {
+  protected int run() throws IOException, ConfigException, InterruptedException {
     Optional<HashPrefix> typed = parseSubjectAsId();
-    if (typed.isEmpty() || source.isGiven()) {
+    ParseResult given = spec.commandLine().getParseResult();
+    boolean proves =
+        verifies
+            || Stream.of("--pins", "--min-height", "--gateway", "--out")
+                .anyMatch(given::hasMatchedOption);
+    if (typed.isEmpty() || source.isPresent()) {
+      if (proves) {
+        throw OperatorError.usage(
+            "Only a proposal on the chain can be verified. Give its id and a node.");
+      }
       showDraft();
-      return ExitCode.DONE;
+    } else if (proves) {
+      verifyUpgrade(typed.get());
+    } else {
+      ProposalLookup proposals = new ProposalLookup(node.publicClient(context()));
+      Hash id = proposals.resolveId(typed.get());
+      proposals
+          .changeLookup()
+          .find(id)
+          .ifPresentOrElse(
+              change ->
+                  print(
+                      ValidatorText.formatDetail(change, proposals.fetchForecast(change.height())),
+                      change),
+              () -> showUpgrade(proposals, id));
     }
-    ProposalLookup proposals = new ProposalLookup(node.publicClient(context()));
-    Hash id = proposals.resolveId(typed.get());
-    proposals
-        .changeLookup()
-        .find(id)
-        .ifPresentOrElse(
-            change -> print(ValidatorText.formatDetail(change), change),
-            () -> showUpgrade(proposals, id));
     return ExitCode.DONE;
   }
 
@@ -89,40 +158,156 @@ final class ProposalShow extends ReviewingCommand {
   private void showUpgrade(ProposalLookup proposals, Hash id) {
     ProposalJson json = proposals.fetchSubresource(id, "", ProposalJson.class);
     warnIfBalancesDropped(json.terms());
-    boolean showsDeadlines = json.status() == ProposalStatus.OPEN && format() == OutputFormat.TEXT;
-    List<String> fields =
-        ProposalText.formatFields(
-            json,
-            json.terms().successor(),
-            showsDeadlines
-                ? proposals.fetchSubresource(id, "/tally", TallyJson.class).height()
-                : Long.MAX_VALUE,
-            showsDeadlines ? proposals.fetchBlockIntervalMillis() : OptionalLong.empty());
     progress().showActivity("Counting accounts");
     ProposedFiles files = proposals.parameterFileSources(id, params, node.readableHome(shell()));
     AccountCounts counts =
         files.createAccountCounter(Optional.of(proposals.node()), AccountCounts.THOROUGH);
-    ProposalReview review =
+    printUpgrade(
+        proposals,
+        json,
         ProposalReview.of(
-            json.terms(), OptionalLong.of(json.createdAtHeight()), proposals, files, counts);
-    print(review.appendToLines(fields), review.mergeIntoJson(json));
+            json.terms(), OptionalLong.of(json.createdAtHeight()), proposals, files, counts),
+        List.of(),
+        json);
+  }
+
+  private void printUpgrade(
+      ProposalLookup proposals,
+      ProposalJson proposal,
+      ProposalReview comparison,
+      List<String> head,
+      Object json) {
+    Optional<TallyJson> tally =
+        proposal.status() == ProposalStatus.OPEN
+            ? proposals.findSubresource(proposal.proposalId(), "/tally", TallyJson.class)
+            : Optional.empty();
+    ProposalReview review =
+        comparison.withRivals(tally.map(proposals::fetchRivals).orElse(List.of()));
+    List<String> lines = new ArrayList<>(head);
+    lines.addAll(
+        ProposalText.formatFields(
+            proposal,
+            proposal.terms().successor(),
+            tally.map(now -> proposals.fetchForecast(now.height())).orElse(HeightForecast.NONE)));
+    printReview(review, lines, json);
+  }
+
+  private void printReview(ProposalReview review, List<String> lines, Object json) {
+    print(
+        review.formatInFull(lines, validatorNames()::isOwn),
+        review.mergeIntoJson(json, validatorNames()::isOwn));
+  }
+
+  private void verifyUpgrade(HashPrefix typed)
+      throws IOException, ConfigException, InterruptedException {
+    if (pins.isPresent() && node.home().isPresent()) {
+      throw OperatorError.usage(
+          "--pins needs --node, because --home trusts the genesis that is stored in the home.");
+    }
+    if (out.isPresent()) {
+      HomeFiles.requireAbsentOrEmpty(out.get());
+    }
+    ProposalLookup lookup = new ProposalLookup(node.publicClient(context()));
+    Optional<Path> home = node.readableHome(shell());
+    Gateways gateways = gateway.gateways(home, context());
+    LightClient trusted =
+        pins.isPresent()
+            ? RemoteGenesis.verifyFromPins(lookup.node(), pins.get())
+            : lookup.createLightClient(home, context());
+    Hash id = lookup.resolveId(typed);
+    progress().showActivity("Verifying");
+    ProvenProposal proven = ProvenProposal.fetch(id, lookup, trusted);
+    minHeight.requireReached(proven.proof().height(), lookup.node());
+    ProposalJson json = ProposalJson.of(proven.proposal());
+    warnIfBalancesDropped(json.terms());
+    printTrustNotes(typed, proven);
+    ProposedFiles files = lookup.parameterFileSources(id, params, home);
+    ProposalTerms terms = proven.proposal().terms();
+    GenesisPair rebuilt =
+        proven.rebuildGenesis(
+            GatewayOption.readOrFetchParameters(
+                ChainKind.ALPHA, terms.alphaParams(), files, gateways, shell()),
+            GatewayOption.readOrFetchParameters(
+                ChainKind.DELTA, terms.deltaParams(), files, gateways, shell()));
+    if (out.isPresent()) {
+      GenesisFolder.create(out.get(), rebuilt);
+      printNote("wrote the genesis and its pin file to " + out.get());
+    }
+    progress().showActivity("Counting accounts");
+    AccountCounts counts =
+        files.createAccountCounter(Optional.of(lookup.node()), AccountCounts.THOROUGH);
+    record Report(
+        @JsonUnwrapped ProposalJson proposal,
+        boolean verified,
+        Hash alphaHash,
+        Hash deltaHash,
+        ChainIdJson chain,
+        long height) {}
+    printUpgrade(
+        lookup,
+        json,
+        ProposalReview.of(json.terms(), proven.source(), rebuilt, counts),
+        List.of(proven.describeVerification()),
+        new Report(
+            json,
+            true,
+            rebuilt.alpha().hash(),
+            rebuilt.delta().hash(),
+            ChainIdJson.of(proven.proof().trust().chain()),
+            proven.proof().height()));
+  }
+
+  private void printTrustNotes(HashPrefix typed, ProvenProposal proven) throws ConfigException {
+    if (PinFile.read(pins)
+        .filter(pinned -> pinned.isBeforePinnedGeneration(proven.chains().id()))
+        .isPresent()) {
+      printNote(
+          "note: the proposal is from before the pinned generation. Its id proves its terms,"
+              + " but its status rests on keys that the pin file no longer trusts.");
+    }
+    if (node.readableHome(shell()).isEmpty() && pins.isEmpty()) {
+      printNote(RemoteGenesis.UNVERIFIED);
+    }
+    if (typed.asFullHash().isEmpty()) {
+      printNote("note: the node completed the id to " + proven.proposal().id() + ".");
+    }
   }
 
   private void showDraft() throws IOException, ConfigException {
-    ProposalTerms terms = InputFile.read(subject, ProposalTerms.CODEC);
-    SourceChain.Source from = source.read(node, context());
+    ProposalTerms terms = UpgradeDraft.readTerms(subject);
+    ProposalSource from = readSource();
     from.requireValidTerms(subject, terms);
     TermsJson shown = TermsJson.of(terms);
     warnIfBalancesDropped(shown);
-    if (from.height().isEmpty()) {
+    if (from.node().isEmpty()) {
       printNote("note: the activation height was not checked. That needs --node or --home.");
     }
-    ProposedFiles files =
-        ProposedFiles.ofDirectory(params.orElse(subject.toAbsolutePath().resolveSibling("")));
+    ProposedFiles files = ProposedFiles.ofDirectory(params.orElse(UpgradeDraft.folderOf(subject)));
     AccountCounts counts = files.createAccountCounter(from.node(), AccountCounts.BRIEF);
-    ProposalReview review = ProposalReview.of(shown, from.chains(), files, counts);
-    print(
-        review.appendToLines(from.formatTerms(shown)),
-        review.mergeIntoJson(ProposalText.toJson(shown)));
+    printReview(
+        ProposalReview.of(shown, from.chains(), files, counts).withRivals(from.fetchRivals(terms)),
+        ProposalText.formatFields(shown, shown.successor(), from.forecast()),
+        ProposalText.toJson(shown));
+  }
+
+  private ProposalSource readSource() throws IOException, ConfigException {
+    if (source.isPresent() == node.isGiven()) {
+      throw OperatorError.usage("Give exactly one of --source, --node and --home.");
+    }
+    if (source.isEmpty()) {
+      return ProposalSource.fetch(node.publicClient(context()));
+    }
+    GenesisPair pair = InputFile.readValidGenesis(source.get());
+    return ProposalSource.ofFiles(new SourcePair(pair, pair.committee()));
+  }
+
+  /**
+   * Call this before any other output. The line is part of a text result, and goes to stderr beside
+   * a JSON result.
+   */
+  private void warnIfBalancesDropped(TermsJson terms) {
+    progress().erase();
+    ProposalReview.droppedBalancesWarning(terms)
+        .ifPresent(format() == OutputFormat.TEXT ? line -> print(line, line) : this::printNote);
   }
 }

@@ -3,12 +3,12 @@ package org.alphadelta.cli.proposal;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.alphadelta.access.HashPrefix;
 import org.alphadelta.api.json.GenesisApi.UpgradeCertificateJson;
 import org.alphadelta.api.json.GovernanceApi.TallyJson;
 import org.alphadelta.api.json.GovernanceApi.VotesJson;
+import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.JsonShape;
 import org.alphadelta.cli.NodeOption;
@@ -28,7 +28,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "tally",
     description =
-        "Show the vote count, the approval rules, and how many faulty validators each chain would tolerate after the upgrade.",
+        "Show the vote count, the approval rules, rival proposals, and how many faulty validators each chain would tolerate after the upgrade.",
     footer = {
       "  adn proposal tally 5f0c93ab --home node1",
       "  adn proposal tally 5f0c93ab --home node1 --votes",
@@ -62,21 +62,28 @@ final class ProposalTally extends AdnCommand {
       print(ProposalText.formatVotes(json, validatorNames()), json);
     } else {
       TallyJson json = proposals.fetchSubresource(proposal, "/tally", TallyJson.class);
-      print(ProposalText.formatTally(json, proposals.fetchBlockIntervalMillis()), json);
+      printTally(proposals, json);
     }
     return ExitCode.DONE;
   }
 
+  private void printTally(ProposalLookup proposals, TallyJson tally) {
+    print(
+        ProposalText.formatTally(
+            tally, proposals.fetchRivals(tally), proposals.fetchForecast(tally.height())),
+        tally);
+  }
+
   private void watchTally(ProposalLookup proposals, Hash proposal)
       throws IOException, InterruptedException {
-    OptionalLong interval = proposals.fetchBlockIntervalMillis();
+
     AtomicBoolean isStored = new AtomicBoolean();
     Watch.pollAndPrintChanges(
         tally -> tally.filter(json -> json.status() == ProposalStatus.OPEN).isEmpty(),
         () -> proposals.findSubresource(proposal, "/tally", TallyJson.class),
         tally -> tally.map(ProposalTally::watchedFields).orElse(List.of()),
         tally -> {
-          tally.ifPresent(json -> print(ProposalText.formatTally(json, interval), json));
+          tally.ifPresent(json -> printTally(proposals, json));
           isStored.set(tally.isPresent());
         });
     if (!isStored.get()) {
@@ -101,6 +108,12 @@ final class ProposalTally extends AdnCommand {
   /** Returns the parts of a tally that do not change with every block. */
   private static List<Object> watchedFields(TallyJson tally) {
     return List.of(
-        tally.status(), tally.governors(), tally.publics(), tally.committed(), tally.divergent());
+        tally.status(),
+        tally.governors(),
+        tally.publics(),
+        tally.committed(),
+        tally.divergent(),
+        Json.mapList(
+            tally.rivals().orElse(List.of()), one -> List.of(one.proposalId(), one.wouldWin())));
   }
 }

@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.OptionalLong;
 import org.alphadelta.api.json.ChainApi.CommitteeJson;
 import org.alphadelta.api.json.GovernanceApi.BallotJson;
 import org.alphadelta.api.json.GovernanceApi.ElectorateJson;
@@ -18,7 +17,9 @@ import org.alphadelta.api.json.GovernanceApi.ValidatorJson;
 import org.alphadelta.api.json.GovernanceApi.VoteJson;
 import org.alphadelta.api.json.GovernanceApi.VotesJson;
 import org.alphadelta.api.json.Json;
+import org.alphadelta.api.json.RivalJson;
 import org.alphadelta.cli.Table;
+import org.alphadelta.core.HeightForecast;
 import org.alphadelta.core.Quantities;
 import org.alphadelta.core.Quorum;
 import org.alphadelta.core.chain.Address;
@@ -28,39 +29,80 @@ import org.alphadelta.core.chain.Role;
 import org.alphadelta.core.chain.ValidatorNames;
 import org.alphadelta.governance.Approval;
 import org.alphadelta.governance.ProposalStatus;
+import org.alphadelta.governance.ProposalTerms;
+import org.alphadelta.proposal.ProposalSource;
 
 /** Formats proposals, votes and tallies as text. */
-final class ProposalText {
+public final class ProposalText {
 
   private ProposalText() {}
 
-  static String formatSummary(ProposalJson p) {
+  static String formatSummary(ProposalJson p, HeightForecast forecast) {
+    boolean isOpen = p.status() == ProposalStatus.OPEN;
     return format(
         "%s  %-9s  upgrade to %s g%s at Alpha height %s (%s Yes%s)%s",
         p.proposalId().brief(),
         p.status(),
         p.terms().targetNetwork(),
         p.terms().targetGeneration(),
-        p.terms().activationHeight(),
+        (isOpen ? forecast : HeightForecast.NONE).format(p.terms().activationHeight()),
         p.governorYes() + p.publicYes(),
-        p.status() == ProposalStatus.OPEN
-            ? ", voting ends at Alpha height " + p.votingEndsHeight()
-            : "",
+        isOpen ? ", voting ends at Alpha height " + forecast.format(p.votingEndsHeight()) : "",
         ProposalReview.dropsBalances(p.terms()) ? ", DROPS ALL BALANCES" : "");
   }
 
+  /** Returns the terms that the comparison of the chains does not show. */
+  static Table tabulateTerms(TermsJson terms, HeightForecast forecast) {
+    return new Table()
+        .row(
+            "upgrade to",
+            format(
+                "%s g%s, alpha %s, delta %s",
+                terms.targetNetwork(),
+                terms.targetGeneration(),
+                terms.alphaExpectedHash().brief(),
+                terms.deltaExpectedHash().brief()))
+        .row("activation", "at Alpha height " + forecast.format(terms.activationHeight()))
+        .row(
+            "needs",
+            format(
+                "Yes from 67 %% of the governors, and from at least %s and %s that move; readiness is %s",
+                Quantities.formatCount(terms.minGovernorValidators(), "governor"),
+                Quantities.formatCount(terms.minPublicValidators(), "public validator"),
+                terms.readinessRequired() ? "required" : "NOT required"));
+  }
+
+  static List<String> formatDraft(ProposalTerms terms, ProposalSource source) {
+    HeightForecast now = source.forecast();
+    return tabulateTerms(TermsJson.of(terms), now)
+        .rowIfPresent(
+            "voting ends",
+            source
+                .node()
+                .map(
+                    any ->
+                        "at Alpha height "
+                            + now.format(now.height() + 1 + source.parameters().votingPeriod())
+                            + ", if submitted now"))
+        .lines();
+  }
+
   /**
-   * Lists the scalar fields of a proposal or of its terms, and the committee of the new chains. It
-   * says how far the deadlines are from the height {@code now}, unless they have passed.
+   * Returns one line for each rival. It is a warning if the rival can take the proposal's place.
    */
+  public static List<String> formatRivals(List<RivalJson> rivals) {
+    return Json.mapList(
+        rivals,
+        one -> (one.decidedFirst() || one.wouldWin() ? "warning: " : "note: ") + one.sentence());
+  }
+
+  /** Lists the scalar fields of a proposal or of its terms, and the committee of the new chains. */
   static List<String> formatFields(
-      Record proposal, CommitteeJson successor, long now, OptionalLong interval) {
+      Record proposal, CommitteeJson successor, HeightForecast forecast) {
     ObjectNode json = (ObjectNode) Json.toTree(proposal);
     for (String deadline : List.of("voting_ends_height", "activation_height")) {
       if (json.has(deadline)) {
-        json.put(
-            deadline,
-            Quantities.formatHeightWithDistance(json.path(deadline).asLong(), now, interval));
+        json.put(deadline, forecast.format(json.path(deadline).asLong()));
       }
     }
     return new Table()
@@ -74,7 +116,7 @@ final class ProposalText {
    * Returns the terms of a proposal file as JSON, without the genesis headers, and with a plain
    * list of members.
    */
-  static ObjectNode toJson(TermsJson terms) {
+  public static ObjectNode toJson(TermsJson terms) {
     record Member(Address address, Role role, Optional<DisplayName> name) {}
     ObjectNode json =
         ((ObjectNode) Json.toTree(terms)).remove(List.of("alpha_header", "delta_header"));
@@ -95,24 +137,19 @@ final class ProposalText {
     return json.votes().isEmpty() ? List.of("no votes at height " + json.height()) : table.lines();
   }
 
-  static List<String> formatTally(TallyJson t, OptionalLong interval) {
-    long now =
-        t.status() == ProposalStatus.OPEN || t.status() == ProposalStatus.APPROVED
-            ? t.height()
-            : Long.MAX_VALUE;
+  static List<String> formatTally(TallyJson t, List<RivalJson> rivals, HeightForecast now) {
+    HeightForecast forecast = t.status() == ProposalStatus.OPEN ? now : HeightForecast.NONE;
     List<String> lines = new ArrayList<>();
-    lines.add(
-        format(
-            "%s at height %s: voting ends %s, freeze %s, activation %s",
-            t.status(),
-            t.height(),
-            Quantities.formatHeightWithDistance(t.votingEndsHeight(), now, interval),
-            t.freezeHeight(),
-            Quantities.formatHeightWithDistance(t.activationHeight(), now, interval)));
+    lines.add(format("%s at height %s:", t.status(), t.height()));
+    lines.add("  voting ends " + forecast.format(t.votingEndsHeight()));
+    lines.add("  freeze      " + forecast.format(t.freezeHeight()));
+    lines.add("  activation  " + forecast.format(t.activationHeight()));
     lines.add(formatVoteCounts("governors", t.governors()));
     lines.add(formatVoteCounts("public", t.publics()));
     lines.add(
-        format("needed %s, missing %s, %s", t.needed(), t.missing(), describeWhetherCanPass(t)));
+        format("needed %s, missing %s, %s", t.needed(), t.missing(), describeWhetherCanPass(t))
+            + (rivals.stream().anyMatch(RivalJson::wouldWin) ? ", but a rival would win" : ""));
+    lines.addAll(formatRivals(rivals));
     for (RuleJson rule : t.rules()) {
       String ok = rule.ok() ? "ok" : "no";
       lines.add(

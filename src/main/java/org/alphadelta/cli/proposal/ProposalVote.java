@@ -1,6 +1,9 @@
 package org.alphadelta.cli.proposal;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,6 +14,7 @@ import org.alphadelta.access.HashPrefix;
 import org.alphadelta.access.HomeFiles;
 import org.alphadelta.access.OperatorErrors;
 import org.alphadelta.api.json.GovernanceApi.ProposalJson;
+import org.alphadelta.api.json.GovernanceApi.TallyJson;
 import org.alphadelta.api.json.GovernanceApi.TermsJson;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.ValidatorApi.ChangeDetailJson;
@@ -19,19 +23,31 @@ import org.alphadelta.api.json.ValidatorApi.ChangeVoteRequestJson;
 import org.alphadelta.api.json.ValidatorApi.SubmittedChangeJson;
 import org.alphadelta.cli.ConfirmOption;
 import org.alphadelta.cli.JsonShape;
+import org.alphadelta.cli.Table;
 import org.alphadelta.cli.validator.ValidatorText;
+import org.alphadelta.client.Deadline;
 import org.alphadelta.client.NodeHttpClient;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.HeightForecast;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.governance.CastBallot;
 import org.alphadelta.governance.ChangeStatus;
+import org.alphadelta.governance.Proposal;
+import org.alphadelta.governance.ProposalStatus;
+import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.proposal.AccountCounts;
+import org.alphadelta.proposal.PreflightResult;
+import org.alphadelta.proposal.PreflightResult.Answer;
+import org.alphadelta.proposal.PreflightResult.Check;
 import org.alphadelta.proposal.ProposalLookup;
 import org.alphadelta.proposal.ProposedFiles;
+import org.alphadelta.proposal.ProvenProposal;
 import org.alphadelta.proposal.SentryAdvice;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -43,6 +59,7 @@ import picocli.CommandLine.Parameters;
     name = "vote",
     description = {
       "Vote on a proposal of any kind. A Yes cannot be changed, so the command first shows what it agrees to.",
+      "Before a Yes on an upgrade, it rebuilds the new genesis and runs the checks of 'adn upgrade preflight'. Exits with 3 if the genesis differs, 4 if it cannot be rebuilt yet, or 30 if a check fails.",
       "On a validator change, only governors vote, a No is final too, and the proposer's No withdraws it. --wait then waits until the change is effective on both chains.",
       "On an upgrade, you can switch between No and Abstain "
           + CastBallot.MAX_CHANGES
@@ -50,6 +67,9 @@ import picocli.CommandLine.Parameters;
     },
     footer = "  adn proposal vote 5f0c93ab yes --home " + "node1 --yes")
 final class ProposalVote extends ProposalRequest {
+  /** A node fetches the parameter files of a new proposal from its peers in a few seconds. */
+  private static final int FILES_PATIENCE_SECONDS = 10;
+
   @Parameters(index = "0", paramLabel = "ID", description = "Proposal id, or its first digits.")
   private HashPrefix id = HashPrefix.UNSET;
 
@@ -61,7 +81,7 @@ final class ProposalVote extends ProposalRequest {
   @Option(
       names = "--force",
       description =
-          "Agree to a validator change even if the validators that this node has seen lately would not form a quorum. A chain without a quorum stalls.")
+          "Agree to a validator change even if the validators that this node has seen lately would not form a quorum. A chain without a quorum stalls. On an upgrade, vote Yes although a check fails or cannot run.")
   private boolean force;
 
   @Override
@@ -83,13 +103,13 @@ final class ProposalVote extends ProposalRequest {
     if (ballot == Ballot.YES && before.change().status().isApproved()) {
       printNote("The change is approved already, and needs no more votes.");
       print(
-          ValidatorText.formatSummary(awaitChangeIncludedOrEffective(change, now -> true).change()),
+          ValidatorText.formatSummary(
+              awaitChangeIncludedOrEffective(change, now -> true).change(), HeightForecast.NONE),
           JsonShape.mergeWithNullDefaults(Report.class, Map.of("proposal_id", change)));
       return ExitCode.DONE;
     }
     if (ballot == Ballot.YES && before.tally().isPresent()) {
-      ValidatorText.formatDetail(before)
-          .forEach(line -> printNote(validatorNames().nameAddressesIn(line)));
+      printNamedNotes(ValidatorText.formatDetail(before, fetchForecast(before.height())));
       confirmation.warnAndConfirm(
           shell(),
           "A Yes cannot be taken back. It agrees to "
@@ -120,13 +140,13 @@ final class ProposalVote extends ProposalRequest {
                 .filter(vote -> vote.voter().equals(sent.sender()) && vote.ballot() == ballot)
                 .map(vote -> vote.height())
                 .findFirst();
-    ChangeJson after =
+    ChangeDetailJson detail =
         awaitChangeIncludedOrEffective(
-                change, now -> counted.apply(now).isPresent() || now.status() != ChangeStatus.OPEN)
-            .change();
+            change, now -> counted.apply(now).isPresent() || now.status() != ChangeStatus.OPEN);
+    ChangeJson after = detail.change();
     Optional<Long> height = counted.apply(after);
     print(
-        ValidatorText.formatSummary(after),
+        ValidatorText.formatSummary(after, fetchForecast(detail.height())),
         new Report(Optional.of(change), sent.transaction(), height, Optional.empty()));
     if (height.isEmpty() && after.status().isApproved() != (ballot == Ballot.YES)) {
       printNote(
@@ -139,12 +159,8 @@ final class ProposalVote extends ProposalRequest {
   private int confirmAndVoteOnUpgrade(NodeHttpClient admin, Hash proposal)
       throws IOException, ConfigException, InterruptedException {
     if (ballot == Ballot.YES) {
-      printUpgradeReview(proposal);
       confirmation.warnAndConfirm(
-          shell(),
-          "A Yes vote cannot be changed. If proposal "
-              + proposal
-              + " is approved, this validator leaves its current chain at the activation height.");
+          shell(), "A Yes vote cannot be changed. " + checkAndReview(proposal));
     } else {
       tryLoadConfig().flatMap(SentryAdvice::findStayBehindWarning).ifPresent(this::printNote);
     }
@@ -163,39 +179,151 @@ final class ProposalVote extends ProposalRequest {
     }
   }
 
-  /** A vote needs only the admin port, so a failure of the public port is only a warning. */
-  private void printUpgradeReview(Hash proposal) throws IOException {
-    ProposalLookup node;
-    TermsJson terms;
+  /** Prints the checks and the review of an upgrade, and returns what a Yes agrees to. */
+  private String checkAndReview(Hash id) throws IOException, InterruptedException {
     try {
-      node = proposalLookup();
-      terms = node.fetchSubresource(proposal, "", ProposalJson.class).terms();
+      return verifyAndReview(id);
+    } catch (OperatorError | ConfigException failure) {
+      OperatorError error = OperatorErrors.of(failure);
+      if (force) {
+        printNote("warning: " + error.lines().getFirst());
+        return reviewUnverified(id);
+      }
+      boolean isFinal = error.exitCode() == ExitCode.NO;
+      throw new OperatorError(
+          error.exitCode(),
+          "Sent no vote. "
+              + error.lines().getFirst()
+              + (isFinal
+                  ? " Do not vote Yes before you know why."
+                  : " Repeat the command when that is resolved, or add --force to vote anyway."));
+    }
+  }
+
+  private String verifyAndReview(Hash id)
+      throws IOException, ConfigException, InterruptedException {
+    ProposalLookup lookup = proposalLookup();
+    progress().showActivity("Verifying");
+    ProvenProposal proven =
+        ProvenProposal.fetch(id, lookup, lookup.createLightClient(readableHome(), context()));
+    Proposal proposal = proven.proposal();
+    TermsJson terms = TermsJson.of(proposal.terms());
+    ProposedFiles files = lookup.parameterFileSources(id, Optional.empty(), readableHome());
+    GenesisPair rebuilt = awaitFilesAndRebuild(proven, files);
+    progress().erase();
+    ProposalReview.droppedBalancesWarning(terms).ifPresent(this::printNote);
+    printNote(proven.describeVerification());
+    // After the voting, only the node can say what has become of this validator's vote.
+    if (proposal.status() == ProposalStatus.OPEN
+        && proven.proof().height() < proposal.votingEndsHeight()) {
+      runPreflight(proposal);
+    }
+    return printReview(
+        lookup,
+        ProposalJson.of(proposal),
+        files,
+        counts -> ProposalReview.of(terms, proven.source(), rebuilt, counts));
+  }
+
+  /** A vote needs only the admin port, so {@code --force} works without the public one. */
+  private String reviewUnverified(Hash id) throws IOException {
+    try {
+      ProposalLookup lookup = proposalLookup();
+      ProposalJson proposal = lookup.fetchSubresource(id, "", ProposalJson.class);
+      ProposedFiles files = lookup.parameterFileSources(id, Optional.empty(), readableHome());
+      ProposalReview.droppedBalancesWarning(proposal.terms()).ifPresent(this::printNote);
+      return printReview(
+          lookup,
+          proposal,
+          files,
+          counts ->
+              ProposalReview.of(proposal.terms(), OptionalLong.empty(), lookup, files, counts));
     } catch (OperatorError | ConfigException unread) {
+      return "Proposal "
+          + id
+          + " cannot be shown, and may drop all balances. If it is approved, this validator leaves its current chains.";
+    }
+  }
+
+  private Optional<Path> readableHome() {
+    return Optional.of(home()).filter(path -> !AdminAccess.hasOnlyTokenAccess(path, shell()));
+  }
+
+  private GenesisPair awaitFilesAndRebuild(ProvenProposal proven, ProposedFiles files)
+      throws IOException, InterruptedException {
+    ProposalTerms terms = proven.proposal().terms();
+    Deadline deadline = new Deadline(force ? 0 : FILES_PATIENCE_SECONDS);
+    do {
+      try {
+        return proven.rebuildGenesis(
+            files.readParameters(ChainKind.ALPHA, terms.alphaParams()),
+            files.readParameters(ChainKind.DELTA, terms.deltaParams()));
+      } catch (OperatorError error) {
+        if (error.exitCode() != ExitCode.CANNOT_TELL) {
+          throw error;
+        }
+      }
+    } while (deadline.awaitNextPoll());
+    throw OperatorError.cannotTell(
+        "parameters-missing: the node has not yet fetched the proposal's parameter files from its peers or IPFS gateways.");
+  }
+
+  /** Only a failure counts. A check that cannot run yet must not cost a validator its vote. */
+  private void runPreflight(Proposal proposal)
+      throws IOException, ConfigException, InterruptedException {
+    if (readableHome().isEmpty()) {
       printNote(
-          "warning: cannot tell whether this proposal drops all balances: "
-              + OperatorErrors.of(unread).lines().getFirst());
+          "warning: this user cannot read the home, so the machine was not checked. Its owner should run 'adn upgrade preflight "
+              + proposal.id().brief()
+              + "'.");
       return;
     }
-    ProposalReview.droppedBalancesWarning(terms).ifPresent(this::printNote);
-    tryLoadConfig()
-        .flatMap(
-            config ->
-                SentryAdvice.findYesVoteWarning(config, terms.targetNetwork(), context()::canRun))
-        .ifPresent(this::printNote);
-    progress().showActivity("Counting accounts");
-    ProposedFiles files =
-        node.parameterFileSources(
-            proposal,
-            Optional.empty(),
-            Optional.of(home()).filter(path -> !AdminAccess.hasOnlyTokenAccess(path, shell())));
-    boolean asks = !confirmation.isGiven() && shell().terminal().isPresent();
-    AccountCounts counts =
-        files.createAccountCounter(
-            Optional.of(node.node()), asks ? AccountCounts.THOROUGH : AccountCounts.BRIEF);
-    List<String> lines =
-        ProposalReview.of(terms, OptionalLong.empty(), node, files, counts)
-            .appendToLines(List.of());
+    progress().showActivity("Checking this machine");
+    PreflightResult result = context().preflight().run(context(), home(), proposal);
     progress().erase();
-    lines.forEach(line -> printNote(validatorNames().nameAddressesIn(line)));
+    Table table = new Table();
+    result.checks().forEach(one -> table.row(one.answer().label(), one.name(), one.detail()));
+    table.lines().forEach(this::printNote);
+    List<String> failed = Json.mapList(result.checksThat(Answer.FAILS), Check::name);
+    if (!failed.isEmpty()) {
+      throw new OperatorError(
+          ExitCode.PREFLIGHT_FAILS,
+          "This machine could not carry out the upgrade; see the failed checks above: "
+              + String.join(", ", failed)
+              + ".");
+    }
+  }
+
+  private String printReview(
+      ProposalLookup lookup,
+      ProposalJson proposal,
+      ProposedFiles files,
+      Function<AccountCounts, ProposalReview> compare) {
+    progress().showActivity("Counting accounts");
+    Optional<TallyJson> tally =
+        lookup.findSubresource(proposal.proposalId(), "/tally", TallyJson.class);
+    HeightForecast forecast =
+        tally.map(now -> lookup.fetchForecast(now.height())).orElse(HeightForecast.NONE);
+    ProposalReview review =
+        compare
+            .apply(
+                files.createAccountCounter(
+                    Optional.of(lookup.node()), countingPatience(confirmation)))
+            .withRivals(tally.map(lookup::fetchRivals).orElse(List.of()));
+    progress().erase();
+    TermsJson terms = proposal.terms();
+    printNamedNotes(
+        review.formatForPrompt(
+            ProposalText.tabulateTerms(terms, forecast)
+                .row(
+                    "voting ends",
+                    "at Alpha height " + forecast.format(proposal.votingEndsHeight()))
+                .lines(),
+            validatorNames()::isOwn));
+    return lenientFormat(
+        "If proposal %s is approved, this validator leaves its current chains at height %s%s.",
+        proposal.proposalId(),
+        forecast.format(terms.activationHeight()),
+        Consequences.isFinal(terms) ? ", for a mainnet that can never be upgraded" : "");
   }
 }

@@ -11,7 +11,7 @@ import picocli.CommandLine.Command;
     subcommands = {ProofCommand.class, CertificateCommand.class},
     description = {
       "Verify a proof of a chain's state or of a fork, or an upgrade's certificate.",
-      "See also 'adn journal verify', 'adn backup verify' and 'adn proposal verify'."
+      "See also 'adn journal verify', 'adn backup verify' and 'adn proposal show --verify'."
     },
     footer = {
       "  adn verify proof answers.json --genesis genesis.pair",

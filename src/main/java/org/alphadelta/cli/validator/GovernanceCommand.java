@@ -2,6 +2,7 @@ package org.alphadelta.cli.validator;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -17,10 +18,12 @@ import org.alphadelta.client.NodeHttpClient;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.HeightForecast;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.governance.ChangeRejections;
 import org.alphadelta.governance.ChangeStatus;
 import org.alphadelta.proposal.ChangeLookup;
+import org.alphadelta.proposal.ProposalLookup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -71,6 +74,15 @@ public abstract class GovernanceCommand extends AdnCommand {
 
   protected final NodeHttpClient publicClient() throws IOException, ConfigException {
     return NodeOption.publicClient(home, context());
+  }
+
+  protected final HeightForecast fetchForecast(long height) throws IOException, ConfigException {
+    return new ProposalLookup(publicClient()).fetchForecast(height);
+  }
+
+  /** Prints lines to stderr, with the validators' names. */
+  protected final void printNamedNotes(List<String> lines) {
+    lines.forEach(line -> printNote(validatorNames().nameAddressesIn(line)));
   }
 
   /**
@@ -127,7 +139,7 @@ public abstract class GovernanceCommand extends AdnCommand {
   final ChangeDetailJson awaitAndPrintChange(Hash id)
       throws IOException, ConfigException, InterruptedException {
     ChangeDetailJson detail = awaitChangeIncludedOrEffective(id, change -> true);
-    print(ValidatorText.formatDetail(detail), detail);
+    print(ValidatorText.formatDetail(detail, fetchForecast(detail.height())), detail);
     return detail;
   }
 

@@ -18,6 +18,7 @@ import org.alphadelta.api.json.ValidatorApi.OutlookJson;
 import org.alphadelta.api.json.ValidatorApi.ParameterChangeJson;
 import org.alphadelta.api.json.ValidatorApi.ValidatorsJson;
 import org.alphadelta.cli.Table;
+import org.alphadelta.core.HeightForecast;
 import org.alphadelta.core.Quantities;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainParameters;
@@ -59,8 +60,13 @@ public final class ValidatorText {
               + height
               + ". Keep its validators running.");
     }
+    HeightForecast forecast =
+        new HeightForecast(
+            alpha.height(),
+            System.currentTimeMillis(),
+            OptionalLong.of(alpha.parameters().blockIntervalMillis()));
     Stream.concat(all.scheduled().stream(), all.open().stream())
-        .forEach(change -> table.row("change " + formatSummary(change)));
+        .forEach(change -> table.row("change " + formatSummary(change, forecast)));
     return table;
   }
 
@@ -108,17 +114,17 @@ public final class ValidatorText {
   }
 
   /** Returns one line for a list of changes. */
-  public static String formatSummary(ChangeJson change) {
+  public static String formatSummary(ChangeJson change, HeightForecast forecast) {
     return String.format(
         Locale.ROOT,
         "%s  %-9s  %s (%s)",
         change.changeId().brief(),
         change.status(),
         change.summary(),
-        describeProgress(change));
+        describeProgress(change, forecast));
   }
 
-  private static String describeProgress(ChangeJson change) {
+  private static String describeProgress(ChangeJson change, HeightForecast forecast) {
     if (change.effectiveHeight().isPresent()) {
       return "from Alpha height " + change.effectiveHeight().get();
     }
@@ -128,17 +134,17 @@ public final class ValidatorText {
     long yes = change.votes().stream().filter(vote -> vote.ballot() == Ballot.YES).count();
     return change
         .noticeEndsHeight()
-        .map(end -> yes + " Yes, the notice ends at Alpha height " + end)
+        .map(end -> yes + " Yes, the notice ends at Alpha height " + forecast.format(end))
         .or(
             () ->
                 change
                     .votingEndsHeight()
-                    .map(end -> yes + " Yes, voting ends at Alpha height " + end))
+                    .map(end -> yes + " Yes, voting ends at Alpha height " + forecast.format(end)))
         .orElse("needs no votes, and waits only for other changes and proposals");
   }
 
   /** Describes a change, its votes and its effect. */
-  public static List<String> formatDetail(ChangeDetailJson detail) {
+  public static List<String> formatDetail(ChangeDetailJson detail, HeightForecast forecast) {
     ChangeJson change = detail.change();
     Table table = new Table().row("change", change.changeId().hex());
     change
@@ -147,8 +153,8 @@ public final class ValidatorText {
             values -> addDifferenceRows(values, table), () -> table.row("what", change.summary()));
     table
         .row("by", change.proposer() + " at Alpha height " + change.createdAtHeight())
-        .row("status", change.status() + " (" + describeProgress(change) + ")")
-        .rowIfPresent("notice", describeNoticePeriod(detail))
+        .row("status", change.status() + " (" + describeProgress(change, forecast) + ")")
+        .rowIfPresent("notice", describeNoticePeriod(detail, forecast))
         .rowIfPresent("delta", detail.deltaEffectiveHeight().map(at -> "from Delta height " + at));
     addVoteRows(detail, table);
     if (change.awaitsConfirmation()) {
@@ -226,19 +232,17 @@ public final class ValidatorText {
     table.row("what", "change these parameters of both chains").rows("", differences.lines());
   }
 
-  private static Optional<String> describeNoticePeriod(ChangeDetailJson detail) {
+  private static Optional<String> describeNoticePeriod(
+      ChangeDetailJson detail, HeightForecast forecast) {
     ChangeJson change = detail.change();
     if (change.parameters().isEmpty() || change.status() != ChangeStatus.OPEN) {
       return Optional.empty();
     }
     ChainParameters inForce = change.parameters().get().before().toParameters();
-    OptionalLong interval = OptionalLong.of(inForce.blockIntervalMillis());
+
     return change
         .noticeEndsHeight()
-        .map(
-            end ->
-                "until Alpha height "
-                    + Quantities.formatHeightWithDistance(end, detail.height(), interval))
+        .map(end -> "until Alpha height " + forecast.format(end))
         .or(
             () ->
                 Optional.of(

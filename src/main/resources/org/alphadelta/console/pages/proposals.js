@@ -117,9 +117,15 @@ async function showOne(reader, proposalId) {
       <div class="row">${statusBadge(tally, tally)} ${timelineLink(proposalId)}</div>
     </div>
     ${dropsBalances(proposal) ? balancesWarning() : nothing}
+    ${tally.rivals.map(rivalNotice)}
     ${outlook(review)} ${changesCard(review)} ${rationale(proposal.rationale)}
     <div class="columns">${tallyCard(review)} ${rulesCard(review)}</div>
     ${votersCard(review)} ${splitCard(review)} ${termsCard(review)}`;
+}
+
+function rivalNotice({ proposal_id: rival, decided_first: isFirst, would_win: wins, sentence }) {
+  return notice(isFirst || wins ? 'warning' : 'info',
+    html`${sentence} <a href=${href(['proposals', rival])}>Show it.</a>`);
 }
 
 function balancesWarning() {

@@ -18,7 +18,6 @@ import org.alphadelta.chaos.scenario.Operation;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.ScenarioReader;
 import org.alphadelta.chaos.workload.Mixed;
-import org.alphadelta.cli.Typed;
 import org.alphadelta.harness.Terminal;
 import org.alphadelta.harness.simulator.Sandbox;
 
@@ -119,18 +118,13 @@ final class RivalProposals implements Narrator, Function<Path, String> {
 
   private static void approveUpgrade(Scene scene) {
     Path home = scene.node("v2").home();
-    Path genesis = home.resolveSibling("rival-genesis");
-    Path terms = genesis.resolve("upgrade.terms");
-    Terminal terminal = scene.terminal();
-    terminal.adn(
-        "genesis create --from %s --yes --out %s --network devnet --inherit-accounts",
-        home, genesis);
-    terminal.adn(
-        Typed.DRAFT + " --home %s", terms, genesis, scene.height(ChainName.ALPHA) + 50, home);
     approve(
         scene,
-        terminal
-            .adn("proposal submit %s --yes --home %s", terms, home)
+        scene
+            .terminal()
+            .adn(
+                "upgrade propose --yes --activation-height %s --home %s",
+                scene.height(ChainName.ALPHA) + 50, home)
             .findPath("proposal_id")
             .asText());
   }

@@ -12,7 +12,6 @@ import org.alphadelta.access.InputFile;
 import org.alphadelta.api.json.ChainApi.ChainIdJson;
 import org.alphadelta.api.json.ChainApi.CommitteeAtJson;
 import org.alphadelta.api.json.ChainApi.CommitteeJson;
-import org.alphadelta.api.json.ChainApi.HeadJson;
 import org.alphadelta.api.json.GenesisApi.GenesisPairJson;
 import org.alphadelta.cli.Cli;
 import org.alphadelta.cli.StubServer;
@@ -68,26 +67,6 @@ class GenesisFromTest {
             9,
             CommitteeJson.of(NetworkId.TESTNET, now),
             now.canonical()));
-  }
-
-  @Test
-  void aDraftCountsItsTimeInBlocksOfTheSourceChain() throws IOException {
-    create("--block-interval-ms 100 --yes").exitsWith(0);
-    node.on(
-        "GET /network/alpha/height/latest",
-        new HeadJson(
-            ChainIdJson.of(SOURCE.alpha().header().chain()),
-            9,
-            SOURCE.alpha().hash(),
-            Optional.empty()));
-
-    Cli.Outcome drafted =
-        new Cli()
-            .type(
-                "proposal draft %s --params %s --node %s --activate-in 32s -o json",
-                out.resolve("terms"), out, node.url());
-
-    assertThat(drafted.json().path("activation_height").asLong()).isEqualTo(9 + 80);
   }
 
   @Test

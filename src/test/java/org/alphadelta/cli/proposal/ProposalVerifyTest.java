@@ -61,8 +61,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests {@code adn proposal verify} against a node that serves a real chain, and falsifies one part
- * of it at a time.
+ * Tests {@code adn proposal show --verify} against a node that serves a real chain, and falsifies
+ * one part of it at a time.
  */
 class ProposalVerifyTest {
   private static final GenesisPair SOURCE = Pairs.testnet(4);
@@ -160,7 +160,7 @@ class ProposalVerifyTest {
             "GET /v1/proposals/" + id + "/parameters/" + kind,
             new ParameterFileJson("", served.of(kind).parameters().canonical()));
       }
-      cli.run("proposal", "verify", id, "--node", node.url())
+      cli.run("proposal", "show", "--verify", id, "--node", node.url())
           .exitsWith(served.equals(TARGET) ? 0 : 4);
     }
   }
@@ -387,7 +387,7 @@ class ProposalVerifyTest {
   }
 
   private Cli.Outcome verify(Hash id, Object... more) {
-    List<Object> words = new ArrayList<>(List.of("proposal", "verify", id));
+    List<Object> words = new ArrayList<>(List.of("proposal", "show", "--verify", id));
     words.addAll(List.of("--node", node.url(), "--params", parameters));
     words.addAll(List.of(more));
     return cli.run(words.toArray());

@@ -468,7 +468,7 @@ final class GovernanceOperations {
               Payload.SubmitProposal.class,
               OperatorDriver.hasRefusalCode(GovernanceRejections.OPEN_PROPOSAL)
                   .and(any -> isBusy.test(proposer)),
-              () -> draftAndSubmit(proposer, upgrade, folder, spareBlocks));
+              () -> submitUpgrade(proposer, upgrade, folder, spareBlocks));
     } catch (MissionFailed failure) {
       throw toMistakeIfHorizonTooShort(failure);
     }
@@ -547,13 +547,21 @@ final class GovernanceOperations {
     }
   }
 
-  /** Returns false if a node has not taken its vote within {@link #RETRY_BLOCKS}. */
+  /**
+   * Returns false if a node has not taken its vote within {@link #RETRY_BLOCKS}. A Yes is forced,
+   * because a scenario wants it also from a machine with a wrong clock or a full disk.
+   */
   private boolean tryCastVote(
       String node, String proposal, boolean agrees, BooleanSupplier isOver) {
     Supplier<Terminal.Outcome> command =
         !agrees && triesYesFirst(node)
             ? withdrawYesAndPrepareNo(node, proposal)
-            : () -> driver.type(node, "proposal vote %s %s --yes", proposal, agrees ? "yes" : "no");
+            : () ->
+                driver.type(
+                    node,
+                    "proposal vote %s %s --yes",
+                    proposal,
+                    agrees ? List.of("yes", "--force") : "no");
     // Peers may disconnect a liar before its No reaches them. It stays behind all the same.
     boolean matters = agrees || run.homes().roster().isHonest(node);
     long retryHeight = height() + RETRY_BLOCKS;
@@ -591,7 +599,7 @@ final class GovernanceOperations {
           Terminal.Outcome yes =
               run.terminal()
                   .type(
-                      "proposal vote %s yes --yes --home %s",
+                      "proposal vote %s yes --yes --force --home %s",
                       proposal, driver.operatorMachine(node).path());
           SignerSetup.findRequestId(yes.out() + yes.err()).ifPresent(signer::withdrawRequest);
         };
@@ -634,7 +642,7 @@ final class GovernanceOperations {
     return options;
   }
 
-  private Terminal.Outcome draftAndSubmit(
+  private Terminal.Outcome submitUpgrade(
       String proposer, Operation upgrade, Path folder, long spareBlocks) {
     ChainParameters periods = driver.parametersInForce();
     // Proposals are decided in the order in which they were made.
@@ -647,20 +655,33 @@ final class GovernanceOperations {
     // Another release starts a JVM for the draft, for a signer's approval, and for two submissions.
     long margin = MARGIN_BLOCKS * (run.scenario().deployment().releases().isEmpty() ? 1 : 4);
     long height = Math.min(earliest + margin + spareBlocks, height() + periods.horizon());
+    List<Object> options =
+        List.of(
+            "--params",
+            folder,
+            "--activation-height",
+            height,
+            "--min-governors",
+            terms(upgrade).minGovernors(),
+            "--min-public",
+            terms(upgrade).minPublic());
+    List<String> home =
+        Terminal.words("upgrade --home %s", driver.operatorMachine(proposer).path());
+    Terminal.Outcome proposed = driver.type(proposer, "upgrade propose --yes %s", options);
+    return isWrongUsage(proposed) && run.installations().launcherFor(home).isPresent()
+        ? proposeWithOldCommands(proposer, folder, options)
+        : proposed;
+  }
+
+  /** Releases up to 0.4.0 have no {@code adn upgrade propose}. */
+  private Terminal.Outcome proposeWithOldCommands(
+      String proposer, Path folder, List<Object> options) {
     Path terms = folder.resolve("upgrade.terms");
     if (Files.exists(terms)) {
       run.terminal().shell("rm %s %<s.json", terms);
     }
     Terminal.Outcome drafted =
-        driver.type(
-            proposer,
-            "proposal draft %s --params %s --activation-height %s --readiness-required"
-                + " --min-governors %s --min-public %s",
-            terms,
-            folder,
-            height,
-            terms(upgrade).minGovernors(),
-            terms(upgrade).minPublic());
+        driver.type(proposer, "proposal draft %s --readiness-required %s", terms, options);
     return drafted.exitCode() == ExitCode.DONE
         ? driver.type(proposer, "proposal submit %s --yes", terms)
         : drafted;

@@ -87,19 +87,18 @@ final class StandInUpgrade {
 
   /** Proposes the genesis in a directory, and returns when all have voted Yes and are ready. */
   void proposeAndApprove(Path target, long activation) {
-    Path terms = target.resolve("upgrade.terms");
-    terminal.adn(
-        "proposal draft %s --params %s --home %s --activation-height %s --readiness-required",
-        terms, target, first.home(), activation);
     String id =
         terminal
-            .adn("proposal submit %s --yes --home %s --wait", terms, first.home())
+            .adn(
+                "upgrade propose --yes --wait --params %s --activation-height %s --home %s",
+                target, activation, first.home())
             .path("proposal_id")
             .asText();
     await("the rebuilt genesis", node -> node.has("governor", "genesis-rebuilt"));
     network
         .members()
-        .forEach(node -> terminal.adn("proposal vote %s yes --yes --home %s", id, node.home()));
+        .forEach(
+            node -> terminal.adn("proposal vote %s yes --yes --force --home %s", id, node.home()));
     await(
         "the readiness reports",
         node ->

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.access.HomeFiles;
+import org.alphadelta.api.json.RivalJson;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.NodeOption;
 import org.alphadelta.config.ConfigException;
@@ -94,9 +95,9 @@ public final class HomePreflight {
             .id(source.chain(ChainKind.ALPHA), proposal.proposer(), proposal.sequence());
     List<Check> checks = new ArrayList<>();
     if (computed.equals(proposal.id())) {
-      checks.add(
-          new Check(
-              "proposal", Answer.OK, "activates at height " + proposal.terms().activationHeight()));
+      long height = proposal.terms().activationHeight();
+      String when = running.map(node -> node.formatHeight(height)).orElse(Long.toString(height));
+      checks.add(new Check("proposal", Answer.OK, "activates at height " + when));
       if (proposal.terms().targetNetwork() == MainnetHandover.TARGET) {
         checks.addAll(new HandoverChecks(context, config.home(), Launcher.ofProcess()).run());
       } else {
@@ -110,6 +111,11 @@ public final class HomePreflight {
     }
     running.ifPresent(node -> checks.add(node.checkCommitteeSplit(proposal.id())));
     return checks;
+  }
+
+  /** Returns empty if the node is stopped. */
+  Optional<List<RivalJson>> fetchRivals(Proposal proposal) {
+    return running.map(node -> node.fetchRivals(proposal.id()));
   }
 
   private GenesisPairId readCurrentChains() {

@@ -15,6 +15,7 @@ import org.alphadelta.api.json.ChainApi.MemberJson;
 import org.alphadelta.api.json.GovernanceApi.TallyJson;
 import org.alphadelta.api.json.GovernanceApi.ToleranceJson;
 import org.alphadelta.api.json.NodeApi.StatusJson;
+import org.alphadelta.api.json.RivalJson;
 import org.alphadelta.client.NodeHttpClient;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.MonotonicClock;
@@ -26,6 +27,7 @@ import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.ledger.BlockExecutor;
 import org.alphadelta.proposal.PreflightResult.Answer;
 import org.alphadelta.proposal.PreflightResult.Check;
+import org.alphadelta.proposal.ProposalLookup;
 
 /**
  * The checks of {@code adn upgrade preflight} that need a running node. One compares this machine's
@@ -106,6 +108,21 @@ final class NodeChecks {
             + " s");
   }
 
+  /** Returns a future height of Alpha with its estimated time. */
+  String formatHeight(long height) {
+    return new ProposalLookup(node)
+        .fetchForecast(node.get("/network/alpha/height/latest", HeadJson.class).height())
+        .format(height);
+  }
+
+  List<RivalJson> fetchRivals(Hash proposal) {
+    return fetchTally(proposal).map(new ProposalLookup(node)::fetchRivals).orElse(List.of());
+  }
+
+  private Optional<TallyJson> fetchTally(Hash proposal) {
+    return node.getIfFound("/v1/proposals/" + proposal.hex() + "/tally", TallyJson.class);
+  }
+
   /** A standby signs with no key, so its status has only the validator's first one. */
   private Optional<Address> fetchMemberAddress(PublicKey firstKey) {
     record Members(List<MemberJson> members) {}
@@ -165,7 +182,7 @@ final class NodeChecks {
    * no longer be approved.
    */
   Check checkCommitteeSplit(Hash proposal) {
-    return node.getIfFound("/v1/proposals/" + proposal.hex() + "/tally", TallyJson.class)
+    return fetchTally(proposal)
         .map(NodeChecks::checkCommitteeSplit)
         .orElseGet(
             () ->

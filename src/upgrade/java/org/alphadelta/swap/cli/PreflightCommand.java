@@ -9,9 +9,11 @@ import java.util.Optional;
 import java.util.Set;
 import org.alphadelta.access.HashPrefix;
 import org.alphadelta.api.json.Json;
+import org.alphadelta.api.json.RivalJson;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.HomeOption;
 import org.alphadelta.cli.Table;
+import org.alphadelta.cli.proposal.ProposalText;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
@@ -71,7 +73,9 @@ final class PreflightCommand extends AdnCommand {
           preflight.checkProposal(proposal.get(), id.isPresent() ? Answer.FAILS : Answer.NOT_YET));
     }
     return printResult(
-        proposal.map(Proposal::id).or(() -> id.flatMap(HashPrefix::asFullHash)), checks);
+        proposal.map(Proposal::id).or(() -> id.flatMap(HashPrefix::asFullHash)),
+        checks,
+        proposal.flatMap(preflight::fetchRivals));
   }
 
   /**
@@ -96,16 +100,22 @@ final class PreflightCommand extends AdnCommand {
         .min(Comparator.comparing(proposal -> ended.contains(proposal.id())));
   }
 
-  private int printResult(Optional<Hash> proposal, List<Check> checks) {
+  private int printResult(
+      Optional<Hash> proposal, List<Check> checks, Optional<List<RivalJson>> rivals) {
 
     boolean fails = checks.stream().anyMatch(c -> c.answer() == Answer.FAILS);
     boolean waits = checks.stream().anyMatch(c -> c.answer() == Answer.NOT_YET);
     record Row(String name, String answer, String detail) {}
-    record Report(Optional<Hash> proposalId, boolean ready, List<Row> checks) {}
+    record Report(
+        Optional<Hash> proposalId,
+        boolean ready,
+        List<Row> checks,
+        Optional<List<RivalJson>> rivals) {}
     List<Row> rows = Json.mapList(checks, c -> new Row(c.name(), c.answer().label(), c.detail()));
     Table table = new Table();
     rows.forEach(row -> table.row(row.answer(), row.name(), row.detail()));
-    print(table, new Report(proposal, !fails && !waits, rows));
+    rivals.map(ProposalText::formatRivals).ifPresent(lines -> lines.forEach(table::row));
+    print(table, new Report(proposal, !fails && !waits, rows, rivals));
     if (fails) {
       return ExitCode.PREFLIGHT_FAILS;
     }

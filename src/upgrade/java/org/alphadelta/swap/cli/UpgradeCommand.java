@@ -5,16 +5,17 @@ import org.alphadelta.config.Setting;
 import org.alphadelta.config.ValueFormat;
 import picocli.CommandLine.Command;
 
-/** {@code adn upgrade}: checks, shows, retries and follows this node's upgrades. */
+/** {@code adn upgrade}: proposes, checks, shows, retries and follows this node's upgrades. */
 @Command(
     name = "upgrade",
     subcommands = {
+      ProposeCommand.class,
       PreflightCommand.class,
       RetryCommand.class,
       FollowCommand.class,
       UpgradeStatusCommand.class
     },
-    description = "Prepare for, follow and review this node's upgrades.",
+    description = "Propose, prepare for, follow and review upgrades.",
     footer = "  adn upgrade status --home node1")
 public final class UpgradeCommand extends CommandGroup {
   public static final Setting<Integer> FREE_SPACE =

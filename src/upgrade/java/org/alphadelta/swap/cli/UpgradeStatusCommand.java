@@ -3,11 +3,13 @@ package org.alphadelta.swap.cli;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.alphadelta.access.HomeFiles;
 import org.alphadelta.access.SharedRecords;
 import org.alphadelta.api.json.GenesisApi.PairJson;
+import org.alphadelta.api.json.GovernanceApi.TallyJson;
 import org.alphadelta.api.json.NodeApi.UpgradeJson;
 import org.alphadelta.api.json.NodeApi.UpgradesJson;
 import org.alphadelta.cli.AdnCommand;
@@ -19,7 +21,9 @@ import org.alphadelta.config.ConfigException;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.forensics.Journal;
+import org.alphadelta.governance.ProposalStatus;
 import org.alphadelta.journal.EventCodecs;
+import org.alphadelta.proposal.ProposalLookup;
 import org.alphadelta.runtime.UpgradeStep;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.swap.ChainSwap;
@@ -70,7 +74,7 @@ final class UpgradeStatusCommand extends AdnCommand {
                 .orElseGet(() -> node.orElseThrow().get("/v1/upgrades", UpgradesJson.class));
     if (!watches) {
       UpgradesJson json = upgrades.get();
-      print(formatUpgrades(json), json);
+      printUpgrades(json, node);
       return ExitCode.DONE;
     }
     if (node.isEmpty()) {
@@ -81,9 +85,33 @@ final class UpgradeStatusCommand extends AdnCommand {
     Watch.pollAndPrintChanges(
         UpgradeStatusCommand::isDone,
         upgrades::get,
-        UpgradeStatusCommand::formatUpgrades,
-        json -> print(formatUpgrades(json), json));
+        json -> formatUpgrades(json, any -> Optional.empty()),
+        json -> printUpgrades(json, node));
     return ExitCode.DONE;
+  }
+
+  private void printUpgrades(UpgradesJson json, Optional<NodeHttpClient> node) {
+    print(
+        formatUpgrades(
+            json, upgrade -> node.flatMap(running -> forecastActivation(running, upgrade))),
+        json);
+  }
+
+  private static Optional<String> forecastActivation(NodeHttpClient node, UpgradeJson upgrade) {
+    if (!upgrade.step().equals(UpgradeStep.PREFLIGHTED.label())) {
+      return Optional.empty();
+    }
+    try {
+      return node.getIfFound("/v1/proposals/" + upgrade.proposalId() + "/tally", TallyJson.class)
+          .filter(tally -> tally.status() == ProposalStatus.OPEN)
+          .map(
+              tally ->
+                  new ProposalLookup(node)
+                      .fetchForecast(tally.height())
+                      .format(tally.activationHeight()));
+    } catch (OperatorError starting) {
+      return Optional.empty();
+    }
   }
 
   private static boolean isDone(UpgradesJson json) {
@@ -115,13 +143,15 @@ final class UpgradeStatusCommand extends AdnCommand {
         UpgradeStatusText.describe(upgrade));
   }
 
-  private static List<String> formatUpgrades(UpgradesJson json) {
+  private static List<String> formatUpgrades(
+      UpgradesJson json, Function<UpgradeJson, Optional<String>> activation) {
     Table table = new Table();
     for (UpgradeJson upgrade : json.upgrades()) {
       table
           .row("")
           .row("proposal", upgrade.proposalId())
           .row("target", upgrade.target().map(PairJson::name).orElse("none"))
+          .rowIfPresent("activation", activation.apply(upgrade))
           .row("step", upgrade.step())
           .row("", upgrade.sentence());
     }

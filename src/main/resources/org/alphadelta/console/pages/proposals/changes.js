@@ -6,6 +6,7 @@ import { card, id, notice, table } from '../../ui.js';
 import { KINDS, whole } from '../chain/chains.js';
 
 const UNKNOWN = 'unknown';
+const SWITCH_MILLIS = 2000;
 const [MINUTE, HOUR, DAY] = [60, 3600, 86_400];
 
 /** The names of the parameters whose keys do not explain themselves. */
@@ -36,6 +37,7 @@ export function changesCard(review) {
     ${others.length < rows.length ? differences(rows)
       : html`<p>The members ${isKnown ? 'and the parameters' : ''} stay the same.</p>`}
     ${review.changes.inherits_accounts ? html`<p>All accounts keep their balances.</p>` : nothing}
+    ${consequences(review)}
     <details>
       <summary>${isKnown ? 'Unchanged' : 'Unchanged or unknown'} (${others.length})</summary>
       ${table('Unchanged', COLUMNS, others)}
@@ -54,9 +56,23 @@ export function differences(rows) {
   return html`<div class="differs">${table('Changes', COLUMNS, rows.filter((one) => one.differs))}</div>`;
 }
 
+/** Follows Consequences, which the commands print. */
+function consequences({ proposal, changes }) {
+  const { source_network: from, target_network: to, delta_min_alpha_blocks: gate } = proposal;
+  const interval = changes.alpha.new?.parameters.block_interval_millis;
+  const pause = interval
+    ? ` for about ${format.duration(SWITCH_MILLIS + (Number(gate) + 1) * interval)},` : '';
+  return html`<p>Alpha pauses for a few seconds. Delta pauses${pause} until the new Alpha has
+      ${format.count(gate, 'block')}.</p>
+    ${from === to ? nothing : html`<p>Every address changes to the form of ${to}.</p>`}
+    ${to === 'mainnet' ? notice('warning', html`<strong>This genesis is final:</strong> mainnet can
+      never be upgraded. The node's process exits with code 20, and the mainnet build continues.
+      All named admin tokens end.`) : nothing}`;
+}
+
 function howToVerify(proposal) {
   return html`<p class="muted small">To rebuild the new genesis yourself, run
-    <code>adn proposal verify ${format.short(proposal.proposal_id)}</code>.</p>`;
+    <code>adn proposal show ${format.short(proposal.proposal_id)} --verify</code>.</p>`;
 }
 
 function isKnownFrom(changes) {
@@ -74,6 +90,7 @@ function allRows(review) {
   const { changes, proposal } = review;
   const gate = (blocks) => format.count(blocks, 'block');
   return [
+    row('Network', proposal.source_network, proposal.target_network),
     ...KINDS.flatMap((kind) => totals(review, kind)),
     ...members(changes.old_committee.members, proposal.successor.members),
     ...Object.keys(changes.alpha.old).flatMap((key) => parameter(changes, key)),

@@ -1,0 +1,141 @@
+package org.alphadelta.cli.proposal;
+
+import static com.google.common.base.Strings.lenientFormat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.alphadelta.api.json.ChainApi.MemberJson;
+import org.alphadelta.api.json.GovernanceApi.TermsJson;
+import org.alphadelta.cli.genesis.UpgradeChanges;
+import org.alphadelta.core.Durations;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Quantities;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.governance.Progression;
+import org.alphadelta.proposal.PairSummary;
+
+/**
+ * Says what follows if an upgrade is approved. Whatever the terms alone show is said even if the
+ * comparison is missing.
+ *
+ * @param isOwn tests whether a key is that of the reader's validator
+ */
+public record Consequences(
+    TermsJson terms, Optional<UpgradeChanges> changes, Predicate<PublicKey> isOwn) {
+  /** About the time that nodes need to open the new chains; see docs/background/performance.md. */
+  private static final long SWITCH_MILLIS = 2_000;
+
+  /** Returns a heading, and one line for each consequence. */
+  public List<String> format() {
+    List<String> lines = new ArrayList<>(List.of("If it is approved:"));
+    sentences().forEach(sentence -> lines.add("- " + sentence));
+    return lines;
+  }
+
+  List<String> sentences() {
+    List<String> all = new ArrayList<>();
+    all.add("Validators that voted Yes leave the old chains for good. All others stay on them.");
+    changes.ifPresent(known -> all.addAll(describeMembers(known.source().members())));
+    all.add(describeBalances());
+    if (terms.sourceNetwork() != terms.targetNetwork()) {
+      all.add(describeAddresses());
+    }
+    all.add(describePauses());
+    if (isFinal(terms)) {
+      all.add(
+          lenientFormat(
+              "The node's process exits with code %s, and the mainnet build continues in its home. The packaged service does that by itself; otherwise you must start that build. Both chains also pause until it runs.",
+              ExitCode.OTHER_BUILD));
+      all.add("All named admin tokens end. Create new ones on mainnet with 'adn token create'.");
+      all.add("THIS GENESIS IS FINAL: mainnet can never be upgraded.");
+    } else {
+      all.add("The upgrade cannot be undone. Only another upgrade can replace the new genesis.");
+    }
+    return all;
+  }
+
+  static boolean isFinal(TermsJson terms) {
+    return Progression.isNeverUpgraded(terms.targetNetwork());
+  }
+
+  private List<String> describeMembers(List<MemberJson> before) {
+    List<MemberJson> after = terms.successor().members();
+    List<String> lines = new ArrayList<>();
+    for (MemberJson one : without(before, after)) {
+      lines.add(one.address() + " leaves: it is no validator of the new chains, even with a Yes.");
+    }
+    for (MemberJson one : without(after, before)) {
+      lines.add(one.address() + " joins. The new chains lack its votes until its node runs them.");
+    }
+    return lines;
+  }
+
+  private static List<MemberJson> without(List<MemberJson> members, List<MemberJson> others) {
+    return members.stream()
+        .filter(one -> others.stream().noneMatch(other -> other.key().equals(one.key())))
+        .toList();
+  }
+
+  private String describeBalances() {
+    if (ProposalReview.dropsBalances(terms)) {
+      return "All balances are dropped. The new chains have only the accounts that their genesis lists.";
+    }
+    if (terms.sourceNetwork() == terms.targetNetwork()) {
+      return "Every account keeps its balance.";
+    }
+    return lenientFormat(
+        "Every account keeps its balance, so all %s credits become %s credits%s.",
+        terms.sourceNetwork(),
+        terms.targetNetwork(),
+        changes.flatMap(known -> describeSupply(known.source())).orElse(""));
+  }
+
+  private static Optional<String> describeSupply(PairSummary pair) {
+    return pair.alpha()
+        .supply()
+        .flatMap(
+            alpha ->
+                pair.delta()
+                    .supply()
+                    .map(
+                        delta ->
+                            lenientFormat(
+                                " (now %s on Alpha and %s on Delta)",
+                                Quantities.formatNumber(alpha), Quantities.formatNumber(delta))));
+  }
+
+  /** An address that is followed by "(this node" is printed whole, and not replaced by a name. */
+  private String describeAddresses() {
+    return lenientFormat(
+        "Every address changes, though its key stays: %s1... becomes %s1..., with another checksum.%s",
+        terms.sourceNetwork().addressPrefix(),
+        terms.targetNetwork().addressPrefix(),
+        terms.successor().members().stream()
+            .map(MemberJson::key)
+            .filter(isOwn)
+            .findFirst()
+            .map(
+                key ->
+                    lenientFormat(
+                        " %s (this node now) becomes %s (this node then).",
+                        new Address(terms.sourceNetwork(), key),
+                        new Address(terms.targetNetwork(), key)))
+            .orElse(""));
+  }
+
+  /** The new Delta waits for blocks of the new Alpha, and then needs a block of its own. */
+  private String describePauses() {
+    long blocks = terms.deltaMinAlphaBlocks();
+    return lenientFormat(
+        "Alpha pauses for a few seconds. Delta pauses %suntil the new Alpha has %s.",
+        changes
+            .flatMap(known -> known.target().alpha().parameters())
+            .map(alpha -> SWITCH_MILLIS + (blocks + 1.0) * alpha.blockIntervalMillis())
+            .map(millis -> "for about " + Durations.formatRounded(millis / 1000) + ", ")
+            .orElse(""),
+        Quantities.formatCount(blocks, "block"));
+  }
+}

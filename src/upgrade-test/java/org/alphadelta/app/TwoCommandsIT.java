@@ -1,0 +1,172 @@
+package org.alphadelta.app;
+
+import static org.alphadelta.harness.ProposedUpgrade.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.alphadelta.api.json.Json;
+import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.Typed;
+import org.alphadelta.cli.root.Commands;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.harness.ChainTiming;
+import org.alphadelta.harness.LiveMember;
+import org.alphadelta.harness.LiveNetwork;
+import org.alphadelta.harness.Simulated;
+import org.alphadelta.proposal.PreflightResult;
+import org.alphadelta.proposal.PreflightResult.Answer;
+import org.alphadelta.proposal.PreflightResult.Check;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests {@code adn upgrade propose}, {@code adn proposal vote} and their review on whole nodes. */
+@Simulated
+class TwoCommandsIT {
+  private static final ChainTiming TIMING = ChainTiming.running(1_000);
+
+  @TempDir private Path directory;
+
+  @Test
+  void everyReviewNamesTheRivalThatWouldWin() throws IOException {
+    LiveNetwork network = start(2);
+    LiveMember careless = network.members().getFirst();
+    LiveMember careful = network.members().getLast();
+    String propose = "upgrade propose --activation-height 200000 --transfer-fee %s";
+    String mistyped = json(careless, propose + " --yes --wait", 200).path("proposal_id").asText();
+    network.members().forEach(one -> json(one, "proposal vote %s yes --yes --wait", mistyped));
+    await(
+        "the readiness",
+        () -> json(careful, "proposal tally %s", mistyped).path("committed").size() == 2);
+
+    Path draft = directory.resolve("draft");
+    assertWins(mistyped, json(careful, propose + " --out %s", 2, draft));
+    assertWins(mistyped, json(careful, "proposal show %s", draft));
+    Adn.Outcome unconfirmed = type(careful, propose, 2);
+    assertThat(unconfirmed.exitCode()).isEqualTo(ExitCode.NOT_CONFIRMED);
+    assertThat(unconfirmed.err()).contains("adn proposal withdraw " + mistyped.substring(0, 8));
+    JsonNode submitted = json(careful, "proposal submit %s --yes --wait", draft);
+    assertWins(mistyped, submitted);
+
+    String corrected = submitted.path("proposal_id").asText();
+    assertThat(type(careful, "proposal vote %s yes --yes --wait", corrected).err())
+        .contains(mistyped.substring(0, 8));
+    json(careless, "proposal vote %s yes --yes --wait", corrected);
+    for (String command : List.of("proposal tally", "proposal show", "upgrade preflight")) {
+      assertWins(mistyped, json(careful, command + " %s", corrected));
+      assertThat(type(careful, command + " %s", corrected).out())
+          .contains(mistyped.substring(0, 8));
+    }
+
+    json(careless, "proposal withdraw %s --yes --wait", mistyped);
+    assertThat(json(careless, "proposal tally %s", corrected).path("rivals")).isEmpty();
+  }
+
+  @Test
+  void theReviewOfMainnetSaysWhatIsFinal() throws IOException {
+    try (SoleValidator sole = SoleValidator.inheriting(directory, NetworkId.TESTNET)) {
+      sole.start();
+      sole.startDelta();
+      LiveMember node = LiveMember.in(sole.home());
+      String propose =
+          "upgrade propose --yes --wait --network mainnet --block-interval-ms 2000 --delta-min-alpha-blocks 10";
+      assertThat(type(node, propose).exitCode())
+          .as("no word on balances")
+          .isEqualTo(ExitCode.USAGE);
+
+      JsonNode proposed = json(node, propose + " --inherit-accounts");
+      Adn.Outcome asked =
+          type(node, "proposal vote %s yes --force", proposed.path("proposal_id").asText());
+
+      assertThat(proposed.at("/changes/differences/0").asText()).isEqualTo("network");
+      assertThat(asked.exitCode()).isEqualTo(ExitCode.NOT_CONFIRMED);
+      assertThat(asked.err())
+          .contains(
+              "* network",
+              "never be upgraded",
+              "code " + ExitCode.OTHER_BUILD,
+              "admin tokens",
+              "about 24 s")
+          .contains(
+              sole.address(), new Address(NetworkId.MAINNET, sole.key().publicKey()).toString());
+    }
+  }
+
+  @Test
+  void aFailedCheckStopsAYesButAStallDoesNot() throws IOException {
+    LiveNetwork network = start(2);
+    LiveMember voter = network.members().getFirst();
+    Path accounts = Files.writeString(directory.resolve("accounts"), voter.address() + "=7\n");
+    Instant date = Instant.ofEpochMilli(System.currentTimeMillis()).plus(Duration.ofDays(2));
+    String id =
+        json(voter, "upgrade propose --yes --wait --accounts %s --activate-at %s", accounts, date)
+            .path("proposal_id")
+            .asText();
+
+    Path proposed = directory.resolve("proposed");
+    JsonNode shown = json(voter, "proposal show %s --out %s", id, proposed);
+    assertThat(shown.path("readiness_required").asBoolean()).isTrue();
+    assertThat(shown.path("activation_height").asLong()).isBetween(172_800L, 172_830L);
+    assertThat(shown.at("/changes/new/alpha/supply").asLong()).isEqualTo(7);
+    assertThat(proposed.resolve("pins.json")).content().contains(shown.path("alpha_hash").asText());
+    assertThat(type(voter, "proposal list").out()).contains(date.toString().substring(0, 10));
+
+    assertThat(typeOnUnfitMachine(voter, "proposal vote %s yes --yes", id))
+        .isEqualTo(ExitCode.PREFLIGHT_FAILS);
+    assertThat(typeOnUnfitMachine(voter, "proposal vote %s no --wait", id)).isZero();
+
+    network.kill(network.members().getLast());
+    long before = System.currentTimeMillis();
+    Adn.Outcome voted = type(voter, "proposal vote %s yes --yes", id);
+    assertThat(voted.exitCode()).isZero();
+    assertThat(voted.err()).containsPattern("ok +disk").containsPattern("ok +clock");
+    assertThat(System.currentTimeMillis() - before).as("virtual time").isLessThan(5_000);
+  }
+
+  private LiveNetwork start(int validators) throws IOException {
+    LiveNetwork network = LiveNetwork.found(directory, validators, TIMING);
+    network.members().forEach(network::start);
+    await(
+        "Alpha that accepts proposals",
+        () ->
+            network.members().stream()
+                .allMatch(one -> one.newestHeight() > ChainTiming.DELTA_GATE));
+    return network;
+  }
+
+  private static void assertWins(String rival, JsonNode review) {
+    assertThat(review.at("/rivals/0/proposal_id").asText()).isEqualTo(rival);
+    assertThat(review.at("/rivals/0/would_win").asBoolean()).isTrue();
+  }
+
+  private static Adn.Outcome type(LiveMember node, String line, Object... values) {
+    return Adn.run(Typed.words(line + " --home " + node.home(), values));
+  }
+
+  private static int typeOnUnfitMachine(LiveMember node, String line, Object... values) {
+    CliContext own = Main.context(new Typed().shell());
+    PreflightResult full = new PreflightResult(List.of(new Check("disk", Answer.FAILS, "full")));
+    CliContext unfit =
+        new CliContext(
+            own.shell(),
+            own.build(),
+            own.settings(),
+            own.journal(),
+            (context, home, proposal) -> full);
+    String[] words = Typed.words(line + " --home " + node.home(), values);
+    return Commands.buildTreeFor(unfit, words).orElseThrow().execute(words);
+  }
+
+  private static JsonNode json(LiveMember node, String line, Object... values) {
+    Adn.Outcome outcome = type(node, line + " -o json", values);
+    assertThat(outcome.exitCode()).as("%s: %s", line, outcome).isZero();
+    return Json.parse(outcome.out());
+  }
+}
