@@ -57,6 +57,7 @@ tests:
       - {series: 'adn_condition{code="change-vote-needed", severity="warning"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="vote-needed", severity="warning"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="upgrade-scheduled", severity="info"}', values: 0x11 1x5 0x5}
+      - {series: 'adn_condition{code="staying-behind", severity="info"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="links-missing", severity="info"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="slots-full", severity="info"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="change-pending", severity="info"}', values: 0x11 1x5 0x5}
@@ -116,6 +117,7 @@ tests:
           - {labels: '{alertname="AdnChangeVoteNeeded", code="change-vote-needed"}', value: 1}
           - {labels: '{alertname="AdnVoteNeeded", code="vote-needed"}', value: 1}
           - {labels: '{alertname="AdnUpgradeScheduled", code="upgrade-scheduled"}', value: 1}
+          - {labels: '{alertname="AdnStayingBehind", code="staying-behind"}', value: 1}
           - {labels: '{alertname="AdnLinksMissing", code="links-missing"}', value: 1}
           - {labels: '{alertname="AdnSlotsFull", code="slots-full"}', value: 1}
           - {labels: '{alertname="AdnChangePending", code="change-pending"}', value: 1}

@@ -308,7 +308,7 @@ groups:
         expr: adn_condition{code="left-behind"} == 1
         for: 15s
         annotations:
-          summary: "{{ $labels.instance }} has stayed behind, but is in the new committee."
+          summary: "{{ $labels.instance }} is still on chains that an upgrade has replaced."
           next_step: "To move to the new chains, run 'adn upgrade follow'. To stay, set adn.genesis.follow to chain."
           runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/left-behind.md"
 
@@ -479,6 +479,14 @@ groups:
           summary: "{{ $labels.instance }} expects an upgrade."
           next_step: "Keep this node running until the upgrade is complete."
           runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/open-proposal.md"
+
+      - alert: AdnStayingBehind
+        expr: adn_condition{code="staying-behind"} == 1
+        for: 15s
+        annotations:
+          summary: "{{ $labels.instance }} is configured to stay on chains that an upgrade has replaced."
+          next_step: "Nothing, if that is intended. To move to the new chains, run 'adn upgrade follow'."
+          runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/left-behind.md"
 
       - alert: AdnLinksMissing
         expr: adn_condition{code="links-missing"} == 1

@@ -23,8 +23,6 @@ public record Freshness(State state, long ageMillis, long checkpointHeight) {
     UNDATED,
     /** This node has not reached its pinned block, or a known change of the committee. */
     BELOW_CHECKPOINT,
-    /** The same on a chain that a proven upgrade has replaced, so peers may lack its blocks. */
-    BELOW_UPGRADE,
     /** This node lacks the proof that its next block precedes the checkpoint. */
     AWAITS_PROOF,
     /** This node's blocks do not lead to a checkpoint that peers have shown. */
@@ -96,10 +94,6 @@ public record Freshness(State state, long ageMillis, long checkpointHeight) {
           "this node has not reached block "
               + checkpointHeight
               + ", which is pinned or changes the committee";
-      case BELOW_UPGRADE ->
-          "this node has not reached block "
-              + checkpointHeight
-              + ", and an upgrade has replaced this chain; if no peer has the old blocks, run 'adn upgrade follow --node URL' with a node of the new chains, and add --skip-closing if mainnet already runs";
       case AWAITS_PROOF ->
           "this node waits for a peer's proof that its next block precedes block "
               + checkpointHeight;

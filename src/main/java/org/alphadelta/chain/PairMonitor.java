@@ -12,7 +12,6 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.genesis.Trust;
-import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.ledger.BlockExecutor;
 import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.log.LogCode;
@@ -144,14 +143,7 @@ final class PairMonitor {
   private Freshness unprovenFreshness(ChainHead head) {
     long ageMillis = head.height() == 0 ? 0 : environment.clock().millis() - head.timeMillis();
     Trust trust = environment.node().trust().get();
-    boolean isReplaced =
-        trust.upgradesFromPinnedGeneration().certificates().stream()
-            .anyMatch(
-                one -> UpgradeCertificates.source(one).chain(head.kind()).equals(head.chain()));
-    Freshness.State state =
-        held.getOrDefault(
-            head.kind(),
-            isReplaced ? Freshness.State.BELOW_UPGRADE : Freshness.State.BELOW_CHECKPOINT);
+    Freshness.State state = held.getOrDefault(head.kind(), Freshness.State.BELOW_CHECKPOINT);
     return trust
         .findTrustedBlockFrom(head.chain(), head.nextHeight())
         .map(block -> new Freshness(state, ageMillis, block.height()))

@@ -114,6 +114,7 @@ final class ChainRules {
                 () ->
                     describeStallCause(facts, chain)
                         + describeSlowLinks(facts, chain)
+                        + PeerRules.describePossibleUpgrade(facts)
                         + (chain.gap().pruned() > 0 ? "; " + describePrunedPeers(chain) : "")));
     return Optional.of(
         Condition.of(CHAIN_STALLED, chain.name(), facts.nowMillis() - now.idleMillis(), sentence)
@@ -260,8 +261,7 @@ final class ChainRules {
       sentence = freshness.sentence() + (chain.height() > 0 ? "; " + progress : "");
     } else if (freshness.isBehind(chain.clockAheadMillis())) {
       sentence = progress;
-    } else if (freshness.state() == Freshness.State.ENDED) {
-      sentence = freshness.sentence();
+
     } else {
       return Optional.empty();
     }
@@ -319,7 +319,9 @@ final class ChainRules {
   private static String describeRemedy(Bar bar) {
     return switch (bar) {
       case RECOVERED_LATER ->
-          "if the node does not move to them, run 'adn upgrade follow --node URL' with one of their nodes, and add --skip-closing for mainnet";
+          "if the node does not move to them, run "
+              + UpgradeRules.FOLLOW_NODE
+              + " with one of their nodes";
       case STOPPED -> "go on with the relaunch in docs/runbooks/lost-quorum.md";
     };
   }

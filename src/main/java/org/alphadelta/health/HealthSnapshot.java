@@ -198,7 +198,7 @@ public record HealthSnapshot(
    * @param unattested present while too few founders' attestations are stored for a certificate or
    *     a joiner
    * @param pending the next step of an approved upgrade that is not complete on this node
-   * @param missed the activated upgrade whose committee waits for this validator, which has stayed
+   * @param missed the upgrade that has replaced these chains, unless this node has begun to move
    */
   public record Upgrades(
       long height,
@@ -210,7 +210,26 @@ public record HealthSnapshot(
       Optional<String> blocked,
       Optional<Unattested> unattested,
       Optional<Pending> pending,
-      Optional<ProposalTerms> missed) {}
+      Optional<MissedUpgrade> missed) {}
+
+  /**
+   * An upgrade that has replaced the current chains, and this node's part in it.
+   *
+   * @param hasStayed whether this validator is a member of the chains that continue after the split
+   * @param hasLeft whether this validator has voted Yes, and so carries the upgrade out
+   * @param follows whether {@code adn.genesis.follow} allows the node to move by itself
+   * @param isRunnable whether this build runs the new network
+   */
+  public record MissedUpgrade(
+      ProposalTerms terms,
+      boolean hasStayed,
+      boolean hasLeft,
+      boolean follows,
+      boolean isRunnable) {
+    boolean movesByItself() {
+      return hasLeft || (!hasStayed && follows && isRunnable);
+    }
+  }
 
   /** An upgrade certificate needs the attestations of {@code needed} more of these founders. */
   public record Unattested(long needed, List<PublicKey> founders) {}

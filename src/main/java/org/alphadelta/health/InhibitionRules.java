@@ -4,8 +4,10 @@ import static org.alphadelta.core.condition.ConditionCode.BLOCKS_PRUNED;
 import static org.alphadelta.core.condition.ConditionCode.CHAIN_BARRED;
 import static org.alphadelta.core.condition.ConditionCode.CHAIN_STALLED;
 import static org.alphadelta.core.condition.ConditionCode.DATABASE_TROUBLE;
+import static org.alphadelta.core.condition.ConditionCode.GENESIS_MISSING;
 import static org.alphadelta.core.condition.ConditionCode.HISTORIES_DIFFER;
 import static org.alphadelta.core.condition.ConditionCode.INHERITANCE_AWAITED;
+import static org.alphadelta.core.condition.ConditionCode.LEFT_BEHIND;
 import static org.alphadelta.core.condition.ConditionCode.LINKS_MISSING;
 import static org.alphadelta.core.condition.ConditionCode.LINK_SLOW;
 import static org.alphadelta.core.condition.ConditionCode.MARGIN_LOST;
@@ -79,6 +81,15 @@ final class InhibitionRules {
           rule(SIGNER_REFUSES, NOT_SIGNING),
           ownMissingVoteExplainsStallRule(SIGNER_REFUSES),
           rule(HISTORIES_DIFFER, NODE_BEHIND),
+          rule(
+              LEFT_BEHIND,
+              GENESIS_MISSING,
+              NODE_BEHIND,
+              BLOCKS_PRUNED,
+              CHAIN_STALLED,
+              OTHER_NETWORK,
+              TOO_FEW_PEERS,
+              NO_COMMITTEE_PEERS),
           rule(BLOCKS_PRUNED, NODE_BEHIND),
           rule(OTHER_NETWORK, CHAIN_STALLED, NO_COMMITTEE_PEERS, NODE_BEHIND),
           rule(

@@ -15,7 +15,6 @@ import java.util.stream.Stream;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Quorum;
 import org.alphadelta.core.chain.Committee;
-import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.condition.Condition;
 import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.genesis.Pins;
@@ -171,7 +170,8 @@ final class PeerRules {
                 TOO_FEW_PEERS, Condition.NODE, facts.nowMillis(), describeUnreachablePeers(peers))
             : Condition.of(
                     OTHER_NETWORK, Condition.NODE, facts.nowMillis(), describeForeignPeers(facts))
-                .with("foreign", peers.foreign().size());
+                .with("foreign", peers.foreign().size())
+                .withNextStep(adviseOnForeignPeers(facts));
     return Optional.of(found.with("configured", peers.configured()));
   }
 
@@ -191,17 +191,39 @@ final class PeerRules {
   private static String describeForeignPeers(HealthSnapshot facts) {
     List<String> foreign = facts.peers().foreign();
     return lenientFormat(
-        "this %s node has no peer: %s of its %s configured peers refused it, and claim to run %s%s",
-        facts.network(),
-        foreign.size(),
-        facts.peers().configured(),
-        ConditionRules.joinTruncated(foreign.stream().distinct().toList(), " or ", text -> text),
-        !facts.chains().isEmpty()
-                && Stream.of(NetworkId.values())
-                    .anyMatch(
-                        one -> Progression.isNeverUpgraded(one) && foreign.contains(one.toString()))
-            ? "; if this home is from before the handover and mainnet already runs, run 'adn upgrade follow --node URL --skip-closing' with a node of mainnet"
-            : "");
+        "this %s node has no peer: %s of its %s configured peers refused it, and claim to run %s",
+        facts.network(), foreign.size(), facts.peers().configured(), listForeignChains(facts));
+  }
+
+  private static String listForeignChains(HealthSnapshot facts) {
+    return ConditionRules.joinTruncated(
+        facts.peers().foreign().stream().distinct().toList(), " or ", text -> text);
+  }
+
+  /** A refusal proves nothing, so the node cannot tell a missed upgrade from a wrong peer. */
+  private static String adviseOnForeignPeers(HealthSnapshot facts) {
+    String check = "that adn.p2p.peers and the pin file belong to the same network.";
+    if (Progression.isNeverUpgraded(facts.network())) {
+      return "Check " + check;
+    }
+    return "If this network has been upgraded, "
+        + (facts.search().isPresent()
+            ? UpgradeRules.PIN_NEW_CHAINS
+            : "run " + UpgradeRules.FOLLOW_NODE + " with a node of the new chains.")
+        + " Otherwise check "
+        + check;
+  }
+
+  /** Nodes that have missed the same upgrade are each other's peers, and see only a stall. */
+  static String describePossibleUpgrade(HealthSnapshot facts) {
+    return facts.peers().connected() == 0
+            || facts.peers().foreign().isEmpty()
+            || facts.upgrades().missed().isPresent()
+            || Progression.isNeverUpgraded(facts.network())
+        ? ""
+        : lenientFormat(
+            "; configured peers claim to run %s, so if this network has been upgraded, run %s with one of them",
+            listForeignChains(facts), UpgradeRules.FOLLOW_NODE);
   }
 
   private static Condition genesisSearchCondition(

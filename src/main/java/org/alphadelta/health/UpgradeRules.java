@@ -18,11 +18,20 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.condition.Condition;
 import org.alphadelta.core.condition.ConditionCode;
+import org.alphadelta.governance.Progression;
 import org.alphadelta.governance.ProposalTerms;
+import org.alphadelta.health.HealthSnapshot.MissedUpgrade;
 import org.alphadelta.health.HealthSnapshot.Proposal;
 
 /** The conditions of open proposals and of upgrades. */
 final class UpgradeRules {
+  /** The command that takes a node to the new chains without any help from its peers. */
+  static final String FOLLOW_NODE = "'adn upgrade follow --node URL'";
+
+  /** A home without chains has nothing to follow. Its pin file and its settings choose them. */
+  static final String PIN_NEW_CHAINS =
+      "run 'adn genesis pin new-pins.json --node URL --pins config/pins.json' in the home, with a node that you trust. Move that file to config/pins.json, set adn.network to its network, and restart the node with the build for that network.";
+
   private UpgradeRules() {}
 
   static Stream<Condition> evaluate(HealthSnapshot facts) {
@@ -61,7 +70,7 @@ final class UpgradeRules {
                         facts,
                         SWAP_BLOCKED,
                         "the upgrade is blocked: " + why + describeRemedy(why))));
-    now.missed().ifPresent(terms -> found.add(leftBehindCondition(facts, terms)));
+    now.missed().flatMap(missed -> detectLeftBehind(facts, missed)).ifPresent(found::add);
     facts.awaited().ifPresent(chain -> found.add(awaitingInheritedAccountsCondition(facts, chain)));
     return found.stream();
   }
@@ -69,7 +78,9 @@ final class UpgradeRules {
   /** Peers that have dropped the old chains refuse this node, so a retry alone may never help. */
   private static String describeRemedy(String obstacle) {
     return obstacle.startsWith("parameters-missing")
-        ? "; if the new chains already run, get the file with 'adn upgrade follow --node URL' and one of their nodes"
+        ? "; if the new chains already run, get the file with "
+            + FOLLOW_NODE
+            + " and one of their nodes"
         : "";
   }
 
@@ -136,16 +147,72 @@ final class UpgradeRules {
         few.needed(), ConditionRules.formatAddresses(facts, few.founders()));
   }
 
-  private static Condition leftBehindCondition(HealthSnapshot facts, ProposalTerms terms) {
+  /**
+   * Reports a node whose chains an upgrade has replaced, unless it is on its way to the new ones. A
+   * node that has chains always gets there with {@code adn upgrade follow}.
+   */
+  private static Optional<Condition> detectLeftBehind(HealthSnapshot facts, MissedUpgrade missed) {
+    ProposalTerms terms = missed.terms();
+    if (facts.search().isPresent()) {
+      // Such a node gets to the newest chains by itself, unless they need another build.
+      return missed.isRunnable() || !missed.follows()
+          ? Optional.empty()
+          : Optional.of(
+              nodeCondition(
+                      facts,
+                      ConditionCode.LEFT_BEHIND,
+                      lenientFormat(
+                          "the network of this node's pin file has moved to %s g%s, which this build does not run",
+                          terms.targetNetwork(), terms.targetGeneration()))
+                  .withNextStep("To join it, " + PIN_NEW_CHAINS));
+    }
+    boolean isStuck =
+        facts.upgrades().height() < terms.activationHeight()
+            && facts.chains().stream().anyMatch(chain -> chain.liveness().stalled());
+    if (missed.movesByItself() && !isStuck) {
+      return Optional.empty();
+    }
+    boolean isChosen = !missed.follows() && !missed.hasLeft();
     String sentence =
         lenientFormat(
-            "the network moved to %s g%s at height %s; this validator did not vote Yes and has stayed on the source chains, but the new committee of %s includes it and lacks its votes",
+            "the network moved to %s g%s at height %s, and this node is still on the old chains, because %s%s",
             terms.targetNetwork(),
             terms.targetGeneration(),
             terms.activationHeight(),
-            terms.successor().size());
-    return nodeCondition(facts, ConditionCode.LEFT_BEHIND, sentence)
-        .with("activation_height", terms.activationHeight());
+            describeWhyBehind(missed),
+            facts.self().filter(terms.successor()::contains).isPresent()
+                ? "; the new committee of "
+                    + terms.successor().size()
+                    + " includes this validator and lacks its votes"
+                : "");
+    String advice =
+        (isChosen ? "Nothing, if that is intended. " : "")
+            + "To move to the new chains, "
+            + (missed.isRunnable() || Progression.isNeverUpgraded(terms.targetNetwork())
+                ? ""
+                : "restart the node with ADN_BUILD=network-upgrades. If it then stays behind, ")
+            + (isStuck || facts.peers().connected() == 0
+                ? "run " + FOLLOW_NODE + " with one of their nodes."
+                : "run 'adn upgrade follow'.")
+            + (isChosen || missed.hasLeft() ? "" : " To stay, set adn.genesis.follow to chain.");
+    return Optional.of(
+        nodeCondition(
+                facts,
+                isChosen ? ConditionCode.STAYING_BEHIND : ConditionCode.LEFT_BEHIND,
+                sentence)
+            .with("activation_height", terms.activationHeight())
+            .withNextStep(advice));
+  }
+
+  private static String describeWhyBehind(MissedUpgrade missed) {
+    if (missed.movesByItself()) {
+      return "no peer supplies their last blocks";
+    } else if (!missed.follows()) {
+      return "adn.genesis.follow is chain";
+    }
+    return missed.hasStayed()
+        ? "this validator did not vote Yes"
+        : "this build does not run " + missed.terms().targetNetwork();
   }
 
   private static Condition awaitingInheritedAccountsCondition(

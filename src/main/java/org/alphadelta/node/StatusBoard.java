@@ -34,7 +34,6 @@ import org.alphadelta.genesis.PairStatus;
 import org.alphadelta.genesis.Pins;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.governance.Approval;
-import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.health.AwaitedAccounts;
 import org.alphadelta.health.HealthSnapshot;
 import org.alphadelta.journal.Streams;
@@ -336,21 +335,25 @@ final class StatusBoard {
         findMissedUpgrade(current));
   }
 
-  /** An operator who follows no upgrade has chosen to stay. */
-  private Optional<ProposalTerms> findMissedUpgrade(Optional<GenesisPairId> current) {
+  /** An archive exists to serve replaced chains, so it has missed nothing. */
+  private Optional<HealthSnapshot.MissedUpgrade> findMissedUpgrade(
+      Optional<GenesisPairId> current) {
     Optional<ChainHead> alpha = alphaHead(current);
     List<UpgradeCertificate> proven =
-        current.map(served::get).map(ServedGenesis::certificates).orElse(List.of());
+        setup.environment().trust().get().upgradesFromPinnedGeneration().certificates();
     boolean hasBegun =
         shownUpgrade()
             .filter(one -> one.step().isActivated())
             .flatMap(UpgradeProgress::target)
             .filter(target -> current.filter(target::isLaterThan).isPresent())
             .isPresent();
-    return facts
-        .currentValidatorKey(alpha)
-        .filter(self -> setup.follow().follows() && !hasBegun)
-        .flatMap(self -> alpha.flatMap(head -> UpgradeFacts.findMissedUpgrade(head, proven, self)));
+    Optional<PublicKey> self = facts.currentValidatorKey(alpha);
+    if (hasBegun || setup.follow().isArchive()) {
+      return Optional.empty();
+    }
+    return current.isEmpty() && searching
+        ? UpgradeFacts.findMissedUpgrade(sought::matchesGeneration, proven, self, setup.follow())
+        : alpha.flatMap(head -> UpgradeFacts.findMissedUpgrade(head, proven, self, setup.follow()));
   }
 
   private Optional<HealthSnapshot.Pending> pendingStepOfApprovedUpgrade(

@@ -2,13 +2,18 @@ package org.alphadelta.node;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.alphadelta.bootstrap.ServedGenesis;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.genesis.FollowRule;
 import org.alphadelta.genesis.UpgradeCertificate;
+import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.governance.Progression;
-import org.alphadelta.governance.Proposal;
 import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.health.HealthSnapshot;
+import org.alphadelta.health.HealthSnapshot.MissedUpgrade;
 import org.alphadelta.ledger.ChainHead;
 
 /** Finds out what an upgrade of the current chains lacks, for the node's conditions. */
@@ -55,26 +60,49 @@ final class UpgradeFacts {
   }
 
   /**
-   * Returns the activated upgrade that has a validator in both committees: the one that stays, and
-   * the new one. A node that cannot get the activation block knows it only from a certificate.
+   * Returns the upgrade that has replaced a chain. A node that cannot get the activation block
+   * knows it only from a certificate.
    */
-  static Optional<ProposalTerms> findMissedUpgrade(
-      ChainHead alpha, List<UpgradeCertificate> proven, PublicKey self) {
+  static Optional<MissedUpgrade> findMissedUpgrade(
+      ChainHead alpha, List<UpgradeCertificate> proven, Optional<PublicKey> self, FollowRule rule) {
     return alpha
         .state()
         .governance()
         .approvedProposal()
-        .map(Proposal::terms)
-        .filter(terms -> alpha.committee().contains(self))
+        .map(
+            one ->
+                toMissedUpgrade(
+                    one.terms(), alpha.committeeBeforeSplit(), alpha.committee(), self, rule))
         .or(
             () ->
-                proven.stream()
-                    .filter(
-                        one ->
-                            one.source().chain().equals(alpha.chain())
-                                && one.stayers().contains(self))
-                    .map(UpgradeCertificate::terms)
-                    .findFirst())
-        .filter(terms -> terms.successor().contains(self));
+                findMissedUpgrade(
+                    source -> source.alpha().equals(alpha.chain().genesis()), proven, self, rule));
+  }
+
+  /** Returns the proven upgrade of the chains that {@code isSource} selects. */
+  static Optional<MissedUpgrade> findMissedUpgrade(
+      Predicate<GenesisPairId> isSource,
+      List<UpgradeCertificate> proven,
+      Optional<PublicKey> self,
+      FollowRule rule) {
+    return proven.stream()
+        .filter(one -> isSource.test(UpgradeCertificates.source(one)))
+        .map(one -> toMissedUpgrade(one.terms(), one.committee(), one.stayers(), self, rule))
+        .findFirst();
+  }
+
+  private static MissedUpgrade toMissedUpgrade(
+      ProposalTerms terms,
+      Committee voters,
+      Committee remaining,
+      Optional<PublicKey> self,
+      FollowRule rule) {
+    boolean hasStayed = self.filter(remaining::contains).isPresent();
+    return new MissedUpgrade(
+        terms,
+        hasStayed,
+        !hasStayed && self.filter(voters::contains).isPresent(),
+        rule.follows(),
+        rule.runs().test(terms.targetNetwork()));
   }
 }

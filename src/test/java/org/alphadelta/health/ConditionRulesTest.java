@@ -37,9 +37,11 @@ import org.alphadelta.core.condition.Condition;
 import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.governance.ChangeStatus;
+import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.governance.ValidatorChange;
 import org.alphadelta.ledger.sync.BlockSync;
 import org.alphadelta.runtime.Pairs;
+import org.alphadelta.wire.Samples;
 import org.junit.jupiter.api.Test;
 
 class ConditionRulesTest {
@@ -233,9 +235,27 @@ class ConditionRulesTest {
             "peers",
             with(SampleFacts.NO_PEERS, "foreign", List.of("mainnet")));
     assertThat(found(with(alone, "network", NetworkId.TESTNET)))
-        .anyMatch(one -> one.sentence().contains("'adn upgrade follow --node URL --skip-closing'"));
-    assertThat(found(with(alone, "peers", with(alone.peers(), "foreign", List.of("devnet")))))
-        .noneMatch(one -> one.sentence().contains("upgrade follow"));
+        .anyMatch(one -> one.nextStep().contains("'adn upgrade follow --node URL'"));
+    assertThat(found(with(alone, "network", NetworkId.MAINNET)))
+        .noneMatch(one -> one.nextStep().contains("upgrade follow"));
+  }
+
+  @Test
+  void aNodeThatMovesByItselfIsLeftBehindOnlyIfItGetsNoBlocks() {
+    ProposalTerms terms = with(new Samples(1).of(ProposalTerms.class), "activationHeight", 500L);
+    var missed = Optional.of(new HealthSnapshot.MissedUpgrade(terms, false, true, true, true));
+    assertThat(codes(SampleFacts.upgrades("missed", missed))).isEmpty();
+
+    HealthSnapshot stalled = SampleFacts.causing(CHAIN_STALLED);
+    assertThat(found(with(stalled, "upgrades", with(stalled.upgrades(), "missed", missed))))
+        .filteredOn(one -> one.cause().isEmpty())
+        .singleElement()
+        .satisfies(one -> assertThat(one.nextStep()).contains("'adn upgrade follow --node URL'"));
+  }
+
+  @Test
+  void anEndedChainIsNoReasonToWaitForBlocks() {
+    assertThat(codes(chain("freshness", Freshness.of(Freshness.State.ENDED)))).isEmpty();
   }
 
   @Test

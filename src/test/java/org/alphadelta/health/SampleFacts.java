@@ -244,7 +244,8 @@ public final class SampleFacts {
               "passedOver",
               Optional.of(
                   new FullPool(5_000, new Share(Share.Kind.VALIDATOR, v(4)), 5_000, 2_500)));
-      case LEFT_BEHIND -> upgrades("missed", Optional.of(new Samples(1).of(ProposalTerms.class)));
+      case LEFT_BEHIND -> missed(true);
+      case STAYING_BEHIND -> missed(false);
       case DISK_LOW -> disk(999);
       case HEAP_LOW -> machine("heap", new Usage(91, 100));
       case FILE_DESCRIPTORS_LOW -> machine("descriptors", new Usage(91, 100));
@@ -399,5 +400,11 @@ public final class SampleFacts {
     var own = new HealthSnapshot.Signing(0, 0, 0, Optional.empty(), Optional.of(bar));
     return with(
         facts, "chains", List.of(with(facts.chains().getFirst(), "signing", Optional.of(own))));
+  }
+
+  private static HealthSnapshot missed(boolean follows) {
+    ProposalTerms terms = new Samples(1).of(ProposalTerms.class);
+    return upgrades(
+        "missed", Optional.of(new HealthSnapshot.MissedUpgrade(terms, true, false, follows, true)));
   }
 }

@@ -1,5 +1,7 @@
 package org.alphadelta.cli.node;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -7,6 +9,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 import org.alphadelta.access.HomeFiles;
 import org.alphadelta.access.NameLookup;
 import org.alphadelta.api.json.NodeApi.ConditionJson;
@@ -19,6 +22,7 @@ import org.alphadelta.cli.Table;
 import org.alphadelta.client.AdminFile;
 import org.alphadelta.client.NodeHttpClient;
 import org.alphadelta.client.Watch;
+import org.alphadelta.config.BuildInfo;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.ConfigKeys;
 import org.alphadelta.config.NodeConfig;
@@ -114,6 +118,18 @@ public final class StatusCommand extends AdnCommand {
             .row(
                 "chains",
                 pair.map(GenesisPairId::toString).orElseGet(() -> describeMissingChains(home)));
+    if (use.isEmpty() && !context().canRun(network)) {
+      table.row(
+          "next",
+          lenientFormat(
+              "This build does not run %s. Start the node with 'ADN_BUILD=%s adn start --home %s'.",
+              network,
+              Stream.of(BuildInfo.Kind.values())
+                  .filter(kind -> kind.canRun(network))
+                  .findFirst()
+                  .orElseThrow(),
+              home));
+    }
     print(
         table,
         JsonShape.mergeWithNullDefaults(

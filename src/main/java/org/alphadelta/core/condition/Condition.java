@@ -17,6 +17,7 @@ import org.alphadelta.core.PublicKey;
  * @param numbers the measurements behind the sentence
  * @param validators all validators that the condition is about, such as the missing ones
  * @param cause the code of another active condition, if this one is its effect
+ * @param nextStep what the operator should do first; usually that of the code
  */
 public record Condition(
     ConditionCode code,
@@ -25,7 +26,8 @@ public record Condition(
     String sentence,
     List<Figure> numbers,
     List<PublicKey> validators,
-    Optional<ConditionCode> cause) {
+    Optional<ConditionCode> cause,
+    String nextStep) {
   /** The subject of a condition that concerns the node as a whole. */
   public static final String NODE = "node";
 
@@ -49,13 +51,20 @@ public record Condition(
   public static Condition of(
       ConditionCode code, String subject, long sinceMillis, String sentence) {
     return new Condition(
-        code, subject, sinceMillis, sentence, List.of(), List.of(), Optional.empty());
+        code,
+        subject,
+        sinceMillis,
+        sentence,
+        List.of(),
+        List.of(),
+        Optional.empty(),
+        code.nextStep().replace(" ID'", " " + subject + "'"));
   }
 
   public Condition with(String name, long value) {
     List<Figure> more = new ArrayList<>(numbers);
     more.add(new Figure(name, value));
-    return new Condition(code, subject, sinceMillis, sentence, more, validators, cause);
+    return new Condition(code, subject, sinceMillis, sentence, more, validators, cause, nextStep);
   }
 
   public Condition with(String name, Optional<Long> value) {
@@ -63,16 +72,17 @@ public record Condition(
   }
 
   public Condition withValidators(Collection<PublicKey> keys) {
-    return new Condition(code, subject, sinceMillis, sentence, numbers, List.copyOf(keys), cause);
+    return new Condition(
+        code, subject, sinceMillis, sentence, numbers, List.copyOf(keys), cause, nextStep);
   }
 
   public Condition withSinceMillis(long millis) {
-    return new Condition(code, subject, millis, sentence, numbers, validators, cause);
+    return new Condition(code, subject, millis, sentence, numbers, validators, cause, nextStep);
   }
 
   public Condition causedBy(ConditionCode other) {
     return new Condition(
-        code, subject, sinceMillis, sentence, numbers, validators, Optional.of(other));
+        code, subject, sinceMillis, sentence, numbers, validators, Optional.of(other), nextStep);
   }
 
   public Optional<Long> number(String name) {
@@ -83,8 +93,7 @@ public record Condition(
     return code.severity();
   }
 
-  /** Returns what the operator should do first. */
-  public String nextStep() {
-    return code.nextStep().replace(" ID'", " " + subject + "'");
+  public Condition withNextStep(String advice) {
+    return new Condition(code, subject, sinceMillis, sentence, numbers, validators, cause, advice);
   }
 }

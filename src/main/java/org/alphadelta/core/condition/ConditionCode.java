@@ -72,7 +72,7 @@ public enum ConditionCode implements Labeled {
       3,
       "peers",
       "The node has no peer, and a configured peer says that it runs another network or genesis.",
-      "Check that adn.p2p.peers, adn.network and the pin file belong to the same network."),
+      "Check that adn.p2p.peers and the pin file belong to the same network. If that network has been upgraded, 'adn status' names the command that leads there."),
   HISTORIES_DIFFER(
       CRITICAL,
       0,
@@ -276,7 +276,7 @@ public enum ConditionCode implements Labeled {
       0,
       0,
       "left-behind",
-      "An upgrade has taken effect without this validator's Yes, and the new committee includes it.",
+      "An upgrade has replaced this node's chains, and the node does not get to the new ones by itself.",
       "To move to the new chains, run 'adn upgrade follow'. To stay, set adn.genesis.follow to chain."),
   MARGIN_LOST(
       WARNING,
@@ -398,6 +398,13 @@ public enum ConditionCode implements Labeled {
       "open-proposal",
       "An upgrade is certain, and its activation height has not been reached.",
       "Keep this node running until the upgrade is complete."),
+  STAYING_BEHIND(
+      INFO,
+      0,
+      0,
+      "left-behind",
+      "An upgrade has replaced this node's chains, and adn.genesis.follow keeps the node on them.",
+      "Nothing, if that is intended. To move to the new chains, run 'adn upgrade follow'."),
   PROPOSAL_OPEN(
       INFO,
       0,

@@ -81,6 +81,7 @@ public final class ObservedJournal {
           ConditionCode.VOTE_NEEDED,
           ConditionCode.PROPOSAL_OPEN,
           ConditionCode.UPGRADE_SCHEDULED,
+          ConditionCode.STAYING_BEHIND,
           ConditionCode.CHANGE_VOTE_NEEDED,
           ConditionCode.CHANGE_PENDING);
 

@@ -4,7 +4,6 @@ import static com.google.common.base.Strings.lenientFormat;
 
 import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,6 +12,7 @@ import java.util.Optional;
 import org.alphadelta.access.AdminAccess;
 import org.alphadelta.access.HomeFiles;
 import org.alphadelta.api.json.GenesisApi.PairJson;
+import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.NodeApi.ChainStatusJson;
 import org.alphadelta.api.json.NodeApi.ScheduledJson;
 import org.alphadelta.api.json.NodeApi.StatusJson;
@@ -25,18 +25,26 @@ import org.alphadelta.cli.genesis.CertificateCommand;
 import org.alphadelta.client.Deadline;
 import org.alphadelta.client.NodeHttpClient;
 import org.alphadelta.client.RemoteGenesis;
+import org.alphadelta.client.RemoteProofs;
+import org.alphadelta.config.BuildInfo;
 import org.alphadelta.config.ConfigException;
+import org.alphadelta.config.ConfigKeys;
+import org.alphadelta.config.Launcher;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.genesis.Trust;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.governance.Progression;
+import org.alphadelta.home.MainnetHandover;
+import org.alphadelta.proposal.PreflightResult.Answer;
+import org.alphadelta.proposal.PreflightResult.Check;
 import org.alphadelta.proposal.SentryAdvice;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.ReadOnlyDisk;
@@ -53,8 +61,8 @@ import picocli.CommandLine.Option;
 @Command(
     name = "follow",
     description =
-        "Take a running node to the new chains of an upgrade that it did not vote Yes for. "
-            + "Its validator stops signing on the old chains for good. The command first says "
+        "Take a running node to the new chains of an upgrade that it has missed. "
+            + "A validator stops signing on the old chains for good. The command first says "
             + "what those chains lose, and asks.",
     footer = {
       "  adn upgrade follow --home node1",
@@ -66,6 +74,9 @@ final class FollowCommand extends AdnCommand {
 
   /** The node's own retries grow rare, so it would notice a signer's approval late. */
   private static final int POLLS_PER_RETRY = 8;
+
+  /** A node that gets no old block for this many polls, or 5 s, has no peer that serves them. */
+  private static final int POLLS_UNTIL_STUCK = 20;
 
   @Mixin private final HomeOption home = new HomeOption();
   @Mixin private final ConfirmOption confirm = new ConfirmOption();
@@ -88,7 +99,7 @@ final class FollowCommand extends AdnCommand {
       names = "--skip-closing",
       description =
           "Hand over to mainnet without the old Delta's closing block. Use it only if mainnet "
-              + "already runs, and no peer serves the old blocks.")
+              + "already runs. With --node, the command finds that out by itself.")
   private boolean skipsClosing;
 
   @Option(
@@ -103,6 +114,13 @@ final class FollowCommand extends AdnCommand {
   @Override
   protected int run() throws IOException, ConfigException, InterruptedException {
     HomeLayout existing = home.requireHome();
+    Optional<GenesisPairId> mainnet = findMainnetPair();
+    if (mainnet.isPresent()) {
+      print(
+          "This home already runs " + mainnet.get() + ". " + describeMainnetStart(),
+          new Report(PairJson.of(mainnet.get()), 0, true));
+      return ExitCode.DONE;
+    }
     NodeHttpClient admin = AdminAccess.adminClient(existing.root(), shell());
     StatusJson status = fetchHolderStatus(admin);
     GenesisPairId current =
@@ -113,15 +131,22 @@ final class FollowCommand extends AdnCommand {
                 () ->
                     new OperatorError(
                         ExitCode.UNREACHABLE,
-                        "The node has not opened its chains yet. Try again when 'adn status' shows them."));
+                        "The node has no chains yet, so it cannot follow an upgrade. 'adn status' says what it needs."));
     NodeConfig config = HomeFiles.loadConfig(existing, context());
     List<UpgradeCertificate> missed = findMissedUpgrades(config, current);
     if (missed.isEmpty()) {
       return reportNothingToFollow(status, current);
     }
     GenesisPairId last = UpgradeCertificates.successor(missed.getLast().terms());
-    if (Progression.isNeverUpgraded(last.network())) {
+    requireNodeCanRun(missed, status);
+    boolean handedOver = Progression.isNeverUpgraded(last.network());
+    if (handedOver) {
       requireSeatHeldIfClustered(admin.get(STATUS, StatusJson.class));
+      requireMainnetCanStart(existing);
+    }
+    if (!config.settings().get(ConfigKeys.P2P_GUARDED_PEERS).isEmpty()) {
+      printNote(
+          "warning: this node is a sentry. A validator that is still on the old chains loses it, so let that one move first.");
     }
     SentryAdvice.findLateFollowWarning(config, last.network(), context()::canRun)
         .ifPresent(this::printNote);
@@ -136,18 +161,77 @@ final class FollowCommand extends AdnCommand {
       }
       followAndAwaitUpgrade(upgrade, admin);
     }
-    boolean handedOver = Progression.isNeverUpgraded(last.network());
     print(
         handedOver
             ? "Handed over to "
                 + last
-                + ". Start the mainnet build on this home, unless a service does so."
+                + ". "
+                + describeMainnetStart()
                 + (config.hasRemoteSigner()
                     ? " It waits until the signer's operator approves the certificate."
                     : "")
             : "The node now runs " + last + ". Run 'adn status' to see it catch up.",
         new Report(PairJson.of(last), missed.size(), handedOver));
     return ExitCode.DONE;
+  }
+
+  private Optional<GenesisPairId> findMainnetPair() {
+    return MainnetHandover.findMainnetPair(new ReadOnlyDisk(), home.requireHome());
+  }
+
+  private String describeMainnetStart() {
+    return "Unless a service does so, start it with 'ADN_BUILD=mainnet adn start --home "
+        + home.path()
+        + "'.";
+  }
+
+  /** The node would leave its chains, and then find that it cannot open the next ones. */
+  private static void requireNodeCanRun(List<UpgradeCertificate> missed, StatusJson status) {
+    for (UpgradeCertificate upgrade : missed) {
+      NetworkId network = upgrade.terms().targetNetwork();
+      if (!Progression.isNeverUpgraded(network)
+          && BuildInfo.Kind.ofLabel(status.build())
+              .filter(build -> !build.canRun(network))
+              .isPresent()) {
+        throw new OperatorError(
+            ExitCode.WRONG_BUILD,
+            lenientFormat(
+                "The node's %s build does not run %s. Restart it with ADN_BUILD=network-upgrades, and run this command again.",
+                status.build(), network));
+      }
+    }
+  }
+
+  /** Makes the same checks as before a Yes, because no build but mainnet's starts afterwards. */
+  private void requireMainnetCanStart(HomeLayout existing)
+      throws IOException, InterruptedException {
+    progress().showActivity("Checking the mainnet build");
+    List<Check> checks = new HandoverChecks(context(), existing, Launcher.ofProcess()).run();
+    progress().erase();
+    for (Check check : checks) {
+      if (check.answer() == Answer.FAILS) {
+        throw OperatorError.no(
+            "Nothing was changed, because this home could not start after the handover: "
+                + check.detail());
+      } else if (check.answer() == Answer.NOTE) {
+        printNote("note: " + check.name() + ": " + check.detail());
+      }
+    }
+  }
+
+  /**
+   * Returns whether the named node proves a block of mainnet. Its validators have then all seen the
+   * closing block, which therefore needs no further vote.
+   */
+  private boolean provesBlockOf(GenesisPairId mainnet, URI url) {
+    try {
+      RemoteProofs proofs =
+          RemoteProofs.of(NodeHttpClient.at(url), Optional.of(home.requireHome().pins()));
+      return proofs.client().pair().id().equals(mainnet)
+          && proofs.fetchProvenHead(ChainKind.ALPHA).header().isPresent();
+    } catch (OperatorError | ConfigException unproven) {
+      return false;
+    }
   }
 
   /** Returns the status of the node that carries out upgrades. In a cluster, that is the holder. */
@@ -238,7 +322,10 @@ final class FollowCommand extends AdnCommand {
           .forEach(this::printNote);
     }
     confirm.warnAndConfirm(
-        shell(), "This node will leave the old chains, and can never sign there again.");
+        shell(),
+        status.firstKey().isPresent()
+            ? "This node will leave the old chains, and can never sign there again."
+            : "This node will leave the old chains for good.");
   }
 
   /** The node's own peers may be unable to reach it, or may run another network by now. */
@@ -263,18 +350,20 @@ final class FollowCommand extends AdnCommand {
       throws InterruptedException {
     GenesisPairId target = UpgradeCertificates.successor(upgrade.terms());
     boolean isHandover = Progression.isNeverUpgraded(target.network());
-    Path handedOver = home.requireHome().upgradeInfo();
+    boolean mainnetRuns = isHandover && other.filter(url -> provesBlockOf(target, url)).isPresent();
     Deadline deadline = new Deadline(timeoutSeconds);
     String advice = "Run the command again, or see docs/runbooks/left-behind.md.";
     progress().showActivity("Following the upgrade to " + target);
     int signerPolls = 0;
     int polls = 0;
+    int idlePolls = 0;
+    Optional<List<Long>> heights = Optional.empty();
     boolean isAccepted = false;
     Optional<Long> epoch = Optional.empty();
     do {
       Optional<StatusJson> now = deadline.tryRequest(() -> Optional.of(fetchHolderStatus(admin)));
       if (isHandover
-          ? Files.exists(handedOver)
+          ? findMainnetPair().isPresent()
           : now.flatMap(StatusJson::pair)
               .map(PairJson::id)
               .filter(pair -> !target.isLaterThan(pair))
@@ -310,8 +399,13 @@ final class FollowCommand extends AdnCommand {
       Optional<Long> epochNow = now.flatMap(StatusJson::seat).map(seat -> seat.epoch());
       isAccepted &= now.isPresent() && epochNow.equals(epoch);
       epoch = epochNow;
+      Optional<List<Long>> heightsNow =
+          now.map(one -> Json.mapList(one.chains(), ChainStatusJson::height));
+      idlePolls = heightsNow.equals(heights) ? idlePolls + 1 : 0;
+      heights = heightsNow;
       // The node skips the closing block only if it is asked while it waits for that block.
-      boolean skips = skipsClosing && isHandover;
+      boolean skips =
+          (skipsClosing && isHandover) || (mainnetRuns && idlePolls >= POLLS_UNTIL_STUCK);
       boolean isReminderDue = (begun.isEmpty() || skips) && polls++ % POLLS_PER_RETRY == 0;
       try {
         if (awaitsSigner && signerPolls++ % POLLS_PER_RETRY == 0) {
