@@ -44,6 +44,15 @@ record Runbook(Path file) {
         .toList();
   }
 
+  /** Returns the commands that follow a prompt, which the page asks its reader to type. */
+  List<String> promptedCommands() {
+    return text()
+        .lines()
+        .filter(line -> line.startsWith("$ "))
+        .map(line -> line.substring(2))
+        .toList();
+  }
+
   /** Splits a command at the spaces outside double quotes. */
   static String[] arguments(String command) {
     return Pattern.compile("\"[^\"]*\"|[^ ]+")
