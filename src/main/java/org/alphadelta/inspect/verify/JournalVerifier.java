@@ -86,7 +86,9 @@ public final class JournalVerifier {
     all.checks.add(comparison);
     all.verifyStreams(source);
     comparison.compareWithHome(all.checks, all.findings);
-    all.compareChainPointerWithJournal(home);
+    if (!all.hasUnknownEvents) {
+      all.compareChainPointerWithJournal(home);
+    }
     return all.toReport(source);
   }
 
@@ -113,6 +115,9 @@ public final class JournalVerifier {
     private final RecordedGovernance governance;
     private final List<SemanticCheck> checks = new ArrayList<>();
     private long events;
+
+    /** The mainnet build cannot read the events of the upgrade that has moved its home. */
+    private boolean hasUnknownEvents;
 
     private Verification(List<Finding> before, boolean hasHome) {
       before.forEach(findings::add);
@@ -231,14 +236,16 @@ public final class JournalVerifier {
           return; // the checks below relate the events of one writer to each other
         }
         switch (reading) {
-          case EventReading.Unknown unknown ->
-              findings.add(
-                  Finding.of(
-                      EventCodecs.isInformational(record)
-                          ? Finding.Kind.UNCHECKED
-                          : Finding.Kind.UNKNOWN,
-                      new EventId(stream, sequence),
-                      "this build has no codec for " + unknown.manifest()));
+          case EventReading.Unknown unknown -> {
+            hasUnknownEvents |= !EventCodecs.isInformational(record);
+            findings.add(
+                Finding.of(
+                    EventCodecs.isInformational(record)
+                        ? Finding.Kind.UNCHECKED
+                        : Finding.Kind.UNKNOWN,
+                    new EventId(stream, sequence),
+                    "this build has no codec for " + unknown.manifest()));
+          }
           case EventReading.Malformed malformed ->
               reportWrong(sequence, malformed.manifest() + " is malformed: " + malformed.why());
           case EventReading.Known known -> {
