@@ -58,6 +58,13 @@ public final class RemoteGenesis {
     public static final Own NONE = new Own(List.of(), List.of());
   }
 
+  /** The pins from which a genesis is verified, and the file that errors name for them. */
+  public record Root(Pins pins, Path file) {
+    public static Root read(Path file) throws ConfigException {
+      return new Root(PinFile.read(file), file);
+    }
+  }
+
   private RemoteGenesis() {}
 
   /**
@@ -114,15 +121,15 @@ public final class RemoteGenesis {
    * node's upgrade certificates. Fails with exit code 3 if the genesis is unproven or disputed.
    */
   public static LightClient verifyFromPins(NodeHttpClient node, Path pins) throws ConfigException {
-    return verifyFromPins(node, pins, true, Own.NONE);
+    return verifyFromPins(node, Root.read(pins), true, Own.NONE);
   }
 
   private static LightClient verifyFromPins(
-      NodeHttpClient node, Path pins, boolean needsAttestations, Own own) throws ConfigException {
+      NodeHttpClient node, Root root, boolean needsAttestations, Own own) {
     GenesisPair pair = fetchPair(node);
     Trust trust =
         Trust.of(
-            PinFile.read(pins),
+            root.pins(),
             new KnownHistories(own.histories(), List.of()),
             Stream.concat(own.certificates().stream(), fetchUpgradeCertificates(node).stream())
                 .toList(),
@@ -131,7 +138,7 @@ public final class RemoteGenesis {
         node,
         pair,
         trust,
-        pins,
+        root.file(),
         governors -> needsAttestations || governors.genesis().isEmpty(),
         () ->
             Json.mapList(
@@ -171,9 +178,8 @@ public final class RemoteGenesis {
    * Like {@link #verifyFromPins}, but needs no attestations if the pin file or a certificate names
    * the genesis hashes. This is for a governor whose own attestation may be the missing one.
    */
-  public static LightClient verifyByHashOrAttestations(NodeHttpClient node, Path pins, Own own)
-      throws ConfigException {
-    return verifyFromPins(node, pins, false, own);
+  public static LightClient verifyByHashOrAttestations(NodeHttpClient node, Root root, Own own) {
+    return verifyFromPins(node, root, false, own);
   }
 
   /** Returns a client that trusts a genesis and knows the node's upgrade certificates. */

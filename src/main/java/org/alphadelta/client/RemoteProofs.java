@@ -65,7 +65,8 @@ public final class RemoteProofs {
     return new RemoteProofs(
         node,
         pins.isPresent()
-            ? RemoteGenesis.verifyByHashOrAttestations(node, pins.get(), RemoteGenesis.Own.NONE)
+            ? RemoteGenesis.verifyByHashOrAttestations(
+                node, RemoteGenesis.Root.read(pins.get()), RemoteGenesis.Own.NONE)
             : RemoteGenesis.createClientTrustingGenesis(node, RemoteGenesis.fetchPair(node)));
   }
 

@@ -4,12 +4,12 @@ import static com.google.common.base.Strings.lenientFormat;
 import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -24,7 +24,6 @@ import org.alphadelta.client.NodeHttpClient;
 import org.alphadelta.client.ProvenEntry;
 import org.alphadelta.client.RemoteGenesis;
 import org.alphadelta.client.RemoteProofs;
-import org.alphadelta.config.ConfigException;
 import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.consensus.message.Position;
 import org.alphadelta.core.ExitCode;
@@ -77,8 +76,8 @@ final class CertifiedHeights {
 
   private boolean isMember;
 
-  /** Whether a node has shown a block at or above the split of its chain. */
-  private boolean hasSplit;
+  /** The chains of which a node has shown a block at or above the split. */
+  private final Set<ChainKind> split = EnumSet.noneOf(ChainKind.class);
 
   /**
    * Whether the last poll has shown a block from the future. No timestamp then proves a block new.
@@ -98,11 +97,10 @@ final class CertifiedHeights {
    */
   CertifiedHeights(
       List<NodeHttpClient> named,
-      Path pins,
+      RemoteGenesis.Root root,
       List<PublicKey> keys,
       RemoteGenesis.Own stored,
-      OperatorShell shell)
-      throws ConfigException {
+      OperatorShell shell) {
     this.shell = shell;
     this.keys = keys;
     Map<NodeHttpClient, LightClient> clients = new LinkedHashMap<>();
@@ -111,7 +109,7 @@ final class CertifiedHeights {
     for (NodeHttpClient node : named) {
       try {
         upgrades.addAll(RemoteGenesis.fetchUpgradeCertificates(node));
-        clients.put(node, RemoteGenesis.verifyByHashOrAttestations(node, pins, stored));
+        clients.put(node, RemoteGenesis.verifyByHashOrAttestations(node, root, stored));
       } catch (OperatorError failure) {
         dropNodeOrFailIfLast(node, failure);
       }
@@ -120,9 +118,7 @@ final class CertifiedHeights {
         (node, one) -> {
           one.addCertificates(upgrades);
           if (one.findOutgoingUpgrade()
-              .filter(
-                  upgrade ->
-                      !isMemberOf(upgrade.stayers()) && !isMainnetHandoverWithoutValidator(upgrade))
+              .filter(upgrade -> !isMemberOf(upgrade.stayers()) && !mayOutlastSplit(upgrade))
               .isPresent()) {
             dropNodeOrFailIfLast(node, upgradedChainError(node, one.pair().id()));
           }
@@ -157,11 +153,24 @@ final class CertifiedHeights {
         || committee.key(new ValidatorId(keys.getFirst())).isPresent();
   }
 
-  /** The node of a former validator stays on the old chains at a handover, like any observer. */
-  private boolean isMainnetHandoverWithoutValidator(UpgradeCertificate upgrade) {
+  /**
+   * Returns whether this validator's node may have to run an upgrade's source chains, although they
+   * continue without it. That is so only on the way to mainnet: a Yes voter runs them until the
+   * closing block, and a former validator stays there like any observer.
+   */
+  private boolean mayOutlastSplit(UpgradeCertificate upgrade) {
     return Progression.isNeverUpgraded(upgrade.terms().targetNetwork())
-        && !isMemberOf(upgrade.committee())
-        && !isMemberOf(upgrade.terms().successor());
+        && (isMemberOf(upgrade.committee()) || !isMemberOf(upgrade.terms().successor()));
+  }
+
+  /**
+   * Returns the upgrade of {@link #pair}, if this validator has voted Yes for it. It leads to
+   * mainnet, because the constructor accepts no node on the source chains of any other.
+   */
+  Optional<UpgradeCertificate> findPendingHandover() {
+    return client
+        .findOutgoingUpgrade()
+        .filter(upgrade -> isMemberOf(upgrade.committee()) && !isMemberOf(upgrade.stayers()));
   }
 
   private static OperatorError upgradedChainError(NodeHttpClient node, GenesisPairId pair) {
@@ -187,7 +196,7 @@ final class CertifiedHeights {
   Recovery toRecovery(Map<ChainId, Position> watermarks) {
     boolean precedesUpgrade =
         requireNonNull(tips.get(ChainKind.ALPHA)).advancesWithoutKey()
-            && !hasSplit
+            && split.isEmpty()
             && client.findOutgoingUpgrade().isEmpty();
     return precedesUpgrade
         ? Recovery.beforeAnyUpgrade(watermarks)
@@ -248,12 +257,38 @@ final class CertifiedHeights {
           began
               + Math.max(BlockExecutor.MAX_DRIFT_MILLIS, WATCHED_INTERVALS * blockIntervalMillis());
       if (clock.millis() >= (isSettled ? Math.min(earliest, end) : end)) {
-        unclosed = findSourceWithOpenDelta();
-        return Stream.concat(tips.values().stream(), unclosed.stream().map(UnclosedSource::delta))
-            .toList();
+        return findPendingHandover().map(this::concludeBeforeHandover).orElseGet(this::conclude);
       }
       Thread.sleep(POLL_INTERVAL);
     }
+  }
+
+  private List<ChainTip> conclude() {
+    unclosed = findSourceWithOpenDelta();
+    return Stream.concat(tips.values().stream(), unclosed.stream().map(UnclosedSource::delta))
+        .toList();
+  }
+
+  /**
+   * Mainnet starts only after the closing block, so no node can be asked about it yet. Nothing
+   * proves that the nodes are not hiding that block, so mainnet's chains have no safe watermark.
+   */
+  private List<ChainTip> concludeBeforeHandover(UpgradeCertificate handover) {
+    if (split.contains(ChainKind.DELTA)) {
+      throw upgradedChainError(firstUsableNode(), pair().id());
+    }
+    ChainTip delta = requireNonNull(tips.get(ChainKind.DELTA));
+    unclosed = Optional.of(new UnclosedSource(pair(), UnclosedSource.splitOf(handover), delta));
+    GenesisPairId mainnet = UpgradeCertificates.successor(handover.terms());
+    return List.of(
+        delta,
+        tipBeforeFirstBlock(mainnet.chain(ChainKind.ALPHA), handover.terms().successor()),
+        tipBeforeFirstBlock(mainnet.chain(ChainKind.DELTA), handover.terms().successor()));
+  }
+
+  private ChainTip tipBeforeFirstBlock(ChainId chain, Committee founders) {
+    boolean needed = keys.stream().anyMatch(key -> ChainTip.isNeededForQuorum(key, founders));
+    return new ChainTip(chain, 0, needed, false, Optional.empty());
   }
 
   /** Returns the block interval that Alpha's newest proven committee has. */
@@ -348,9 +383,7 @@ final class CertifiedHeights {
       NodeHttpClient node, ChainKind kind, Optional<ChainTip> before) {
     RemoteProofs asked = proofs.computeIfAbsent(node, one -> new RemoteProofs(one, client));
     if (isInheritingChainWithoutBlocks(asked, kind)) {
-      boolean needed =
-          keys.stream().anyMatch(key -> ChainTip.isNeededForQuorum(key, pair().committee()));
-      return new ChainTip(pair().id().chain(kind), 0, needed, false, Optional.empty());
+      return tipBeforeFirstBlock(pair().id().chain(kind), pair().committee());
     }
     // Delta may need this very validator to make the change that Alpha has made.
     ProvenEntry latest = asked.fetchProvenAccountAllowingLag(kind, keys.getFirst());
@@ -377,12 +410,12 @@ final class CertifiedHeights {
               + lacking.get().hex()
               + ". Restore that key first. If another operator has replaced you, run this node without a validator key.");
     }
-    boolean splits =
-        latest.split().isPresent() || latest.header().flatMap(Header::upgrade).isPresent();
-    hasSplit |= splits;
+    if (latest.split().isPresent() || latest.header().flatMap(Header::upgrade).isPresent()) {
+      split.add(kind);
+    }
     if (latest.split().isPresent()
         && !next.contains(key)
-        && client.findOutgoingUpgrade().filter(this::isMainnetHandoverWithoutValidator).isEmpty()) {
+        && client.findOutgoingUpgrade().filter(this::mayOutlastSplit).isEmpty()) {
       throw upgradedChainError(node, pair().id());
     }
     return new ChainTip(

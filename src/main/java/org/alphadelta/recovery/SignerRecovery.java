@@ -35,8 +35,10 @@ import org.alphadelta.crypto.MissingKey;
 import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.genesis.FollowPolicy;
 import org.alphadelta.genesis.FollowRule;
+import org.alphadelta.genesis.Pins;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.genesis.UpgradeCertificates;
+import org.alphadelta.governance.Progression;
 import org.alphadelta.signer.serve.SignerHome;
 import org.alphadelta.store.chain.ChainPointer;
 import org.alphadelta.store.chain.HomeView;
@@ -195,12 +197,12 @@ public final class SignerRecovery {
 
   private void recoverFromNodes(StateOwner owner, Optional<NodeConfig> node)
       throws ConfigException, InterruptedException {
-    Path pinFile = pinFile();
+    Pins pins = node.isPresent() ? readPinsOfStart(node.get()) : PinFile.read(pinFile());
     progress.showActivity("Watching the chains");
     var heights =
         new CertifiedHeights(
             request.nodes().stream().map(NodeHttpClient::at).toList(),
-            pinFile,
+            new RemoteGenesis.Root(pins, pinFile()),
             owner.keys(),
             new RemoteGenesis.Own(
                 owner.readCertificates(),
@@ -226,19 +228,20 @@ public final class SignerRecovery {
     }
     Recovery recovery = heights.toRecovery(watermarks);
     open.forEach(this::printWatermark);
+    Optional<WayForward> way =
+        node.map(
+            config -> new WayForward(heights, request.nodes(), followPolicy(config, owner, pins)));
+    way.map(one -> one.describe(recovery))
+        .orElseGet(() -> WayForward.describeManualSteps(heights))
+        .forEach(note -> context.shell().printNote("note: " + note));
     confirmRecovery(owner, recovery, "This cannot be undone.");
-    owner.storeCommitteesOrGenesis(heights, tips);
-    WayForward way = new WayForward(heights, request.nodes());
-    List<String> notes =
-        node.isPresent()
-            ? way.storeMissedUpgrades(node.get().home(), followPolicy(node.get(), owner), recovery)
-            : way.describeManualSteps();
+    owner.storeCommittees(heights, tips);
+    way.ifPresent(one -> one.store(owner.origin().disk(), owner.origin().home()));
     owner.applyRecovery(recovery);
-    notes.forEach(note -> context.shell().printNote("note: " + note));
   }
 
   /** Returns the follow policy with which the node of a home will start. */
-  private FollowPolicy followPolicy(NodeConfig node, StateOwner owner) throws ConfigException {
+  private FollowPolicy followPolicy(NodeConfig node, StateOwner owner, Pins pins) {
     return new FollowPolicy(
         new FollowRule(
             node.settings().get(ConfigKeys.GENESIS_FOLLOW) == NodeConfig.Follow.SUCCESSION,
@@ -247,7 +250,7 @@ public final class SignerRecovery {
             Optional.empty(),
             false),
         Optional.of(new ValidatorKeys(owner.keys().stream().map(MissingKey::new).toList())),
-        PinFile.read(pinFile()),
+        pins,
         new ChainPointer(owner.origin().disk(), node.home()).read());
   }
 
@@ -256,6 +259,18 @@ public final class SignerRecovery {
         .pins()
         .or(() -> Optional.of(new HomeLayout(request.home()).pins()).filter(Files::exists))
         .orElseThrow(() -> OperatorError.usage("Add --pins with the network's pin file."));
+  }
+
+  /** Returns the pins with which a node will start, and fails where its start would. */
+  private Pins readPinsOfStart(NodeConfig node) throws ConfigException {
+    Pins pins = HomeFiles.readPins(node);
+    if (!PinFile.read(node.home().pins()).equals(PinFile.read(pinFile()))) {
+      throw OperatorError.usage(
+          "A node starts with the pin file in its home, and "
+              + pinFile()
+              + " differs from that. Leave out --pins.");
+    }
+    return pins;
   }
 
   /**
@@ -338,7 +353,8 @@ public final class SignerRecovery {
         .forEach(
             chain ->
                 context.shell().printNote("The validator will never sign on " + chain + " again."));
-    if (!recovery.precedesAnyUpgrade()) {
+    if (!recovery.precedesAnyUpgrade()
+        && !Progression.isNeverUpgraded(recovery.newestChain().network())) {
       context
           .shell()
           .printNote(

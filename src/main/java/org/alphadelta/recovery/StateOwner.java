@@ -29,13 +29,10 @@ import org.alphadelta.ledger.CommitteeChange;
 import org.alphadelta.signer.serve.SignerHome;
 import org.alphadelta.store.chain.ChainPointer;
 import org.alphadelta.store.chain.StoredBlocks;
-import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.HomeLock;
-import org.alphadelta.store.genesis.CachedGenesis;
 import org.alphadelta.store.genesis.CertificateStore;
-import org.alphadelta.store.genesis.GenesisCache;
 import org.alphadelta.store.genesis.GenesisFiles;
 import org.alphadelta.store.genesis.GenesisSummary;
 import org.alphadelta.store.signing.FollowedCommittee;
@@ -47,14 +44,17 @@ import org.alphadelta.store.signing.SigningOrigin;
  * The owner of a validator's signing state during a recovery. It signs nothing until it is closed.
  */
 sealed interface StateOwner extends Closeable {
+  /** The watermark that forbids no signature. */
+  Position CHAIN_START = new Position(1, 0, SigningStep.NONE);
+
   /** Returns the origin of the owner's files, or of a copy of the database's. */
   SigningOrigin origin();
 
   /** Returns the validator's keys, oldest first. */
   List<PublicKey> keys();
 
-  /** Stores what else the owner needs in order to continue on the verified chains. */
-  default void storeCommitteesOrGenesis(CertifiedHeights heights, List<ChainTip> tips) {}
+  /** Stores the newest committees, if the owner has no chains from which to learn them. */
+  default void storeCommittees(CertifiedHeights heights, List<ChainTip> tips) {}
 
   /**
    * Raises the watermarks as {@link SigningOrigin#applyRecovery} does, and lets the owner sign
@@ -75,13 +75,16 @@ sealed interface StateOwner extends Closeable {
     return new CertificateStore(origin().disk(), origin().home()).readAll();
   }
 
-  /** Returns the chains that the validator has run or signed on. */
+  /**
+   * Returns the chains that the validator has run or signed on. A watermark at the start of a chain
+   * does not count, so that a recovery before a handover can be repeated.
+   */
   default Stream<ChainId> readUsedChains() {
     return Stream.concat(
         new ChainPointer(origin().disk(), origin().home())
             .read().map(pair -> pair.chain(ChainKind.ALPHA)).stream(),
         readSignStates().stream()
-            .filter(state -> !state.watermark().equals(Position.NONE))
+            .filter(state -> state.watermark().compareTo(CHAIN_START) > 0)
             .map(SignRecord::chain));
   }
 
@@ -94,9 +97,7 @@ sealed interface StateOwner extends Closeable {
     for (UpgradeCertificate upgrade : readCertificates()) {
       if (keys().stream().noneMatch(upgrade.stayers()::contains)) {
         for (ChainKind kind : ChainKind.values()) {
-          ends.put(
-              UpgradeCertificates.successor(upgrade.terms()).chain(kind),
-              new Position(1, 0, SigningStep.NONE));
+          ends.put(UpgradeCertificates.successor(upgrade.terms()).chain(kind), CHAIN_START);
         }
       }
     }
@@ -157,7 +158,7 @@ sealed interface StateOwner extends Closeable {
   /** A remote signer. */
   record AtSigner(SigningOrigin origin, List<PublicKey> keys, HomeLock lock) implements StateOwner {
     @Override
-    public void storeCommitteesOrGenesis(CertifiedHeights heights, List<ChainTip> tips) {
+    public void storeCommittees(CertifiedHeights heights, List<ChainTip> tips) {
       heights
           .alphaSplitIfDeltaOpen()
           .ifPresent(
@@ -200,18 +201,6 @@ sealed interface StateOwner extends Closeable {
 
   /** The home of a single machine that has the keys. */
   record InHome(SigningOrigin origin, List<PublicKey> keys, HomeLock lock) implements StateOwner {
-    /** An empty home could not join new chains that still lack this governor's attestation. */
-    @Override
-    public void storeCommitteesOrGenesis(CertifiedHeights heights, List<ChainTip> tips) {
-      Disk disk = origin.disk();
-      HomeLayout home = origin.home();
-      if (heights.genesisForEmptyHome().isPresent() && !disk.exists(home.genesisCache())) {
-        heights.upgrades().forEach(new CertificateStore(disk, home)::save);
-        new GenesisCache(disk, home, cached -> Optional.empty())
-            .write(new CachedGenesis(heights.genesisForEmptyHome().orElseThrow(), List.of()));
-      }
-    }
-
     /** A home that signs on its own account no longer awaits a move. */
     @Override
     public void applyRecovery(Recovery recovery) {

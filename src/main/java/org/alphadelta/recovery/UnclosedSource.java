@@ -39,7 +39,7 @@ record UnclosedSource(GenesisPair pair, CommitteeChange alphaSplit, ChainTip del
                     .map(delta -> new UnclosedSource(pair, splitOf(upgrade), delta)));
   }
 
-  private static CommitteeChange splitOf(UpgradeCertificate upgrade) {
+  static CommitteeChange splitOf(UpgradeCertificate upgrade) {
     return new CommitteeChange(upgrade.activation(), upgrade.commit(), upgrade.stayers());
   }
 

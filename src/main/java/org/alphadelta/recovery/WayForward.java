@@ -6,6 +6,7 @@ import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.alphadelta.client.NodeHttpClient;
 import org.alphadelta.client.RemoteGenesis;
 import org.alphadelta.core.OperatorError;
@@ -17,69 +18,99 @@ import org.alphadelta.genesis.PairStatus;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.governance.Progression;
-import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.journal.JournalAnchor;
+import org.alphadelta.store.chain.ChainDirectory;
+import org.alphadelta.store.chain.ChainPointer;
+import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.genesis.CachedGenesis;
 import org.alphadelta.store.genesis.CertificateStore;
+import org.alphadelta.store.genesis.GenesisCache;
 import org.alphadelta.store.genesis.ParameterStore;
+import org.alphadelta.store.signing.JournalAnchorFile;
 import org.alphadelta.store.signing.Recovery;
 
 /**
- * Leads a node from the chains of its backup to those on which its validator is recovered. Its
- * peers may be of no help: a sentry of mainnet refuses a node that still runs testnet.
- *
- * @param nodes the untrusted nodes that the operator has named
+ * Leads a node from an empty home, or from the chains of its backup, to the chains on which its
+ * validator is recovered. Its peers may be of no help: a node of mainnet refuses one that runs
+ * testnet, or that has only testnet's pin file.
  */
-record WayForward(CertifiedHeights heights, List<URI> nodes) {
+final class WayForward {
+  /** An upgrade that the home has yet to pass, with its genesis if a named node has that. */
+  private record Missed(UpgradeCertificate upgrade, Optional<GenesisPair> genesis) {}
+
+  private final CertifiedHeights heights;
+  private final FollowPolicy policy;
+  private final List<Missed> missed;
+
   /**
-   * Gives a home the certificates and parameter files of the upgrades that it has missed, and
-   * returns what its operator should know.
+   * Fetches what the home lacks from the untrusted {@code nodes}, and writes nothing.
+   *
+   * @param policy the policy with which the node will start
    */
-  List<String> storeMissedUpgrades(HomeLayout home, FollowPolicy followPolicy, Recovery recovery) {
-    if (followPolicy.current().isEmpty()) {
-      return describeManualSteps();
-    }
-    List<String> notes = new ArrayList<>();
-    List<UpgradeCertificate> missed =
-        heights.upgrades().stream()
-            .filter(
-                one -> followPolicy.statusOf(UpgradeCertificates.source(one)) != PairStatus.LEFT)
+  WayForward(CertifiedHeights heights, List<URI> nodes, FollowPolicy policy) {
+    this.heights = heights;
+    this.policy = policy;
+    this.missed =
+        Stream.concat(
+                heights.upgrades().stream().filter(this::isAheadOfHome),
+                heights.findPendingHandover().stream())
+            .map(one -> new Missed(one, findGenesis(nodes, one)))
             .toList();
-    for (UpgradeCertificate upgrade : missed) {
-      GenesisPairId target = UpgradeCertificates.successor(upgrade.terms());
-      Optional<GenesisPair> genesis = findGenesis(target);
-      if (genesis.isEmpty()) {
+  }
+
+  private boolean isAheadOfHome(UpgradeCertificate upgrade) {
+    return policy.current().isPresent()
+        && policy.statusOf(UpgradeCertificates.source(upgrade)) != PairStatus.LEFT;
+  }
+
+  /** Returns whether {@link #store} makes an empty home with an earlier pin file a mainnet home. */
+  private boolean movesHomeToMainnet() {
+    return policy.current().isEmpty() && isMainnetAfterUpgrade(heights);
+  }
+
+  /** Returns what the operator should know before confirming. */
+  List<String> describe(Recovery recovery) {
+    List<String> notes = new ArrayList<>();
+    for (Missed one : missed) {
+      if (one.genesis().isEmpty()) {
         notes.add(
             "no named node has the genesis of "
-                + target
+                + UpgradeCertificates.successor(one.upgrade().terms())
                 + ", through which this node must pass. If its peers lack it too, see docs/runbooks/restore.md#votes-and-upgrades-since-the-backup.");
       }
-      ParameterStore files = new ParameterStore(new FileDisk(), home);
-      for (ChainKind kind : ChainKind.values()) {
-        genesis.ifPresent(pair -> files.write(pair.of(kind).parameters().canonical()));
-      }
-      new CertificateStore(new FileDisk(), home).save(upgrade);
     }
-    if (!missed.stream()
-        .allMatch(
-            one ->
-                followPolicy.mustUpgradeIfSigningBarred(one)
-                    && recovery.isBarred(UpgradeCertificates.source(one).chain(ChainKind.DELTA)))) {
-      notes.addAll(describeManualSteps());
+    if (movesHomeToMainnet()) {
+      notes.add(
+          lenientFormat(
+              "this home will run %s, to which upgrade certificates lead from its pin file. Start it with the mainnet build. The pin file and the configuration stay as they are.",
+              heights.pair().id()));
+    } else if (heights.findPendingHandover().isPresent()) {
+      notes.add(
+          "start this home with the network-upgrades build. The node votes on the closing block of the old Delta. It then exits with code 20, and the mainnet build continues.");
+    } else if (policy.current().isEmpty()
+        || !missed.stream().allMatch(one -> isPassedUnaided(one.upgrade(), recovery))) {
+      notes.addAll(describeManualSteps(heights));
     } else if (!missed.isEmpty()) {
       notes.add(
           lenientFormat(
               "this home is still on %s. Once started, the node moves to %s by itself, even if no peer has the old blocks.%s",
-              followPolicy.current().get(),
+              policy.current().get(),
               heights.pair().id(),
-              isMainnetHandover()
+              isMainnetAfterUpgrade(heights)
                   ? " It then exits with code 20, and the mainnet build continues."
                   : ""));
     }
     return notes;
   }
 
+  private boolean isPassedUnaided(UpgradeCertificate upgrade, Recovery recovery) {
+    return policy.mustUpgradeIfSigningBarred(upgrade)
+        && recovery.isBarred(UpgradeCertificates.source(upgrade).chain(ChainKind.DELTA));
+  }
+
   /** Returns the advice for a node that may not get to the recovered chains by itself. */
-  List<String> describeManualSteps() {
+  static List<String> describeManualSteps(CertifiedHeights heights) {
     if (heights.upgrades().isEmpty()) {
       return List.of();
     }
@@ -87,16 +118,52 @@ record WayForward(CertifiedHeights heights, List<URI> nodes) {
         lenientFormat(
             "if this validator's node starts on earlier chains and stays there, run 'adn upgrade follow --node %s%s' on it. In a cluster, that is the machine that holds the seat.",
             heights.firstUsableNode(),
-            isMainnetHandover() && heights.alphaSplitIfDeltaOpen().isEmpty()
+            isMainnetAfterUpgrade(heights) && heights.alphaSplitIfDeltaOpen().isEmpty()
                 ? " --skip-closing"
                 : ""));
   }
 
-  private boolean isMainnetHandover() {
-    return Progression.isNeverUpgraded(heights.pair().id().network());
+  private static boolean isMainnetAfterUpgrade(CertifiedHeights heights) {
+    return Progression.isNeverUpgraded(heights.pair().id().network())
+        && !heights.upgrades().isEmpty();
   }
 
-  private Optional<GenesisPair> findGenesis(GenesisPairId id) {
+  /**
+   * Writes what the home needs. Call it before the watermarks are stored, so that a crash leaves a
+   * home that asks for the recovery again. It can be repeated.
+   */
+  void store(Disk disk, HomeLayout home) {
+    ParameterStore files = new ParameterStore(disk, home);
+    CertificateStore certificates = new CertificateStore(disk, home);
+    if (policy.current().isEmpty()) {
+      heights.upgrades().forEach(certificates::save);
+    }
+    for (Missed one : missed) {
+      for (ChainKind kind : ChainKind.values()) {
+        one.genesis().ifPresent(pair -> files.write(pair.of(kind).parameters().canonical()));
+      }
+      certificates.save(one.upgrade());
+    }
+    GenesisCache cache = new GenesisCache(disk, home, cached -> Optional.empty());
+    if (movesHomeToMainnet()) {
+      GenesisPair mainnet = heights.pair();
+      // A start takes chains without an anchor for a home that has lost its journal.
+      if (disk.list(home.journal()).isEmpty() && !disk.exists(home.journalAnchor())) {
+        JournalAnchorFile.create(disk, home, JournalAnchor.EMPTY.canonical()).close();
+      }
+      cache.write(new CachedGenesis(mainnet, List.of()));
+      new ChainDirectory(disk, home, mainnet.id()).createIfAbsent(mainnet);
+      new ChainPointer(disk, home).pointAt(mainnet.id());
+    } else if (!disk.exists(home.genesisCache())) {
+      // The home could not join new chains that still lack this governor's attestation.
+      heights
+          .genesisForEmptyHome()
+          .ifPresent(pair -> cache.write(new CachedGenesis(pair, List.of())));
+    }
+  }
+
+  private Optional<GenesisPair> findGenesis(List<URI> nodes, UpgradeCertificate upgrade) {
+    GenesisPairId id = UpgradeCertificates.successor(upgrade.terms());
     return Optional.of(heights.pair())
         .filter(pair -> pair.id().equals(id))
         .or(() -> nodes.stream().flatMap(node -> fetchGenesis(node, id).stream()).findFirst());

@@ -54,7 +54,7 @@ class CertifiedHeightsTest {
               List.of(
                   Node.at(99, same -> same).serve(liar),
                   Node.at(25, ProofCase::real).serve(honest)),
-              pins,
+              RemoteGenesis.Root.read(pins),
               PAIR.committee().keys().subList(0, 1),
               RemoteGenesis.Own.NONE,
               shell);
@@ -88,7 +88,12 @@ class CertifiedHeightsTest {
     try (StubServer server = new StubServer()) {
       var node = node(25, timeMillis, splits).serve(server);
       var heights =
-          new CertifiedHeights(List.of(node), pins, List.of(OWN), RemoteGenesis.Own.NONE, shell);
+          new CertifiedHeights(
+              List.of(node),
+              RemoteGenesis.Root.read(pins),
+              List.of(OWN),
+              RemoteGenesis.Own.NONE,
+              shell);
       assertThat(heights.pollTipsUntilConclusive(Duration.ZERO))
           .noneMatch(ChainTip::hasSafeWatermark);
 

@@ -240,11 +240,13 @@ public final class SigningCheck {
    * Returns whether a governor with this signing state must have its attestation file. It writes
    * the file before it signs a block, and a single machine even before it opens the chains. The
    * machines of a cluster open them as standbys first. A remote signer keeps the attestation
-   * itself, and the node asks for it again.
+   * itself, and the node asks for it again. A recovery may create the chains before the first
+   * start.
    */
   private boolean mustHaveAttested(SignRecord record) {
     return record.last().isPresent()
-        || !(disk.exists(home.clusterKey())
+        || !(record.isWatermarkRaisedByOperator()
+            || disk.exists(home.clusterKey())
             || home.validatorKeyFiles().listExistingFiles().isEmpty());
   }
 
