@@ -96,6 +96,23 @@ class LifeGeneratorTest {
     }
   }
 
+  @Test
+  @Tag("slow")
+  void drawsLostDisksAndRestoresAtEachMomentOfAHandover() {
+    Set<String> drawn = new TreeSet<>();
+    for (int seed = 1; seed <= 50; seed++) {
+      Scenario life = LifeGenerator.drawAroundHandover(CATALOG.names(), seed);
+      assertThat(read(ScenarioWriter.write(life))).isEqualTo(life);
+      assertThat(Tolerance.isTolerable(life)).isTrue();
+      drawn.addAll(Features.plannedPairs(life));
+    }
+
+    assertThat(drawn).contains("old-pins + lose-disk");
+    for (String moment : List.of("proposed", "at-activation", "mainnet")) {
+      assertThat(drawn).contains(moment + " + lose-disk", moment + " + restore");
+    }
+  }
+
   private static Scenario read(String text) {
     return CATALOG.read(new ScenarioSource("life", text), Set.of());
   }

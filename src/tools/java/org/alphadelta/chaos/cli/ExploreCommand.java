@@ -27,6 +27,7 @@ import org.alphadelta.chaos.scenario.ScenarioWriter;
 import org.alphadelta.chaos.search.ConsensusGuide;
 import org.alphadelta.chaos.search.Explorer;
 import org.alphadelta.chaos.search.Failure;
+import org.alphadelta.chaos.search.LifeGenerator;
 import org.alphadelta.chaos.search.LifeGuide;
 import org.alphadelta.chaos.search.Runner;
 import org.alphadelta.chaos.search.ScenarioGenerator;
@@ -91,6 +92,12 @@ public final class ExploreCommand extends SearchCommand {
   private boolean powerCuts;
 
   @Option(
+      names = "--handovers",
+      description =
+          "Draw only short scenarios in which a validator loses its disk or is restored around the handover to mainnet.")
+  private boolean handovers;
+
+  @Option(
       names = "--keep-going",
       description =
           "Do not stop at a failure, and do not shrink it. Each failing scenario is saved as a file.")
@@ -140,6 +147,9 @@ public final class ExploreCommand extends SearchCommand {
     require(
         !powerCuts || (mode == Mode.SIM && name.isEmpty()),
         "--power-cuts needs --on sim, and no file.");
+    require(
+        !handovers || (mode == Mode.SIM && name.isEmpty() && !powerCuts && clusters.isEmpty()),
+        "--handovers needs --on sim, and neither a file, --power-cuts nor --clusters.");
     require(
         clusters.isEmpty() || (mode != Mode.ENGINE && name.isEmpty()),
         "--clusters needs whole nodes, and no file.");
@@ -196,6 +206,10 @@ public final class ExploreCommand extends SearchCommand {
       RunProgress progress) {
     if (given.isPresent()) {
       return Explorer.Guide.ofSeeds(seed, given.get()::withSeed);
+    }
+    if (handovers) {
+      return Explorer.Guide.ofSeeds(
+          seed, one -> LifeGenerator.drawAroundHandover(catalog.names(), one));
     }
     if (mode != Mode.ENGINE) {
       LifeGuide lives =

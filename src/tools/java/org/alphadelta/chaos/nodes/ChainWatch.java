@@ -3,11 +3,14 @@ package org.alphadelta.chaos.nodes;
 import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.ListMultimap;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.ObservedLife;
@@ -21,6 +24,7 @@ import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.Header;
+import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.governance.ValidatorChange;
 import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.CertifiedBlock;
@@ -41,6 +45,7 @@ final class ChainWatch {
   private final Map<ChainName, Long> changed = new EnumMap<>(ChainName.class);
   private final Map<Signer, Long> signed = new HashMap<>();
   private final Map<PairName, Header> activations = new EnumMap<>(PairName.class);
+  private final Set<PairName> closed = EnumSet.noneOf(PairName.class);
   private final List<Transaction> ofValidators = new ArrayList<>();
 
   private final ListMultimap<PairName, Hash> changes = ArrayListMultimap.create();
@@ -90,6 +95,9 @@ final class ChainWatch {
 
     if (header.upgrade().isPresent() && chain.kind() == ChainKind.ALPHA) {
       activations.putIfAbsent(chain.pair(), header);
+    }
+    if (header.upgrade().isPresent() && chain.kind() == ChainKind.DELTA) {
+      closed.add(chain.pair());
     }
     if (!header.committee().equals(header.nextCommittee())) {
       changed.put(chain, header.anchor().map(BlockId::height).orElse(header.height()));
@@ -165,6 +173,17 @@ final class ChainWatch {
 
   synchronized boolean isUpgraded(PairName pair) {
     return activations.containsKey(pair);
+  }
+
+  /** Returns whether an upgrade to mainnet has activated, and still lacks its closing block. */
+  synchronized boolean isHandoverStalled() {
+    Stage now = stage();
+    return now.network() == NetworkId.MAINNET
+        && height(ChainName.of(now.pair(), ChainKind.ALPHA)) == 0
+        && now.older().keySet().stream()
+            .max(Comparator.naturalOrder())
+            .filter(source -> !closed.contains(source))
+            .isPresent();
   }
 
   /** Returns whether a pair's activation block is dated before this time. */

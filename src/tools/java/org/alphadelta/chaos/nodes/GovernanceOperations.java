@@ -2,6 +2,7 @@ package org.alphadelta.chaos.nodes;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -47,6 +48,7 @@ import org.alphadelta.harness.HomeSetup;
 import org.alphadelta.harness.MissionFailed;
 import org.alphadelta.harness.SignerSetup;
 import org.alphadelta.harness.Terminal;
+import org.alphadelta.harness.Waiting;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.Transaction;
 
@@ -62,6 +64,8 @@ final class GovernanceOperations {
 
   /** A surge begins this many blocks early, so that some transfers still wait at the activation. */
   private static final long SURGE_BLOCKS = 4;
+
+  private static final Duration CLOSING_PATIENCE = Duration.ofSeconds(10);
 
   /** A voter whose node refuses the vote gets new patience after so many blocks. */
   private static final long RETRY_BLOCKS = 3;
@@ -780,6 +784,38 @@ final class GovernanceOperations {
   /** Returns the activation height of the proposed upgrade, or 0 if none is proposed. */
   long activationHeight() {
     return driver.stage().proposed().map(one -> one.terms().activationHeight()).orElse(0L);
+  }
+
+  /**
+   * Kills a node as soon as another one has the activation block, and returns once the others have
+   * had the time to close the old Delta. Does nothing if no upgrade is proposed.
+   */
+  void killAtActivation(NodeHome node) {
+    long activation = activationHeight();
+    if (activation == 0) {
+      return;
+    }
+    ChainName alpha = alpha(driver.stage().pair());
+    approachActivation(SURGE_BLOCKS);
+    driver.awaitHeight(alpha, activation - 1);
+    NodeHome witness =
+        driver
+            .findRespondingHonestNodes(alpha.pair())
+            .filter(other -> !other.equals(node))
+            .findFirst()
+            .orElse(node);
+    BooleanSupplier isRecorded = () -> driver.chains().height(alpha) >= activation;
+    // The history learns of a block too late: Delta would have closed by then.
+    driver.await(
+        "the activation block",
+        () ->
+            Waiting.until(
+                Duration.ofSeconds(2),
+                Duration.ofMillis(2),
+                () -> isRecorded.getAsBoolean() || witness.member().newestHeight() >= activation));
+    driver.kill(node);
+    driver.await("the activation block", isRecorded);
+    Waiting.until(CLOSING_PATIENCE, () -> !driver.chains().isHandoverStalled());
   }
 
   /** Runs Alpha at full speed until about so many blocks before the activation height. */

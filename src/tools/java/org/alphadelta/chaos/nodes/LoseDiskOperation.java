@@ -2,14 +2,14 @@ package org.alphadelta.chaos.nodes;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.alphadelta.chaos.scenario.Arguments;
+import org.alphadelta.chaos.scenario.Drawing;
 import org.alphadelta.chaos.scenario.Parameter;
-import org.alphadelta.chaos.scenario.SafetyMargin;
 import org.alphadelta.chaos.scenario.Stage;
+import org.alphadelta.core.chain.NetworkId;
 
 /** The operation {@code lose-disk}. It follows docs/runbooks/lost-disk.md. */
-final class LoseDiskOperation implements LifeOperation {
+final class LoseDiskOperation extends DiskLossOperation {
 
   @Override
   public String name() {
@@ -23,12 +23,13 @@ final class LoseDiskOperation implements LifeOperation {
 
   @Override
   public List<Parameter> parameters() {
-    return List.of(Parameter.node());
-  }
-
-  @Override
-  public Set<Trait> traits() {
-    return Set.of(Trait.TAKES_MACHINE);
+    return List.of(
+        Parameter.node(),
+        AT_ACTIVATION,
+        Parameter.optional(
+            "old-pins",
+            Parameter.Type.FLAG,
+            "Gives a validator that signs by itself the pin file of the network's first chains, instead of that of its present chains."));
   }
 
   @Override
@@ -37,23 +38,12 @@ final class LoseDiskOperation implements LifeOperation {
   }
 
   @Override
-  public Stage begin(Arguments given, Stage now) {
-    return now.afterStart(given.node());
-  }
-
-  @Override
-  public Stage expectedAfter(Arguments given, Stage now) {
-    return begin(given, now).afterLossOfOldBlocks(given.node());
-  }
-
-  @Override
-  public boolean applies(Arguments given, Stage now) {
-    return Maintenance.canWorkOnHome(given.node(), now);
-  }
-
-  @Override
-  public boolean isSafe(Arguments given, SafetyMargin margin) {
-    return margin.canRecoverFromDiskLoss(given.node()) && !margin.isReplaced(given.node());
+  public Arguments draw(Drawing drawing) {
+    Arguments drawn = super.draw(drawing);
+    Stage after = expectedAfter(drawn, drawing.now());
+    boolean hasHandedOver =
+        after.network() == NetworkId.MAINNET && after.signing().contains(drawn.node());
+    return hasHandedOver ? drawing.maybeSet(2, "old-pins", drawn) : drawn;
   }
 
   @Override
@@ -64,6 +54,7 @@ final class LoseDiskOperation implements LifeOperation {
   @Override
   public void perform(Operator operator, Arguments given) {
     operator.driver().moveSeatTo(operator.home(given.node()));
-    operator.maintenance(given.node()).replaceHomeAndStart();
+    dieAtActivationIfAsked(operator, given);
+    operator.maintenance(given.node()).replaceHomeAndStart(given.flag("old-pins"));
   }
 }

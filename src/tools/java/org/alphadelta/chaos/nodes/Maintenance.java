@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -195,10 +196,10 @@ record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
     run.terminal().shell("rm -f %s/cluster.key", node.siblingPath("saved-keys"));
   }
 
-  void replaceHomeAndStart() {
+  void replaceHomeAndStart(boolean hasOldPins) {
     runDiskLossRecovery(
         () -> {
-          replaceHome();
+          replaceHome(hasOldPins && ownsSigningState() && driver.isMember(node.name()));
           startAndTakeSeat();
         });
   }
@@ -224,12 +225,27 @@ record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
     }
   }
 
-  private Path pins() {
-    return run.homes().pinFile(driver.stage().pairOf(node.name()));
+  /** Until the old Delta has closed, no node runs mainnet, so its pin file verifies nothing. */
+  private PairName choosePinnedPair(boolean hasOldPins) {
+    Stage now = driver.stage();
+    if (hasOldPins) {
+      return now.foundingPair();
+    }
+    return isNeededForClosingBlock()
+        ? Collections.max(now.older().keySet())
+        : now.pairOf(node.name());
+  }
+
+  private boolean isNeededForClosingBlock() {
+    return driver.chains().isHandoverStalled() && currentPair() == driver.stage().pair();
   }
 
   /** Gives the node a new home, and leaves it stopped. */
   void replaceHome() {
+    replaceHome(false);
+  }
+
+  private void replaceHome(boolean hasOldPins) {
     driver.killAndDeleteHome(node);
     signer().filter(SignerHost::isLocal).ifPresent(this::wipeAndRecoverSigner);
     if (isClustered()) {
@@ -239,8 +255,8 @@ record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
           "a new home for " + node.name(),
           () -> driver.services().cluster(node.name()).addMachine(node, other));
     } else {
-      Stage now = driver.stage();
-      initHome(run.homes().pinFile(now.pairOf(node.name())), now.network(now.pairOf(node.name())));
+      PairName pinned = choosePinnedPair(hasOldPins);
+      initHome(run.homes().pinFile(pinned), driver.stage().network(pinned));
     }
     // Sentries and their validator know each other by their node keys.
     if (new Sentries(run).configure(node.name(), driver.stage()) || ownsSigningState()) {
@@ -381,7 +397,9 @@ record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
         "the recovery of the signer of " + node.name(),
         () ->
             requireValidatorNotReplaced(
-                host.recover(pins(), awaitWitnessAndBuildOptions(pair.get()))));
+                host.recover(
+                    run.homes().pinFile(choosePinnedPair(false)),
+                    awaitWitnessAndBuildOptions(pair.get()))));
   }
 
   /**
@@ -453,6 +471,7 @@ record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
     List<String> options =
         new ArrayList<>(
             driver.hasQuorumWithout(pair, run.scenario().nodeOf(node.name()))
+                    && !isNeededForClosingBlock()
                 ? List.of()
                 : List.of("--accept-double-signing"));
     awaitWitness(pair)
@@ -482,7 +501,8 @@ record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
             !hasOtherRunningNode(pair)
                 || otherWitnesses(pair).map(runs).anyMatch(Optional::isPresent));
     return driver.chooseNextAfterRefusals(
-        otherWitnesses(pair).filter(other -> runs.apply(other).equals(id)));
+        otherWitnesses(pair)
+            .filter(other -> isNeededForClosingBlock() || runs.apply(other).equals(id)));
   }
 
   boolean isBehindMainnetSentries() {

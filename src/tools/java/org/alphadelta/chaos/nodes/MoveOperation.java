@@ -69,7 +69,7 @@ final class MoveOperation implements LifeOperation {
     Maintenance maintenance = operator.maintenance(given.node());
     operator.driver().stop(node);
     if (operator.stage().isClustered(given.node())) {
-      maintenance.replaceHomeAndStart();
+      maintenance.replaceHomeAndStart(false);
       return;
     }
     Path backup = node.siblingPath("move");

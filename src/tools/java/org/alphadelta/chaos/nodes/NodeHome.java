@@ -1,7 +1,6 @@
 package org.alphadelta.chaos.nodes;
 
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -10,11 +9,14 @@ import org.alphadelta.chaos.history.Roster;
 import org.alphadelta.config.ConfigKeys;
 import org.alphadelta.config.ConfigLoader;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.KeyFile;
 import org.alphadelta.harness.HomeSetup;
 import org.alphadelta.harness.LiveMember;
+import org.alphadelta.store.chain.ChainPointer;
 import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.disk.ReadOnlyDisk;
 import org.alphadelta.wire.ListenAddress;
 
 /** One node of a real run: its part in the scenario, its home directory and its own ports. */
@@ -36,9 +38,10 @@ record NodeHome(Roster.Node node, LiveMember member) {
    * Returns a network of the build that this home needs now, as {@code deploy/adn-run} decides it.
    */
   NetworkId requiredBuildNetwork() {
-    return Files.exists(layout().upgradeInfo())
-        ? NetworkId.MAINNET
-        : ConfigLoader.readOneOrDefault(new HomeLayout(path()), Map.of(), ConfigKeys.NETWORK);
+    return new ChainPointer(new ReadOnlyDisk(), layout())
+        .readIfIntact()
+        .map(GenesisPairId::network)
+        .orElseGet(() -> ConfigLoader.readOneOrDefault(layout(), Map.of(), ConfigKeys.NETWORK));
   }
 
   /** Returns a path beside the home for other files of this node, such as "saved-keys". */

@@ -27,7 +27,6 @@ import org.alphadelta.core.chain.Role;
 import org.alphadelta.crypto.KeyFile;
 import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.genesis.GenesisPair;
-import org.alphadelta.home.MainnetHandover;
 import org.alphadelta.store.chain.ChainDirectory;
 import org.alphadelta.store.chain.ChainPointer;
 import org.alphadelta.store.disk.Disk;
@@ -50,8 +49,6 @@ public record OwnValidator(NodeConfig config, PublicKey key, GenesisPair genesis
     NodeConfig config = HomeFiles.loadConfig(home, Main.context(shell));
     refuseMainnet(home, config.network());
     refuseMainnet(home, HomeFiles.readCurrentNetwork(config));
-    MainnetHandover.findMainnetPair(new FileDisk(), home)
-        .ifPresent(pair -> refuseMainnet(home, pair.network()));
     if (config.isClustered() || SharedRecords.isClustered(home)) {
       throw refusal(
           home,

@@ -5,12 +5,10 @@ import static org.alphadelta.chaos.scenario.OperationType.unless;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.scenario.Arguments;
 import org.alphadelta.chaos.scenario.Operation;
-import org.alphadelta.chaos.scenario.OperationType.Trait;
 import org.alphadelta.chaos.scenario.Parameter;
 import org.alphadelta.chaos.scenario.SafetyMargin;
 import org.alphadelta.chaos.scenario.Stage;
@@ -19,7 +17,7 @@ import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.condition.ConditionCode;
 
 /** The operation {@code restore}. It follows docs/runbooks/restore.md. */
-final class RestoreOperation implements LifeOperation {
+final class RestoreOperation extends DiskLossOperation {
   /** A node leaves barred chains after 15 s without a block. */
   private static final long WATCH_MILLIS = 20_000;
 
@@ -37,15 +35,11 @@ final class RestoreOperation implements LifeOperation {
   public List<Parameter> parameters() {
     return List.of(
         Parameter.node(),
+        AT_ACTIVATION,
         Parameter.optional(
             "copy",
             Parameter.Type.FLAG,
             "Starts the stale copy instead, which must refuse to sign, and then the newest home again."));
-  }
-
-  @Override
-  public Set<Trait> traits() {
-    return Set.of(Trait.TAKES_MACHINE);
   }
 
   @Override
@@ -82,19 +76,8 @@ final class RestoreOperation implements LifeOperation {
   }
 
   @Override
-  public Stage begin(Arguments given, Stage now) {
-    return now.afterStart(given.node());
-  }
-
-  @Override
-  public Stage expectedAfter(Arguments given, Stage now) {
-    return begin(given, now).afterLossOfOldBlocks(given.node());
-  }
-
-  @Override
   public boolean applies(Arguments given, Stage now) {
-    return Maintenance.canWorkOnHome(given.node(), now)
-        && now.backups().contains(BackupOperation.backupName(given));
+    return super.applies(given, now) && now.backups().contains(BackupOperation.backupName(given));
   }
 
   @Override
@@ -105,9 +88,7 @@ final class RestoreOperation implements LifeOperation {
         now.network() == NetworkId.MAINNET
             && now.older().size() > 1
             && now.deployment().sentries().containsKey(given.node());
-    return !isCutOff
-        && margin.canRecoverFromDiskLoss(given.node())
-        && !margin.isReplaced(given.node());
+    return !isCutOff && super.isSafe(given, margin);
   }
 
   @Override
@@ -121,6 +102,7 @@ final class RestoreOperation implements LifeOperation {
     if (given.flag("copy")) {
       checkStaleCopyRefusesToSign(operator, node);
     } else {
+      dieAtActivationIfAsked(operator, given);
       operator.maintenance(node.name()).runDiskLossRecovery(() -> restoreBackup(operator, node));
     }
   }

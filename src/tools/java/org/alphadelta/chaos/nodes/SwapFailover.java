@@ -55,7 +55,7 @@ record SwapFailover(Operator operator, String node) {
     awaitSignatures("cluster.signs", awaitSeatHolder());
 
     driver().start(swapper);
-    first.replaceHomeAndStart();
+    first.replaceHomeAndStart(false);
     awaitSignatures("cluster.signs.replaced", voter);
     driver().moveSeatTo(swapper);
     awaitSignatures("cluster.signs.returned", swapper);

@@ -42,6 +42,13 @@ public record Forecast(
     return upgrade.filter(Vote::passes).isPresent();
   }
 
+  /** Returns whether a node has voted Yes on an upgrade to mainnet that will activate. */
+  public boolean awaitsHandoverOf(String node) {
+    return upgrade
+        .filter(vote -> vote.passes && vote.target == NetworkId.MAINNET && vote.yes.contains(node))
+        .isPresent();
+  }
+
   /**
    * Returns whether there is time for another vote. Later, an upgrade might be certain before the
    * governors have voted.

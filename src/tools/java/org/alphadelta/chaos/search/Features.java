@@ -124,7 +124,7 @@ public final class Features implements Consumer<Entry> {
                 : operation.change().isPresent() ? "lapse" : "rejection";
       } else if (operation.hasRequest(Request.Restart.class)) {
         name = operation.arguments().list("lost").contains(node) ? "lost-key" : name;
-      } else if (after.pair() != before.pair()) {
+      } else if (after.pair() != before.pair() && operation.node().isEmpty()) {
         String moving = after.network() == NetworkId.MAINNET ? "handover" : "upgrade";
         name = after.pairOf(node) != after.pair() ? "staying" : moving;
       }
@@ -147,6 +147,8 @@ public final class Features implements Consumer<Entry> {
     has.put("restarted", model.foundingPair() != PairName.SOURCE);
     has.put("racing", operation.racesParameterVote());
     has.put("admin", operation.arguments().flag("admin"));
+    has.put("at-activation", operation.arguments().flag("at-activation"));
+    has.put("old-pins", operation.arguments().flag("old-pins"));
     has.put("stayer", model.isStayer(node));
     has.put("observer", model.isObserver(node));
     has.put("sentry", model.deployment().allSentries().contains(node));

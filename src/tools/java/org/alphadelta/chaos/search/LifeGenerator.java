@@ -1,5 +1,6 @@
 package org.alphadelta.chaos.search;
 
+import com.google.common.collect.ImmutableList;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -8,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.scenario.Arguments;
 import org.alphadelta.chaos.scenario.Catalog;
@@ -15,6 +17,7 @@ import org.alphadelta.chaos.scenario.Defaults;
 import org.alphadelta.chaos.scenario.Deployment;
 import org.alphadelta.chaos.scenario.Dice;
 import org.alphadelta.chaos.scenario.Drawing;
+import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Operation;
 import org.alphadelta.chaos.scenario.OperationList;
 import org.alphadelta.chaos.scenario.OperationType;
@@ -61,8 +64,44 @@ public final class LifeGenerator {
           "leave",
           "propose");
 
+  /** A restore needs an earlier backup. */
+  private static final List<OperationType> DISK_LOSSES =
+      typesNamed("backup", "lose-disk", "restore", "restore", "restore");
+
+  private static final List<OperationType> OF_HANDOVER =
+      typesNamed(
+          "backup",
+          "backup",
+          "propose",
+          "propose",
+          "upgrade",
+          "upgrade",
+          "upgrade",
+          "lose-disk",
+          "restore",
+          "restore",
+          "restore");
+
   private static final List<OperationType> CLOSING = typesNamed("start", "activate", "settle");
 
+  private enum Kind {
+    ANY(List.of(1, 2, 3, 4, 4, 4, 4, 4, 5, 5, 6, 7), 4, 9),
+    CLUSTERED(List.of(1, 2, 2, 3, 3, 4, 4, 4, 4, 5), 4, 6),
+    /** Only a committee of up to three always needs a lost vote for the closing block. */
+    HANDOVER(List.of(2, 2, 3, 3, 4, 4), 3, 3);
+
+    private final ImmutableList<Integer> committeeSizes;
+    private final int minLength;
+    private final int maxLength;
+
+    Kind(List<Integer> committeeSizes, int minLength, int maxLength) {
+      this.committeeSizes = ImmutableList.copyOf(committeeSizes);
+      this.minLength = minLength;
+      this.maxLength = maxLength;
+    }
+  }
+
+  private final Kind kind;
   private final Catalog catalog;
   private final Dice dice;
   private final List<String> founders;
@@ -71,17 +110,12 @@ public final class LifeGenerator {
   private final boolean hasCluster;
   private final List<Operation> life = new ArrayList<>();
 
-  private LifeGenerator(Catalog catalog, Dice dice, boolean hasCluster) {
-    this.hasCluster = hasCluster;
+  private LifeGenerator(Catalog catalog, Dice dice, Kind kind) {
+    this.kind = kind;
+    this.hasCluster = kind == Kind.CLUSTERED;
     this.catalog = catalog;
     this.dice = dice;
-    founders =
-        Defaults.validatorNames(
-            0,
-            dice.among(
-                hasCluster
-                    ? List.of(1, 2, 2, 3, 3, 4, 4, 4, 4, 5)
-                    : List.of(1, 2, 3, 4, 4, 4, 4, 4, 5, 5, 6, 7)));
+    founders = Defaults.validatorNames(0, dice.among(kind.committeeSizes));
     liars =
         dice.oneIn(12)
             ? List.of(OUTSIDER)
@@ -94,19 +128,43 @@ public final class LifeGenerator {
    * costs as much as a node.
    */
   public static Scenario draw(Catalog catalog, long seed, boolean hasCluster) {
-    Dice dice = new Dice(seed);
+    return drawAll(catalog, seed, hasCluster ? Kind.CLUSTERED : Kind.ANY).findFirst().orElseThrow();
+  }
 
-    return Stream.generate(() -> new LifeGenerator(catalog, dice, hasCluster).draw(seed))
-        .flatMap(Optional::stream)
+  /**
+   * Returns a short scenario for the simulator in which a validator loses its disk or is restored,
+   * after it has voted Yes for mainnet.
+   */
+  public static Scenario drawAroundHandover(Catalog catalog, long seed) {
+    return drawAll(catalog, seed, Kind.HANDOVER)
+        .filter(one -> one.deployment().chooseMode() == Mode.SIM)
+        .filter(
+            one ->
+                IntStream.range(0, one.life().size())
+                    .anyMatch(
+                        i -> losesVoterOfMainnet(one.life().get(i), one.expectedStageAfter(i))))
         .findFirst()
         .orElseThrow();
+  }
+
+  private static boolean losesVoterOfMainnet(Operation operation, Stage before) {
+    String node = operation.node();
+    return List.of("lose-disk", "restore").contains(operation.name())
+        && (before.forecast().awaitsHandoverOf(node)
+            || (before.network() == NetworkId.MAINNET && before.signing().contains(node)));
+  }
+
+  private static Stream<Scenario> drawAll(Catalog catalog, long seed, Kind kind) {
+    Dice dice = new Dice(seed);
+    return Stream.generate(() -> new LifeGenerator(catalog, dice, kind).draw(seed))
+        .flatMap(Optional::stream);
   }
 
   private Optional<Scenario> draw(long seed) {
     Stage first = drawFirstStage(seed % 2 == 0 ? List.of(Deployment.FEW_STATES) : List.of());
     SafetyMargin now = new SafetyMargin(first, Set.copyOf(liars));
     List<Rule> rules = new ArrayList<>();
-    int length = dice.between(4, hasCluster ? 6 : 9);
+    int length = dice.between(kind.minLength, kind.maxLength);
     while (life.size() < length || isUnfinished(now.stage())) {
       Stage model = now.stage();
       Optional<Operation> next = drawNextOperation(now, life.size() >= length);
@@ -126,7 +184,9 @@ public final class LifeGenerator {
       return Optional.empty();
     }
     Operation drill = Operation.of("drill", Arguments.NONE);
-    if (dice.oneIn(hasCluster ? 5 : 2) && LifeTolerance.canSurvive(now, drill)) {
+    if (kind != Kind.HANDOVER
+        && dice.oneIn(hasCluster ? 5 : 2)
+        && LifeTolerance.canSurvive(now, drill)) {
       life.add(drill);
     }
     List<String> pruned =
@@ -161,10 +221,11 @@ public final class LifeGenerator {
             ? drawOperations(CLOSING, model, false).limit(10).toList()
             : drawLikelySuccessors(model);
     boolean fails = !closes && dice.oneIn(10);
+    List<OperationType> types = kind == Kind.HANDOVER ? OF_HANDOVER : TYPES;
     List<OperationType> kinds =
         fails
-            ? TYPES.stream().filter(kind -> !kind.name().equals("follow") || dice.oneIn(8)).toList()
-            : TYPES;
+            ? types.stream().filter(type -> !type.name().equals("follow") || dice.oneIn(8)).toList()
+            : types;
     return Stream.concat(
             wishes.stream(),
             drawOperations(kinds, model, fails)
@@ -183,6 +244,9 @@ public final class LifeGenerator {
       return List.of();
     }
     Operation last = life.getLast();
+    if (kind == Kind.HANDOVER && isAroundHandover(model, last)) {
+      return drawOperations(DISK_LOSSES, model, false).limit(6).toList();
+    }
     if (last.name().equals("propose") && model.forecast().isUpgrading()) {
       return drawOperations(RIVALS, model, false).limit(2).toList();
     }
@@ -220,6 +284,12 @@ public final class LifeGenerator {
                 .limit(wasRejected ? 10 : 0)
                 .filter(one -> one.willSucceed(model)))
         .toList();
+  }
+
+  private static boolean isAroundHandover(Stage model, Operation last) {
+    return model.signing().stream().anyMatch(model.forecast()::awaitsHandoverOf)
+        || (model.network() == NetworkId.MAINNET
+            && (last.upgrade().isPresent() || last.hasRequest(Request.Activation.class)));
   }
 
   private Stream<Operation> drawOperations(List<OperationType> kinds, Stage model, boolean fails) {
