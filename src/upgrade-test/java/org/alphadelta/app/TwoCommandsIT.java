@@ -93,7 +93,7 @@ class TwoCommandsIT {
               "never be upgraded",
               "code " + ExitCode.OTHER_BUILD,
               "admin tokens",
-              "about 24 s")
+              "up to 24 s")
           .contains(
               sole.address(), new Address(NetworkId.MAINNET, sole.key().publicKey()).toString());
     }

@@ -9,11 +9,13 @@ import java.util.function.Predicate;
 import org.alphadelta.api.json.ChainApi.MemberJson;
 import org.alphadelta.api.json.GovernanceApi.TermsJson;
 import org.alphadelta.cli.genesis.UpgradeChanges;
+import org.alphadelta.consensus.round.Timeouts;
 import org.alphadelta.core.Durations;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Quantities;
 import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.GenesisHeader;
 import org.alphadelta.governance.Progression;
 import org.alphadelta.proposal.PairSummary;
 
@@ -25,8 +27,14 @@ import org.alphadelta.proposal.PairSummary;
  */
 public record Consequences(
     TermsJson terms, Optional<UpgradeChanges> changes, Predicate<PublicKey> isOwn) {
-  /** About the time that nodes need to open the new chains; see docs/background/performance.md. */
-  private static final long SWITCH_MILLIS = 2_000;
+  /** About the time in which four validators opened the new chains, on a busy machine. */
+  private static final long SWITCH_MILLIS = 4_000;
+
+  /** The time that a block loses if its proposer is absent or late. */
+  private static final long LOST_ROUND_MILLIS =
+      Timeouts.STANDARD.proposeMillis()
+          + Timeouts.STANDARD.prevoteMillis()
+          + Timeouts.STANDARD.precommitMillis();
 
   /** Returns a heading, and one line for each consequence. */
   public List<String> format() {
@@ -126,16 +134,27 @@ public record Consequences(
             .orElse(""));
   }
 
-  /** The new Delta waits for blocks of the new Alpha, and then needs a block of its own. */
+  /**
+   * The new Delta waits for blocks of the new Alpha, of which the first skip the block interval.
+   */
   private String describePauses() {
     long blocks = terms.deltaMinAlphaBlocks();
-    return lenientFormat(
-        "Alpha pauses for a few seconds. Delta pauses %suntil the new Alpha has %s.",
+    long paced = Math.max(0, blocks - GenesisHeader.MAX_QUICK_BLOCKS);
+    Optional<Double> usualMillis =
         changes
             .flatMap(known -> known.target().alpha().parameters())
-            .map(alpha -> SWITCH_MILLIS + (blocks + 1.0) * alpha.blockIntervalMillis())
-            .map(millis -> "for about " + Durations.formatRounded(millis / 1000) + ", ")
-            .orElse(""),
-        Quantities.formatCount(blocks, "block"));
+            .map(alpha -> SWITCH_MILLIS + (double) paced * alpha.blockIntervalMillis());
+    return lenientFormat(
+        "Alpha pauses for a few seconds. Delta pauses until the new Alpha has %s%s.",
+        Quantities.formatCount(blocks, "block"),
+        usualMillis
+            .map(
+                usual ->
+                    lenientFormat(
+                        ": for about %s, or up to %s if validators are absent or slow",
+                        Durations.formatRounded(usual / 1000),
+                        Durations.formatRounded(
+                            (usual + (double) blocks * LOST_ROUND_MILLIS) / 1000)))
+            .orElse(""));
   }
 }

@@ -29,10 +29,11 @@ export default function open(view) {
 async function showAll(reader, skip) {
   const [pages, parameters, upgrades, changes] = await Promise.all(
     [reader.pages(skip), reader.parameterPages(), reader.unstoredUpgrades(), openChanges()]);
+  const pace = await reader.paceOf(pages);
   const lead = 'Validators vote on proposals to replace both chains, or to change their parameters.';
   return html`${heading('Proposals', lead)}
     ${changes} ${parameters.map(parameterCard)}
-    ${pages.length ? pages.map(generationCard) : empty(whyNoChain())}
+    ${pages.length ? pages.map((page) => generationCard(page, pace)) : empty(whyNoChain())}
     ${upgrades.length ? unstoredCard(upgrades) : nothing}`;
 }
 
@@ -51,7 +52,7 @@ function whyNoChain() {
     : 'This node has not opened Alpha yet. Its proposals will appear here by themselves.';
 }
 
-function generationCard({ chain, proposals, next_skip: skip }) {
+function generationCard({ chain, proposals, next_skip: skip }, pace) {
   const name = format.label(pairName(chain));
   const none = chain.network === 'mainnet'
     ? 'Mainnet cannot be upgraded. The page of the validators shows its votes on members.'
@@ -63,7 +64,7 @@ function generationCard({ chain, proposals, next_skip: skip }) {
   </p>`;
   return card(
     name,
-    html`${rows.length ? table(name, columns(chain), rows, (row) => row.proposal_id) : empty(none)}
+    html`${rows.length ? table(name, columns(chain, pace), rows, (row) => row.proposal_id) : empty(none)}
       ${skip ? older : nothing}`,
     html`<span class="muted small">${state} at height ${format.number(chain.height)}</span>`,
   );
@@ -74,7 +75,12 @@ function openThenNewest(one, other) {
     || Number(BigInt(other.created_at_height) - BigInt(one.created_at_height));
 }
 
-function columns(chain) {
+function columns(chain, pace) {
+  const deadline = (title, field) => ({ title, class: 'numeric', cell: (row) => {
+    const blocks = row.status === 'open' && pace?.paceMillis ? row[field] - chain.height : 0;
+    return html`${format.number(row[field])} ${blocks > 0 ? html`<div class="muted small">
+      in about ${format.duration(blocks * pace.paceMillis)}</div>` : nothing}`;
+  } });
   const link = (row) => id(row.proposal_id, within(chain, ['proposals', row.proposal_id]));
   const votes = (row) =>
     `${format.count(row.governor_yes, 'governor')}, ${row.public_yes} public`;
@@ -85,8 +91,8 @@ function columns(chain) {
     { title: 'Upgrade to', class: 'wide-only', cell: targetName },
     { title: 'Proposer', class: 'wide-only', cell: (row) => accountLink(chain, row.proposer) },
     { title: 'Yes votes', class: 'wide-only', cell: votes },
-    { ...heightColumn('Voting ends', 'voting_ends_height'), class: 'numeric wide-only' },
-    heightColumn('Activation', 'activation_height'),
+    { ...deadline('Voting ends', 'voting_ends_height'), class: 'numeric wide-only' },
+    deadline('Activation', 'activation_height'),
   ];
 }
 

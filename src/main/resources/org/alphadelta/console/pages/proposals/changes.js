@@ -6,7 +6,7 @@ import { card, id, notice, table } from '../../ui.js';
 import { KINDS, whole } from '../chain/chains.js';
 
 const UNKNOWN = 'unknown';
-const SWITCH_MILLIS = 2000;
+const [SWITCH_MILLIS, LOST_ROUND_MILLIS, QUICK_BLOCKS] = [4000, 2000, 100];
 const [MINUTE, HOUR, DAY] = [60, 3600, 86_400];
 
 /** The names of the parameters whose keys do not explain themselves. */
@@ -60,10 +60,11 @@ export function differences(rows) {
 function consequences({ proposal, changes }) {
   const { source_network: from, target_network: to, delta_min_alpha_blocks: gate } = proposal;
   const interval = changes.alpha.new?.parameters.block_interval_millis;
-  const pause = interval
-    ? ` for about ${format.duration(SWITCH_MILLIS + (Number(gate) + 1) * interval)},` : '';
-  return html`<p>Alpha pauses for a few seconds. Delta pauses${pause} until the new Alpha has
-      ${format.count(gate, 'block')}.</p>
+  const usual = SWITCH_MILLIS + Math.max(0, gate - QUICK_BLOCKS) * interval;
+  const pause = interval ? `: for about ${format.duration(usual)}, or up to
+    ${format.duration(usual + gate * LOST_ROUND_MILLIS)} if validators are absent or slow` : '';
+  return html`<p>Alpha pauses for a few seconds. Delta pauses until the new Alpha has
+      ${format.count(gate, 'block')}${pause}.</p>
     ${from === to ? nothing : html`<p>Every address changes to the form of ${to}.</p>`}
     ${to === 'mainnet' ? notice('warning', html`<strong>This genesis is final:</strong> mainnet can
       never be upgraded. The node's process exits with code 20, and the mainnet build continues.

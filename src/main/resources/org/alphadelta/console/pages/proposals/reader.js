@@ -36,6 +36,13 @@ export class ProposalReader {
     }));
   }
 
+  /** Returns the pace of the chain that has open proposals in these pages, if there is one. */
+  async paceOf(pages) {
+    const page = pages.find(({ proposals }) => proposals.some(({ status }) => status === 'open'));
+    this.#pace = await readSteadyPace(page?.chain, this.#pace);
+    return this.#pace;
+  }
+
   /** Returns the newest proposals of parameters, with their `chain`, for each generation. */
   parameterPages() {
     return Promise.all(this.#chains().map(async (chain) => {
