@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import org.alphadelta.NotInMainnetBuild;
+import org.alphadelta.cli.Typed;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.harness.Simulated;
@@ -57,6 +58,9 @@ class RunbooksIT {
       Path certificates = new HomeLayout(sole.home()).certificates();
       Files.deleteIfExists(certificates);
       Files.createFile(certificates);
+      String unforced = "proposal vote %s yes --yes --home %s";
+      assertThat(Adn.run(Typed.words(unforced, proposal, sole.home())).exitCode())
+          .isEqualTo(ExitCode.PREFLIGHT_FAILS);
       follow(ConditionCode.VOTE_NEEDED);
       follow(ConditionCode.SWAP_BLOCKED);
       Files.delete(certificates);
@@ -93,7 +97,7 @@ class RunbooksIT {
                       .replace("genesis.pair", directory.resolve("genesis.pair").toString())
                       .replace("node1", validator.home().toString())
                       .replace("http://10.0.0.2:4180", validator.node().rest())
-                      .replace(" ID yes", " ID yes --yes")
+                      .replace(" ID yes", " ID yes --yes --force")
                       .replace(" ID", " " + proposal)));
       if (command.startsWith("adn journal export")) {
         Files.writeString(export, outcome.out());

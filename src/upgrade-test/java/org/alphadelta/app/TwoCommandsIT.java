@@ -11,9 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.alphadelta.api.json.Json;
-import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.Typed;
-import org.alphadelta.cli.root.Commands;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.NetworkId;
@@ -21,9 +19,6 @@ import org.alphadelta.harness.ChainTiming;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.Simulated;
-import org.alphadelta.proposal.PreflightResult;
-import org.alphadelta.proposal.PreflightResult.Answer;
-import org.alphadelta.proposal.PreflightResult.Check;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -82,8 +77,7 @@ class TwoCommandsIT {
           .isEqualTo(ExitCode.USAGE);
 
       JsonNode proposed = json(node, propose + " --inherit-accounts");
-      Adn.Outcome asked =
-          type(node, "proposal vote %s yes --force", proposed.path("proposal_id").asText());
+      Adn.Outcome asked = type(node, "proposal vote %s yes", proposed.path("proposal_id").asText());
 
       assertThat(proposed.at("/changes/differences/0").asText()).isEqualTo("network");
       assertThat(asked.exitCode()).isEqualTo(ExitCode.NOT_CONFIRMED);
@@ -95,12 +89,13 @@ class TwoCommandsIT {
               "admin tokens",
               "up to 24 s")
           .contains(
-              sole.address(), new Address(NetworkId.MAINNET, sole.key().publicKey()).toString());
+              new Address(NetworkId.TESTNET, sole.key().publicKey()).toString(),
+              new Address(NetworkId.MAINNET, sole.key().publicKey()).toString());
     }
   }
 
   @Test
-  void aFailedCheckStopsAYesButAStallDoesNot() throws IOException {
+  void aProposalTakesADateAndAStallDoesNotDelayAYes() throws IOException {
     LiveNetwork network = start(2);
     LiveMember voter = network.members().getFirst();
     Path accounts = Files.writeString(directory.resolve("accounts"), voter.address() + "=7\n");
@@ -117,10 +112,6 @@ class TwoCommandsIT {
     assertThat(shown.at("/changes/new/alpha/supply").asLong()).isEqualTo(7);
     assertThat(proposed.resolve("pins.json")).content().contains(shown.path("alpha_hash").asText());
     assertThat(type(voter, "proposal list").out()).contains(date.toString().substring(0, 10));
-
-    assertThat(typeOnUnfitMachine(voter, "proposal vote %s yes --yes", id))
-        .isEqualTo(ExitCode.PREFLIGHT_FAILS);
-    assertThat(typeOnUnfitMachine(voter, "proposal vote %s no --wait", id)).isZero();
 
     network.kill(network.members().getLast());
     long before = System.currentTimeMillis();
@@ -148,20 +139,6 @@ class TwoCommandsIT {
 
   private static Adn.Outcome type(LiveMember node, String line, Object... values) {
     return Adn.run(Typed.words(line + " --home " + node.home(), values));
-  }
-
-  private static int typeOnUnfitMachine(LiveMember node, String line, Object... values) {
-    CliContext own = Main.context(new Typed().shell());
-    PreflightResult full = new PreflightResult(List.of(new Check("disk", Answer.FAILS, "full")));
-    CliContext unfit =
-        new CliContext(
-            own.shell(),
-            own.build(),
-            own.settings(),
-            own.journal(),
-            (context, home, proposal) -> full);
-    String[] words = Typed.words(line + " --home " + node.home(), values);
-    return Commands.buildTreeFor(unfit, words).orElseThrow().execute(words);
   }
 
   private static JsonNode json(LiveMember node, String line, Object... values) {

@@ -23,6 +23,7 @@ import org.alphadelta.founding.GenesisFolder;
 import org.alphadelta.founding.ShortPeriods;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.GenesisParameters;
+import org.alphadelta.governance.Progression;
 import org.alphadelta.proposal.AccountCounts;
 import org.alphadelta.proposal.PairSummary;
 import org.alphadelta.store.disk.FileDisk;
@@ -109,7 +110,7 @@ final class GenesisCreate extends AdnCommand {
     boolean mayBeSuccessor =
         place.generation() > 0
             || place.predecessor().isPresent()
-            || place.network() == NetworkId.MAINNET;
+            || Progression.isNeverUpgraded(place.network());
     if (place.source().isPresent() && !inherits) {
       printNote("warning: an upgrade to this genesis drops all balances.");
     } else if (place.source().isEmpty() && mayBeSuccessor && !content.hasAccountsChoice()) {

@@ -52,7 +52,10 @@ public record UpgradeChanges(
   /** Like {@link #formatTable()}, but with only the lines that differ. */
   public List<String> formatShortTable() {
     List<String> lines = new ArrayList<>(formatDifferences());
-    lines.add((lines.isEmpty() ? "All" : "All other") + " members and parameters stay the same.");
+    lines.add(
+        (lines.isEmpty() ? "All members" : "All other members")
+            + (target.alpha().parameters().isPresent() ? " and parameters" : "")
+            + " stay the same.");
     return withGovernorBound(lines);
   }
 

@@ -48,7 +48,12 @@ public abstract class SubmittingCommand extends ProposalRequest {
     ProposalReview review = printReview(draft, source);
     confirmation.warnAndConfirm(
         shell(),
-        "The terms cannot be changed once they are submitted. To correct them, you must withdraw the proposal, and wait "
+        source
+                .chains()
+                .findPeriodWarning(draft.target().alpha().parameters())
+                .map(warning -> warning + " ")
+                .orElse("")
+            + "The terms cannot be changed once they are submitted. To correct them, you must withdraw the proposal, and wait "
             + Parameter.RESUBMISSION_PAUSE.format(source.parameters())
             + ".");
     // The other validators fetch the accounts from this node, and cannot vote Yes without them.

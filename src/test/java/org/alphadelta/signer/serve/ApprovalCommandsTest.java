@@ -13,12 +13,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.Records;
 import org.alphadelta.cli.Cli;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.codec.Canonical;
+import org.alphadelta.genesis.GenesisPair;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -64,6 +66,20 @@ class ApprovalCommandsTest {
     // The node has asked again, so the same command now refuses that request.
     assertThat(cli.type("signer withdraw %s --home %s", id, home).out()).startsWith("dismissed");
     assertThat(new Approvals(signer.home).findDismissed(Hash.ofHex(id))).isPresent();
+  }
+
+  @Test
+  void aSecondYesNamesTheFirst() throws IOException {
+    Path home = signer.home.root();
+    List<String> prompts = new ArrayList<>();
+    for (GenesisPair target : List.of(RIVAL, TARGET)) {
+      assertThat(signer.answer(yes(0, target, target))).isEqualTo(ASKS);
+      Hash id = new Approvals(signer.home).listPending().getFirst().id();
+      prompts.add(cli.type("signer approve %s --home %s --yes", id.hex(), home).exitsWith(0).err());
+    }
+
+    assertThat(prompts.getLast())
+        .contains(SignerStage.terms(RIVAL).id(SignerStage.ALPHA, SignerStage.FIRST, 0).brief());
   }
 
   @Test
