@@ -68,6 +68,8 @@ class RecordedVoteIT {
           .filteredOn(line -> line.contains("cast-vote") && line.contains("refused"))
           .hasSize(1);
 
+      // The command's own checks fail from now on, but they cannot take the Yes back.
+      Files.writeString(new HomeLayout(voter.home()).pins(), "damaged");
       network.start(other);
       assertThat(vote(voter, upgrade, "yes", "--wait").exitCode()).isZero();
       assertThat(ballotOf(voter, upgrade)).contains(Ballot.YES);

@@ -2,6 +2,7 @@ package org.alphadelta.cli.proposal;
 
 import static com.google.common.base.Strings.lenientFormat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -17,6 +18,7 @@ import org.alphadelta.api.json.GovernanceApi.ProposalJson;
 import org.alphadelta.api.json.GovernanceApi.TallyJson;
 import org.alphadelta.api.json.GovernanceApi.TermsJson;
 import org.alphadelta.api.json.Json;
+import org.alphadelta.api.json.NodeApi.StatusJson;
 import org.alphadelta.api.json.ValidatorApi.ChangeDetailJson;
 import org.alphadelta.api.json.ValidatorApi.ChangeJson;
 import org.alphadelta.api.json.ValidatorApi.ChangeVoteRequestJson;
@@ -160,7 +162,7 @@ final class ProposalVote extends ProposalRequest {
       throws IOException, ConfigException, InterruptedException {
     if (ballot == Ballot.YES) {
       confirmation.warnAndConfirm(
-          shell(), "A Yes vote cannot be changed. " + checkAndReview(proposal));
+          shell(), "A Yes vote cannot be changed. " + checkAndReview(admin, proposal));
     } else {
       tryLoadConfig().flatMap(SentryAdvice::findStayBehindWarning).ifPresent(this::printNote);
     }
@@ -180,12 +182,13 @@ final class ProposalVote extends ProposalRequest {
   }
 
   /** Prints the checks and the review of an upgrade, and returns what a Yes agrees to. */
-  private String checkAndReview(Hash id) throws IOException, InterruptedException {
+  private String checkAndReview(NodeHttpClient admin, Hash id)
+      throws IOException, InterruptedException {
     try {
       return verifyAndReview(id);
     } catch (OperatorError | ConfigException failure) {
       OperatorError error = OperatorErrors.of(failure);
-      if (force) {
+      if (force || hasJournaledYes(admin, id)) {
         printNote("warning: " + error.lines().getFirst());
         return reviewUnverified(id);
       }
@@ -197,6 +200,21 @@ final class ProposalVote extends ProposalRequest {
               + (isFinal
                   ? " Do not vote Yes before you know why."
                   : " Repeat the command when that is resolved, or add --force to vote anyway."));
+    }
+  }
+
+  /** A check that fails now cannot take an earlier Yes back, so it must not refuse the repeat. */
+  private boolean hasJournaledYes(NodeHttpClient admin, Hash id) throws IOException {
+    try {
+      Optional<String> own =
+          admin.get("/v1/admin/status", StatusJson.class).validator().map(key -> key.key().hex());
+      String path =
+          "/v1/journal/events?type=vote-cast,yes-dismissed&limit=1&fields=true&subject=" + id;
+      JsonNode last = publicClient().get(path).at("/events/0/fields");
+      return last.path("ballot").asText().equals(Ballot.YES.label())
+          && own.equals(Optional.of(last.path("voter").asText()));
+    } catch (OperatorError | ConfigException unread) {
+      return false;
     }
   }
 
