@@ -25,6 +25,8 @@ final class Entry {
   private static final Pattern MAINNET =
       Pattern.compile("(?m)^\\s*adn\\.network\\s*[=:]\\s*\"?mainnet");
 
+  private static final Pattern INTACT_POINTER = Pattern.compile("(mainnet|testnet|devnet) ");
+
   /** A smaller class-data archive comes from a start that failed early. */
   private static final long WHOLE_ARCHIVE_BYTES = 24_000 * 1024;
 
@@ -80,7 +82,7 @@ final class Entry {
 
   private boolean needsMainnet() {
     String current = textOf(home.resolve("chains/current"));
-    if (!current.isEmpty()) {
+    if (INTACT_POINTER.matcher(current).lookingAt()) {
       return current.startsWith("mainnet ");
     }
     return option("--network", variable("ADN_NETWORK")).equals("mainnet")

@@ -64,6 +64,17 @@ class SupervisorIT {
     assertThat(starts()).hasSize(1);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"", "lainnet 0"})
+  void aDamagedPointerLeavesTheChoiceToTheConfiguration(String content) throws Exception {
+    SoleValidator.initialize(directory.resolve("home"), NetworkId.MAINNET);
+    Files.writeString(
+        Files.createDirectories(directory.resolve("home/chains")).resolve("current"), content);
+
+    assertThat(run(0)).isZero();
+    assertThat(starts()).containsExactly("mainnet start --home home");
+  }
+
   @Test
   void aHomeThatWasMadeForMainnetGetsThatBuild() throws Exception {
     SoleValidator.initialize(directory.resolve("home"), NetworkId.MAINNET);
