@@ -38,7 +38,6 @@ import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.HomeLock;
 import org.alphadelta.store.disk.ReadOnlyDisk;
 import org.alphadelta.store.disk.Volumes;
-import org.alphadelta.store.genesis.GenesisFiles;
 import org.alphadelta.store.signing.SigningHold;
 import org.alphadelta.store.signing.SigningOrigin;
 
@@ -123,7 +122,7 @@ public final class HomeFiles {
               + " genesis import' with --pins first.");
     }
     Pins pins = PinFile.read(home.pins());
-    Optional<GenesisPairId> current = GenesisFiles.read(new ReadOnlyDisk(), home).current();
+    Optional<GenesisPairId> current = HomePins.findPairToStart(home);
     if (current.isPresent()) {
       return new HomePins(home, pins).resolveFor(current.get());
     }

@@ -2,6 +2,7 @@ package org.alphadelta.home;
 
 import static com.google.common.base.Strings.lenientFormat;
 
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -48,6 +49,25 @@ public final class HomePins {
   public HomePins(HomeLayout home, Pins pinned) {
     this.home = home;
     this.pinned = pinned;
+  }
+
+  /**
+   * Returns the chains by which a start judges the pin file, or empty if the home has none. Without
+   * {@code chains/current}, these are its newest chains. Mainnet chains count only if it has no
+   * others, because the old build must first repeat the handover from the journal.
+   */
+  public static Optional<GenesisPairId> findPairToStart(HomeLayout home) {
+    GenesisFiles files = GenesisFiles.read(DISK, home);
+    return files
+        .current()
+        .or(
+            () ->
+                files.pairs().stream()
+                    .map(GenesisSummary::pair)
+                    .max(
+                        Comparator.comparing(
+                                (GenesisPairId pair) -> pair.network() != MainnetHandover.TARGET)
+                            .thenComparing(GenesisPairId.BY_SUCCESSION)));
   }
 
   /**

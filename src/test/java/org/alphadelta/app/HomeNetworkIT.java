@@ -152,6 +152,54 @@ class HomeNetworkIT {
   }
 
   @Test
+  void theNewPinFileDoesNotMoveAHomeThatHasLostItsPointer() throws IOException {
+    LiveNetwork network = foundTestnet(1);
+    LiveMember node = network.members().getFirst();
+    HomeLayout home = new HomeLayout(node.home());
+    ProposedUpgrade upgrade = ProposedUpgrade.submitInheriting(network, ON_DEMAND);
+    upgrade.approve(network.members());
+    network.stop(List.of(node));
+    copyNewPins(node);
+
+    Files.delete(home.currentPairFile());
+    network.start(node, Map.of());
+    await("the pointer", () -> Files.exists(home.currentPairFile()));
+    assertThat(home.currentPairFile()).content().startsWith("testnet ");
+    upgrade.activate();
+    assertThat(awaitExit(network, node)).isEqualTo(ExitCode.OTHER_BUILD);
+
+    Files.delete(home.currentPairFile()); // before the first start of the mainnet build
+    network.start(node, Map.of());
+    assertThat(awaitExit(network, node)).isEqualTo(ExitCode.OTHER_BUILD);
+    network.start(node, MAINNET_BUILD);
+    awaitBlocks(network.members(), upgrade.target());
+  }
+
+  @Test
+  @Tag("full")
+  void aYesIsRefusedWhileThePinFileIsThatOfARivalProposal() throws IOException {
+    LiveNetwork network = foundTestnet(2);
+    LiveMember node = network.members().getFirst();
+    ProposedUpgrade first = ProposedUpgrade.submitInheriting(network, ON_DEMAND);
+    first.awaitRebuild(node);
+    copyNewPins(node);
+    String corrected =
+        terminal()
+            .adn(
+                "upgrade propose --yes --network mainnet --no-accounts --activation-height %s --home %s",
+                first.activation(), network.members().getLast().home())
+            .path("proposal_id")
+            .asText();
+    await("the rival", () -> node.ask("/v1/proposals/" + corrected).isPresent());
+
+    Terminal.Outcome vote = type("proposal vote %s yes --yes --home %s", corrected, node.home());
+
+    assertThat(vote.exitCode()).as(vote.err()).isEqualTo(ExitCode.PREFLIGHT_FAILS);
+    assertThat(vote.err()).contains("pins.json");
+    terminal().adn("proposal vote %s yes --yes --home %s", first.id(), node.home());
+  }
+
+  @Test
   void aTokenOfTestnetPaysNoMainnetCredits() throws IOException {
     LiveNetwork network = foundTestnet(1);
     LiveMember node = network.members().getFirst();

@@ -14,11 +14,14 @@ import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.IpfsKeys;
 import org.alphadelta.config.Launcher;
 import org.alphadelta.config.NodeConfig;
+import org.alphadelta.config.PinFile;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.crypto.Ed25519;
+import org.alphadelta.genesis.Pins;
+import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.governance.Proposal;
 import org.alphadelta.home.MainnetHandover;
 import org.alphadelta.proposal.PreflightResult;
@@ -35,6 +38,7 @@ import org.alphadelta.swap.Preflight;
 public final class HomePreflight {
   private final CliContext context;
   private final NodeConfig config;
+  private final Pins pinFile;
   private final NodeEnvironment environment;
   private final Optional<NodeChecks> running;
   private final Preflight preflight;
@@ -50,6 +54,7 @@ public final class HomePreflight {
                 Optional.empty(),
                 HomeFiles.readPins(config))
             .with(IpfsKeys.gateways(config.settings(), context.shell().environment()));
+    pinFile = PinFile.read(home.pins());
     running =
         NodeOption.findRunningNode(home, context)
             .map(node -> new NodeChecks(node, InstantSource.system()));
@@ -98,6 +103,8 @@ public final class HomePreflight {
       long height = proposal.terms().activationHeight();
       String when = running.map(node -> node.formatHeight(height)).orElse(Long.toString(height));
       checks.add(new Check("proposal", Answer.OK, "activates at height " + when));
+      findRivalPinFile(source, UpgradeCertificates.successor(proposal.terms()))
+          .ifPresent(checks::add);
       if (proposal.terms().targetNetwork() == MainnetHandover.TARGET) {
         checks.addAll(new HandoverChecks(context, config.home(), Launcher.ofProcess()).run());
       } else {
@@ -111,6 +118,22 @@ public final class HomePreflight {
     }
     running.ifPresent(node -> checks.add(node.checkCommitteeSplit(proposal.id())));
     return checks;
+  }
+
+  /** The pin file of another proposal fits the home only until this one takes effect. */
+  private Optional<Check> findRivalPinFile(GenesisPairId source, GenesisPairId target) {
+    return pinFile
+        .genesis()
+        .filter(pinned -> pinned.isLaterThan(source) && !pinned.equals(target))
+        .map(
+            pinned ->
+                new Check(
+                    "pin file",
+                    Answer.FAILS,
+                    config.home().pins()
+                        + " names another proposal's genesis, "
+                        + pinned
+                        + ", so the node could not start after this upgrade. Put the earlier pin file back."));
   }
 
   /** Returns empty if the node is stopped. */
