@@ -124,7 +124,7 @@ class GenesisFromTest {
     assertThat(created().alpha().header().inheritsAccounts()).isTrue();
     assertThat(made.at("/changes/differences"))
         .extracting(JsonNode::asText)
-        .containsExactly("members", "member", "delta.transfer_fee");
+        .containsExactly("network", "members", "member", "delta.transfer_fee");
   }
 
   @ParameterizedTest
