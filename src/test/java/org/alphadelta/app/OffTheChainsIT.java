@@ -132,7 +132,13 @@ class OffTheChainsIT {
   void aYesVoterThatWasOfflineAndFindsNoArchiveReachesMainnet() throws IOException {
     found(NetworkId.TESTNET, 4);
     LiveMember offline = network.members().getLast();
-    upgrade(network.members(), network.members(), List.of(offline));
+    // If mainnet inherited its accounts, its peers could prove the closing block to the node.
+    ProposedUpgrade upgrade =
+        ProposedUpgrade.submit(
+            network, target, TIMING, network.members(), TIMING.options(NetworkId.MAINNET));
+    upgrade.approve(network.members());
+    network.stop(List.of(offline));
+    activate(upgrade, network.members().subList(0, 3));
 
     network.start(offline);
     followAdvice(offline, ConditionCode.OTHER_NETWORK);
