@@ -287,8 +287,11 @@ public final class Terminal {
       Future<String> out = readers.submit(() -> CharStreams.toString(process.inputReader()));
       Future<String> err = readers.submit(() -> CharStreams.toString(process.errorReader()));
       try {
-        int exitCode = process.onExit().get(PATIENCE.toSeconds(), TimeUnit.SECONDS).exitValue();
-        return new Outcome(typed, exitCode, out.get(), err.get());
+        // Process.onExit needs a thread of the common pool, whose only one may be the caller.
+        if (!process.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
+          throw new TimeoutException();
+        }
+        return new Outcome(typed, process.exitValue(), out.get(), err.get());
       } finally {
         process.destroyForcibly();
       }
