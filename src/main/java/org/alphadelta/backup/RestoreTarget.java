@@ -100,6 +100,13 @@ public record RestoreTarget(HomeLayout home, Optional<NetworkId> network, boolea
     if (HomeCheck.readPins(home).filter(own -> !fitsBackup(own, saved, chains)).isPresent()) {
       throw mismatchError("pins the governors of another network than the backup");
     }
+    if (!Files.exists(home.pins())
+        && HomeCheck.readPins(saved).filter(pins -> !fitsBackup(pins, saved, chains)).isPresent()) {
+      throw OperatorError.no(
+          "The backup's pin file is not for the backup's chains, so its node could not start. Put the network's pin file at "
+              + home.pins()
+              + ", and repeat the command.");
+    }
     if (isMachine && !origin.clustered()) {
       throw mismatchError("belongs to a clustered validator, but the backup to a single machine");
     }

@@ -35,7 +35,12 @@ final class MainnetHandoverExit {
     Stop why =
         new Stop(
             ExitCode.OTHER_BUILD,
-            PublicText.of("handed over by proposal %s", PublicText.hash(proposal)));
+            PublicText.of("handed over by proposal %s", PublicText.hash(proposal))
+                .withDetails(
+                    "handed over by proposal "
+                        + proposal
+                        + ". Unless a service does so, run: ADN_BUILD=mainnet adn start --home "
+                        + setup.environment().home().root()));
     boolean dials = !setup.peers().peers().isEmpty();
     Scheduler scheduler = node.getSystem().scheduler();
     ExecutionContextExecutor executor = node.getExecutionContext();

@@ -11,6 +11,8 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.api.json.GenesisApi.PairJson;
 import org.alphadelta.api.json.NodeApi.StatusJson;
@@ -241,6 +243,17 @@ class HomeNetworkIT {
     mainnet.adn("backup restore %s --home %s --yes", backup, stale.root());
 
     assertThat(stale.adminTokens()).doesNotExist();
+
+    Path misled = directory.resolve("misled");
+    Files.writeString(
+        stale.pins(),
+        PinFile.format(new Pins(NetworkId.DEVNET, 0, new TreeSet<>(Set.of(node.key())))));
+    mainnet.adn("backup create %s --home %s", misled, stale.root());
+    assertThat(
+            mainnet
+                .type("backup restore %s --home %s", misled, directory.resolve("new"))
+                .exitCode())
+        .isEqualTo(ExitCode.NO);
   }
 
   private String createToken(LiveMember node, String name) throws IOException {

@@ -339,7 +339,7 @@ final class HomeComparison implements SemanticCheck {
           HeldChain.lostBlocksDamage(
               home.chains(), "the journal records blocks of chain " + alpha.brief()));
     } else {
-      findings.addUnchecked(at, "this node has not run chain " + alpha.brief());
+      findings.addUnchecked(at, "this home does not hold chain " + alpha.brief());
     }
   }
 

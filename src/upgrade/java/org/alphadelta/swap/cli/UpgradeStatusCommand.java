@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.alphadelta.access.HomeFiles;
 import org.alphadelta.access.SharedRecords;
 import org.alphadelta.api.json.GenesisApi.PairJson;
+import org.alphadelta.api.json.GovernanceApi.ProposalJson;
 import org.alphadelta.api.json.GovernanceApi.TallyJson;
 import org.alphadelta.api.json.NodeApi.UpgradeJson;
 import org.alphadelta.api.json.NodeApi.UpgradesJson;
@@ -19,6 +20,7 @@ import org.alphadelta.client.NodeHttpClient;
 import org.alphadelta.client.Watch;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.forensics.Journal;
 import org.alphadelta.governance.ProposalStatus;
@@ -82,8 +84,15 @@ final class UpgradeStatusCommand extends AdnCommand {
           ExitCode.UNREACHABLE,
           "node unreachable: the node is stopped. Start it, or leave out --watch.");
     }
+    findOpenProposal(node.get())
+        .ifPresent(
+            open ->
+                printNote(
+                    "note: waiting for the decision on proposal "
+                        + open.brief()
+                        + ". It appears below once a block holds this validator's Yes."));
     Watch.pollAndPrintChanges(
-        UpgradeStatusCommand::isDone,
+        json -> isDone(json, node.get()),
         upgrades::get,
         json -> formatUpgrades(json, any -> Optional.empty()),
         json -> printUpgrades(json, node));
@@ -114,10 +123,23 @@ final class UpgradeStatusCommand extends AdnCommand {
     }
   }
 
-  private static boolean isDone(UpgradesJson json) {
+  /** While a proposal is open, a completed upgrade is an earlier one. */
+  private static boolean isDone(UpgradesJson json, NodeHttpClient node) {
     String step = json.upgrades().isEmpty() ? "" : json.upgrades().getFirst().step();
-    return step.equals(UpgradeStep.COMPLETED.label())
-        || step.equals(UpgradeStep.HANDED_OVER.label());
+    return step.equals(UpgradeStep.HANDED_OVER.label())
+        || (step.equals(UpgradeStep.COMPLETED.label()) && findOpenProposal(node).isEmpty());
+  }
+
+  private static Optional<Hash> findOpenProposal(NodeHttpClient node) {
+    try {
+      return new ProposalLookup(node)
+          .fetchProposals("", 0, 0).stream()
+              .filter(one -> one.status() == ProposalStatus.OPEN)
+              .map(ProposalJson::proposalId)
+              .findFirst();
+    } catch (OperatorError betweenChains) {
+      return Optional.empty();
+    }
   }
 
   /** Builds from the journal what a node answers to {@code /v1/upgrades}. */
