@@ -57,8 +57,10 @@ public record Consequences(
           lenientFormat(
               "The node's process exits with code %s, and the mainnet build continues in its home. The packaged service does that by itself; otherwise you must start that build. Both chains also pause until it runs.",
               ExitCode.OTHER_BUILD));
+      all.add("Observers stay on the old chains until their operators run 'adn upgrade follow'.");
       all.add("All named admin tokens end. Create new ones on mainnet with 'adn token create'.");
-      all.add("THIS GENESIS IS FINAL: mainnet can never be upgraded.");
+      all.add(
+          "THIS GENESIS IS FINAL: mainnet can never be upgraded. Its governors can still change validators and parameters.");
     } else {
       all.add("The upgrade cannot be undone. Only another upgrade can replace the new genesis.");
     }

@@ -116,8 +116,15 @@ public final class HomePreflight {
           new Check(
               "proposal", forOtherChains, "the proposal is for a different chain than " + source));
     }
-    running.ifPresent(node -> checks.add(node.checkCommitteeSplit(proposal.id())));
     return checks;
+  }
+
+  /**
+   * Checks that the proposal can still pass, if the node runs. A vote leaves this out, because it
+   * is no fault of the machine, and the node gives the reason if the vote comes too late.
+   */
+  Optional<Check> checkSplit(Proposal proposal) {
+    return running.map(node -> node.checkCommitteeSplit(proposal.id()));
   }
 
   /** The pin file of another proposal fits the home only until this one takes effect. */

@@ -71,6 +71,7 @@ final class PreflightCommand extends AdnCommand {
     } else {
       checks.addAll(
           preflight.checkProposal(proposal.get(), id.isPresent() ? Answer.FAILS : Answer.NOT_YET));
+      preflight.checkSplit(proposal.get()).ifPresent(checks::add);
     }
     return printResult(
         proposal.map(Proposal::id).or(() -> id.flatMap(HashPrefix::asFullHash)),
