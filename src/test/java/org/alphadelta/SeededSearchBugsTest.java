@@ -156,7 +156,7 @@ class SeededSearchBugsTest {
                 "evidence.save(rival); files.save(rival);"),
             edit(
                 "home.MainnetHandover",
-                "store.get();",
+                "new TrustStore(disk, home, pinned, verifier).get();",
                 "Trust.of(pinned).withCertificates(new CertificateStore(disk, home).readAll(), verifier);")),
         bug(
             "SEARCH_RETIRED_IN_SAME_FILE",

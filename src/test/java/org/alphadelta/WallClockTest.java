@@ -106,8 +106,13 @@ class WallClockTest {
               "org.alphadelta.swap.cli.NodeChecks",
               "this machine's clock against other validators'"),
           Map.entry(
-              "org.alphadelta.swap.cli.PreflightCommand",
-              "hands the machine's clock to the checks"),
+              "org.alphadelta.swap.cli.HomePreflight", "hands the machine's clock to the checks"),
+          Map.entry("org.alphadelta.proposal.ProposalLookup", "the date of a height, for people"),
+          Map.entry("org.alphadelta.proposal.ProposalSource", "the same for a draft"),
+          Map.entry("org.alphadelta.api.routes.GovernanceRoutes", "the same for a rival"),
+          Map.entry(
+              "org.alphadelta.cli.validator.ValidatorText", "the same for a validator change"),
+          Map.entry("org.alphadelta.cli.journal.TypedTime", "which day a typed time means"),
           Map.entry("org.alphadelta.testnet.RunsOption", "the name of a new run's directory"));
 
   private static final Set<String> CLOCK_METHODS =

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.alphadelta.access.ScratchFolder;
 import org.alphadelta.api.json.AccessApi.AdminTokenJson;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.api.routes.AdminTokens;
@@ -60,9 +61,9 @@ record HandoverChecks(CliContext context, HomeLayout home, Optional<Launcher> la
 
   private Optional<String> findFailure(BuildInfo.Kind build, List<String> words)
       throws IOException, InterruptedException {
-    Path out = Files.createTempFile("adn-preflight", ".out");
-    Path err = Files.createTempFile("adn-preflight", ".err");
-    try {
+    try (ScratchFolder scratch = new ScratchFolder(Files.createTempDirectory("adn"))) {
+      Path out = scratch.path().resolve("out");
+      Path err = scratch.path().resolve("err");
       ProcessBuilder builder =
           new ProcessBuilder(words).redirectOutput(out.toFile()).redirectError(err.toFile());
       builder.environment().clear();
@@ -79,9 +80,6 @@ record HandoverChecks(CliContext context, HomeLayout home, Optional<Launcher> la
       return program.exitValue() == ExitCode.DONE
           ? findOtherVersion(readText(out))
           : Optional.of(describeExit(program.exitValue(), readText(out), readText(err)));
-    } finally {
-      Files.delete(out);
-      Files.delete(err);
     }
   }
 
