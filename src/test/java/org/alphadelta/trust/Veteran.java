@@ -21,6 +21,7 @@ import org.alphadelta.home.JournalRepair;
 import org.alphadelta.home.MainnetHandover;
 import org.alphadelta.home.StartCheck;
 import org.alphadelta.ledger.TestChains;
+import org.alphadelta.store.chain.ChainPointer;
 import org.alphadelta.store.chain.ChangeFiles;
 import org.alphadelta.store.chain.InheritanceFiles;
 import org.alphadelta.store.chain.Retention;
@@ -101,6 +102,8 @@ final class Veteran {
   }
 
   private void restart(int index, List<Remote> peers) {
+    // As on a Yes voter, the fetcher supplies the first genesis, and the upgrades open the others.
+    new ChainPointer(victim.disk(), DurableNode.HOME).pointAt(truth.get(0).id());
     node = victim.start(settings, peers);
     IntStream.rangeClosed(1, index).forEach(later -> node.open(truth.get(later).pair(), List.of()));
     node.actors().settle();
