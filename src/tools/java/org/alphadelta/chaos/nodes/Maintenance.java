@@ -236,8 +236,11 @@ record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
         : now.pairOf(node.name());
   }
 
+  /** Only validators vote. A sentry or an observer with the old pin file would stay behind. */
   private boolean isNeededForClosingBlock() {
-    return driver.chains().isHandoverStalled() && currentPair() == driver.stage().pair();
+    return driver.chains().isHandoverStalled()
+        && currentPair() == driver.stage().pair()
+        && driver.isMember(run.scenario().nodeOf(node.name()));
   }
 
   /** Gives the node a new home, and leaves it stopped. */
