@@ -83,7 +83,7 @@ final class ProposalVote extends ProposalRequest {
   @Option(
       names = "--force",
       description =
-          "Agree to a validator change even if the validators that this node has seen lately would not form a quorum. A chain without a quorum stalls. On an upgrade, vote Yes although a check fails or cannot run.")
+          "Agree to a validator change even if the validators that this node has seen lately would not form a quorum. A chain without a quorum stalls. On an upgrade, skip the preflight, and vote Yes even if the genesis cannot be verified.")
   private boolean force;
 
   @Override
@@ -232,7 +232,8 @@ final class ProposalVote extends ProposalRequest {
     ProposalReview.droppedBalancesWarning(terms).ifPresent(this::printNote);
     printNote(proven.describeVerification());
     // After the voting, only the node can say what has become of this validator's vote.
-    if (proposal.status() == ProposalStatus.OPEN
+    if (!force
+        && proposal.status() == ProposalStatus.OPEN
         && proven.proof().height() < proposal.votingEndsHeight()) {
       runPreflight(proposal);
     }
