@@ -64,6 +64,6 @@ final class HijackOperation implements LifeOperation {
   @Override
   public void perform(Operator operator, Arguments given) {
     new HostileNode(operator, operator.home(given.node())).attack(operator.draws());
-    operator.maintenance(given.node()).replaceHomeAndStart();
+    operator.maintenance(given.node()).replaceHomeAndStart(false);
   }
 }
