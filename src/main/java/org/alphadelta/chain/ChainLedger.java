@@ -502,7 +502,7 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
 
   /** Lets this chain rule out rival histories, of itself and of the upgrades that led to it. */
   private void recordHistoryInTrust() {
-    History executed = History.of(head.chain(), store);
+    History executed = store.history(head.chain());
     trust.updateAndSave(
         known ->
             (head.height() > 0 ? known.withUpgradesConfirmedUpTo(head.chain()) : known)

@@ -26,6 +26,9 @@ public record ChainSettings(
     InstantSource clock,
     MonotonicClock monotonic,
     MemberHeights heights) {
+  /** How often an actor looks for the answer, or the return, of a remote signer. */
+  static final Duration SIGNER_POLL = Duration.ofMillis(25);
+
   /**
    * The minimum interval between empty Delta blocks. Empty Delta blocks are made less often than
    * Alpha blocks may be, because they take just as much work and nothing waits for them.

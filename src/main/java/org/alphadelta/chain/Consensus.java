@@ -8,7 +8,6 @@ import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -161,9 +160,6 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
       RoundTimer rounds,
       boolean holdsSeat,
       Runnable closeFiles) {}
-
-  /** How often an actor looks for the answer, or the return, of a remote signer. */
-  static final Duration SIGNER_POLL = Duration.ofMillis(25);
 
   private final ChainKind kind;
   private final ActorRef<Notification> pair;

@@ -458,7 +458,7 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
 
   private void signQueuedDrafts() {
     if (own.signQueuedDrafts()) {
-      timers.startSingleTimer(new SignerDue(), Consensus.SIGNER_POLL);
+      timers.startSingleTimer(new SignerDue(), ChainSettings.SIGNER_POLL);
     }
   }
 

@@ -297,7 +297,7 @@ final class TermEngine {
     effects.forEach(this::perform);
     engine.view().ifPresent(this::onEngineView);
     if (engine.awaitsSigner() && !timers.isTimerActive(new SignerDue())) {
-      timers.startSingleTimer(new SignerDue(), Consensus.SIGNER_POLL);
+      timers.startSingleTimer(new SignerDue(), ChainSettings.SIGNER_POLL);
     }
   }
 

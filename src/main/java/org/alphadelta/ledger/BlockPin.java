@@ -86,7 +86,7 @@ public record BlockPin(long height, Hash hash, Hash history, Optional<Hash> spli
     if (store.height() < height) {
       return Optional.empty();
     }
-    return check(History.of(chain, store))
+    return check(store.history(chain))
         .or(
             () ->
                 store

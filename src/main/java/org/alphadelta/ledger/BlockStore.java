@@ -9,6 +9,7 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.UnsafeState;
 import org.alphadelta.core.chain.AncestorProof;
 import org.alphadelta.core.chain.BlockTree;
+import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.Header;
 
@@ -221,5 +222,10 @@ public interface BlockStore {
    */
   default boolean keepsGenesisState() {
     return false;
+  }
+
+  /** Returns the blocks in which the committee of this store's chain has changed. */
+  default History history(ChainId chain) {
+    return History.of(chain, changes(), splitProof().map(SplitProof::header));
   }
 }

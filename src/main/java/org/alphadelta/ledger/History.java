@@ -51,10 +51,6 @@ public record History(
         split.map(BlockId::of));
   }
 
-  public static History of(ChainId chain, BlockStore store) {
-    return of(chain, store.changes(), store.splitProof().map(SplitProof::header));
-  }
-
   /** Adds a verified header if it ends the newest epoch. Any other header adds nothing. */
   public History withHeaderIfCommitteeChanges(Header header) {
     if (!header.changesCommittee() || header.epoch() != changes.size() || split.isPresent()) {

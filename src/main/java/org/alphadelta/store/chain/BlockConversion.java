@@ -97,7 +97,7 @@ record BlockConversion(Disk disk, CheckedRecords database, BlockReader blocks) {
       if (height == head
           || bytes >= APPEND_BYTES
           || records.size() >= Math.max(Segments.FIRST_BLOCKS, height / 2)) {
-        segments.makeVisibleToReaders(segments.write(records, Segments.MAX_BLOCKS));
+        segments.makeVisibleToReaders(segments.write(records, Retention.MAX_SEGMENT_BLOCKS));
         records.clear();
         bytes = 0;
         progress.report("copying blocks", height - base, head - base);

@@ -158,7 +158,7 @@ final class BlockIndexes {
     Hash genesis = genesis().orElse(Hash.of(new byte[Hash.LENGTH]));
     prunedIds
         .openAndListLostRanges(genesis, store.prunedHeight())
-        .forEach(gap -> logLoss(IndexFiles.lostIdsError(directory, gap)));
+        .forEach(gap -> logLoss(PrunedIds.lostIdsError(directory, gap)));
     derived.forEach(DerivedIndex::open);
   }
 

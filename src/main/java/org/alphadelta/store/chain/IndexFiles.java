@@ -1,7 +1,5 @@
 package org.alphadelta.store.chain;
 
-import static com.google.common.base.Strings.lenientFormat;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -28,15 +26,6 @@ record IndexFiles(Disk disk, Path store) {
 
   IndexFiles(Path store) {
     this(ReadOnlyDisk.unbuffered(), store);
-  }
-
-  static StoreDamage lostIdsError(Path store, IndexRun.Heights gap) {
-    return new StoreDamage(
-        store.resolve(PrunedIds.FOLDER),
-        0,
-        lenientFormat(
-            "the transaction ids of the pruned blocks %s to %s are missing",
-            gap.first(), gap.last()));
   }
 
   /** Verifies every page of a store whose blocks are intact, unless it awaits its conversion. */
@@ -68,7 +57,7 @@ record IndexFiles(Disk disk, Path store) {
           new PrunedIds(disk, store, PrunedIds.REMEMBERED, damages::add)
               .loadAndListLostRanges(genesis, pruned, true);
       if (damages.isEmpty()) {
-        gaps.forEach(gap -> damages.add(lostIdsError(store, gap)));
+        gaps.forEach(gap -> damages.add(PrunedIds.lostIdsError(store, gap)));
       }
       if (damages.isEmpty() || names.equals(listRuns(PrunedIds.FOLDER)) || attempt == ATTEMPTS) {
         return damages;

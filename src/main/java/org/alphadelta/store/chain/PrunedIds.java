@@ -1,5 +1,7 @@
 package org.alphadelta.store.chain;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.nio.file.Path;
 import java.util.List;
 import java.util.NavigableSet;
@@ -195,5 +197,14 @@ final class PrunedIds {
   synchronized void close() {
     isClosed = true;
     folder.close();
+  }
+
+  static StoreDamage lostIdsError(Path store, IndexRun.Heights gap) {
+    return new StoreDamage(
+        store.resolve(FOLDER),
+        0,
+        lenientFormat(
+            "the transaction ids of the pruned blocks %s to %s are missing",
+            gap.first(), gap.last()));
   }
 }

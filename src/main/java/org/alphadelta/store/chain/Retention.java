@@ -24,6 +24,9 @@ public record Retention(
     boolean allCertificates) {
   public static final Retention STANDARD = new Retention(1_000, 0, 0);
 
+  /** The most blocks that one segment file holds. */
+  static final int MAX_SEGMENT_BLOCKS = 16_384;
+
   /** A node that comes no later than this after the start of a chain is never late. */
   private static final long ON_TIME_MILLIS = 3_000;
 
@@ -65,7 +68,7 @@ public record Retention(
    * Returns the number of blocks that closes a segment, and so the step in which blocks are pruned.
    */
   long segmentBlocks() {
-    return blocks == 0 ? Segments.MAX_BLOCKS : Math.clamp(keptBlocks() / 8, 1, Segments.MAX_BLOCKS);
+    return blocks == 0 ? MAX_SEGMENT_BLOCKS : Math.clamp(keptBlocks() / 8, 1, MAX_SEGMENT_BLOCKS);
   }
 
   /**

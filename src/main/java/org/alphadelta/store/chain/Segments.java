@@ -40,10 +40,8 @@ import org.alphadelta.store.disk.StoreDamage;
  * docs/adr/0178-blocks-in-segment-files.md.
  */
 final class Segments implements AutoCloseable {
-  /** A segment is closed by the append that reaches this many bytes or {@link #MAX_BLOCKS}. */
+  /** A segment is closed by the append that reaches this many bytes, or its limit of blocks. */
   static final int MAX_BYTES = 16 << 20;
-
-  static final int MAX_BLOCKS = 16_384;
 
   /** A chain's first segments double from this size, so that short chains close segments too. */
   static final int FIRST_BLOCKS = 64;

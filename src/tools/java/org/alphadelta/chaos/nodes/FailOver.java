@@ -30,9 +30,6 @@ final class FailOver {
   /** A validator that signs nothing for this long is silent, even if the chains wait for it. */
   private static final long SILENCE_MILLIS = 15_000;
 
-  /** The id of the rule through which the fault is injected. */
-  static final String RULE_ID = "(fail-over)";
-
   private final Operator operator;
   private final RunContext run;
   private final OperatorDriver driver;
@@ -125,7 +122,7 @@ final class FailOver {
       HostFault fault, NodeHome machine, Arguments arguments, Runnable meanwhile) {
     Rule rule =
         new Rule(
-                RULE_ID,
+                Nodes.FAIL_OVER_RULE_ID,
                 fault.label(),
                 Optional.empty(),
                 Window.EVERYWHERE,

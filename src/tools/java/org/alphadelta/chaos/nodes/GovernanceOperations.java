@@ -59,9 +59,6 @@ import org.alphadelta.ledger.Transaction;
  */
 final class GovernanceOperations {
 
-  /** The Alpha blocks that may pass between the draft of a proposal and its inclusion. */
-  static final long MARGIN_BLOCKS = 10;
-
   /** A surge begins this many blocks early, so that some transfers still wait at the activation. */
   private static final long SURGE_BLOCKS = 4;
 
@@ -139,7 +136,7 @@ final class GovernanceOperations {
     if (hasLeftovers && driver.stage().hasQuorum()) {
       hasLeftovers = false;
       pair = driver.stage().pair();
-      driver.awaitHeight(alpha(pair), height() + MARGIN_BLOCKS);
+      driver.awaitHeight(alpha(pair), height() + ScenarioGenesisFiles.MARGIN_BLOCKS);
       for (Hash id : driver.chains().proposedChangeIds(pair)) {
         awaitDecision(id).flatMap(ChangeJson::effectiveHeight).ifPresent(this::awaitNewCommittee);
       }
@@ -500,11 +497,12 @@ final class GovernanceOperations {
    */
   private RuntimeException toMistakeIfHorizonTooShort(MissionFailed failure) {
     ChainParameters periods = driver.parametersInForce();
-    return periods.horizon() >= periods.votingPeriod() + periods.notice() + MARGIN_BLOCKS
+    return periods.horizon()
+            >= periods.votingPeriod() + periods.notice() + ScenarioGenesisFiles.MARGIN_BLOCKS
         ? failure
         : NotDone.mistake(
             "The operators %s. They need a 'horizon' of %s blocks more than the voting period and the notice. Raise it."
-                .formatted(failure.getMessage(), MARGIN_BLOCKS));
+                .formatted(failure.getMessage(), ScenarioGenesisFiles.MARGIN_BLOCKS));
   }
 
   private Optional<Stage.Proposal> findOpenProposal(Submitted proposal) {
@@ -657,7 +655,9 @@ final class GovernanceOperations {
             .mapToLong(one -> one.terms().activationHeight())
             .reduce(height() + periods.votingPeriod() + periods.notice(), Math::max);
     // Another release starts a JVM for the draft, for a signer's approval, and for two submissions.
-    long margin = MARGIN_BLOCKS * (run.scenario().deployment().releases().isEmpty() ? 1 : 4);
+    long margin =
+        ScenarioGenesisFiles.MARGIN_BLOCKS
+            * (run.scenario().deployment().releases().isEmpty() ? 1 : 4);
     long height = Math.min(earliest + margin + spareBlocks, height() + periods.horizon());
     List<Object> options =
         List.of(

@@ -19,9 +19,11 @@ import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Event.EndCause;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.history.RunHistory;
+import org.alphadelta.chaos.nodes.agent.NodeAgent;
 import org.alphadelta.chaos.scenario.Deployment;
 import org.alphadelta.chaos.scenario.HostFault;
 import org.alphadelta.chaos.scenario.Mode;
+import org.alphadelta.chaos.scenario.Release;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.Stage;
@@ -75,7 +77,7 @@ public final class NetworkRun {
   public static List<String> refusals(Scenario scenario) {
     List<String> refusals = new ArrayList<>();
     refusals.addAll(deploymentRefusals(scenario));
-    refusals.addAll(NodeLauncher.refusals(scenario));
+    refusals.addAll(agentRefusals(scenario));
 
     ScenarioGenesisFiles.findTooShortPeriod(scenario).ifPresent(refusals::add);
 
@@ -289,5 +291,32 @@ public final class NetworkRun {
       environment.remove("ADN_LOG");
     }
     return environment;
+  }
+
+  /** Returns a sentence for each machine that would need an agent inside another release. */
+  private static List<String> agentRefusals(Scenario scenario) {
+    Stream<String> updated =
+        scenario.life().stream()
+            .filter(
+                one ->
+                    one.type() instanceof UpdateOperation
+                        && !UpdateOperation.release(one.arguments()).equals(Release.THIS))
+            .flatMap(
+                one ->
+                    scenario.deployment().machinesOf(one.node(), scenario.network()).stream()
+                        .filter(host -> NewBinary.isHostSelected(one.arguments(), host)));
+    return Stream.concat(
+            scenario.deployment().releases().values().stream().flatMap(one -> one.nodes().stream()),
+            updated)
+        .distinct()
+        .filter(
+            node ->
+                scenario.byzantine().contains(Homes.withoutTwinSuffix(node))
+                    || NodeLauncher.hasFaultRule(scenario, node, NodeAgent.FAULTS))
+        .map(
+            node ->
+                node
+                    + " runs another release, but lies and faults of a disk or clock act only inside this one. Aim them at another node.")
+        .toList();
   }
 }

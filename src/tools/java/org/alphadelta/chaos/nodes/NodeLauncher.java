@@ -6,12 +6,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.alphadelta.chaos.behavior.ProcessHost;
 import org.alphadelta.chaos.nodes.agent.ChaosNodeSetup;
 import org.alphadelta.chaos.nodes.agent.NodeAgent;
 import org.alphadelta.chaos.scenario.HostFault;
-import org.alphadelta.chaos.scenario.Release;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.core.Labeled;
 import org.alphadelta.core.chain.NetworkId;
@@ -60,34 +58,7 @@ final class NodeLauncher implements AutoCloseable {
             .findFirst();
   }
 
-  /** Returns a sentence for each machine that would need an agent inside another release. */
-  static List<String> refusals(Scenario scenario) {
-    Stream<String> updated =
-        scenario.life().stream()
-            .filter(
-                one ->
-                    one.type() instanceof UpdateOperation
-                        && !UpdateOperation.release(one.arguments()).equals(Release.THIS))
-            .flatMap(
-                one ->
-                    scenario.deployment().machinesOf(one.node(), scenario.network()).stream()
-                        .filter(host -> NewBinary.isHostSelected(one.arguments(), host)));
-    return Stream.concat(
-            scenario.deployment().releases().values().stream().flatMap(one -> one.nodes().stream()),
-            updated)
-        .distinct()
-        .filter(
-            node ->
-                scenario.byzantine().contains(Homes.withoutTwinSuffix(node))
-                    || hasFaultRule(scenario, node, NodeAgent.FAULTS))
-        .map(
-            node ->
-                node
-                    + " runs another release, but lies and faults of a disk or clock act only inside this one. Aim them at another node.")
-        .toList();
-  }
-
-  private static boolean hasFaultRule(Scenario scenario, String node, Set<HostFault> faults) {
+  static boolean hasFaultRule(Scenario scenario, String node, Set<HostFault> faults) {
     return scenario.faults().stream()
         .filter(rule -> scenario.targetMachines(rule).contains(node))
         .flatMap(rule -> Labeled.of(HostFault.class, rule.does()).stream())

@@ -32,6 +32,9 @@ import org.alphadelta.harness.simulator.SimulatedProcess;
  * and an operator would do when a node stops.
  */
 final class Nodes implements Machines {
+  /** The id of the rule through which the operation {@code fail-over} injects its fault. */
+  static final String FAIL_OVER_RULE_ID = "(fail-over)";
+
   /** The hold on a node that has not had its first start yet. */
   static final String UNBORN = "(unborn)";
 
@@ -303,7 +306,7 @@ final class Nodes implements Machines {
    * The fault of a {@code fail-over} is no rule of the scenario. Its operation is in the history.
    */
   static void recordFired(RunContext run, Rule rule, String action) {
-    if (!rule.id().equals(FailOver.RULE_ID)) {
+    if (!rule.id().equals(FAIL_OVER_RULE_ID)) {
       run.record(
           new Event.RuleFired(rule.id(), rule.node().orElseThrow(), action, Optional.empty()));
     }

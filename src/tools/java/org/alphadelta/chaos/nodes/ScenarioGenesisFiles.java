@@ -29,6 +29,8 @@ import org.alphadelta.harness.Terminal;
 /** Creates the genesis that a scenario describes. */
 record ScenarioGenesisFiles(
     Scenario scenario, Path directory, List<NodeHome> nodes, Terminal terminal) {
+  /** The Alpha blocks that may pass between the draft of a proposal and its inclusion. */
+  static final long MARGIN_BLOCKS = 10;
 
   /** A Delta gate that no run reaches. */
   private static final long NEVER = 900_000;
@@ -69,9 +71,7 @@ record ScenarioGenesisFiles(
         given.getOrDefault("freeze", Defaults.FREEZE) + life.network().members().size();
     long notice = given.getOrDefault("notice", noticeBlocks(life));
     long leastHorizon =
-        given.getOrDefault("voting-period", LIFE_VOTING_PERIOD)
-            + notice
-            + GovernanceOperations.MARGIN_BLOCKS;
+        given.getOrDefault("voting-period", LIFE_VOTING_PERIOD) + notice + MARGIN_BLOCKS;
     if (notice < leastNotice) {
       return Optional.of(
           "Raise 'network.parameters.notice' to at least "
