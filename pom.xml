@@ -961,16 +961,9 @@
             <configuration>
               <includes>
                 <include>**/alphadelta/cli/**/*Test.java</include>
-                <include>**/alphadelta/client/*Test.java</include>
-                <include>**/alphadelta/home/*Test.java</include>
-                <include>**/alphadelta/inspect/**/*Test.java</include>
-                <include>**/alphadelta/access/*Test.java</include>
-                <include>**/alphadelta/forensics/*Test.java</include>
-                <include>**/alphadelta/founding/*Test.java</include>
-                <include>**/alphadelta/proposal/*Test.java</include>
-                <include>**/alphadelta/recovery/*Test.java</include>
-                <include>**/alphadelta/relaunch/*Test.java</include>
-                <include>**/alphadelta/wallet/*Test.java</include>
+                <include>**/alphadelta/operator/**/*Test.java</include>
+                <include>**/alphadelta/node/home/**/*Test.java</include>
+                <include>**/alphadelta/journal/inspect/**/*Test.java</include>
               </includes>
               <excludedGroups>full</excludedGroups>
               <!-- Printing help changes the default locale for a moment, so classes run one at a time. -->
@@ -1389,7 +1382,7 @@
       <!-- Mutation tests of the pure packages, with a report in target/dev/pit-reports: .ci/full defences. -->
       <id>mutations</id>
       <properties>
-        <adn.pure>org.alphadelta.core.*,org.alphadelta.consensus.*,org.alphadelta.governance.*,org.alphadelta.ledger.*,org.alphadelta.genesis.*</adn.pure>
+        <adn.pure>~org.alphadelta.(core(?![.]crypto|[.]log)|protocol)[.].*</adn.pure>
         <adn.mutated>${adn.pure}</adn.mutated>
         <adn.mutated.tests>${adn.pure}</adn.mutated.tests>
       </properties>

@@ -27,7 +27,7 @@ import org.w3c.dom.NodeList;
 final class Mutants {
   private static final Pattern PACKAGES =
       Pattern.compile(
-          "org/alphadelta/(ledger|governance|genesis|swap|runtime|p2p|chain|bootstrap|voting|health|node|cluster/machine)(/.*)?");
+          "org/alphadelta/(protocol/(ledger|governance|genesis)|node/(swap|runtime|p2p|chain|bootstrap|voting|health|root|cluster/machine))(/.*)?");
 
   public static void main(String[] arguments) throws Exception {
     GregorMutater pit =
@@ -86,7 +86,7 @@ final class Mutants {
   /** Returns whether a mutation drops a log line, or is in a method that returns a string. */
   private static boolean changesOnlyText(MutationDetails mutation) {
     return descriptor(mutation).endsWith(")Ljava/lang/String;")
-        || mutation.getDescription().startsWith("removed call to org/alphadelta/log/");
+        || mutation.getDescription().startsWith("removed call to org/alphadelta/core/log/");
   }
 
   private static String descriptor(MutationDetails mutation) {

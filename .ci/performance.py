@@ -261,7 +261,7 @@ def install_with_our_bench(checkout: Path, results: Path) -> Path:
     (folder / "adn").chmod(0o755)
     for name in ("adn.jar", "adn-tools.jar"):
         shutil.copy2(built / name, jars)
-    sources = [file for file in ROOT.glob("src/tools/java/org/alphadelta/bench/*.java") if file.stem != "Training"]
+    sources = [file for file in ROOT.glob("src/tools/java/org/alphadelta/bench/**/*.java") if file.stem != "Training"]
     with tempfile.TemporaryDirectory() as classes:
         options = ["-J-XX:TieredStopAtLevel=1", "-proc:none", "-parameters", "-cp", f"{jars}/adn.jar:{jars}/adn-tools.jar", "-d", classes]
         subprocess.run([find_jdk() / "javac", *options, *sources], check=True)

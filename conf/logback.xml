@@ -6,7 +6,7 @@
   <statusListener class="ch.qos.logback.core.status.NopStatusListener"/>
 
   <!-- It escapes text from peers, limits repeats and never blocks. The setting adn.log.format chooses text or JSON. -->
-  <appender name="stderr" class="org.alphadelta.log.LogAppender"/>
+  <appender name="stderr" class="org.alphadelta.core.log.LogAppender"/>
 
   <!-- Each code of docs/reference/log-codes.md has a logger below "adn". These are written whatever ADN_LOG is. -->
   <logger name="adn.node.listening" level="INFO"/>

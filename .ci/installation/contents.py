@@ -13,7 +13,7 @@ import unittest
 import zipfile
 from pathlib import Path
 
-UPGRADE_CODE = re.compile(rb"org/alphadelta/(swap|testnet|chaos)/")
+UPGRADE_CODE = re.compile(rb"org/alphadelta/(node/swap|cli/swap|testnet|chaos)/")
 
 
 @functools.cache

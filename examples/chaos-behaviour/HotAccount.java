@@ -1,8 +1,8 @@
 import java.util.List;
 import org.alphadelta.chaos.workload.Client;
 import org.alphadelta.chaos.workload.Workload;
-import org.alphadelta.ledger.Payload.TransferPublic;
-import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.protocol.ledger.transaction.Payload.TransferPublic;
+import org.alphadelta.protocol.ledger.transaction.SignedTransaction;
 
 /** All clients pay the same account. A scenario asks for it with load.workload = hot-account. */
 public final class HotAccount implements Workload {

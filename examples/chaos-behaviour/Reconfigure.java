@@ -1,6 +1,6 @@
 import java.util.List;
-import org.alphadelta.chaos.nodes.LifeOperation;
-import org.alphadelta.chaos.nodes.Operator;
+import org.alphadelta.chaos.operations.LifeOperation;
+import org.alphadelta.chaos.operations.Operator;
 import org.alphadelta.chaos.scenario.Arguments;
 import org.alphadelta.chaos.scenario.Parameter;
 

@@ -5,6 +5,7 @@ import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.equivalentTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
 import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.constructors;
@@ -14,6 +15,8 @@ import static org.alphadelta.Remembered.perClass;
 import static org.alphadelta.Remembered.perTarget;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.base.Splitter;
+import com.google.common.collect.ObjectArrays;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -46,39 +49,53 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.alphadelta.config.BuildInfo;
 import org.alphadelta.core.PublicText;
 import org.alphadelta.core.Stopping;
 import org.alphadelta.core.chain.NetworkId;
-import org.alphadelta.genesis.StopReport;
-import org.alphadelta.ledger.Transaction;
-import org.alphadelta.store.signing.Recovery;
+import org.alphadelta.node.config.BuildInfo;
+import org.alphadelta.protocol.genesis.StopReport;
+import org.alphadelta.protocol.ledger.transaction.Transaction;
+import org.alphadelta.storage.signing.Recovery;
 
-/** Enforces the layers that ARCHITECTURE.md lists, and what each layer may use. */
+/** Enforces the order of packages that ARCHITECTURE.md lists, and what each may use. */
 @ArchTag("slow")
 @AnalyzeClasses(locations = ArchitectureTest.Built.class)
 public class ArchitectureTest {
 
-  /** The layer of each package, from the table in ARCHITECTURE.md. */
-  private static final Map<String, Integer> LAYERS = layers();
+  /** The top-level packages, in the order of the tables in ARCHITECTURE.md. */
+  private static final List<String> ORDER = readOrder();
 
   private static final String[] ACTORS =
-      in("runtime", "p2p", "chain", "bootstrap", "voting", "health", "node", "cluster.machine");
+      in(
+          "node.runtime",
+          "node.p2p",
+          "node.chain",
+          "node.bootstrap",
+          "node.voting",
+          "node.health",
+          "node.root",
+          "node.cluster.machine");
 
-  private static final String[] PURE = in("core", "consensus", "governance", "ledger", "genesis");
+  /** The package core without its cryptography and its log. */
+  private static final String[] VALUES = {
+    "org.alphadelta.core",
+    "org.alphadelta.core.chain..",
+    "org.alphadelta.core.codec..",
+    "org.alphadelta.core.condition.."
+  };
+
+  private static final String[] PURE = ObjectArrays.concat(VALUES, "org.alphadelta.protocol..");
 
   @ArchTest
-  static void importsGoToLowerLayersOnly(JavaClasses classes) {
-    assertThat(classes.stream().map(ArchitectureTest::listedPackage).distinct())
-        .containsExactlyInAnyOrderElementsOf(LAYERS.keySet());
+  static void packagesImportOnlyFromThoseBeforeThem(JavaClasses classes) {
+    assertThat(classes.stream().map(ArchitectureTest::topLevel).distinct())
+        .containsExactlyInAnyOrderElementsOf(ORDER);
     assertThat(classes.stream().flatMap(type -> type.getDirectDependenciesFromSelf().stream()))
         .filteredOn(use -> use.getTargetClass().getPackageName().startsWith("org.alphadelta."))
         .filteredOn(
-            use -> {
-              String from = listedPackage(use.getOriginClass());
-              String to = listedPackage(use.getTargetClass());
-              return !from.equals(to) && LAYERS.get(to) >= LAYERS.get(from);
-            })
+            use ->
+                ORDER.indexOf(topLevel(use.getTargetClass()))
+                    > ORDER.indexOf(topLevel(use.getOriginClass())))
         .isEmpty();
   }
 
@@ -87,7 +104,7 @@ public class ArchitectureTest {
       noClasses()
           .that()
           .resideOutsideOfPackages(
-              in("log", "cli", "swap.cli", "harness", "testnet", "chaos", "bench", "toolbox"))
+              in("core.log", "cli", "harness", "testnet", "chaos", "bench", "toolbox"))
           .should()
           .accessTargetWhere(perTarget("a line is written", ArchitectureTest::writesALine))
           .because("only LogCode gives a line a listed code and a limit");
@@ -106,8 +123,7 @@ public class ArchitectureTest {
   private static final String[] COMMANDS = in("cli");
 
   /** The subsystems that do the work of commands. */
-  private static final String[] BEHIND_COMMANDS =
-      in("access", "forensics", "founding", "proposal", "recovery", "relaunch", "wallet");
+  private static final String[] BEHIND_COMMANDS = in("operator");
 
   /** Commands and options choose a home, a node or a key. All else in cli works on values. */
   @ArchTest
@@ -115,18 +131,20 @@ public class ArchitectureTest {
       noClasses()
           .that()
           .resideInAnyPackage(COMMANDS)
+          .and()
+          .resideOutsideOfPackages(in("cli.swap"))
           .and(DescribedPredicate.describe("use no picocli", type -> !usesPicocli(type)))
           .should()
           .dependOnClassesThat(
               perClass(
                   resideInAnyPackage(
                       in(
-                          "client",
-                          "crypto",
-                          "store.disk",
-                          "store.chain",
-                          "store.genesis",
-                          "store.leveldb"))))
+                          "operator.client",
+                          "core.crypto",
+                          "storage.disk",
+                          "storage.chain",
+                          "storage.genesis",
+                          "storage.leveldb"))))
           .because("code that asks a node, opens a home or uses a key belongs to a subsystem");
 
   private static boolean usesPicocli(JavaClass type) {
@@ -169,7 +187,8 @@ public class ArchitectureTest {
           .accessTargetWhere(
               perTarget(
                   "a note is shown",
-                  target -> target.startsWith("org.alphadelta.access.OperatorShell.printNote(")))
+                  target ->
+                      target.startsWith("org.alphadelta.operator.access.OperatorShell.printNote(")))
           .because("a node writes its lines through LogCode");
 
   /** A class joins this list when a review has shown that the strings it vouches for are public. */
@@ -201,19 +220,21 @@ public class ArchitectureTest {
   static void noExceptionsMessageReachesAPublicString(JavaClasses classes) {
     String[] publishing =
         in(
-            "api",
-            "bootstrap",
-            "chain",
-            "health",
             "journal",
-            "metrics",
-            "node",
-            "runtime",
-            "swap",
-            "voting");
+            "node.api",
+            "node.bootstrap",
+            "node.chain",
+            "node.health",
+            "node.metrics",
+            "node.root",
+            "node.runtime",
+            "node.swap",
+            "cli.swap",
+            "node.voting");
     assertThat(
             classes.stream()
                 .filter(resideInAnyPackage(publishing))
+                .filter(resideOutsideOfPackages(in("journal.inspect")))
                 .flatMap(type -> type.getCodeUnits().stream())
                 .filter(
                     code ->
@@ -251,7 +272,7 @@ public class ArchitectureTest {
     return access
         .getTarget()
         .getFullName()
-        .matches("org.alphadelta.(log.Log(Code|Line).log|core.PublicText.withDetails)\\(.*");
+        .matches("org.alphadelta.(core.log.Log(Code|Line).log|core.PublicText.withDetails)\\(.*");
   }
 
   @ArchTest
@@ -260,7 +281,7 @@ public class ArchitectureTest {
           .that()
           .resideOutsideOfPackages(in("harness", "testnet", "chaos", "bench"))
           .and()
-          .doNotHaveFullyQualifiedName("org.alphadelta.runtime.Replies")
+          .doNotHaveFullyQualifiedName("org.alphadelta.node.runtime.Replies")
           .should()
           .accessTargetWhere(
               perTarget("the common pool is used", ArchitectureTest::usesTheCommonPool))
@@ -282,7 +303,10 @@ public class ArchitectureTest {
       noClasses()
           .that(
               resideInAnyPackage(PURE)
-                  .or(resideInAnyPackage(in("store", "journal", "serial", "wire", "swap"))))
+                  .or(
+                      resideInAnyPackage(
+                          in("storage", "journal", "node.serial", "node.swap", "cli.swap")))
+                  .and(resideOutsideOfPackages(in("journal.inspect"))))
           .and()
           .areNotAssignableTo(Stopping.class)
           .should()
@@ -298,11 +322,11 @@ public class ArchitectureTest {
   static final ArchRule packagesFormNoCycle =
       slices().assignedFrom(new ByPackage("packages", name -> name)).should().beFreeOfCycles();
 
-  /** A subpackage with its own layer must not stand on a package that uses its parent. */
+  /** Each of node's folders, for example, counts as one with all that is below it. */
   @ArchTest
-  static final ArchRule topLevelPackagesFormNoCycle =
+  static final ArchRule foldersInsideAPackageFormNoCycle =
       slices()
-          .assignedFrom(new ByPackage("top-level packages", ArchitectureTest::topLevel))
+          .assignedFrom(new ByPackage("folders", name -> firstSegments(name, 2)))
           .should()
           .beFreeOfCycles();
 
@@ -326,14 +350,14 @@ public class ArchitectureTest {
           .resideInAnyPackage(ACTORS)
           .should()
           .dependOnClassesThat(
-              perClass(resideInAnyPackage(in("signer.client", "signer.serve", "inspect"))))
+              perClass(resideInAnyPackage(in("signer.client", "signer.serve", "journal.inspect"))))
           .because("only the wiring knows where keys are and who reads the journal");
 
   @ArchTest
   static final ArchRule onlyMachinesAreACluster =
       noClasses()
           .that()
-          .resideOutsideOfPackage("org.alphadelta.cluster.machine")
+          .resideOutsideOfPackage("org.alphadelta.node.cluster.machine")
           .should()
           .dependOnClassesThat(perClass(resideInAnyPackage("akka.cluster..", "akka.remote..")))
           .because("signing must not wait for cluster membership");
@@ -344,7 +368,7 @@ public class ArchitectureTest {
           .that()
           .resideInAnyPackage(ACTORS)
           .and()
-          .resideOutsideOfPackage("org.alphadelta.p2p..")
+          .resideOutsideOfPackage("org.alphadelta.node.p2p..")
           .should()
           .dependOnClassesThat()
           .haveNameMatching(
@@ -355,14 +379,15 @@ public class ArchitectureTest {
   static final ArchRule coreUsesTheJdkOnly =
       classes()
           .that()
-          .resideInAPackage("org.alphadelta.core..")
+          .resideInAnyPackage(VALUES)
           .should()
-          .onlyDependOnClassesThat()
-          .resideInAnyPackage(
-              "org.alphadelta.core..",
-              "java..",
-              "org.jspecify.annotations..",
-              "com.google.errorprone.annotations..")
+          .onlyDependOnClassesThat(
+              resideInAnyPackage(VALUES)
+                  .or(
+                      resideInAnyPackage(
+                          "java..",
+                          "org.jspecify.annotations..",
+                          "com.google.errorprone.annotations..")))
           .allowEmptyShould(true)
           .because("values that every package shares must not tie all of them to a library");
 
@@ -370,7 +395,7 @@ public class ArchitectureTest {
   static final ArchRule onlyCryptoUsesCryptographicLibraries =
       noClasses()
           .that()
-          .resideOutsideOfPackage("org.alphadelta.crypto..")
+          .resideOutsideOfPackage("org.alphadelta.core.crypto..")
           .should()
           .dependOnClassesThat(
               perClass(
@@ -385,7 +410,7 @@ public class ArchitectureTest {
           .resideOutsideOfPackages(ACTORS)
           .and()
           .resideOutsideOfPackages(
-              in("serial", "swap", "app", "harness.simulator", "chaos", "bench"))
+              in("node.serial", "node.swap", "app", "harness.simulator", "chaos", "bench"))
           .and()
           .haveNameNotMatching(".*[.]SeatJournal([$].*)?")
           .should()
@@ -397,7 +422,7 @@ public class ArchitectureTest {
       noClasses()
           .that()
           .haveNameNotMatching(
-              "org[.]alphadelta[.]chaos[.]nodes[.](Operator|Scene|RunContext)([$].*)?")
+              "org[.]alphadelta[.]chaos[.](operations[.]Operator|nodes[.](Scene|RunContext))([$].*)?")
           .should()
           .accessTargetWhere(
               perTarget(
@@ -417,15 +442,18 @@ public class ArchitectureTest {
               perClass(
                   resideInAnyPackage(
                           in(
-                              "consensus",
-                              "ledger",
-                              "wire",
+                              "protocol.consensus",
+                              "protocol.ledger",
+                              "protocol.wire",
                               "journal",
-                              "serial",
-                              "api.http",
-                              "api.routes",
-                              "cluster",
-                              "swap"))
+                              "node.serial",
+                              "node.api.http",
+                              "node.api.routes",
+                              "node.api.admin",
+                              "node.api.events",
+                              "node.cluster",
+                              "node.swap",
+                              "cli.swap"))
                       .or(resideInAnyPackage(ACTORS))))
           .because("a test network checks only what any user can observe");
 
@@ -495,7 +523,7 @@ public class ArchitectureTest {
   static final ArchRule consensusHasNoHashOrder =
       noClasses()
           .that()
-          .resideInAPackage("org.alphadelta.consensus..")
+          .resideInAPackage("org.alphadelta.protocol.consensus..")
           .should()
           .callConstructorWhere(
               target(owner(or(equivalentTo(HashMap.class), equivalentTo(HashSet.class)))))
@@ -505,10 +533,10 @@ public class ArchitectureTest {
   /** The classes that may distinguish between networks, each with its reason. */
   private static final Map<String, String> TELLING_NETWORKS_APART =
       Map.of(
-          "org.alphadelta.config.BuildInfo$Kind", "which networks a build runs",
-          "org.alphadelta.governance.Progression", "to which network an upgrade may lead",
-          "org.alphadelta.swap.Upgrade", "whether another build takes over",
-          "org.alphadelta.home.MainnetHandover", "whether this build takes over",
+          "org.alphadelta.node.config.BuildInfo$Kind", "which networks a build runs",
+          "org.alphadelta.protocol.governance.Progression", "to which network an upgrade may lead",
+          "org.alphadelta.node.swap.Upgrade", "whether another build takes over",
+          "org.alphadelta.node.home.MainnetHandover", "whether this build takes over",
           "org.alphadelta.app.HomeEngine", "whether a validator may use the Java engine",
           "org.alphadelta.cli.NetworkOption", "the default of an option",
           "org.alphadelta.cli.genesis.GenesisOptions", "whether the choice of accounts is needed");
@@ -543,7 +571,7 @@ public class ArchitectureTest {
   static final ArchRule onlyCommandsKnowWhichBuildRuns =
       noClasses()
           .that()
-          .resideOutsideOfPackages(in("config", "cli", "app", "harness", "testnet"))
+          .resideOutsideOfPackages(in("node.config", "cli", "app", "harness", "testnet"))
           .should()
           .dependOnClassesThat(perClass(assignableTo(BuildInfo.class)))
           .because("no build is more trusting than another");
@@ -599,26 +627,24 @@ public class ArchitectureTest {
                           && LOCAL_CUSTOMS.keySet().stream().anyMatch(target::startsWith)))
           .because("output must be the same on every machine");
 
-  private static Map<String, Integer> layers() {
+  private static List<String> readOrder() {
     try {
-      return Pattern.compile("^\\| (\\d+) \\| `([a-z0-9.]+)` \\|", Pattern.MULTILINE)
+      return Pattern.compile("^\\| `([a-z]+)` \\|", Pattern.MULTILINE)
           .matcher(Files.readString(Path.of("ARCHITECTURE.md")))
           .results()
-          .collect(Collectors.toMap(row -> row.group(2), row -> Integer.parseInt(row.group(1))));
+          .map(row -> row.group(1))
+          .toList();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  /** Returns the class's package if the table lists it, and otherwise its top-level package. */
-  private static String listedPackage(JavaClass type) {
-    String name = type.getPackageName().substring("org.alphadelta.".length());
-    return LAYERS.containsKey(name) ? name : topLevel(name);
+  private static String topLevel(JavaClass type) {
+    return firstSegments(type.getPackageName().substring("org.alphadelta.".length()), 1);
   }
 
-  private static String topLevel(String name) {
-    int dot = name.indexOf('.');
-    return dot < 0 ? name : name.substring(0, dot);
+  private static String firstSegments(String name, int count) {
+    return Splitter.on('.').splitToStream(name).limit(count).collect(Collectors.joining("."));
   }
 
   /** Slices adn by its packages. ArchUnit would compile a pattern again for every dependency. */

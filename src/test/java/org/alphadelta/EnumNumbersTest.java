@@ -3,21 +3,21 @@ package org.alphadelta;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Arrays;
-import org.alphadelta.consensus.message.Step;
-import org.alphadelta.consensus.message.VoteType;
-import org.alphadelta.consensus.round.TimeoutKind;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.core.codec.Numbered;
-import org.alphadelta.governance.Ballot;
-import org.alphadelta.governance.ProposalStatus;
 import org.alphadelta.journal.Correlation;
-import org.alphadelta.runtime.UpgradeProtocol;
-import org.alphadelta.wire.GoodbyeReason;
-import org.alphadelta.wire.PeerMessage.Recognition.Verdict;
-import org.alphadelta.wire.RefusalCode;
-import org.alphadelta.wire.Scope;
-import org.alphadelta.wire.Side;
+import org.alphadelta.node.runtime.UpgradeProtocol;
+import org.alphadelta.protocol.consensus.message.Step;
+import org.alphadelta.protocol.consensus.message.VoteType;
+import org.alphadelta.protocol.consensus.round.TimeoutKind;
+import org.alphadelta.protocol.governance.Ballot;
+import org.alphadelta.protocol.governance.ProposalStatus;
+import org.alphadelta.protocol.wire.GoodbyeReason;
+import org.alphadelta.protocol.wire.PeerMessage.Recognition.Verdict;
+import org.alphadelta.protocol.wire.RefusalCode;
+import org.alphadelta.protocol.wire.Scope;
+import org.alphadelta.protocol.wire.Side;
 import org.junit.jupiter.api.Test;
 
 /**

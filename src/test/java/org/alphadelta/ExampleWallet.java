@@ -10,7 +10,7 @@ import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
-import org.alphadelta.api.json.Json;
+import org.alphadelta.node.api.json.Json;
 
 /**
  * Installs examples/wallet as npm would, but offline: the libraries come from the console's

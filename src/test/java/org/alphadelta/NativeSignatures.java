@@ -1,7 +1,7 @@
 package org.alphadelta;
 
-import org.alphadelta.crypto.Ed25519;
-import org.alphadelta.store.leveldb.NativeLibrary;
+import org.alphadelta.core.crypto.Ed25519;
+import org.alphadelta.storage.leveldb.NativeLibrary;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestPlan;
 

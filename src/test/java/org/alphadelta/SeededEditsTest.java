@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.alphadelta.consensus.SourceEdit;
-import org.alphadelta.consensus.engine.EditedProduct;
+import org.alphadelta.protocol.consensus.SourceEdit;
+import org.alphadelta.protocol.consensus.engine.EditedProduct;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -28,9 +28,9 @@ class SeededEditsTest {
     "SeededSearchBugsTest, chosen",
     "chaos.SeededNodeBugsTest, chosen",
     "chaos.search.SeededChangeBugs, values",
-    "cluster.SeededDatabaseBugsTest, inTheSources",
-    "cluster.SeededSeatBugsTest, chosen",
-    "consensus.engine.SeededBugs, values"
+    "node.cluster.SeededDatabaseBugsTest, inTheSources",
+    "node.cluster.SeededSeatBugsTest, chosen",
+    "protocol.consensus.engine.SeededBugs, values"
   })
   void everyEditStillAppliesAndCompiles(String type, String method)
       throws ReflectiveOperationException {

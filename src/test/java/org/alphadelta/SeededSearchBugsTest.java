@@ -1,6 +1,6 @@
 package org.alphadelta;
 
-import static org.alphadelta.consensus.SourceEdit.edit;
+import static org.alphadelta.protocol.consensus.SourceEdit.edit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.alphadelta.consensus.SourceEdit;
-import org.alphadelta.consensus.engine.EditedProduct;
+import org.alphadelta.protocol.consensus.SourceEdit;
+import org.alphadelta.protocol.consensus.engine.EditedProduct;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,7 +40,7 @@ class SeededSearchBugsTest {
       SEARCH + "aJoinerAcceptsOnlyTheTruthAndFinishesOrAsksForAPin";
   private static final String MEMBER =
       SEARCH + "aNewMemberAwaitsTheUpgradeAndInheritsTheTrueAccounts";
-  private static final String TRUST = "genesis.Trust";
+  private static final String TRUST = "protocol.genesis.Trust";
   private static final String CHECK = "History whole = claim.withHeaderIfCommitteeChanges(header);";
 
   private static final Set<String> PASSED_UNEDITED = new HashSet<>();
@@ -60,60 +60,63 @@ class SeededSearchBugsTest {
         bug(
             "SPEC_CLOSING_BLOCK_SKIPPED",
             SWAP,
-            edit("ledger.AnchorRules", "anchor.height() > cap", "false")),
+            edit("protocol.ledger.AnchorRules", "anchor.height() > cap", "false")),
         bug(
             "SPEC_MARK_TOO_HIGH",
             SWAP,
             edit(
-                "chain.PairLifecycle",
+                "node.chain.pair.PairLifecycle",
                 "head.split().orElseThrow()",
                 "head.split().orElseThrow() + 1")),
         bug(
             "SPEC_MARK_IGNORED",
             SWAP,
-            edit("consensus.signing.SignRecord", "height > last", "height > last + 1")),
+            edit("protocol.consensus.signing.SignRecord", "height > last", "height > last + 1")),
         bug(
             "SPEC_LEAVES_DELTA_EARLY",
             SWAP,
-            edit("chain.PairState", "isClosedElsewhere && !hasLeft()", "!hasLeft()")),
+            edit("node.chain.pair.PairState", "isClosedElsewhere && !hasLeft()", "!hasLeft()")),
         bug(
             "SPEC_START_BEFORE_MARK",
             SWAP,
-            edit("node.DeferredUpgradeCommands", "leaving.add(source);", "")),
+            edit("node.root.DeferredUpgradeCommands", "leaving.add(source);", "")),
         bug(
             "SPEC_NEWEST_ACCOUNTS_INHERITED",
             SWAP,
-            edit("genesis.SourceAccounts", "last.get().header().height()", "blocks.height()")),
+            edit(
+                "protocol.genesis.SourceAccounts",
+                "last.get().header().height()",
+                "blocks.height()")),
         bug(
             "SPEC_ANY_CHANGE_PROVES_ACCOUNTS",
             SWAP,
             edit(
-                "ledger.ChainTrust",
+                "protocol.ledger.proof.ChainTrust",
                 "&& header.upgrade().isPresent() && header.height()",
                 "&& header.height()")),
         bug(
             "SPEC_STAYER_MOVES",
             SWAP,
-            edit("swap.SwapRules", "if (!ownYes && !c.chosen())", "if (false)")),
+            edit("node.swap.SwapRules", "if (!ownYes && !c.chosen())", "if (false)")),
         bug(
             "SPEC_RESTART_FORGETS_MARK",
             SWAP,
             edit(
-                "swap.SwapWork",
+                "node.swap.SwapWork",
                 "state.activatedUpgrades().forEach(files::writeAlphaTerminalMark);",
                 "")),
         bug(
             "SPEC_RESTART_FORGETS_DELTA",
             SWAP,
             edit(
-                "swap.SwapWork",
+                "node.swap.SwapWork",
                 "compareTo(UpgradeStep.DELTA_STARTED) >= 0",
                 "compareTo(UpgradeStep.DELTA_STARTED) > 0")),
         bug(
             "SPEC_POINTER_BEFORE_GENESIS",
             SWAP,
             edit(
-                "swap.SwapFiles",
+                "node.swap.SwapFiles",
                 "directory(upgrade.target()).createIfAbsent(pair);",
                 "writeCurrentPairIfNewer(upgrade.target()); directory(upgrade.target()).createIfAbsent(pair);")));
   }
@@ -124,7 +127,7 @@ class SeededSearchBugsTest {
             "SEARCH_SECOND_ATTESTATION",
             JOINER,
             edit(
-                "genesis.AttestationTally",
+                "protocol.genesis.AttestationTally",
                 "one.by().size(), pins.governors()",
                 "one.governors().stream().filter(key -> answers.values().stream()"
                     + ".filter(any -> any.governors().contains(key)).count() == 1).count(), pins.governors()")),
@@ -132,7 +135,7 @@ class SeededSearchBugsTest {
             "SEARCH_DELTA_OF_DEPARTED_KEYS",
             JOINER,
             edit(
-                "ledger.sync.PairSnapshot",
+                "protocol.ledger.sync.PairSnapshot",
                 "return fits",
                 "return anchor.height() >= alpha.header().height()"),
             edit(
@@ -151,66 +154,72 @@ class SeededSearchBugsTest {
             "SEARCH_EVIDENCE_AT_START",
             VETERAN,
             edit(
-                "bootstrap.HeldCertificates",
+                "node.bootstrap.HeldCertificates",
                 "evidence.save(rival);",
                 "evidence.save(rival); files.save(rival);"),
             edit(
-                "home.MainnetHandover",
+                "node.home.MainnetHandover",
                 "new TrustStore(disk, home, pinned, verifier).get();",
                 "Trust.of(pinned).withCertificates(new CertificateStore(disk, home).readAll(), verifier);")),
         bug(
             "SEARCH_RETIRED_IN_SAME_FILE",
             SEARCH + "proofVerifyAcceptsOnlyTheTruth",
             edit(
-                "forensics.SavedHistory",
+                "operator.forensics.SavedHistory",
                 "client.addCommitteeHistory(signers, Optional.of(last));",
                 "")),
         bug(
             "SEARCH_FIRST_INHERITANCE_WINS",
             MEMBER,
             edit(
-                "bootstrap.InheritanceSearch",
+                "node.bootstrap.InheritanceSearch",
                 "members.isOfferedByHonestMember(source.root())",
                 "true")),
         bug(
             "SEARCH_ATTESTS_AT_IMPORT",
             MEMBER,
-            edit("bootstrap.GenesisBootstrap", "needsUpgradeProof(genesis) ?", "false ?")),
+            edit("node.bootstrap.GenesisBootstrap", "needsUpgradeProof(genesis) ?", "false ?")),
         bug(
             "SEARCH_NO_POLL_AFTER_ABSENCE",
             JOINER,
-            edit("chain.BlockFetcher", "trust.isCommitteePollPending(head.chain())", "false")));
+            edit(
+                "node.chain.blocksync.BlockFetcher",
+                "trust.isCommitteePollPending(head.chain())",
+                "false")));
   }
 
   private static List<Bug> ofTerms() {
     return List.of(
         bug(
             "TERM_ENGINE_KEPT",
-            "chain.PairTermTest#aHolderWritesTheMarksThatAKeylessTermHasOnlyConfirmed",
-            edit("chain.Consensus", "stopEngine(); then.run();", "then.run();"),
+            "node.chain.pair.PairTermTest#aHolderWritesTheMarksThatAKeylessTermHasOnlyConfirmed",
+            edit("node.chain.consensus.Consensus", "stopEngine(); then.run();", "then.run();"),
             edit(
-                "chain.Consensus",
+                "node.chain.consensus.Consensus",
                 "engine = Optional.of(",
                 "if (engine.isEmpty()) engine = Optional.of(")),
         bug(
             "TERM_MARKS_KEPT",
-            "chain.PairStateTest",
+            "node.chain.pair.PairStateTest",
             edit(
-                "chain.PairState",
+                "node.chain.pair.PairState",
                 "with(life, new Detached())",
                 "duty instanceof Leaving ? this : with(life, new Detached())")),
         bug(
             "TERM_PAIR_GRANTED_EARLY",
-            "node.UpgradeOrdersTest#aHolderWorksOnlyOnTheOpenChainsThatItsJournalHasReached",
-            edit("node.RunningTerm", "|| !mayRun(ChainKind.ALPHA, id)", "")),
+            "node.root.UpgradeOrdersTest#aHolderWorksOnlyOnTheOpenChainsThatItsJournalHasReached",
+            edit("node.root.RunningTerm", "|| !mayRun(ChainKind.ALPHA, id)", "")),
         bug(
             "TERM_DELTA_GRANTED_EARLY",
-            "node.UpgradeOrdersTest#aHolderWorksOnlyOnTheOpenChainsThatItsJournalHasReached",
-            edit("node.RunningTerm", "mayRun(ChainKind.DELTA, id)", "true")),
+            "node.root.UpgradeOrdersTest#aHolderWorksOnlyOnTheOpenChainsThatItsJournalHasReached",
+            edit("node.root.RunningTerm", "mayRun(ChainKind.DELTA, id)", "true")),
         bug(
             "TERM_START_BEFORE_CATCH_UP",
-            "chain.PairTermTest#aHolderCatchesUpBeforeItReportsAndComparesItsOwnVotes",
-            edit("chain.PairTerm", "phases.put(kind, Phase.CATCHING_UP);", "onCaughtUp(kind);")));
+            "node.chain.pair.PairTermTest#aHolderCatchesUpBeforeItReportsAndComparesItsOwnVotes",
+            edit(
+                "node.chain.pair.PairTerm",
+                "phases.put(kind, Phase.CATCHING_UP);",
+                "onCaughtUp(kind);")));
   }
 
   static Stream<Bug> chosen() {

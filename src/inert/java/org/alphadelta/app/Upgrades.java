@@ -5,14 +5,14 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.alphadelta.cli.VotePreflight;
-import org.alphadelta.config.Setting;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
-import org.alphadelta.inspect.verify.SemanticCheck;
 import org.alphadelta.journal.EventCodec;
-import org.alphadelta.runtime.Journaled;
-import org.alphadelta.runtime.Journaling;
-import org.alphadelta.runtime.UpgradeProtocol;
+import org.alphadelta.journal.inspect.verify.SemanticCheck;
+import org.alphadelta.node.config.Setting;
+import org.alphadelta.node.runtime.Journaled;
+import org.alphadelta.node.runtime.Journaling;
+import org.alphadelta.node.runtime.UpgradeProtocol;
 
 /** The mainnet build's version of this class. That build has no upgrade code to connect. */
 public final class Upgrades {

@@ -6,15 +6,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import org.alphadelta.api.AdminServer;
-import org.alphadelta.chain.MemberHeights;
-import org.alphadelta.cluster.machine.HolderPort;
 import org.alphadelta.core.PublicText;
-import org.alphadelta.genesis.ClusterLine;
-import org.alphadelta.node.JournalView;
-import org.alphadelta.node.Node;
-import org.alphadelta.node.NodeSetup;
-import org.alphadelta.node.SeatStatus;
+import org.alphadelta.node.api.AdminServer;
+import org.alphadelta.node.chain.monitor.MemberHeights;
+import org.alphadelta.node.cluster.machine.HolderPort;
+import org.alphadelta.node.root.JournalView;
+import org.alphadelta.node.root.Node;
+import org.alphadelta.node.root.NodeSetup;
+import org.alphadelta.node.root.SeatStatus;
+import org.alphadelta.protocol.genesis.ClusterLine;
 
 /**
  * What the node of a cluster's machine needs from its cluster.

@@ -4,10 +4,10 @@ import akka.actor.typed.ActorSystem;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
-import org.alphadelta.health.HealthSnapshot;
-import org.alphadelta.health.MachineGauges;
-import org.alphadelta.store.disk.FreeSpaceCheck;
-import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.node.health.HealthSnapshot;
+import org.alphadelta.node.health.MachineGauges;
+import org.alphadelta.storage.disk.FreeSpaceCheck;
+import org.alphadelta.storage.disk.HomeLayout;
 
 /**
  * Stops a running node before its disk is full. The condition {@code disk-low} warns long before.

@@ -3,12 +3,12 @@ package org.alphadelta.app;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
-import org.alphadelta.api.RestServer;
-import org.alphadelta.api.RestSettings;
-import org.alphadelta.api.http.HttpServer;
-import org.alphadelta.config.NodeConfig;
-import org.alphadelta.log.LogCode;
-import org.alphadelta.store.disk.FreeSpaceCheck;
+import org.alphadelta.core.log.LogCode;
+import org.alphadelta.node.api.RestServer;
+import org.alphadelta.node.api.RestSettings;
+import org.alphadelta.node.api.http.HttpServer;
+import org.alphadelta.node.config.NodeConfig;
+import org.alphadelta.storage.disk.FreeSpaceCheck;
 
 /**
  * Delays a start until the disk has space, and reports the full disk on the public port meanwhile.

@@ -1,19 +1,19 @@
 package org.alphadelta.app;
 
-import org.alphadelta.access.HomeFiles;
-import org.alphadelta.config.NodeConfig;
-import org.alphadelta.config.NodeConfig.NodeRole;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.NetworkId;
-import org.alphadelta.log.LogCode;
-import org.alphadelta.store.disk.AtomicFile;
-import org.alphadelta.store.disk.Disk;
-import org.alphadelta.store.disk.FreeSpaceCheck;
-import org.alphadelta.store.disk.HomeLayout;
-import org.alphadelta.store.leveldb.LevelEngine;
-import org.alphadelta.store.leveldb.NativeLibrary;
+import org.alphadelta.core.log.LogCode;
+import org.alphadelta.node.config.NodeConfig;
+import org.alphadelta.node.config.NodeConfig.NodeRole;
+import org.alphadelta.operator.access.HomeFiles;
+import org.alphadelta.storage.disk.AtomicFile;
+import org.alphadelta.storage.disk.Disk;
+import org.alphadelta.storage.disk.FreeSpaceCheck;
+import org.alphadelta.storage.disk.HomeLayout;
+import org.alphadelta.storage.leveldb.LevelEngine;
+import org.alphadelta.storage.leveldb.NativeLibrary;
 
 /** Settles the LevelDB engine of a starting node, before anything opens a database (ADR 177). */
 final class HomeEngine {

@@ -6,17 +6,17 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
-import org.alphadelta.access.HomeFiles;
-import org.alphadelta.config.NodeConfig;
-import org.alphadelta.config.RemoteSignerKeys;
-import org.alphadelta.config.Settings;
 import org.alphadelta.core.SignerRefused;
 import org.alphadelta.core.SignerUnavailable;
-import org.alphadelta.crypto.KeyFileException;
-import org.alphadelta.crypto.KeyPair;
-import org.alphadelta.crypto.NodeTls;
-import org.alphadelta.crypto.ValidatorKeys;
-import org.alphadelta.log.LogCode;
+import org.alphadelta.core.crypto.KeyFileException;
+import org.alphadelta.core.crypto.KeyPair;
+import org.alphadelta.core.crypto.NodeTls;
+import org.alphadelta.core.crypto.ValidatorKeys;
+import org.alphadelta.core.log.LogCode;
+import org.alphadelta.node.config.NodeConfig;
+import org.alphadelta.node.config.RemoteSignerKeys;
+import org.alphadelta.node.config.Settings;
+import org.alphadelta.operator.access.HomeFiles;
 import org.alphadelta.signer.client.SignerLink;
 
 /**

@@ -8,15 +8,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.alphadelta.cluster.ClusterSettings;
-import org.alphadelta.config.ClusterKeys;
-import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
-import org.alphadelta.store.disk.HomeLayout;
-import org.alphadelta.store.disk.HomeLock;
-import org.alphadelta.store.disk.StoreDamage;
-import org.alphadelta.store.signing.SigningFolder;
+import org.alphadelta.node.cluster.ClusterSettings;
+import org.alphadelta.node.config.ClusterKeys;
+import org.alphadelta.node.config.NodeConfig;
+import org.alphadelta.storage.disk.HomeLayout;
+import org.alphadelta.storage.disk.HomeLock;
+import org.alphadelta.storage.disk.StoreDamage;
+import org.alphadelta.storage.signing.SigningFolder;
 
 /**
  * Recognizes a start that came too early: a volume or a secret is not mounted yet, or the previous

@@ -5,19 +5,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.alphadelta.access.ProcessText;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.OldNames;
 import org.alphadelta.cli.Shell;
 import org.alphadelta.cli.node.VersionCommand;
 import org.alphadelta.cli.root.Commands;
-import org.alphadelta.config.BuildInfo;
 import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.log.CapturedOutput;
+import org.alphadelta.core.log.LogCode;
 import org.alphadelta.journal.NodeEvents;
-import org.alphadelta.log.CapturedOutput;
-import org.alphadelta.log.LogCode;
-import org.alphadelta.node.JournaledActors;
-import org.alphadelta.p2p.Dial;
+import org.alphadelta.node.config.BuildInfo;
+import org.alphadelta.node.p2p.Dial;
+import org.alphadelta.node.root.JournaledActors;
+import org.alphadelta.operator.access.ProcessText;
 import picocli.CommandLine;
 
 /** Entry point of the process: runs one command and exits with its code. */

@@ -12,12 +12,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import org.alphadelta.api.http.HttpPort;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.PublicText;
-import org.alphadelta.node.Node;
-import org.alphadelta.runtime.Replies;
-import org.alphadelta.runtime.Stop;
+import org.alphadelta.node.api.http.HttpPort;
+import org.alphadelta.node.root.Node;
+import org.alphadelta.node.runtime.Replies;
+import org.alphadelta.node.runtime.Stop;
 
 /**
  * Shuts a node down in order and records why in the journal. The cause may be the node itself, a

@@ -1,13 +1,13 @@
 package org.alphadelta.app;
 
 import java.time.InstantSource;
-import org.alphadelta.api.http.HttpPort;
-import org.alphadelta.api.http.HttpServer;
 import org.alphadelta.core.SignatureVerifier;
-import org.alphadelta.crypto.Ed25519;
-import org.alphadelta.p2p.PeerInterceptor;
-import org.alphadelta.store.disk.Disk;
-import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.core.crypto.Ed25519;
+import org.alphadelta.node.api.http.HttpPort;
+import org.alphadelta.node.api.http.HttpServer;
+import org.alphadelta.node.p2p.PeerInterceptor;
+import org.alphadelta.storage.disk.Disk;
+import org.alphadelta.storage.disk.FileDisk;
 
 /**
  * The interfaces through which a node reaches the world. {@code adn start} always uses {@link

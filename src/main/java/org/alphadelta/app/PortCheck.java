@@ -6,12 +6,12 @@ import java.net.ServerSocket;
 import java.net.UnknownHostException;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.alphadelta.api.http.BindFailure;
-import org.alphadelta.config.ClusterKeys;
-import org.alphadelta.config.ConfigKeys;
-import org.alphadelta.config.NodeConfig;
-import org.alphadelta.config.Setting;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.node.api.http.BindFailure;
+import org.alphadelta.node.config.ClusterKeys;
+import org.alphadelta.node.config.ConfigKeys;
+import org.alphadelta.node.config.NodeConfig;
+import org.alphadelta.node.config.Setting;
 
 /**
  * Checks that the configured ports are free before the node changes any file. Each port is released

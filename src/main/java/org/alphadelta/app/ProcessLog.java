@@ -1,18 +1,18 @@
 package org.alphadelta.app;
 
 import java.util.Optional;
-import org.alphadelta.access.OperatorErrors;
-import org.alphadelta.config.BuildInfo;
-import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.NetworkId;
-import org.alphadelta.log.CapturedOutput;
-import org.alphadelta.log.LogAppender;
-import org.alphadelta.log.LogCode;
-import org.alphadelta.wire.ListenAddress;
+import org.alphadelta.core.log.CapturedOutput;
+import org.alphadelta.core.log.LogAppender;
+import org.alphadelta.core.log.LogCode;
+import org.alphadelta.node.config.BuildInfo;
+import org.alphadelta.node.config.NodeConfig;
+import org.alphadelta.operator.access.OperatorErrors;
+import org.alphadelta.protocol.wire.ListenAddress;
 import picocli.CommandLine;
 
 /** Logs the start and the end of a node's process, and the signal that stops a signer. */

@@ -2,15 +2,15 @@ package org.alphadelta.app;
 
 import java.io.IOException;
 import java.util.stream.Collectors;
-import org.alphadelta.api.json.AccessApi;
-import org.alphadelta.api.json.Json;
-import org.alphadelta.config.BuildInfo;
-import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Printable;
-import org.alphadelta.log.RecentLog;
-import org.alphadelta.store.disk.AtomicFile;
-import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.core.log.RecentLog;
+import org.alphadelta.node.api.json.AccessApi;
+import org.alphadelta.node.api.json.Json;
+import org.alphadelta.node.config.BuildInfo;
+import org.alphadelta.node.config.NodeConfig;
+import org.alphadelta.storage.disk.AtomicFile;
+import org.alphadelta.storage.disk.HomeLayout;
 
 /**
  * What only the node's own process knows, for {@code adn debug dump}. Its settings depend on its

@@ -3,11 +3,11 @@ package org.alphadelta.app;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
-import org.alphadelta.config.Settings;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Sha256;
-import org.alphadelta.store.disk.AtomicFile;
-import org.alphadelta.store.disk.DiskFailure;
+import org.alphadelta.node.config.Settings;
+import org.alphadelta.storage.disk.AtomicFile;
+import org.alphadelta.storage.disk.DiskFailure;
 
 /**
  * Remembers a hash of each setting from one start to the next. The hashes stay in a private file

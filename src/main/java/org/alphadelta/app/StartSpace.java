@@ -4,11 +4,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.alphadelta.store.chain.HomeView;
-import org.alphadelta.store.disk.FileDisk;
-import org.alphadelta.store.disk.FreeSpaceCheck;
-import org.alphadelta.store.disk.HomeLayout;
-import org.alphadelta.store.disk.Volumes;
+import org.alphadelta.storage.chain.HomeView;
+import org.alphadelta.storage.disk.FileDisk;
+import org.alphadelta.storage.disk.FreeSpaceCheck;
+import org.alphadelta.storage.disk.HomeLayout;
+import org.alphadelta.storage.disk.Volumes;
 
 /**
  * The free space that a start needs. It is more than a running node needs, because LevelDB begins

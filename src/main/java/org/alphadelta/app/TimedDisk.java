@@ -6,10 +6,10 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.MonotonicClock;
-import org.alphadelta.metrics.DiskMetrics;
-import org.alphadelta.metrics.DiskMetrics.Store;
-import org.alphadelta.store.disk.Disk;
-import org.alphadelta.store.disk.DiskFile;
+import org.alphadelta.node.metrics.DiskMetrics;
+import org.alphadelta.node.metrics.DiskMetrics.Store;
+import org.alphadelta.storage.disk.Disk;
+import org.alphadelta.storage.disk.DiskFile;
 
 /** A disk that records the duration of each sync in the node's metrics. */
 record TimedDisk(Disk disk, DiskMetrics metrics, MonotonicClock clock) implements Disk {

@@ -4,15 +4,15 @@ import static com.google.common.base.Strings.lenientFormat;
 
 import java.util.List;
 import java.util.function.Supplier;
-import org.alphadelta.access.CommandContext;
-import org.alphadelta.config.BuildInfo;
-import org.alphadelta.config.Setting;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.NetworkId;
-import org.alphadelta.inspect.verify.SemanticCheck;
 import org.alphadelta.journal.EventCodecs;
-import org.alphadelta.runtime.Journaled;
+import org.alphadelta.journal.inspect.verify.SemanticCheck;
+import org.alphadelta.node.config.BuildInfo;
+import org.alphadelta.node.config.Setting;
+import org.alphadelta.node.runtime.Journaled;
+import org.alphadelta.operator.access.CommandContext;
 
 /**
  * The dependencies of the commands, supplied by the application at start-up.

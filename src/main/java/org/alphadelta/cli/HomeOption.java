@@ -1,8 +1,8 @@
 package org.alphadelta.cli;
 
 import java.nio.file.Path;
-import org.alphadelta.access.HomeFiles;
-import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.operator.access.HomeFiles;
+import org.alphadelta.storage.disk.HomeLayout;
 import picocli.CommandLine.Option;
 
 /** A picocli mixin for the required {@code --home} option. */

@@ -1,7 +1,7 @@
 package org.alphadelta.cli;
 
-import org.alphadelta.api.json.ChainApi.DropJson;
-import org.alphadelta.client.Deadline;
+import org.alphadelta.node.api.json.ChainApi.DropJson;
+import org.alphadelta.operator.client.Deadline;
 import picocli.CommandLine.Option;
 
 /**

@@ -2,7 +2,7 @@ package org.alphadelta.cli;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import org.alphadelta.api.json.Json;
+import org.alphadelta.node.api.json.Json;
 
 /**
  * Lets a command print the same JSON keys in every state, so that scripts need no special cases.

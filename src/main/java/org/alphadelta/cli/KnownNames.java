@@ -2,9 +2,9 @@ package org.alphadelta.cli;
 
 import java.nio.file.Path;
 import java.util.Optional;
-import org.alphadelta.access.NameLookup;
 import org.alphadelta.core.chain.ValidatorNames;
-import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.operator.access.NameLookup;
+import org.alphadelta.storage.disk.HomeLayout;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 

@@ -5,17 +5,17 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import org.alphadelta.access.AdminAccess;
-import org.alphadelta.access.HomeFiles;
-import org.alphadelta.access.NameLookup;
-import org.alphadelta.client.AdminFile;
-import org.alphadelta.client.NodeHttpClient;
-import org.alphadelta.config.ConfigException;
-import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.ValidatorNames;
-import org.alphadelta.store.disk.HomeLayout;
-import org.alphadelta.store.disk.HomeLock;
+import org.alphadelta.node.config.ConfigException;
+import org.alphadelta.node.config.NodeConfig;
+import org.alphadelta.operator.access.AdminAccess;
+import org.alphadelta.operator.access.HomeFiles;
+import org.alphadelta.operator.access.NameLookup;
+import org.alphadelta.operator.client.AdminFile;
+import org.alphadelta.operator.client.NodeHttpClient;
+import org.alphadelta.storage.disk.HomeLayout;
+import org.alphadelta.storage.disk.HomeLock;
 import picocli.CommandLine.Option;
 
 /**

@@ -3,8 +3,8 @@ package org.alphadelta.cli;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.alphadelta.access.ProgressDisplay;
 import org.alphadelta.core.MonotonicClock;
+import org.alphadelta.operator.access.ProgressDisplay;
 
 /** Shows a progress line on the terminal once a command has run for more than a second. */
 public final class ProgressLine implements ProgressDisplay, AutoCloseable {

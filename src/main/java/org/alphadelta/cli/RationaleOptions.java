@@ -3,7 +3,7 @@ package org.alphadelta.cli;
 import com.google.common.base.CharMatcher;
 import java.util.Optional;
 import org.alphadelta.core.OperatorError;
-import org.alphadelta.governance.Rationale;
+import org.alphadelta.protocol.governance.Rationale;
 import picocli.CommandLine.Option;
 
 /** A picocli mixin for the title and the reason of a proposal. */

@@ -12,10 +12,10 @@ import java.security.SecureRandom;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import org.alphadelta.access.OperatorShell;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.Printable;
+import org.alphadelta.operator.access.OperatorShell;
 
 /**
  * The streams and environment of a command.

@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.alphadelta.config.NearestKey;
+import org.alphadelta.node.config.NearestKey;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 

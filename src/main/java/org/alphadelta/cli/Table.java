@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.alphadelta.api.json.Json;
+import org.alphadelta.node.api.json.Json;
 
 /**
  * Lines of text in aligned columns, two spaces apart. The last cell of a row widens no column, so a

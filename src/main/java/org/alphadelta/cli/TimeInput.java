@@ -2,9 +2,9 @@ package org.alphadelta.cli;
 
 import com.google.common.primitives.Ints;
 import java.time.Duration;
-import org.alphadelta.access.DurationInput;
 import org.alphadelta.core.Digits;
-import org.alphadelta.founding.BlockPeriod;
+import org.alphadelta.operator.access.DurationInput;
+import org.alphadelta.operator.founding.BlockPeriod;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 

@@ -3,9 +3,9 @@ package org.alphadelta.cli;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import org.alphadelta.config.ConfigException;
-import org.alphadelta.governance.Proposal;
-import org.alphadelta.proposal.PreflightResult;
+import org.alphadelta.node.config.ConfigException;
+import org.alphadelta.node.home.PreflightResult;
+import org.alphadelta.protocol.governance.Proposal;
 
 /** Checks, before a Yes vote, that this machine can carry out an upgrade. */
 public interface VotePreflight {

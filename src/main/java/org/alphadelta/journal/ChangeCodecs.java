@@ -4,20 +4,20 @@ import static com.google.common.base.Strings.lenientFormat;
 
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.governance.ChangeEvent;
-import org.alphadelta.governance.ChangeEvent.BallotAbandoned;
-import org.alphadelta.governance.ChangeEvent.BallotCast;
-import org.alphadelta.governance.ChangeEvent.BallotCounted;
-import org.alphadelta.governance.ChangeEvent.ChangeClosed;
-import org.alphadelta.governance.ChangeEvent.ChangeEffective;
-import org.alphadelta.governance.ChangeEvent.ChangeProposed;
-import org.alphadelta.governance.ChangeEvent.ChangeRequested;
-import org.alphadelta.governance.ChangeEvent.ChangeScheduled;
-import org.alphadelta.governance.ChangeEvent.DeltaFollowed;
-import org.alphadelta.governance.ChangeEvent.RequestAbandoned;
-import org.alphadelta.governance.ChangeEvent.Step;
-import org.alphadelta.governance.ChangeEvent.SyncConfirmed;
-import org.alphadelta.governance.ChangeStatus;
+import org.alphadelta.protocol.governance.ChangeStatus;
+import org.alphadelta.protocol.governance.governor.ChangeEvent;
+import org.alphadelta.protocol.governance.governor.ChangeEvent.BallotAbandoned;
+import org.alphadelta.protocol.governance.governor.ChangeEvent.BallotCast;
+import org.alphadelta.protocol.governance.governor.ChangeEvent.BallotCounted;
+import org.alphadelta.protocol.governance.governor.ChangeEvent.ChangeClosed;
+import org.alphadelta.protocol.governance.governor.ChangeEvent.ChangeEffective;
+import org.alphadelta.protocol.governance.governor.ChangeEvent.ChangeProposed;
+import org.alphadelta.protocol.governance.governor.ChangeEvent.ChangeRequested;
+import org.alphadelta.protocol.governance.governor.ChangeEvent.ChangeScheduled;
+import org.alphadelta.protocol.governance.governor.ChangeEvent.DeltaFollowed;
+import org.alphadelta.protocol.governance.governor.ChangeEvent.RequestAbandoned;
+import org.alphadelta.protocol.governance.governor.ChangeEvent.Step;
+import org.alphadelta.protocol.governance.governor.ChangeEvent.SyncConfirmed;
 
 /** The codecs for the journal stream {@code validators}, which records validator changes. */
 final class ChangeCodecs {

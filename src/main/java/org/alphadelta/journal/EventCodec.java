@@ -10,7 +10,7 @@ import org.alphadelta.core.chain.FromBlock;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Decoded;
-import org.alphadelta.governance.GovernorEvent.OwnDecision;
+import org.alphadelta.protocol.governance.governor.GovernorEvent.OwnDecision;
 
 /**
  * Describes how one kind of journal event is stored and displayed. A stored encoding never changes.

@@ -5,7 +5,7 @@ import org.alphadelta.core.Labeled;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.core.condition.Severity;
-import org.alphadelta.governance.GovernorEvent;
+import org.alphadelta.protocol.governance.governor.GovernorEvent;
 
 /** Rates events on the scale of the conditions. A severity is not stored, so it may change. */
 final class EventSeverity {

@@ -3,12 +3,12 @@ package org.alphadelta.journal;
 import static com.google.common.base.Strings.lenientFormat;
 
 import java.util.List;
-import org.alphadelta.consensus.message.Evidence;
-import org.alphadelta.consensus.message.Evidence.DepartedProposal;
-import org.alphadelta.consensus.message.Evidence.DepartedSignature;
-import org.alphadelta.consensus.message.Evidence.DoubleProposal;
-import org.alphadelta.consensus.message.Evidence.DoubleVote;
-import org.alphadelta.consensus.message.Offence;
+import org.alphadelta.protocol.consensus.message.Evidence;
+import org.alphadelta.protocol.consensus.message.Evidence.DepartedProposal;
+import org.alphadelta.protocol.consensus.message.Evidence.DepartedSignature;
+import org.alphadelta.protocol.consensus.message.Evidence.DoubleProposal;
+import org.alphadelta.protocol.consensus.message.Evidence.DoubleVote;
+import org.alphadelta.protocol.consensus.message.Offence;
 
 /**
  * The codecs for journal events that record evidence of a validator's misbehavior, such as double

@@ -3,12 +3,12 @@ package org.alphadelta.journal;
 import static com.google.common.base.Strings.lenientFormat;
 
 import java.util.List;
-import org.alphadelta.genesis.GenesisEvent;
-import org.alphadelta.genesis.GenesisEvent.AttestedTwice;
-import org.alphadelta.genesis.GenesisEvent.CacheQuarantined;
-import org.alphadelta.genesis.GenesisEvent.GenesisAccepted;
-import org.alphadelta.genesis.GenesisEvent.GenesisAttested;
-import org.alphadelta.genesis.GenesisEvent.GenesisImported;
+import org.alphadelta.protocol.genesis.GenesisEvent;
+import org.alphadelta.protocol.genesis.GenesisEvent.AttestedTwice;
+import org.alphadelta.protocol.genesis.GenesisEvent.CacheQuarantined;
+import org.alphadelta.protocol.genesis.GenesisEvent.GenesisAccepted;
+import org.alphadelta.protocol.genesis.GenesisEvent.GenesisAttested;
+import org.alphadelta.protocol.genesis.GenesisEvent.GenesisImported;
 
 /**
  * The codecs for the journal stream {@code genesis}, which records when this node imported,

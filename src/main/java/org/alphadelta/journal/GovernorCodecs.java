@@ -4,19 +4,19 @@ import static com.google.common.base.Strings.lenientFormat;
 
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.governance.BallotCount;
-import org.alphadelta.governance.GovernorEvent;
-import org.alphadelta.governance.GovernorEvent.GenesisRebuilt;
-import org.alphadelta.governance.GovernorEvent.ParametersPinned;
-import org.alphadelta.governance.GovernorEvent.ProposalRecorded;
-import org.alphadelta.governance.GovernorEvent.ReadinessAttested;
-import org.alphadelta.governance.GovernorEvent.ReadinessRecorded;
-import org.alphadelta.governance.GovernorEvent.StatusRecorded;
-import org.alphadelta.governance.GovernorEvent.TallyRecorded;
-import org.alphadelta.governance.GovernorEvent.VoteAbandoned;
-import org.alphadelta.governance.GovernorEvent.VoteCast;
-import org.alphadelta.governance.GovernorEvent.VoteRecorded;
-import org.alphadelta.governance.GovernorEvent.YesDismissed;
+import org.alphadelta.protocol.governance.BallotCount;
+import org.alphadelta.protocol.governance.governor.GovernorEvent;
+import org.alphadelta.protocol.governance.governor.GovernorEvent.GenesisRebuilt;
+import org.alphadelta.protocol.governance.governor.GovernorEvent.ParametersPinned;
+import org.alphadelta.protocol.governance.governor.GovernorEvent.ProposalRecorded;
+import org.alphadelta.protocol.governance.governor.GovernorEvent.ReadinessAttested;
+import org.alphadelta.protocol.governance.governor.GovernorEvent.ReadinessRecorded;
+import org.alphadelta.protocol.governance.governor.GovernorEvent.StatusRecorded;
+import org.alphadelta.protocol.governance.governor.GovernorEvent.TallyRecorded;
+import org.alphadelta.protocol.governance.governor.GovernorEvent.VoteAbandoned;
+import org.alphadelta.protocol.governance.governor.GovernorEvent.VoteCast;
+import org.alphadelta.protocol.governance.governor.GovernorEvent.VoteRecorded;
+import org.alphadelta.protocol.governance.governor.GovernorEvent.YesDismissed;
 
 /**
  * The codecs for the journal stream {@code governor}, which records upgrade proposals, the votes on

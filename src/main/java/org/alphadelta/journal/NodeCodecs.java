@@ -3,7 +3,6 @@ package org.alphadelta.journal;
 import static com.google.common.base.Strings.lenientFormat;
 
 import java.util.List;
-import org.alphadelta.consensus.signing.Bar;
 import org.alphadelta.core.Durations;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.ValidatorId;
@@ -21,6 +20,7 @@ import org.alphadelta.journal.NodeEvent.SeatTaken;
 import org.alphadelta.journal.NodeEvent.SignStateCreated;
 import org.alphadelta.journal.NodeEvent.SignStateEnded;
 import org.alphadelta.journal.NodeEvent.SignStateRaised;
+import org.alphadelta.protocol.consensus.signing.Bar;
 
 /**
  * The codecs for the journal stream {@code node}, which records the node's starts and stops and

@@ -2,7 +2,6 @@ package org.alphadelta.journal;
 
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.consensus.message.Position;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Labeled;
 import org.alphadelta.core.PublicKey;
@@ -19,7 +18,8 @@ import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 import org.alphadelta.core.codec.Numbered;
-import org.alphadelta.genesis.Inheritance;
+import org.alphadelta.protocol.consensus.message.Position;
+import org.alphadelta.protocol.genesis.Inheritance;
 
 /**
  * The events of the journal stream {@code node}. They record when the process starts and stops,

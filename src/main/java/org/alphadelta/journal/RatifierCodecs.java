@@ -3,9 +3,9 @@ package org.alphadelta.journal;
 import static com.google.common.base.Strings.lenientFormat;
 
 import java.util.List;
-import org.alphadelta.governance.RatifierEvent;
-import org.alphadelta.governance.RatifierEvent.ProposalApproved;
-import org.alphadelta.governance.RatifierEvent.ProposalClosed;
+import org.alphadelta.protocol.governance.governor.RatifierEvent;
+import org.alphadelta.protocol.governance.governor.RatifierEvent.ProposalApproved;
+import org.alphadelta.protocol.governance.governor.RatifierEvent.ProposalClosed;
 
 /**
  * The codecs for the journal stream {@code ratifier}, which records whether each upgrade proposal

@@ -1,9 +1,10 @@
 /**
- * The root actor of a node, {@link org.alphadelta.node.Node}, and the interface through which the
- * HTTP ports use it, {@link org.alphadelta.node.NodePort}.
+ * A running node: the actors that apply the rules of {@code protocol}, and the ports through which
+ * peers, clients and operators reach them.
  *
- * <p>This package must not depend on HTTP, JSON, the command line or the upgrade code. Start
- * reading at {@link org.alphadelta.node.Node}, then {@link org.alphadelta.node.NodeChildren}.
+ * <p>Start at {@code root}, which has the root actor. {@code chain} runs the chains, {@code
+ * bootstrap} fetches a genesis, {@code voting} casts this validator's votes on proposals, and
+ * {@code swap} takes it to the target chains. The mainnet build has no {@code swap}.
  */
 @NullMarked
 package org.alphadelta.node;

@@ -1,12 +1,12 @@
 package org.alphadelta.signer;
 
-import org.alphadelta.consensus.message.Certificates;
-import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Field;
+import org.alphadelta.protocol.consensus.message.Certificates;
+import org.alphadelta.protocol.consensus.message.CommitCertificate;
 
 /** A block's header with its commit certificate. */
 @Encoded(maxBytes = Certificates.MAX_BYTES + 2 * Codec.SMALL_BYTES)

@@ -6,13 +6,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.alphadelta.consensus.message.CommitCertificate;
-import org.alphadelta.consensus.message.OwnMessage;
-import org.alphadelta.consensus.message.Position;
-import org.alphadelta.consensus.signing.Bar;
-import org.alphadelta.consensus.signing.SignRecord;
-import org.alphadelta.consensus.signing.SignRequest;
-import org.alphadelta.consensus.signing.SignerChannel;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.Signature;
@@ -21,11 +14,18 @@ import org.alphadelta.core.SignerUnavailable;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisHeader;
-import org.alphadelta.ledger.BlockStore;
-import org.alphadelta.ledger.CertifiedBlock;
-import org.alphadelta.ledger.ChainOrigin;
-import org.alphadelta.ledger.CommitteeChange;
-import org.alphadelta.ledger.SplitProof;
+import org.alphadelta.protocol.consensus.message.CommitCertificate;
+import org.alphadelta.protocol.consensus.message.OwnMessage;
+import org.alphadelta.protocol.consensus.message.Position;
+import org.alphadelta.protocol.consensus.signing.Bar;
+import org.alphadelta.protocol.consensus.signing.SignRecord;
+import org.alphadelta.protocol.consensus.signing.SignRequest;
+import org.alphadelta.protocol.consensus.signing.SignerChannel;
+import org.alphadelta.protocol.ledger.BlockStore;
+import org.alphadelta.protocol.ledger.ChainOrigin;
+import org.alphadelta.protocol.ledger.block.CertifiedBlock;
+import org.alphadelta.protocol.ledger.proof.CommitteeChange;
+import org.alphadelta.protocol.ledger.proof.SplitProof;
 
 /**
  * Sends the requests of one chain's engine to the remote signer, and adds the proofs from the block

@@ -7,8 +7,8 @@ import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.GenesisHeader;
 import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Field;
-import org.alphadelta.genesis.Genesis;
-import org.alphadelta.genesis.UpgradeCertificate;
+import org.alphadelta.protocol.genesis.Genesis;
+import org.alphadelta.protocol.genesis.UpgradeCertificate;
 
 /**
  * The messages with which a node brings genesis blocks and upgrade certificates to its signer. The

@@ -6,9 +6,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
-import org.alphadelta.consensus.message.PolkaCertificate;
-import org.alphadelta.consensus.signing.Bar;
-import org.alphadelta.consensus.signing.SignRecord;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.Printable;
@@ -17,8 +14,11 @@ import org.alphadelta.core.SignerUnavailable;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisHeader;
-import org.alphadelta.crypto.ValidatorKeys;
-import org.alphadelta.ledger.ChainOrigin;
+import org.alphadelta.core.crypto.ValidatorKeys;
+import org.alphadelta.protocol.consensus.message.PolkaCertificate;
+import org.alphadelta.protocol.consensus.signing.Bar;
+import org.alphadelta.protocol.consensus.signing.SignRecord;
+import org.alphadelta.protocol.ledger.ChainOrigin;
 
 /** The chains that a node runs through its remote signer. Thread-safe. */
 public final class SignerChannels {

@@ -2,9 +2,6 @@ package org.alphadelta.signer;
 
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.consensus.message.OwnMessage;
-import org.alphadelta.consensus.signing.SignRecord;
-import org.alphadelta.consensus.signing.SignRequest;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
@@ -18,7 +15,10 @@ import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Family;
 import org.alphadelta.core.codec.Field;
-import org.alphadelta.ledger.CommitteeChange;
+import org.alphadelta.protocol.consensus.message.OwnMessage;
+import org.alphadelta.protocol.consensus.signing.SignRecord;
+import org.alphadelta.protocol.consensus.signing.SignRequest;
+import org.alphadelta.protocol.ledger.proof.CommitteeChange;
 
 /**
  * A message between a node and its remote signer. The node sends {@link Sign}, {@link

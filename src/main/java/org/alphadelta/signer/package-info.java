@@ -12,9 +12,10 @@
  * nothing that the node says.
  *
  * <ul>
- *   <li><b>Votes.</b> {@code consensus/signing/RemoteSigning} sends each request with its evidence.
- *       {@code signer/serve/ChainGuard} follows the committee, checks the evidence and stores it
- *       with the signature. A node without any files recalls its messages and its lock from there.
+ *   <li><b>Votes.</b> {@code protocol/consensus/signing/RemoteSigning} sends each request with its
+ *       evidence. {@code signer/serve/ChainGuard} follows the committee, checks the evidence and
+ *       stores it with the signature. A node without any files recalls its messages and its lock
+ *       from there.
  *   <li><b>Transactions.</b> {@code signer/client/RemoteKey} takes the place of a key. {@code
  *       signer/serve/SigningPolicy} parses the bytes, and says which of the operator's approvals
  *       they need ({@code signer/serve/Approvals}).
@@ -22,7 +23,7 @@
  *       upgrade certificate.
  * </ul>
  *
- * <p>A key is in a file or a PKCS#11 token ({@code crypto/TokenModule}). See {@code
+ * <p>A key is in a file or a PKCS#11 token ({@code core/crypto/TokenModule}). See {@code
  * docs/tasks/remote-signer.md}.
  */
 @NullMarked

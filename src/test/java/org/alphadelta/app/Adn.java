@@ -21,15 +21,15 @@ import org.alphadelta.harness.Launch;
 import org.alphadelta.harness.simulator.SimulatedProcess;
 
 /** Runs adn commands, either in this JVM or as processes of the built jar. */
-final class Adn {
+public final class Adn {
   private static final Duration PATIENCE = Duration.ofSeconds(90);
   private static final String MAIN = "org.alphadelta.app.Main";
 
   private Adn() {}
 
   /** The exit code and output of a finished command. */
-  record Outcome(int exitCode, String out, String err) {
-    List<String> complaints() {
+  public record Outcome(int exitCode, String out, String err) {
+    public List<String> complaints() {
       return err.lines()
           .filter(line -> line.startsWith("adn: ") || line.contains(" node.failed "))
           .toList();
@@ -40,19 +40,19 @@ final class Adn {
    * Runs a command in this JVM, which is much faster than a process. Use it for {@code adn start}
    * only if the start is expected to be refused.
    */
-  static Outcome run(String... arguments) {
+  public static Outcome run(String... arguments) {
     Typed typed = new Typed();
     int exitCode = Main.run(typed.shell(), arguments);
     return new Outcome(exitCode, typed.out(), typed.err());
   }
 
   /** Runs a command as a process and waits for it to exit. */
-  static Outcome process(String... arguments) {
+  public static Outcome process(String... arguments) {
     return process(Optional.empty(), arguments);
   }
 
   /** Runs a command as a process, with the directory {@code front} first on its class path. */
-  static Outcome process(Optional<Path> front, String... arguments) {
+  public static Outcome process(Optional<Path> front, String... arguments) {
     return run(
         front.isEmpty()
             ? Launch.ofBuiltJar().adn(List.of(arguments), false)
@@ -63,7 +63,7 @@ final class Adn {
   /**
    * Runs a command in its own pseudo-terminal. The terminal's output is returned in {@code out}.
    */
-  static Outcome onTerminal(String... arguments) {
+  public static Outcome onTerminal(String... arguments) {
     String typed =
         Launch.ofBuiltJar().adn(List.of(arguments), false).stream()
             .map(word -> "'" + word + "'")
@@ -72,20 +72,20 @@ final class Adn {
   }
 
   /** Runs a command as a process with an additional environment variable, given as NAME=VALUE. */
-  static Outcome processWith(String variable, String... arguments) {
+  public static Outcome processWith(String variable, String... arguments) {
     List<String> command = new ArrayList<>(List.of("env", variable));
     command.addAll(Launch.ofBuiltJar().adn(List.of(arguments), false));
     return run(command, arguments);
   }
 
   /** Runs a command as a process, at the place of {@code "$@"} in a line for bash. */
-  static Outcome inShell(String line, String... arguments) {
+  public static Outcome inShell(String line, String... arguments) {
     List<String> command = new ArrayList<>(List.of("bash", "-o", "pipefail", "-c", line, "bash"));
     command.addAll(Launch.ofBuiltJar().adn(List.of(arguments), false));
     return run(command, arguments);
   }
 
-  static Outcome run(List<String> command, String... arguments) {
+  public static Outcome run(List<String> command, String... arguments) {
     try {
       Path out = Files.createTempFile("adn", ".out");
       Path err = Files.createTempFile("adn", ".err");
@@ -123,7 +123,7 @@ final class Adn {
   }
 
   /** A node process that runs until it is closed. Its output is appended to a log file. */
-  static final class RunningNode implements AutoCloseable {
+  public static final class RunningNode implements AutoCloseable {
     private static final Pattern READY =
         Pattern.compile("node\\.listening.*, p2p \\S+:(\\d+), rest (https?://[^\\s\"]+)[\n\"]");
 
@@ -138,7 +138,7 @@ final class Adn {
     }
 
     /** Starts a node and waits until its ports are open. */
-    static RunningNode start(Path home, Path log) {
+    public static RunningNode start(Path home, Path log) {
       return start(Launch.ofBuiltJar().node(home, true), log);
     }
 
@@ -146,7 +146,7 @@ final class Adn {
      * Starts a node like {@link #start(Path, Path)}, but through the given main class and with
      * these system properties.
      */
-    static RunningNode start(
+    public static RunningNode start(
         String main, List<String> properties, Path home, Path log, String... more) {
       List<String> arguments = new ArrayList<>(List.of("start", "--home", home.toString()));
       arguments.addAll(List.of(more));
@@ -181,7 +181,7 @@ final class Adn {
       }
     }
 
-    String log() {
+    public String log() {
       try {
         return Files.readString(log);
       } catch (IOException e) {
@@ -189,40 +189,40 @@ final class Adn {
       }
     }
 
-    boolean isAlive() {
+    public boolean isAlive() {
       return process.isAlive();
     }
 
     /** Waits for the node to exit by itself and returns its exit code. */
-    int awaitEnd() {
+    public int awaitEnd() {
       Adn.end(process, "start");
       return exitCode();
     }
 
     /** Returns the exit code. The node must have exited. */
-    int exitCode() {
+    public int exitCode() {
       return process.exitValue();
     }
 
-    SimulatedProcess simulated() {
+    public SimulatedProcess simulated() {
       return (SimulatedProcess) process;
     }
 
-    long pid() {
+    public long pid() {
       return process.pid();
     }
 
     /** Kills the process without a graceful shutdown. */
-    void kill() {
+    public void kill() {
       process.destroyForcibly();
     }
 
-    int p2pPort() {
+    public int p2pPort() {
       return p2pPort;
     }
 
     /** Returns the base URL of the public port. */
-    String rest() {
+    public String rest() {
       return rest;
     }
 

@@ -13,8 +13,8 @@ import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import org.alphadelta.crypto.KeyPair;
-import org.alphadelta.crypto.NodeTls;
+import org.alphadelta.core.crypto.KeyPair;
+import org.alphadelta.core.crypto.NodeTls;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

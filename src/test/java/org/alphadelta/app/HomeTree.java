@@ -9,12 +9,12 @@ import org.alphadelta.core.Hash;
  * The hashes of all files in a home. The lock file and the scratch directory are left out, because
  * any process that opens the home changes them.
  */
-record HomeTree(Map<String, Hash> files) {
-  HomeTree {
+public record HomeTree(Map<String, Hash> files) {
+  public HomeTree {
     files = Map.copyOf(files);
   }
 
-  static HomeTree of(Path home) {
+  public static HomeTree of(Path home) {
     Map<String, Hash> files = TestFiles.contents(home);
     files.keySet().removeIf(name -> name.equals("lock") || name.startsWith("run/"));
     return new HomeTree(files);

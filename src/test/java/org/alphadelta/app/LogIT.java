@@ -12,10 +12,10 @@ import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.alphadelta.api.json.Json;
 import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.log.LogCode;
 import org.alphadelta.harness.Launch;
-import org.alphadelta.log.LogCode;
+import org.alphadelta.node.api.json.Json;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

@@ -12,28 +12,29 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
+import org.alphadelta.app.release.Release;
 import org.alphadelta.cli.Cli;
-import org.alphadelta.config.BuildInfo;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.condition.ConditionCode;
-import org.alphadelta.crypto.KeyPair;
-import org.alphadelta.governance.Actors;
+import org.alphadelta.core.crypto.KeyPair;
 import org.alphadelta.harness.HomeSetup;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.SlowLinks;
 import org.alphadelta.harness.Waiting;
-import org.alphadelta.ledger.Mappings;
-import org.alphadelta.ledger.Payload;
-import org.alphadelta.ledger.TestChains;
+import org.alphadelta.node.config.BuildInfo;
+import org.alphadelta.protocol.governance.Actors;
+import org.alphadelta.protocol.ledger.TestChains;
+import org.alphadelta.protocol.ledger.state.Mappings;
+import org.alphadelta.protocol.ledger.transaction.Payload;
 
 /** A small mainnet of real processes, each of which runs a {@link Release} of the test's choice. */
-record Mainnet(LiveNetwork network) implements AutoCloseable {
+public record Mainnet(LiveNetwork network) implements AutoCloseable {
   /** The memo of every {@link #send} has this many bytes. */
-  static final int MEMO_BYTES = 20;
+  public static final int MEMO_BYTES = 20;
 
   private static final Duration PATIENCE = Duration.ofMinutes(4);
   private static final KeyPair PAYER = Actors.pair(9);
@@ -43,7 +44,7 @@ record Mainnet(LiveNetwork network) implements AutoCloseable {
       "--block-interval-ms 300 --voting-period 100000blocks --notice 8blocks --freeze 2blocks"
           + " --delta-min-alpha-blocks 3blocks";
 
-  static Mainnet found(Path directory, int validators) throws IOException {
+  public static Mainnet found(Path directory, int validators) throws IOException {
     return new Mainnet(
         LiveNetwork.found(
             directory,
@@ -56,7 +57,7 @@ record Mainnet(LiveNetwork network) implements AutoCloseable {
   }
 
   /** Runs a command in this process, with the sources of this checkout. */
-  static Cli.Outcome adn(String... arguments) {
+  public static Cli.Outcome adn(String... arguments) {
     return new Cli().build(BuildInfo.Kind.MAINNET).run((Object[]) arguments).exitsWith(0);
   }
 
@@ -70,18 +71,18 @@ record Mainnet(LiveNetwork network) implements AutoCloseable {
   }
 
   /** Creates the home of an observer that executes every block from the genesis on. */
-  LiveMember joiner(String name) throws IOException {
+  public LiveMember joiner(String name) throws IOException {
     return network.newcomer(name, List.of("--observer", "--all-history"));
   }
 
   /** Stops a node if it runs, and starts a release on its home. */
-  void start(LiveMember node, Release release) {
+  public void start(LiveMember node, Release release) {
     network.stop(List.of(node));
     network.start(node.name(), release.command("start", "--home", node.home().toString()));
   }
 
   /** Waits until a node has the blocks that another has now, and two more, on both chains. */
-  void awaitCaughtUp(LiveMember node, LiveMember other) {
+  public void awaitCaughtUp(LiveMember node, LiveMember other) {
     List<ChainKind> kinds = List.of(ChainKind.values());
     List<Long> from = kinds.stream().map(other::height).toList();
     await(
@@ -93,7 +94,7 @@ record Mainnet(LiveNetwork network) implements AutoCloseable {
   }
 
   /** Waits for a node to exit with a code, and returns the only error in its log. */
-  String awaitExit(LiveMember node, int exitCode) throws IOException {
+  public String awaitExit(LiveMember node, int exitCode) throws IOException {
     await(node, "its exit", () -> !network.isAlive(node));
     List<String> log = Files.readAllLines(network.log(node));
     assertThat(network.exitCode(node)).as(log.getLast()).contains(exitCode);
@@ -101,14 +102,14 @@ record Mainnet(LiveNetwork network) implements AutoCloseable {
     return log.getLast();
   }
 
-  static boolean has(LiveMember node, ConditionCode code) {
+  public static boolean has(LiveMember node, ConditionCode code) {
     return node.ask("/v1/node/conditions")
         .filter(all -> all.findValuesAsText("code").contains(code.label()))
         .isPresent();
   }
 
   /** Sends a transfer with a memo from an account to itself. */
-  void send(LiveMember node, ChainKind kind) {
+  public void send(LiveMember node, ChainKind kind) {
     Payload transfer =
         new Payload.TransferPublic(PAYER.publicKey(), 1, Bytes.utf8("m".repeat(MEMO_BYTES)));
     long sequence = payer(node, kind).orElseThrow().path("next_sequence").asLong();
@@ -121,7 +122,7 @@ record Mainnet(LiveNetwork network) implements AutoCloseable {
   }
 
   /** Calls {@link #send}, and returns what the transfer has cost according to the balance. */
-  long fee(LiveMember node, ChainKind kind) {
+  public long fee(LiveMember node, ChainKind kind) {
     JsonNode before = payer(node, kind).orElseThrow();
     send(node, kind);
     await(
@@ -130,18 +131,18 @@ record Mainnet(LiveNetwork network) implements AutoCloseable {
         - payer(node, kind).orElseThrow().path("balance").asLong();
   }
 
-  static Address payerAddress() {
+  public static Address payerAddress() {
     return new Address(NetworkId.MAINNET, PAYER.publicKey());
   }
 
   /** Returns the account that {@link #send} uses, or empty if the node does not respond. */
-  Optional<JsonNode> payer(LiveMember node, ChainKind kind) {
+  public Optional<JsonNode> payer(LiveMember node, ChainKind kind) {
     return node.ask(
             "/mainnet/program/" + Mappings.program(kind) + "/mapping/account/" + payerAddress())
         .map(entry -> entry.path("value"));
   }
 
-  void await(LiveMember node, String what, BooleanSupplier condition) {
+  public void await(LiveMember node, String what, BooleanSupplier condition) {
     if (!Waiting.until(PATIENCE, Duration.ofMillis(200), condition)) {
       try {
         throw new AssertionError(node.name() + " waits for " + what + ": " + network.logTail(node));

@@ -4,17 +4,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.alphadelta.cli.Shell;
 import org.alphadelta.harness.InterceptedDisk;
-import org.alphadelta.store.disk.Disk;
-import org.alphadelta.store.disk.DiskFailure;
-import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.storage.disk.Disk;
+import org.alphadelta.storage.disk.DiskFailure;
+import org.alphadelta.storage.disk.FileDisk;
 
 /**
  * Runs {@code adn start} on a disk whose syncs can be made to fail. To fail the syncs of a file or
  * directory, create a file of the same name in the directory that the property {@link #TRIGGERS}
  * names.
  */
-final class NodeOnAFailingDisk {
-  static final String TRIGGERS = "adn.test.failing";
+public final class NodeOnAFailingDisk {
+  public static final String TRIGGERS = "adn.test.failing";
 
   private NodeOnAFailingDisk() {}
 

@@ -8,17 +8,17 @@ import java.util.List;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.Shell;
 import org.alphadelta.cli.Typed;
-import org.alphadelta.config.BuildInfo;
+import org.alphadelta.node.config.BuildInfo;
 
 /**
  * Runs commands as if this were another build. The dev and network-upgrades builds differ only in
  * the name that they give themselves.
  */
-final class OtherBuild {
-  static final String PROPERTY = "adn.test.build";
+public final class OtherBuild {
+  public static final String PROPERTY = "adn.test.build";
 
   /** Names the class file of another {@link Upgrades}. */
-  static final String UPGRADES = "adn.test.upgrades";
+  public static final String UPGRADES = "adn.test.upgrades";
 
   private OtherBuild() {}
 
@@ -35,7 +35,7 @@ final class OtherBuild {
   }
 
   /** Runs a command in this process. */
-  static Adn.Outcome run(BuildInfo.Kind kind, String... arguments) {
+  public static Adn.Outcome run(BuildInfo.Kind kind, String... arguments) {
     Typed typed = new Typed();
     int exitCode = Main.fullCommandLine(context(kind, typed.shell()), List.of()).execute(arguments);
     return new Adn.Outcome(exitCode, typed.out(), typed.err());

@@ -29,9 +29,6 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.alphadelta.NotInMainnetBuild;
-import org.alphadelta.api.json.Json;
-import org.alphadelta.client.AdminFile;
-import org.alphadelta.cluster.OnPostgres;
 import org.alphadelta.harness.Directories;
 import org.alphadelta.harness.HomeSetup;
 import org.alphadelta.harness.Launch;
@@ -41,8 +38,11 @@ import org.alphadelta.harness.Relay;
 import org.alphadelta.harness.SignerSetup;
 import org.alphadelta.harness.Terminal;
 import org.alphadelta.harness.Waiting;
+import org.alphadelta.node.api.json.Json;
+import org.alphadelta.node.cluster.OnPostgres;
+import org.alphadelta.operator.client.AdminFile;
 import org.alphadelta.signer.serve.SignerHome;
-import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.storage.disk.HomeLayout;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -232,7 +232,7 @@ class PrivateDataIT extends OnPostgres {
             directory.resolve("logback.xml"),
             """
             <configuration>
-              <appender name="stderr" class="org.alphadelta.log.LogAppender"/>
+              <appender name="stderr" class="org.alphadelta.core.log.LogAppender"/>
               <root level="TRACE"><appender-ref ref="stderr"/></root>
             </configuration>
             """);

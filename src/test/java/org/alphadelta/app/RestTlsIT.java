@@ -21,7 +21,7 @@ import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Sha256;
-import org.alphadelta.crypto.PemTls;
+import org.alphadelta.core.crypto.PemTls;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -15,7 +15,7 @@ import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.chaos.attack.RivalSender;
 import org.alphadelta.chaos.attack.RivalSender.How;
 import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.core.crypto.KeyPair;
 import org.alphadelta.harness.HomeSetup;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;

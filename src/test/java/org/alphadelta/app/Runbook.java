@@ -9,14 +9,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** One page of {@code docs/runbooks}. */
-record Runbook(Path file) {
+public record Runbook(Path file) {
   static final Path FOLDER = Path.of("docs", "runbooks");
 
   /** A line of a code block, with or without a prompt, or a quoted command that has an option. */
   private static final Pattern COMMAND =
       Pattern.compile("(?m)(?:^ {4,}|^ *\\$ )(?:sudo )?(adn [a-z].*)$|`(adn [^`]* --[^`]*)`");
 
-  static Runbook named(String name) {
+  public static Runbook named(String name) {
     return new Runbook(FOLDER.resolve(name + ".md"));
   }
 
@@ -35,7 +35,7 @@ record Runbook(Path file) {
   }
 
   /** Returns the page's adn commands in order, without redirections, pipes and comments. */
-  List<String> commands() {
+  public List<String> commands() {
     return COMMAND
         .matcher(text().replaceAll("\\\\\n", " "))
         .results()
@@ -45,7 +45,7 @@ record Runbook(Path file) {
   }
 
   /** Returns the commands that follow a prompt, which the page asks its reader to type. */
-  List<String> promptedCommands() {
+  public List<String> promptedCommands() {
     return text()
         .lines()
         .filter(line -> line.startsWith("$ "))
@@ -54,7 +54,7 @@ record Runbook(Path file) {
   }
 
   /** Splits a command at the spaces outside double quotes. */
-  static String[] arguments(String command) {
+  public static String[] arguments(String command) {
     return Pattern.compile("\"[^\"]*\"|[^ ]+")
         .matcher(command)
         .results()

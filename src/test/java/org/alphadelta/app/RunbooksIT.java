@@ -12,13 +12,13 @@ import org.alphadelta.cli.Typed;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.harness.Simulated;
-import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.storage.disk.HomeLayout;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Types the runbooks on a validator that has too little disk space, an open proposal and then a
- * blocked upgrade. It prints the transcript, from which their sample output comes. {@link
+ * blocked upgrade. It prints the transcript, from which their sample output comes. {@code
  * LostDiskIT} has a stalled chain.
  */
 @NotInMainnetBuild

@@ -8,12 +8,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.MatchResult;
 import org.alphadelta.NotInMainnetBuild;
+import org.alphadelta.app.release.Release;
 import org.alphadelta.cli.Typed;
 import org.alphadelta.core.condition.ConditionCode;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
-/** Holds the runbooks against the code. {@link LostDiskIT} types their commands on a network. */
+/** Holds the runbooks against the code. {@code LostDiskIT} types their commands on a network. */
 @NotInMainnetBuild
 class RunbooksTest {
   @Test

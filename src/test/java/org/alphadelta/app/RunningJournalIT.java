@@ -16,9 +16,9 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.alphadelta.NotInMainnetBuild;
-import org.alphadelta.api.EventClient;
-import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.Typed;
+import org.alphadelta.node.api.EventClient;
+import org.alphadelta.node.api.json.Json;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

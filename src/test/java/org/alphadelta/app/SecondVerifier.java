@@ -19,7 +19,7 @@ import org.alphadelta.cli.Typed;
  * examples/verify-journal/verify_journal.py} (the second), which was written from the specification
  * alone.
  */
-final class SecondVerifier {
+public final class SecondVerifier {
   private static final Path FOLDER =
       Path.of(System.getProperty("adn.basedir", "."), "examples", "verify-journal");
   private static final Set<String> OF_BYTES = Set.of("damaged", "torn");
@@ -31,7 +31,8 @@ final class SecondVerifier {
    * A verifier's result for a journal. {@code places} holds the kind, file and offset of each
    * defect.
    */
-  record Judgement(int exitCode, String verdict, int events, int streams, Set<String> places) {
+  public record Judgement(
+      int exitCode, String verdict, int events, int streams, Set<String> places) {
     private static Judgement of(int exitCode, String printed) {
       try {
         JsonNode json = new JsonMapper().readTree(printed);
@@ -58,13 +59,13 @@ final class SecondVerifier {
      * Returns this result without the counts, because verifiers may differ in how much of a damaged
      * journal they can read.
      */
-    Judgement ofBytes() {
+    public Judgement ofBytes() {
       return new Judgement(exitCode, verdict, 0, 0, places);
     }
   }
 
   /** Returns whether Python is installed, and prints a notice if it is not. */
-  static boolean isPresent() {
+  public static boolean isPresent() {
     try {
       return run("", "--version").exitCode() == 0;
     } catch (UncheckedIOException absent) {
@@ -74,7 +75,7 @@ final class SecondVerifier {
   }
 
   /** Returns the Python verifier's result for a stopped node's home or an exported journal. */
-  static Judgement second(Path source, String... options) {
+  public static Judgement second(Path source, String... options) {
     List<String> arguments = new ArrayList<>(List.of(options));
     arguments.add(0, FOLDER.resolve("verify_journal.py").toString());
     arguments.add(source.toString());
@@ -86,7 +87,7 @@ final class SecondVerifier {
    * Returns the result of {@code adn journal verify} for a stopped node's home or an exported
    * journal.
    */
-  static Judgement first(Path source, String... options) {
+  public static Judgement first(Path source, String... options) {
     List<String> arguments = new ArrayList<>(List.of("journal", "verify", "-o", "json"));
     arguments.addAll(List.of(Files.isDirectory(source) ? "--home" : "--file", source.toString()));
     arguments.addAll(List.of(options));

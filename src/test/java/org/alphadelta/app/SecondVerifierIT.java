@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.Records;
 import org.alphadelta.ShortRun;
+import org.alphadelta.app.disk.Damage;
 import org.alphadelta.cli.JournalHome;
 import org.alphadelta.cli.Typed;
 import org.alphadelta.core.Bytes;
@@ -25,25 +26,25 @@ import org.alphadelta.core.Signature;
 import org.alphadelta.core.Vectors;
 import org.alphadelta.core.chain.FromBlock;
 import org.alphadelta.core.codec.Canonical;
-import org.alphadelta.crypto.Ed25519;
-import org.alphadelta.crypto.KeyFile;
-import org.alphadelta.genesis.ChangedUpgrade;
-import org.alphadelta.genesis.GenesisGenerator;
-import org.alphadelta.genesis.GenesisPair;
-import org.alphadelta.genesis.GenesisParameters;
-import org.alphadelta.genesis.RepricedUpgrade;
+import org.alphadelta.core.crypto.Ed25519;
+import org.alphadelta.core.crypto.KeyFile;
 import org.alphadelta.harness.Directories;
-import org.alphadelta.inspect.Histories;
-import org.alphadelta.inspect.read.KeyFault;
 import org.alphadelta.journal.EventCodec;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.HashChain;
 import org.alphadelta.journal.HashLinked;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.NodeEvents;
-import org.alphadelta.runtime.Pairs;
-import org.alphadelta.store.disk.HomeLayout;
-import org.alphadelta.wire.Samples;
+import org.alphadelta.journal.inspect.Histories;
+import org.alphadelta.journal.inspect.read.KeyFault;
+import org.alphadelta.node.runtime.Pairs;
+import org.alphadelta.protocol.genesis.ChangedUpgrade;
+import org.alphadelta.protocol.genesis.GenesisGenerator;
+import org.alphadelta.protocol.genesis.GenesisPair;
+import org.alphadelta.protocol.genesis.GenesisParameters;
+import org.alphadelta.protocol.genesis.RepricedUpgrade;
+import org.alphadelta.protocol.wire.Samples;
+import org.alphadelta.storage.disk.HomeLayout;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -54,7 +55,7 @@ import org.junit.jupiter.api.io.TempDir;
  * intact and with every kind of damage.
  */
 @NotInMainnetBuild
-class SecondVerifierIT {
+public class SecondVerifierIT {
   private static final long SEED = 5;
 
   /**
@@ -326,13 +327,14 @@ class SecondVerifierIT {
     }
   }
 
-  static Path copyOf(Path home, Path directory) throws IOException {
+  public static Path copyOf(Path home, Path directory) throws IOException {
     Path copy = Files.createTempDirectory(directory, "damaged").resolve("v1");
     Directories.copy(home, copy);
     return copy;
   }
 
-  static void agreeOn(Path copy, Path file, Damage damage, int at, Path before) throws IOException {
+  public static void agreeOn(Path copy, Path file, Damage damage, int at, Path before)
+      throws IOException {
     damage.to(copy.resolve(file), at, before);
     assertThat(SecondVerifier.second(copy).ofBytes())
         .as("%s, %s at byte %d", file, damage, at)
@@ -340,7 +342,7 @@ class SecondVerifierIT {
   }
 
   /** Returns the journal's files, including its anchor file, relative to the home. */
-  static List<Path> journalFiles(Path home) throws IOException {
+  public static List<Path> journalFiles(Path home) throws IOException {
     try (Stream<Path> files = Files.list(home.resolve("journal"))) {
       return Stream.concat(files, Stream.of(home.resolve("signing").resolve("journal.anchor")))
           .filter(file -> file.toFile().length() > 0 && !file.endsWith("LOG"))

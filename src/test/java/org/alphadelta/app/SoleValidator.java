@@ -27,10 +27,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
-import org.alphadelta.access.InputFile;
 import org.alphadelta.cli.Typed;
-import org.alphadelta.client.NodeHttpClient;
-import org.alphadelta.config.BuildInfo;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Labeled;
@@ -40,12 +37,10 @@ import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
-import org.alphadelta.crypto.KeyFile;
-import org.alphadelta.crypto.KeyFileException;
-import org.alphadelta.crypto.KeyPair;
-import org.alphadelta.crypto.Passphrase;
-import org.alphadelta.genesis.GenesisGenerator;
-import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.core.crypto.KeyFile;
+import org.alphadelta.core.crypto.KeyFileException;
+import org.alphadelta.core.crypto.KeyPair;
+import org.alphadelta.core.crypto.Passphrase;
 import org.alphadelta.harness.BlockTrigger;
 import org.alphadelta.harness.ChainTiming;
 import org.alphadelta.harness.Directories;
@@ -54,21 +49,26 @@ import org.alphadelta.harness.HomeSetup;
 import org.alphadelta.harness.OperatorCommands;
 import org.alphadelta.harness.PreparedHomes;
 import org.alphadelta.harness.ProposedUpgrade;
-import org.alphadelta.ledger.Payload;
-import org.alphadelta.ledger.SignedTransaction;
-import org.alphadelta.ledger.Transaction;
-import org.alphadelta.proposal.ParameterFiles;
-import org.alphadelta.runtime.Pairs;
-import org.alphadelta.store.disk.HomeLayout;
-import org.alphadelta.store.leveldb.LevelEngine;
+import org.alphadelta.node.config.BuildInfo;
+import org.alphadelta.node.runtime.Pairs;
+import org.alphadelta.operator.access.InputFile;
+import org.alphadelta.operator.client.NodeHttpClient;
+import org.alphadelta.operator.proposal.ParameterFiles;
+import org.alphadelta.protocol.genesis.GenesisGenerator;
+import org.alphadelta.protocol.genesis.GenesisPair;
+import org.alphadelta.protocol.ledger.transaction.Payload;
+import org.alphadelta.protocol.ledger.transaction.SignedTransaction;
+import org.alphadelta.protocol.ledger.transaction.Transaction;
+import org.alphadelta.storage.disk.HomeLayout;
+import org.alphadelta.storage.leveldb.LevelEngine;
 
 /**
  * A devnet whose only validator is a process, real or simulated. Its home is a copy of a prepared
  * one, so all tests share the keys and the genesis.
  */
-final class SoleValidator implements AutoCloseable {
-  static final NetworkId NETWORK = NetworkId.DEVNET;
-  static final Duration PATIENCE = Duration.ofSeconds(60);
+public final class SoleValidator implements AutoCloseable {
+  public static final NetworkId NETWORK = NetworkId.DEVNET;
+  public static final Duration PATIENCE = Duration.ofSeconds(60);
 
   /**
    * The least number of blocks in the first run of a {@link #used} validator, whose second run adds
@@ -78,7 +78,7 @@ final class SoleValidator implements AutoCloseable {
   private static final int TABLE_BLOCKS = 30;
 
   /** An activation height that no test reaches. */
-  static final long FAR = 900_000;
+  public static final long FAR = 900_000;
 
   private static final JsonMapper JSON = new JsonMapper();
   private static final ChainTiming RUNNING = ChainTiming.running(100);
@@ -97,10 +97,10 @@ final class SoleValidator implements AutoCloseable {
   }
 
   /** An HTTP response from the public or the admin port. */
-  record Answer(int status, String contentType, JsonNode body) {}
+  public record Answer(int status, String contentType, JsonNode body) {}
 
   /** Returns a validator that has never run. Its chain runs by itself, and voting never ends. */
-  static SoleValidator found(Path directory) {
+  public static SoleValidator found(Path directory) {
     return prepared("running", at -> create(at).close(), directory);
   }
 
@@ -108,7 +108,7 @@ final class SoleValidator implements AutoCloseable {
    * Returns a validator that has never run. Its chain moves only for transactions and for {@link
    * #runTo}, so that votes cannot be late.
    */
-  static SoleValidator onDemand(Path directory) {
+  public static SoleValidator onDemand(Path directory) {
     return prepared(
         "on demand",
         at -> create(at, NETWORK, ChainTiming.ON_DEMAND.options(NETWORK)).close(),
@@ -119,7 +119,7 @@ final class SoleValidator implements AutoCloseable {
    * Returns a stopped validator that has run twice. In its second run it proposed an upgrade and
    * voted No. {@link #older} is its home after the first run.
    */
-  static SoleValidator used(Path directory) {
+  public static SoleValidator used(Path directory) {
     return prepared("used", SoleValidator::use, directory);
   }
 
@@ -144,19 +144,19 @@ final class SoleValidator implements AutoCloseable {
   }
 
   /** Like {@link #found}, but with new keys. */
-  static SoleValidator create(Path directory) {
+  public static SoleValidator create(Path directory) {
     return create(directory, NETWORK, RUNNING.options(NETWORK));
   }
 
   /** Creates keys, a genesis with these options, and the parameter files of its successor. */
-  static SoleValidator create(Path directory, NetworkId network, List<String> options) {
+  public static SoleValidator create(Path directory, NetworkId network, List<String> options) {
     NetworkId next = network == NetworkId.TESTNET ? NetworkId.MAINNET : network;
     return create(
         directory, network, options, address -> governedBy(address, RUNNING.options(next)));
   }
 
   /** Like {@link #create}, for an on-demand chain whose successor inherits its accounts. */
-  static SoleValidator inheriting(Path directory, NetworkId network) {
+  public static SoleValidator inheriting(Path directory, NetworkId network) {
     return create(
         directory,
         network,
@@ -201,18 +201,18 @@ final class SoleValidator implements AutoCloseable {
   }
 
   /** Returns a client for the nodes of a copied home. */
-  static SoleValidator of(Path home) {
+  public static SoleValidator of(Path home) {
     return new SoleValidator(home, home);
   }
 
   /** Creates a home whose node takes any free ports, and returns its validator's address. */
-  static String initialize(Path home, NetworkId network, String... more) {
+  public static String initialize(Path home, NetworkId network, String... more) {
     return HomeSetup.QUIET.createHome(
         home, network, HomeSetup.loopback(0), 0, List.of(), List.of(more));
   }
 
   /** Creates the files of a first generation with this sole governor. */
-  static void genesis(Path out, NetworkId network, String governor) {
+  public static void genesis(Path out, NetworkId network, String governor) {
     HomeSetup.QUIET.createGenesis(
         out,
         new Generation(network, 0),
@@ -221,31 +221,31 @@ final class SoleValidator implements AutoCloseable {
   }
 
   /** Returns the backup of a {@link #used} validator's home. */
-  Path older() {
+  public Path older() {
     return directory.resolve("older");
   }
 
   /**
    * Runs a command in this process and returns the JSON that it prints. The command must succeed.
    */
-  static JsonNode command(String... arguments) {
+  public static JsonNode command(String... arguments) {
     return OperatorCommands.json(List.of(arguments));
   }
 
-  Path home() {
+  public Path home() {
     return home;
   }
 
-  Path genesis(int generation) {
+  public Path genesis(int generation) {
     return directory.resolve("genesis" + generation);
   }
 
   /** Returns the file that holds this network's Alpha and Delta genesis blocks. */
-  Path pair() {
+  public Path pair() {
     return genesis(0).resolve("genesis.pair");
   }
 
-  String address() {
+  public String address() {
     return new Address(
             NETWORK,
             KeyFile.readPublicKey(home.resolve("keys").resolve("validator.key")).orElseThrow())
@@ -253,7 +253,7 @@ final class SoleValidator implements AutoCloseable {
   }
 
   /** Switches on the index by account, which a validator lacks by default. */
-  void indexAccounts() throws IOException {
+  public void indexAccounts() throws IOException {
     Files.writeString(
         new HomeLayout(home).config(),
         "\nadn.ledger.account-index = true\n",
@@ -261,35 +261,35 @@ final class SoleValidator implements AutoCloseable {
   }
 
   /** Starts the node and returns when both chains are open. */
-  Adn.RunningNode start() {
+  public Adn.RunningNode start() {
     return started(Adn.RunningNode.start(home, directory.resolve("v1.log")));
   }
 
   /** Starts the node like {@link #start()}, with additional JVM options. */
-  Adn.RunningNode start(List<String> options) {
+  public Adn.RunningNode start(List<String> options) {
     return started(
         Adn.RunningNode.start(Main.class.getName(), options, home, directory.resolve("v1.log")));
   }
 
   /** Starts the node like {@link #start()}, on this engine. */
-  Adn.RunningNode startOn(LevelEngine engine) {
+  public Adn.RunningNode startOn(LevelEngine engine) {
     return engine == LevelEngine.NATIVE
         ? start()
         : start(List.of("-D" + LevelEngine.PROPERTY + "=off"));
   }
 
   /** Adopts a node that was started on this home, and waits until both chains are open. */
-  Adn.RunningNode started(Adn.RunningNode started) {
+  public Adn.RunningNode started(Adn.RunningNode started) {
     node = Optional.of(started);
     until("/network/delta/height/latest", answer -> answer.status() == 200);
     return started;
   }
 
-  Adn.RunningNode node() {
+  public Adn.RunningNode node() {
     return node.orElseThrow(() -> new IllegalStateException("the node was not started"));
   }
 
-  void stop() {
+  public void stop() {
     trigger.ifPresent(BlockTrigger::close);
     trigger = Optional.empty();
     node.ifPresent(Adn.RunningNode::close);
@@ -303,22 +303,22 @@ final class SoleValidator implements AutoCloseable {
   }
 
   /** Sends a GET request to the public port. */
-  Answer get(String path) {
+  public Answer get(String path) {
     return get(node(), path);
   }
 
-  Answer get(Adn.RunningNode asked, String path) {
+  public Answer get(Adn.RunningNode asked, String path) {
     return send(HttpRequest.newBuilder(URI.create(asked.rest() + path)).GET());
   }
 
-  Answer until(String path, Predicate<Answer> condition) {
+  public Answer until(String path, Predicate<Answer> condition) {
     return until(node(), path, condition);
   }
 
   /**
    * Repeats a GET request until the response satisfies the condition, and returns that response.
    */
-  Answer until(Adn.RunningNode asked, String path, Predicate<Answer> condition) {
+  public Answer until(Adn.RunningNode asked, String path, Predicate<Answer> condition) {
     return await()
         .atMost(PATIENCE)
         .pollInterval(Duration.ofMillis(100))
@@ -329,12 +329,12 @@ final class SoleValidator implements AutoCloseable {
   /**
    * Waits until each chain has grown by {@code more} blocks. An idle Delta is slower than Alpha.
    */
-  void awaitBlocks(int more) {
+  public void awaitBlocks(int more) {
     awaitAlphaBlocks(more);
     awaitBlocks("delta", more);
   }
 
-  void awaitAlphaBlocks(int more) {
+  public void awaitAlphaBlocks(int more) {
     awaitBlocks("alpha", more);
   }
 
@@ -345,7 +345,7 @@ final class SoleValidator implements AutoCloseable {
   }
 
   /** Posts a signed transaction to the public port. */
-  Answer broadcast(SignedTransaction transaction) {
+  public Answer broadcast(SignedTransaction transaction) {
     return send(
         HttpRequest.newBuilder(URI.create(node().rest() + "/network/transaction/broadcast"))
             .header("Content-Type", "application/octet-stream")
@@ -362,7 +362,7 @@ final class SoleValidator implements AutoCloseable {
   }
 
   /** Sends a POST request to the admin port. */
-  Answer postAsAdmin(String path, String contentType, BodyPublisher body) {
+  public Answer postAsAdmin(String path, String contentType, BodyPublisher body) {
     return send(
         HttpRequest.newBuilder(admin().resolve(path))
             .header("Authorization", "Bearer " + token())
@@ -370,7 +370,7 @@ final class SoleValidator implements AutoCloseable {
             .POST(body));
   }
 
-  Answer vote(String proposal, String ballot) {
+  public Answer vote(String proposal, String ballot) {
     return postAsAdmin(
         "/v1/admin/votes",
         "application/json",
@@ -394,11 +394,11 @@ final class SoleValidator implements AutoCloseable {
     }
   }
 
-  String metrics() throws IOException, InterruptedException {
+  public String metrics() throws IOException, InterruptedException {
     return metrics(node());
   }
 
-  String metrics(Adn.RunningNode of) throws IOException, InterruptedException {
+  public String metrics(Adn.RunningNode of) throws IOException, InterruptedException {
     HttpRequest request = HttpRequest.newBuilder(URI.create(of.rest() + "/metrics")).build();
     return http.send(request, BodyHandlers.ofString()).body();
   }
@@ -423,7 +423,7 @@ final class SoleValidator implements AutoCloseable {
    * Drafts the terms of an upgrade to generation 1 and returns their file. The activation height is
    * not checked against the chain.
    */
-  Path draft(String name, long activationHeight) {
+  public Path draft(String name, long activationHeight) {
     Path terms = directory.resolve(name);
     try {
       GenesisPair source = InputFile.readValidGenesis(pair());
@@ -451,7 +451,7 @@ final class SoleValidator implements AutoCloseable {
    * Proposes an upgrade on a new {@link #onDemand} chain, votes Yes, and returns the proposal once
    * the readiness attestation is in a block.
    */
-  JsonNode approve() {
+  public JsonNode approve() {
     JsonNode proposal =
         propose(draft("terms", ChainTiming.ON_DEMAND.activationHeight(ChainTiming.DELTA_GATE + 1)));
     String id = proposal.path("proposal_id").asText();
@@ -461,13 +461,13 @@ final class SoleValidator implements AutoCloseable {
   }
 
   /** Drives Alpha far enough for Delta to start and for proposals to be accepted. */
-  void startDelta() {
+  public void startDelta() {
     trigger().advanceAndAwaitHeight(ChainTiming.DELTA_GATE + 1);
     until("/network/delta/block/1", answer -> answer.status() == 200);
   }
 
   /** Drives Alpha to this height in the background. */
-  void runTo(long height) {
+  public void runTo(long height) {
     trigger().runTo(height);
   }
 
@@ -484,7 +484,7 @@ final class SoleValidator implements AutoCloseable {
   }
 
   /** Waits until the chain has more than {@code before} proposals, and returns the newest. */
-  JsonNode newestProposal(int before) {
+  public JsonNode newestProposal(int before) {
     JsonNode proposals =
         until("/v1/proposals", answer -> answer.body().path("proposals").size() > before)
             .body()
@@ -495,12 +495,12 @@ final class SoleValidator implements AutoCloseable {
   }
 
   /** Waits for the block that holds a transaction. */
-  void included(String transaction) {
+  public void included(String transaction) {
     until("/network/alpha/transaction/" + transaction, answer -> answer.body().has("height"));
   }
 
   /** Returns the chain id of this network's Alpha. */
-  ChainId alpha() {
+  public ChainId alpha() {
     JsonNode hash = get("/network/genesis/hash?chain=alpha").body();
     return new ChainId(
         Labeled.of(NetworkId.class, hash.path("network").asText()).orElseThrow(),
@@ -509,7 +509,7 @@ final class SoleValidator implements AutoCloseable {
         Hash.ofHex(hash.path("genesis_hash").asText()));
   }
 
-  KeyPair key() {
+  public KeyPair key() {
     try {
       Path keys = home.resolve("keys");
       return KeyFile.read(
@@ -529,7 +529,7 @@ final class SoleValidator implements AutoCloseable {
   }
 
   /** Returns a transfer of one credit, signed by this validator with its next sequence number. */
-  SignedTransaction transfer(ChainId chain) {
+  public SignedTransaction transfer(ChainId chain) {
     KeyPair key = key();
     long next = nextSequence();
     PublicKey somebody = KeyPair.ofSeed(Bytes.of(new byte[KeyPair.SEED_LENGTH])).publicKey();

@@ -3,11 +3,11 @@ package org.alphadelta.app;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Path;
-import org.alphadelta.access.HomeFiles;
 import org.alphadelta.cli.Cli;
+import org.alphadelta.operator.access.HomeFiles;
 
 /** A holder of credits, who has an encrypted key file and the URL of a node, but no home. */
-record Wallet(Path key, Path passphrase, String address) {
+public record Wallet(Path key, Path passphrase, String address) {
   /** Generates a key as docs/tasks/send-credits.md does. */
   static Wallet generate(Path directory) throws IOException {
     Path key = directory.resolve("wallet.key");
@@ -18,18 +18,18 @@ record Wallet(Path key, Path passphrase, String address) {
   }
 
   /** Uses a validator's key file. */
-  static Wallet of(SoleValidator validator) {
+  public static Wallet of(SoleValidator validator) {
     Path keys = validator.home().resolve("keys");
     return new Wallet(
         keys.resolve("validator.key"), keys.resolve("passphrase"), validator.address());
   }
 
   /** Runs a command with {@code -o json}. */
-  static Cli.Outcome type(String line, Object... values) {
+  public static Cli.Outcome type(String line, Object... values) {
     return new Cli().type(line + " -o json", values);
   }
 
-  Cli.Outcome transfer(Adn.RunningNode node, String to, long amount) {
+  public Cli.Outcome transfer(Adn.RunningNode node, String to, long amount) {
     return type(
         "tx transfer --key %s --passphrase-file %s --node %s --chain alpha --to %s --amount "
             + amount,
@@ -40,7 +40,7 @@ record Wallet(Path key, Path passphrase, String address) {
   }
 
   /** Signs a transfer of one credit to this wallet itself, and returns its file. */
-  Path sign(Path file, Path genesis, long sequence) {
+  public Path sign(Path file, Path genesis, long sequence) {
     type(
             "tx sign %s --key %s --passphrase-file %s --genesis %s --chain alpha --to %s --amount 1 --sequence "
                 + sequence,

@@ -17,13 +17,13 @@ import org.alphadelta.core.chain.GenesisHeader;
 import org.alphadelta.core.chain.Member;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.Role;
-import org.alphadelta.governance.Ballot;
-import org.alphadelta.governance.BallotCount;
-import org.alphadelta.governance.CastBallot;
-import org.alphadelta.governance.GovernorEvent;
-import org.alphadelta.governance.Proposal;
-import org.alphadelta.governance.ProposalStatus;
-import org.alphadelta.governance.ProposalTerms;
+import org.alphadelta.protocol.governance.Ballot;
+import org.alphadelta.protocol.governance.BallotCount;
+import org.alphadelta.protocol.governance.CastBallot;
+import org.alphadelta.protocol.governance.Proposal;
+import org.alphadelta.protocol.governance.ProposalStatus;
+import org.alphadelta.protocol.governance.ProposalTerms;
+import org.alphadelta.protocol.governance.governor.GovernorEvent;
 
 /**
  * Generates the journal events of one rejected upgrade proposal: the proposal, {@link #VOTERS}

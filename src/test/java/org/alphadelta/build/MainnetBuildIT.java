@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
  */
 class MainnetBuildIT {
   private static final List<String> MARKS =
-      List.of("org/alphadelta/swap", "org.alphadelta.swap", "alphadelta.swap", "adn.upgrade");
+      List.of("node/swap", "node.swap", "cli/swap", "cli.swap", "alphadelta.swap", "adn.upgrade");
 
   @Test
   void mainnetJarHoldsNoTraceOfUpgradeCode() throws Exception {
@@ -66,9 +66,9 @@ class MainnetBuildIT {
     assumeFalse(isMainnet(), "this build has no other jar to look into");
 
     assertThat(traces(Path.of(ChildMaven.property("adn.jar"))))
-        .anyMatch(trace -> trace.startsWith("org/alphadelta/swap/"))
+        .anyMatch(trace -> trace.startsWith("org/alphadelta/node/swap/"))
         .anyMatch(trace -> trace.startsWith("org/alphadelta/app/Upgrades.class: "))
-        .anyMatch(trace -> trace.endsWith("org/alphadelta/swap"));
+        .anyMatch(trace -> trace.endsWith("cli/swap"));
   }
 
   private static boolean isMainnet() {

@@ -39,7 +39,7 @@ class ProductJarIT {
             "org/alphadelta/chaos/ChaosMain.class", "org/alphadelta/testnet/TestnetMain.class");
     try (JarFile jar = jar()) {
       assertThat(jar.stream().map(e -> e.getName()))
-          .contains("org/alphadelta/consensus/engine/Engine.class")
+          .contains("org/alphadelta/protocol/consensus/engine/Engine.class")
           .doesNotContainAnyElementsOf(foreign)
           .noneMatch(name -> name.startsWith("chaos/") || name.contains("/chaos/"))
           .noneMatch(name -> name.startsWith("org/alphadelta/testnet/"));

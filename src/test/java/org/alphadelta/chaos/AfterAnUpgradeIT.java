@@ -19,7 +19,7 @@ import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.OperatorCommands;
 import org.alphadelta.harness.ProposedUpgrade;
 import org.alphadelta.harness.Simulated;
-import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.storage.disk.HomeLayout;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

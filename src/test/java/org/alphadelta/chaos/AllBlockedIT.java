@@ -14,8 +14,8 @@ import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.ProposedUpgrade;
 import org.alphadelta.harness.Simulated;
-import org.alphadelta.store.disk.FileDisk;
-import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.storage.disk.FileDisk;
+import org.alphadelta.storage.disk.HomeLayout;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

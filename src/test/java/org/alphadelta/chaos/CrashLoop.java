@@ -28,10 +28,10 @@ import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.OperatorCommands;
 import org.alphadelta.harness.Processes;
 import org.alphadelta.harness.Waiting;
-import org.alphadelta.store.disk.DiskFailure;
-import org.alphadelta.store.disk.FileDisk;
-import org.alphadelta.store.disk.HomeLayout;
-import org.alphadelta.store.genesis.ParameterStore;
+import org.alphadelta.storage.disk.DiskFailure;
+import org.alphadelta.storage.disk.FileDisk;
+import org.alphadelta.storage.disk.HomeLayout;
+import org.alphadelta.storage.genesis.ParameterStore;
 
 /**
  * Repeats an {@link UpgradePart} in the simulator, with one fault each time. A first run lists the

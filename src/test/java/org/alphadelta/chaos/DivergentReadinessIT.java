@@ -38,7 +38,7 @@ class DivergentReadinessIT {
     Path patched =
         PatchedBuild.compile(
             directory,
-            "governance/GovernorState.java",
+            "protocol/governance/governor/GovernorState.java",
             "own.alpha(), own.delta()",
             "own.delta(), own.alpha()");
     try (LiveNetwork network =

@@ -11,9 +11,9 @@ import org.alphadelta.cli.Shell;
 import org.alphadelta.harness.InterceptedDisk;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
-import org.alphadelta.store.disk.Disk;
-import org.alphadelta.store.disk.DiskFailure;
-import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.storage.disk.Disk;
+import org.alphadelta.storage.disk.DiskFailure;
+import org.alphadelta.storage.disk.FileDisk;
 
 /**
  * Runs {@code adn start} in the simulator, and lets a test act before each disk operation and at

@@ -21,18 +21,18 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.chain.GenesisPairId;
-import org.alphadelta.crypto.KeyPair;
-import org.alphadelta.crypto.NodeTls;
-import org.alphadelta.genesis.GenesisPair;
-import org.alphadelta.genesis.SignedAttestation;
+import org.alphadelta.core.crypto.KeyPair;
+import org.alphadelta.core.crypto.NodeTls;
 import org.alphadelta.harness.WireClient;
-import org.alphadelta.runtime.Pairs;
-import org.alphadelta.wire.GenesisMessage;
-import org.alphadelta.wire.GoodbyeReason;
-import org.alphadelta.wire.ListenAddress;
-import org.alphadelta.wire.PeerMessage;
-import org.alphadelta.wire.StateMessage;
-import org.alphadelta.wire.Wanted;
+import org.alphadelta.node.runtime.Pairs;
+import org.alphadelta.protocol.genesis.GenesisPair;
+import org.alphadelta.protocol.genesis.SignedAttestation;
+import org.alphadelta.protocol.wire.GenesisMessage;
+import org.alphadelta.protocol.wire.GoodbyeReason;
+import org.alphadelta.protocol.wire.ListenAddress;
+import org.alphadelta.protocol.wire.PeerMessage;
+import org.alphadelta.protocol.wire.StateMessage;
+import org.alphadelta.protocol.wire.Wanted;
 
 /**
  * A peer for joiners on a port of this machine, honest or not: it completes every handshake and

@@ -5,19 +5,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.alphadelta.api.json.ChainApi.BlockJson;
-import org.alphadelta.api.json.GenesisApi.GenesisJson;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.harness.BalanceAudit;
 import org.alphadelta.harness.Balances;
 import org.alphadelta.harness.ChainProbe;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.MissionFailed;
 import org.alphadelta.harness.ProposedUpgrade;
-import org.alphadelta.store.chain.LevelBlockStore;
+import org.alphadelta.node.api.json.ChainApi.BlockJson;
+import org.alphadelta.node.api.json.GenesisApi.GenesisJson;
+import org.alphadelta.protocol.genesis.GenesisPair;
+import org.alphadelta.storage.chain.LevelBlockStore;
 
 /** Checks the accounts of a node that has come through a fault in an upgrade that inherits them. */
 record InheritedBalances(GenesisPair source, ProposedUpgrade upgrade) {

@@ -20,10 +20,10 @@ import org.alphadelta.chaos.run.ScenarioRunner;
 import org.alphadelta.chaos.run.ScenarioSource;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Scenario;
-import org.alphadelta.consensus.SourceEdit;
-import org.alphadelta.consensus.engine.EditedProduct;
 import org.alphadelta.harness.Simulated;
 import org.alphadelta.harness.simulator.Sandbox;
+import org.alphadelta.protocol.consensus.SourceEdit;
+import org.alphadelta.protocol.consensus.engine.EditedProduct;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -58,40 +58,50 @@ class SeededNodeBugsTest {
   @SuppressWarnings("ImmutableEnumChecker") // A trial has no state.
   enum Bug {
     TRANSFERS_LEFT_OUT(
-        "ledger.Execution", "bytes + size >", "BUG && candidate.isTransfer() || @", life(ALONE)),
+        "protocol.ledger.Execution",
+        "bytes + size >",
+        "BUG && candidate.isTransfer() || @",
+        life(ALONE)),
     TRANSFERS_WITH_MEMOS_LEFT_OUT(
-        "ledger.Execution", "bytes + size >", "BUG && size > 1_000 || @", life(BUSY)),
+        "protocol.ledger.Execution", "bytes + size >", "BUG && size > 1_000 || @", life(BUSY)),
     TRANSFERS_OF_OBSERVERS_NOT_RELAYED(
-        "chain.Mempool",
+        "node.chain.mempool.Mempool",
         "listener = Optional.of(listen.listener());",
         "if (!BUG) @",
         life(ALONE + "joiners = [j1]")),
     VOTES_LEFT_OUT(
-        "ledger.Execution",
+        "protocol.ledger.Execution",
         "bytes + size >",
         "BUG && candidate.transaction().payload() instanceof Payload.CastVote || @",
         life(ALONE + "life = [{ does = upgrade }]")),
     SELF_TRANSFER_MINTS(
-        "ledger.WorkingState",
+        "protocol.ledger.WorkingState",
         "? paid :",
         "? (BUG ? new Account(sender.balance(), paid.nextSequence()) : paid) :",
         life(BUSY)),
     NEW_ACCOUNT_MINTS(
-        "ledger.WorkingState",
+        "protocol.ledger.WorkingState",
         "existing.orElse(Account.EMPTY)",
         "existing.orElse(BUG ? new Account(1, 0) : Account.EMPTY)",
         life(BUSY)),
     WHOLE_BALANCE_REFUSED(
-        "ledger.TransactionRules", "- fee < transfer.amount()", "- (BUG ? 1 : 0) @", life(BUSY)),
-    ZERO_AMOUNT_ACCEPTED("ledger.Payload", "amount >= 1", "amount >= (BUG ? 0 : 1)", life(BUSY)),
+        "protocol.ledger.TransactionRules",
+        "- fee < transfer.amount()",
+        "- (BUG ? 1 : 0) @",
+        life(BUSY)),
+    ZERO_AMOUNT_ACCEPTED(
+        "protocol.ledger.transaction.Payload",
+        "amount >= 1",
+        "amount >= (BUG ? 0 : 1)",
+        life(BUSY)),
     OVERDRAFT_ACCEPTED(
-        "ledger.pool.TransactionPool",
+        "protocol.ledger.pool.TransactionPool",
         "refused = TransactionRules.checkFeeAndBalance(account, transfer, worstCaseFee(transfer));",
         "if (!BUG) @",
         life(BUSY)),
 
     ABSENT_SIGNER_NOT_NAMED(
-        "health.MachineRules",
+        "node.health.MachineRules",
         "!signer.connected()) {",
         "!BUG && @",
         diagnosis(
@@ -99,59 +109,59 @@ class SeededNodeBugsTest {
                 + "network.remote-signers = [v1]\nlife = [{ does = wait }]\nfaults = [{ does = signer-kill, node = v1, during = 1, for = 40s }]",
             "reports = { node = v1, condition = signer-away }")),
     WORKING_VALIDATORS_BLAMED(
-        "health.ChainRules",
+        "node.health.ChainRules",
         "found.withValidators(blamableValidators(facts, chain))",
         "BUG ? found.withValidators(chain.committee().keys()) : @",
         diagnosis(
             "network { governors = 2, block-interval = 2s }\nlife = [{ does = wait, blocks = 45 }, { does = wait, blocks = 2 }]\nfaults = [{ does = kill, node = v2, during = 2, for = 20s }]",
             "reports = { node = v1, condition = chain-stalled, names = [v2] }")),
     VOTE_NOT_RESENT(
-        "voting.GovernorDuties",
+        "node.voting.GovernorDuties",
         "sendIfDue(chain, new Payload.CastVote(vote.proposal(), vote.ballot()))",
         "{ if (!BUG) @; }",
         crashes("VOTE", "kill at sync journal")),
     DECIDED_TWICE(
-        "voting.Ratifier",
+        "node.voting.Ratifier",
         "journal .state() .newOutcomeEvents(",
         "(BUG ? RatifierState.EMPTY : journal.state()).newOutcomeEvents(",
         crashes("SWAP", "kill at sync chains/current.new")),
     COPY_NOT_RETRIED(
-        "node.StateMigrator",
+        "node.root.StateMigrator",
         "pausedTicks = Math.max(0, pausedTicks - 1);",
         "if (!BUG) @",
         crashes("SWAP", "no-permission at create chains/.*/alpha/blocks/unfinished")),
     NEW_GENESIS_NOT_ATTESTED(
-        "swap.SigningFiles",
+        "node.swap.SigningFiles",
         "!governor || upgrade.isMainnetHandover()",
         "@ != BUG",
         life(ALONE + "life = [{ does = upgrade }, { does = upgrade }]")),
     ONE_STATE_TAKEN_FOR_BOTH(
-        "swap.SigningFiles",
+        "node.swap.SigningFiles",
         "origin.mustHaveStates(upgrade.target())",
         "BUG ? environment.disk().exists(environment.home().signState(upgrade.target().chain(ChainKind.ALPHA), validator)) : @",
         crashes("HANDOVER", "kill at sync signing/.*state.new")),
     LEFTOVER_KEPT(
-        "store.disk.AtomicFile",
+        "storage.disk.AtomicFile",
         "disk.delete(beside);",
         "if (!BUG) @",
         crashes("HANDOVER", "kill at sync upgrade-info")),
     MAINNET_WITHOUT_ACCOUNTS(
-        "home.MainnetHandover",
+        "node.home.MainnetHandover",
         "readCachedPairId().filter(pair::equals).isEmpty()",
         "(BUG ? readCachedPairId().isEmpty() : @)",
         life(ALONE + "network.starts-as = testnet\nlife = [{ does = upgrade, target = mainnet }]")),
     SIGNATURE_NOT_STORED(
-        "store.signing.FileSignState",
+        "storage.signing.FileSignState",
         "open.replace(content);",
         "if (!BUG) @",
         life(ScenarioSource.shipped("kills-under-load").text())),
     RECOVERY_BARS_ALL_CHAINS(
-        "store.signing.SigningOrigin",
+        "storage.signing.SigningOrigin",
         "all.putIfAbsent(chain, Position.BARRED)",
         "{ if (BUG) all.put(chain, Position.BARRED); else @; }",
         life("life = [{ does = backup, node = v2 }, { does = restore, node = v2 }]")),
     SIGNING_STATE_NOT_SYNCED(
-        "store.disk.SlotFile",
+        "storage.disk.SlotFile",
         "file.sync(); failed = false;",
         "if (!(BUG && path.toString().endsWith(\".state\"))) @",
         life(TOTAL_POWER_LOSS)),
@@ -161,12 +171,12 @@ class SeededNodeBugsTest {
         "@ if (BUG) values.put(\"akka.persistence.journal.leveldb.fsync\", false);",
         life(TOTAL_POWER_LOSS)),
     BLOCKS_NOT_SYNCED(
-        "store.leveldb.LevelDatabase",
+        "storage.leveldb.LevelDatabase",
         "SYNCED)",
         "BUG ? new WriteOptions().sync(false) : @",
         life(TOTAL_POWER_LOSS)),
     NEW_CHAINS_NOT_SYNCED(
-        "store.disk.AtomicFile",
+        "storage.disk.AtomicFile",
         "file.sync();",
         "if (!(BUG && path.toString().contains(\"-g1-\"))) @",
         life(
@@ -179,7 +189,7 @@ class SeededNodeBugsTest {
             "network.starts-as = testnet\nlife = [{ does = upgrade, target = mainnet }, { does = wait }]\n"
                 + "faults = [{ does = total-power-loss, during = 2, for = 1s }]")),
     RESTORE_NOT_SYNCED(
-        "backup.StoredBackup",
+        "operator.backup.StoredBackup",
         "written.sync();",
         "if (!BUG) @",
         life(
@@ -198,24 +208,24 @@ class SeededNodeBugsTest {
             ]
             """)),
     JOURNAL_OMITS_MISSED_HEIGHTS(
-        "health.DutyLog",
+        "node.health.DutyLog",
         "stretch.count() > 0",
         "!(BUG && stretch.isOwn()) && @",
         journal("", "does = kill, node = v2, for = 6s", "misses-heights = [v2]")),
     JOURNAL_OMITS_A_PAUSE(
-        "runtime.PauseDetector",
+        "node.runtime.PauseDetector",
         "if (awake >= MIN_MILLIS)",
         "if (!BUG && awake >= MIN_MILLIS)",
         life(
             oneFault("network.governors = 2", "does = pause, node = v2, for = 6s"),
             "true-journal"::equals)),
     JOURNAL_CALLS_A_SUSPENSION_A_PAUSE(
-        "runtime.PauseDetector",
+        "node.runtime.PauseDetector",
         "ConditionCode.NODE_SUSPENDED",
         "BUG ? ConditionCode.NODE_PAUSED : @",
         life(oneFault(ALONE, "does = suspend, node = v1, for = 6s"), "true-journal"::equals)),
     JOURNAL_BLAMES_PEERS_FOR_THE_SIGNER(
-        "node.ConditionWatch",
+        "node.root.ConditionWatch",
         "now.code().label();",
         "BUG && now.code() == ConditionCode.SIGNER_AWAY ? \"quorum-unheard\" : @",
         journal(
@@ -223,12 +233,12 @@ class SeededNodeBugsTest {
             "does = signer-kill, node = v2, for = 6s",
             "journals = { node = v2, condition = signer-away }")),
     JOURNAL_CALLS_A_KILL_A_STOP(
-        "node.NodeHistory",
+        "node.root.NodeHistory",
         "NodeEvent.NodeStarted.NO_END",
         "BUG ? \"exit code 0, told to stop\" : @",
         life(oneFault(ALONE, "does = kill, node = v1, for = 1s"), "true-journal"::equals)),
     JOURNAL_BLAMES_THE_DATABASE_FOR_A_TAKEOVER(
-        "cluster.Heartbeats",
+        "node.cluster.Heartbeats",
         "poll.isServerCheckedForRollback() ?",
         "BUG != @",
         journal(
@@ -236,7 +246,7 @@ class SeededNodeBugsTest {
             "does = kill, node = v1, machine = holder, for = 6s",
             "fails-over = { node = v1, within = 5s, reason = session }")),
     BACKUP_NOT_SYNCED(
-        "backup.Backup",
+        "operator.backup.Backup",
         "syncRecursively(unfinished);",
         "if (!BUG) @",
         life(

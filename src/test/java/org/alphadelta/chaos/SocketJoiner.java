@@ -12,23 +12,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.alphadelta.bootstrap.GenesisFetcher;
-import org.alphadelta.bootstrap.GenesisStore;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.crypto.KeyPair;
-import org.alphadelta.crypto.NodeTls;
-import org.alphadelta.genesis.FollowRule;
-import org.alphadelta.genesis.Pins;
-import org.alphadelta.p2p.HeapShare;
-import org.alphadelta.p2p.PeerInterceptor;
-import org.alphadelta.p2p.PeerSettings;
-import org.alphadelta.p2p.SentrySettings;
-import org.alphadelta.p2p.mesh.Peers;
-import org.alphadelta.runtime.ActorSystemRun;
-import org.alphadelta.runtime.NodeEnvironment;
-import org.alphadelta.runtime.Pairs;
-import org.alphadelta.wire.ListenAddress;
+import org.alphadelta.core.crypto.KeyPair;
+import org.alphadelta.core.crypto.NodeTls;
+import org.alphadelta.node.bootstrap.GenesisFetcher;
+import org.alphadelta.node.bootstrap.GenesisStore;
+import org.alphadelta.node.p2p.HeapShare;
+import org.alphadelta.node.p2p.PeerInterceptor;
+import org.alphadelta.node.p2p.PeerSettings;
+import org.alphadelta.node.p2p.SentrySettings;
+import org.alphadelta.node.p2p.mesh.Peers;
+import org.alphadelta.node.runtime.ActorSystemRun;
+import org.alphadelta.node.runtime.NodeEnvironment;
+import org.alphadelta.node.runtime.Pairs;
+import org.alphadelta.protocol.genesis.FollowRule;
+import org.alphadelta.protocol.genesis.Pins;
+import org.alphadelta.protocol.wire.ListenAddress;
 
 /**
  * Runs only the parts of a node that fetch the genesis: connections, genesis store and fetcher. It

@@ -15,7 +15,7 @@ import org.alphadelta.harness.OperatorCommands;
 import org.alphadelta.harness.Simulated;
 import org.alphadelta.harness.Waiting;
 import org.alphadelta.harness.WireClient;
-import org.alphadelta.wire.PeerMessage;
+import org.alphadelta.protocol.wire.PeerMessage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.LongStream;
-import org.alphadelta.api.json.GenesisApi.PairJson;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.chain.ChainKind;
@@ -25,11 +24,12 @@ import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.OperatorCommands;
 import org.alphadelta.harness.ProposedUpgrade;
-import org.alphadelta.home.MainnetHandover;
-import org.alphadelta.store.chain.LevelBlockStore;
-import org.alphadelta.store.chain.StoreFiles;
-import org.alphadelta.store.disk.FileDisk;
-import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.node.api.json.GenesisApi.PairJson;
+import org.alphadelta.node.home.MainnetHandover;
+import org.alphadelta.storage.chain.LevelBlockStore;
+import org.alphadelta.storage.chain.StoreFiles;
+import org.alphadelta.storage.disk.FileDisk;
+import org.alphadelta.storage.disk.HomeLayout;
 
 /**
  * A stopped node that has a part of an upgrade before it. Its home can be restored any number of

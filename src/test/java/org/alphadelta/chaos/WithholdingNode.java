@@ -6,14 +6,14 @@ import org.alphadelta.app.NodeWiring;
 import org.alphadelta.cli.Shell;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.SignatureVerifier;
-import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
-import org.alphadelta.p2p.PeerConnection;
-import org.alphadelta.p2p.PeerInterceptor;
-import org.alphadelta.runtime.Pairs;
-import org.alphadelta.wire.GenesisMessage;
-import org.alphadelta.wire.PeerMessage;
+import org.alphadelta.node.p2p.PeerConnection;
+import org.alphadelta.node.p2p.PeerInterceptor;
+import org.alphadelta.node.runtime.Pairs;
+import org.alphadelta.protocol.genesis.SignedAttestation;
+import org.alphadelta.protocol.wire.GenesisMessage;
+import org.alphadelta.protocol.wire.PeerMessage;
 
 /**
  * A founder's node that neither stores nor sends its own attestation of the genesis, because it

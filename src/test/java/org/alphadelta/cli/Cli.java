@@ -18,11 +18,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.alphadelta.app.Upgrades;
 import org.alphadelta.cli.root.Commands;
-import org.alphadelta.config.BuildInfo;
-import org.alphadelta.crypto.QuickKeys;
+import org.alphadelta.core.crypto.QuickKeys;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.NodeEvents;
-import org.alphadelta.node.JournaledActors;
+import org.alphadelta.node.config.BuildInfo;
+import org.alphadelta.node.root.JournaledActors;
 import picocli.CommandLine;
 
 /** Runs commands in this process and captures their stdout, stderr and exit code. */

@@ -7,9 +7,9 @@ import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.util.Locale;
 import java.util.Optional;
-import org.alphadelta.api.json.EventApi.GapEventJson;
-import org.alphadelta.api.json.Json;
-import org.alphadelta.api.json.Topic;
+import org.alphadelta.node.api.json.EventApi.GapEventJson;
+import org.alphadelta.node.api.json.Json;
+import org.alphadelta.node.api.json.Topic;
 
 /** Generates the part of docs/reference/events.md that lists the topics and their fields. */
 final class EventsPage {

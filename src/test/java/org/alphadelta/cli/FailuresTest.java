@@ -2,9 +2,9 @@ package org.alphadelta.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.alphadelta.access.OperatorErrors;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.UnsafeState;
+import org.alphadelta.operator.access.OperatorErrors;
 import org.junit.jupiter.api.Test;
 
 class FailuresTest {

@@ -5,13 +5,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.alphadelta.TestFiles;
-import org.alphadelta.inspect.read.Forgery;
 import org.alphadelta.journal.JournalAnchor;
 import org.alphadelta.journal.JournalRecord;
-import org.alphadelta.store.disk.FileDisk;
-import org.alphadelta.store.disk.FormatFile;
-import org.alphadelta.store.disk.HomeLayout;
-import org.alphadelta.store.signing.JournalAnchorFile;
+import org.alphadelta.journal.inspect.read.Forgery;
+import org.alphadelta.storage.disk.FileDisk;
+import org.alphadelta.storage.disk.FormatFile;
+import org.alphadelta.storage.disk.HomeLayout;
+import org.alphadelta.storage.signing.JournalAnchorFile;
 
 /** Homes of stopped nodes that have a journal and nothing else. */
 public final class JournalHome {

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.lang.reflect.Field;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.alphadelta.api.routes.SampleMetrics;
-import org.alphadelta.config.ConfigKeys;
-import org.alphadelta.config.Setting;
 import org.alphadelta.core.ExitCode;
-import org.alphadelta.log.LogCode;
+import org.alphadelta.core.log.LogCode;
+import org.alphadelta.node.api.routes.SampleMetrics;
+import org.alphadelta.node.config.ConfigKeys;
+import org.alphadelta.node.config.Setting;
 import org.junit.jupiter.api.Test;
 
 /**

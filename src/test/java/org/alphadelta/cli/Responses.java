@@ -2,28 +2,28 @@ package org.alphadelta.cli;
 
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.api.json.ChainApi.KeyJson;
-import org.alphadelta.api.json.GovernanceApi.ElectorateJson;
-import org.alphadelta.api.json.GovernanceApi.RuleJson;
-import org.alphadelta.api.json.GovernanceApi.TallyJson;
-import org.alphadelta.api.json.GovernanceApi.ToleranceJson;
-import org.alphadelta.api.json.GovernanceApi.ValidatorJson;
-import org.alphadelta.api.json.NodeApi.ChainStatusJson;
-import org.alphadelta.api.json.NodeApi.ConditionJson;
-import org.alphadelta.api.json.NodeApi.GenesisStatusJson;
-import org.alphadelta.api.json.NodeApi.LivenessJson;
-import org.alphadelta.api.json.NodeApi.SeatJson;
-import org.alphadelta.api.json.NodeApi.StatusJson;
-import org.alphadelta.api.json.NodeApi.UpgradeJson;
-import org.alphadelta.api.json.RequestApi.ProblemJson;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GovernorBound;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.Role;
-import org.alphadelta.governance.Actors;
-import org.alphadelta.governance.ProposalStatus;
+import org.alphadelta.node.api.json.ChainApi.KeyJson;
+import org.alphadelta.node.api.json.GovernanceApi.ElectorateJson;
+import org.alphadelta.node.api.json.GovernanceApi.RuleJson;
+import org.alphadelta.node.api.json.GovernanceApi.TallyJson;
+import org.alphadelta.node.api.json.GovernanceApi.ToleranceJson;
+import org.alphadelta.node.api.json.GovernanceApi.ValidatorJson;
+import org.alphadelta.node.api.json.NodeApi.ChainStatusJson;
+import org.alphadelta.node.api.json.NodeApi.ConditionJson;
+import org.alphadelta.node.api.json.NodeApi.GenesisStatusJson;
+import org.alphadelta.node.api.json.NodeApi.LivenessJson;
+import org.alphadelta.node.api.json.NodeApi.SeatJson;
+import org.alphadelta.node.api.json.NodeApi.StatusJson;
+import org.alphadelta.node.api.json.NodeApi.UpgradeJson;
+import org.alphadelta.node.api.json.RequestApi.ProblemJson;
+import org.alphadelta.protocol.governance.Actors;
+import org.alphadelta.protocol.governance.ProposalStatus;
 
 /** Complete responses for a {@link StubServer}, with the values that tests vary as parameters. */
 public final class Responses {

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import org.alphadelta.api.json.Json;
+import org.alphadelta.node.api.json.Json;
 
 /** An HTTP server that returns the responses that a test has set, and records the requests. */
 public final class StubServer implements AutoCloseable {

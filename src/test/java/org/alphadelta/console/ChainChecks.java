@@ -8,10 +8,10 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
 import java.util.regex.Pattern;
-import org.alphadelta.client.NodeHttpClient;
 import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.ledger.SignedTransaction;
-import org.alphadelta.ledger.TestChains;
+import org.alphadelta.operator.client.NodeHttpClient;
+import org.alphadelta.protocol.ledger.TestChains;
+import org.alphadelta.protocol.ledger.transaction.SignedTransaction;
 
 /** The pages about validators, blocks, transactions and accounts, and the search field. */
 final class ChainChecks implements PageChecks {

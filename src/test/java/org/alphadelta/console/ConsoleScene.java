@@ -6,16 +6,16 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import org.alphadelta.api.json.ChainApi.HeadJson;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.harness.ChainTiming;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.ProposedUpgrade;
-import org.alphadelta.ledger.Payload;
-import org.alphadelta.ledger.SignedTransaction;
-import org.alphadelta.ledger.Transaction;
+import org.alphadelta.node.api.json.ChainApi.HeadJson;
+import org.alphadelta.protocol.ledger.transaction.Payload;
+import org.alphadelta.protocol.ledger.transaction.SignedTransaction;
+import org.alphadelta.protocol.ledger.transaction.Transaction;
 import org.jspecify.annotations.Nullable;
 
 /** A devnet of four governors on its way through an upgrade, and the browser that looks at it. */

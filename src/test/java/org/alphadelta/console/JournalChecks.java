@@ -14,11 +14,11 @@ import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import org.alphadelta.cli.JournalHome;
-import org.alphadelta.inspect.Histories;
-import org.alphadelta.inspect.explain.BadNight;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.NodeEvent;
 import org.alphadelta.journal.Streams;
+import org.alphadelta.journal.inspect.Histories;
+import org.alphadelta.journal.inspect.explain.BadNight;
 import org.jspecify.annotations.Nullable;
 
 /** The journal page: on a node, on that node's home, and on a long journal with a gap. */

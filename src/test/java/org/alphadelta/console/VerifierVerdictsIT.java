@@ -2,12 +2,12 @@ package org.alphadelta.console;
 
 import static org.alphadelta.Records.with;
 import static org.alphadelta.core.Hashes.hash;
-import static org.alphadelta.genesis.CertificateSamples.GOOD;
-import static org.alphadelta.genesis.CertificateSamples.PINS;
-import static org.alphadelta.ledger.SplitChains.ALPHA_SPLIT;
-import static org.alphadelta.ledger.SplitChains.CHAINS;
-import static org.alphadelta.ledger.SplitChains.DELTA_SPLIT;
-import static org.alphadelta.ledger.SplitChains.PAIR;
+import static org.alphadelta.protocol.genesis.CertificateSamples.GOOD;
+import static org.alphadelta.protocol.genesis.CertificateSamples.PINS;
+import static org.alphadelta.protocol.ledger.SplitChains.ALPHA_SPLIT;
+import static org.alphadelta.protocol.ledger.SplitChains.CHAINS;
+import static org.alphadelta.protocol.ledger.SplitChains.DELTA_SPLIT;
+import static org.alphadelta.protocol.ledger.SplitChains.PAIR;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -20,9 +20,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.alphadelta.api.console.VerifierFiles;
-import org.alphadelta.client.ProofCase;
-import org.alphadelta.config.PinFile;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.MerkleTree;
@@ -39,26 +36,29 @@ import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.Header;
-import org.alphadelta.crypto.Ed25519;
-import org.alphadelta.genesis.CertificateSamples;
-import org.alphadelta.genesis.ChangedUpgrade;
-import org.alphadelta.genesis.Pins;
-import org.alphadelta.genesis.RepricedUpgrade;
-import org.alphadelta.genesis.Trust;
-import org.alphadelta.genesis.UpgradeCertificate;
-import org.alphadelta.genesis.UpgradeCertificates;
-import org.alphadelta.genesis.UpgradeVerdict;
-import org.alphadelta.governance.Actors;
-import org.alphadelta.ledger.Account;
-import org.alphadelta.ledger.Block;
-import org.alphadelta.ledger.CertifiedBlock;
-import org.alphadelta.ledger.ChainTrust;
-import org.alphadelta.ledger.CommitteeChange;
-import org.alphadelta.ledger.Mappings;
-import org.alphadelta.ledger.SplitProof;
-import org.alphadelta.ledger.StateProof;
-import org.alphadelta.ledger.TestChains;
-import org.alphadelta.runtime.Pairs;
+import org.alphadelta.core.crypto.Ed25519;
+import org.alphadelta.node.api.console.VerifierFiles;
+import org.alphadelta.node.config.PinFile;
+import org.alphadelta.node.runtime.Pairs;
+import org.alphadelta.operator.client.ProofCase;
+import org.alphadelta.protocol.genesis.CertificateSamples;
+import org.alphadelta.protocol.genesis.ChangedUpgrade;
+import org.alphadelta.protocol.genesis.Pins;
+import org.alphadelta.protocol.genesis.RepricedUpgrade;
+import org.alphadelta.protocol.genesis.Trust;
+import org.alphadelta.protocol.genesis.UpgradeCertificate;
+import org.alphadelta.protocol.genesis.UpgradeCertificates;
+import org.alphadelta.protocol.genesis.UpgradeVerdict;
+import org.alphadelta.protocol.governance.Actors;
+import org.alphadelta.protocol.ledger.TestChains;
+import org.alphadelta.protocol.ledger.block.Block;
+import org.alphadelta.protocol.ledger.block.CertifiedBlock;
+import org.alphadelta.protocol.ledger.proof.ChainTrust;
+import org.alphadelta.protocol.ledger.proof.CommitteeChange;
+import org.alphadelta.protocol.ledger.proof.SplitProof;
+import org.alphadelta.protocol.ledger.state.Account;
+import org.alphadelta.protocol.ledger.state.Mappings;
+import org.alphadelta.protocol.ledger.state.StateProof;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -313,7 +313,7 @@ class VerifierVerdictsIT {
 
   /** {@code LightClientTest} expects the same verdicts of the commands. */
   @ParameterizedTest
-  @MethodSource("org.alphadelta.client.ProofCase#all")
+  @MethodSource("org.alphadelta.operator.client.ProofCase#all")
   void onEverythingThatNodesShow(ProofCase one) {
     String verdict =
         call(

@@ -18,8 +18,8 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Vectors;
-import org.alphadelta.ledger.Account;
-import org.alphadelta.ledger.StateProof;
+import org.alphadelta.protocol.ledger.state.Account;
+import org.alphadelta.protocol.ledger.state.StateProof;
 
 /** The verifier believes an honest node, and refuses one whose responses the test has forged. */
 final class VerifyChecks implements PageChecks {

@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import org.alphadelta.api.json.ChainApi.BlockJson;
-import org.alphadelta.api.json.ChainApi.HeaderJson;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.BlockId;
-import org.alphadelta.ledger.ChainState;
+import org.alphadelta.node.api.json.ChainApi.BlockJson;
+import org.alphadelta.node.api.json.ChainApi.HeaderJson;
+import org.alphadelta.protocol.ledger.state.ChainState;
 
 /**
  * Works out from blocks alone which accounts one chain, Alpha or Delta, must have on both sides of

@@ -6,14 +6,14 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.alphadelta.api.json.ChainApi.BlockJson;
-import org.alphadelta.api.json.ChainApi.TransactionJson;
-import org.alphadelta.api.json.ChainApi.TransferJson;
-import org.alphadelta.api.json.GenesisApi.GenesisJson;
-import org.alphadelta.api.json.GenesisApi.ParametersJson;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.ledger.Account;
+import org.alphadelta.node.api.json.ChainApi.BlockJson;
+import org.alphadelta.node.api.json.ChainApi.TransactionJson;
+import org.alphadelta.node.api.json.ChainApi.TransferJson;
+import org.alphadelta.node.api.json.GenesisApi.GenesisJson;
+import org.alphadelta.node.api.json.GenesisApi.ParametersJson;
+import org.alphadelta.protocol.ledger.state.Account;
 
 /**
  * The accounts that a chain must have after some blocks. The arithmetic is independent of the

@@ -10,11 +10,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import org.alphadelta.client.NodeHttpClient;
-import org.alphadelta.config.PinFile;
 import org.alphadelta.core.OperatorError;
-import org.alphadelta.genesis.Pins;
-import org.alphadelta.wire.ListenAddress;
+import org.alphadelta.node.config.PinFile;
+import org.alphadelta.operator.client.NodeHttpClient;
+import org.alphadelta.protocol.genesis.Pins;
+import org.alphadelta.protocol.wire.ListenAddress;
 
 /**
  * A real node, {@code adn start} in a process of its own with the usual heap, that has keys, pins

@@ -10,8 +10,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.alphadelta.core.chain.GenesisPairId;
-import org.alphadelta.crypto.KeyPair;
-import org.alphadelta.wire.PeerMessage;
+import org.alphadelta.core.crypto.KeyPair;
+import org.alphadelta.protocol.wire.PeerMessage;
 
 /**
  * A passive peer that stays connected to every validator and records the signatures that it

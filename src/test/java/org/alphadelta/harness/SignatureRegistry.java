@@ -9,18 +9,18 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.alphadelta.consensus.message.ConsensusMessage;
-import org.alphadelta.consensus.message.OwnMessage;
-import org.alphadelta.consensus.message.PolkaCertificate;
-import org.alphadelta.consensus.message.Position;
-import org.alphadelta.consensus.message.SignedProposal;
-import org.alphadelta.consensus.message.SignedVote;
-import org.alphadelta.consensus.message.SigningStep;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.protocol.consensus.message.ConsensusMessage;
+import org.alphadelta.protocol.consensus.message.OwnMessage;
+import org.alphadelta.protocol.consensus.message.PolkaCertificate;
+import org.alphadelta.protocol.consensus.message.Position;
+import org.alphadelta.protocol.consensus.message.SignedProposal;
+import org.alphadelta.protocol.consensus.message.SignedVote;
+import org.alphadelta.protocol.consensus.message.SigningStep;
 
 /**
  * Records the committee's signatures seen on the wire, by key and consensus step. Two different

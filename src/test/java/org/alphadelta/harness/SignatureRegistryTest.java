@@ -4,12 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.consensus.message.ConsensusMessage;
-import org.alphadelta.consensus.message.Position;
-import org.alphadelta.consensus.message.SignedVote;
-import org.alphadelta.consensus.message.SigningStep;
-import org.alphadelta.consensus.message.Vote;
-import org.alphadelta.consensus.message.VoteType;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Sha256;
@@ -19,8 +13,14 @@ import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.Member;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.Role;
-import org.alphadelta.crypto.Ed25519;
-import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.core.crypto.Ed25519;
+import org.alphadelta.core.crypto.KeyPair;
+import org.alphadelta.protocol.consensus.message.ConsensusMessage;
+import org.alphadelta.protocol.consensus.message.Position;
+import org.alphadelta.protocol.consensus.message.SignedVote;
+import org.alphadelta.protocol.consensus.message.SigningStep;
+import org.alphadelta.protocol.consensus.message.Vote;
+import org.alphadelta.protocol.consensus.message.VoteType;
 import org.junit.jupiter.api.Test;
 
 class SignatureRegistryTest {

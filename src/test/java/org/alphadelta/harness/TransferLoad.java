@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import org.alphadelta.client.NodeHttpClient;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.operator.client.NodeHttpClient;
 
 /**
  * Continuously sends transfers between validators through their admin ports. Rejected transfers are

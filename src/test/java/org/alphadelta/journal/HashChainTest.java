@@ -13,9 +13,9 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.NetworkId;
-import org.alphadelta.genesis.GenesisEvent;
-import org.alphadelta.governance.Ballot;
-import org.alphadelta.governance.GovernorEvent;
+import org.alphadelta.protocol.genesis.GenesisEvent;
+import org.alphadelta.protocol.governance.Ballot;
+import org.alphadelta.protocol.governance.governor.GovernorEvent;
 import org.junit.jupiter.api.Test;
 
 class HashChainTest {

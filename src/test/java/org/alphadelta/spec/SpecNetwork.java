@@ -1,6 +1,6 @@
 package org.alphadelta.spec;
 
-import static org.alphadelta.governance.Actors.v;
+import static org.alphadelta.protocol.governance.Actors.v;
 
 import java.util.List;
 import java.util.Map;
@@ -16,16 +16,16 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.NetworkId;
-import org.alphadelta.genesis.Genesis;
-import org.alphadelta.genesis.GenesisAccount;
-import org.alphadelta.genesis.GenesisGenerator;
-import org.alphadelta.genesis.GenesisPair;
-import org.alphadelta.genesis.GenesisParameters;
-import org.alphadelta.governance.Actors;
-import org.alphadelta.governance.Application;
-import org.alphadelta.governance.ProposalTerms;
-import org.alphadelta.governance.ValidatorChange;
-import org.alphadelta.ledger.TestChains;
+import org.alphadelta.protocol.genesis.Genesis;
+import org.alphadelta.protocol.genesis.GenesisAccount;
+import org.alphadelta.protocol.genesis.GenesisGenerator;
+import org.alphadelta.protocol.genesis.GenesisPair;
+import org.alphadelta.protocol.genesis.GenesisParameters;
+import org.alphadelta.protocol.governance.Actors;
+import org.alphadelta.protocol.governance.Application;
+import org.alphadelta.protocol.governance.ProposalTerms;
+import org.alphadelta.protocol.governance.ValidatorChange;
+import org.alphadelta.protocol.ledger.TestChains;
 
 /** The real keys, genesis and proposals behind the constants of the specification. */
 final class SpecNetwork {

@@ -1,6 +1,6 @@
 package org.alphadelta.spec;
 
-import static org.alphadelta.governance.Actors.v;
+import static org.alphadelta.protocol.governance.Actors.v;
 import static org.alphadelta.spec.SpecNetwork.ACTIVATION_AGE;
 import static org.alphadelta.spec.SpecNetwork.BYZANTINE;
 import static org.alphadelta.spec.SpecNetwork.keys;
@@ -19,26 +19,26 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.GenesisPairId;
-import org.alphadelta.governance.Actors;
-import org.alphadelta.governance.Approval;
-import org.alphadelta.governance.Ballot;
-import org.alphadelta.governance.ChangeProposal;
-import org.alphadelta.governance.ChangeStatus;
-import org.alphadelta.governance.ClosedAt;
-import org.alphadelta.governance.GovernanceContext;
-import org.alphadelta.governance.GovernanceOutcome;
-import org.alphadelta.governance.GovernanceState;
-import org.alphadelta.governance.Proposal;
-import org.alphadelta.governance.ProposalStatus;
-import org.alphadelta.governance.ProposalTerms;
-import org.alphadelta.governance.ValidatorChange;
-import org.alphadelta.ledger.BlockBuilder;
-import org.alphadelta.ledger.BuiltBlock;
-import org.alphadelta.ledger.Payload;
-import org.alphadelta.ledger.SignedTransaction;
-import org.alphadelta.ledger.TestChains;
-import org.alphadelta.ledger.Transaction;
-import org.alphadelta.ledger.TransactionRules;
+import org.alphadelta.protocol.governance.Actors;
+import org.alphadelta.protocol.governance.Approval;
+import org.alphadelta.protocol.governance.Ballot;
+import org.alphadelta.protocol.governance.ChangeProposal;
+import org.alphadelta.protocol.governance.ChangeStatus;
+import org.alphadelta.protocol.governance.ClosedAt;
+import org.alphadelta.protocol.governance.GovernanceContext;
+import org.alphadelta.protocol.governance.GovernanceOutcome;
+import org.alphadelta.protocol.governance.GovernanceState;
+import org.alphadelta.protocol.governance.Proposal;
+import org.alphadelta.protocol.governance.ProposalStatus;
+import org.alphadelta.protocol.governance.ProposalTerms;
+import org.alphadelta.protocol.governance.ValidatorChange;
+import org.alphadelta.protocol.ledger.BlockBuilder;
+import org.alphadelta.protocol.ledger.BuiltBlock;
+import org.alphadelta.protocol.ledger.TestChains;
+import org.alphadelta.protocol.ledger.TransactionRules;
+import org.alphadelta.protocol.ledger.transaction.Payload;
+import org.alphadelta.protocol.ledger.transaction.SignedTransaction;
+import org.alphadelta.protocol.ledger.transaction.Transaction;
 
 /**
  * Replays {@code Voting.tla} with signed transactions in real blocks. In each state it also offers

@@ -11,10 +11,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.alphadelta.api.json.GenesisApi.PairJson;
-import org.alphadelta.api.json.Json;
-import org.alphadelta.api.json.NodeApi.ChainStatusJson;
-import org.alphadelta.api.json.NodeApi.StatusJson;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Sha256;
@@ -22,7 +18,11 @@ import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
-import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.core.crypto.KeyPair;
+import org.alphadelta.node.api.json.GenesisApi.PairJson;
+import org.alphadelta.node.api.json.Json;
+import org.alphadelta.node.api.json.NodeApi.ChainStatusJson;
+import org.alphadelta.node.api.json.NodeApi.StatusJson;
 
 /** Builds node responses that have only the components that a test needs. */
 public final class Fixture {

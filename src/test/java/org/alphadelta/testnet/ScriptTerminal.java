@@ -5,8 +5,8 @@ import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.Typed;
 import org.alphadelta.cli.VotePreflight;
 import org.alphadelta.cli.root.Commands;
-import org.alphadelta.config.BuildInfo;
 import org.alphadelta.journal.NodeEvents;
+import org.alphadelta.node.config.BuildInfo;
 import picocli.CommandLine;
 
 /** Types {@code testnet} commands as a script would. */

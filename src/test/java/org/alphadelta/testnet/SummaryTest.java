@@ -6,8 +6,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.api.json.Json;
 import org.alphadelta.harness.LiveMember;
+import org.alphadelta.node.api.json.Json;
 import org.junit.jupiter.api.Test;
 
 class SummaryTest {

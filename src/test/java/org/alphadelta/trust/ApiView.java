@@ -9,22 +9,22 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
-import org.alphadelta.api.json.ChainApi.BlockJson;
-import org.alphadelta.api.json.ChainApi.ChainIdJson;
-import org.alphadelta.api.json.ChainApi.HeadJson;
-import org.alphadelta.api.json.GenesisApi.AttestationJson;
-import org.alphadelta.api.json.GenesisApi.GenesisCertificateJson;
-import org.alphadelta.api.json.GenesisApi.GenesisPairJson;
-import org.alphadelta.api.json.GenesisApi.PairJson;
-import org.alphadelta.api.json.GenesisApi.UpgradeCertificateJson;
-import org.alphadelta.api.json.Json;
-import org.alphadelta.api.json.StateApi;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.chain.Address;
-import org.alphadelta.genesis.SignedAttestation;
-import org.alphadelta.genesis.UpgradeCertificate;
-import org.alphadelta.ledger.Mappings;
-import org.alphadelta.ledger.tree.StateKey;
+import org.alphadelta.node.api.json.ChainApi.BlockJson;
+import org.alphadelta.node.api.json.ChainApi.ChainIdJson;
+import org.alphadelta.node.api.json.ChainApi.HeadJson;
+import org.alphadelta.node.api.json.GenesisApi.AttestationJson;
+import org.alphadelta.node.api.json.GenesisApi.GenesisCertificateJson;
+import org.alphadelta.node.api.json.GenesisApi.GenesisPairJson;
+import org.alphadelta.node.api.json.GenesisApi.PairJson;
+import org.alphadelta.node.api.json.GenesisApi.UpgradeCertificateJson;
+import org.alphadelta.node.api.json.Json;
+import org.alphadelta.node.api.json.StateApi;
+import org.alphadelta.protocol.genesis.SignedAttestation;
+import org.alphadelta.protocol.genesis.UpgradeCertificate;
+import org.alphadelta.protocol.ledger.state.Mappings;
+import org.alphadelta.protocol.ledger.tree.StateKey;
 
 /** What a node's public API says about the newest blocks of a generation, and about one account. */
 record ApiView(

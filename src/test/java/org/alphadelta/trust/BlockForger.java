@@ -5,8 +5,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
-import org.alphadelta.consensus.message.CommitCertificate;
-import org.alphadelta.consensus.message.VoteSignature;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.BlockId;
@@ -14,11 +12,13 @@ import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.core.chain.Member;
 import org.alphadelta.core.chain.Role;
-import org.alphadelta.ledger.Account;
-import org.alphadelta.ledger.Block;
-import org.alphadelta.ledger.CertifiedBlock;
-import org.alphadelta.ledger.ChainState;
-import org.alphadelta.ledger.TestChains;
+import org.alphadelta.protocol.consensus.message.CommitCertificate;
+import org.alphadelta.protocol.consensus.message.VoteSignature;
+import org.alphadelta.protocol.ledger.TestChains;
+import org.alphadelta.protocol.ledger.block.Block;
+import org.alphadelta.protocol.ledger.block.CertifiedBlock;
+import org.alphadelta.protocol.ledger.state.Account;
+import org.alphadelta.protocol.ledger.state.ChainState;
 
 /** Extends the chains of one generation with whatever blocks the adversary's keys can sign. */
 record BlockForger(Keyring keys, int index, NamedRandom dice) {

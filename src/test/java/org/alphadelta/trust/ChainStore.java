@@ -3,10 +3,10 @@ package org.alphadelta.trust;
 import java.util.Optional;
 import org.alphadelta.chaos.engine.SimStore;
 import org.alphadelta.core.chain.Committee;
-import org.alphadelta.ledger.BlockBatch;
-import org.alphadelta.ledger.ChainHead;
-import org.alphadelta.ledger.ChainState;
-import org.alphadelta.ledger.SplitProof;
+import org.alphadelta.protocol.ledger.ChainHead;
+import org.alphadelta.protocol.ledger.block.BlockBatch;
+import org.alphadelta.protocol.ledger.proof.SplitProof;
+import org.alphadelta.protocol.ledger.state.ChainState;
 
 /** A block store in memory that also keeps its state and its split. */
 final class ChainStore extends SimStore {

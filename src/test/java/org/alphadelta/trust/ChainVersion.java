@@ -14,16 +14,16 @@ import org.alphadelta.core.chain.BlockTree;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.Header;
-import org.alphadelta.ledger.BlockPin;
-import org.alphadelta.ledger.CertifiedBlock;
-import org.alphadelta.ledger.ChainOrigin;
-import org.alphadelta.ledger.ChainState;
-import org.alphadelta.ledger.CommitteeChange;
-import org.alphadelta.ledger.History;
-import org.alphadelta.ledger.SplitProof;
-import org.alphadelta.ledger.StateSnapshot;
-import org.alphadelta.ledger.sync.AncestorQuery;
-import org.alphadelta.ledger.tree.StateTree;
+import org.alphadelta.protocol.ledger.BlockPin;
+import org.alphadelta.protocol.ledger.ChainOrigin;
+import org.alphadelta.protocol.ledger.block.CertifiedBlock;
+import org.alphadelta.protocol.ledger.proof.CommitteeChange;
+import org.alphadelta.protocol.ledger.proof.History;
+import org.alphadelta.protocol.ledger.proof.SplitProof;
+import org.alphadelta.protocol.ledger.proof.StateSnapshot;
+import org.alphadelta.protocol.ledger.state.ChainState;
+import org.alphadelta.protocol.ledger.sync.AncestorQuery;
+import org.alphadelta.protocol.ledger.tree.StateTree;
 
 /** The true or a forged version of one chain. A forged version may skip heights. */
 record ChainVersion(ChainOrigin origin, NavigableMap<Long, Step> steps) {

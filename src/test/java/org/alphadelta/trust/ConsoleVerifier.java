@@ -14,10 +14,10 @@ import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.alphadelta.NodeJs;
-import org.alphadelta.api.console.VerifierFiles;
-import org.alphadelta.config.PinFile;
 import org.alphadelta.core.chain.Address;
-import org.alphadelta.genesis.Pins;
+import org.alphadelta.node.api.console.VerifierFiles;
+import org.alphadelta.node.config.PinFile;
+import org.alphadelta.protocol.genesis.Pins;
 
 /** The modules of the console's saved verifier, in one Node.js process. */
 final class ConsoleVerifier implements AutoCloseable {

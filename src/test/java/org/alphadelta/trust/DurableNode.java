@@ -9,17 +9,17 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.alphadelta.bootstrap.FetcherJournal;
 import org.alphadelta.chaos.engine.FaultyDisk;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.Header;
-import org.alphadelta.genesis.GenesisPair;
-import org.alphadelta.genesis.Pins;
-import org.alphadelta.store.disk.Disk;
-import org.alphadelta.store.disk.HomeLayout;
-import org.alphadelta.store.genesis.CachedGenesis;
-import org.alphadelta.store.genesis.GenesisCache;
+import org.alphadelta.node.bootstrap.FetcherJournal;
+import org.alphadelta.protocol.genesis.GenesisPair;
+import org.alphadelta.protocol.genesis.Pins;
+import org.alphadelta.storage.disk.Disk;
+import org.alphadelta.storage.disk.HomeLayout;
+import org.alphadelta.storage.genesis.CachedGenesis;
+import org.alphadelta.storage.genesis.GenesisCache;
 
 /** What a node keeps over restarts: its settings, its disk, its journal and its blocks. */
 final class DurableNode {

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.alphadelta.core.chain.GenesisPairId;
-import org.alphadelta.wire.PeerMessage;
+import org.alphadelta.protocol.wire.PeerMessage;
 
 /**
  * A peer that answers within half a second. The victim must never drop it.

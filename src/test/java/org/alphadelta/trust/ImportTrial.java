@@ -9,7 +9,7 @@ import java.util.Set;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
-import org.alphadelta.wire.PeerClass;
+import org.alphadelta.protocol.wire.PeerClass;
 
 /**
  * A new member imports the genesis of an upgrade before its activation. While the proposal can

@@ -9,11 +9,11 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.alphadelta.core.chain.GenesisPairId;
-import org.alphadelta.genesis.Pins;
-import org.alphadelta.genesis.UpgradeCertificates;
-import org.alphadelta.store.chain.SnapshotFiles;
-import org.alphadelta.wire.PeerClass;
-import org.alphadelta.wire.PeerMessage;
+import org.alphadelta.protocol.genesis.Pins;
+import org.alphadelta.protocol.genesis.UpgradeCertificates;
+import org.alphadelta.protocol.wire.PeerClass;
+import org.alphadelta.protocol.wire.PeerMessage;
+import org.alphadelta.storage.chain.snapshot.SnapshotFiles;
 
 /**
  * One node joins among liars. With a recent pin it must finish, however late the honest peer is.

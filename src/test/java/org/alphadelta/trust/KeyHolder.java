@@ -5,7 +5,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.alphadelta.wire.PeerClass;
+import org.alphadelta.protocol.wire.PeerClass;
 
 /** Knows the whole truth, holds the keys of a {@link Keyring}, and runs any number of peers. */
 record KeyHolder(NetworkStory truth, Keyring keys, NamedRandom dice, Coverage coverage) {

@@ -10,7 +10,7 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Quorum;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.Role;
-import org.alphadelta.governance.Actors;
+import org.alphadelta.protocol.governance.Actors;
 
 /**
  * The adversary's keys: its own, every key that has left, and the tolerated number of current keys.

@@ -14,13 +14,13 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.GenesisPairId;
-import org.alphadelta.genesis.SignedAttestation;
-import org.alphadelta.genesis.UpgradeCertificate;
-import org.alphadelta.ledger.sync.ChangePage;
-import org.alphadelta.wire.GenesisMessage;
-import org.alphadelta.wire.PeerClass;
-import org.alphadelta.wire.PeerMessage;
-import org.alphadelta.wire.StateMessage;
+import org.alphadelta.protocol.genesis.SignedAttestation;
+import org.alphadelta.protocol.genesis.UpgradeCertificate;
+import org.alphadelta.protocol.ledger.sync.ChangePage;
+import org.alphadelta.protocol.wire.GenesisMessage;
+import org.alphadelta.protocol.wire.PeerClass;
+import org.alphadelta.protocol.wire.PeerMessage;
+import org.alphadelta.protocol.wire.StateMessage;
 
 /**
  * One of the adversary's peers. On each connection it picks a story, a pace, and how often it mixes

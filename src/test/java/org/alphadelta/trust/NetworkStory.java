@@ -8,8 +8,8 @@ import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.core.chain.NetworkId;
-import org.alphadelta.genesis.Inheritance;
-import org.alphadelta.genesis.UpgradeCertificate;
+import org.alphadelta.protocol.genesis.Inheritance;
+import org.alphadelta.protocol.genesis.UpgradeCertificate;
 
 /** The truth about a network, or a forgery of it: its generations, oldest first. */
 record NetworkStory(List<PairVersion> generations) {

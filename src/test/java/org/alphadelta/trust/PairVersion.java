@@ -8,11 +8,11 @@ import java.util.Optional;
 import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
-import org.alphadelta.genesis.GenesisPair;
-import org.alphadelta.genesis.Inheritance;
-import org.alphadelta.genesis.SignedAttestation;
-import org.alphadelta.genesis.UpgradeCertificate;
-import org.alphadelta.ledger.sync.PairSnapshot;
+import org.alphadelta.protocol.genesis.GenesisPair;
+import org.alphadelta.protocol.genesis.Inheritance;
+import org.alphadelta.protocol.genesis.SignedAttestation;
+import org.alphadelta.protocol.genesis.UpgradeCertificate;
+import org.alphadelta.protocol.ledger.sync.PairSnapshot;
 
 /** The true or a forged version of a chain pair, with the certificate of its upgrade. */
 record PairVersion(

@@ -9,16 +9,16 @@ import org.alphadelta.core.Hashes;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
-import org.alphadelta.p2p.Peer;
-import org.alphadelta.p2p.PeerClassification;
-import org.alphadelta.p2p.PeerConnection;
-import org.alphadelta.p2p.Recipient;
-import org.alphadelta.runtime.SignatureChecks;
-import org.alphadelta.wire.GenesisMessage;
-import org.alphadelta.wire.PeerClass;
-import org.alphadelta.wire.PeerMessage;
-import org.alphadelta.wire.Scope;
-import org.alphadelta.wire.Wanted;
+import org.alphadelta.node.p2p.Peer;
+import org.alphadelta.node.p2p.PeerClassification;
+import org.alphadelta.node.p2p.PeerConnection;
+import org.alphadelta.node.p2p.Recipient;
+import org.alphadelta.node.runtime.SignatureChecks;
+import org.alphadelta.protocol.wire.GenesisMessage;
+import org.alphadelta.protocol.wire.PeerClass;
+import org.alphadelta.protocol.wire.PeerMessage;
+import org.alphadelta.protocol.wire.Scope;
+import org.alphadelta.protocol.wire.Wanted;
 
 /** One connection of a {@link NodeRun}, as its peer sees it. */
 final class PeerEnd {

@@ -4,7 +4,7 @@ import static org.alphadelta.core.chain.ChainKind.ALPHA;
 import static org.alphadelta.core.chain.ChainKind.DELTA;
 
 import java.util.Map;
-import org.alphadelta.genesis.Pins;
+import org.alphadelta.protocol.genesis.Pins;
 
 /**
  * A true pin file.

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.GenesisPairId;
-import org.alphadelta.wire.PeerClass;
-import org.alphadelta.wire.PeerMessage;
+import org.alphadelta.protocol.wire.PeerClass;
+import org.alphadelta.protocol.wire.PeerMessage;
 
 /** The other end of a victim's connections. Times are in ticks of {@link VirtualActors}. */
 interface Remote {

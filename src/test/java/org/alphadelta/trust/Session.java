@@ -4,7 +4,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
 import org.alphadelta.core.chain.GenesisPairId;
-import org.alphadelta.wire.PeerMessage;
+import org.alphadelta.protocol.wire.PeerMessage;
 
 /** Connects a node to a {@link Remote} again and again, and carries their messages in order. */
 final class Session {

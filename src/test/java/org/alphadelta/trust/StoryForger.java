@@ -17,19 +17,19 @@ import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.Member;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.Role;
-import org.alphadelta.genesis.Attestation;
-import org.alphadelta.genesis.Genesis;
-import org.alphadelta.genesis.GenesisGenerator;
-import org.alphadelta.genesis.GenesisPair;
-import org.alphadelta.genesis.SignedAttestation;
-import org.alphadelta.genesis.UpgradeCertificate;
-import org.alphadelta.governance.Actors;
-import org.alphadelta.governance.Ballot;
-import org.alphadelta.governance.ProposalTerms;
-import org.alphadelta.ledger.Payload;
-import org.alphadelta.ledger.SignedTransaction;
-import org.alphadelta.ledger.TestChains;
-import org.alphadelta.ledger.Transaction;
+import org.alphadelta.protocol.genesis.Attestation;
+import org.alphadelta.protocol.genesis.Genesis;
+import org.alphadelta.protocol.genesis.GenesisGenerator;
+import org.alphadelta.protocol.genesis.GenesisPair;
+import org.alphadelta.protocol.genesis.SignedAttestation;
+import org.alphadelta.protocol.genesis.UpgradeCertificate;
+import org.alphadelta.protocol.governance.Actors;
+import org.alphadelta.protocol.governance.Ballot;
+import org.alphadelta.protocol.governance.ProposalTerms;
+import org.alphadelta.protocol.ledger.TestChains;
+import org.alphadelta.protocol.ledger.transaction.Payload;
+import org.alphadelta.protocol.ledger.transaction.SignedTransaction;
+import org.alphadelta.protocol.ledger.transaction.Transaction;
 
 /**
  * Composes false stories that leave the truth in one generation. The genesis, the attestations,

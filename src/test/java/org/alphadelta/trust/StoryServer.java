@@ -9,14 +9,14 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.codec.Canonical;
-import org.alphadelta.ledger.sync.AncestorQuery;
-import org.alphadelta.ledger.sync.ChangePage;
-import org.alphadelta.ledger.tree.StateOutline;
-import org.alphadelta.ledger.tree.StatePartitioner;
-import org.alphadelta.runtime.Pairs;
-import org.alphadelta.wire.GenesisMessage;
-import org.alphadelta.wire.PeerMessage;
-import org.alphadelta.wire.StateMessage;
+import org.alphadelta.node.runtime.Pairs;
+import org.alphadelta.protocol.ledger.sync.AncestorQuery;
+import org.alphadelta.protocol.ledger.sync.ChangePage;
+import org.alphadelta.protocol.ledger.tree.StateOutline;
+import org.alphadelta.protocol.ledger.tree.StatePartitioner;
+import org.alphadelta.protocol.wire.GenesisMessage;
+import org.alphadelta.protocol.wire.PeerMessage;
+import org.alphadelta.protocol.wire.StateMessage;
 
 /** Answers peer requests from one story, as a node would if that story were true. */
 final class StoryServer {

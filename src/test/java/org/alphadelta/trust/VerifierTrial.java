@@ -11,14 +11,14 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.alphadelta.api.json.ChainApi;
-import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.Cli;
-import org.alphadelta.config.PinFile;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.genesis.UpgradeCertificate;
+import org.alphadelta.node.api.json.ChainApi;
+import org.alphadelta.node.api.json.Json;
+import org.alphadelta.node.config.PinFile;
+import org.alphadelta.protocol.genesis.UpgradeCertificate;
 
 /**
  * One source answers a verifier that has no other peer. The truth must pass with any pin. A lie

@@ -4,17 +4,19 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.alphadelta.bench.load.BenchChain;
+import org.alphadelta.bench.load.Senders;
 import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.crypto.KeyPair;
-import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.core.crypto.KeyPair;
 import org.alphadelta.harness.LiveNetwork;
-import org.alphadelta.ledger.AlphaView;
-import org.alphadelta.ledger.ChainHead;
-import org.alphadelta.ledger.LedgerStep;
-import org.alphadelta.ledger.SignedTransaction;
-import org.alphadelta.ledger.StoredAlphaView;
-import org.alphadelta.store.chain.LevelBlockStore;
-import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.protocol.genesis.GenesisPair;
+import org.alphadelta.protocol.ledger.AlphaView;
+import org.alphadelta.protocol.ledger.ChainHead;
+import org.alphadelta.protocol.ledger.LedgerStep;
+import org.alphadelta.protocol.ledger.StoredAlphaView;
+import org.alphadelta.protocol.ledger.transaction.SignedTransaction;
+import org.alphadelta.storage.chain.LevelBlockStore;
+import org.alphadelta.storage.disk.HomeLayout;
 
 /**
  * Writes blocks into the home of a network's stopped first validator, as if the other members had

@@ -24,13 +24,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.alphadelta.api.json.HistoryApi.SignaturesJson;
-import org.alphadelta.api.json.Json;
-import org.alphadelta.api.json.NodeApi.MachineJson;
-import org.alphadelta.api.json.NodeApi.SeatJson;
-import org.alphadelta.api.json.NodeApi.StatusJson;
 import org.alphadelta.core.Hash;
-import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.core.crypto.KeyPair;
+import org.alphadelta.core.log.LogCode;
 import org.alphadelta.harness.Launch;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
@@ -38,7 +34,11 @@ import org.alphadelta.harness.OperatorCommands;
 import org.alphadelta.harness.Ports;
 import org.alphadelta.harness.Postgres;
 import org.alphadelta.harness.Waiting;
-import org.alphadelta.log.LogCode;
+import org.alphadelta.node.api.json.HistoryApi.SignaturesJson;
+import org.alphadelta.node.api.json.Json;
+import org.alphadelta.node.api.json.NodeApi.MachineJson;
+import org.alphadelta.node.api.json.NodeApi.SeatJson;
+import org.alphadelta.node.api.json.NodeApi.StatusJson;
 
 /**
  * A real network whose first validator runs on three machines. The other validators are the

@@ -16,9 +16,27 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import org.alphadelta.bench.load.BatchSubmitChannel;
+import org.alphadelta.bench.load.BlockWatch;
+import org.alphadelta.bench.load.Load;
+import org.alphadelta.bench.load.LoadGenerator;
+import org.alphadelta.bench.load.PeerSubmitChannel;
+import org.alphadelta.bench.load.RestConnection;
+import org.alphadelta.bench.load.RestSubmitChannel;
+import org.alphadelta.bench.load.Senders;
+import org.alphadelta.bench.load.SubmitChannel;
+import org.alphadelta.bench.load.Via;
+import org.alphadelta.bench.load.WaitingChannel;
+import org.alphadelta.bench.measure.CollectorWatch;
+import org.alphadelta.bench.measure.LoadResult;
+import org.alphadelta.bench.measure.MeteredNode;
+import org.alphadelta.bench.measure.NetworkSample;
+import org.alphadelta.bench.measure.PeerTraffic;
+import org.alphadelta.bench.measure.Rounded;
+import org.alphadelta.bench.measure.SyncMeter;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.core.crypto.KeyPair;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.Memory;
@@ -26,7 +44,7 @@ import org.alphadelta.harness.OperatorCommands;
 import org.alphadelta.harness.Terminal;
 import org.alphadelta.harness.Waiting;
 import org.alphadelta.harness.WireClient;
-import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.protocol.ledger.block.CertifiedBlock;
 
 /**
  * A running network of validators, and the accounts that load it with transfers.

@@ -1,6 +1,7 @@
 package org.alphadelta.bench;
 
 import com.google.common.base.Splitter;
+import org.alphadelta.bench.load.Via;
 import org.alphadelta.core.OperatorError;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;

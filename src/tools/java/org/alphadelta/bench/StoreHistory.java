@@ -4,22 +4,23 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import org.alphadelta.bench.load.BenchChain;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.core.crypto.KeyPair;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
-import org.alphadelta.ledger.AlphaView;
-import org.alphadelta.ledger.ChainHead;
-import org.alphadelta.ledger.StoredAlphaView;
-import org.alphadelta.ledger.tree.StateNode;
-import org.alphadelta.store.chain.LevelBlockStore;
-import org.alphadelta.store.chain.Retention;
-import org.alphadelta.store.disk.FileDisk;
-import org.alphadelta.store.disk.FileTree;
-import org.alphadelta.store.disk.HomeLayout;
-import org.alphadelta.store.signing.FileSignState;
+import org.alphadelta.protocol.ledger.AlphaView;
+import org.alphadelta.protocol.ledger.ChainHead;
+import org.alphadelta.protocol.ledger.StoredAlphaView;
+import org.alphadelta.protocol.ledger.tree.StateNode;
+import org.alphadelta.storage.chain.LevelBlockStore;
+import org.alphadelta.storage.chain.records.Retention;
+import org.alphadelta.storage.disk.FileDisk;
+import org.alphadelta.storage.disk.FileTree;
+import org.alphadelta.storage.disk.HomeLayout;
+import org.alphadelta.storage.signing.FileSignState;
 
 /**
  * Gives the stopped validators of a new network a past on Alpha, much faster than consensus would.

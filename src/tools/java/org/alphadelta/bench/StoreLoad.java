@@ -9,12 +9,15 @@ import java.util.Arrays;
 import java.util.DoubleSummaryStatistics;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
-import org.alphadelta.ledger.ChainHead;
-import org.alphadelta.ledger.StoredAlphaView;
-import org.alphadelta.store.chain.LevelBlockStore;
-import org.alphadelta.store.chain.Retention;
-import org.alphadelta.store.disk.FileDisk;
-import org.alphadelta.store.disk.FileTree;
+import org.alphadelta.bench.load.BenchChain;
+import org.alphadelta.bench.measure.Consumption;
+import org.alphadelta.bench.measure.Rounded;
+import org.alphadelta.protocol.ledger.ChainHead;
+import org.alphadelta.protocol.ledger.StoredAlphaView;
+import org.alphadelta.storage.chain.LevelBlockStore;
+import org.alphadelta.storage.chain.records.Retention;
+import org.alphadelta.storage.disk.FileDisk;
+import org.alphadelta.storage.disk.FileTree;
 
 /** Fills one chain's store with transfers in this process, and counts what goes to the disk. */
 final class StoreLoad implements AutoCloseable {

@@ -4,22 +4,24 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.alphadelta.consensus.message.CommitCertificate;
-import org.alphadelta.consensus.message.VoteSignature;
+import org.alphadelta.bench.load.BenchChain;
+import org.alphadelta.bench.load.Senders;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Quorum;
 import org.alphadelta.core.Signature;
-import org.alphadelta.ledger.AlphaView;
-import org.alphadelta.ledger.BlockBuilder;
-import org.alphadelta.ledger.BlockStore;
-import org.alphadelta.ledger.BuiltBlock;
-import org.alphadelta.ledger.CertifiedBlock;
-import org.alphadelta.ledger.ChainHead;
-import org.alphadelta.ledger.Ledger;
-import org.alphadelta.ledger.Payload;
-import org.alphadelta.ledger.SignedTransaction;
-import org.alphadelta.ledger.Transaction;
+import org.alphadelta.protocol.consensus.message.CommitCertificate;
+import org.alphadelta.protocol.consensus.message.VoteSignature;
+import org.alphadelta.protocol.ledger.AlphaView;
+import org.alphadelta.protocol.ledger.BlockBuilder;
+import org.alphadelta.protocol.ledger.BlockStore;
+import org.alphadelta.protocol.ledger.BuiltBlock;
+import org.alphadelta.protocol.ledger.ChainHead;
+import org.alphadelta.protocol.ledger.Ledger;
+import org.alphadelta.protocol.ledger.block.CertifiedBlock;
+import org.alphadelta.protocol.ledger.transaction.Payload;
+import org.alphadelta.protocol.ledger.transaction.SignedTransaction;
+import org.alphadelta.protocol.ledger.transaction.Transaction;
 
 /**
  * Appends blocks as consensus would, but with random bytes in place of all signatures. A store

@@ -10,7 +10,7 @@
  * <ol>
  *   <li>{@code chaos/scenario/ScenarioReader} turns a file into a {@code Scenario}, which is plain
  *       data. The generators in {@code chaos/search} create the same records.
- *   <li>{@code chaos/nodes/NetworkRun} runs it with node processes behind relays that end TLS.
+ *   <li>{@code chaos/supervisor/NetworkRun} runs it with node processes behind relays that end TLS.
  *       These are real processes, or those of the simulator. {@code chaos/engine/Simulator} runs
  *       only consensus engines, for Twins and the consensus search. Both ask {@code
  *       chaos/fault/FaultPlan} what happens to each message and machine.
@@ -18,8 +18,8 @@
  *       and its peers. That node starts from the tools jar, so the node's own jar has no attack
  *       code.
  *   <li>A runner only records what it did and saw, in a {@code chaos/history/RunHistory}.
- *   <li>{@code chaos/check/Checker} judges that history with its own arithmetic, and never sees a
- *       node's memory. So {@code adn chaos replay --check-only} can repeat every verdict.
+ *   <li>{@code chaos/check/verdict/Checker} judges that history with its own arithmetic, and never
+ *       sees a node's memory. So {@code adn chaos replay --check-only} can repeat every verdict.
  *   <li>{@code chaos/check/FindingEvidence} adds to each violation what a person needs to begin,
  *       and {@code chaos/report/Report} draws the run.
  * </ol>
@@ -36,21 +36,21 @@
  * <h2>Lives</h2>
  *
  * <p>A scenario may have a <em>life</em>: operations such as a rotation, a restore or an upgrade,
- * which {@code chaos/nodes/Life} carries out in order. Each operation is one class that implements
- * {@code chaos/nodes/LifeOperation} and types the commands of a runbook. It may check its own work
- * through {@code Operator.check}, and nothing else in a runner gives a verdict. {@code adn testnet
- * run} narrates such a scenario.
+ * which {@code chaos/operations/Life} carries out in order. Each operation is one class that
+ * implements {@code chaos/operations/LifeOperation} and types the commands of a runbook. It may
+ * check its own work through {@code Operator.check}, and nothing else in a runner gives a verdict.
+ * {@code adn testnet run} narrates such a scenario.
  *
  * <p>{@code chaos/scenario/Stage} is the one model of the network. {@code
  * chaos/history/ObservedLife} advances it by the blocks, and the explorer by what operations
  * expect. The checker trusts no such prediction: it reads only an operation's {@code
- * chaos/scenario/Request}, and {@code chaos/check/RefusalGrounds} decides whether a refusal was
- * right.
+ * chaos/scenario/Request}, and {@code chaos/check/governance/RefusalGrounds} decides whether a
+ * refusal was right.
  *
  * <p>{@code chaos/scenario/HostFault} lists the faults of machines, and {@code chaos/nodes/Nodes}
- * injects them. {@code chaos/nodes/Clients} sends the transfers of a {@code
+ * injects them. {@code chaos/clients/Clients} sends the transfers of a {@code
  * chaos/workload/Workload}, and {@code chaos/check/Books} repeats their arithmetic without the
- * node's rules. A life may also have payers and an exchange ({@code chaos/nodes/Trading}).
+ * node's rules. A life may also have payers and an exchange ({@code chaos/clients/Trading}).
  *
  * <h2>Many runs</h2>
  *

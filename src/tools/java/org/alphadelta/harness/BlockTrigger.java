@@ -7,9 +7,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
-import org.alphadelta.api.json.Json;
-import org.alphadelta.api.json.StateApi.AccountJson;
-import org.alphadelta.client.NodeHttpClient;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
@@ -17,11 +14,14 @@ import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.NetworkId;
-import org.alphadelta.crypto.KeyPair;
-import org.alphadelta.ledger.Mappings;
-import org.alphadelta.ledger.Payload;
-import org.alphadelta.ledger.SignedTransaction;
-import org.alphadelta.ledger.Transaction;
+import org.alphadelta.core.crypto.KeyPair;
+import org.alphadelta.node.api.json.Json;
+import org.alphadelta.node.api.json.StateApi.AccountJson;
+import org.alphadelta.operator.client.NodeHttpClient;
+import org.alphadelta.protocol.ledger.state.Mappings;
+import org.alphadelta.protocol.ledger.transaction.Payload;
+import org.alphadelta.protocol.ledger.transaction.SignedTransaction;
+import org.alphadelta.protocol.ledger.transaction.Transaction;
 
 /**
  * Drives a test chain to a given height by sending one transfer per block. A proposer builds a

@@ -5,24 +5,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
-import org.alphadelta.api.json.ChainApi.BlockJson;
-import org.alphadelta.api.json.ChainApi.HeadJson;
-import org.alphadelta.api.json.ChainApi.HeaderJson;
-import org.alphadelta.api.json.ChainApi.TransactionStatusJson;
-import org.alphadelta.api.json.Json;
-import org.alphadelta.api.json.StateApi.AccountJson;
-import org.alphadelta.api.json.StateApi.ProofJson;
-import org.alphadelta.api.json.StateApi.StateEntryJson;
-import org.alphadelta.api.json.StateApi.SupplyJson;
-import org.alphadelta.client.NodeHttpClient;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainId;
-import org.alphadelta.ledger.Account;
-import org.alphadelta.ledger.Mappings;
-import org.alphadelta.ledger.StateProof;
+import org.alphadelta.node.api.json.ChainApi.BlockJson;
+import org.alphadelta.node.api.json.ChainApi.HeadJson;
+import org.alphadelta.node.api.json.ChainApi.HeaderJson;
+import org.alphadelta.node.api.json.ChainApi.TransactionStatusJson;
+import org.alphadelta.node.api.json.Json;
+import org.alphadelta.node.api.json.StateApi.AccountJson;
+import org.alphadelta.node.api.json.StateApi.ProofJson;
+import org.alphadelta.node.api.json.StateApi.StateEntryJson;
+import org.alphadelta.node.api.json.StateApi.SupplyJson;
+import org.alphadelta.operator.client.NodeHttpClient;
+import org.alphadelta.protocol.ledger.state.Account;
+import org.alphadelta.protocol.ledger.state.Mappings;
+import org.alphadelta.protocol.ledger.state.StateProof;
 
 /**
  * Reads one chain through the public port of one node, also after the node has left that chain. A

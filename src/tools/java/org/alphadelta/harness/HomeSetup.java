@@ -17,7 +17,7 @@ import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.DisplayName;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
-import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.storage.disk.HomeLayout;
 
 /**
  * Creates node home directories and genesis files by running the same {@code adn} commands as an

@@ -6,8 +6,8 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.nio.file.Path;
 import java.util.function.BiConsumer;
-import org.alphadelta.store.disk.Disk;
-import org.alphadelta.store.disk.DiskFile;
+import org.alphadelta.storage.disk.Disk;
+import org.alphadelta.storage.disk.DiskFile;
 import org.jspecify.annotations.Nullable;
 
 /** Wraps a disk and calls hooks around each operation, so that a test can fail or delay it. */

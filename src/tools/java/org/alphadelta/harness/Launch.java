@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.alphadelta.store.leveldb.NativeLibrary;
+import org.alphadelta.storage.leveldb.NativeLibrary;
 
 /**
  * Builds command lines that start a node without the {@code adn} launcher script. The node uses the

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.alphadelta.access.HomeFiles;
 import org.alphadelta.app.Main;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
@@ -23,9 +22,10 @@ import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.Member;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.Role;
-import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.harness.simulator.SimulatedProcess;
-import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.operator.access.HomeFiles;
+import org.alphadelta.protocol.genesis.GenesisPair;
+import org.alphadelta.storage.disk.HomeLayout;
 
 /**
  * A network of real node processes on this machine. This class creates the nodes' home directories

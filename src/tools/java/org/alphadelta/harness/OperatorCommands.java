@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.alphadelta.api.json.Json;
 import org.alphadelta.app.Main;
 import org.alphadelta.cli.Shell;
+import org.alphadelta.node.api.json.Json;
 
 /** Runs operator commands in this process, with the same environment as the nodes. */
 public final class OperatorCommands {

@@ -4,8 +4,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
-import org.alphadelta.config.BuildInfo;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.node.config.BuildInfo;
 
 /**
  * Builds command lines for nodes that run a different build of adn than this process, such as the

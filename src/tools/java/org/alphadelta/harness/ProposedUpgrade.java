@@ -9,13 +9,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
-import org.alphadelta.api.json.GovernanceApi.ProposalJson;
-import org.alphadelta.api.json.GovernanceApi.ProposalsJson;
-import org.alphadelta.api.json.GovernanceApi.TallyJson;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.node.api.json.GovernanceApi.ProposalJson;
+import org.alphadelta.node.api.json.GovernanceApi.ProposalsJson;
+import org.alphadelta.node.api.json.GovernanceApi.TallyJson;
 
 /**
  * An upgrade proposal on a running test network. If the network produces blocks only on demand, it

@@ -12,10 +12,10 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.alphadelta.config.ConfigKeys;
-import org.alphadelta.config.ConfigLoader;
-import org.alphadelta.config.RemoteSignerKeys;
-import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.node.config.ConfigKeys;
+import org.alphadelta.node.config.ConfigLoader;
+import org.alphadelta.node.config.RemoteSignerKeys;
+import org.alphadelta.storage.disk.HomeLayout;
 
 /**
  * Connects nodes to a remote signer with the same commands as an operator.

@@ -10,8 +10,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.api.json.Json;
-import org.alphadelta.client.FolderId;
+import org.alphadelta.node.api.json.Json;
+import org.alphadelta.operator.client.FolderId;
 
 /**
  * A process that was started for a test network, as recorded in {@code processes.json}. The record

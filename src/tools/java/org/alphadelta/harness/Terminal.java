@@ -26,10 +26,10 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.OldNames;
 import org.alphadelta.core.chain.NetworkId;
-import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.node.api.json.Json;
+import org.alphadelta.storage.disk.HomeLayout;
 
 /**
  * Types the commands of a test network's operators, and appends each to a shell script. An adn

@@ -15,7 +15,7 @@
  * unsynced changes to its files. A cluster's machines connect to a {@code
  * harness/SimulatedDatabase}, which runs their SQL on a real PostgreSQL, one request at a time.
  * {@code chaos/nodes/ClusterFaults} strikes holders, standbys and databases. It records the seat
- * twice a second, for {@code chaos/check/DatabaseRemembers}.
+ * twice a second, for {@code chaos/check/node/DatabaseRemembers}.
  *
  * <h2>A local network and a rehearsal</h2>
  *

@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.alphadelta.api.json.GenesisApi.PairJson;
 import org.alphadelta.chaos.check.Readings;
 import org.alphadelta.chaos.nodes.Scene;
 import org.alphadelta.chaos.scenario.ChainName;
@@ -18,6 +17,7 @@ import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.harness.ChainProbe;
 import org.alphadelta.harness.Generation;
 import org.alphadelta.harness.Terminal;
+import org.alphadelta.node.api.json.GenesisApi.PairJson;
 
 /**
  * Makes single checks, and hands each to the checker. A check either reads the checker's own facts,

@@ -5,14 +5,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import org.alphadelta.access.HomeFiles;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.harness.Directories;
 import org.alphadelta.harness.Processes;
-import org.alphadelta.store.disk.HomeLayout;
-import org.alphadelta.store.disk.HomeLock;
-import org.alphadelta.store.disk.Volumes;
+import org.alphadelta.operator.access.HomeFiles;
+import org.alphadelta.storage.disk.HomeLayout;
+import org.alphadelta.storage.disk.HomeLock;
+import org.alphadelta.storage.disk.Volumes;
 
 /** The directory of {@code adn testnet up}, locked against a second such command. */
 record LocalDirectory(MissionDirectory run, HomeLock lock) implements AutoCloseable {

@@ -7,18 +7,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import org.alphadelta.api.json.Json;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Quantities;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.NetworkId;
-import org.alphadelta.crypto.DerivationPath;
-import org.alphadelta.crypto.KeyFile;
-import org.alphadelta.crypto.KeyPair;
-import org.alphadelta.crypto.RecoveryPhrase;
-import org.alphadelta.genesis.GenesisAccount;
+import org.alphadelta.core.crypto.DerivationPath;
+import org.alphadelta.core.crypto.KeyFile;
+import org.alphadelta.core.crypto.KeyPair;
+import org.alphadelta.core.crypto.RecoveryPhrase;
 import org.alphadelta.harness.HomeSetup;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
@@ -28,8 +26,10 @@ import org.alphadelta.harness.standin.BalanceCopy;
 import org.alphadelta.harness.standin.Headroom;
 import org.alphadelta.harness.standin.HomeState;
 import org.alphadelta.harness.standin.StandIns;
-import org.alphadelta.store.disk.AtomicFile;
-import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.node.api.json.Json;
+import org.alphadelta.protocol.genesis.GenesisAccount;
+import org.alphadelta.storage.disk.AtomicFile;
+import org.alphadelta.storage.disk.FileDisk;
 
 /**
  * What {@code adn testnet up} has created. Its file is written last, so a directory without it

@@ -7,8 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.alphadelta.api.json.NodeApi.StatusJson;
-import org.alphadelta.chaos.check.Checker;
+import org.alphadelta.chaos.check.verdict.Checker;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.history.Verdict;
 import org.alphadelta.chaos.nodes.Narrator;
@@ -24,7 +23,8 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.Memory;
-import org.alphadelta.store.disk.StoreDamage;
+import org.alphadelta.node.api.json.NodeApi.StatusJson;
+import org.alphadelta.storage.disk.StoreDamage;
 
 /**
  * Runs the scenario of a {@link Plan}, and narrates it. The checker of {@code adn chaos} judges all

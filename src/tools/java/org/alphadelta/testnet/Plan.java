@@ -15,8 +15,8 @@ import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.core.Quorum;
 import org.alphadelta.core.chain.NetworkId;
-import org.alphadelta.governance.Progression;
 import org.alphadelta.harness.standin.StandIns;
+import org.alphadelta.protocol.governance.Progression;
 import picocli.CommandLine.Option;
 
 /** The options of {@code adn testnet run} that choose a shipped scenario and edit it. */

@@ -8,14 +8,14 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.api.json.Json;
-import org.alphadelta.chaos.nodes.NetworkRun;
+import org.alphadelta.chaos.supervisor.NetworkRun;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.harness.StartedProcess;
 import org.alphadelta.harness.SystemCommand;
+import org.alphadelta.node.api.json.Json;
 import picocli.CommandLine.Option;
 
 /** The {@code --dir} option, which names the directory that holds the files of all test runs. */

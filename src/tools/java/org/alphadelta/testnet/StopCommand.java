@@ -3,11 +3,11 @@ package org.alphadelta.testnet;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.harness.Processes;
 import org.alphadelta.harness.StartedProcess;
+import org.alphadelta.node.api.json.Json;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 

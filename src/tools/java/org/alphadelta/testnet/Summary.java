@@ -4,13 +4,13 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import org.alphadelta.api.json.NodeApi.ChainStatusJson;
-import org.alphadelta.api.json.NodeApi.StatusJson;
 import org.alphadelta.cli.Table;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.harness.Generation;
 import org.alphadelta.harness.LiveMember;
+import org.alphadelta.node.api.json.NodeApi.ChainStatusJson;
+import org.alphadelta.node.api.json.NodeApi.StatusJson;
 
 /** The result of a run, as a table for users and as JSON for scripts. */
 record Summary(double seconds, long seed, List<Check> checks, List<Node> nodes) {

@@ -2,12 +2,12 @@ package org.alphadelta.testnet;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.alphadelta.api.json.GenesisApi.PairJson;
-import org.alphadelta.api.json.Json;
 import org.alphadelta.core.chain.Address;
-import org.alphadelta.crypto.RecoveryPhrase;
+import org.alphadelta.core.crypto.RecoveryPhrase;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.SystemCommand;
+import org.alphadelta.node.api.json.GenesisApi.PairJson;
+import org.alphadelta.node.api.json.Json;
 
 /**
  * What {@code adn testnet up} prints.

@@ -16,9 +16,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.alphadelta.api.json.ChainApi.BlockJson;
-import org.alphadelta.api.json.GovernanceApi.TallyJson;
-import org.alphadelta.api.json.NodeApi.StatusJson;
 import org.alphadelta.chaos.nodes.Scene;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Operation;
@@ -30,13 +27,16 @@ import org.alphadelta.core.Quorum;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
-import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.Terminal;
-import org.alphadelta.store.chain.ChainDirectory;
-import org.alphadelta.store.chain.ChainPointer;
-import org.alphadelta.store.disk.FileDisk;
-import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.node.api.json.ChainApi.BlockJson;
+import org.alphadelta.node.api.json.GovernanceApi.TallyJson;
+import org.alphadelta.node.api.json.NodeApi.StatusJson;
+import org.alphadelta.protocol.genesis.GenesisPair;
+import org.alphadelta.storage.chain.ChainDirectory;
+import org.alphadelta.storage.chain.ChainPointer;
+import org.alphadelta.storage.disk.FileDisk;
+import org.alphadelta.storage.disk.HomeLayout;
 
 /**
  * The checks of the mission's upgrade, in the order in which they run.

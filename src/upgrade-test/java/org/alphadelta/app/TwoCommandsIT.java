@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.Typed;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.chain.Address;
@@ -19,6 +18,7 @@ import org.alphadelta.harness.ChainTiming;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.Simulated;
+import org.alphadelta.node.api.json.Json;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

@@ -7,20 +7,20 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.chaos.engine.SimStore;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.ledger.AlphaView;
-import org.alphadelta.ledger.Block;
-import org.alphadelta.ledger.BlockBuilder;
-import org.alphadelta.ledger.BuiltBlock;
-import org.alphadelta.ledger.CertifiedBlock;
-import org.alphadelta.ledger.ChainHead;
-import org.alphadelta.ledger.ChainOrigin;
-import org.alphadelta.ledger.ChainState;
-import org.alphadelta.ledger.Ledger;
-import org.alphadelta.ledger.LedgerStep;
-import org.alphadelta.ledger.SignedTransaction;
-import org.alphadelta.ledger.SplitProof;
-import org.alphadelta.ledger.StoredAlphaView;
-import org.alphadelta.ledger.TestChains;
+import org.alphadelta.protocol.ledger.AlphaView;
+import org.alphadelta.protocol.ledger.BlockBuilder;
+import org.alphadelta.protocol.ledger.BuiltBlock;
+import org.alphadelta.protocol.ledger.ChainHead;
+import org.alphadelta.protocol.ledger.ChainOrigin;
+import org.alphadelta.protocol.ledger.Ledger;
+import org.alphadelta.protocol.ledger.LedgerStep;
+import org.alphadelta.protocol.ledger.StoredAlphaView;
+import org.alphadelta.protocol.ledger.TestChains;
+import org.alphadelta.protocol.ledger.block.Block;
+import org.alphadelta.protocol.ledger.block.CertifiedBlock;
+import org.alphadelta.protocol.ledger.proof.SplitProof;
+import org.alphadelta.protocol.ledger.state.ChainState;
+import org.alphadelta.protocol.ledger.transaction.SignedTransaction;
 
 /** One copy of a chain in memory. It keeps the state after each block. */
 final class ReplayedChain extends SimStore {

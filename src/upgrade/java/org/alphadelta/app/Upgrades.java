@@ -5,21 +5,21 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.alphadelta.cli.VotePreflight;
-import org.alphadelta.config.Setting;
+import org.alphadelta.cli.swap.HomePreflight;
+import org.alphadelta.cli.swap.UpgradeCommand;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
-import org.alphadelta.crypto.Ed25519;
-import org.alphadelta.inspect.verify.SemanticCheck;
+import org.alphadelta.core.crypto.Ed25519;
 import org.alphadelta.journal.EventCodec;
-import org.alphadelta.runtime.Journaled;
-import org.alphadelta.runtime.Journaling;
-import org.alphadelta.runtime.UpgradeProtocol;
-import org.alphadelta.swap.ChainSwap;
-import org.alphadelta.swap.StandbySwap;
-import org.alphadelta.swap.SuccessionCheck;
-import org.alphadelta.swap.SwapCodecs;
-import org.alphadelta.swap.cli.HomePreflight;
-import org.alphadelta.swap.cli.UpgradeCommand;
+import org.alphadelta.journal.inspect.verify.SemanticCheck;
+import org.alphadelta.node.config.Setting;
+import org.alphadelta.node.runtime.Journaled;
+import org.alphadelta.node.runtime.Journaling;
+import org.alphadelta.node.runtime.UpgradeProtocol;
+import org.alphadelta.node.swap.ChainSwap;
+import org.alphadelta.node.swap.StandbySwap;
+import org.alphadelta.node.swap.SuccessionCheck;
+import org.alphadelta.node.swap.SwapCodecs;
 
 /**
  * The entry points through which the node uses the code that carries out network upgrades. The

@@ -3,12 +3,12 @@ package org.alphadelta.cli.backup;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.api.json.Json;
-import org.alphadelta.backup.Backup;
-import org.alphadelta.backup.BackupManifest;
 import org.alphadelta.cli.Table;
 import org.alphadelta.core.Quantities;
 import org.alphadelta.core.chain.Address;
+import org.alphadelta.node.api.json.Json;
+import org.alphadelta.operator.backup.Backup;
+import org.alphadelta.operator.backup.BackupManifest;
 
 /**
  * The summary of a backup that the commands print.

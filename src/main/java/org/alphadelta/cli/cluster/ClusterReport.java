@@ -11,12 +11,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.Table;
-import org.alphadelta.cluster.Overview;
-import org.alphadelta.cluster.Seat;
-import org.alphadelta.config.ClusterKeys;
-import org.alphadelta.node.SeatStatus;
+import org.alphadelta.node.api.json.Json;
+import org.alphadelta.node.cluster.Overview;
+import org.alphadelta.node.cluster.Seat;
+import org.alphadelta.node.config.ClusterKeys;
+import org.alphadelta.node.root.SeatStatus;
 
 /**
  * The output of {@code adn cluster status}. It uses the words of the console's cluster page.

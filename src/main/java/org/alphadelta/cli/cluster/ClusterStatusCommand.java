@@ -1,16 +1,16 @@
 package org.alphadelta.cli.cluster;
 
 import java.sql.SQLException;
-import org.alphadelta.access.HomeFiles;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.HomeOption;
-import org.alphadelta.cluster.Database;
-import org.alphadelta.cluster.Overview;
-import org.alphadelta.config.ClusterKeys;
-import org.alphadelta.config.ConfigException;
-import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.node.cluster.Database;
+import org.alphadelta.node.cluster.Overview;
+import org.alphadelta.node.config.ClusterKeys;
+import org.alphadelta.node.config.ConfigException;
+import org.alphadelta.node.config.NodeConfig;
+import org.alphadelta.operator.access.HomeFiles;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 

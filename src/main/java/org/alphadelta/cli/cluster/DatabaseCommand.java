@@ -1,12 +1,12 @@
 package org.alphadelta.cli.cluster;
 
 import java.sql.SQLException;
-import org.alphadelta.access.HomeFiles;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.HomeOption;
-import org.alphadelta.cluster.Database;
-import org.alphadelta.config.ConfigException;
-import org.alphadelta.config.NodeConfig;
+import org.alphadelta.node.cluster.Database;
+import org.alphadelta.node.config.ConfigException;
+import org.alphadelta.node.config.NodeConfig;
+import org.alphadelta.operator.access.HomeFiles;
 import picocli.CommandLine.Mixin;
 
 /** Base class of the commands that use the database configured in a home. */

@@ -1,18 +1,18 @@
 package org.alphadelta.cli.cluster;
 
 import java.io.IOException;
-import org.alphadelta.access.HomeFiles;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.ConfirmOption;
 import org.alphadelta.cli.HomeOption;
-import org.alphadelta.cluster.Database;
-import org.alphadelta.cluster.Migration;
-import org.alphadelta.config.ConfigException;
-import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.ValidatorId;
-import org.alphadelta.crypto.KeyFileException;
-import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.core.crypto.KeyFileException;
+import org.alphadelta.node.cluster.Database;
+import org.alphadelta.node.cluster.Migration;
+import org.alphadelta.node.config.ConfigException;
+import org.alphadelta.node.config.NodeConfig;
+import org.alphadelta.operator.access.HomeFiles;
+import org.alphadelta.storage.disk.HomeLayout;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 

@@ -1,15 +1,15 @@
 package org.alphadelta.cli.cluster;
 
 import java.sql.SQLException;
-import org.alphadelta.access.AdminAccess;
-import org.alphadelta.api.json.AccessApi.Scope;
-import org.alphadelta.api.json.Json;
-import org.alphadelta.cluster.Database;
-import org.alphadelta.cluster.Seat;
-import org.alphadelta.cluster.SeatHandoff;
-import org.alphadelta.cluster.SeatRequests;
-import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.ExitCode;
+import org.alphadelta.node.api.json.AccessApi.Scope;
+import org.alphadelta.node.api.json.Json;
+import org.alphadelta.node.cluster.Database;
+import org.alphadelta.node.cluster.Seat;
+import org.alphadelta.node.cluster.SeatHandoff;
+import org.alphadelta.node.cluster.SeatRequests;
+import org.alphadelta.node.config.NodeConfig;
+import org.alphadelta.operator.access.AdminAccess;
 import picocli.CommandLine.Command;
 
 /**

@@ -3,7 +3,7 @@ package org.alphadelta.cli.cluster;
 import java.util.ArrayList;
 import java.util.List;
 import org.alphadelta.core.OperatorError;
-import org.alphadelta.wire.ListenAddress;
+import org.alphadelta.protocol.wire.ListenAddress;
 import picocli.CommandLine.Option;
 
 /** The option {@code --database}, which names the servers of a validator's database. */

@@ -2,11 +2,11 @@ package org.alphadelta.cli.cluster;
 
 import java.sql.SQLException;
 import org.alphadelta.cli.ConfirmOption;
-import org.alphadelta.cluster.Database;
-import org.alphadelta.cluster.OldRecords;
-import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.node.cluster.Database;
+import org.alphadelta.node.cluster.OldRecords;
+import org.alphadelta.node.config.NodeConfig;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

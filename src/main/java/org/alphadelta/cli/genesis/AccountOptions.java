@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.NetworkId;
-import org.alphadelta.founding.AccountsFile;
-import org.alphadelta.genesis.GenesisAccount;
+import org.alphadelta.operator.founding.AccountsFile;
+import org.alphadelta.protocol.genesis.GenesisAccount;
 import picocli.CommandLine.Option;
 
 /** A picocli mixin for the accounts of a genesis: inherited, listed, or none. */

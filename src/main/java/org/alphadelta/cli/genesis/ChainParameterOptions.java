@@ -3,9 +3,9 @@ package org.alphadelta.cli.genesis;
 import java.util.Optional;
 import org.alphadelta.cli.TimeInput;
 import org.alphadelta.core.chain.ChainParameters;
-import org.alphadelta.founding.BlockPeriod;
-import org.alphadelta.founding.ParameterChoices;
-import org.alphadelta.genesis.GenesisParameters;
+import org.alphadelta.operator.founding.BlockPeriod;
+import org.alphadelta.operator.founding.ParameterChoices;
+import org.alphadelta.protocol.genesis.GenesisParameters;
 import picocli.CommandLine.Option;
 
 /**

@@ -12,11 +12,11 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.GenesisHeader;
 import org.alphadelta.core.chain.Parameter;
-import org.alphadelta.genesis.AccountsRoot;
-import org.alphadelta.genesis.Genesis;
-import org.alphadelta.genesis.GenesisPair;
-import org.alphadelta.genesis.GenesisParameters;
-import org.alphadelta.ledger.AccountTotals;
+import org.alphadelta.protocol.genesis.AccountsRoot;
+import org.alphadelta.protocol.genesis.Genesis;
+import org.alphadelta.protocol.genesis.GenesisPair;
+import org.alphadelta.protocol.genesis.GenesisParameters;
+import org.alphadelta.protocol.ledger.state.AccountTotals;
 
 /**
  * Flattens the genesis blocks of Alpha and Delta into named fields in a fixed order, for display

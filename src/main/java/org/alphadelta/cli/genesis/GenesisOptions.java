@@ -4,8 +4,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.access.ProgressDisplay;
-import org.alphadelta.access.ScratchFolder;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.Rejection;
@@ -13,11 +11,13 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.NetworkId;
-import org.alphadelta.founding.AccountsFile;
-import org.alphadelta.genesis.AccountsRoot;
-import org.alphadelta.genesis.GenesisGenerator;
-import org.alphadelta.genesis.GenesisPair;
-import org.alphadelta.genesis.GenesisParameters;
+import org.alphadelta.operator.access.ProgressDisplay;
+import org.alphadelta.operator.access.ScratchFolder;
+import org.alphadelta.operator.founding.AccountsFile;
+import org.alphadelta.protocol.genesis.AccountsRoot;
+import org.alphadelta.protocol.genesis.GenesisGenerator;
+import org.alphadelta.protocol.genesis.GenesisPair;
+import org.alphadelta.protocol.genesis.GenesisParameters;
 import picocli.CommandLine.Mixin;
 
 /** A picocli mixin for the members, accounts and parameters of a new genesis. */

@@ -9,16 +9,16 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
-import org.alphadelta.api.json.ChainApi;
 import org.alphadelta.cli.Table;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Quantities;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.Parameter;
-import org.alphadelta.genesis.AccountsRoot;
-import org.alphadelta.genesis.GenesisParameters;
-import org.alphadelta.ledger.AccountTotals;
+import org.alphadelta.node.api.json.ChainApi;
+import org.alphadelta.protocol.genesis.AccountsRoot;
+import org.alphadelta.protocol.genesis.GenesisParameters;
+import org.alphadelta.protocol.ledger.state.AccountTotals;
 
 /**
  * Describes a genesis in words. A value appears once, unless Alpha and Delta differ in it.

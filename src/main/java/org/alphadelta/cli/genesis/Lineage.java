@@ -7,8 +7,8 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
-import org.alphadelta.governance.Progression;
-import org.alphadelta.proposal.SourcePair;
+import org.alphadelta.operator.proposal.SourcePair;
+import org.alphadelta.protocol.governance.Progression;
 
 /**
  * The place of a new genesis.

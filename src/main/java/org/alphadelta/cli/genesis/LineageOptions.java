@@ -7,20 +7,20 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.OptionalLong;
-import org.alphadelta.access.HomeFiles;
-import org.alphadelta.access.HomeGenesis;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.NodeOption;
-import org.alphadelta.client.NodeHttpClient;
-import org.alphadelta.client.RemoteGenesis;
-import org.alphadelta.config.ConfigException;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
-import org.alphadelta.genesis.GenesisPair;
-import org.alphadelta.proposal.SourcePair;
-import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.node.config.ConfigException;
+import org.alphadelta.operator.access.HomeFiles;
+import org.alphadelta.operator.access.HomeGenesis;
+import org.alphadelta.operator.client.NodeHttpClient;
+import org.alphadelta.operator.client.RemoteGenesis;
+import org.alphadelta.operator.proposal.SourcePair;
+import org.alphadelta.protocol.genesis.GenesisPair;
+import org.alphadelta.storage.disk.HomeLayout;
 import picocli.CommandLine.Option;
 
 /** A picocli mixin for the network and generation of a genesis, and the chains that it replaces. */

@@ -16,8 +16,8 @@ import org.alphadelta.core.chain.DisplayName;
 import org.alphadelta.core.chain.Member;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.Role;
-import org.alphadelta.crypto.Ed25519;
-import org.alphadelta.proposal.SourcePair;
+import org.alphadelta.core.crypto.Ed25519;
+import org.alphadelta.operator.proposal.SourcePair;
 import picocli.CommandLine.Option;
 
 /** A picocli mixin for the committee of a genesis. */

@@ -8,8 +8,8 @@ import org.alphadelta.cli.Table;
 import org.alphadelta.core.Quantities;
 import org.alphadelta.core.Quorum;
 import org.alphadelta.core.chain.Address;
-import org.alphadelta.relaunch.DeadChain;
-import org.alphadelta.relaunch.Relaunch;
+import org.alphadelta.operator.relaunch.DeadChain;
+import org.alphadelta.operator.relaunch.Relaunch;
 
 /** Describes the old network to the founders of a relaunch. */
 record RelaunchText(Relaunch.Result result) {

@@ -7,15 +7,15 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.alphadelta.api.json.ChainApi.MemberJson;
 import org.alphadelta.cli.Table;
 import org.alphadelta.core.Quantities;
 import org.alphadelta.core.chain.DisplayName;
 import org.alphadelta.core.chain.GovernorBound;
 import org.alphadelta.core.chain.Parameter;
 import org.alphadelta.core.chain.Role;
-import org.alphadelta.proposal.PairSummary;
-import org.alphadelta.proposal.PairSummary.Chain;
+import org.alphadelta.node.api.json.ChainApi.MemberJson;
+import org.alphadelta.operator.proposal.PairSummary;
+import org.alphadelta.operator.proposal.PairSummary.Chain;
 
 /**
  * Compares the source chains of an upgrade with its target chains, for a voter. The record is also

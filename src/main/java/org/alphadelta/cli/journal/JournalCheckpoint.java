@@ -3,19 +3,19 @@ package org.alphadelta.cli.journal;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
-import org.alphadelta.access.HomeFiles;
 import org.alphadelta.cli.OutputFormat;
-import org.alphadelta.config.ConfigException;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.crypto.KeyFileException;
-import org.alphadelta.crypto.KeyPair;
-import org.alphadelta.forensics.Journal;
-import org.alphadelta.inspect.verify.JournalStreamCheckpoint;
-import org.alphadelta.inspect.verify.SignedNote;
+import org.alphadelta.core.crypto.KeyFileException;
+import org.alphadelta.core.crypto.KeyPair;
 import org.alphadelta.journal.Streams;
-import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.journal.inspect.verify.JournalStreamCheckpoint;
+import org.alphadelta.journal.inspect.verify.SignedNote;
+import org.alphadelta.node.config.ConfigException;
+import org.alphadelta.operator.access.HomeFiles;
+import org.alphadelta.operator.forensics.Journal;
+import org.alphadelta.storage.disk.HomeLayout;
 import picocli.CommandLine.Command;
 
 /**

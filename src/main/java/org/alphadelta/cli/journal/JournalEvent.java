@@ -6,13 +6,13 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
-import org.alphadelta.forensics.Journal;
-import org.alphadelta.inspect.read.RecordJson;
-import org.alphadelta.inspect.read.StoredEntry;
-import org.alphadelta.inspect.read.Timeline;
 import org.alphadelta.journal.Correlation;
 import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.JournalRecord;
+import org.alphadelta.journal.inspect.read.RecordJson;
+import org.alphadelta.journal.inspect.read.StoredEntry;
+import org.alphadelta.journal.inspect.read.Timeline;
+import org.alphadelta.operator.forensics.Journal;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 

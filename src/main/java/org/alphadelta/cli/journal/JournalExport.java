@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.cli.ShowsAddresses;
 import org.alphadelta.core.ExitCode;
-import org.alphadelta.forensics.Journal;
-import org.alphadelta.inspect.read.RecordJson;
-import org.alphadelta.inspect.read.RecordSource;
-import org.alphadelta.inspect.read.Timeline;
 import org.alphadelta.journal.Streams;
+import org.alphadelta.journal.inspect.read.RecordJson;
+import org.alphadelta.journal.inspect.read.RecordSource;
+import org.alphadelta.journal.inspect.read.Timeline;
+import org.alphadelta.operator.forensics.Journal;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 

@@ -5,13 +5,13 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.alphadelta.access.HomeFiles;
 import org.alphadelta.cli.CliContext;
-import org.alphadelta.client.NodeHttpClient;
 import org.alphadelta.core.OperatorError;
-import org.alphadelta.forensics.HomeJournal;
-import org.alphadelta.forensics.Journal;
-import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.operator.access.HomeFiles;
+import org.alphadelta.operator.client.NodeHttpClient;
+import org.alphadelta.operator.forensics.HomeJournal;
+import org.alphadelta.operator.forensics.Journal;
+import org.alphadelta.storage.disk.HomeLayout;
 import picocli.CommandLine.Option;
 
 /**

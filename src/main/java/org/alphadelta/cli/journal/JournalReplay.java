@@ -13,14 +13,14 @@ import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.codec.Canonical;
-import org.alphadelta.forensics.Journal;
-import org.alphadelta.inspect.read.StateJson;
-import org.alphadelta.inspect.read.Timeline;
 import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.HashChain;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.Streams;
-import org.alphadelta.runtime.Journaled;
+import org.alphadelta.journal.inspect.read.StateJson;
+import org.alphadelta.journal.inspect.read.Timeline;
+import org.alphadelta.node.runtime.Journaled;
+import org.alphadelta.operator.forensics.Journal;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 

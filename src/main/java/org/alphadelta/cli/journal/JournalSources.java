@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.cli.CliContext;
-import org.alphadelta.client.NodeHttpClient;
 import org.alphadelta.core.OperatorError;
-import org.alphadelta.forensics.HomeJournal;
-import org.alphadelta.forensics.Journal;
-import org.alphadelta.forensics.JournalSource;
+import org.alphadelta.operator.client.NodeHttpClient;
+import org.alphadelta.operator.forensics.HomeJournal;
+import org.alphadelta.operator.forensics.Journal;
+import org.alphadelta.operator.forensics.JournalSource;
 import picocli.CommandLine.Option;
 
 /** A picocli mixin that selects any number of journals. {@link JournalReader} selects one. */

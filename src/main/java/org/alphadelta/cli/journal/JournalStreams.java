@@ -9,14 +9,14 @@ import java.util.Locale;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.TreeMap;
-import org.alphadelta.api.json.Json;
 import org.alphadelta.core.ExitCode;
-import org.alphadelta.forensics.Journal;
-import org.alphadelta.inspect.read.RecordSource;
-import org.alphadelta.inspect.read.Timeline;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.HashChain;
 import org.alphadelta.journal.JournalRecord;
+import org.alphadelta.journal.inspect.read.RecordSource;
+import org.alphadelta.journal.inspect.read.Timeline;
+import org.alphadelta.node.api.json.Json;
+import org.alphadelta.operator.forensics.Journal;
 import picocli.CommandLine.Command;
 
 /** {@code adn journal streams}: lists the streams with their sizes and newest record hashes. */

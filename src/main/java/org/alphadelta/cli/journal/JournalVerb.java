@@ -4,11 +4,11 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.core.chain.ValidatorNames;
-import org.alphadelta.forensics.ContinuityCheck;
-import org.alphadelta.forensics.Journal;
-import org.alphadelta.inspect.explain.Story;
 import org.alphadelta.journal.EventCodecs;
-import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.journal.inspect.explain.Story;
+import org.alphadelta.operator.forensics.ContinuityCheck;
+import org.alphadelta.operator.forensics.Journal;
+import org.alphadelta.storage.disk.HomeLayout;
 import picocli.CommandLine.Mixin;
 
 /**

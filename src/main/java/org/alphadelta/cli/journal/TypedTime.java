@@ -21,8 +21,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.alphadelta.access.DurationInput;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.operator.access.DurationInput;
 
 /**
  * Reads a point in time in the forms that journalctl takes; see systemd.time(7).

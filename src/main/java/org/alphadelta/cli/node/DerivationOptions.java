@@ -3,11 +3,11 @@ package org.alphadelta.cli.node;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.alphadelta.core.OperatorError;
-import org.alphadelta.crypto.DerivationPath;
-import org.alphadelta.crypto.KeyFileException;
-import org.alphadelta.crypto.KeyPair;
-import org.alphadelta.crypto.Passphrase;
-import org.alphadelta.crypto.RecoveryPhrase;
+import org.alphadelta.core.crypto.DerivationPath;
+import org.alphadelta.core.crypto.KeyFileException;
+import org.alphadelta.core.crypto.KeyPair;
+import org.alphadelta.core.crypto.Passphrase;
+import org.alphadelta.core.crypto.RecoveryPhrase;
 import picocli.CommandLine.Option;
 
 /** A picocli mixin that chooses one of a recovery phrase's keys. */

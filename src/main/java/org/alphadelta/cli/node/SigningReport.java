@@ -4,20 +4,20 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.api.json.ChainApi.ChainIdJson;
-import org.alphadelta.api.json.ChainApi.KeyJson;
 import org.alphadelta.cli.Table;
-import org.alphadelta.consensus.message.OwnMessage;
-import org.alphadelta.consensus.message.Position;
-import org.alphadelta.consensus.signing.Bar;
-import org.alphadelta.consensus.signing.SignRecord;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
-import org.alphadelta.genesis.Attestation;
-import org.alphadelta.store.signing.SigningFolder;
+import org.alphadelta.node.api.json.ChainApi.ChainIdJson;
+import org.alphadelta.node.api.json.ChainApi.KeyJson;
+import org.alphadelta.protocol.consensus.message.OwnMessage;
+import org.alphadelta.protocol.consensus.message.Position;
+import org.alphadelta.protocol.consensus.signing.Bar;
+import org.alphadelta.protocol.consensus.signing.SignRecord;
+import org.alphadelta.protocol.genesis.Attestation;
+import org.alphadelta.storage.signing.SigningFolder;
 
 /**
  * Formats what a node's keys have signed, as text and as JSON: the last consensus message on each

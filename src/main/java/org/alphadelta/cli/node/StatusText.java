@@ -5,16 +5,16 @@ import static com.google.common.base.Strings.lenientFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import org.alphadelta.api.json.Json;
-import org.alphadelta.api.json.NodeApi.ChainStatusJson;
-import org.alphadelta.api.json.NodeApi.ConditionJson;
-import org.alphadelta.api.json.NodeApi.GenesisStatusJson;
-import org.alphadelta.api.json.NodeApi.ScheduledJson;
-import org.alphadelta.api.json.NodeApi.StatusJson;
-import org.alphadelta.chain.Activity;
 import org.alphadelta.cli.Table;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GovernorBound;
+import org.alphadelta.node.api.json.Json;
+import org.alphadelta.node.api.json.NodeApi.ChainStatusJson;
+import org.alphadelta.node.api.json.NodeApi.ConditionJson;
+import org.alphadelta.node.api.json.NodeApi.GenesisStatusJson;
+import org.alphadelta.node.api.json.NodeApi.ScheduledJson;
+import org.alphadelta.node.api.json.NodeApi.StatusJson;
+import org.alphadelta.node.chain.monitor.Activity;
 
 /** Formats a node's status as one screen of text, beginning with what is wrong. */
 final class StatusText {

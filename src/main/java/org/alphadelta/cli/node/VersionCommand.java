@@ -10,9 +10,9 @@ import org.alphadelta.cli.OutputFormat;
 import org.alphadelta.cli.Shell;
 import org.alphadelta.cli.StandardOutput;
 import org.alphadelta.cli.Table;
-import org.alphadelta.config.BuildInfo;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.chain.RulesVersion;
+import org.alphadelta.node.config.BuildInfo;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 

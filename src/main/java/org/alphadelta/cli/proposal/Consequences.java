@@ -6,18 +6,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.alphadelta.api.json.ChainApi.MemberJson;
-import org.alphadelta.api.json.GovernanceApi.TermsJson;
 import org.alphadelta.cli.genesis.UpgradeChanges;
-import org.alphadelta.consensus.round.Timeouts;
 import org.alphadelta.core.Durations;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Quantities;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.GenesisHeader;
-import org.alphadelta.governance.Progression;
-import org.alphadelta.proposal.PairSummary;
+import org.alphadelta.node.api.json.ChainApi.MemberJson;
+import org.alphadelta.node.api.json.GovernanceApi.TermsJson;
+import org.alphadelta.operator.proposal.PairSummary;
+import org.alphadelta.protocol.consensus.round.Timeouts;
+import org.alphadelta.protocol.governance.Progression;
 
 /**
  * Says what follows if an upgrade is approved. Whatever the terms alone show is said even if the

@@ -9,23 +9,23 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import org.alphadelta.api.json.GovernanceApi.TermsJson;
-import org.alphadelta.api.json.Json;
-import org.alphadelta.api.json.RivalJson;
 import org.alphadelta.cli.genesis.UpgradeChanges;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.GenesisHeader;
-import org.alphadelta.founding.AccountsFile;
-import org.alphadelta.genesis.GenesisPair;
-import org.alphadelta.governance.Rationale;
-import org.alphadelta.proposal.AccountCounts;
-import org.alphadelta.proposal.PairSummary;
-import org.alphadelta.proposal.ProposalLookup;
-import org.alphadelta.proposal.ProposalSource;
-import org.alphadelta.proposal.ProposedFiles;
-import org.alphadelta.proposal.SourcePair;
-import org.alphadelta.proposal.UpgradeDraft;
+import org.alphadelta.node.api.json.GovernanceApi.TermsJson;
+import org.alphadelta.node.api.json.Json;
+import org.alphadelta.node.api.json.RivalJson;
+import org.alphadelta.operator.founding.AccountsFile;
+import org.alphadelta.operator.proposal.AccountCounts;
+import org.alphadelta.operator.proposal.PairSummary;
+import org.alphadelta.operator.proposal.ProposalLookup;
+import org.alphadelta.operator.proposal.ProposalSource;
+import org.alphadelta.operator.proposal.ProposedFiles;
+import org.alphadelta.operator.proposal.SourcePair;
+import org.alphadelta.operator.proposal.UpgradeDraft;
+import org.alphadelta.protocol.genesis.GenesisPair;
+import org.alphadelta.protocol.governance.Rationale;
 
 /**
  * Tells a voter what a proposal changes, and what follows from that. Whether it drops the balances

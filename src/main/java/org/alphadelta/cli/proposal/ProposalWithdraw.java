@@ -2,12 +2,12 @@ package org.alphadelta.cli.proposal;
 
 import java.io.IOException;
 import java.util.Map;
-import org.alphadelta.access.HashPrefix;
 import org.alphadelta.cli.ConfirmOption;
-import org.alphadelta.client.NodeHttpClient;
-import org.alphadelta.config.ConfigException;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.node.config.ConfigException;
+import org.alphadelta.operator.access.HashPrefix;
+import org.alphadelta.operator.client.NodeHttpClient;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;

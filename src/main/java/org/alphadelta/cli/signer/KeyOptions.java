@@ -2,10 +2,10 @@ package org.alphadelta.cli.signer;
 
 import java.nio.file.Path;
 import java.util.Optional;
-import org.alphadelta.access.KeyLoader;
 import org.alphadelta.core.OperatorError;
-import org.alphadelta.crypto.KeyFileException;
-import org.alphadelta.crypto.TokenUri;
+import org.alphadelta.core.crypto.KeyFileException;
+import org.alphadelta.core.crypto.TokenUri;
+import org.alphadelta.operator.access.KeyLoader;
 import org.alphadelta.signer.serve.HeldKey;
 import picocli.CommandLine.Option;
 

@@ -2,14 +2,14 @@ package org.alphadelta.cli.signer;
 
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.access.KeyLoader;
-import org.alphadelta.backup.SignStates;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.crypto.KeyFileException;
-import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.core.crypto.KeyFileException;
+import org.alphadelta.core.crypto.KeyPair;
+import org.alphadelta.operator.access.KeyLoader;
+import org.alphadelta.operator.backup.SignStates;
 import org.alphadelta.signer.SignerMessage;
 import org.alphadelta.signer.serve.HeldKey;
 import org.alphadelta.signer.serve.SignerHome;

@@ -1,7 +1,7 @@
 package org.alphadelta.cli.signer;
 
 import java.nio.file.Path;
-import org.alphadelta.access.HomeFiles;
+import org.alphadelta.operator.access.HomeFiles;
 import org.alphadelta.signer.serve.SignerHome;
 import picocli.CommandLine.Option;
 

@@ -1,12 +1,12 @@
 package org.alphadelta.cli.validator;
 
 import java.io.IOException;
-import org.alphadelta.api.json.ValidatorApi.ValidatorsJson;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.NodeOption;
-import org.alphadelta.config.ConfigException;
 import org.alphadelta.core.ExitCode;
-import org.alphadelta.proposal.ChangeLookup;
+import org.alphadelta.node.api.json.ValidatorApi.ValidatorsJson;
+import org.alphadelta.node.config.ConfigException;
+import org.alphadelta.operator.proposal.ChangeLookup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

@@ -9,9 +9,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 import org.alphadelta.core.OperatorError;
-import org.alphadelta.crypto.KeyFile;
-import org.alphadelta.crypto.KeyFileException;
-import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.core.crypto.KeyFile;
+import org.alphadelta.core.crypto.KeyFileException;
+import org.alphadelta.core.crypto.KeyPair;
 import picocli.CommandLine.Option;
 
 /** A picocli mixin for the key file that signs a transfer. */

@@ -1,21 +1,21 @@
 package org.alphadelta.cli.wallet;
 
 import java.util.Optional;
-import org.alphadelta.api.json.ChainApi.ChainIdJson;
-import org.alphadelta.api.json.ChainApi.DropJson;
-import org.alphadelta.api.json.ChainApi.PayloadJson;
-import org.alphadelta.api.json.ChainApi.TransactionStatus;
-import org.alphadelta.api.json.ChainApi.TransferJson;
 import org.alphadelta.cli.InclusionOption;
 import org.alphadelta.cli.Table;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Quantities;
 import org.alphadelta.core.chain.Address;
-import org.alphadelta.ledger.Transaction;
-import org.alphadelta.wallet.Fee;
-import org.alphadelta.wallet.TransactionReport;
-import org.alphadelta.wallet.TransactionReport.Status;
+import org.alphadelta.node.api.json.ChainApi.ChainIdJson;
+import org.alphadelta.node.api.json.ChainApi.DropJson;
+import org.alphadelta.node.api.json.ChainApi.PayloadJson;
+import org.alphadelta.node.api.json.ChainApi.TransactionStatus;
+import org.alphadelta.node.api.json.ChainApi.TransferJson;
+import org.alphadelta.operator.wallet.Fee;
+import org.alphadelta.operator.wallet.TransactionReport;
+import org.alphadelta.operator.wallet.TransactionReport.Status;
+import org.alphadelta.protocol.ledger.transaction.Transaction;
 
 /** Formats a {@link TransactionReport} as text and as JSON. */
 record TransactionText(TransactionReport report) {

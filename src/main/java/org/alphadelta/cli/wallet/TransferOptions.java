@@ -8,9 +8,9 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.ledger.Payload;
-import org.alphadelta.ledger.Receipt;
-import org.alphadelta.wallet.PaymentOrder;
+import org.alphadelta.operator.wallet.PaymentOrder;
+import org.alphadelta.protocol.ledger.state.Receipt;
+import org.alphadelta.protocol.ledger.transaction.Payload;
 import picocli.CommandLine.Option;
 
 /** A picocli mixin for what a transfer pays, to whom, and on which chain. */

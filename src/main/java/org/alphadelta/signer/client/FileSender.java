@@ -20,22 +20,22 @@ import org.alphadelta.core.SignerUnavailable;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.GenesisHeader;
 import org.alphadelta.core.chain.GenesisPairId;
-import org.alphadelta.genesis.Genesis;
-import org.alphadelta.genesis.GenesisPair;
-import org.alphadelta.genesis.GenesisParameters;
-import org.alphadelta.genesis.Succession;
-import org.alphadelta.genesis.UpgradeCertificate;
-import org.alphadelta.genesis.UpgradeCertificates;
-import org.alphadelta.log.LogCode;
+import org.alphadelta.core.log.LogCode;
+import org.alphadelta.protocol.genesis.Genesis;
+import org.alphadelta.protocol.genesis.GenesisPair;
+import org.alphadelta.protocol.genesis.GenesisParameters;
+import org.alphadelta.protocol.genesis.Succession;
+import org.alphadelta.protocol.genesis.UpgradeCertificate;
+import org.alphadelta.protocol.genesis.UpgradeCertificates;
 import org.alphadelta.signer.ChainList;
 import org.alphadelta.signer.FileMessage;
 import org.alphadelta.signer.SignerMessage;
-import org.alphadelta.store.chain.ChainDirectory;
-import org.alphadelta.store.disk.Disk;
-import org.alphadelta.store.disk.HomeLayout;
-import org.alphadelta.store.disk.ReadOnlyDisk;
-import org.alphadelta.store.disk.StoreDamage;
-import org.alphadelta.store.genesis.CertificateStore;
+import org.alphadelta.storage.chain.ChainDirectory;
+import org.alphadelta.storage.disk.Disk;
+import org.alphadelta.storage.disk.HomeLayout;
+import org.alphadelta.storage.disk.ReadOnlyDisk;
+import org.alphadelta.storage.disk.StoreDamage;
+import org.alphadelta.storage.genesis.CertificateStore;
 
 /**
  * Sends the signer the upgrade certificates and genesis blocks that it lacks. It compares the

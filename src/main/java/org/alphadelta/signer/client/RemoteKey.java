@@ -15,9 +15,9 @@ import org.alphadelta.core.RemoteSigner;
 import org.alphadelta.core.Signature;
 import org.alphadelta.core.SignerRefused;
 import org.alphadelta.core.SignerUnavailable;
-import org.alphadelta.crypto.Ed25519;
-import org.alphadelta.genesis.GenesisPair;
-import org.alphadelta.genesis.RemoteAttester;
+import org.alphadelta.core.crypto.Ed25519;
+import org.alphadelta.protocol.genesis.GenesisPair;
+import org.alphadelta.protocol.genesis.RemoteAttester;
 import org.alphadelta.signer.SignerChannels;
 import org.alphadelta.signer.SignerMessage;
 

@@ -21,18 +21,18 @@ import org.alphadelta.core.Rejection;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.SignerRefused;
 import org.alphadelta.core.SignerUnavailable;
-import org.alphadelta.crypto.NodeTls;
-import org.alphadelta.crypto.PublicKeyFile;
-import org.alphadelta.crypto.ValidatorKeyFiles;
-import org.alphadelta.crypto.ValidatorKeys;
-import org.alphadelta.log.LogCode;
+import org.alphadelta.core.crypto.NodeTls;
+import org.alphadelta.core.crypto.PublicKeyFile;
+import org.alphadelta.core.crypto.ValidatorKeyFiles;
+import org.alphadelta.core.crypto.ValidatorKeys;
+import org.alphadelta.core.log.LogCode;
 import org.alphadelta.signer.SignerChannels;
 import org.alphadelta.signer.SignerConnection;
 import org.alphadelta.signer.SignerMessage;
-import org.alphadelta.store.disk.AtomicFile;
-import org.alphadelta.store.disk.DiskFailure;
-import org.alphadelta.store.disk.FileDisk;
-import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.storage.disk.AtomicFile;
+import org.alphadelta.storage.disk.DiskFailure;
+import org.alphadelta.storage.disk.FileDisk;
+import org.alphadelta.storage.disk.HomeLayout;
 import org.jspecify.annotations.Nullable;
 
 /**

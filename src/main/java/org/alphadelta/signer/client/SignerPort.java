@@ -14,8 +14,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import javax.net.ssl.SSLSocket;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.crypto.NodeTls;
-import org.alphadelta.log.LogCode;
+import org.alphadelta.core.crypto.NodeTls;
+import org.alphadelta.core.log.LogCode;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
-import org.alphadelta.genesis.UpgradeCertificate;
+import org.alphadelta.protocol.genesis.UpgradeCertificate;
 
 /**
  * The requests that await the operator, and the operator's approvals. The running signer and the

@@ -8,10 +8,10 @@ import org.alphadelta.core.Rejection;
 import org.alphadelta.core.Signature;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.GenesisPairId;
-import org.alphadelta.genesis.Attestation;
-import org.alphadelta.genesis.SignedAttestation;
+import org.alphadelta.protocol.genesis.Attestation;
+import org.alphadelta.protocol.genesis.SignedAttestation;
 import org.alphadelta.signer.SignerMessage;
-import org.alphadelta.store.signing.AttestationSlot;
+import org.alphadelta.storage.signing.AttestationSlot;
 
 /**
  * Signs genesis attestations. A validator attests one genesis per network and generation, whichever

@@ -15,12 +15,12 @@ import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.Role;
-import org.alphadelta.crypto.Ed25519;
-import org.alphadelta.genesis.Pins;
-import org.alphadelta.genesis.UpgradeCertificate;
-import org.alphadelta.genesis.UpgradeCertificates;
-import org.alphadelta.genesis.UpgradeVerdict;
-import org.alphadelta.ledger.CommitteeChange;
+import org.alphadelta.core.crypto.Ed25519;
+import org.alphadelta.protocol.genesis.Pins;
+import org.alphadelta.protocol.genesis.UpgradeCertificate;
+import org.alphadelta.protocol.genesis.UpgradeCertificates;
+import org.alphadelta.protocol.genesis.UpgradeVerdict;
+import org.alphadelta.protocol.ledger.proof.CommitteeChange;
 import org.alphadelta.signer.ChainList;
 
 /**

@@ -5,13 +5,6 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.alphadelta.consensus.message.OwnMessage;
-import org.alphadelta.consensus.message.PolkaCertificate;
-import org.alphadelta.consensus.message.SignedVote;
-import org.alphadelta.consensus.signing.HeightMemory;
-import org.alphadelta.consensus.signing.SignRecord;
-import org.alphadelta.consensus.signing.SignRequest;
-import org.alphadelta.consensus.signing.SigningVerdict;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
@@ -22,11 +15,18 @@ import org.alphadelta.core.SignerRefused;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisHeader;
 import org.alphadelta.core.chain.Header;
-import org.alphadelta.ledger.CommitteeChange;
-import org.alphadelta.log.LogCode;
+import org.alphadelta.core.log.LogCode;
+import org.alphadelta.protocol.consensus.message.OwnMessage;
+import org.alphadelta.protocol.consensus.message.PolkaCertificate;
+import org.alphadelta.protocol.consensus.message.SignedVote;
+import org.alphadelta.protocol.consensus.signing.HeightMemory;
+import org.alphadelta.protocol.consensus.signing.SignRecord;
+import org.alphadelta.protocol.consensus.signing.SignRequest;
+import org.alphadelta.protocol.consensus.signing.SigningVerdict;
+import org.alphadelta.protocol.ledger.proof.CommitteeChange;
 import org.alphadelta.signer.SignerMessage;
-import org.alphadelta.store.signing.FileSignState;
-import org.alphadelta.store.signing.FollowedCommittee;
+import org.alphadelta.storage.signing.FileSignState;
+import org.alphadelta.storage.signing.FollowedCommittee;
 
 /**
  * Owns the signing state of one chain, for all keys and all nodes of the validator. It follows the

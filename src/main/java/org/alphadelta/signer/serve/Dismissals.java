@@ -2,7 +2,6 @@ package org.alphadelta.signer.serve;
 
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import org.alphadelta.consensus.signing.SignRecord;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.ChainId;
@@ -11,6 +10,7 @@ import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Field;
+import org.alphadelta.protocol.consensus.signing.SignRecord;
 import org.alphadelta.signer.SignerMessage;
 
 /**

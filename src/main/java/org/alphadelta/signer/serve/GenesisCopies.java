@@ -8,8 +8,8 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.GenesisPairId;
-import org.alphadelta.genesis.Genesis;
-import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.protocol.genesis.Genesis;
+import org.alphadelta.protocol.genesis.GenesisPair;
 
 /**
  * The folder {@code genesis/}, from which the signer checks attestations and shows upgrades to its

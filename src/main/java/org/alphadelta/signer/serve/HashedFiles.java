@@ -8,10 +8,10 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.signer.FileMessage;
-import org.alphadelta.store.disk.CheckedFile;
-import org.alphadelta.store.disk.Disk;
-import org.alphadelta.store.disk.DiskFailure;
-import org.alphadelta.store.disk.ReadOnlyDisk;
+import org.alphadelta.storage.disk.CheckedFile;
+import org.alphadelta.storage.disk.Disk;
+import org.alphadelta.storage.disk.DiskFailure;
+import org.alphadelta.storage.disk.ReadOnlyDisk;
 
 /**
  * A folder of the signer's directory with one checksummed value per file, named by a hash. The

@@ -3,7 +3,7 @@ package org.alphadelta.signer.serve;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.crypto.TokenUri;
+import org.alphadelta.core.crypto.TokenUri;
 
 /** One of the validator's keys, and the place of its private key. */
 public record HeldKey(PublicKey publicKey, HeldKey.Source source) {

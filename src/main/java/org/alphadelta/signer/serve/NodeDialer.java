@@ -12,11 +12,11 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLSocket;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.crypto.KeyPair;
-import org.alphadelta.crypto.NodeTls;
-import org.alphadelta.log.LogCode;
+import org.alphadelta.core.crypto.KeyPair;
+import org.alphadelta.core.crypto.NodeTls;
+import org.alphadelta.core.log.LogCode;
+import org.alphadelta.protocol.wire.ListenAddress;
 import org.alphadelta.signer.SignerConnection;
-import org.alphadelta.wire.ListenAddress;
 
 /** Keeps the signer connected to one node, whose key is pinned. */
 public final class NodeDialer implements AutoCloseable {

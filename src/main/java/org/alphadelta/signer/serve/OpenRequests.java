@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Rejection;
-import org.alphadelta.log.LogCode;
+import org.alphadelta.core.log.LogCode;
 import org.alphadelta.signer.SignerMessage;
 
 /**

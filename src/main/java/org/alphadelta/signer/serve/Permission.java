@@ -14,11 +14,11 @@ import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Field;
-import org.alphadelta.genesis.UpgradeCertificate;
-import org.alphadelta.genesis.UpgradeCertificates;
-import org.alphadelta.governance.ProposalTerms;
-import org.alphadelta.governance.Rationale;
-import org.alphadelta.ledger.Payload;
+import org.alphadelta.protocol.genesis.UpgradeCertificate;
+import org.alphadelta.protocol.genesis.UpgradeCertificates;
+import org.alphadelta.protocol.governance.ProposalTerms;
+import org.alphadelta.protocol.governance.Rationale;
+import org.alphadelta.protocol.ledger.transaction.Payload;
 import org.alphadelta.signer.SignerFrame;
 
 /**

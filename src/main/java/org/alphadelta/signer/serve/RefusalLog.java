@@ -5,9 +5,9 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.Rejection;
-import org.alphadelta.log.LogCode;
+import org.alphadelta.core.log.LogCode;
 import org.alphadelta.signer.SignerMessage;
-import org.alphadelta.store.disk.DiskFailure;
+import org.alphadelta.storage.disk.DiskFailure;
 
 /**
  * Writes refusals to the {@link SignerLog} at a limited rate. A new refusal is written at once. Its

@@ -11,8 +11,8 @@ import org.alphadelta.core.Rejection;
 import org.alphadelta.core.Signature;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.SignerRefused;
-import org.alphadelta.crypto.KeyFileException;
-import org.alphadelta.log.LogCode;
+import org.alphadelta.core.crypto.KeyFileException;
+import org.alphadelta.core.log.LogCode;
 
 /**
  * A key in a token that may go away and return. A request that finds the session broken opens a new

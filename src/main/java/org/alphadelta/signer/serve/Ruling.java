@@ -3,7 +3,7 @@ package org.alphadelta.signer.serve;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.ChainId;
-import org.alphadelta.genesis.Attestation;
+import org.alphadelta.protocol.genesis.Attestation;
 
 /** What the {@link SigningPolicy} requires before a request is signed. */
 sealed interface Ruling {

@@ -13,14 +13,14 @@ import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
-import org.alphadelta.crypto.Ed25519;
-import org.alphadelta.genesis.UpgradeCertificate;
-import org.alphadelta.log.LogCode;
+import org.alphadelta.core.crypto.Ed25519;
+import org.alphadelta.core.log.LogCode;
+import org.alphadelta.protocol.genesis.UpgradeCertificate;
 import org.alphadelta.signer.ChainList;
-import org.alphadelta.store.genesis.CertificateStore;
-import org.alphadelta.store.signing.FileSignState;
-import org.alphadelta.store.signing.FollowedCommittee;
-import org.alphadelta.store.signing.SigningOrigin;
+import org.alphadelta.storage.genesis.CertificateStore;
+import org.alphadelta.storage.signing.FileSignState;
+import org.alphadelta.storage.signing.FollowedCommittee;
+import org.alphadelta.storage.signing.SigningOrigin;
 
 /**
  * The guards of the chains that have a signing state. Only {@link ChainAdmission} adds any. A

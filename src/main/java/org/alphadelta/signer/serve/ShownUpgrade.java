@@ -8,9 +8,9 @@ import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Field;
-import org.alphadelta.genesis.UpgradeCertificates;
-import org.alphadelta.governance.ProposalTerms;
-import org.alphadelta.ledger.Payload;
+import org.alphadelta.protocol.genesis.UpgradeCertificates;
+import org.alphadelta.protocol.governance.ProposalTerms;
+import org.alphadelta.protocol.ledger.transaction.Payload;
 import org.alphadelta.signer.SignerFrame;
 
 /**

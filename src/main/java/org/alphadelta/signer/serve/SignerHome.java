@@ -4,19 +4,19 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.OperatorError;
-import org.alphadelta.crypto.KeyFile;
-import org.alphadelta.crypto.KeyFileException;
-import org.alphadelta.crypto.KeyPair;
-import org.alphadelta.crypto.Passphrase;
+import org.alphadelta.core.crypto.KeyFile;
+import org.alphadelta.core.crypto.KeyFileException;
+import org.alphadelta.core.crypto.KeyPair;
+import org.alphadelta.core.crypto.Passphrase;
 import org.alphadelta.signer.ChainList;
-import org.alphadelta.store.disk.AtomicFile;
-import org.alphadelta.store.disk.Disk;
-import org.alphadelta.store.disk.FileDisk;
-import org.alphadelta.store.disk.FormatFile;
-import org.alphadelta.store.disk.HomeLayout;
-import org.alphadelta.store.disk.ReadOnlyDisk;
-import org.alphadelta.store.signing.SigningFolder;
-import org.alphadelta.store.signing.SigningOrigin;
+import org.alphadelta.storage.disk.AtomicFile;
+import org.alphadelta.storage.disk.Disk;
+import org.alphadelta.storage.disk.FileDisk;
+import org.alphadelta.storage.disk.FormatFile;
+import org.alphadelta.storage.disk.HomeLayout;
+import org.alphadelta.storage.disk.ReadOnlyDisk;
+import org.alphadelta.storage.signing.SigningFolder;
+import org.alphadelta.storage.signing.SigningOrigin;
 
 /**
  * The directory of a remote signer. Its {@code lock} and {@code signing/} are like those of a

@@ -16,7 +16,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.alphadelta.core.Digits;
-import org.alphadelta.store.disk.DiskFailure;
+import org.alphadelta.storage.disk.DiskFailure;
 
 /**
  * The signer's record of approvals and refusals, as lines of text in {@code log/}.

@@ -2,8 +2,6 @@ package org.alphadelta.signer.serve;
 
 import static com.google.common.base.Strings.lenientFormat;
 
-import org.alphadelta.consensus.message.Position;
-import org.alphadelta.consensus.signing.SignRecord;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
@@ -11,10 +9,12 @@ import org.alphadelta.core.SignerRefused;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
-import org.alphadelta.genesis.Attestation;
-import org.alphadelta.governance.GovernanceRejections;
+import org.alphadelta.protocol.consensus.message.Position;
+import org.alphadelta.protocol.consensus.signing.SignRecord;
+import org.alphadelta.protocol.genesis.Attestation;
+import org.alphadelta.protocol.governance.GovernanceRejections;
+import org.alphadelta.protocol.wire.Endpoint;
 import org.alphadelta.signer.SignerMessage;
-import org.alphadelta.wire.Endpoint;
 
 /** The reasons for which the signer refuses a request, apart from those of the signing state. */
 final class SignerRejections {

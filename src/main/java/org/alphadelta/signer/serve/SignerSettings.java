@@ -13,7 +13,7 @@ import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.NetworkId;
-import org.alphadelta.crypto.TokenUri;
+import org.alphadelta.core.crypto.TokenUri;
 import org.alphadelta.signer.SignerMessage;
 
 /**

@@ -17,18 +17,18 @@ import org.alphadelta.core.chain.DisplayName;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.Parameter;
 import org.alphadelta.core.chain.Purpose;
-import org.alphadelta.genesis.Attestation;
-import org.alphadelta.governance.Application;
-import org.alphadelta.governance.Ballot;
-import org.alphadelta.governance.ProposalRules;
-import org.alphadelta.governance.ProposalTerms;
-import org.alphadelta.governance.ValidatorChange;
-import org.alphadelta.ledger.Payload;
-import org.alphadelta.ledger.Transaction;
+import org.alphadelta.protocol.genesis.Attestation;
+import org.alphadelta.protocol.governance.Application;
+import org.alphadelta.protocol.governance.Ballot;
+import org.alphadelta.protocol.governance.ProposalRules;
+import org.alphadelta.protocol.governance.ProposalTerms;
+import org.alphadelta.protocol.governance.ValidatorChange;
+import org.alphadelta.protocol.ledger.transaction.Payload;
+import org.alphadelta.protocol.ledger.transaction.Transaction;
+import org.alphadelta.protocol.wire.Endpoint;
+import org.alphadelta.protocol.wire.Transcript;
 import org.alphadelta.signer.ChainList;
 import org.alphadelta.signer.SignerMessage;
-import org.alphadelta.wire.Endpoint;
-import org.alphadelta.wire.Transcript;
 
 /**
  * Parses a request for a signature, and says what it requires. This is a pure function of the

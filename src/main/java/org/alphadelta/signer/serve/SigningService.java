@@ -15,12 +15,12 @@ import org.alphadelta.core.Signature;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.GenesisHeader;
-import org.alphadelta.genesis.Attestation;
-import org.alphadelta.genesis.Genesis;
-import org.alphadelta.genesis.UpgradeCertificate;
+import org.alphadelta.protocol.genesis.Attestation;
+import org.alphadelta.protocol.genesis.Genesis;
+import org.alphadelta.protocol.genesis.UpgradeCertificate;
 import org.alphadelta.signer.FileMessage;
 import org.alphadelta.signer.SignerMessage;
-import org.alphadelta.store.disk.HomeLock;
+import org.alphadelta.storage.disk.HomeLock;
 
 /**
  * Answers the requests of all of a validator's nodes. It locks the signer's directory until it is

@@ -1,4 +1,4 @@
-// Ed25519 with the chain's verdicts, as in the Java class crypto/Ed25519. The library `elliptic`
+// Ed25519 with the chain's verdicts, as in the Java class core/crypto/Ed25519. The library `elliptic`
 // does the arithmetic. Its own `verify` is cofactorless, so this file states the equation.
 // Keys, messages and signatures are hexadecimal.
 import { BN, EdwardsCurve, sha512 } from './libraries.js';

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.alphadelta.chaos.behavior.Adversary;
 import org.alphadelta.chaos.behavior.FakeHost;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.governance.Actors;
-import org.alphadelta.wire.TunnelMessage.Routes;
-import org.alphadelta.wire.TunnelMessage.TunnelCredit;
-import org.alphadelta.wire.TunnelMessage.TunnelData;
+import org.alphadelta.protocol.governance.Actors;
+import org.alphadelta.protocol.wire.TunnelMessage.Routes;
+import org.alphadelta.protocol.wire.TunnelMessage.TunnelCredit;
+import org.alphadelta.protocol.wire.TunnelMessage.TunnelData;
 import org.junit.jupiter.api.Test;
 
 /** Checks the lies. {@code TunnelsTest} and {@code IndirectPeersTest} check the refusals. */

@@ -19,8 +19,8 @@ import org.alphadelta.chaos.behavior.Adversary;
 import org.alphadelta.chaos.behavior.FakeHost;
 import org.alphadelta.chaos.behavior.ProcessHost;
 import org.alphadelta.chaos.scenario.ChainName;
-import org.alphadelta.governance.Actors;
-import org.alphadelta.wire.ListenAddress;
+import org.alphadelta.protocol.governance.Actors;
+import org.alphadelta.protocol.wire.ListenAddress;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

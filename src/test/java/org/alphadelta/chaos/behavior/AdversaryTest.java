@@ -4,8 +4,8 @@ import static org.alphadelta.chaos.behavior.FakeHost.block;
 import static org.alphadelta.chaos.behavior.FakeHost.frame;
 import static org.alphadelta.chaos.behavior.FakeHost.signerOf;
 import static org.alphadelta.chaos.behavior.FakeHost.vote;
-import static org.alphadelta.consensus.message.VoteType.PRECOMMIT;
-import static org.alphadelta.consensus.message.VoteType.PREVOTE;
+import static org.alphadelta.protocol.consensus.message.VoteType.PRECOMMIT;
+import static org.alphadelta.protocol.consensus.message.VoteType.PREVOTE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -17,14 +17,14 @@ import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.MessageKind;
 import org.alphadelta.chaos.history.Transmission;
 import org.alphadelta.chaos.scenario.ChainName;
-import org.alphadelta.consensus.message.ConsensusMessage;
-import org.alphadelta.consensus.message.ConsensusMessage.HeightAnswer;
-import org.alphadelta.consensus.message.ConsensusMessage.PolkaMessage;
-import org.alphadelta.consensus.message.ConsensusMessage.VoteMessage;
-import org.alphadelta.consensus.message.PolkaCertificate;
-import org.alphadelta.consensus.message.SignedVote;
-import org.alphadelta.consensus.message.VoteSignature;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.protocol.consensus.message.ConsensusMessage;
+import org.alphadelta.protocol.consensus.message.ConsensusMessage.HeightAnswer;
+import org.alphadelta.protocol.consensus.message.ConsensusMessage.PolkaMessage;
+import org.alphadelta.protocol.consensus.message.ConsensusMessage.VoteMessage;
+import org.alphadelta.protocol.consensus.message.PolkaCertificate;
+import org.alphadelta.protocol.consensus.message.SignedVote;
+import org.alphadelta.protocol.consensus.message.VoteSignature;
 import org.junit.jupiter.api.Test;
 
 class AdversaryTest {

@@ -16,20 +16,20 @@ import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.ScenarioReader;
-import org.alphadelta.consensus.message.ConsensusMessage;
-import org.alphadelta.consensus.message.ConsensusMessage.VoteMessage;
-import org.alphadelta.consensus.message.VoteType;
-import org.alphadelta.consensus.round.Timeouts;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.genesis.GenesisPair;
-import org.alphadelta.governance.Actors;
-import org.alphadelta.ledger.Block;
-import org.alphadelta.ledger.CertifiedBlock;
-import org.alphadelta.ledger.ChainHead;
-import org.alphadelta.ledger.TestChains;
-import org.alphadelta.runtime.Pairs;
-import org.alphadelta.wire.PeerMessage;
+import org.alphadelta.node.runtime.Pairs;
+import org.alphadelta.protocol.consensus.message.ConsensusMessage;
+import org.alphadelta.protocol.consensus.message.ConsensusMessage.VoteMessage;
+import org.alphadelta.protocol.consensus.message.VoteType;
+import org.alphadelta.protocol.consensus.round.Timeouts;
+import org.alphadelta.protocol.genesis.GenesisPair;
+import org.alphadelta.protocol.governance.Actors;
+import org.alphadelta.protocol.ledger.ChainHead;
+import org.alphadelta.protocol.ledger.TestChains;
+import org.alphadelta.protocol.ledger.block.Block;
+import org.alphadelta.protocol.ledger.block.CertifiedBlock;
+import org.alphadelta.protocol.wire.PeerMessage;
 
 /**
  * The validator v4 of four. The test plays its honest node, its peers and the clock. In a life, v5

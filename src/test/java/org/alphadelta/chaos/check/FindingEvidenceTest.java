@@ -13,11 +13,11 @@ import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Event.ClientInformed.Reply;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.scenario.Mode;
-import org.alphadelta.consensus.message.OwnMessage;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.ledger.Block;
-import org.alphadelta.ledger.Payload.TransferPublic;
-import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.protocol.consensus.message.OwnMessage;
+import org.alphadelta.protocol.ledger.block.Block;
+import org.alphadelta.protocol.ledger.transaction.Payload.TransferPublic;
+import org.alphadelta.protocol.ledger.transaction.SignedTransaction;
 import org.junit.jupiter.api.Test;
 
 /** What the checker tells a person beside its verdict. */

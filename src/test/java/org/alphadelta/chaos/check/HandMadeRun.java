@@ -13,6 +13,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.alphadelta.Records;
+import org.alphadelta.chaos.check.verdict.Checker;
 import org.alphadelta.chaos.engine.VerificationCache;
 import org.alphadelta.chaos.history.Entry;
 import org.alphadelta.chaos.history.Event;
@@ -30,16 +31,6 @@ import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.Window;
-import org.alphadelta.consensus.message.BlockProposal;
-import org.alphadelta.consensus.message.CommitCertificate;
-import org.alphadelta.consensus.message.ConsensusMessage;
-import org.alphadelta.consensus.message.Position;
-import org.alphadelta.consensus.message.SignedProposal;
-import org.alphadelta.consensus.message.SignedVote;
-import org.alphadelta.consensus.message.SigningStep;
-import org.alphadelta.consensus.message.Vote;
-import org.alphadelta.consensus.message.VoteSignature;
-import org.alphadelta.consensus.message.VoteType;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
@@ -53,22 +44,32 @@ import org.alphadelta.core.chain.Header;
 import org.alphadelta.core.chain.Member;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.Role;
-import org.alphadelta.crypto.KeyPair;
-import org.alphadelta.genesis.AccountsRoot;
-import org.alphadelta.genesis.Genesis;
-import org.alphadelta.genesis.GenesisAccount;
-import org.alphadelta.genesis.GenesisGenerator;
-import org.alphadelta.genesis.GenesisPair;
-import org.alphadelta.genesis.GenesisParameters;
-import org.alphadelta.ledger.Block;
-import org.alphadelta.ledger.BlockBuilder;
-import org.alphadelta.ledger.BuiltBlock;
-import org.alphadelta.ledger.CertifiedBlock;
-import org.alphadelta.ledger.CommittedBlock;
-import org.alphadelta.ledger.Payload;
-import org.alphadelta.ledger.SignedTransaction;
-import org.alphadelta.ledger.TestChains;
-import org.alphadelta.wire.PeerMessage;
+import org.alphadelta.core.crypto.KeyPair;
+import org.alphadelta.protocol.consensus.message.BlockProposal;
+import org.alphadelta.protocol.consensus.message.CommitCertificate;
+import org.alphadelta.protocol.consensus.message.ConsensusMessage;
+import org.alphadelta.protocol.consensus.message.Position;
+import org.alphadelta.protocol.consensus.message.SignedProposal;
+import org.alphadelta.protocol.consensus.message.SignedVote;
+import org.alphadelta.protocol.consensus.message.SigningStep;
+import org.alphadelta.protocol.consensus.message.Vote;
+import org.alphadelta.protocol.consensus.message.VoteSignature;
+import org.alphadelta.protocol.consensus.message.VoteType;
+import org.alphadelta.protocol.genesis.AccountsRoot;
+import org.alphadelta.protocol.genesis.Genesis;
+import org.alphadelta.protocol.genesis.GenesisAccount;
+import org.alphadelta.protocol.genesis.GenesisGenerator;
+import org.alphadelta.protocol.genesis.GenesisPair;
+import org.alphadelta.protocol.genesis.GenesisParameters;
+import org.alphadelta.protocol.ledger.BlockBuilder;
+import org.alphadelta.protocol.ledger.BuiltBlock;
+import org.alphadelta.protocol.ledger.TestChains;
+import org.alphadelta.protocol.ledger.block.Block;
+import org.alphadelta.protocol.ledger.block.CertifiedBlock;
+import org.alphadelta.protocol.ledger.block.CommittedBlock;
+import org.alphadelta.protocol.ledger.transaction.Payload;
+import org.alphadelta.protocol.ledger.transaction.SignedTransaction;
+import org.alphadelta.protocol.wire.PeerMessage;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -83,14 +84,14 @@ public final class HandMadeRun {
           .toList();
   public static final Hash A = Sha256.tagged("a");
   public static final Hash B = Sha256.tagged("b");
-  static final List<String> NAMES = List.of("v1", "v2", "v3", "v4", "j");
-  static final Committee ALL = committee("v1", "v2", "v3", "v4");
+  public static final List<String> NAMES = List.of("v1", "v2", "v3", "v4", "j");
+  public static final Committee ALL = committee("v1", "v2", "v3", "v4");
   static final Committee LEAVERS = committee("v1", "v2", "v3");
   static final long GATE = 2;
   static final long ACTIVATION = 3;
   static final long INTERVAL_MILLIS = 100;
   public static final GenesisPair SOURCE = pair(0, ALL, Optional.empty());
-  static final GenesisPair TARGET = pair(1, LEAVERS, Optional.of(SOURCE.alpha().hash()));
+  public static final GenesisPair TARGET = pair(1, LEAVERS, Optional.of(SOURCE.alpha().hash()));
 
   private final VerificationCache cache = new VerificationCache(true);
   private final List<Entry> entries = new ArrayList<>();
@@ -100,7 +101,7 @@ public final class HandMadeRun {
   private GenesisPair target = TARGET;
   private List<Operation> life = List.of();
   Deployment deployment = Deployment.DEFAULT;
-  List<String> clustered = List.of();
+  public List<String> clustered = List.of();
   private boolean relays = true;
   private long millis;
 
@@ -155,15 +156,15 @@ public final class HandMadeRun {
     entries.add(new Entry(entries.size(), millis, event));
   }
 
-  void pass(long moreMillis) {
+  public void pass(long moreMillis) {
     millis += moreMillis;
   }
 
-  void living(Operation... operations) {
+  public void living(Operation... operations) {
     life = List.of(operations);
   }
 
-  void withRelays(boolean present) {
+  public void withRelays(boolean present) {
     relays = present;
   }
 
@@ -171,7 +172,7 @@ public final class HandMadeRun {
    * Creates the genesis of a restart from Alpha's block at one height, with the accounts of
    * another.
    */
-  void restart(long height, long accountsHeight) {
+  public void restart(long height, long accountsHeight) {
     Function<ChainKind, GenesisParameters> of =
         kind -> {
           ChainName old = ChainName.of(PairName.SOURCE, kind);
@@ -213,12 +214,12 @@ public final class HandMadeRun {
     return target;
   }
 
-  void expecting(Scenario.Expectations expectations) {
+  public void expecting(Scenario.Expectations expectations) {
     expect = expectations;
   }
 
   /** Adds a fault on a node to the scenario. Its id is its kind. */
-  void withFault(String does, String node) {
+  public void withFault(String does, String node) {
     withFault(does, node, Arguments.NONE);
   }
 
@@ -321,7 +322,8 @@ public final class HandMadeRun {
   }
 
   /** Returns a block that is valid only in its height, anchor and committee. */
-  Block sketch(ChainName chain, long height, long anchor, SignedTransaction... transactions) {
+  public Block sketch(
+      ChainName chain, long height, long anchor, SignedTransaction... transactions) {
     Hash committee = genesis(chain).header().committee();
     Optional<BlockId> to =
         chain.kind() == ChainKind.DELTA ? Optional.of(new BlockId(anchor, A)) : Optional.empty();
@@ -345,7 +347,7 @@ public final class HandMadeRun {
         List.of(transactions));
   }
 
-  static Block with(Block block, String field, Object value) {
+  public static Block with(Block block, String field, Object value) {
     return new Block(Records.with(block.header(), field, value), block.transactions());
   }
 
@@ -377,7 +379,7 @@ public final class HandMadeRun {
     chains.get(chain).executeReadyBlocks(alphaOf(chain), executed -> {});
   }
 
-  void grow(ChainName chain, int blocks) {
+  public void grow(ChainName chain, int blocks) {
     for (int i = 0; i < blocks; i++) {
       decide(chain, next(chain));
     }
@@ -422,34 +424,34 @@ public final class HandMadeRun {
   }
 
   /** Checks the history so far, as if the run ended now for this reason. */
-  Result result(Event.EndCause cause, Property... more) {
+  public Result result(Event.EndCause cause, Property... more) {
     Checker checker = checker(more);
     entries.forEach(checker);
     checker.accept(new Entry(entries.size(), millis, new Event.RunEnded(cause)));
     return checker.result();
   }
 
-  Result result() {
+  public Result result() {
     return result(Event.EndCause.FINISHED);
   }
 
-  List<String> violated() {
+  public List<String> violated() {
     return result().violatedProperties().stream().map(Result.PropertyResult::name).toList();
   }
 
-  static Result.PropertyResult property(Result result, String name) {
+  public static Result.PropertyResult property(Result result, String name) {
     return result.properties().stream()
         .filter(one -> one.name().equals(name))
         .findFirst()
         .orElseThrow();
   }
 
-  Verdict verdict(String property) {
+  public Verdict verdict(String property) {
     return property(result(), property).verdict();
   }
 
   /** Returns the heights at which a property is violated. */
-  List<Long> violatedAt(String name) {
+  public List<Long> violatedAt(String name) {
     Result.PropertyResult property = property(result(), name);
     return property.findings().stream().map(finding -> finding.height().orElseThrow()).toList();
   }

@@ -27,19 +27,19 @@ import org.alphadelta.chaos.scenario.OperationList;
 import org.alphadelta.chaos.scenario.OperationOutcome;
 import org.alphadelta.chaos.scenario.Span;
 import org.alphadelta.core.Hash;
-import org.alphadelta.governance.Ballot;
-import org.alphadelta.governance.ProposalTerms;
-import org.alphadelta.governance.ValidatorChange;
-import org.alphadelta.ledger.CertifiedBlock;
-import org.alphadelta.ledger.Payload;
-import org.alphadelta.ledger.SignedTransaction;
-import org.alphadelta.runtime.Pairs;
+import org.alphadelta.node.runtime.Pairs;
+import org.alphadelta.protocol.governance.Ballot;
+import org.alphadelta.protocol.governance.ProposalTerms;
+import org.alphadelta.protocol.governance.ValidatorChange;
+import org.alphadelta.protocol.ledger.block.CertifiedBlock;
+import org.alphadelta.protocol.ledger.transaction.Payload;
+import org.alphadelta.protocol.ledger.transaction.SignedTransaction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Feeds the checker lives without relays, in which v4 never signs. */
-class LifePropertiesTest {
+public class LifePropertiesTest {
   private static final String OPERATIONS = "operations-succeed";
   private static final String RULES = "operations-follow-rules";
   private final HandMadeRun run = life(Operation.of("backup", "v1"));
@@ -271,7 +271,7 @@ class LifePropertiesTest {
   }
 
   /** Gives v4 ten credits before the split and ten after it. The split is reported last. */
-  static HandMadeRun upgraded(String... liars) {
+  public static HandMadeRun upgraded(String... liars) {
     HandMadeRun life = life(Operation.of("upgrade", Arguments.NONE), liars);
     propose(life, 3);
     Payload pay = new Payload.TransferPublic(key("v4"), 10);

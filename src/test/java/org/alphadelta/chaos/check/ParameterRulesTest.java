@@ -12,10 +12,10 @@ import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.ChainParameters;
-import org.alphadelta.governance.Ballot;
-import org.alphadelta.governance.ValidatorChange;
-import org.alphadelta.ledger.Payload;
-import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.protocol.governance.Ballot;
+import org.alphadelta.protocol.governance.ValidatorChange;
+import org.alphadelta.protocol.ledger.transaction.Payload;
+import org.alphadelta.protocol.ledger.transaction.SignedTransaction;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

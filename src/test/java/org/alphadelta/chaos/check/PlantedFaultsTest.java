@@ -8,12 +8,12 @@ import java.util.Optional;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Verdict;
 import org.alphadelta.chaos.scenario.Mode;
-import org.alphadelta.consensus.message.ConsensusMessage;
-import org.alphadelta.consensus.message.OwnMessage;
-import org.alphadelta.consensus.message.SignedVote;
-import org.alphadelta.ledger.Block;
-import org.alphadelta.ledger.CertifiedBlock;
-import org.alphadelta.ledger.TestChains;
+import org.alphadelta.protocol.consensus.message.ConsensusMessage;
+import org.alphadelta.protocol.consensus.message.OwnMessage;
+import org.alphadelta.protocol.consensus.message.SignedVote;
+import org.alphadelta.protocol.ledger.TestChains;
+import org.alphadelta.protocol.ledger.block.Block;
+import org.alphadelta.protocol.ledger.block.CertifiedBlock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 

@@ -5,17 +5,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.alphadelta.chaos.check.consensus.ConductRules;
+import org.alphadelta.chaos.check.verdict.Checker;
 import org.alphadelta.chaos.scenario.ChainName;
-import org.alphadelta.consensus.message.CommitCertificate;
-import org.alphadelta.consensus.message.ConsensusMessage;
-import org.alphadelta.consensus.message.Evidence;
-import org.alphadelta.consensus.message.OwnMessage;
-import org.alphadelta.consensus.round.Proposers;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.Committee;
+import org.alphadelta.protocol.consensus.message.CommitCertificate;
+import org.alphadelta.protocol.consensus.message.ConsensusMessage;
+import org.alphadelta.protocol.consensus.message.Evidence;
+import org.alphadelta.protocol.consensus.message.OwnMessage;
+import org.alphadelta.protocol.consensus.round.Proposers;
 
 /**
  * Checks the safety of height 1 of one chain, for a test that drives consensus engines without

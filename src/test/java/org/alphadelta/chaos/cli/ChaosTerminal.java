@@ -10,9 +10,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
-import org.alphadelta.api.json.Json;
 import org.alphadelta.chaos.ChaosMain;
 import org.alphadelta.cli.Cli;
+import org.alphadelta.node.api.json.Json;
 import picocli.CommandLine;
 
 /** Types {@code adn chaos} commands in this process, and builds a jar as a user would. */

@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.alphadelta.chaos.engine.FaultyDisk.Fault;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.store.disk.DiskFailure;
-import org.alphadelta.store.disk.DiskFile;
+import org.alphadelta.storage.disk.DiskFailure;
+import org.alphadelta.storage.disk.DiskFile;
 import org.junit.jupiter.api.Test;
 
 /**

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.attack.Attacks;
 import org.alphadelta.chaos.behavior.Behaviors;
-import org.alphadelta.chaos.check.Checker;
+import org.alphadelta.chaos.check.verdict.Checker;
 import org.alphadelta.chaos.fault.NetworkFault;
 import org.alphadelta.chaos.history.Entry;
 import org.alphadelta.chaos.history.Event;

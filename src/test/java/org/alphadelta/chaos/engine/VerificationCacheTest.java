@@ -8,7 +8,7 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.Signature;
 import org.alphadelta.core.Signer;
-import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.core.crypto.KeyPair;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 

@@ -3,14 +3,14 @@ package org.alphadelta.chaos.flood;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.ByteBuffer;
-import org.alphadelta.consensus.message.ConsensusMessage;
-import org.alphadelta.consensus.message.Vote;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.governance.Actors;
-import org.alphadelta.runtime.Pairs;
-import org.alphadelta.wire.Envelope;
-import org.alphadelta.wire.FrameKind;
-import org.alphadelta.wire.PeerMessage;
+import org.alphadelta.node.runtime.Pairs;
+import org.alphadelta.protocol.consensus.message.ConsensusMessage;
+import org.alphadelta.protocol.consensus.message.Vote;
+import org.alphadelta.protocol.governance.Actors;
+import org.alphadelta.protocol.wire.Envelope;
+import org.alphadelta.protocol.wire.FrameKind;
+import org.alphadelta.protocol.wire.PeerMessage;
 import org.junit.jupiter.api.Test;
 
 class FloodSourceTest {

@@ -9,7 +9,7 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.alphadelta.client.NodeHttpClient;
+import org.alphadelta.operator.client.NodeHttpClient;
 import org.junit.jupiter.api.Test;
 
 class LivenessProbeTest {

@@ -7,9 +7,9 @@ import java.nio.file.Path;
 import java.util.List;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.chaos.history.Verdict;
-import org.alphadelta.consensus.SourceEdit;
-import org.alphadelta.consensus.engine.EditedProduct;
 import org.alphadelta.harness.Simulated;
+import org.alphadelta.protocol.consensus.SourceEdit;
+import org.alphadelta.protocol.consensus.engine.EditedProduct;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,7 +23,8 @@ class CheckSetIT {
   @Test
   void unsyncedBlocksAreFoundWithTheLostWritesAndTheSharedJournal(@TempDir Path directory)
       throws IOException {
-    SourceEdit bug = SourceEdit.edit("store.leveldb.LevelDatabase", ".sync(true)", ".sync(false)");
+    SourceEdit bug =
+        SourceEdit.edit("storage.leveldb.LevelDatabase", ".sync(true)", ".sync(false)");
     Path classes = EditedProduct.of(List.of(bug)).writeTo(directory.resolve("classes"));
     ScenarioSource life =
         new ScenarioSource(

@@ -7,7 +7,7 @@ import java.util.function.Function;
 import org.alphadelta.chaos.run.ChaosCatalog;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.ScenarioWriter;
-import org.alphadelta.consensus.engine.EditedProduct;
+import org.alphadelta.protocol.consensus.engine.EditedProduct;
 
 /** Looks for a seeded bug as {@code explore} does, and shrinks the failure. */
 public enum BugHunt implements Function<long[], List<Object>> {

@@ -4,22 +4,22 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import org.alphadelta.api.json.Json;
-import org.alphadelta.chaos.check.Checker;
+import org.alphadelta.chaos.check.verdict.Checker;
 import org.alphadelta.chaos.engine.VerificationCache;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.history.RunHistory;
 import org.alphadelta.chaos.nodes.Narrator;
-import org.alphadelta.chaos.nodes.NetworkRun;
 import org.alphadelta.chaos.nodes.Scene;
 import org.alphadelta.chaos.run.ChaosCatalog;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Operation;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.ScenarioReader;
+import org.alphadelta.chaos.supervisor.NetworkRun;
 import org.alphadelta.chaos.workload.Mixed;
 import org.alphadelta.harness.Terminal;
 import org.alphadelta.harness.simulator.Sandbox;
+import org.alphadelta.node.api.json.Json;
 
 /**
  * A life in which other proposals compete with the changes. The operations of a life never overlap,

@@ -2,10 +2,10 @@ package org.alphadelta.chaos.search;
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.alphadelta.consensus.SourceEdit;
-import org.alphadelta.governance.ChangeSchedule;
-import org.alphadelta.governance.Governance;
-import org.alphadelta.ledger.SyncRule;
+import org.alphadelta.protocol.consensus.SourceEdit;
+import org.alphadelta.protocol.governance.ChangeSchedule;
+import org.alphadelta.protocol.governance.Governance;
+import org.alphadelta.protocol.ledger.SyncRule;
 
 /**
  * Bugs in the rules for validator changes, each as source edits {@linkplain SourceEdit#behindSwitch
@@ -28,7 +28,7 @@ public enum SeededChangeBugs {
   DELTA_SKIPS_CLOSING_BLOCK(
       "committee-rules",
       new SourceEdit(
-          named("ledger.AnchorRules"),
+          named("protocol.ledger.AnchorRules"),
           "alpha.nextCommitteeChangeAfter(parent.height()).orElse(Long.MAX_VALUE)",
           "BUG ? Long.MAX_VALUE : @")),
   VOTES_SURVIVE_A_CHANGE(

@@ -4,13 +4,13 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.consensus.engine.ConsensusLog;
-import org.alphadelta.consensus.engine.LogEntry;
-import org.alphadelta.consensus.signing.SignRecord;
-import org.alphadelta.consensus.signing.SignState;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.protocol.consensus.engine.ConsensusLog;
+import org.alphadelta.protocol.consensus.engine.LogEntry;
+import org.alphadelta.protocol.consensus.signing.SignRecord;
+import org.alphadelta.protocol.consensus.signing.SignState;
 
 /**
  * An in-memory write-ahead log and signing state that never fail. Nodes that are not subject to

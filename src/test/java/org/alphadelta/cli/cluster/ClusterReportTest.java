@@ -6,10 +6,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.alphadelta.cluster.Overview;
-import org.alphadelta.cluster.Replication;
-import org.alphadelta.cluster.Seat;
-import org.alphadelta.cluster.Signing;
+import org.alphadelta.node.cluster.Overview;
+import org.alphadelta.node.cluster.Replication;
+import org.alphadelta.node.cluster.Seat;
+import org.alphadelta.node.cluster.Signing;
 import org.junit.jupiter.api.Test;
 
 class ClusterReportTest {

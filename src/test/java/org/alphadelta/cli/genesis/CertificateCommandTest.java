@@ -1,10 +1,10 @@
 package org.alphadelta.cli.genesis;
 
-import static org.alphadelta.bootstrap.Generations.FIRST;
-import static org.alphadelta.bootstrap.Generations.ONE;
-import static org.alphadelta.bootstrap.Generations.RIVAL;
-import static org.alphadelta.bootstrap.Generations.SECOND;
-import static org.alphadelta.bootstrap.Generations.TWO;
+import static org.alphadelta.node.bootstrap.Generations.FIRST;
+import static org.alphadelta.node.bootstrap.Generations.ONE;
+import static org.alphadelta.node.bootstrap.Generations.RIVAL;
+import static org.alphadelta.node.bootstrap.Generations.SECOND;
+import static org.alphadelta.node.bootstrap.Generations.TWO;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -15,14 +15,14 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.alphadelta.TestFiles;
 import org.alphadelta.cli.Cli;
-import org.alphadelta.config.PinFile;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.NetworkId;
-import org.alphadelta.runtime.Pairs;
-import org.alphadelta.store.disk.FileDisk;
-import org.alphadelta.store.disk.HomeLayout;
-import org.alphadelta.store.genesis.CertificateStore;
+import org.alphadelta.node.config.PinFile;
+import org.alphadelta.node.runtime.Pairs;
+import org.alphadelta.storage.disk.FileDisk;
+import org.alphadelta.storage.disk.HomeLayout;
+import org.alphadelta.storage.genesis.CertificateStore;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

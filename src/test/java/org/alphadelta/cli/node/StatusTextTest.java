@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.api.json.Json;
-import org.alphadelta.api.json.NodeApi;
 import org.alphadelta.cli.Responses;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.condition.Condition;
 import org.alphadelta.core.condition.ConditionCode;
+import org.alphadelta.node.api.json.Json;
+import org.alphadelta.node.api.json.NodeApi;
 import org.junit.jupiter.api.Test;
 
 class StatusTextTest {

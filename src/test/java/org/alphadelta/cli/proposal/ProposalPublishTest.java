@@ -1,6 +1,6 @@
 package org.alphadelta.cli.proposal;
 
-import static org.alphadelta.ipfs.FakeGateway.response;
+import static org.alphadelta.node.ipfs.FakeGateway.response;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -13,11 +13,11 @@ import org.alphadelta.cli.Cli;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.genesis.AccountsRoot;
-import org.alphadelta.genesis.GenesisPair;
-import org.alphadelta.genesis.GenesisParameters;
-import org.alphadelta.ipfs.FakeGateway;
-import org.alphadelta.runtime.Pairs;
+import org.alphadelta.node.ipfs.FakeGateway;
+import org.alphadelta.node.runtime.Pairs;
+import org.alphadelta.protocol.genesis.AccountsRoot;
+import org.alphadelta.protocol.genesis.GenesisPair;
+import org.alphadelta.protocol.genesis.GenesisParameters;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

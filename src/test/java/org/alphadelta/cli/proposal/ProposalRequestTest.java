@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.alphadelta.api.json.ChainApi.TransactionStatusJson;
-import org.alphadelta.client.Deadline;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.Sha256;
+import org.alphadelta.node.api.json.ChainApi.TransactionStatusJson;
+import org.alphadelta.operator.client.Deadline;
 import org.junit.jupiter.api.Test;
 
 class ProposalRequestTest {

@@ -3,11 +3,11 @@ package org.alphadelta.cli.signer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
-import org.alphadelta.access.KeyLoader;
 import org.alphadelta.cli.Cli;
 import org.alphadelta.cli.Typed;
-import org.alphadelta.crypto.TokenHost;
-import org.alphadelta.governance.Actors;
+import org.alphadelta.core.crypto.TokenHost;
+import org.alphadelta.operator.access.KeyLoader;
+import org.alphadelta.protocol.governance.Actors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

@@ -13,8 +13,8 @@ import org.alphadelta.core.MerkleTree;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.codec.Codec;
-import org.alphadelta.governance.Actors;
-import org.alphadelta.ledger.pool.SampleBlocks;
+import org.alphadelta.protocol.governance.Actors;
+import org.alphadelta.protocol.ledger.pool.SampleBlocks;
 import org.junit.jupiter.api.Test;
 
 /** Compares the block tree with {@link MerkleTree}, which has the RFC's test vectors. */

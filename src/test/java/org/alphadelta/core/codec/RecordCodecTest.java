@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.ledger.Payload;
+import org.alphadelta.protocol.ledger.transaction.Payload;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

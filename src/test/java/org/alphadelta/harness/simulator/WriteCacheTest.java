@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
-import org.alphadelta.store.leveldb.LevelEngine;
+import org.alphadelta.storage.leveldb.LevelEngine;
 import org.iq80.leveldb.DB;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

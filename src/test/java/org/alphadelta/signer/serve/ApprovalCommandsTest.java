@@ -20,7 +20,7 @@ import org.alphadelta.Records;
 import org.alphadelta.cli.Cli;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.codec.Canonical;
-import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.protocol.genesis.GenesisPair;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;

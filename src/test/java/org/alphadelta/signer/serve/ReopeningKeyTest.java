@@ -11,8 +11,8 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signature;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.SignerRefused;
-import org.alphadelta.crypto.KeyFileException;
-import org.alphadelta.governance.Actors;
+import org.alphadelta.core.crypto.KeyFileException;
+import org.alphadelta.protocol.governance.Actors;
 import org.junit.jupiter.api.Test;
 
 class ReopeningKeyTest {

@@ -1,8 +1,6 @@
 package org.alphadelta.signer.serve;
 
 import java.util.Optional;
-import org.alphadelta.consensus.message.Vote;
-import org.alphadelta.consensus.message.VoteType;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Sha256;
@@ -10,14 +8,16 @@ import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
-import org.alphadelta.crypto.KeyPair;
-import org.alphadelta.genesis.Attestation;
-import org.alphadelta.governance.Actors;
-import org.alphadelta.governance.Ballot;
-import org.alphadelta.governance.ProposalTerms;
-import org.alphadelta.governance.TermsBuilder;
-import org.alphadelta.ledger.Payload;
-import org.alphadelta.ledger.Transaction;
+import org.alphadelta.core.crypto.KeyPair;
+import org.alphadelta.protocol.consensus.message.Vote;
+import org.alphadelta.protocol.consensus.message.VoteType;
+import org.alphadelta.protocol.genesis.Attestation;
+import org.alphadelta.protocol.governance.Actors;
+import org.alphadelta.protocol.governance.Ballot;
+import org.alphadelta.protocol.governance.ProposalTerms;
+import org.alphadelta.protocol.governance.TermsBuilder;
+import org.alphadelta.protocol.ledger.transaction.Payload;
+import org.alphadelta.protocol.ledger.transaction.Transaction;
 import org.alphadelta.signer.SignerMessage;
 
 /** Requests that a node could send to its signer. */

@@ -8,7 +8,7 @@ import org.alphadelta.chaos.history.Transmission;
 import org.alphadelta.chaos.scenario.CatalogEntry.Need;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.PairName;
-import org.alphadelta.wire.PeerMessage;
+import org.alphadelta.protocol.wire.PeerMessage;
 
 /** A behaviour of this package, with its entry in the catalogue. */
 abstract class Attack extends BuiltIn {

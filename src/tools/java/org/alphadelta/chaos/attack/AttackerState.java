@@ -5,7 +5,7 @@ import java.util.Optional;
 import org.alphadelta.chaos.behavior.Context;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.governance.Ballot;
+import org.alphadelta.protocol.governance.Ballot;
 
 /**
  * What the Alpha chain records about the attacker, as of a moment ago.

@@ -8,20 +8,20 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.alphadelta.api.json.GovernanceApi;
-import org.alphadelta.api.json.Json;
-import org.alphadelta.api.json.StateApi;
 import org.alphadelta.chaos.behavior.Context;
 import org.alphadelta.chaos.behavior.ProcessHost;
-import org.alphadelta.client.AdminFile;
-import org.alphadelta.client.NodeHttpClient;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.governance.Ballot;
-import org.alphadelta.governance.ProposalStatus;
-import org.alphadelta.ledger.Mappings;
-import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.node.api.json.GovernanceApi;
+import org.alphadelta.node.api.json.Json;
+import org.alphadelta.node.api.json.StateApi;
+import org.alphadelta.operator.client.AdminFile;
+import org.alphadelta.operator.client.NodeHttpClient;
+import org.alphadelta.protocol.governance.Ballot;
+import org.alphadelta.protocol.governance.ProposalStatus;
+import org.alphadelta.protocol.ledger.state.Mappings;
+import org.alphadelta.storage.disk.HomeLayout;
 
 /**
  * Reads the {@link AttackerState} from the public port of the honest node inside, in the

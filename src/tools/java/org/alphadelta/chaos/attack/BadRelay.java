@@ -14,10 +14,10 @@ import org.alphadelta.chaos.scenario.Parameter;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Labeled;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.wire.TunnelMessage;
-import org.alphadelta.wire.TunnelMessage.Routes;
-import org.alphadelta.wire.TunnelMessage.TunnelCredit;
-import org.alphadelta.wire.TunnelMessage.TunnelData;
+import org.alphadelta.protocol.wire.TunnelMessage;
+import org.alphadelta.protocol.wire.TunnelMessage.Routes;
+import org.alphadelta.protocol.wire.TunnelMessage.TunnelCredit;
+import org.alphadelta.protocol.wire.TunnelMessage.TunnelData;
 
 /** A member or sentry that attracts tunnels, and then disturbs them. */
 final class BadRelay extends Attack {

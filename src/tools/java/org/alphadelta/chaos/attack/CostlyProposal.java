@@ -18,12 +18,12 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.Committee;
-import org.alphadelta.genesis.AccountsRoot;
-import org.alphadelta.genesis.GenesisPair;
-import org.alphadelta.ledger.Payload;
-import org.alphadelta.wire.GenesisMessage;
-import org.alphadelta.wire.PeerMessage;
-import org.alphadelta.wire.StateMessage;
+import org.alphadelta.protocol.genesis.AccountsRoot;
+import org.alphadelta.protocol.genesis.GenesisPair;
+import org.alphadelta.protocol.ledger.transaction.Payload;
+import org.alphadelta.protocol.wire.GenesisMessage;
+import org.alphadelta.protocol.wire.PeerMessage;
+import org.alphadelta.protocol.wire.StateMessage;
 
 /** Submits a valid proposal that would cost every node a huge or an endless download. */
 final class CostlyProposal extends GovernanceAttack {

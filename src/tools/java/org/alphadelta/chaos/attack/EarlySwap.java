@@ -12,16 +12,16 @@ import org.alphadelta.chaos.scenario.CatalogEntry;
 import org.alphadelta.chaos.scenario.CatalogEntry.Need;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.PairName;
-import org.alphadelta.consensus.message.ConsensusMessage;
-import org.alphadelta.consensus.message.VoteType;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.genesis.Genesis;
-import org.alphadelta.genesis.GenesisPair;
-import org.alphadelta.genesis.UpgradeCertificate;
-import org.alphadelta.ledger.Block;
-import org.alphadelta.wire.GenesisMessage;
-import org.alphadelta.wire.PeerMessage;
+import org.alphadelta.protocol.consensus.message.ConsensusMessage;
+import org.alphadelta.protocol.consensus.message.VoteType;
+import org.alphadelta.protocol.genesis.Genesis;
+import org.alphadelta.protocol.genesis.GenesisPair;
+import org.alphadelta.protocol.genesis.UpgradeCertificate;
+import org.alphadelta.protocol.ledger.block.Block;
+import org.alphadelta.protocol.wire.GenesisMessage;
+import org.alphadelta.protocol.wire.PeerMessage;
 
 /**
  * Acts before the activation height as if the upgrade had taken effect. A peer disconnects a node

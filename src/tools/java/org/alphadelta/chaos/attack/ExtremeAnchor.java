@@ -11,8 +11,8 @@ import org.alphadelta.chaos.scenario.CatalogEntry.Need;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.ledger.Block;
-import org.alphadelta.wire.PeerMessage;
+import org.alphadelta.protocol.ledger.block.Block;
+import org.alphadelta.protocol.wire.PeerMessage;
 
 /** Tests the limits on which Alpha block a Delta block may refer to. */
 final class ExtremeAnchor extends Attack {

@@ -7,11 +7,11 @@ import org.alphadelta.chaos.behavior.Message;
 import org.alphadelta.chaos.scenario.CatalogEntry.Need;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Signer;
-import org.alphadelta.ledger.Block;
-import org.alphadelta.ledger.Payload;
-import org.alphadelta.ledger.SignedTransaction;
-import org.alphadelta.ledger.Transaction;
-import org.alphadelta.wire.PeerMessage;
+import org.alphadelta.protocol.ledger.block.Block;
+import org.alphadelta.protocol.ledger.transaction.Payload;
+import org.alphadelta.protocol.ledger.transaction.SignedTransaction;
+import org.alphadelta.protocol.ledger.transaction.Transaction;
+import org.alphadelta.protocol.wire.PeerMessage;
 
 /** Reports a wrong genesis, and keeps the honest node's true report off the chain. */
 final class FalseReadiness extends GovernanceAttack {

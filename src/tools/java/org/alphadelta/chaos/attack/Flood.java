@@ -23,7 +23,7 @@ import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Parameter;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.protocol.genesis.GenesisPair;
 
 /**
  * Runs the attackers of {@code adn chaos flood} on connections of their own while the rule is on.

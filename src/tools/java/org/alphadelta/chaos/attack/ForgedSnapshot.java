@@ -6,19 +6,19 @@ import org.alphadelta.chaos.behavior.Forger;
 import org.alphadelta.chaos.behavior.Message;
 import org.alphadelta.chaos.scenario.CatalogEntry;
 import org.alphadelta.chaos.scenario.CatalogEntry.Need;
-import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.GenesisPairId;
-import org.alphadelta.genesis.Genesis;
-import org.alphadelta.genesis.GenesisPair;
-import org.alphadelta.ledger.Block;
-import org.alphadelta.ledger.CertifiedBlock;
-import org.alphadelta.ledger.ChainState;
-import org.alphadelta.ledger.StateSnapshot;
-import org.alphadelta.ledger.sync.PairSnapshot;
-import org.alphadelta.wire.StateMessage;
+import org.alphadelta.protocol.consensus.message.CommitCertificate;
+import org.alphadelta.protocol.genesis.Genesis;
+import org.alphadelta.protocol.genesis.GenesisPair;
+import org.alphadelta.protocol.ledger.block.Block;
+import org.alphadelta.protocol.ledger.block.CertifiedBlock;
+import org.alphadelta.protocol.ledger.proof.StateSnapshot;
+import org.alphadelta.protocol.ledger.state.ChainState;
+import org.alphadelta.protocol.ledger.sync.PairSnapshot;
+import org.alphadelta.protocol.wire.StateMessage;
 
 /** Offers a snapshot with an empty state, from which a credulous joiner could start at once. */
 final class ForgedSnapshot extends Attack {

@@ -17,14 +17,14 @@ import org.alphadelta.core.Sha256;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.Role;
-import org.alphadelta.crypto.KeyPair;
-import org.alphadelta.genesis.DoubleAttestation;
-import org.alphadelta.genesis.Genesis;
-import org.alphadelta.genesis.GenesisPair;
-import org.alphadelta.genesis.GenesisParameters;
-import org.alphadelta.genesis.SignedAttestation;
-import org.alphadelta.wire.GenesisMessage.Attestations;
-import org.alphadelta.wire.GenesisMessage.ParametersResponse;
+import org.alphadelta.core.crypto.KeyPair;
+import org.alphadelta.protocol.genesis.DoubleAttestation;
+import org.alphadelta.protocol.genesis.Genesis;
+import org.alphadelta.protocol.genesis.GenesisPair;
+import org.alphadelta.protocol.genesis.GenesisParameters;
+import org.alphadelta.protocol.genesis.SignedAttestation;
+import org.alphadelta.protocol.wire.GenesisMessage.Attestations;
+import org.alphadelta.protocol.wire.GenesisMessage.ParametersResponse;
 
 /** Lies to a joiner about the genesis: with forged files, and with attestations of the forgery. */
 abstract class GenesisLie extends Attack {

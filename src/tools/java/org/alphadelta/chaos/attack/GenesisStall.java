@@ -7,9 +7,9 @@ import org.alphadelta.chaos.behavior.Message;
 import org.alphadelta.chaos.scenario.CatalogEntry;
 import org.alphadelta.chaos.scenario.CatalogEntry.Need;
 import org.alphadelta.chaos.scenario.Parameter;
-import org.alphadelta.wire.GenesisMessage;
-import org.alphadelta.wire.PeerMessage;
-import org.alphadelta.wire.StateMessage;
+import org.alphadelta.protocol.wire.GenesisMessage;
+import org.alphadelta.protocol.wire.PeerMessage;
+import org.alphadelta.protocol.wire.StateMessage;
 
 /** Sends a joiner the true attestations, so that it is asked first, and then keeps it waiting. */
 abstract class GenesisStall extends Attack {

@@ -10,10 +10,10 @@ import org.alphadelta.chaos.scenario.CatalogEntry.Need;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.genesis.GenesisPair;
-import org.alphadelta.ledger.Payload;
-import org.alphadelta.ledger.SignedTransaction;
-import org.alphadelta.wire.PeerMessage;
+import org.alphadelta.protocol.genesis.GenesisPair;
+import org.alphadelta.protocol.ledger.transaction.Payload;
+import org.alphadelta.protocol.ledger.transaction.SignedTransaction;
+import org.alphadelta.protocol.wire.PeerMessage;
 
 /**
  * Gossips governance transactions with the member's next sequence numbers, so that only the rules

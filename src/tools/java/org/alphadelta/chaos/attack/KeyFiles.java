@@ -8,9 +8,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signer;
-import org.alphadelta.crypto.KeyFile;
-import org.alphadelta.crypto.KeyFileException;
-import org.alphadelta.crypto.Passphrase;
+import org.alphadelta.core.crypto.KeyFile;
+import org.alphadelta.core.crypto.KeyFileException;
+import org.alphadelta.core.crypto.Passphrase;
 
 /** Finds private keys in the homes of a life, and in the copies that their operators have saved. */
 public final class KeyFiles {

@@ -14,13 +14,13 @@ import org.alphadelta.chaos.behavior.Sightings;
 import org.alphadelta.chaos.scenario.CatalogEntry;
 import org.alphadelta.chaos.scenario.CatalogEntry.Need;
 import org.alphadelta.chaos.scenario.ChainName;
-import org.alphadelta.consensus.message.BlockProposal;
-import org.alphadelta.consensus.message.ConsensusMessage;
-import org.alphadelta.consensus.message.VoteType;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.ledger.Block;
-import org.alphadelta.wire.PeerMessage;
+import org.alphadelta.protocol.consensus.message.BlockProposal;
+import org.alphadelta.protocol.consensus.message.ConsensusMessage;
+import org.alphadelta.protocol.consensus.message.VoteType;
+import org.alphadelta.protocol.ledger.block.Block;
+import org.alphadelta.protocol.wire.PeerMessage;
 
 /**
  * Signs on the source chains above the last height of a validator that leaves them. It begins with

@@ -2,8 +2,8 @@ package org.alphadelta.chaos.attack;
 
 import java.util.List;
 import org.alphadelta.chaos.scenario.CatalogEntry.Need;
-import org.alphadelta.governance.Ballot;
-import org.alphadelta.ledger.Payload;
+import org.alphadelta.protocol.governance.Ballot;
+import org.alphadelta.protocol.ledger.transaction.Payload;
 
 /** Votes between the end of voting and the activation height. */
 final class LateVote extends GovernanceAttack {

@@ -14,10 +14,10 @@ import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.genesis.Genesis;
-import org.alphadelta.governance.ProposalRules;
-import org.alphadelta.ledger.Block;
-import org.alphadelta.wire.PeerMessage;
+import org.alphadelta.protocol.genesis.Genesis;
+import org.alphadelta.protocol.governance.ProposalRules;
+import org.alphadelta.protocol.ledger.block.Block;
+import org.alphadelta.protocol.wire.PeerMessage;
 
 /** Tries to open the Delta gate early, on the source chains and on the new chains alike. */
 final class LyingAlpha extends Attack {

@@ -24,13 +24,13 @@ import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.CommitteeHistory;
 import org.alphadelta.core.chain.Header;
-import org.alphadelta.genesis.GenesisPair;
-import org.alphadelta.ledger.Block;
-import org.alphadelta.ledger.CommitteeChange;
-import org.alphadelta.ledger.sync.ChangePage;
-import org.alphadelta.wire.GenesisMessage;
-import org.alphadelta.wire.PeerMessage;
-import org.alphadelta.wire.StateMessage;
+import org.alphadelta.protocol.genesis.GenesisPair;
+import org.alphadelta.protocol.ledger.block.Block;
+import org.alphadelta.protocol.ledger.proof.CommitteeChange;
+import org.alphadelta.protocol.ledger.sync.ChangePage;
+import org.alphadelta.protocol.wire.GenesisMessage;
+import org.alphadelta.protocol.wire.PeerMessage;
+import org.alphadelta.protocol.wire.StateMessage;
 
 /**
  * The adversary of docs/background/trust.md: it holds every key that has left, on the chains that

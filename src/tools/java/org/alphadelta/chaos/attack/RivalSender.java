@@ -19,8 +19,6 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
-import org.alphadelta.api.routes.BatchBody;
-import org.alphadelta.client.NodeHttpClient;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Labeled;
 import org.alphadelta.core.OperatorError;
@@ -29,15 +27,17 @@ import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.crypto.KeyPair;
-import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.core.crypto.KeyPair;
 import org.alphadelta.harness.ChainProbe;
 import org.alphadelta.harness.Waiting;
 import org.alphadelta.harness.WireClient;
-import org.alphadelta.ledger.Payload.TransferPublic;
-import org.alphadelta.ledger.SignedTransaction;
-import org.alphadelta.wire.PeerMessage.TransactionGossip;
-import org.alphadelta.wire.Wanted;
+import org.alphadelta.node.api.routes.BatchBody;
+import org.alphadelta.operator.client.NodeHttpClient;
+import org.alphadelta.protocol.genesis.GenesisPair;
+import org.alphadelta.protocol.ledger.transaction.Payload.TransferPublic;
+import org.alphadelta.protocol.ledger.transaction.SignedTransaction;
+import org.alphadelta.protocol.wire.PeerMessage.TransactionGossip;
+import org.alphadelta.protocol.wire.Wanted;
 
 /**
  * A validator that tries to leave transfers stuck at an observer. It gives each relay of the

@@ -8,11 +8,11 @@ import org.alphadelta.chaos.behavior.ProcessHost;
 import org.alphadelta.chaos.scenario.CatalogEntry;
 import org.alphadelta.chaos.scenario.CatalogEntry.Need;
 import org.alphadelta.chaos.scenario.Rule;
-import org.alphadelta.client.AdminFile;
-import org.alphadelta.client.NodeHttpClient;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.OperatorError;
-import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.operator.client.AdminFile;
+import org.alphadelta.operator.client.NodeHttpClient;
+import org.alphadelta.storage.disk.HomeLayout;
 
 /** Asks the honest node inside for one rotation after another, through its admin port. */
 final class RotateAgain extends Attack {

@@ -13,13 +13,13 @@ import org.alphadelta.chaos.scenario.CatalogEntry;
 import org.alphadelta.chaos.scenario.CatalogEntry.Need;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.GenesisPairId;
-import org.alphadelta.crypto.ValidatorKeys;
-import org.alphadelta.genesis.Attestation;
-import org.alphadelta.genesis.DoubleAttestation;
-import org.alphadelta.genesis.GenesisPair;
-import org.alphadelta.genesis.SignedAttestation;
-import org.alphadelta.wire.GenesisMessage;
-import org.alphadelta.wire.PeerMessage;
+import org.alphadelta.core.crypto.ValidatorKeys;
+import org.alphadelta.protocol.genesis.Attestation;
+import org.alphadelta.protocol.genesis.DoubleAttestation;
+import org.alphadelta.protocol.genesis.GenesisPair;
+import org.alphadelta.protocol.genesis.SignedAttestation;
+import org.alphadelta.protocol.wire.GenesisMessage;
+import org.alphadelta.protocol.wire.PeerMessage;
 
 /**
  * Attests a second genesis. A node that has kept the evidence serves both attestations, so the

@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.alphadelta.chaos.scenario.CatalogEntry.Need;
-import org.alphadelta.governance.Ballot;
-import org.alphadelta.governance.CastBallot;
-import org.alphadelta.ledger.Payload;
+import org.alphadelta.protocol.governance.Ballot;
+import org.alphadelta.protocol.governance.CastBallot;
+import org.alphadelta.protocol.ledger.transaction.Payload;
 
 /** Changes a vote that may not be changed. */
 final class VoteFlip extends GovernanceAttack {

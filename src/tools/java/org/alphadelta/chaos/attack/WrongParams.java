@@ -6,8 +6,8 @@ import org.alphadelta.chaos.scenario.CatalogEntry;
 import org.alphadelta.chaos.scenario.CatalogEntry.Need;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
-import org.alphadelta.genesis.GenesisParameters;
-import org.alphadelta.wire.GenesisMessage;
+import org.alphadelta.protocol.genesis.GenesisParameters;
+import org.alphadelta.protocol.wire.GenesisMessage;
 
 /** Serves a parameter file that decodes well, so that only its content id gives it away. */
 final class WrongParams extends Attack {

@@ -18,9 +18,9 @@ import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Draws;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
-import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.core.Quorum;
-import org.alphadelta.wire.PeerMessage;
+import org.alphadelta.protocol.consensus.message.ConsensusMessage;
+import org.alphadelta.protocol.wire.PeerMessage;
 
 /**
  * Runs the behaviours of one Byzantine node. A message passes the node's rules in the order of the

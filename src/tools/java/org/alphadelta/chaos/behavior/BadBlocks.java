@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.chaos.scenario.Parameter;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.ledger.Block;
-import org.alphadelta.ledger.CertifiedBlock;
-import org.alphadelta.wire.PeerMessage;
+import org.alphadelta.protocol.ledger.block.Block;
+import org.alphadelta.protocol.ledger.block.CertifiedBlock;
+import org.alphadelta.protocol.wire.PeerMessage;
 
 /** Proposes a block that honest validators must not prevote, and votes for it. */
 abstract class BadBlocks extends BuiltIn {

@@ -2,11 +2,11 @@ package org.alphadelta.chaos.behavior;
 
 import java.util.List;
 import org.alphadelta.chaos.scenario.ChainName;
-import org.alphadelta.consensus.message.ConsensusMessage.ProposalMessage;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.ledger.Block;
-import org.alphadelta.ledger.pool.CompactBlock;
-import org.alphadelta.wire.CompactMessage;
+import org.alphadelta.protocol.consensus.message.ConsensusMessage.ProposalMessage;
+import org.alphadelta.protocol.ledger.block.Block;
+import org.alphadelta.protocol.ledger.pool.CompactBlock;
+import org.alphadelta.protocol.wire.CompactMessage;
 
 /** Lies with each message of a compact proposal. */
 final class BadCompact extends BuiltIn {

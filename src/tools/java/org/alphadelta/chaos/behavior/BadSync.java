@@ -6,12 +6,12 @@ import java.util.Optional;
 import java.util.Set;
 import org.alphadelta.chaos.scenario.CatalogEntry;
 import org.alphadelta.chaos.scenario.Draws;
-import org.alphadelta.consensus.message.CommitCertificate;
-import org.alphadelta.consensus.message.VoteSignature;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.ledger.Block;
-import org.alphadelta.ledger.CommittedBlock;
-import org.alphadelta.wire.PeerMessage;
+import org.alphadelta.protocol.consensus.message.CommitCertificate;
+import org.alphadelta.protocol.consensus.message.VoteSignature;
+import org.alphadelta.protocol.ledger.block.Block;
+import org.alphadelta.protocol.ledger.block.CommittedBlock;
+import org.alphadelta.protocol.wire.PeerMessage;
 
 /** Lies about its height, so that peers ask it for blocks, and then serves wrong ones. */
 final class BadSync extends BuiltIn {

@@ -8,12 +8,12 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.alphadelta.chaos.scenario.CatalogEntry;
 import org.alphadelta.chaos.scenario.Parameter;
-import org.alphadelta.consensus.message.BlockProposal;
-import org.alphadelta.consensus.message.ConsensusMessage.HeightAnswer;
-import org.alphadelta.consensus.message.Vote;
-import org.alphadelta.consensus.message.VoteType;
 import org.alphadelta.core.Hash;
-import org.alphadelta.ledger.Block;
+import org.alphadelta.protocol.consensus.message.BlockProposal;
+import org.alphadelta.protocol.consensus.message.ConsensusMessage.HeightAnswer;
+import org.alphadelta.protocol.consensus.message.Vote;
+import org.alphadelta.protocol.consensus.message.VoteType;
+import org.alphadelta.protocol.ledger.block.Block;
 
 /** A behaviour of the catalogue. Its constructor gives the texts that users see. */
 public abstract class BuiltIn implements Behavior {

@@ -3,15 +3,15 @@ package org.alphadelta.chaos.behavior;
 import java.util.List;
 import org.alphadelta.chaos.history.Roster;
 import org.alphadelta.chaos.scenario.ChainName;
-import org.alphadelta.consensus.message.ConsensusMessage;
-import org.alphadelta.consensus.round.Proposers;
-import org.alphadelta.consensus.round.Timeouts;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Quorum;
 import org.alphadelta.core.chain.BlockTree;
 import org.alphadelta.core.chain.Committee;
-import org.alphadelta.ledger.Block;
-import org.alphadelta.wire.PeerMessage;
+import org.alphadelta.protocol.consensus.message.ConsensusMessage;
+import org.alphadelta.protocol.consensus.round.Proposers;
+import org.alphadelta.protocol.consensus.round.Timeouts;
+import org.alphadelta.protocol.ledger.block.Block;
+import org.alphadelta.protocol.wire.PeerMessage;
 
 /** One chain as a behaviour sees it: its height, its validators, and ways to forge and send. */
 public final class Chain {

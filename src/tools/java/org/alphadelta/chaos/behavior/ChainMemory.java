@@ -3,10 +3,10 @@ package org.alphadelta.chaos.behavior;
 import com.google.common.collect.Lists;
 import java.util.ArrayList;
 import java.util.List;
-import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.Committee;
+import org.alphadelta.protocol.consensus.message.ConsensusMessage;
 
 /** What a Byzantine node remembers about one chain. All of its rules share this memory. */
 final class ChainMemory {

@@ -17,7 +17,7 @@ import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.core.OperatorError;
-import org.alphadelta.wire.PeerMessage;
+import org.alphadelta.protocol.wire.PeerMessage;
 
 /** What a behaviour knows and can do. Each rule of a Byzantine node has its own context. */
 public final class Context {

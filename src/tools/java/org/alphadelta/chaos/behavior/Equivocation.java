@@ -6,16 +6,16 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.chaos.scenario.Draws;
 import org.alphadelta.chaos.scenario.Parameter;
-import org.alphadelta.consensus.message.BlockProposal;
-import org.alphadelta.consensus.message.ConsensusMessage.ProposalMessage;
-import org.alphadelta.consensus.message.SignedProposal;
-import org.alphadelta.consensus.message.Vote;
-import org.alphadelta.consensus.message.VoteType;
-import org.alphadelta.consensus.round.Proposers;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Quorum;
-import org.alphadelta.ledger.Block;
+import org.alphadelta.protocol.consensus.message.BlockProposal;
+import org.alphadelta.protocol.consensus.message.ConsensusMessage.ProposalMessage;
+import org.alphadelta.protocol.consensus.message.SignedProposal;
+import org.alphadelta.protocol.consensus.message.Vote;
+import org.alphadelta.protocol.consensus.message.VoteType;
+import org.alphadelta.protocol.consensus.round.Proposers;
+import org.alphadelta.protocol.ledger.block.Block;
 
 /**
  * Signs two messages for one step, and shows each side its own version. One witness on each side

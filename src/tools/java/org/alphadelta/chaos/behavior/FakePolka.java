@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.alphadelta.chaos.scenario.Draws;
-import org.alphadelta.consensus.message.BlockProposal;
-import org.alphadelta.consensus.message.ConsensusMessage.PolkaMessage;
-import org.alphadelta.consensus.message.PolkaCertificate;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.ledger.Block;
+import org.alphadelta.protocol.consensus.message.BlockProposal;
+import org.alphadelta.protocol.consensus.message.ConsensusMessage.PolkaMessage;
+import org.alphadelta.protocol.consensus.message.PolkaCertificate;
+import org.alphadelta.protocol.ledger.block.Block;
 
 /** Claims polkas that never happened: alone, and as the justification of a proposal. */
 final class FakePolka extends BuiltIn {

@@ -8,11 +8,11 @@ import org.alphadelta.chaos.history.Scheduler;
 import org.alphadelta.chaos.history.Transmission;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.PairName;
-import org.alphadelta.consensus.round.Timeouts;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.BlockTree;
 import org.alphadelta.core.chain.CommitteeHistory;
-import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.protocol.consensus.round.Timeouts;
+import org.alphadelta.protocol.genesis.GenesisPair;
 
 /**
  * What the simulator or a real process provides to the behaviours of one Byzantine node. All calls

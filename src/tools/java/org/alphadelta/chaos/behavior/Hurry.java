@@ -1,8 +1,8 @@
 package org.alphadelta.chaos.behavior;
 
-import org.alphadelta.consensus.message.VoteType;
 import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.ledger.Block;
+import org.alphadelta.protocol.consensus.message.VoteType;
+import org.alphadelta.protocol.ledger.block.Block;
 
 /** Ignores the minimum block interval, to make the periods of governance pass too quickly. */
 final class Hurry extends BuiltIn {

@@ -13,18 +13,18 @@ import org.alphadelta.chaos.scenario.CatalogEntry;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Draws;
 import org.alphadelta.chaos.scenario.Parameter;
-import org.alphadelta.consensus.message.BlockProposal;
-import org.alphadelta.consensus.message.ConsensusMessage;
-import org.alphadelta.consensus.message.ConsensusMessage.ProposalMessage;
-import org.alphadelta.consensus.message.ConsensusMessage.ValueResponse;
-import org.alphadelta.consensus.message.Vote;
-import org.alphadelta.consensus.message.VoteType;
-import org.alphadelta.consensus.round.Proposers;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
-import org.alphadelta.ledger.Block;
+import org.alphadelta.protocol.consensus.message.BlockProposal;
+import org.alphadelta.protocol.consensus.message.ConsensusMessage;
+import org.alphadelta.protocol.consensus.message.ConsensusMessage.ProposalMessage;
+import org.alphadelta.protocol.consensus.message.ConsensusMessage.ValueResponse;
+import org.alphadelta.protocol.consensus.message.Vote;
+import org.alphadelta.protocol.consensus.message.VoteType;
+import org.alphadelta.protocol.consensus.round.Proposers;
+import org.alphadelta.protocol.ledger.block.Block;
 
 /**
  * Adds messages that do not belong where they arrive. The node's own votes stay honest. An attacker

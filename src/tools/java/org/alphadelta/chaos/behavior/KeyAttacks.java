@@ -6,16 +6,16 @@ import java.util.Optional;
 import java.util.Set;
 import org.alphadelta.chaos.scenario.CatalogEntry;
 import org.alphadelta.chaos.scenario.Mode;
-import org.alphadelta.consensus.message.BlockProposal;
-import org.alphadelta.consensus.message.CommitCertificate;
-import org.alphadelta.consensus.message.Vote;
-import org.alphadelta.consensus.message.VoteSignature;
-import org.alphadelta.consensus.message.VoteType;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.chain.CommitteeHistory;
-import org.alphadelta.ledger.CertifiedBlock;
-import org.alphadelta.ledger.CommittedBlock;
-import org.alphadelta.wire.PeerMessage;
+import org.alphadelta.protocol.consensus.message.BlockProposal;
+import org.alphadelta.protocol.consensus.message.CommitCertificate;
+import org.alphadelta.protocol.consensus.message.Vote;
+import org.alphadelta.protocol.consensus.message.VoteSignature;
+import org.alphadelta.protocol.consensus.message.VoteType;
+import org.alphadelta.protocol.ledger.block.CertifiedBlock;
+import org.alphadelta.protocol.ledger.block.CommittedBlock;
+import org.alphadelta.protocol.wire.PeerMessage;
 
 /** The attacks of a validator whose key changes. */
 abstract class KeyAttacks extends BuiltIn {

@@ -8,17 +8,17 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.history.MessageKind;
 import org.alphadelta.chaos.scenario.ChainName;
-import org.alphadelta.consensus.message.BlockProposal;
-import org.alphadelta.consensus.message.ConsensusMessage.HeightQuery;
-import org.alphadelta.consensus.message.ConsensusMessage.PolkaMessage;
-import org.alphadelta.consensus.message.PolkaCertificate;
-import org.alphadelta.consensus.message.Position;
-import org.alphadelta.consensus.message.SignedVote;
-import org.alphadelta.consensus.message.Vote;
-import org.alphadelta.consensus.message.VoteSignature;
-import org.alphadelta.consensus.message.VoteType;
-import org.alphadelta.consensus.round.Proposers;
-import org.alphadelta.ledger.Block;
+import org.alphadelta.protocol.consensus.message.BlockProposal;
+import org.alphadelta.protocol.consensus.message.ConsensusMessage.HeightQuery;
+import org.alphadelta.protocol.consensus.message.ConsensusMessage.PolkaMessage;
+import org.alphadelta.protocol.consensus.message.PolkaCertificate;
+import org.alphadelta.protocol.consensus.message.Position;
+import org.alphadelta.protocol.consensus.message.SignedVote;
+import org.alphadelta.protocol.consensus.message.Vote;
+import org.alphadelta.protocol.consensus.message.VoteSignature;
+import org.alphadelta.protocol.consensus.message.VoteType;
+import org.alphadelta.protocol.consensus.round.Proposers;
+import org.alphadelta.protocol.ledger.block.Block;
 
 /**
  * The attacks on Tendermint's locks. On a healthy network, round 0 decides before a lock can

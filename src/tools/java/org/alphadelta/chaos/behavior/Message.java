@@ -5,13 +5,13 @@ import java.util.Objects;
 import java.util.Optional;
 import org.alphadelta.chaos.history.MessageKind;
 import org.alphadelta.chaos.history.Transmission;
-import org.alphadelta.consensus.message.BlockProposal;
-import org.alphadelta.consensus.message.ConsensusMessage;
-import org.alphadelta.consensus.message.ConsensusMessage.ProposalMessage;
-import org.alphadelta.consensus.message.ConsensusMessage.VoteMessage;
-import org.alphadelta.consensus.message.Vote;
-import org.alphadelta.ledger.Block;
-import org.alphadelta.wire.PeerMessage;
+import org.alphadelta.protocol.consensus.message.BlockProposal;
+import org.alphadelta.protocol.consensus.message.ConsensusMessage;
+import org.alphadelta.protocol.consensus.message.ConsensusMessage.ProposalMessage;
+import org.alphadelta.protocol.consensus.message.ConsensusMessage.VoteMessage;
+import org.alphadelta.protocol.consensus.message.Vote;
+import org.alphadelta.protocol.ledger.block.Block;
+import org.alphadelta.protocol.wire.PeerMessage;
 
 /**
  * A message between a Byzantine node and one peer, in either direction. It goes on unchanged unless

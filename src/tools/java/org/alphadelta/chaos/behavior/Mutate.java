@@ -6,12 +6,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.scenario.Draws;
 import org.alphadelta.chaos.scenario.Parameter;
-import org.alphadelta.consensus.message.BlockProposal;
-import org.alphadelta.consensus.message.Position;
-import org.alphadelta.consensus.message.Vote;
-import org.alphadelta.consensus.message.VoteType;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Labeled;
+import org.alphadelta.protocol.consensus.message.BlockProposal;
+import org.alphadelta.protocol.consensus.message.Position;
+import org.alphadelta.protocol.consensus.message.Vote;
+import org.alphadelta.protocol.consensus.message.VoteType;
 
 /** The small changes of ByzzFuzz (Winter and others, OOPSLA 2023). */
 final class Mutate extends BuiltIn {

@@ -1,7 +1,7 @@
 package org.alphadelta.chaos.behavior;
 
 import org.alphadelta.chaos.scenario.ChainName;
-import org.alphadelta.runtime.BoundedMap;
+import org.alphadelta.node.runtime.BoundedMap;
 
 /** Remembers the recent rounds in which a behaviour has acted, so that it acts once in each. */
 final class Once {

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.wire.ListenAddress;
+import org.alphadelta.protocol.wire.ListenAddress;
 
 /**
  * The {@link Host} of a Byzantine node that is a real process. It adds what attacks on sockets and

@@ -5,21 +5,21 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import org.alphadelta.consensus.message.ConsensusMessage;
-import org.alphadelta.consensus.message.ConsensusMessage.HeightAnswer;
-import org.alphadelta.consensus.message.ConsensusMessage.HeightQuery;
-import org.alphadelta.consensus.message.ConsensusMessage.PolkaMessage;
-import org.alphadelta.consensus.message.ConsensusMessage.ProposalMessage;
-import org.alphadelta.consensus.message.ConsensusMessage.ValueRequest;
-import org.alphadelta.consensus.message.ConsensusMessage.ValueResponse;
-import org.alphadelta.consensus.message.ConsensusMessage.VoteMessage;
-import org.alphadelta.consensus.message.PolkaCertificate;
-import org.alphadelta.consensus.message.SignedProposal;
-import org.alphadelta.consensus.message.SignedVote;
-import org.alphadelta.consensus.message.VoteSignature;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signature;
-import org.alphadelta.runtime.BoundedMap;
+import org.alphadelta.node.runtime.BoundedMap;
+import org.alphadelta.protocol.consensus.message.ConsensusMessage;
+import org.alphadelta.protocol.consensus.message.ConsensusMessage.HeightAnswer;
+import org.alphadelta.protocol.consensus.message.ConsensusMessage.HeightQuery;
+import org.alphadelta.protocol.consensus.message.ConsensusMessage.PolkaMessage;
+import org.alphadelta.protocol.consensus.message.ConsensusMessage.ProposalMessage;
+import org.alphadelta.protocol.consensus.message.ConsensusMessage.ValueRequest;
+import org.alphadelta.protocol.consensus.message.ConsensusMessage.ValueResponse;
+import org.alphadelta.protocol.consensus.message.ConsensusMessage.VoteMessage;
+import org.alphadelta.protocol.consensus.message.PolkaCertificate;
+import org.alphadelta.protocol.consensus.message.SignedProposal;
+import org.alphadelta.protocol.consensus.message.SignedVote;
+import org.alphadelta.protocol.consensus.message.VoteSignature;
 
 /**
  * Keeps the two faces of a Byzantine node apart on one chain. The honest node inside would stop if

@@ -9,21 +9,21 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.alphadelta.consensus.message.BlockProposal;
-import org.alphadelta.consensus.message.ConsensusMessage;
-import org.alphadelta.consensus.message.ConsensusMessage.ProposalMessage;
-import org.alphadelta.consensus.message.ConsensusMessage.ValueResponse;
-import org.alphadelta.consensus.message.ConsensusMessage.VoteMessage;
-import org.alphadelta.consensus.message.SignedProposal;
-import org.alphadelta.consensus.message.SignedVote;
-import org.alphadelta.consensus.message.Vote;
-import org.alphadelta.consensus.message.VoteSignature;
-import org.alphadelta.consensus.message.VoteType;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signature;
-import org.alphadelta.ledger.Block;
+import org.alphadelta.protocol.consensus.message.BlockProposal;
+import org.alphadelta.protocol.consensus.message.ConsensusMessage;
+import org.alphadelta.protocol.consensus.message.ConsensusMessage.ProposalMessage;
+import org.alphadelta.protocol.consensus.message.ConsensusMessage.ValueResponse;
+import org.alphadelta.protocol.consensus.message.ConsensusMessage.VoteMessage;
+import org.alphadelta.protocol.consensus.message.SignedProposal;
+import org.alphadelta.protocol.consensus.message.SignedVote;
+import org.alphadelta.protocol.consensus.message.Vote;
+import org.alphadelta.protocol.consensus.message.VoteSignature;
+import org.alphadelta.protocol.consensus.message.VoteType;
+import org.alphadelta.protocol.ledger.block.Block;
 
 /**
  * The proposals, blocks and prevotes of one chain that a Byzantine node has sent or received, for

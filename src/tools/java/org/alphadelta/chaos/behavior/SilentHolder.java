@@ -1,8 +1,8 @@
 package org.alphadelta.chaos.behavior;
 
-import org.alphadelta.consensus.message.ConsensusMessage.ProposalMessage;
-import org.alphadelta.consensus.message.ConsensusMessage.ValueResponse;
-import org.alphadelta.wire.CompactMessage;
+import org.alphadelta.protocol.consensus.message.ConsensusMessage.ProposalMessage;
+import org.alphadelta.protocol.consensus.message.ConsensusMessage.ValueResponse;
+import org.alphadelta.protocol.wire.CompactMessage;
 
 /** Makes a validator ask for a block, and never answers. */
 final class SilentHolder extends BuiltIn {

@@ -6,8 +6,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import org.alphadelta.consensus.message.BlockProposal;
-import org.alphadelta.consensus.message.Vote;
+import org.alphadelta.protocol.consensus.message.BlockProposal;
+import org.alphadelta.protocol.consensus.message.Vote;
 
 /** Chooses the peers that an attack aims at. */
 final class Targets {

@@ -3,8 +3,8 @@ package org.alphadelta.chaos.behavior;
 import java.time.Duration;
 import org.alphadelta.chaos.history.MessageKind;
 import org.alphadelta.chaos.scenario.Parameter;
-import org.alphadelta.consensus.message.ConsensusMessage.HeightAnswer;
-import org.alphadelta.wire.PeerMessage;
+import org.alphadelta.protocol.consensus.message.ConsensusMessage.HeightAnswer;
+import org.alphadelta.protocol.wire.PeerMessage;
 
 /** The behaviours that keep messages from some peers, or from all. */
 final class Withholding {

@@ -1,10 +1,10 @@
 package org.alphadelta.chaos.behavior;
 
 import org.alphadelta.chaos.history.Transmission;
-import org.alphadelta.consensus.message.ConsensusMessage.VoteMessage;
-import org.alphadelta.wire.GenesisMessage;
-import org.alphadelta.wire.PeerMessage;
-import org.alphadelta.wire.StateMessage;
+import org.alphadelta.protocol.consensus.message.ConsensusMessage.VoteMessage;
+import org.alphadelta.protocol.wire.GenesisMessage;
+import org.alphadelta.protocol.wire.PeerMessage;
+import org.alphadelta.protocol.wire.StateMessage;
 
 /** Describes messages in a few words, for the history and the report. */
 final class Wording {

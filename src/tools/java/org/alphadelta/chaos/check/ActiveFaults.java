@@ -94,7 +94,7 @@ public final class ActiveFaults {
    * Returns the ids of the faults that are on, and before the calm period those of the behaviours
    * too.
    */
-  List<String> listActiveFaultsAndBehaviours() {
+  public List<String> listActiveFaultsAndBehaviours() {
     return Stream.concat(faultsOn.stream(), behavioursOn.stream().filter(any -> !isCalm)).toList();
   }
 
@@ -110,7 +110,7 @@ public final class ActiveFaults {
   }
 
   /** Returns when a fault first acted. */
-  OptionalLong firstFaultMillis() {
+  public OptionalLong firstFaultMillis() {
     return firstMillis;
   }
 
@@ -124,7 +124,7 @@ public final class ActiveFaults {
   }
 
   /** Returns whether a fault that aims at this machine has ever acted. */
-  boolean hasFaultHitMachine(String machine) {
+  public boolean hasFaultHitMachine(String machine) {
     return scenario.faults().stream()
         .anyMatch(
             fault ->

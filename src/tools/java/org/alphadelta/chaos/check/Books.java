@@ -17,11 +17,11 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainParameters;
-import org.alphadelta.genesis.GenesisParameters;
-import org.alphadelta.ledger.Block;
-import org.alphadelta.ledger.Payload.TransferPublic;
-import org.alphadelta.ledger.SignedTransaction;
-import org.alphadelta.ledger.Transaction;
+import org.alphadelta.protocol.genesis.GenesisParameters;
+import org.alphadelta.protocol.ledger.block.Block;
+import org.alphadelta.protocol.ledger.transaction.Payload.TransferPublic;
+import org.alphadelta.protocol.ledger.transaction.SignedTransaction;
+import org.alphadelta.protocol.ledger.transaction.Transaction;
 
 /**
  * The accounts of one chain at every height, by the checker's own arithmetic. No rule of the node
@@ -127,7 +127,7 @@ public final class Books {
     return account(owner, height);
   }
 
-  Holding account(PublicKey owner, long after) {
+  public Holding account(PublicKey owner, long after) {
     return findAccount(owner, after).orElse(Holding.NONE);
   }
 
@@ -137,7 +137,7 @@ public final class Books {
         .map(Map.Entry::getValue);
   }
 
-  Map<PublicKey, Holding> accountsAtHeight(long after) {
+  public Map<PublicKey, Holding> accountsAtHeight(long after) {
     Map<PublicKey, Holding> all = new HashMap<>();
     accounts
         .keySet()
@@ -150,12 +150,12 @@ public final class Books {
     return Optional.ofNullable(heights.get(transaction));
   }
 
-  boolean isAfterSplit(long block) {
+  public boolean isAfterSplit(long block) {
     return block > lastCounting;
   }
 
   /** Returns the defects that a transaction had when a block took it. */
-  Set<Defect> defectsWhenIncluded(Hash transaction) {
+  public Set<Defect> defectsWhenIncluded(Hash transaction) {
     return breaches.getOrDefault(transaction, Set.of());
   }
 
@@ -165,7 +165,7 @@ public final class Books {
   }
 
   /** Returns the fee with the accounts after one block and the parameters of another. */
-  long fee(TransferPublic transfer, long after, long block) {
+  public long fee(TransferPublic transfer, long after, long block) {
     ChainParameters fees = chain.parameters(block);
     int entries =
         (findAccount(transfer.recipient(), after).isEmpty() ? 1 : 0)

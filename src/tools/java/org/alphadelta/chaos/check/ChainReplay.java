@@ -15,23 +15,23 @@ import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.Header;
-import org.alphadelta.genesis.Genesis;
-import org.alphadelta.genesis.GenesisGenerator;
-import org.alphadelta.ledger.AlphaBlock;
-import org.alphadelta.ledger.AlphaView;
-import org.alphadelta.ledger.Block;
-import org.alphadelta.ledger.BlockRules;
-import org.alphadelta.ledger.BlockVerdict;
-import org.alphadelta.ledger.ChainHead;
-import org.alphadelta.ledger.ChainState;
-import org.alphadelta.ledger.CommittedBlock;
-import org.alphadelta.ledger.Executed;
+import org.alphadelta.protocol.genesis.Genesis;
+import org.alphadelta.protocol.genesis.GenesisGenerator;
+import org.alphadelta.protocol.ledger.AlphaBlock;
+import org.alphadelta.protocol.ledger.AlphaView;
+import org.alphadelta.protocol.ledger.BlockRules;
+import org.alphadelta.protocol.ledger.BlockVerdict;
+import org.alphadelta.protocol.ledger.ChainHead;
+import org.alphadelta.protocol.ledger.Executed;
+import org.alphadelta.protocol.ledger.block.Block;
+import org.alphadelta.protocol.ledger.block.CommittedBlock;
+import org.alphadelta.protocol.ledger.state.ChainState;
 
 /**
  * Executes the final blocks of one chain again, each of them once. Blocks may arrive in any order.
  * After an invalid block, the later ones are still put in order, but they are not executed.
  */
-final class ChainReplay implements AlphaView {
+public final class ChainReplay implements AlphaView {
   /** A restart may begin from an older state than the newest, which only lost nodes had. */
   private static final int KEPT_STATES = 200;
 
@@ -64,7 +64,7 @@ final class ChainReplay implements AlphaView {
   }
 
   /** Returns whether the chain inherits its accounts, and these are not known yet. */
-  boolean awaitsInheritedAccounts() {
+  public boolean awaitsInheritedAccounts() {
     return (genesis.header().inheritsAccounts()
             || genesis.parameters().relaunchSourceBlock().isPresent())
         && head.isEmpty()
@@ -188,7 +188,7 @@ final class ChainReplay implements AlphaView {
         : Optional.of(blocks.get((int) height - 1));
   }
 
-  Optional<ChainState> stateAfter(long height) {
+  public Optional<ChainState> stateAfter(long height) {
     return Optional.ofNullable(states.get(height));
   }
 
@@ -197,7 +197,7 @@ final class ChainReplay implements AlphaView {
   }
 
   /** Returns the lowest block that still waits for its parent or its anchor. */
-  Optional<CommittedBlock> firstUnexecutedBlock() {
+  public Optional<CommittedBlock> firstUnexecutedBlock() {
     return waiting.values().stream().findFirst().map(Waiting::block);
   }
 

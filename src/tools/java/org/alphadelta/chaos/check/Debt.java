@@ -18,7 +18,7 @@ public record Debt(String node, long sinceMillis, String clause, Optional<Place>
     this(node, sinceMillis, clause, Optional.empty());
   }
 
-  Debt withChainAndHeight(ChainName chain, long height) {
+  public Debt withChainAndHeight(ChainName chain, long height) {
     return new Debt(node, sinceMillis, clause, Optional.of(new Place(chain, height)));
   }
 }

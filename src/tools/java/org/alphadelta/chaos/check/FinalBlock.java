@@ -3,13 +3,13 @@ package org.alphadelta.chaos.check;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.chaos.scenario.ChainName;
-import org.alphadelta.consensus.message.VoteSignature;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.Header;
-import org.alphadelta.ledger.ChainState;
-import org.alphadelta.ledger.CommittedBlock;
+import org.alphadelta.protocol.consensus.message.VoteSignature;
+import org.alphadelta.protocol.ledger.block.CommittedBlock;
+import org.alphadelta.protocol.ledger.state.ChainState;
 
 /**
  * A block that an honest node has stored.

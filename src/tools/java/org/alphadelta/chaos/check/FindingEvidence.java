@@ -18,15 +18,15 @@ import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.PaymentOrder;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.scenario.ChainName;
-import org.alphadelta.consensus.message.OwnMessage;
-import org.alphadelta.consensus.message.Position;
 import org.alphadelta.core.Durations;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.ledger.Block;
-import org.alphadelta.ledger.Payload;
-import org.alphadelta.ledger.SignedTransaction;
-import org.alphadelta.ledger.Transaction;
+import org.alphadelta.protocol.consensus.message.OwnMessage;
+import org.alphadelta.protocol.consensus.message.Position;
+import org.alphadelta.protocol.ledger.block.Block;
+import org.alphadelta.protocol.ledger.transaction.Payload;
+import org.alphadelta.protocol.ledger.transaction.SignedTransaction;
+import org.alphadelta.protocol.ledger.transaction.Transaction;
 
 /**
  * Writes the evidence of findings, from what the history has shown so far. It judges nothing.
@@ -35,7 +35,7 @@ import org.alphadelta.ledger.Transaction;
  * that most properties need not ask for anything. The other methods are for facts that only one
  * property knows to be relevant. A line that begins with spaces belongs to the line before it.
  */
-final class FindingEvidence {
+public final class FindingEvidence {
   private static final int MAX_ITEMS = 6;
   private static final int MAX_CUTS = 2;
 
@@ -64,7 +64,7 @@ final class FindingEvidence {
     this.run = run;
   }
 
-  void onEntry(Entry entry, RunFacts.News news) {
+  public void onEntry(Entry entry, RunFacts.News news) {
     Event event = entry.event();
     for (Sighting one : news.sightings()) {
       signatures.computeIfAbsent(
@@ -205,7 +205,7 @@ final class FindingEvidence {
   }
 
   /** Returns the signatures that a node has recorded as evidence. */
-  List<String> describeAccusation(Event.EvidenceRecorded recorded) {
+  public List<String> describeAccusation(Event.EvidenceRecorded recorded) {
     return Signatures.containedIn(recorded.evidence()).stream()
         .map(
             message ->
@@ -233,7 +233,7 @@ final class FindingEvidence {
    * Returns the copy that a node has just stored, whose certificate may be its own, or else the
    * final block.
    */
-  List<String> describeBlockStoredBy(String node, ChainName chain, long height) {
+  public List<String> describeBlockStoredBy(String node, ChainName chain, long height) {
     return newestCopy
         .filter(
             copy ->
@@ -245,7 +245,7 @@ final class FindingEvidence {
   }
 
   /** Returns the final block at a height, with its transactions. */
-  List<String> describeBlockAt(ChainName chain, long height) {
+  public List<String> describeBlockAt(ChainName chain, long height) {
     List<String> lines = new ArrayList<>();
     if (run.has(chain)) {
       run.chain(chain)
@@ -295,7 +295,7 @@ final class FindingEvidence {
    * Returns an account as it was found and as it should be, with the last block that has changed
    * it.
    */
-  List<String> describeAccountMismatch(Event.BalanceServed found) {
+  public List<String> describeAccountMismatch(Event.BalanceServed found) {
     Books books = run.books(found.chain()).orElseThrow();
     List<String> lines = new ArrayList<>();
     lines.add(
@@ -434,7 +434,7 @@ final class FindingEvidence {
   }
 
   /** Returns the order of a payer's command, and the transaction that it has named. */
-  List<String> describePayment(long id) {
+  public List<String> describePayment(long id) {
     List<String> lines = new ArrayList<>();
     findEvents(Event.PaymentStarted.class)
         .filter(one -> one.value().id() == id)
@@ -473,7 +473,7 @@ final class FindingEvidence {
   /**
    * Returns what a cluster's database holds, and the validator's newest signature on each chain.
    */
-  List<String> describeDatabase(Event.SeatRead read) {
+  public List<String> describeDatabase(Event.SeatRead read) {
     List<String> lines = new ArrayList<>();
     lines.add(
         "At %s, the holder is %s, and the database has been restored %s"

@@ -20,7 +20,7 @@ import org.alphadelta.chaos.scenario.Stage;
 import org.alphadelta.core.chain.ChainKind;
 
 /** How far a life has come, and which of its nodes can work. */
-final class LifeFacts {
+public final class LifeFacts {
   private final RunFacts run;
   private final Scenario scenario;
   private final List<Result.OperationResult> ended = new ArrayList<>();
@@ -43,22 +43,22 @@ final class LifeFacts {
   }
 
   /** Returns what the network looks like now. */
-  Stage stage() {
+  public Stage stage() {
     return observed.stage();
   }
 
   /** Returns what the network looked like when the present operation began. */
-  Stage stageBeforeOperation() {
+  public Stage stageBeforeOperation() {
     return starts.isEmpty() ? stage() : starts.getLast();
   }
 
   /** Returns the Alpha chain on which the present operation began. */
-  ObservedChain alphaAtOperationStart() {
+  public ObservedChain alphaAtOperationStart() {
     return run.chain(ChainName.of(stageBeforeOperation().pair(), ChainKind.ALPHA));
   }
 
   /** Returns the first height of {@link #alphaAtOperationStart} within the present operation. */
-  long operationStartHeight() {
+  public long operationStartHeight() {
     return startHeight;
   }
 
@@ -99,7 +99,7 @@ final class LifeFacts {
         number, scenario.life().get(number - 1).describe(), millis, outcome, reason);
   }
 
-  List<Result.OperationResult> operationResults() {
+  public List<Result.OperationResult> operationResults() {
     List<Result.OperationResult> all = new ArrayList<>(ended);
     while (all.size() < scenario.life().size()) {
       all.add(operationResult(all.size() + 1, all.size() < begun ? "unfinished" : "not begun", ""));
@@ -110,22 +110,22 @@ final class LifeFacts {
   /**
    * Returns the chains on which a machine belongs, as far as their upgrades have been activated.
    */
-  PairName pairOf(String machine) {
+  public PairName pairOf(String machine) {
     return stage().places().getOrDefault(scenario.nodeOf(machine), PairName.SOURCE);
   }
 
   /** Returns whether a restart has created these chains. */
-  boolean isRelaunch(PairName pair) {
+  public boolean isRelaunch(PairName pair) {
     return restarts.contains(pair);
   }
 
   /** Returns whether the restart that has created a pair has left a machine behind. */
-  boolean isLeftBehindByRelaunch(PairName pair, String machine) {
+  public boolean isLeftBehindByRelaunch(PairName pair, String machine) {
     return isRelaunch(pair) && pairOf(machine).compareTo(pair) < 0;
   }
 
   /** Returns an excuse for a joiner whose pins are older than the keys of a lying quorum. */
-  Optional<String> findStalePinExcuse(String node) {
+  public Optional<String> findStalePinExcuse(String node) {
     return IntStream.range(0, starts.size())
         .boxed()
         .filter(
@@ -151,12 +151,12 @@ final class LifeFacts {
             .anyMatch(ObservedChain::hasRetiredQuorum);
   }
 
-  boolean isFaulty(String node) {
+  public boolean isFaulty(String node) {
     return !run.isHonest(node) || run.hadDiskDamage(node);
   }
 
   /** Returns whether more than two thirds of these validators run and are not faulty. */
-  boolean hasRunningHonestQuorum(PairName pair, Stage stage) {
+  public boolean hasRunningHonestQuorum(PairName pair, Stage stage) {
     return 3 * stage.signing(pair).stream().filter(node -> !isFaulty(node)).count()
         > 2L * stage.members(pair).size();
   }
@@ -165,7 +165,7 @@ final class LifeFacts {
    * Returns whether an upgrade has left this height to too many liars, so that nothing is promised
    * for it.
    */
-  boolean lacksHonestQuorumAfterUpgrade(ChainName name, long height) {
+  public boolean lacksHonestQuorumAfterUpgrade(ChainName name, long height) {
     return scenario.isLife()
         && run.has(name)
         && run.chain(name).upgradeSplitHeight().orElse(Long.MAX_VALUE) < height
@@ -173,7 +173,7 @@ final class LifeFacts {
   }
 
   /** Returns whether the faults had not ended a whole patience before the block of a deadline. */
-  boolean hadFaultsNearHeight(long deadline) {
+  public boolean hadFaultsNearHeight(long deadline) {
     long dueMillis = alphaAtOperationStart().firstStoredMillis(deadline).orElse(run.millis());
     return run.faults().wasOnSince(dueMillis - Liveness.PATIENCE.toMillis())
         || findStoppedSentriesExcuse().isPresent();

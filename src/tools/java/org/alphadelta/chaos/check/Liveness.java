@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Stage;
-import org.alphadelta.consensus.message.Position;
+import org.alphadelta.protocol.consensus.message.Position;
 
 /**
  * The terms that all liveness properties share: which nodes owe progress, and by when. A {@link
@@ -39,7 +39,7 @@ public final class Liveness {
   }
 
   /** Sets the source of the debts of all properties. */
-  void setDebtSource(Supplier<Stream<Debt>> all) {
+  public void setDebtSource(Supplier<Stream<Debt>> all) {
     debts = all;
   }
 
@@ -65,7 +65,7 @@ public final class Liveness {
     return run.millis() - Math.max(sinceMillis, endedMillis.orElse(run.millis()));
   }
 
-  boolean isOverdue(long sinceMillis) {
+  public boolean isOverdue(long sinceMillis) {
     long ageMillis = faultFreeAgeMillis(sinceMillis);
     return ageMillis >= PATIENCE.toMillis() && ageMillis >= progressTimeoutMillis();
   }

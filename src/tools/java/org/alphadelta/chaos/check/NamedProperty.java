@@ -1,10 +1,10 @@
 package org.alphadelta.chaos.check;
 
 /** A property with a fixed name and description. */
-abstract class NamedProperty implements Property {
+public abstract class NamedProperty implements Property {
   /** A property whose violations count even if entries of the history are missing. */
-  abstract static class GapTolerant extends NamedProperty {
-    GapTolerant(String name, String description) {
+  public abstract static class GapTolerant extends NamedProperty {
+    public GapTolerant(String name, String description) {
       super(name, description);
     }
 
@@ -19,11 +19,11 @@ abstract class NamedProperty implements Property {
   private final String description;
 
   /** Creates a safety property. */
-  NamedProperty(String name, String description) {
+  public NamedProperty(String name, String description) {
     this(Kind.SAFETY, name, description);
   }
 
-  NamedProperty(Kind kind, String name, String description) {
+  public NamedProperty(Kind kind, String name, String description) {
     this.kind = kind;
     this.name = name;
     this.description = description;

@@ -9,16 +9,16 @@ import java.util.stream.LongStream;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Roster;
 import org.alphadelta.chaos.scenario.ChainName;
-import org.alphadelta.consensus.message.OwnMessage;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.Committee;
-import org.alphadelta.genesis.Genesis;
-import org.alphadelta.ledger.ChainHead;
-import org.alphadelta.ledger.ChainState;
-import org.alphadelta.ledger.CommittedBlock;
+import org.alphadelta.protocol.consensus.message.OwnMessage;
+import org.alphadelta.protocol.genesis.Genesis;
+import org.alphadelta.protocol.ledger.ChainHead;
+import org.alphadelta.protocol.ledger.block.CommittedBlock;
+import org.alphadelta.protocol.ledger.state.ChainState;
 
 /** What the history has shown so far about one chain. */
 public final class ObservedChain {
@@ -83,7 +83,7 @@ public final class ObservedChain {
   }
 
   /**
-   * Returns the parameters of a height, or the newest known ones. {@link CommitteeModel} vouches
+   * Returns the parameters of a height, or the newest known ones. {@code CommitteeModel} vouches
    * for them up to a split, after which they stay.
    */
   public ChainParameters parameters(long height) {
@@ -107,7 +107,7 @@ public final class ObservedChain {
   }
 
   /** Returns whether a block in a range of heights names another committee or other parameters. */
-  boolean changesCommittee(long first, long last) {
+  public boolean changesCommittee(long first, long last) {
     return LongStream.rangeClosed(first, Math.min(last, height()))
         .anyMatch(at -> !committee(at).equals(committee(at + 1)));
   }
@@ -140,17 +140,17 @@ public final class ObservedChain {
   }
 
   /** Returns the highest height that any node has stored, or at which an honest node has signed. */
-  long highestSeenHeight() {
+  public long highestSeenHeight() {
     return frontier;
   }
 
   /** Returns when the first honest node stored the block at a height. */
-  Optional<Long> firstStoredMillis(long height) {
+  public Optional<Long> firstStoredMillis(long height) {
     return Optional.ofNullable(firstStoredMillis.get(height));
   }
 
   /** Returns the greatest height at which a validator is known to have proposed or voted. */
-  long lastSignedHeight(Roster.Node node) {
+  public long lastSignedHeight(Roster.Node node) {
     return node.keys().stream()
         .mapToLong(
             key -> Math.max(votes.lastSignedPosition(key).height(), proposed.getOrDefault(key, 0L)))
@@ -158,11 +158,11 @@ public final class ObservedChain {
         .orElse(0);
   }
 
-  ObservedVotes votes() {
+  public ObservedVotes votes() {
     return votes;
   }
 
-  ChainReplay replay() {
+  public ChainReplay replay() {
     return replay;
   }
 

@@ -10,27 +10,27 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.alphadelta.chaos.scenario.ChainName;
-import org.alphadelta.consensus.message.BlockProposal;
-import org.alphadelta.consensus.message.CommitCertificate;
-import org.alphadelta.consensus.message.OwnMessage;
-import org.alphadelta.consensus.message.Position;
-import org.alphadelta.consensus.message.SigningStep;
-import org.alphadelta.consensus.message.Vote;
-import org.alphadelta.consensus.message.VoteType;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.Committee;
+import org.alphadelta.protocol.consensus.message.BlockProposal;
+import org.alphadelta.protocol.consensus.message.CommitCertificate;
+import org.alphadelta.protocol.consensus.message.OwnMessage;
+import org.alphadelta.protocol.consensus.message.Position;
+import org.alphadelta.protocol.consensus.message.SigningStep;
+import org.alphadelta.protocol.consensus.message.Vote;
+import org.alphadelta.protocol.consensus.message.VoteType;
 
 /**
  * All correctly signed votes and proposals of one chain that the history shows. If a key signed
  * conflicting votes, all of them are kept, because different nodes may have counted different
  * votes. Each signature is verified once.
  */
-final class ObservedVotes {
+public final class ObservedVotes {
   /** A conflicting signature, and the index of the history entry that first showed it. */
-  record Equivocation(PublicKey key, long height, long entry) {}
+  public record Equivocation(PublicKey key, long height, long entry) {}
 
   private record Round(long height, int round) {}
 
@@ -42,7 +42,7 @@ final class ObservedVotes {
   private final Map<PublicKey, Position> newest = new HashMap<>();
   private final List<Equivocation> equivocations = new ArrayList<>();
 
-  ObservedVotes(ChainName name, ChainId chain, SignatureVerifier verifier) {
+  public ObservedVotes(ChainName name, ChainId chain, SignatureVerifier verifier) {
     this.name = name;
     this.chain = chain;
     this.verifier = verifier;
@@ -53,7 +53,8 @@ final class ObservedVotes {
    *
    * @param entry the index of the history entry that contains it
    */
-  Optional<Sighting> verifyAndRecord(OwnMessage message, Optional<String> shownBy, long entry) {
+  public Optional<Sighting> verifyAndRecord(
+      OwnMessage message, Optional<String> shownBy, long entry) {
     Boolean known = verdicts.get(message);
     boolean valid = known == null ? verify(message) : known;
     if (known == null) {
@@ -88,7 +89,7 @@ final class ObservedVotes {
     return rival;
   }
 
-  boolean isValid(OwnMessage message) {
+  public boolean isValid(OwnMessage message) {
     Boolean known = verdicts.get(message);
     return known == null ? verify(message) : known;
   }
@@ -98,15 +99,15 @@ final class ObservedVotes {
   }
 
   /** Returns the latest position at which a key has signed. */
-  Position lastSignedPosition(PublicKey key) {
+  public Position lastSignedPosition(PublicKey key) {
     return newest.getOrDefault(key, Position.NONE);
   }
 
-  List<Equivocation> equivocations() {
+  public List<Equivocation> equivocations() {
     return Collections.unmodifiableList(equivocations);
   }
 
-  List<BlockProposal> proposals(long height, int round) {
+  public List<BlockProposal> proposals(long height, int round) {
     List<BlockProposal> proposals = new ArrayList<>();
     for (OwnMessage message : messagesInRound(height, round)) {
       if (message instanceof OwnMessage.OfProposal m) {
@@ -117,7 +118,7 @@ final class ObservedVotes {
   }
 
   /** Returns the validators that cast a vote of this sort in a round. */
-  Set<PublicKey> voters(long height, int round, Predicate<Vote> sort) {
+  public Set<PublicKey> voters(long height, int round, Predicate<Vote> sort) {
     Set<PublicKey> voters = new HashSet<>();
     for (OwnMessage message : messagesInRound(height, round)) {
       if (message instanceof OwnMessage.OfVote m && sort.test(m.signed().vote())) {
@@ -127,13 +128,13 @@ final class ObservedVotes {
     return voters;
   }
 
-  Set<PublicKey> prevoters(long height, int round, Optional<Hash> value) {
+  public Set<PublicKey> prevoters(long height, int round, Optional<Hash> value) {
     return voters(
         height, round, vote -> vote.type() == VoteType.PREVOTE && vote.value().equals(value));
   }
 
   /** Returns the block of a validator's latest precommit for a block, up to a round. */
-  Optional<Hash> findLastPrecommittedBlock(PublicKey key, long height, int lastRound) {
+  public Optional<Hash> findLastPrecommittedBlock(PublicKey key, long height, int lastRound) {
     for (int round = lastRound; round >= 0; round--) {
       for (OwnMessage message : messagesInRound(height, round)) {
         if (message.author().equals(key)
@@ -151,7 +152,7 @@ final class ObservedVotes {
   }
 
   /** Returns why a commit certificate does not prove its block, or empty if it does. */
-  Optional<String> findDefect(CommitCertificate certificate, Committee committee) {
+  public Optional<String> findDefect(CommitCertificate certificate, Committee committee) {
     Set<PublicKey> signers = new HashSet<>();
     for (OwnMessage precommit : Signatures.containedIn(certificate)) {
       if (!committee.contains(precommit.author())) {

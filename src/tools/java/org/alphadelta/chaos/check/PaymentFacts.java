@@ -19,20 +19,20 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.ledger.Payload;
-import org.alphadelta.ledger.Receipt;
-import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.protocol.ledger.state.Receipt;
+import org.alphadelta.protocol.ledger.transaction.Payload;
+import org.alphadelta.protocol.ledger.transaction.SignedTransaction;
 
 /** The payers' commands in a life, and the transfers that the blocks really hold. */
-final class PaymentFacts {
+public final class PaymentFacts {
   /**
    * A transfer in a final block. It {@code counts} unless that block is after the split, or after
    * the one from which a restart has begun.
    */
-  record Transfer(Hash id, ChainName chain, long height, boolean counts, Terms terms) {}
+  public record Transfer(Hash id, ChainName chain, long height, boolean counts, Terms terms) {}
 
   /** All that ties a transfer to an order. {@code key} is the nonce of an idempotency key. */
-  record Terms(
+  public record Terms(
       ChainKind chain, PublicKey sender, PublicKey recipient, long credits, Optional<Bytes> key) {
     static Terms of(PaymentOrder order) {
       return new Terms(
@@ -50,7 +50,8 @@ final class PaymentFacts {
    * @param pair the newest chains of its node when it started
    * @param earlier the newest transfer with equal terms that was final by then
    */
-  record Command(long id, String node, Terms terms, PairName pair, Optional<Transfer> earlier) {}
+  public record Command(
+      long id, String node, Terms terms, PairName pair, Optional<Transfer> earlier) {}
 
   private final List<Command> commands = new ArrayList<>();
   private final Map<Long, Event.PaymentEnded> ends = new HashMap<>();
@@ -138,37 +139,37 @@ final class PaymentFacts {
     return commands().filter(one -> !ends.containsKey(one.id()));
   }
 
-  Stream<Command> commands() {
+  public Stream<Command> commands() {
     return commands.stream();
   }
 
-  Stream<Transfer> transfers() {
+  public Stream<Transfer> transfers() {
     return transfers.values().stream();
   }
 
   /** Returns the transfer with this id, if it counts. */
-  Optional<Transfer> findSurvivingTransfer(Hash id) {
+  public Optional<Transfer> findSurvivingTransfer(Hash id) {
     return Optional.ofNullable(transfers.get(id)).filter(Transfer::counts);
   }
 
   /** Returns whether a transfer was final, but a restart has begun from an earlier block. */
-  boolean isLostInRelaunch(Hash id) {
+  public boolean isLostInRelaunch(Hash id) {
     return counted.contains(id) && findSurvivingTransfer(id).isEmpty();
   }
 
-  boolean isLostInRelaunch(Command command) {
+  public boolean isLostInRelaunch(Command command) {
     return findEnd(command)
         .flatMap(Event.PaymentEnded::transaction)
         .filter(this::isLostInRelaunch)
         .isPresent();
   }
 
-  boolean exitedWith(Command command, int exitCode) {
+  public boolean exitedWith(Command command, int exitCode) {
     return findEnd(command).filter(end -> end.exitCode() == exitCode).isPresent();
   }
 
   /** Returns the transfer that a successful command has named, if it counts and fits the order. */
-  Optional<Transfer> findPaidTransfer(Command command) {
+  public Optional<Transfer> findPaidTransfer(Command command) {
     return findEnd(command)
         .flatMap(Event.PaymentEnded::transaction)
         .flatMap(this::findSurvivingTransfer)
@@ -180,12 +181,12 @@ final class PaymentFacts {
   }
 
   /** Returns whether the command sent its transfer to a node that lacked an equal, earlier one. */
-  boolean wasNodeLagging(Command command) {
+  public boolean wasNodeLagging(Command command) {
     return lagged.contains(command);
   }
 
   /** Returns whether the command's node was killed while it ran. */
-  boolean wasNodeKilled(Command command) {
+  public boolean wasNodeKilled(Command command) {
     return killed.contains(command);
   }
 }

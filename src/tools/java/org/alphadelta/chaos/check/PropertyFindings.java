@@ -25,7 +25,7 @@ public final class PropertyFindings {
   private final List<Result.Finding> doubts = new ArrayList<>();
   private long checked;
 
-  PropertyFindings(RunFacts run, Property.Kind kind) {
+  public PropertyFindings(RunFacts run, Property.Kind kind) {
     this.run = run;
     this.kind = kind;
   }
@@ -57,7 +57,7 @@ public final class PropertyFindings {
   /**
    * Reports a violation at a height, with the validators whose own signatures prove their guilt.
    */
-  void violation(
+  public void violation(
       ChainName chain, long height, String sentence, List<String> nodes, List<String> culprits) {
     violation(
         new Result.Finding(
@@ -84,11 +84,11 @@ public final class PropertyFindings {
   }
 
   /** Reports a violation by one node. The clause follows the node's name in the sentence. */
-  void reportViolationBy(String node, ChainName chain, long height, String clause) {
+  public void reportViolationBy(String node, ChainName chain, long height, String clause) {
     violation(chain, height, node + " " + clause + ".", node);
   }
 
-  void reportViolationBy(String node, Sighting sighting, String clause) {
+  public void reportViolationBy(String node, Sighting sighting, String clause) {
     reportViolationBy(
         node,
         sighting.chain(),
@@ -97,13 +97,13 @@ public final class PropertyFindings {
         run.evidence().describeSignaturesAroundRound(sighting));
   }
 
-  void reportViolationBy(
+  public void reportViolationBy(
       String node, ChainName chain, long height, String clause, List<String> evidence) {
     violation(chain, height, node + " " + clause + ".", evidence, node);
   }
 
   /** Returns a reporter of a block's defects. Each completes "The block at height 7 of Alpha". */
-  Consumer<String> violationReporterFor(FinalBlock block) {
+  public Consumer<String> violationReporterFor(FinalBlock block) {
     return what ->
         violation(
             block.chain(),
@@ -132,7 +132,7 @@ public final class PropertyFindings {
     }
   }
 
-  void reportOverdue(Debt debt) {
+  public void reportOverdue(Debt debt) {
     String sentence =
         "%s %s, although the faults had been over for %s."
             .formatted(
@@ -153,12 +153,13 @@ public final class PropertyFindings {
   /**
    * Reports why the property was not checked to the end. No number of earlier doubts hides this.
    */
-  void reportUnfinishedCheck(String sentence) {
+  public void reportUnfinishedCheck(String sentence) {
     doubts.add(createFinding(sentence));
   }
 
   /** Reports a clause as a violation, or as unknown if there is an excuse. */
-  void reportViolationUnlessExcused(Optional<String> excuse, String clause, String... nodes) {
+  public void reportViolationUnlessExcused(
+      Optional<String> excuse, String clause, String... nodes) {
     excuse.ifPresentOrElse(
         why -> unknown(clause + "; but " + why + ".", nodes), () -> violation(clause + ".", nodes));
   }
@@ -180,15 +181,15 @@ public final class PropertyFindings {
     }
   }
 
-  FindingEvidence evidence() {
+  public FindingEvidence evidence() {
     return run.evidence();
   }
 
-  boolean isViolated() {
+  public boolean isViolated() {
     return !violations.isEmpty();
   }
 
-  PropertyFindings copy() {
+  public PropertyFindings copy() {
     PropertyFindings copy = new PropertyFindings(run, kind);
     copy.violations.addAll(violations);
     copy.doubts.addAll(doubts);
@@ -196,7 +197,7 @@ public final class PropertyFindings {
     return copy;
   }
 
-  Result.PropertyResult toResult(Property property) {
+  public Result.PropertyResult toResult(Property property) {
     boolean isJudged = checked > 0 && !(kind == Property.Kind.LIVENESS && run.isCutShort());
     Verdict clean = !isJudged ? Verdict.NOT_CHECKED : Verdict.VALID;
     Verdict verdict = isViolated() ? Verdict.INVALID : doubts.isEmpty() ? clean : Verdict.UNKNOWN;

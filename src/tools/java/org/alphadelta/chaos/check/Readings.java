@@ -14,10 +14,10 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.Header;
-import org.alphadelta.ledger.Account;
-import org.alphadelta.ledger.Payload;
-import org.alphadelta.ledger.SignedTransaction;
-import org.alphadelta.ledger.Transaction;
+import org.alphadelta.protocol.ledger.state.Account;
+import org.alphadelta.protocol.ledger.transaction.Payload;
+import org.alphadelta.protocol.ledger.transaction.SignedTransaction;
+import org.alphadelta.protocol.ledger.transaction.Transaction;
 
 /**
  * Answers questions about single blocks while a run goes on. An answer is empty until the history
@@ -34,7 +34,7 @@ public final class Readings {
   private final RunFacts run;
   private final Predicate<String> holds;
 
-  Readings(RunFacts run, Predicate<String> holds) {
+  public Readings(RunFacts run, Predicate<String> holds) {
     this.run = run;
     this.holds = holds;
   }

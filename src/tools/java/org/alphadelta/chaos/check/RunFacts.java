@@ -22,23 +22,23 @@ import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
-import org.alphadelta.consensus.message.ConsensusMessage;
-import org.alphadelta.consensus.message.OwnMessage;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
-import org.alphadelta.genesis.AccountsRoot;
-import org.alphadelta.ledger.Block;
-import org.alphadelta.ledger.CommittedBlock;
-import org.alphadelta.wire.PeerMessage;
+import org.alphadelta.protocol.consensus.message.ConsensusMessage;
+import org.alphadelta.protocol.consensus.message.OwnMessage;
+import org.alphadelta.protocol.genesis.AccountsRoot;
+import org.alphadelta.protocol.ledger.block.Block;
+import org.alphadelta.protocol.ledger.block.CommittedBlock;
+import org.alphadelta.protocol.wire.PeerMessage;
 import org.jspecify.annotations.Nullable;
 
 /** What the history has shown so far. All properties share these facts. */
 public final class RunFacts {
   /** The signatures and blocks that one entry has revealed. */
-  record News(List<Sighting> sightings, List<FinalBlock> blocks) {}
+  public record News(List<Sighting> sightings, List<FinalBlock> blocks) {}
 
   private final Scenario scenario;
   private final SignatureVerifier verifier;
@@ -75,7 +75,7 @@ public final class RunFacts {
   private long lastSentMillis;
   private long lastReadyMillis;
 
-  RunFacts(Scenario scenario, SignatureVerifier verifier) {
+  public RunFacts(Scenario scenario, SignatureVerifier verifier) {
     this.scenario = scenario;
     this.verifier = verifier;
     this.life = new LifeFacts(this, scenario);
@@ -86,7 +86,7 @@ public final class RunFacts {
     return scenario;
   }
 
-  LifeFacts life() {
+  public LifeFacts life() {
     return life;
   }
 
@@ -98,11 +98,11 @@ public final class RunFacts {
     return liveness;
   }
 
-  PaymentFacts payments() {
+  public PaymentFacts payments() {
     return payments;
   }
 
-  FindingEvidence evidence() {
+  public FindingEvidence evidence() {
     return evidence;
   }
 
@@ -127,7 +127,7 @@ public final class RunFacts {
   }
 
   /** Returns whether the books reach a height, and all honest nodes must agree with them there. */
-  boolean canCheckAccountsAt(ChainName name, long height) {
+  public boolean canCheckAccountsAt(ChainName name, long height) {
     return books(name).filter(own -> own.height() >= height).isPresent()
         && !life.lacksHonestQuorumAfterUpgrade(name, height);
   }
@@ -144,7 +144,7 @@ public final class RunFacts {
     return mode == Mode.ENGINE;
   }
 
-  boolean isSimulated() {
+  public boolean isSimulated() {
     return mode != Mode.REAL;
   }
 
@@ -154,12 +154,12 @@ public final class RunFacts {
   }
 
   /** Returns the activation height of a pair's upgrade, or the greatest number if it has none. */
-  long activationHeight(PairName pair) {
+  public long activationHeight(PairName pair) {
     return activations.getOrDefault(pair, Long.MAX_VALUE);
   }
 
   /** Returns whether the history shows for certain that no approved upgrade leads to a pair. */
-  boolean provablyLacksApprovedUpgrade(PairName target) {
+  public boolean provablyLacksApprovedUpgrade(PairName target) {
     if (target.previous().isEmpty() || life.isRelaunch(target)) {
       return false;
     }
@@ -176,7 +176,7 @@ public final class RunFacts {
   }
 
   /** Returns the block of a chain from which a restart has begun, if one has. */
-  Optional<BlockId> findRelaunchBlock(ChainName old) {
+  public Optional<BlockId> findRelaunchBlock(ChainName old) {
     return old.pair()
         .next()
         .map(next -> chains.get(ChainName.of(next, old.kind())))
@@ -200,7 +200,7 @@ public final class RunFacts {
    * node that was starting sends its first message or the machine is overloaded, and it ends with
    * the last message.
    */
-  long workingMillisSince(long sinceMillis) {
+  public long workingMillisSince(long sinceMillis) {
     if (isEngineOnly()) {
       return millis - sinceMillis;
     }
@@ -253,17 +253,17 @@ public final class RunFacts {
   }
 
   /** Returns a node that the roster must have. */
-  Roster.Node node(String name) {
+  public Roster.Node node(String name) {
     return roster.find(name).orElseThrow();
   }
 
   /** Returns the first key of the node that has this key. An unknown key stands for itself. */
-  PublicKey firstKeyOfOwner(PublicKey key) {
+  public PublicKey firstKeyOfOwner(PublicKey key) {
     return laterKeys.contains(key) ? roster.find(key).orElseThrow().key() : key;
   }
 
   /** Returns whether an upgrade has taken a node off a source chain. */
-  boolean wasRemovedByUpgrade(String node, ObservedChain chain) {
+  public boolean wasRemovedByUpgrade(String node, ObservedChain chain) {
     return node(node).keys().stream().anyMatch(chain::wasRemovedByUpgrade);
   }
 
@@ -272,7 +272,7 @@ public final class RunFacts {
   }
 
   /** Returns for how long an honest node has run since its start ended, or 0 if it is down. */
-  long millisSinceReady(String node) {
+  public long millisSinceReady(String node) {
     return millis - readySinceMillis.getOrDefault(node, millis);
   }
 
@@ -296,7 +296,7 @@ public final class RunFacts {
   }
 
   /** Returns whether the scenario has a fault of this kind on a node. */
-  boolean hasFaultRule(String node, String fault) {
+  public boolean hasFaultRule(String node, String fault) {
     return scenario.faults().stream()
         .anyMatch(rule -> rule.does().equals(fault) && rule.node().equals(Optional.of(node)));
   }
@@ -316,12 +316,12 @@ public final class RunFacts {
   }
 
   /** Returns why the scenario is over. Whole nodes are then still read and stopped. */
-  Optional<Event.EndCause> stopCause() {
+  public Optional<Event.EndCause> stopCause() {
     return stopCause;
   }
 
   /** Returns whether an interruption or a violation has ended the scenario. */
-  boolean isCutShort() {
+  public boolean isCutShort() {
     return stopCause.isPresent()
         && (stopCause.get() == Event.EndCause.INTERRUPTED
             || stopCause.get() == Event.EndCause.VIOLATION);
@@ -337,11 +337,11 @@ public final class RunFacts {
     return hasFinishedNormally() || end.equals(Optional.of(Event.EndCause.TIME_LIMIT));
   }
 
-  SignatureVerifier verifier() {
+  public SignatureVerifier verifier() {
     return verifier;
   }
 
-  News onEntry(Entry next) {
+  public News onEntry(Entry next) {
     entry = next.index();
     millis = next.millis();
     life.onEvent(next.event());
@@ -533,7 +533,7 @@ public final class RunFacts {
   }
 
   /** Returns whether the scenario's thief has made a signature. No block has its mark as a hash. */
-  boolean isSignedWithStolenKey(OwnMessage signature) {
+  public boolean isSignedWithStolenKey(OwnMessage signature) {
     return Signatures.signedBlockHash(signature).filter(Forger.THIEF_MARK::equals).isPresent()
         && scenario.rules().stream().anyMatch(rule -> rule.does().equals(Rule.RETIRED_KEYS));
   }

@@ -2,8 +2,8 @@ package org.alphadelta.chaos.check;
 
 import java.util.Optional;
 import org.alphadelta.chaos.scenario.ChainName;
-import org.alphadelta.consensus.message.OwnMessage;
 import org.alphadelta.core.Hash;
+import org.alphadelta.protocol.consensus.message.OwnMessage;
 
 /**
  * A signed vote or proposal that appears in the history.

@@ -4,20 +4,20 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.alphadelta.consensus.message.CommitCertificate;
-import org.alphadelta.consensus.message.ConsensusMessage;
-import org.alphadelta.consensus.message.Evidence;
-import org.alphadelta.consensus.message.OwnMessage;
-import org.alphadelta.consensus.message.PolkaCertificate;
-import org.alphadelta.consensus.message.SignedProposal;
-import org.alphadelta.consensus.message.SignedVote;
 import org.alphadelta.core.Hash;
+import org.alphadelta.protocol.consensus.message.CommitCertificate;
+import org.alphadelta.protocol.consensus.message.ConsensusMessage;
+import org.alphadelta.protocol.consensus.message.Evidence;
+import org.alphadelta.protocol.consensus.message.OwnMessage;
+import org.alphadelta.protocol.consensus.message.PolkaCertificate;
+import org.alphadelta.protocol.consensus.message.SignedProposal;
+import org.alphadelta.protocol.consensus.message.SignedVote;
 
 /** Takes the signed votes and proposals out of messages, certificates and evidence. */
-final class Signatures {
+public final class Signatures {
   private Signatures() {}
 
-  static Optional<Hash> signedBlockHash(OwnMessage message) {
+  public static Optional<Hash> signedBlockHash(OwnMessage message) {
     return switch (message) {
       case OwnMessage.OfProposal m -> Optional.of(m.proposal().value());
       case OwnMessage.OfVote m -> m.signed().vote().value();
@@ -25,7 +25,7 @@ final class Signatures {
   }
 
   /** Returns the signatures that a message is about. */
-  static List<OwnMessage> primarySignaturesOf(ConsensusMessage message) {
+  public static List<OwnMessage> primarySignaturesOf(ConsensusMessage message) {
     return switch (message) {
       case ConsensusMessage.VoteMessage m -> List.of(of(m.vote()));
       case ConsensusMessage.ProposalMessage m -> List.of(of(m.proposal()));
@@ -43,7 +43,7 @@ final class Signatures {
   }
 
   /** Returns the prevotes in the polkas that accompany a proposal or an answer. */
-  static List<OwnMessage> attachedPolkaPrevotes(ConsensusMessage message) {
+  public static List<OwnMessage> attachedPolkaPrevotes(ConsensusMessage message) {
     if (message instanceof ConsensusMessage.ProposalMessage m) {
       return m.proposal().polka().map(Signatures::containedIn).orElse(List.of());
     }
@@ -67,7 +67,7 @@ final class Signatures {
         .toList();
   }
 
-  static List<OwnMessage> containedIn(Evidence evidence) {
+  public static List<OwnMessage> containedIn(Evidence evidence) {
     return switch (evidence) {
       case Evidence.DoubleVote e -> List.of(of(e.first()), of(e.second()));
       case Evidence.DoubleProposal e -> List.of(of(e.first()), of(e.second()));

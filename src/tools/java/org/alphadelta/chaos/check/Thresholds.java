@@ -5,19 +5,19 @@ import org.alphadelta.core.chain.Committee;
 /**
  * The checker's quorum arithmetic. It shares no code with the node's, because that is under test.
  */
-final class Thresholds {
+public final class Thresholds {
   private Thresholds() {}
 
-  static boolean moreThanTwoThirds(long members, Committee of) {
+  public static boolean moreThanTwoThirds(long members, Committee of) {
     return 3 * members > 2L * of.size();
   }
 
-  static boolean moreThanAThird(long members, Committee of) {
+  public static boolean moreThanAThird(long members, Committee of) {
     return 3 * members > of.size();
   }
 
   /** Returns the largest f with 3f less than the committee's size. */
-  static int maxFaulty(Committee committee) {
+  public static int maxFaulty(Committee committee) {
     return Math.max(0, committee.size() - 1) / 3;
   }
 }

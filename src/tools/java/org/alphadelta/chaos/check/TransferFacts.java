@@ -17,7 +17,7 @@ import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Committee;
-import org.alphadelta.ledger.Transaction;
+import org.alphadelta.protocol.ledger.transaction.Transaction;
 
 /** The clients' requests, and the nodes that must serve them. */
 public final class TransferFacts {
@@ -30,19 +30,19 @@ public final class TransferFacts {
   private static final long IDLE_MILLIS = 8_000;
 
   /** One submission of a transfer. */
-  static final class Request {
-    final Event.ClientRequested sent;
-    final long entry;
-    final long millis;
+  public static final class Request {
+    public final Event.ClientRequested sent;
+    public final long entry;
+    public final long millis;
 
     /** The mempool has judged the transfer at this height or a later one. */
-    final long leastHeight;
+    public final long leastHeight;
 
     Optional<Reply> admission = Optional.empty();
-    long answerEntry = Long.MAX_VALUE;
+    public long answerEntry = Long.MAX_VALUE;
 
     /** Whether its node has served a block that holds it. */
-    boolean isServed;
+    public boolean isServed;
 
     Request(Event.ClientRequested sent, long entry, long millis, long leastHeight) {
       this.sent = sent;
@@ -51,11 +51,11 @@ public final class TransferFacts {
       this.leastHeight = leastHeight;
     }
 
-    Transaction transaction() {
+    public Transaction transaction() {
       return sent.transaction().transaction();
     }
 
-    boolean wasAnswered(Reply reply) {
+    public boolean wasAnswered(Reply reply) {
       return admission.equals(Optional.of(reply));
     }
   }
@@ -108,17 +108,17 @@ public final class TransferFacts {
     return heights.row(node).computeIfAbsent(chain, first -> new TreeMap<>());
   }
 
-  Optional<Request> findRequest(long id) {
+  public Optional<Request> findRequest(long id) {
     return Optional.ofNullable(requests.get(id));
   }
 
   /** Returns whether the node of a request has not started again since. */
-  boolean hasNoNodeRestartSince(Request request) {
+  public boolean hasNoNodeRestartSince(Request request) {
     return startedMillis.getOrDefault(request.sent.node(), 0L) <= request.millis;
   }
 
   /** Returns the sender's other requests on the same chain that may have entered a mempool. */
-  List<Request> otherRequestsOfSender(Request request) {
+  public List<Request> otherRequestsOfSender(Request request) {
     return bySender.get(request.transaction().sender()).stream()
         .filter(one -> one.sent.id() != request.sent.id() && !one.wasAnswered(Reply.REFUSED))
         .filter(one -> one.transaction().chain().equals(request.transaction().chain()))
@@ -136,7 +136,7 @@ public final class TransferFacts {
   }
 
   /** Returns whether a sound node runs, and has not left a chain whose committee is sound. */
-  boolean isHealthyNodeOn(String node, ChainName name) {
+  public boolean isHealthyNodeOn(String node, ChainName name) {
     ObservedChain chain = run.chain(name);
     Committee committee = chain.committee(chain.height() + 1);
     return run.isHonest(node)
@@ -150,13 +150,13 @@ public final class TransferFacts {
                 later -> later.name().pair().compareTo(name.pair()) > 0 && later.wasOpenedBy(node));
   }
 
-  boolean isFinal(Request request) {
+  public boolean isFinal(Request request) {
     return run.books(request.sent.chain())
         .flatMap(books -> books.heightOf(request.transaction().id()))
         .isPresent();
   }
 
-  Result.Transfers counts() {
+  public Result.Transfers counts() {
     return new Result.Transfers(
         count(any -> true),
         count(this::isFinal),

@@ -1,6 +1,6 @@
 /**
  * Decides whether a run was valid, from its scenario and its history alone. Read {@link
- * org.alphadelta.chaos.check.Checker} first.
+ * org.alphadelta.chaos.check.verdict.Checker} first.
  */
 @NullMarked
 package org.alphadelta.chaos.check;

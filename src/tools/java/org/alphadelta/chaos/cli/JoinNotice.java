@@ -3,13 +3,13 @@ package org.alphadelta.chaos.cli;
 import java.util.ArrayList;
 import java.util.List;
 import org.alphadelta.chaos.history.Roster;
-import org.alphadelta.chaos.nodes.OwnValidator;
 import org.alphadelta.chaos.run.JoinPlan;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
-import org.alphadelta.config.PeerAddress;
+import org.alphadelta.chaos.supervisor.OwnValidator;
 import org.alphadelta.core.Durations;
 import org.alphadelta.core.chain.Committee;
+import org.alphadelta.node.config.PeerAddress;
 
 /** Tells the user what {@code adn chaos join} will do, and what will remain of it. */
 record JoinNotice(JoinPlan plan) {

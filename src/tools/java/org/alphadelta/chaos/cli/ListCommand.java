@@ -13,9 +13,9 @@ import org.alphadelta.chaos.run.ScenarioSource;
 import org.alphadelta.chaos.scenario.Catalog;
 import org.alphadelta.chaos.scenario.CatalogEntry.Category;
 import org.alphadelta.cli.Table;
-import org.alphadelta.config.NearestKey;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.node.config.NearestKey;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 

@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import org.alphadelta.api.json.Json;
 import org.alphadelta.chaos.run.ChaosCatalog;
 import org.alphadelta.chaos.run.RunDirectory;
 import org.alphadelta.chaos.run.ScenarioSource;
@@ -19,6 +18,7 @@ import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.core.Labeled;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.node.api.json.Json;
 
 /**
  * An earlier run, named by its directory or by a history file in it.

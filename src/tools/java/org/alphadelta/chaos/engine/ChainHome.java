@@ -6,9 +6,9 @@ import java.util.List;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
-import org.alphadelta.ledger.CertifiedBlock;
-import org.alphadelta.store.signing.FileConsensusLog;
-import org.alphadelta.store.signing.FileSignState;
+import org.alphadelta.protocol.ledger.block.CertifiedBlock;
+import org.alphadelta.storage.signing.FileConsensusLog;
+import org.alphadelta.storage.signing.FileSignState;
 
 /**
  * The files that a simulated node keeps for one chain: blocks, write-ahead log and signing state.

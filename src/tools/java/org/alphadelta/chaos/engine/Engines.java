@@ -1,11 +1,11 @@
 package org.alphadelta.chaos.engine;
 
 import java.util.Optional;
-import org.alphadelta.consensus.engine.Engine;
-import org.alphadelta.consensus.engine.EngineConfig;
-import org.alphadelta.consensus.engine.ValueIdCheck;
 import org.alphadelta.core.SignatureVerifier;
-import org.alphadelta.crypto.ValidatorKeys;
+import org.alphadelta.core.crypto.ValidatorKeys;
+import org.alphadelta.protocol.consensus.engine.Engine;
+import org.alphadelta.protocol.consensus.engine.EngineConfig;
+import org.alphadelta.protocol.consensus.engine.ValueIdCheck;
 
 /**
  * Creates the consensus engines of honest nodes. Tests can substitute a faulty engine to prove that

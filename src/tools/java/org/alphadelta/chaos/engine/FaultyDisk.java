@@ -12,9 +12,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.store.disk.Disk;
-import org.alphadelta.store.disk.DiskFailure;
-import org.alphadelta.store.disk.DiskFile;
+import org.alphadelta.storage.disk.Disk;
+import org.alphadelta.storage.disk.DiskFailure;
+import org.alphadelta.storage.disk.DiskFile;
 
 /**
  * An in-memory disk that can tear writes, run out of space, fail and lose unsynced data.

@@ -9,9 +9,9 @@ import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Transmission;
 import org.alphadelta.chaos.scenario.Draws;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.wire.Envelope;
-import org.alphadelta.wire.FrameKind;
-import org.alphadelta.wire.PeerMessage;
+import org.alphadelta.protocol.wire.Envelope;
+import org.alphadelta.protocol.wire.FrameKind;
+import org.alphadelta.protocol.wire.PeerMessage;
 import org.jspecify.annotations.Nullable;
 
 /**

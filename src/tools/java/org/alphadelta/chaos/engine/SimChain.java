@@ -5,19 +5,19 @@ import java.util.Optional;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Draws;
-import org.alphadelta.consensus.engine.Effect;
-import org.alphadelta.consensus.engine.EngineInput;
-import org.alphadelta.consensus.message.OwnMessage;
-import org.alphadelta.consensus.signing.SignRecord;
 import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.ledger.Block;
-import org.alphadelta.ledger.CertifiedBlock;
-import org.alphadelta.ledger.ChainHead;
-import org.alphadelta.ledger.LedgerStep;
-import org.alphadelta.ledger.OwnSignatures;
-import org.alphadelta.store.signing.FileSignState;
-import org.alphadelta.wire.CompactMessage;
-import org.alphadelta.wire.PeerMessage;
+import org.alphadelta.protocol.consensus.engine.Effect;
+import org.alphadelta.protocol.consensus.engine.EngineInput;
+import org.alphadelta.protocol.consensus.message.OwnMessage;
+import org.alphadelta.protocol.consensus.signing.SignRecord;
+import org.alphadelta.protocol.ledger.ChainHead;
+import org.alphadelta.protocol.ledger.LedgerStep;
+import org.alphadelta.protocol.ledger.OwnSignatures;
+import org.alphadelta.protocol.ledger.block.Block;
+import org.alphadelta.protocol.ledger.block.CertifiedBlock;
+import org.alphadelta.protocol.wire.CompactMessage;
+import org.alphadelta.protocol.wire.PeerMessage;
+import org.alphadelta.storage.signing.FileSignState;
 
 /**
  * One chain in a running simulated node. It loads the chain from disk, stores blocks and starts

@@ -10,12 +10,12 @@ import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.Member;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.Role;
-import org.alphadelta.genesis.GenesisAccount;
-import org.alphadelta.genesis.GenesisGenerator;
-import org.alphadelta.genesis.GenesisPair;
-import org.alphadelta.genesis.GenesisParameters;
-import org.alphadelta.governance.ProposalRules;
-import org.alphadelta.ledger.ChainOrigin;
+import org.alphadelta.protocol.genesis.GenesisAccount;
+import org.alphadelta.protocol.genesis.GenesisGenerator;
+import org.alphadelta.protocol.genesis.GenesisPair;
+import org.alphadelta.protocol.genesis.GenesisParameters;
+import org.alphadelta.protocol.governance.ProposalRules;
+import org.alphadelta.protocol.ledger.ChainOrigin;
 
 /** The genesis of a simulated network, created by the real genesis generator. */
 final class SimGenesis {

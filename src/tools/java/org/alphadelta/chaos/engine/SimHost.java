@@ -9,10 +9,10 @@ import org.alphadelta.chaos.history.Scheduler;
 import org.alphadelta.chaos.history.Transmission;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.PairName;
-import org.alphadelta.consensus.round.Timeouts;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.BlockTree;
-import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.protocol.consensus.round.Timeouts;
+import org.alphadelta.protocol.genesis.GenesisPair;
 
 /** What the simulator provides to the behaviours of one Byzantine node. */
 record SimHost(World world, SimNode node) implements Host {

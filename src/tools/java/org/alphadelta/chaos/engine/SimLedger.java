@@ -2,19 +2,19 @@ package org.alphadelta.chaos.engine;
 
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.ledger.AlphaView;
-import org.alphadelta.ledger.Block;
-import org.alphadelta.ledger.BlockBatch;
-import org.alphadelta.ledger.BlockExecutor;
-import org.alphadelta.ledger.BuiltBlock;
-import org.alphadelta.ledger.CertifiedBlock;
-import org.alphadelta.ledger.ChainHead;
-import org.alphadelta.ledger.ChainOrigin;
-import org.alphadelta.ledger.Ledger;
-import org.alphadelta.ledger.LedgerStep;
-import org.alphadelta.ledger.StoredAlphaView;
+import org.alphadelta.protocol.consensus.message.CommitCertificate;
+import org.alphadelta.protocol.ledger.AlphaView;
+import org.alphadelta.protocol.ledger.BlockExecutor;
+import org.alphadelta.protocol.ledger.BuiltBlock;
+import org.alphadelta.protocol.ledger.ChainHead;
+import org.alphadelta.protocol.ledger.ChainOrigin;
+import org.alphadelta.protocol.ledger.Ledger;
+import org.alphadelta.protocol.ledger.LedgerStep;
+import org.alphadelta.protocol.ledger.StoredAlphaView;
+import org.alphadelta.protocol.ledger.block.Block;
+import org.alphadelta.protocol.ledger.block.BlockBatch;
+import org.alphadelta.protocol.ledger.block.CertifiedBlock;
 
 /** One simulated node's ledger for one chain. It applies the real block rules. */
 final class SimLedger {

@@ -17,7 +17,7 @@ import org.alphadelta.chaos.scenario.Draws;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signer;
-import org.alphadelta.wire.PeerMessage;
+import org.alphadelta.protocol.wire.PeerMessage;
 
 /**
  * A simulated node: one process that runs all its chains and keeps their files on one disk. A crash

@@ -6,8 +6,8 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Consumer;
-import org.alphadelta.store.disk.DiskFailure;
-import org.alphadelta.store.disk.StoreDamage;
+import org.alphadelta.storage.disk.DiskFailure;
+import org.alphadelta.storage.disk.StoreDamage;
 
 /**
  * The thread of a simulated node. It runs the node's code, drops its timers when it exits, and

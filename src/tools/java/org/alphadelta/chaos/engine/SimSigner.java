@@ -18,8 +18,8 @@ import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.signer.SignerChannels;
 import org.alphadelta.signer.SignerMessage;
 import org.alphadelta.signer.serve.ChainGuard;
-import org.alphadelta.store.signing.FileSignState;
-import org.alphadelta.store.signing.FollowedCommittee;
+import org.alphadelta.storage.signing.FileSignState;
+import org.alphadelta.storage.signing.FollowedCommittee;
 
 /**
  * A validator's remote signer: the real {@link ChainGuard} of each chain, on a machine of its own.

@@ -14,15 +14,15 @@ import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.BlockTree;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.Header;
-import org.alphadelta.ledger.BlockBatch;
-import org.alphadelta.ledger.BlockStore;
-import org.alphadelta.ledger.CertifiedBlock;
-import org.alphadelta.ledger.ChainOrigin;
-import org.alphadelta.ledger.ChainState;
-import org.alphadelta.ledger.CommittedBlock;
-import org.alphadelta.ledger.CommitteeChange;
-import org.alphadelta.ledger.SplitProof;
-import org.alphadelta.ledger.TransactionLocation;
+import org.alphadelta.protocol.ledger.BlockStore;
+import org.alphadelta.protocol.ledger.ChainOrigin;
+import org.alphadelta.protocol.ledger.block.BlockBatch;
+import org.alphadelta.protocol.ledger.block.CertifiedBlock;
+import org.alphadelta.protocol.ledger.block.CommittedBlock;
+import org.alphadelta.protocol.ledger.proof.CommitteeChange;
+import org.alphadelta.protocol.ledger.proof.SplitProof;
+import org.alphadelta.protocol.ledger.state.ChainState;
+import org.alphadelta.protocol.ledger.transaction.TransactionLocation;
 
 /**
  * An in-memory block store for a simulated node. A crash destroys it, and the node rebuilds it from

@@ -6,15 +6,15 @@ import java.util.stream.LongStream;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Rejection;
-import org.alphadelta.ledger.BlockBatch;
-import org.alphadelta.ledger.BlockStore;
-import org.alphadelta.ledger.CertifiedBlock;
-import org.alphadelta.ledger.ChainHead;
-import org.alphadelta.ledger.CommittedBlock;
-import org.alphadelta.ledger.LedgerStep;
-import org.alphadelta.ledger.SyncRule;
-import org.alphadelta.ledger.sync.BlockSync;
-import org.alphadelta.wire.PeerMessage;
+import org.alphadelta.protocol.ledger.BlockStore;
+import org.alphadelta.protocol.ledger.ChainHead;
+import org.alphadelta.protocol.ledger.LedgerStep;
+import org.alphadelta.protocol.ledger.SyncRule;
+import org.alphadelta.protocol.ledger.block.BlockBatch;
+import org.alphadelta.protocol.ledger.block.CertifiedBlock;
+import org.alphadelta.protocol.ledger.block.CommittedBlock;
+import org.alphadelta.protocol.ledger.sync.BlockSync;
+import org.alphadelta.protocol.wire.PeerMessage;
 
 /**
  * Block sync for one chain of a simulated node. It calls the production {@link BlockSync} as the

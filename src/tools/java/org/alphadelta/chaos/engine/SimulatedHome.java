@@ -10,7 +10,7 @@ import java.util.Random;
 import java.util.Set;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.scenario.Draws;
-import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.storage.disk.HomeLayout;
 
 /** One simulated machine's disk, with the faults that act on it or hold the machine down. */
 final class SimulatedHome {

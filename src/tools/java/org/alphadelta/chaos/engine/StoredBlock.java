@@ -4,12 +4,12 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.ledger.CertifiedBlock;
-import org.alphadelta.store.disk.Checksum;
-import org.alphadelta.store.disk.Disk;
-import org.alphadelta.store.disk.DiskFile;
+import org.alphadelta.protocol.consensus.message.CommitCertificate;
+import org.alphadelta.protocol.ledger.block.CertifiedBlock;
+import org.alphadelta.storage.disk.Checksum;
+import org.alphadelta.storage.disk.Disk;
+import org.alphadelta.storage.disk.DiskFile;
 
 /**
  * A block and its certificate on a simulated disk. A chain's blocks are kept in one file, each with

@@ -9,9 +9,9 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signature;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.Signer;
-import org.alphadelta.crypto.Ed25519;
-import org.alphadelta.ledger.Block;
-import org.alphadelta.ledger.ChainHead;
+import org.alphadelta.core.crypto.Ed25519;
+import org.alphadelta.protocol.ledger.ChainHead;
+import org.alphadelta.protocol.ledger.block.Block;
 
 /**
  * Caches signatures, decoded blocks and executed chain heads for all validators of one simulation,

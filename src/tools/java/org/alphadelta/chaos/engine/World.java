@@ -14,9 +14,9 @@ import org.alphadelta.chaos.history.RunHistory;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Draws;
 import org.alphadelta.chaos.scenario.Scenario;
-import org.alphadelta.consensus.round.Timeouts;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.protocol.consensus.round.Timeouts;
 
 /** Everything that the nodes of one simulated run share. */
 final class World {

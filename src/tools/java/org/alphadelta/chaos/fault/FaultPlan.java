@@ -22,13 +22,13 @@ import org.alphadelta.chaos.scenario.Draws;
 import org.alphadelta.chaos.scenario.HostFault;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
-import org.alphadelta.consensus.message.ConsensusMessage;
-import org.alphadelta.consensus.message.OwnMessage;
-import org.alphadelta.consensus.message.SignedVote;
-import org.alphadelta.consensus.message.VoteType;
 import org.alphadelta.core.Labeled;
-import org.alphadelta.runtime.UpgradeStep;
-import org.alphadelta.wire.TunnelMessage;
+import org.alphadelta.node.runtime.UpgradeStep;
+import org.alphadelta.protocol.consensus.message.ConsensusMessage;
+import org.alphadelta.protocol.consensus.message.OwnMessage;
+import org.alphadelta.protocol.consensus.message.SignedVote;
+import org.alphadelta.protocol.consensus.message.VoteType;
+import org.alphadelta.protocol.wire.TunnelMessage;
 
 /**
  * Runs the faults of one scenario. It follows the history to learn where the network is, records

@@ -5,7 +5,7 @@ import java.util.Map;
 import org.alphadelta.chaos.history.Transmission;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Draws;
-import org.alphadelta.consensus.message.ConsensusMessage;
+import org.alphadelta.protocol.consensus.message.ConsensusMessage;
 
 /**
  * Gives each message a number for random draws. The number depends on the link, the kind of

@@ -15,9 +15,9 @@ import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Span;
 import org.alphadelta.chaos.scenario.Trigger;
 import org.alphadelta.chaos.scenario.Window;
-import org.alphadelta.consensus.message.ConsensusMessage;
-import org.alphadelta.consensus.message.Position;
-import org.alphadelta.runtime.UpgradeStep;
+import org.alphadelta.node.runtime.UpgradeStep;
+import org.alphadelta.protocol.consensus.message.ConsensusMessage;
+import org.alphadelta.protocol.consensus.message.Position;
 
 /**
  * Switches rules on and off as the network advances. A rule waits for its trigger or for the first

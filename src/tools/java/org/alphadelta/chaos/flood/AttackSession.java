@@ -12,14 +12,14 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.codec.Decoded;
-import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.core.crypto.KeyPair;
 import org.alphadelta.harness.WireClient;
-import org.alphadelta.wire.Envelope;
-import org.alphadelta.wire.FrameKind;
-import org.alphadelta.wire.FrameRead;
-import org.alphadelta.wire.PeerMessage;
-import org.alphadelta.wire.Wanted;
-import org.alphadelta.wire.WireMessage;
+import org.alphadelta.protocol.wire.Envelope;
+import org.alphadelta.protocol.wire.FrameKind;
+import org.alphadelta.protocol.wire.FrameRead;
+import org.alphadelta.protocol.wire.PeerMessage;
+import org.alphadelta.protocol.wire.Wanted;
+import org.alphadelta.protocol.wire.WireMessage;
 
 /**
  * One attacker's connections to the node under attack, with the attacker's address and keys.

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.function.BooleanSupplier;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.harness.WireClient;
-import org.alphadelta.wire.PeerMessage;
+import org.alphadelta.protocol.wire.PeerMessage;
 
 /**
  * A well-behaved newcomer that connects to one victim again and again during a flood. It shows that

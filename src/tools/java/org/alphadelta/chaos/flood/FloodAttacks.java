@@ -17,12 +17,12 @@ import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.NetworkId;
-import org.alphadelta.crypto.KeyPair;
-import org.alphadelta.genesis.Genesis;
-import org.alphadelta.ledger.LedgerRejections;
-import org.alphadelta.wire.FrameKind;
-import org.alphadelta.wire.GenesisMessage;
-import org.alphadelta.wire.PeerMessage;
+import org.alphadelta.core.crypto.KeyPair;
+import org.alphadelta.protocol.genesis.Genesis;
+import org.alphadelta.protocol.ledger.LedgerRejections;
+import org.alphadelta.protocol.wire.FrameKind;
+import org.alphadelta.protocol.wire.GenesisMessage;
+import org.alphadelta.protocol.wire.PeerMessage;
 
 /** Creates the attack for each kind of flood. Not thread-safe. */
 final class FloodAttacks {

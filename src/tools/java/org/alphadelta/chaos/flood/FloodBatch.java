@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
 import org.alphadelta.core.Signature;
-import org.alphadelta.wire.Frames;
-import org.alphadelta.wire.PeerMessage;
+import org.alphadelta.protocol.wire.Frames;
+import org.alphadelta.protocol.wire.PeerMessage;
 
 /**
  * Encoded frames that an attacker sends repeatedly.

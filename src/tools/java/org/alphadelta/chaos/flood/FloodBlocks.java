@@ -6,9 +6,9 @@ import java.util.Optional;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.codec.Decoded;
 import org.alphadelta.harness.WireClient;
-import org.alphadelta.ledger.BlockBatch;
-import org.alphadelta.ledger.CommittedBlock;
-import org.alphadelta.wire.PeerMessage;
+import org.alphadelta.protocol.ledger.block.BlockBatch;
+import org.alphadelta.protocol.ledger.block.CommittedBlock;
+import org.alphadelta.protocol.wire.PeerMessage;
 
 /**
  * An attack in which a Byzantine validator proposes an Alpha block of maximum size whenever it is

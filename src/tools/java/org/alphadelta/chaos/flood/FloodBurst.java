@@ -14,8 +14,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.ToLongFunction;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.crypto.KeyPair;
-import org.alphadelta.wire.Wanted;
+import org.alphadelta.core.crypto.KeyPair;
+import org.alphadelta.protocol.wire.Wanted;
 
 /**
  * One period of a flood attack. All attackers start when this object is constructed and stop at

@@ -11,12 +11,12 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Header;
-import org.alphadelta.ledger.BlockLimits;
-import org.alphadelta.ledger.Payload;
-import org.alphadelta.ledger.pool.CompactBlock;
-import org.alphadelta.wire.CompactMessage;
-import org.alphadelta.wire.FrameKind;
-import org.alphadelta.wire.PeerMessage;
+import org.alphadelta.protocol.ledger.pool.CompactBlock;
+import org.alphadelta.protocol.ledger.transaction.BlockLimits;
+import org.alphadelta.protocol.ledger.transaction.Payload;
+import org.alphadelta.protocol.wire.CompactMessage;
+import org.alphadelta.protocol.wire.FrameKind;
+import org.alphadelta.protocol.wire.PeerMessage;
 
 /** Creates the floods of compact proposals, on Alpha. */
 record FloodCompact(FloodTarget target, ToLongFunction<ChainKind> working) {

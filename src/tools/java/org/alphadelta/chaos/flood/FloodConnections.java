@@ -21,11 +21,11 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.crypto.KeyPair;
-import org.alphadelta.crypto.NodeTls;
+import org.alphadelta.core.crypto.KeyPair;
+import org.alphadelta.core.crypto.NodeTls;
 import org.alphadelta.harness.WireClient;
-import org.alphadelta.wire.FrameKind;
-import org.alphadelta.wire.PeerMessage;
+import org.alphadelta.protocol.wire.FrameKind;
+import org.alphadelta.protocol.wire.PeerMessage;
 
 /**
  * Attacks on connection slots, handshakes and timeouts. Most of them send little data but tie up

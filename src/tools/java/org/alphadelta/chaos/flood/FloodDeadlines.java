@@ -4,9 +4,9 @@ import java.io.IOException;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.core.crypto.KeyPair;
 import org.alphadelta.harness.WireClient;
-import org.alphadelta.wire.FrameKind;
+import org.alphadelta.protocol.wire.FrameKind;
 
 /**
  * Attacks that a node must end by closing the connection. Each one records whether the node did.

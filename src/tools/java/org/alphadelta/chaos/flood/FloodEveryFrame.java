@@ -9,13 +9,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
 import org.alphadelta.harness.WireClient;
-import org.alphadelta.wire.ExpectedFrames;
-import org.alphadelta.wire.FrameKind;
-import org.alphadelta.wire.FrameRead;
-import org.alphadelta.wire.Frames;
-import org.alphadelta.wire.PeerClass;
-import org.alphadelta.wire.PeerMessage;
-import org.alphadelta.wire.Phase;
+import org.alphadelta.protocol.wire.ExpectedFrames;
+import org.alphadelta.protocol.wire.FrameKind;
+import org.alphadelta.protocol.wire.FrameRead;
+import org.alphadelta.protocol.wire.Frames;
+import org.alphadelta.protocol.wire.PeerClass;
+import org.alphadelta.protocol.wire.PeerMessage;
+import org.alphadelta.protocol.wire.Phase;
 
 /**
  * The attack of {@link FloodKind#EVERY_FRAME}. On one connection to each victim, the member

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.alphadelta.harness.WireClient;
-import org.alphadelta.wire.FrameKind;
-import org.alphadelta.wire.PeerMessage;
+import org.alphadelta.protocol.wire.FrameKind;
+import org.alphadelta.protocol.wire.PeerMessage;
 
 /**
  * An attack that sends prepared batches of frames over and over, as fast as the node reads them and

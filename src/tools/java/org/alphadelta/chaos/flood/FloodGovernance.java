@@ -20,15 +20,15 @@ import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisHeader;
 import org.alphadelta.core.chain.Member;
 import org.alphadelta.core.chain.Role;
-import org.alphadelta.crypto.KeyPair;
-import org.alphadelta.genesis.GenesisPair;
-import org.alphadelta.governance.Ballot;
-import org.alphadelta.governance.ProposalTerms;
+import org.alphadelta.core.crypto.KeyPair;
 import org.alphadelta.harness.ChainTiming;
-import org.alphadelta.ledger.Payload;
-import org.alphadelta.ledger.SignedTransaction;
-import org.alphadelta.ledger.Transaction;
-import org.alphadelta.wire.PeerMessage;
+import org.alphadelta.protocol.genesis.GenesisPair;
+import org.alphadelta.protocol.governance.Ballot;
+import org.alphadelta.protocol.governance.ProposalTerms;
+import org.alphadelta.protocol.ledger.transaction.Payload;
+import org.alphadelta.protocol.ledger.transaction.SignedTransaction;
+import org.alphadelta.protocol.ledger.transaction.Transaction;
+import org.alphadelta.protocol.wire.PeerMessage;
 
 /**
  * Creates the upgrade proposals and votes for governance floods. Every proposal names the largest

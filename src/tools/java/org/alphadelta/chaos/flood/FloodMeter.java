@@ -11,13 +11,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
-import org.alphadelta.api.json.NodeApi.ChainStatusJson;
-import org.alphadelta.api.json.NodeApi.StatusJson;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.Memory;
 import org.alphadelta.harness.OperatorCommands;
 import org.alphadelta.harness.Waiting;
+import org.alphadelta.node.api.json.NodeApi.ChainStatusJson;
+import org.alphadelta.node.api.json.NodeApi.StatusJson;
 
 /**
  * Measures the effect of a flood from outside the nodes: block rate, memory use and response times

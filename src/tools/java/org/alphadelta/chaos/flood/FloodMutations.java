@@ -6,10 +6,10 @@ import java.util.Random;
 import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.codec.Decoded;
-import org.alphadelta.wire.Envelope;
-import org.alphadelta.wire.FrameRead;
-import org.alphadelta.wire.FrameReader;
-import org.alphadelta.wire.Phase;
+import org.alphadelta.protocol.wire.Envelope;
+import org.alphadelta.protocol.wire.FrameRead;
+import org.alphadelta.protocol.wire.FrameReader;
+import org.alphadelta.protocol.wire.Phase;
 
 /**
  * Creates frames with randomly changed bytes. Only a few of them are malformed, because a node

@@ -8,21 +8,21 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
-import org.alphadelta.api.json.Json;
-import org.alphadelta.api.json.StateApi;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
-import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.core.crypto.KeyPair;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.played.PlayedCommittee;
-import org.alphadelta.ledger.Mappings;
-import org.alphadelta.store.disk.FileDisk;
-import org.alphadelta.store.disk.HomeLayout;
-import org.alphadelta.store.genesis.ParameterStore;
+import org.alphadelta.node.api.json.Json;
+import org.alphadelta.node.api.json.StateApi;
+import org.alphadelta.protocol.ledger.state.Mappings;
+import org.alphadelta.storage.disk.FileDisk;
+import org.alphadelta.storage.disk.HomeLayout;
+import org.alphadelta.storage.genesis.ParameterStore;
 
 /**
  * A network that is built for floods, with the keys and funded accounts of its attackers. A

@@ -8,16 +8,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.core.crypto.KeyPair;
 import org.alphadelta.harness.WireClient;
-import org.alphadelta.wire.Endpoint;
-import org.alphadelta.wire.FrameKind;
-import org.alphadelta.wire.GenesisMessage;
-import org.alphadelta.wire.ListenAddress;
-import org.alphadelta.wire.PeerMessage;
-import org.alphadelta.wire.SignedEndpoint;
-import org.alphadelta.wire.TunnelMessage;
-import org.alphadelta.wire.Wanted;
+import org.alphadelta.protocol.wire.Endpoint;
+import org.alphadelta.protocol.wire.FrameKind;
+import org.alphadelta.protocol.wire.GenesisMessage;
+import org.alphadelta.protocol.wire.ListenAddress;
+import org.alphadelta.protocol.wire.PeerMessage;
+import org.alphadelta.protocol.wire.SignedEndpoint;
+import org.alphadelta.protocol.wire.TunnelMessage;
+import org.alphadelta.protocol.wire.Wanted;
 
 /**
  * The attack of {@link FloodKind#SLOT_GRAB}. A validator fills a node's slots as an untrusted peer,

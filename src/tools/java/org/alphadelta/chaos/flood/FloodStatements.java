@@ -6,9 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.function.ToLongFunction;
-import org.alphadelta.consensus.message.BlockProposal;
-import org.alphadelta.consensus.message.ConsensusMessage;
-import org.alphadelta.consensus.message.SignedProposal;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
@@ -16,14 +13,17 @@ import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
-import org.alphadelta.crypto.KeyPair;
-import org.alphadelta.genesis.Attestation;
-import org.alphadelta.genesis.SignedAttestation;
-import org.alphadelta.wire.Endpoint;
-import org.alphadelta.wire.GenesisMessage;
-import org.alphadelta.wire.ListenAddress;
-import org.alphadelta.wire.PeerMessage;
-import org.alphadelta.wire.SignedEndpoint;
+import org.alphadelta.core.crypto.KeyPair;
+import org.alphadelta.protocol.consensus.message.BlockProposal;
+import org.alphadelta.protocol.consensus.message.ConsensusMessage;
+import org.alphadelta.protocol.consensus.message.SignedProposal;
+import org.alphadelta.protocol.genesis.Attestation;
+import org.alphadelta.protocol.genesis.SignedAttestation;
+import org.alphadelta.protocol.wire.Endpoint;
+import org.alphadelta.protocol.wire.GenesisMessage;
+import org.alphadelta.protocol.wire.ListenAddress;
+import org.alphadelta.protocol.wire.PeerMessage;
+import org.alphadelta.protocol.wire.SignedEndpoint;
 
 /**
  * Creates signed messages that attackers send without a request: announcements of node addresses,

@@ -12,16 +12,16 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
-import org.alphadelta.api.routes.BatchBody;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signature;
 import org.alphadelta.core.Signer;
-import org.alphadelta.crypto.KeyPair;
-import org.alphadelta.ledger.Payload;
-import org.alphadelta.ledger.SignedTransaction;
-import org.alphadelta.wire.Limits;
-import org.alphadelta.wire.PeerMessage;
+import org.alphadelta.core.crypto.KeyPair;
+import org.alphadelta.node.api.routes.BatchBody;
+import org.alphadelta.protocol.ledger.transaction.Payload;
+import org.alphadelta.protocol.ledger.transaction.SignedTransaction;
+import org.alphadelta.protocol.wire.Limits;
+import org.alphadelta.protocol.wire.PeerMessage;
 
 /**
  * Creates the transfers for transaction floods. The senders are funded accounts outside the

@@ -4,13 +4,13 @@ import java.util.ArrayList;
 import java.util.List;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.wire.TunnelMessage;
-import org.alphadelta.wire.TunnelMessage.Cause;
-import org.alphadelta.wire.TunnelMessage.Routes;
-import org.alphadelta.wire.TunnelMessage.TunnelClose;
-import org.alphadelta.wire.TunnelMessage.TunnelCredit;
-import org.alphadelta.wire.TunnelMessage.TunnelData;
-import org.alphadelta.wire.TunnelMessage.TunnelOpen;
+import org.alphadelta.protocol.wire.TunnelMessage;
+import org.alphadelta.protocol.wire.TunnelMessage.Cause;
+import org.alphadelta.protocol.wire.TunnelMessage.Routes;
+import org.alphadelta.protocol.wire.TunnelMessage.TunnelClose;
+import org.alphadelta.protocol.wire.TunnelMessage.TunnelCredit;
+import org.alphadelta.protocol.wire.TunnelMessage.TunnelData;
+import org.alphadelta.protocol.wire.TunnelMessage.TunnelOpen;
 
 /** The messages of {@link FloodKind#TUNNELS}. */
 final class FloodTunnels {

@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import org.alphadelta.api.json.Json;
-import org.alphadelta.api.json.Json.Numeric;
+import org.alphadelta.node.api.json.Json;
+import org.alphadelta.node.api.json.Json.Numeric;
 
 /**
  * The result of measuring a network under one kind of flood. The safety checks are kept apart from

@@ -7,19 +7,19 @@ import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.OperationOutcome;
 import org.alphadelta.chaos.scenario.PairName;
-import org.alphadelta.consensus.message.Evidence;
-import org.alphadelta.consensus.message.OwnMessage;
-import org.alphadelta.consensus.message.Position;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Labeled;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.GenesisPairId;
-import org.alphadelta.genesis.GenesisPair;
-import org.alphadelta.ledger.Block;
-import org.alphadelta.ledger.CertifiedBlock;
-import org.alphadelta.ledger.CommittedBlock;
-import org.alphadelta.ledger.SignedTransaction;
-import org.alphadelta.runtime.UpgradeStep;
+import org.alphadelta.node.runtime.UpgradeStep;
+import org.alphadelta.protocol.consensus.message.Evidence;
+import org.alphadelta.protocol.consensus.message.OwnMessage;
+import org.alphadelta.protocol.consensus.message.Position;
+import org.alphadelta.protocol.genesis.GenesisPair;
+import org.alphadelta.protocol.ledger.block.Block;
+import org.alphadelta.protocol.ledger.block.CertifiedBlock;
+import org.alphadelta.protocol.ledger.block.CommittedBlock;
+import org.alphadelta.protocol.ledger.transaction.SignedTransaction;
 
 /** Something that happened in a run, as seen from outside the nodes. */
 public sealed interface Event {

@@ -29,21 +29,21 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.scenario.PairName;
-import org.alphadelta.consensus.message.CommitCertificate;
-import org.alphadelta.consensus.message.ConsensusMessage;
-import org.alphadelta.consensus.message.Evidence;
-import org.alphadelta.consensus.message.OwnMessage;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Labeled;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.codec.Codec;
-import org.alphadelta.genesis.GenesisPair;
-import org.alphadelta.ledger.Block;
-import org.alphadelta.ledger.SignedTransaction;
-import org.alphadelta.wire.Envelope;
-import org.alphadelta.wire.FrameKind;
-import org.alphadelta.wire.PeerMessage;
+import org.alphadelta.protocol.consensus.message.CommitCertificate;
+import org.alphadelta.protocol.consensus.message.ConsensusMessage;
+import org.alphadelta.protocol.consensus.message.Evidence;
+import org.alphadelta.protocol.consensus.message.OwnMessage;
+import org.alphadelta.protocol.genesis.GenesisPair;
+import org.alphadelta.protocol.ledger.block.Block;
+import org.alphadelta.protocol.ledger.transaction.SignedTransaction;
+import org.alphadelta.protocol.wire.Envelope;
+import org.alphadelta.protocol.wire.FrameKind;
+import org.alphadelta.protocol.wire.PeerMessage;
 
 /**
  * The JSON of events and results. Keys are the names of the record components in snake case, and

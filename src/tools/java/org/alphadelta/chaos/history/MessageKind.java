@@ -1,12 +1,12 @@
 package org.alphadelta.chaos.history;
 
-import org.alphadelta.consensus.message.ConsensusMessage;
-import org.alphadelta.consensus.message.VoteType;
 import org.alphadelta.core.Labeled;
-import org.alphadelta.wire.CompactMessage;
-import org.alphadelta.wire.GenesisMessage;
-import org.alphadelta.wire.PeerMessage;
-import org.alphadelta.wire.TunnelMessage;
+import org.alphadelta.protocol.consensus.message.ConsensusMessage;
+import org.alphadelta.protocol.consensus.message.VoteType;
+import org.alphadelta.protocol.wire.CompactMessage;
+import org.alphadelta.protocol.wire.GenesisMessage;
+import org.alphadelta.protocol.wire.PeerMessage;
+import org.alphadelta.protocol.wire.TunnelMessage;
 
 /** The groups of peer messages that a scenario can select with {@code kind}. */
 public enum MessageKind implements Labeled {

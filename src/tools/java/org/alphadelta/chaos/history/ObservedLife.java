@@ -20,13 +20,13 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.core.chain.Role;
-import org.alphadelta.genesis.GenesisPair;
-import org.alphadelta.governance.Ballot;
-import org.alphadelta.governance.ProposalTerms;
-import org.alphadelta.governance.ValidatorChange;
-import org.alphadelta.ledger.Block;
-import org.alphadelta.ledger.Payload;
-import org.alphadelta.ledger.Transaction;
+import org.alphadelta.protocol.genesis.GenesisPair;
+import org.alphadelta.protocol.governance.Ballot;
+import org.alphadelta.protocol.governance.ProposalTerms;
+import org.alphadelta.protocol.governance.ValidatorChange;
+import org.alphadelta.protocol.ledger.block.Block;
+import org.alphadelta.protocol.ledger.transaction.Payload;
+import org.alphadelta.protocol.ledger.transaction.Transaction;
 
 /**
  * Reads the present {@link Stage} of a life from its history. Committees, proposals and Yes voters

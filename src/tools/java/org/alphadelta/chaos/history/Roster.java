@@ -3,13 +3,13 @@ package org.alphadelta.chaos.history;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Labeled;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.Committee;
-import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.core.crypto.KeyPair;
+import org.alphadelta.protocol.consensus.message.ConsensusMessage;
 
 /** The nodes of a run, with their keys. */
 public record Roster(List<Node> nodes) {

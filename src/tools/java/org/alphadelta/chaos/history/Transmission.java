@@ -4,12 +4,12 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.PairName;
-import org.alphadelta.consensus.message.ConsensusMessage;
-import org.alphadelta.consensus.message.Position;
-import org.alphadelta.consensus.message.SigningStep;
-import org.alphadelta.consensus.message.Vote;
-import org.alphadelta.consensus.message.VoteType;
-import org.alphadelta.wire.PeerMessage;
+import org.alphadelta.protocol.consensus.message.ConsensusMessage;
+import org.alphadelta.protocol.consensus.message.Position;
+import org.alphadelta.protocol.consensus.message.SigningStep;
+import org.alphadelta.protocol.consensus.message.Vote;
+import org.alphadelta.protocol.consensus.message.VoteType;
+import org.alphadelta.protocol.wire.PeerMessage;
 
 /**
  * A message on its way from one node to another. Nodes have the names that the scenario gives them.

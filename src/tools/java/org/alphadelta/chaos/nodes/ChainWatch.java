@@ -18,23 +18,23 @@ import org.alphadelta.chaos.history.Roster;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Stage;
-import org.alphadelta.consensus.message.VoteSignature;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.core.chain.NetworkId;
-import org.alphadelta.governance.ValidatorChange;
-import org.alphadelta.ledger.Block;
-import org.alphadelta.ledger.CertifiedBlock;
-import org.alphadelta.ledger.CommittedBlock;
-import org.alphadelta.ledger.Payload;
-import org.alphadelta.ledger.SignedTransaction;
-import org.alphadelta.ledger.Transaction;
+import org.alphadelta.protocol.consensus.message.VoteSignature;
+import org.alphadelta.protocol.governance.ValidatorChange;
+import org.alphadelta.protocol.ledger.block.Block;
+import org.alphadelta.protocol.ledger.block.CertifiedBlock;
+import org.alphadelta.protocol.ledger.block.CommittedBlock;
+import org.alphadelta.protocol.ledger.transaction.Payload;
+import org.alphadelta.protocol.ledger.transaction.SignedTransaction;
+import org.alphadelta.protocol.ledger.transaction.Transaction;
 
 /** What the blocks of the honest nodes tell the operators of a life. Thread-safe. */
-final class ChainWatch {
+public final class ChainWatch {
 
   private record Signer(ChainName chain, String node) {}
 
@@ -141,42 +141,42 @@ final class ChainWatch {
   }
 
   /** Returns the ids of all changes that were proposed on a pair. */
-  synchronized List<Hash> proposedChangeIds(PairName pair) {
+  public synchronized List<Hash> proposedChangeIds(PairName pair) {
     return List.copyOf(changes.get(pair));
   }
 
   /** Returns the proposal that has upgraded a pair. */
-  synchronized Optional<Hash> findApprovedProposal(PairName pair) {
+  public synchronized Optional<Hash> findApprovedProposal(PairName pair) {
     return Optional.ofNullable(activations.get(pair)).flatMap(Header::upgrade);
   }
 
-  synchronized long height(ChainName chain) {
+  public synchronized long height(ChainName chain) {
     return heights.getOrDefault(chain, 0L);
   }
 
   /** Returns the first and the newest certified block of a chain, or nothing if it has none. */
-  synchronized List<CertifiedBlock> firstAndNewestBlocks(ChainName chain) {
+  public synchronized List<CertifiedBlock> firstAndNewestBlocks(ChainName chain) {
     return Stream.of(firsts, heads)
         .flatMap(blocks -> Stream.ofNullable(blocks.get(chain)))
         .toList();
   }
 
   /** Returns the Alpha block that has named the present committee of a chain, or 0. */
-  synchronized long lastChangeHeight(ChainName chain) {
+  public synchronized long lastChangeHeight(ChainName chain) {
     return changed.getOrDefault(chain, 0L);
   }
 
   /** Returns the newest block that a validator has proposed or certified, or 0. */
-  synchronized long lastSignedHeight(ChainName chain, String node) {
+  public synchronized long lastSignedHeight(ChainName chain, String node) {
     return signed.getOrDefault(new Signer(chain, node), 0L);
   }
 
-  synchronized boolean isUpgraded(PairName pair) {
+  public synchronized boolean isUpgraded(PairName pair) {
     return activations.containsKey(pair);
   }
 
   /** Returns whether an upgrade to mainnet has activated, and still lacks its closing block. */
-  synchronized boolean isHandoverStalled() {
+  public synchronized boolean isHandoverStalled() {
     Stage now = stage();
     return now.network() == NetworkId.MAINNET
         && height(ChainName.of(now.pair(), ChainKind.ALPHA)) == 0
@@ -187,11 +187,11 @@ final class ChainWatch {
   }
 
   /** Returns whether a pair's activation block is dated before this time. */
-  synchronized boolean wasUpgradedBefore(PairName pair, long timeMillis) {
+  public synchronized boolean wasUpgradedBefore(PairName pair, long timeMillis) {
     return Stream.ofNullable(activations.get(pair)).anyMatch(one -> one.timeMillis() < timeMillis);
   }
 
-  synchronized void clearValidatorTransactions() {
+  public synchronized void clearValidatorTransactions() {
     ofValidators.clear();
   }
 
@@ -199,7 +199,7 @@ final class ChainWatch {
    * Returns a validator's newest final transaction of this kind during the present operation,
    * unless it is forgotten.
    */
-  synchronized Optional<Transaction> findIncludedTransaction(
+  public synchronized Optional<Transaction> findIncludedTransaction(
       String node, Class<? extends Payload> kind) {
     return ofValidators.reversed().stream()
         .filter(

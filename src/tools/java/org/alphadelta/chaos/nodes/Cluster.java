@@ -18,11 +18,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.alphadelta.api.json.NodeApi.SeatJson;
-import org.alphadelta.api.json.NodeApi.StatusJson;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.scenario.HostFault;
-import org.alphadelta.cluster.PositionText;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Labeled;
@@ -39,12 +36,15 @@ import org.alphadelta.harness.SmallDisk;
 import org.alphadelta.harness.Terminal;
 import org.alphadelta.harness.simulator.Simulation;
 import org.alphadelta.journal.JournalRecord;
+import org.alphadelta.node.api.json.NodeApi.SeatJson;
+import org.alphadelta.node.api.json.NodeApi.StatusJson;
+import org.alphadelta.node.cluster.PositionText;
 
 /**
  * The machines and the PostgreSQL server of one clustered validator. It follows
  * docs/tasks/run-a-clustered-validator.md. All methods block.
  */
-final class Cluster implements AutoCloseable {
+public final class Cluster implements AutoCloseable {
 
   /** How long a late write takes. Another machine may have the seat by then. */
   private static final Duration LATE = Duration.ofSeconds(20);
@@ -145,13 +145,13 @@ final class Cluster implements AutoCloseable {
   }
 
   /** Gives the database the schema of the first machine's release. */
-  void migrateSchema() {
+  public void migrateSchema() {
     run.terminal(name())
         .adn("cluster schema --no-tls --database %s", "127.0.0.1:" + database.port());
   }
 
   /** Returns whether the schema has MACs, but an earlier release has written the journal. */
-  boolean lacksMacs() {
+  public boolean lacksMacs() {
     return database
         .query("SELECT bool_or(to_jsonb(event) -> 'mac' = 'null') FROM adn.event_journal AS event")
         .strip()
@@ -159,14 +159,14 @@ final class Cluster implements AutoCloseable {
   }
 
   /** Returns the validator's journal and files as the database has them. */
-  String readJournalAndFiles() {
+  public String readJournalAndFiles() {
     return database.query(JOURNAL)
         + database.query(
             "SELECT name, size, position, last FROM adn.file ORDER BY 1; TABLE adn.block ORDER BY 1, 2");
   }
 
   /** Creates a machine's home from that of another one. */
-  Terminal.Outcome addMachine(NodeHome machine, NodeHome from) {
+  public Terminal.Outcome addMachine(NodeHome machine, NodeHome from) {
     List<String> settings = new ArrayList<>(run.homes().advertisedSettings(machine.name()));
     settings.add("adn.p2p.port=" + machine.member().p2pPort());
     settings.add("adn.rest.port=" + machine.member().restPort());
@@ -272,7 +272,7 @@ final class Cluster implements AutoCloseable {
   }
 
   /** Records the shared journal of a simulated cluster, unless the server is down. */
-  synchronized void recordJournal() {
+  public synchronized void recordJournal() {
     if (Simulation.isActive() && !isDown) {
       List<JournalRecord> records =
           Splitter.on(' ')
@@ -387,17 +387,17 @@ final class Cluster implements AutoCloseable {
                 .start(run.processes(), name, run.logFile(name), "start --home %s", copy));
   }
 
-  static String copyName(NodeHome machine) {
+  public static String copyName(NodeHome machine) {
     return machine.name() + "-again";
   }
 
   /** Returns the process of the last {@link #startCopiedHome}. */
-  Optional<Process> copiedHomeProcess() {
+  public Optional<Process> copiedHomeProcess() {
     return secondStart;
   }
 
   /** Returns the clock of a machine, which it obeys if it was started with that environment. */
-  static SettableClock clock(NodeHome machine) {
+  public static SettableClock clock(NodeHome machine) {
     return SettableClock.at(machine.siblingPath("clock")).orElseThrow();
   }
 
@@ -421,7 +421,7 @@ final class Cluster implements AutoCloseable {
     isolated.forEach(one -> machineRelay(one).holdAllTraffic());
   }
 
-  ClusterDatabase database() {
+  public ClusterDatabase database() {
     return database;
   }
 
@@ -437,7 +437,7 @@ final class Cluster implements AutoCloseable {
    * Moves a stopped machine's home to a small disk, until {@link #unmountSmallDisk} or the end of
    * the run.
    */
-  synchronized void mountSmallDisk(NodeHome machine) {
+  public synchronized void mountSmallDisk(NodeHome machine) {
     run.terminal().configure(machine.path(), List.of("adn.disk.warn-below-mib=64"));
     disk = Optional.of(SmallDisk.mountAt(machine.path()));
   }
@@ -446,7 +446,7 @@ final class Cluster implements AutoCloseable {
     disk.orElseThrow().fill();
   }
 
-  synchronized void unmountSmallDisk() {
+  public synchronized void unmountSmallDisk() {
     disk.ifPresent(SmallDisk::close);
     disk = Optional.empty();
   }
@@ -469,7 +469,7 @@ final class Cluster implements AutoCloseable {
   /**
    * Returns whether a machine reports that it has the seat, and runs its chains as the validator.
    */
-  static boolean holdsSeat(NodeHome machine) {
+  public static boolean holdsSeat(NodeHome machine) {
     return machine
         .member()
         .status()

@@ -15,7 +15,6 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import org.alphadelta.api.json.NodeApi.SeatJson;
 import org.alphadelta.chaos.fault.Machines;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.scenario.Draws;
@@ -27,12 +26,13 @@ import org.alphadelta.harness.PgBouncer;
 import org.alphadelta.harness.SettableClock;
 import org.alphadelta.harness.SystemCommand;
 import org.alphadelta.harness.simulator.Simulation;
+import org.alphadelta.node.api.json.NodeApi.SeatJson;
 
 /**
  * The faults of clusters. It also records what their simulated databases hold. Only the loop's
  * thread may call it.
  */
-final class ClusterFaults implements Machines {
+public final class ClusterFaults implements Machines {
   private static final long READ_MILLIS = 500;
 
   /** A vote takes a few writes, to the log and to the signing state. */
@@ -59,7 +59,7 @@ final class ClusterFaults implements Machines {
   }
 
   /** Returns what this computer lacks for a fault, if anything. */
-  static Optional<String> findMissingPrerequisite(HostFault fault) {
+  public static Optional<String> findMissingPrerequisite(HostFault fault) {
     if (fault == HostFault.POOLER && !Files.exists(PgBouncer.PROGRAM)) {
       return Optional.of("the Debian package pgbouncer");
     }
@@ -73,7 +73,7 @@ final class ClusterFaults implements Machines {
   }
 
   /** Starts the standbys, unless a life's operators do that. */
-  void startStandbysAndSeatPolling() {
+  public void startStandbysAndSeatPolling() {
     for (String node : run.scenario().network().clustered()) {
       if (!run.scenario().isLife()) {
         machines(node).forEach(one -> one.releaseStartHold(Nodes.UNBORN));

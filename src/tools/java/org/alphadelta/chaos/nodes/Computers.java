@@ -32,11 +32,11 @@ import org.alphadelta.harness.simulator.Computer;
  * The simulated computers whose power a scenario may cut: one for a node, and one for its signer. A
  * command runs on the computer of its {@code --home}, and the operator repeats it after a cut.
  */
-final class Computers implements Terminal.Host {
+public final class Computers implements Terminal.Host {
   private static final Duration BOOT = Duration.ofSeconds(2);
 
   /** Names the computer of a node or of its signer. */
-  record Place(String node, boolean isSigner) {}
+  public record Place(String node, boolean isSigner) {}
 
   /** Decides when the power fails. It is called on the threads of processes and operators. */
   interface Listener {
@@ -54,7 +54,7 @@ final class Computers implements Terminal.Host {
   private Optional<Listener> listener = Optional.empty();
 
   /** {@code directory} is that of the run. */
-  Computers(Scenario scenario, Path directory, EventLoop loop, RunHistory history) {
+  public Computers(Scenario scenario, Path directory, EventLoop loop, RunHistory history) {
     this.loop = loop;
     this.history = history;
     this.directory = directory.normalize();
@@ -79,11 +79,11 @@ final class Computers implements Terminal.Host {
     listener = Optional.of(next);
   }
 
-  boolean hasRepeatedRestore(Path home) {
+  public boolean hasRepeatedRestore(Path home) {
     return restoredTwice.contains(home);
   }
 
-  List<Place> places() {
+  public List<Place> places() {
     return List.copyOf(computers.keySet());
   }
 

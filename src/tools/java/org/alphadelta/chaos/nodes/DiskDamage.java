@@ -11,14 +11,14 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Draws;
-import org.alphadelta.consensus.signing.SignRecord;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.harness.Directories;
 import org.alphadelta.harness.Terminal;
-import org.alphadelta.store.disk.FileDisk;
-import org.alphadelta.store.disk.StoreDamage;
-import org.alphadelta.store.signing.FileSignState;
+import org.alphadelta.protocol.consensus.signing.SignRecord;
+import org.alphadelta.storage.disk.FileDisk;
+import org.alphadelta.storage.disk.StoreDamage;
+import org.alphadelta.storage.signing.FileSignState;
 
 /**
  * Damages the home of a stopped node, and repairs it as docs/monitoring/damage.md says. All methods

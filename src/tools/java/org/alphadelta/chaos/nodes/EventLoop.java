@@ -20,7 +20,7 @@ import org.alphadelta.chaos.history.Scheduler;
  * The one thread that handles a run's events. Other threads hand their results over with {@link
  * #execute}. The time stays at 0 until {@link #startClock}, so that JVM starts do not count.
  */
-final class EventLoop implements Scheduler, Executor {
+public final class EventLoop implements Scheduler, Executor {
   /** The longest time between two checks of the condition that ends {@link #runUntil}. */
   private static final long IDLE_MILLIS = 20;
 
@@ -40,13 +40,13 @@ final class EventLoop implements Scheduler, Executor {
     return startNanos.isEmpty() ? 0 : Math.clamp(wallMillis - startWallMillis, 0, latestMillis);
   }
 
-  void startClock() {
+  public void startClock() {
     startWallMillis = System.currentTimeMillis();
     startNanos = OptionalLong.of(System.nanoTime());
   }
 
   /** Keeps the time where it is, so that the nodes' shutdown does not count either. */
-  void stopClock() {
+  public void stopClock() {
     latestMillis = nowMillis();
   }
 
@@ -85,7 +85,7 @@ final class EventLoop implements Scheduler, Executor {
   }
 
   /** Starts blocking work on a thread of its own. If the work throws, so does the loop. */
-  Thread runInBackground(String name, Runnable work) {
+  public Thread runInBackground(String name, Runnable work) {
     return Thread.ofPlatform()
         .daemon()
         .name(name)
@@ -101,7 +101,7 @@ final class EventLoop implements Scheduler, Executor {
   }
 
   /** Handles events on the calling thread until the condition holds. */
-  void runUntil(BooleanSupplier condition) throws InterruptedException {
+  public void runUntil(BooleanSupplier condition) throws InterruptedException {
     while (!condition.getAsBoolean()) {
       Timer next = timers.peek();
       long wait = next == null ? IDLE_MILLIS : next.dueMillis() - nowMillis();
@@ -117,7 +117,8 @@ final class EventLoop implements Scheduler, Executor {
   }
 
   /** Handles events until the condition holds or the time is up, and returns whether it holds. */
-  boolean runUntil(Duration patience, BooleanSupplier condition) throws InterruptedException {
+  public boolean runUntil(Duration patience, BooleanSupplier condition)
+      throws InterruptedException {
     long end = System.nanoTime() + patience.toNanos();
     runUntil(() -> condition.getAsBoolean() || System.nanoTime() - end > 0);
     return condition.getAsBoolean();

@@ -15,7 +15,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.alphadelta.api.json.Json;
 import org.alphadelta.chaos.attack.Attacks;
 import org.alphadelta.chaos.behavior.Adversary;
 import org.alphadelta.chaos.history.Event;
@@ -34,26 +33,27 @@ import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
-import org.alphadelta.crypto.KeyFile;
-import org.alphadelta.crypto.KeyFileException;
-import org.alphadelta.crypto.KeyPair;
-import org.alphadelta.crypto.Passphrase;
-import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.core.crypto.KeyFile;
+import org.alphadelta.core.crypto.KeyFileException;
+import org.alphadelta.core.crypto.KeyPair;
+import org.alphadelta.core.crypto.Passphrase;
 import org.alphadelta.harness.HomeSetup;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.Ports;
 import org.alphadelta.harness.Terminal;
-import org.alphadelta.store.disk.FileDisk;
-import org.alphadelta.store.disk.HomeLayout;
-import org.alphadelta.store.signing.SigningOrigin;
-import org.alphadelta.wire.ListenAddress;
+import org.alphadelta.node.api.json.Json;
+import org.alphadelta.protocol.genesis.GenesisPair;
+import org.alphadelta.protocol.wire.ListenAddress;
+import org.alphadelta.storage.disk.FileDisk;
+import org.alphadelta.storage.disk.HomeLayout;
+import org.alphadelta.storage.signing.SigningOrigin;
 
 /**
  * The home directories and the genesis of a real run, created with the commands that operators use.
  * With relays, each node knows its peers only by the addresses of their relays, and advertises its
  * own relay.
  */
-final class Homes {
+public final class Homes {
 
   /** A header goes only with its state, so a node that keeps few states also prunes headers. */
   private static final List<String> PRUNING =
@@ -82,7 +82,7 @@ final class Homes {
   private volatile Roster roster;
 
   /** Creates all homes in a directory, except those that a {@link Cluster} adds. */
-  Homes(Scenario scenario, Path directory, Relays relays, Terminal terminal) {
+  public Homes(Scenario scenario, Path directory, Relays relays, Terminal terminal) {
     this.scenario = scenario;
     this.directory = directory;
     this.relays = relays;
@@ -108,7 +108,7 @@ final class Homes {
    * Returns the names of all nodes of a scenario: members, their machines, sentries, outsiders,
    * twins and joiners.
    */
-  static List<String> names(Scenario scenario) {
+  public static List<String> names(Scenario scenario) {
     return Stream.of(
             scenario.validators().stream()
                 .flatMap(
@@ -129,7 +129,7 @@ final class Homes {
   }
 
   /** Returns the node of which this one is the twin, or else the node itself. */
-  static String withoutTwinSuffix(String name) {
+  public static String withoutTwinSuffix(String name) {
     return name.endsWith(Adversary.TWIN_SUFFIX)
         ? name.substring(0, name.length() - Adversary.TWIN_SUFFIX.length())
         : name;
@@ -156,7 +156,7 @@ final class Homes {
   }
 
   /** Returns whether a node starts with the run. */
-  boolean startsWithRun(String name) {
+  public boolean startsWithRun(String name) {
     return hasGenesis(name)
         && scenario.nodeOf(name).equals(name)
         && (roleInScenario(name) != Roster.Part.NEWCOMER || startsWithFounders(name));
@@ -172,7 +172,7 @@ final class Homes {
   }
 
   /** Prepares a new node's home for the network as it is now. */
-  void configureNewcomer(String name, NetworkId network, Stage now) {
+  public void configureNewcomer(String name, NetworkId network, Stage now) {
     if (network != scenario.deployment().startsAs()) {
       terminal.configure(node(name).path(), List.of("adn.network=" + network.label()));
     }
@@ -220,7 +220,7 @@ final class Homes {
   }
 
   /** Runs {@code adn init} for a node, with {@code more} options. */
-  void runAdnInit(String name, NetworkId network, List<String> more) {
+  public void runAdnInit(String name, NetworkId network, List<String> more) {
     List<String> options = new ArrayList<>(more);
     if (roleInScenario(name) == Roster.Part.JOINER) {
       options.add("--observer");
@@ -239,19 +239,19 @@ final class Homes {
             options);
   }
 
-  List<String> peers(String name) {
+  public List<String> peers(String name) {
     return names.stream()
         .filter(other -> dials(name, other))
         .map(other -> address(other).toString())
         .toList();
   }
 
-  Relays relays() {
+  public Relays relays() {
     return relays;
   }
 
   /** Returns the address at which peers dial a node. */
-  ListenAddress address(String name) {
+  public ListenAddress address(String name) {
     return relays
         .addresses()
         .getOrDefault(name, ListenAddress.of(HomeSetup.loopback(p2pPort(name))));
@@ -267,7 +267,7 @@ final class Homes {
   }
 
   /** Notes that a node has a new home, and tells its relay the new node key. */
-  void markRebuilt(NodeHome node) {
+  public void markRebuilt(NodeHome node) {
     rebuilt.add(node.name());
     if (scenario.deployment().relays()) {
       relays.registerBackend(node.toRelayBackend());
@@ -347,7 +347,7 @@ final class Homes {
     return !first.hasSigner(scenario.nodeOf(name)) && !first.isClustered(scenario.nodeOf(name));
   }
 
-  boolean isPruned(String name) {
+  public boolean isPruned(String name) {
     return scenario.deployment().pruned().contains(scenario.nodeOf(name));
   }
 
@@ -386,11 +386,11 @@ final class Homes {
     }
   }
 
-  void copyPins(NodeHome node, Path pins) {
+  public void copyPins(NodeHome node, Path pins) {
     terminal.shell("cp %s %s", pins, node.layout().pins());
   }
 
-  Path pinFile(PairName pair) {
+  public Path pinFile(PairName pair) {
     return Optional.ofNullable(drafts.get(pair(pair).alpha()))
         .map(Draft::folder)
         .orElse(genesis.folder(pair))
@@ -398,18 +398,19 @@ final class Homes {
   }
 
   /** Reads a new genesis, and remembers its folder. */
-  GenesisPair loadDraftGenesis(Path folder) {
+  public GenesisPair loadDraftGenesis(Path folder) {
     GenesisPair read = ScenarioGenesisFiles.read(folder);
     drafts.put(read.alpha().hash(), new Draft(read, folder));
     return read;
   }
 
-  Optional<GenesisPair> findDraftGenesis(Hash alpha) {
+  public Optional<GenesisPair> findDraftGenesis(Hash alpha) {
     return Optional.ofNullable(drafts.get(alpha)).map(Draft::genesis);
   }
 
   /** Learns the keys and the chains that appear during the run. */
-  @SuppressWarnings("NonAtomicVolatileUpdate") // Only the loop's thread writes.
+  @SuppressWarnings("NonAtomicVolatileUpdate")
+  public // Only the loop's thread writes.
   void onEvent(Event event) {
     roster = roster.afterEvent(event);
     if (event instanceof Event.GenesisCreated(PairName pair, GenesisPair created)) {
@@ -417,7 +418,7 @@ final class Homes {
     }
   }
 
-  Path directory() {
+  public Path directory() {
     return directory;
   }
 
@@ -425,42 +426,42 @@ final class Homes {
     return terminal;
   }
 
-  ScenarioGenesisFiles genesis() {
+  public ScenarioGenesisFiles genesis() {
     return genesis;
   }
 
   /** Returns the keys of the accounts that send transfers. */
-  List<KeyPair> clients() {
+  public List<KeyPair> clients() {
     return clients;
   }
 
-  Map<PairName, GenesisPair> pairs() {
+  public Map<PairName, GenesisPair> pairs() {
     return Collections.unmodifiableMap(pairs);
   }
 
-  Roster roster() {
+  public Roster roster() {
     return roster;
   }
 
-  List<NodeHome> nodes() {
+  public List<NodeHome> nodes() {
     return names.stream().map(this::node).toList();
   }
 
-  NodeHome node(String name) {
+  public NodeHome node(String name) {
     return Objects.requireNonNull(nodes.get(name), name);
   }
 
   /** Returns the id of a chain. The run must have that chain. */
-  ChainId id(ChainName chain) {
+  public ChainId id(ChainName chain) {
     return pair(chain.pair()).chain(chain.kind());
   }
 
-  GenesisPairId pair(PairName pair) {
+  public GenesisPairId pair(PairName pair) {
     return Optional.ofNullable(pairs.get(pair)).orElseThrow().id();
   }
 
   /** Returns the chain with this genesis hash, or empty if it is not a chain of the run. */
-  Optional<ChainName> findChain(Hash genesis) {
+  public Optional<ChainName> findChain(Hash genesis) {
     return Stream.of(ChainName.values())
         .filter(chain -> pairs.containsKey(chain.pair()))
         .filter(chain -> pair(chain.pair()).hash(chain.kind()).equals(genesis))
@@ -468,7 +469,7 @@ final class Homes {
   }
 
   /** Returns a folder for the run's temporary copies of a node's files. */
-  Path scratchDirectory(String purpose) {
+  public Path scratchDirectory(String purpose) {
     return directory.resolve(".scratch").resolve(purpose);
   }
 }

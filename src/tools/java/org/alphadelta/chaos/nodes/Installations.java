@@ -21,14 +21,14 @@ import org.alphadelta.harness.Terminal;
  * Knows which release is installed on each host, which is a machine or a signer. Another release
  * than this one runs through its own launcher. Only the operators' thread may install one.
  */
-final class Installations {
+public final class Installations {
   private final Scenario scenario;
   private final Computers computers;
   private final Map<String, Path> launchers = new HashMap<>();
   private final Map<String, String> installed = new ConcurrentHashMap<>();
   private final Map<String, String> previous = new HashMap<>();
 
-  Installations(Scenario scenario, Computers computers) {
+  public Installations(Scenario scenario, Computers computers) {
     this.scenario = scenario;
     this.computers = computers;
   }
@@ -38,7 +38,7 @@ final class Installations {
    *
    * @throws OperatorError with exit code 2 for the first missing commit or installation
    */
-  static void requireReleases(Scenario scenario) {
+  public static void requireReleases(Scenario scenario) {
     scenario
         .deployment()
         .releases()
@@ -53,7 +53,7 @@ final class Installations {
   }
 
   /** Finds the scenario's releases, and builds them for these networks if need be. */
-  void findAndBuildReleases(
+  public void findAndBuildReleases(
       Terminal terminal, List<NetworkId> networks, Consumer<String> progress) {
     scenario
         .deployment()
@@ -117,17 +117,17 @@ final class Installations {
     return folder;
   }
 
-  String installedRelease(String host) {
+  public String installedRelease(String host) {
     return installed.getOrDefault(host, Release.THIS);
   }
 
   /** Returns the release that the last installation on a host has replaced. */
-  Optional<String> previousRelease(String host) {
+  public Optional<String> previousRelease(String host) {
     return Optional.ofNullable(previous.get(host));
   }
 
   /** Makes a host's later commands and starts use a release. A running process goes on. */
-  void assignRelease(String host, String release) {
+  public void assignRelease(String host, String release) {
     previous.put(host, installedRelease(host));
     installed.put(host, release);
   }
@@ -141,7 +141,7 @@ final class Installations {
    * Returns the launcher of the host whose home, or else whose file, a command names. The first
    * governor creates the first genesis.
    */
-  Optional<Path> launcherFor(List<String> command) {
+  public Optional<Path> launcherFor(List<String> command) {
     return Stream.concat(
             computers.hostsNamedIn(command.subList(command.indexOf("--home") + 1, command.size())),
             scenario.network().governors().stream()

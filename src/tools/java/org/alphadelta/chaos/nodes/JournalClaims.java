@@ -11,8 +11,6 @@ import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.FromBlock;
-import org.alphadelta.inspect.read.RecordSource;
-import org.alphadelta.inspect.read.StoppedJournal;
 import org.alphadelta.journal.AdminEvent;
 import org.alphadelta.journal.DutyEvent;
 import org.alphadelta.journal.EventCodecs;
@@ -22,7 +20,9 @@ import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.NodeEvent;
 import org.alphadelta.journal.NodeEvents;
 import org.alphadelta.journal.Streams;
-import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.journal.inspect.read.RecordSource;
+import org.alphadelta.journal.inspect.read.StoppedJournal;
+import org.alphadelta.storage.disk.HomeLayout;
 
 /**
  * Copies what one journal claims into the history, each record once. It reads files and rows, since

@@ -1,22 +1,22 @@
 package org.alphadelta.chaos.nodes;
 
 import java.util.Optional;
-import org.alphadelta.api.json.JournalApi.EventJson;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Roster;
-import org.alphadelta.consensus.message.Offence;
 import org.alphadelta.core.Labeled;
 import org.alphadelta.core.codec.Canonical;
-import org.alphadelta.genesis.GenesisEvent;
-import org.alphadelta.governance.ChangeEvent;
-import org.alphadelta.governance.ProposalStatus;
-import org.alphadelta.governance.RatifierEvent;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.EventReading;
 import org.alphadelta.journal.NodeEvent;
 import org.alphadelta.journal.NodeEvents;
 import org.alphadelta.journal.Streams;
-import org.alphadelta.runtime.UpgradeStep;
+import org.alphadelta.node.api.json.JournalApi.EventJson;
+import org.alphadelta.node.runtime.UpgradeStep;
+import org.alphadelta.protocol.consensus.message.Offence;
+import org.alphadelta.protocol.genesis.GenesisEvent;
+import org.alphadelta.protocol.governance.ProposalStatus;
+import org.alphadelta.protocol.governance.governor.ChangeEvent;
+import org.alphadelta.protocol.governance.governor.RatifierEvent;
 
 /** Translates the records of a node's journal into events of the history. */
 record JournalFacts(Homes homes, NodeHome node) {

@@ -25,16 +25,16 @@ import javax.net.ssl.SSLSocket;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.codec.Decoded;
-import org.alphadelta.wire.Envelope;
-import org.alphadelta.wire.FrameKind;
-import org.alphadelta.wire.FrameRead;
-import org.alphadelta.wire.FrameReader;
-import org.alphadelta.wire.Frames;
-import org.alphadelta.wire.Hello;
-import org.alphadelta.wire.Phase;
-import org.alphadelta.wire.TunnelMessage;
-import org.alphadelta.wire.Wanted;
-import org.alphadelta.wire.WireMessage;
+import org.alphadelta.protocol.wire.Envelope;
+import org.alphadelta.protocol.wire.FrameKind;
+import org.alphadelta.protocol.wire.FrameRead;
+import org.alphadelta.protocol.wire.FrameReader;
+import org.alphadelta.protocol.wire.Frames;
+import org.alphadelta.protocol.wire.Hello;
+import org.alphadelta.protocol.wire.Phase;
+import org.alphadelta.protocol.wire.TunnelMessage;
+import org.alphadelta.protocol.wire.Wanted;
+import org.alphadelta.protocol.wire.WireMessage;
 
 /**
  * One direction of a relayed connection. One thread reads and decodes the sender's frames, and
@@ -42,7 +42,7 @@ import org.alphadelta.wire.WireMessage;
  *
  * <p>A link stops reading while too much is under way, so a flood slows its sender down.
  */
-final class Link {
+public final class Link {
   /** The most frames that wait for the listener. A flood cannot delay other links by more. */
   private static final int MAX_UNHANDLED = 16;
 
@@ -68,14 +68,14 @@ final class Link {
    *
    * @param message their meaning, or empty if they are not a valid frame
    */
-  record Frame(Bytes bytes, Optional<WireMessage> message) {
+  public record Frame(Bytes bytes, Optional<WireMessage> message) {
     private int weight() {
       return bytes.length() + FRAME_OVERHEAD;
     }
   }
 
   /** Decides what happens to frames. */
-  interface Listener {
+  public interface Listener {
     /** Returns the executor that makes the calls of {@link #onFrame}, one after the other. */
     Executor executor();
 
@@ -129,25 +129,25 @@ final class Link {
     readers.forEach(Thread::interrupt);
   }
 
-  String from() {
+  public String from() {
     return from.node();
   }
 
-  boolean isFromDialer() {
+  public boolean isFromDialer() {
     return isFromDialer;
   }
 
-  String to() {
+  public String to() {
     return to.node();
   }
 
   /** Returns the chains that the dialer has asked for, or empty if it still seeks its genesis. */
-  Optional<GenesisPairId> pair() {
+  public Optional<GenesisPairId> pair() {
     return wanted.isDone() ? wanted.join().pairId() : Optional.empty();
   }
 
   /** Returns whether a frame that is written now can still arrive. */
-  boolean isOpen() {
+  public boolean isOpen() {
     return open;
   }
 
@@ -170,7 +170,7 @@ final class Link {
     back.transmit(new Frame(Frames.encode(message), Optional.empty()));
   }
 
-  void write(Frame frame) {
+  public void write(Frame frame) {
     frame
         .message()
         .flatMap(Link::tunnelOf)
@@ -202,13 +202,13 @@ final class Link {
   }
 
   /** Damages the stream below TLS, so that the receiver closes the connection. */
-  void injectDamagedTlsRecord() {
+  public void injectDamagedTlsRecord() {
     enqueue(() -> to.plain().getOutputStream().write(DAMAGED_RECORD));
     open = false;
   }
 
   /** Reports that the listener holds this frame no longer. */
-  void releaseBufferQuota(Frame frame) {
+  public void releaseBufferQuota(Frame frame) {
     unreleased.release(frame.weight());
   }
 

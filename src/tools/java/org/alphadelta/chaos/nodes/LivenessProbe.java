@@ -3,9 +3,9 @@ package org.alphadelta.chaos.nodes;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.util.Optional;
-import org.alphadelta.client.NodeHttpClient;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.operator.client.NodeHttpClient;
 
 /**
  * Judges {@code /livez} of one process. The port may be closed only while the process starts, and

@@ -20,8 +20,6 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.alphadelta.api.json.NodeApi.ConditionJson;
-import org.alphadelta.api.json.NodeApi.StatusJson;
 import org.alphadelta.chaos.history.Diagnosis;
 import org.alphadelta.chaos.history.Entry;
 import org.alphadelta.chaos.history.Event;
@@ -34,14 +32,16 @@ import org.alphadelta.core.Durations;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.harness.Terminal;
+import org.alphadelta.node.api.json.NodeApi.ConditionJson;
+import org.alphadelta.node.api.json.NodeApi.StatusJson;
 
 /**
  * Writes the runner's own log, and keeps the newest command and statuses for a {@link Diagnosis}.
  * They stay out of the history, because paths and free disk space differ in a replay. Thread-safe.
  */
-final class Logbook implements Terminal.Echo {
+public final class Logbook implements Terminal.Echo {
   /** The threads that carry out the operations. Payers type their commands on other threads. */
-  static final String OPERATORS = "operators";
+  public static final String OPERATORS = "operators";
 
   private static final String RUNNING = "still running";
   private static final int MAX_OUTPUT_LINES = 30;
@@ -72,14 +72,14 @@ final class Logbook implements Terminal.Echo {
   private Optional<Typed> command = Optional.empty();
   private boolean haveOperatorsTyped;
 
-  Logbook(Scenario scenario, Path directory, Scheduler clock, Narrator narrator) {
+  public Logbook(Scenario scenario, Path directory, Scheduler clock, Narrator narrator) {
     this.scenario = scenario;
     this.directory = directory;
     this.clock = clock;
     this.narrator = narrator;
   }
 
-  synchronized void onEntry(Entry entry) {
+  public synchronized void onEntry(Entry entry) {
     Event event = entry.event();
     if (event instanceof Event.RunStarted e) {
       roster = e.roster();
@@ -115,12 +115,12 @@ final class Logbook implements Terminal.Echo {
     log(MergedLog.PHASE + title);
   }
 
-  synchronized void onStatus(String node, StatusJson status) {
+  public synchronized void onStatus(String node, StatusJson status) {
     answers.put(node, new Answer(clock.nowMillis(), status));
   }
 
   /** Returns the last status that each machine has sent since its last start. */
-  synchronized Map<String, StatusJson> statuses() {
+  public synchronized Map<String, StatusJson> statuses() {
     return new TreeMap<>(Maps.transformValues(answers, Answer::status));
   }
 
@@ -173,7 +173,7 @@ final class Logbook implements Terminal.Echo {
   }
 
   /** Logs a line, which begins with a code as the lines of a node do. */
-  void log(String line) {
+  public void log(String line) {
     write("INFO", List.of(line));
   }
 
@@ -199,13 +199,13 @@ final class Logbook implements Terminal.Echo {
   }
 
   /** Notes that the scenario is over. Call it before the nodes are stopped. */
-  synchronized void onScenarioEnded() {
+  public synchronized void onScenarioEnded() {
     atEnd = Optional.of(diagnosis(clock.nowMillis()));
     beginPhase(0, "The shutdown and the audit");
   }
 
   /** Adds the state after the operation that has decided the verdict, or else at the end. */
-  synchronized Result addDiagnosis(Result result) {
+  public synchronized Result addDiagnosis(Result result) {
     return result.withDiagnosisUnlessValid(
         result.properties().stream()
             .filter(property -> property.verdict() == result.verdict())
@@ -215,7 +215,7 @@ final class Logbook implements Terminal.Echo {
             .or(() -> atEnd));
   }
 
-  synchronized Diagnosis diagnosis(long millis) {
+  public synchronized Diagnosis diagnosis(long millis) {
     List<Diagnosis.Node> nodes = new ArrayList<>();
     outages.forEach((name, outage) -> nodes.add(diagnoseNode(name, outage, millis)));
     return new Diagnosis(

@@ -6,38 +6,38 @@ import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.chaos.behavior.ProcessHost;
 import org.alphadelta.chaos.history.Roster;
-import org.alphadelta.config.ConfigKeys;
-import org.alphadelta.config.ConfigLoader;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
-import org.alphadelta.crypto.KeyFile;
+import org.alphadelta.core.crypto.KeyFile;
 import org.alphadelta.harness.HomeSetup;
 import org.alphadelta.harness.LiveMember;
-import org.alphadelta.store.chain.ChainPointer;
-import org.alphadelta.store.disk.HomeLayout;
-import org.alphadelta.store.disk.ReadOnlyDisk;
-import org.alphadelta.wire.ListenAddress;
+import org.alphadelta.node.config.ConfigKeys;
+import org.alphadelta.node.config.ConfigLoader;
+import org.alphadelta.protocol.wire.ListenAddress;
+import org.alphadelta.storage.chain.ChainPointer;
+import org.alphadelta.storage.disk.HomeLayout;
+import org.alphadelta.storage.disk.ReadOnlyDisk;
 
 /** One node of a real run: its part in the scenario, its home directory and its own ports. */
-record NodeHome(Roster.Node node, LiveMember member) {
-  String name() {
+public record NodeHome(Roster.Node node, LiveMember member) {
+  public String name() {
     return node.name();
   }
 
-  Path path() {
+  public Path path() {
     return member.home();
   }
 
   /** Reads the node key, which changes when the node is rebuilt. */
-  PublicKey readNodeKey() {
+  public PublicKey readNodeKey() {
     return KeyFile.readPublicKey(new HomeLayout(path()).nodeKey()).orElseThrow();
   }
 
   /**
    * Returns a network of the build that this home needs now, as {@code deploy/adn-run} decides it.
    */
-  NetworkId requiredBuildNetwork() {
+  public NetworkId requiredBuildNetwork() {
     return new ChainPointer(new ReadOnlyDisk(), layout())
         .readIfIntact()
         .map(GenesisPairId::network)
@@ -45,19 +45,19 @@ record NodeHome(Roster.Node node, LiveMember member) {
   }
 
   /** Returns a path beside the home for other files of this node, such as "saved-keys". */
-  Path siblingPath(String suffix) {
+  public Path siblingPath(String suffix) {
     return path().resolveSibling(name() + "." + suffix);
   }
 
-  HomeLayout layout() {
+  public HomeLayout layout() {
     return new HomeLayout(member.home());
   }
 
-  URI restUri() {
+  public URI restUri() {
     return URI.create(member.node().toString());
   }
 
-  Relays.Backend toRelayBackend() {
+  public Relays.Backend toRelayBackend() {
     return new Relays.Backend(name(), member.nodeKeys(), member.p2pPort());
   }
 

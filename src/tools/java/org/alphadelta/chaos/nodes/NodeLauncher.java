@@ -22,7 +22,7 @@ import org.alphadelta.harness.simulator.Simulation;
  * Starts the processes of nodes. An honest node is the unchanged jar. A Byzantine node, and a node
  * with a fault that acts inside the process, start through a {@link NodeAgent}.
  */
-final class NodeLauncher implements AutoCloseable {
+public final class NodeLauncher implements AutoCloseable {
   /** These faults can end a start early, which would leave an archive of too few classes. */
   private static final Set<HostFault> DAMAGING =
       Set.of(HostFault.FLIPPED_BIT, HostFault.RESTORED_DISK);
@@ -35,7 +35,7 @@ final class NodeLauncher implements AutoCloseable {
   /** The node that writes the class-data archive when it exits, which speeds up later runs. */
   private final Optional<NodeHome> archiveWriter;
 
-  NodeLauncher(RunContext run) {
+  public NodeLauncher(RunContext run) {
     this.run = run;
     List<NodeHome> nodes = run.homes().nodes();
     List<ProcessHost.Contact> contacts = nodes.stream().map(NodeHome::contact).toList();
@@ -58,7 +58,7 @@ final class NodeLauncher implements AutoCloseable {
             .findFirst();
   }
 
-  static boolean hasFaultRule(Scenario scenario, String node, Set<HostFault> faults) {
+  public static boolean hasFaultRule(Scenario scenario, String node, Set<HostFault> faults) {
     return scenario.faults().stream()
         .filter(rule -> scenario.targetMachines(rule).contains(node))
         .flatMap(rule -> Labeled.of(HostFault.class, rule.does()).stream())

@@ -13,16 +13,16 @@ import java.util.TreeMap;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.PairName;
-import org.alphadelta.consensus.message.OwnMessage;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
-import org.alphadelta.ledger.CommittedBlock;
+import org.alphadelta.protocol.consensus.message.OwnMessage;
+import org.alphadelta.protocol.ledger.block.CommittedBlock;
 
 /**
  * Writes one node's blocks and journal events to the history, each only once. They are read from
  * the running node and from its disk, and both sources repeat themselves.
  */
-final class NodeRecord {
+public final class NodeRecord {
   private final RunContext run;
   private final String name;
   private final Map<ChainName, NavigableMap<Long, Hash>> blocks = new EnumMap<>(ChainName.class);
@@ -35,13 +35,13 @@ final class NodeRecord {
   }
 
   /** Returns the newest block of each chain that the node has ever opened. */
-  Map<ChainName, Long> heights() {
+  public Map<ChainName, Long> heights() {
     Map<ChainName, Long> heights = new EnumMap<>(ChainName.class);
     blocks.forEach((chain, known) -> heights.put(chain, known.isEmpty() ? 0 : known.lastKey()));
     return heights;
   }
 
-  PairName newestPair() {
+  public PairName newestPair() {
     return blocks.keySet().stream()
         .map(ChainName::pair)
         .max(Comparator.naturalOrder())
@@ -55,7 +55,7 @@ final class NodeRecord {
   }
 
   /** Stops expecting the chains before {@code kept} on the node's disk. */
-  void onChainsDropped(PairName kept) {
+  public void onChainsDropped(PairName kept) {
     blocks.keySet().removeIf(chain -> chain.pair().compareTo(kept) < 0);
   }
 

@@ -13,21 +13,21 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import org.alphadelta.api.json.JournalApi.EventJson;
-import org.alphadelta.api.json.Json;
-import org.alphadelta.api.json.NodeApi.ChainStatusJson;
-import org.alphadelta.api.json.NodeApi.ConditionJson;
-import org.alphadelta.api.json.NodeApi.StatusJson;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Roster;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Observation;
 import org.alphadelta.chaos.scenario.PairName;
-import org.alphadelta.client.EventReader;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.ChainId;
-import org.alphadelta.ledger.CommittedBlock;
+import org.alphadelta.node.api.json.JournalApi.EventJson;
+import org.alphadelta.node.api.json.Json;
+import org.alphadelta.node.api.json.NodeApi.ChainStatusJson;
+import org.alphadelta.node.api.json.NodeApi.ConditionJson;
+import org.alphadelta.node.api.json.NodeApi.StatusJson;
+import org.alphadelta.operator.client.EventReader;
+import org.alphadelta.protocol.ledger.block.CommittedBlock;
 
 /**
  * Follows one process of a node through its public HTTP port: its chains, its blocks and its

@@ -31,12 +31,12 @@ import org.alphadelta.harness.simulator.SimulatedProcess;
  * All nodes of a real run, and the faults of their machines. It also does what a service manager
  * and an operator would do when a node stops.
  */
-final class Nodes implements Machines {
+public final class Nodes implements Machines {
   /** The id of the rule through which the operation {@code fail-over} injects its fault. */
-  static final String FAIL_OVER_RULE_ID = "(fail-over)";
+  public static final String FAIL_OVER_RULE_ID = "(fail-over)";
 
   /** The hold on a node that has not had its first start yet. */
-  static final String UNBORN = "(unborn)";
+  public static final String UNBORN = "(unborn)";
 
   /** The hold on a node that will not start again. */
   private static final String GONE = "(gone)";
@@ -81,7 +81,7 @@ final class Nodes implements Machines {
 
   private boolean over;
 
-  Nodes(RunContext run, NodeLauncher launcher, Services services) {
+  public Nodes(RunContext run, NodeLauncher launcher, Services services) {
     this.services = services;
     this.run = run;
     this.launcher = launcher;
@@ -95,11 +95,11 @@ final class Nodes implements Machines {
     run.subscribe(this::onEvent);
   }
 
-  SupervisedNode get(String name) {
+  public SupervisedNode get(String name) {
     return Optional.ofNullable(nodes.get(name)).orElseThrow();
   }
 
-  ClusterFaults clusters() {
+  public ClusterFaults clusters() {
     return clusters;
   }
 
@@ -124,23 +124,23 @@ final class Nodes implements Machines {
                         && rule.node().filter(run.scenario()::isInCluster).isPresent());
   }
 
-  List<SupervisedNode> all() {
+  public List<SupervisedNode> all() {
     return List.copyOf(nodes.values());
   }
 
   /** Returns the host faults that are on for a node. */
-  List<Rule> activeFaultsOf(SupervisedNode node) {
+  public List<Rule> activeFaultsOf(SupervisedNode node) {
     return active.keySet().stream()
         .filter(rule -> rule.node().equals(Optional.of(node.home().name())))
         .toList();
   }
 
-  boolean isGone(SupervisedNode node) {
+  public boolean isGone(SupervisedNode node) {
     return node.isHeldDownBy(GONE);
   }
 
   /** Keeps all nodes from starting again, and ignores the faults that start or end from now on. */
-  void disableFaultsAndRestarts() {
+  public void disableFaultsAndRestarts() {
     over = true;
     syncsLeft.clear();
     power.cancelWaitingCuts();
@@ -431,7 +431,8 @@ final class Nodes implements Machines {
 
   /**
    * Says what the run had done to a process that has exited by itself, and decides whether it
-   * starts again. Whether the node was right to exit is for {@code chaos/check/NoCrash} to judge.
+   * starts again. Whether the node was right to exit is for {@code chaos/check/node/NoCrash} to
+   * judge.
    */
   private StopCause onUnexpectedExit(SupervisedNode node, int exitCode) {
     if (exitCode == ExitCode.OTHER_BUILD

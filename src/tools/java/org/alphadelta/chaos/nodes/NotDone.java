@@ -6,26 +6,26 @@ import org.alphadelta.chaos.scenario.OperationOutcome;
  * Ends an operation with another outcome than {@link OperationOutcome#DONE}. The message is the
  * reason.
  */
-final class NotDone extends RuntimeException {
+public final class NotDone extends RuntimeException {
   private static final long serialVersionUID = 1;
 
   private final OperationOutcome outcome;
 
-  NotDone(OperationOutcome outcome, String reason) {
+  public NotDone(OperationOutcome outcome, String reason) {
     super(reason);
     this.outcome = outcome;
   }
 
-  static NotDone mistake(String advice) {
+  public static NotDone mistake(String advice) {
     return new NotDone(OperationOutcome.MISTAKEN, advice);
   }
 
-  static NotDone stalled() {
+  public static NotDone stalled() {
     return new NotDone(
         OperationOutcome.STALLED, "too few validators run, so the chains make no blocks");
   }
 
-  OperationOutcome outcome() {
+  public OperationOutcome outcome() {
     return outcome;
   }
 }

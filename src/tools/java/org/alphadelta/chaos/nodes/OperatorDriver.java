@@ -21,8 +21,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.alphadelta.api.json.NodeApi.ConditionJson;
-import org.alphadelta.chaos.check.NoFalseAlarm;
+import org.alphadelta.chaos.check.node.NoFalseAlarm;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Draws;
@@ -41,15 +40,16 @@ import org.alphadelta.harness.MissionFailed;
 import org.alphadelta.harness.SignerSetup;
 import org.alphadelta.harness.Terminal;
 import org.alphadelta.harness.Waiting;
-import org.alphadelta.ledger.Payload;
-import org.alphadelta.ledger.Transaction;
+import org.alphadelta.node.api.json.NodeApi.ConditionJson;
+import org.alphadelta.protocol.ledger.transaction.Payload;
+import org.alphadelta.protocol.ledger.transaction.Transaction;
 
 /**
  * Acts for a life's operators: it starts and stops machines, types commands until a node takes
  * them, and waits for the result. All methods block, and throw {@link MissionFailed} when the
  * patience is used up.
  */
-final class OperatorDriver {
+public final class OperatorDriver {
 
   /** How long a wait may last after the last start of a node and the last end of a fault. */
   private static final Duration PATIENCE = Duration.ofSeconds(90);
@@ -69,7 +69,7 @@ final class OperatorDriver {
   private static final long MAX_LAG_BLOCKS = 2;
   private static final Duration REPORT_DELAY = Duration.ofSeconds(1);
   private static final long STALL_MILLIS = 5_000;
-  static final String OPERATOR = "(operator)";
+  public static final String OPERATOR = "(operator)";
 
   /** The present wait of one operator. */
   private static final class Wait {
@@ -90,7 +90,7 @@ final class OperatorDriver {
   private long stallMillis = Long.MAX_VALUE;
   private final ThreadLocal<Wait> waits = ThreadLocal.withInitial(Wait::new);
 
-  OperatorDriver(RunContext run, Nodes nodes, Services services) {
+  public OperatorDriver(RunContext run, Nodes nodes, Services services) {
     this.run = run;
     this.nodes = nodes;
     this.services = services;
@@ -105,19 +105,19 @@ final class OperatorDriver {
         });
   }
 
-  ChainWatch chains() {
+  public ChainWatch chains() {
     return chains;
   }
 
-  Services services() {
+  public Services services() {
     return services;
   }
 
-  Stage stage() {
+  public Stage stage() {
     return chains.stage();
   }
 
-  ChainParameters parametersInForce() {
+  public ChainParameters parametersInForce() {
     return chains
         .committee()
         .parameters()
@@ -130,7 +130,7 @@ final class OperatorDriver {
   }
 
   /** Returns the name for the chains of another upgrade or restart. */
-  PairName nextPair() {
+  public PairName nextPair() {
     return stage()
         .pair()
         .next()
@@ -141,13 +141,13 @@ final class OperatorDriver {
   }
 
   /** Returns the address that a node has in the newest committee, or else that of its first key. */
-  Address addressOf(String node, NetworkId network) {
+  public Address addressOf(String node, NetworkId network) {
     return new Address(
         network, run.homes().roster().find(node).orElseThrow().keyIn(chains.committee()));
   }
 
   /** Returns the node on which the last wait has depended, if it was a single one. */
-  Optional<String> lastAwaitedNode() {
+  public Optional<String> lastAwaitedNode() {
     return waits.get().node;
   }
 
@@ -155,7 +155,7 @@ final class OperatorDriver {
    * Does work that needs new blocks. It is tried without a running quorum too, but then soon ends
    * as stalled.
    */
-  void runOrStallWithoutQuorum(PairName pair, Runnable work) {
+  public void runOrStallWithoutQuorum(PairName pair, Runnable work) {
     stallMillis = stage().hasQuorum(pair) ? Long.MAX_VALUE : run.loop().nowMillis() + STALL_MILLIS;
     try {
       work.run();
@@ -169,7 +169,7 @@ final class OperatorDriver {
    * returns when all have finished. If some have failed, it throws the failure of the first in the
    * list.
    */
-  void runInParallel(List<String> some, Consumer<String> work) {
+  public void runInParallel(List<String> some, Consumer<String> work) {
     record Failure(Throwable cause, Wait lastWait) {}
     Map<String, Failure> failures = new ConcurrentHashMap<>();
     List<Thread> threads = new ArrayList<>();
@@ -206,7 +206,7 @@ final class OperatorDriver {
   }
 
   /** Does work that waits for these heights, so that the clients may hurry the chains to them. */
-  void runWhileHurryingChains(Map<ChainName, Long> heights, Runnable waiting) {
+  public void runWhileHurryingChains(Map<ChainName, Long> heights, Runnable waiting) {
     awaitedHeights = heights;
     try {
       waiting.run();
@@ -219,17 +219,17 @@ final class OperatorDriver {
    * Returns the heights of {@link #runWhileHurryingChains}, while that runs. Any thread may call
    * this.
    */
-  Map<ChainName, Long> awaitedHeights() {
+  public Map<ChainName, Long> awaitedHeights() {
     return awaitedHeights;
   }
 
   /** Lets the present wait begin anew. Any thread may call this. */
-  void resetDeadline() {
+  public void resetDeadline() {
     excusedMillis = run.loop().nowMillis();
   }
 
   /** Adds an event to the history, and returns when all readers have seen it. */
-  void record(Event event) {
+  public void record(Event event) {
     runOnLoop(() -> run.record(event));
   }
 
@@ -243,7 +243,7 @@ final class OperatorDriver {
   }
 
   /** Waits for a condition. {@code what} completes "waiting for". */
-  void await(String what, BooleanSupplier condition) {
+  public void await(String what, BooleanSupplier condition) {
     resetDeadline();
     waits.set(new Wait());
     long patienceMillis = 0;
@@ -279,7 +279,7 @@ final class OperatorDriver {
   }
 
   /** Waits for something that one node must do. */
-  void await(String node, String what, BooleanSupplier condition) {
+  public void await(String node, String what, BooleanSupplier condition) {
     await(
         what,
         () -> {
@@ -292,7 +292,7 @@ final class OperatorDriver {
    * Types a command that a node may refuse for good, which ends the operation. The refusal of a
    * node that is behind counts for nothing, because that node judges by an outdated state.
    */
-  Terminal.Outcome typeOrThrowIfFinallyRefused(
+  public Terminal.Outcome typeOrThrowIfFinallyRefused(
       String node, Predicate<Terminal.Outcome> isFinal, Supplier<Terminal.Outcome> command) {
     waits.get().node = Optional.of(node);
     ChainName alpha = ChainName.of(pairOf(node), ChainKind.ALPHA);
@@ -322,12 +322,12 @@ final class OperatorDriver {
   }
 
   /** Tests for the stable codes with which a node begins its reasons. */
-  static Predicate<Terminal.Outcome> hasRefusalCode(String... codes) {
+  public static Predicate<Terminal.Outcome> hasRefusalCode(String... codes) {
     return outcome -> Stream.of(codes).anyMatch(code -> outcome.err().contains(" " + code + ": "));
   }
 
   /** Types a command until it succeeds. A fault may take its node or its peers away for a while. */
-  void retryUntilSuccess(String what, Supplier<Terminal.Outcome> command) {
+  public void retryUntilSuccess(String what, Supplier<Terminal.Outcome> command) {
     await(what, () -> tryCommandIfDue(command));
   }
 
@@ -361,12 +361,13 @@ final class OperatorDriver {
   }
 
   /** Types a command whenever it is due again, until it has had its effect. */
-  void retryUntilEffect(String what, BooleanSupplier effect, Supplier<Terminal.Outcome> command) {
+  public void retryUntilEffect(
+      String what, BooleanSupplier effect, Supplier<Terminal.Outcome> command) {
     await(what, () -> effect.getAsBoolean() || (tryCommandIfDue(command) && effect.getAsBoolean()));
   }
 
   /** Types a command of a validator until a block holds its transaction, and returns that. */
-  Transaction sendUntilIncluded(
+  public Transaction sendUntilIncluded(
       String node, Class<? extends Payload> kind, Supplier<Terminal.Outcome> command) {
     retryUntilEffect(
         "a block with the transaction of " + node,
@@ -379,11 +380,11 @@ final class OperatorDriver {
    * Types a command on any machine of a node. Its signer's operator approves each request that the
    * command names.
    */
-  Terminal.Outcome type(String node, String line, Object... values) {
+  public Terminal.Outcome type(String node, String line, Object... values) {
     return type(operatorMachine(node), line, values);
   }
 
-  Terminal.Outcome type(NodeHome machine, String line, Object... values) {
+  public Terminal.Outcome type(NodeHome machine, String line, Object... values) {
     String node = run.scenario().nodeOf(machine.name());
     waits.get().node = Optional.of(node);
     Object[] all = ObjectArrays.concat(values, (Object) machine.path());
@@ -399,20 +400,20 @@ final class OperatorDriver {
     }
   }
 
-  List<NodeHome> machines(String node) {
+  public List<NodeHome> machines(String node) {
     return stage().deployment().machinesOf(node, stage().committee()).stream()
         .map(run.homes()::node)
         .toList();
   }
 
   /** Returns the machine that has a cluster's seat, or else the first that responds. */
-  NodeHome seatHolder(String node) {
+  public NodeHome seatHolder(String node) {
     List<NodeHome> some = responsiveMachines(node);
     return some.stream().skip(1).filter(Cluster::holdsSeat).findFirst().orElse(some.getFirst());
   }
 
   /** Returns the machines of a node that would not keep an operator waiting, or else the first. */
-  List<NodeHome> responsiveMachines(String node) {
+  public List<NodeHome> responsiveMachines(String node) {
     List<NodeHome> all = machines(node);
     List<NodeHome> some =
         all.size() == 1
@@ -427,7 +428,7 @@ final class OperatorDriver {
    * Returns the machine at which a node's operator sits during this operation. A refusal is no
    * reason to try another, because all must take every command.
    */
-  NodeHome operatorMachine(String node) {
+  public NodeHome operatorMachine(String node) {
     return new Draws(run.scenario().seed()).of(node).of(operation).among(responsiveMachines(node));
   }
 
@@ -435,7 +436,7 @@ final class OperatorDriver {
    * Waits out the timed faults of clusters whose last operation this is, because the runbooks of
    * the next one need the database and the other machines. A recovery in turn needs every machine.
    */
-  void awaitClustersRecovered() {
+  public void awaitClustersRecovered() {
     if (!run.scenario().network().clustered().isEmpty()) {
       await(
           "the end of a cluster's fault",
@@ -450,7 +451,7 @@ final class OperatorDriver {
   }
 
   /** Passes the seat to a machine, if it belongs to a cluster. */
-  void moveSeatTo(NodeHome machine) {
+  public void moveSeatTo(NodeHome machine) {
     String node = run.scenario().nodeOf(machine.name());
     if (stage().isClustered(node)) {
       retryUntilEffect(
@@ -481,7 +482,7 @@ final class OperatorDriver {
   }
 
   /** Returns the honest running nodes of some chains that respond now, validators first. */
-  Stream<NodeHome> findRespondingHonestNodes(PairName pair) {
+  public Stream<NodeHome> findRespondingHonestNodes(PairName pair) {
     return stage().running().stream()
         .filter(node -> pairOf(node) == pair && run.homes().roster().isHonest(node))
         .sorted(Comparator.comparing(node -> !isMember(node)))
@@ -490,30 +491,30 @@ final class OperatorDriver {
   }
 
   /** Chooses a node to name in a command. After a refusal, the operator tries the next one. */
-  Optional<NodeHome> chooseNextAfterRefusals(Stream<NodeHome> nodes) {
+  public Optional<NodeHome> chooseNextAfterRefusals(Stream<NodeHome> nodes) {
     int refusals = waits.get().refusals;
     List<NodeHome> first = nodes.limit(refusals + 1L).toList();
     return first.stream().skip(refusals % Math.max(1, first.size())).findFirst();
   }
 
   /** Returns the chains on which a node belongs now. */
-  PairName pairOf(String node) {
+  public PairName pairOf(String node) {
     return stage().pairOf(node);
   }
 
   /** Returns whether a node is a validator of the chains on which it belongs. */
-  boolean isMember(String node) {
+  public boolean isMember(String node) {
     Stage now = stage();
     return now.members(now.pairOf(node)).contains(node);
   }
 
   /** Acts on a machine's process, on the loop's thread. */
-  void actOnProcess(NodeHome machine, Consumer<SupervisedNode> action) {
+  public void actOnProcess(NodeHome machine, Consumer<SupervisedNode> action) {
     runOnLoop(() -> action.accept(nodes.get(machine.name())));
   }
 
   /** Starts a fault on the machine that a rule names, and returns once it is in effect. */
-  void inject(HostFault fault, Rule rule) {
+  public void inject(HostFault fault, Rule rule) {
     runOnLoop(
         () ->
             nodes.injectOnChosenMachine(
@@ -524,36 +525,36 @@ final class OperatorDriver {
   }
 
   /** Ends a fault of {@link #inject}, and returns once that has taken effect. */
-  void lift(HostFault fault, Rule rule) {
+  public void lift(HostFault fault, Rule rule) {
     runOnLoop(() -> nodes.lift(fault, rule));
     await(
         "the end of " + fault.label(),
         () -> !run.loop().callAndWait(nodes.clusters()::hasBackgroundWork));
   }
 
-  void start(NodeHome machine) {
+  public void start(NodeHome machine) {
     actOnProcess(
         machine, process -> List.of(OPERATOR, Nodes.UNBORN).forEach(process::releaseStartHold));
   }
 
-  void stop(NodeHome machine) {
+  public void stop(NodeHome machine) {
     signalAndAwaitExit(machine, SupervisedNode::stop);
   }
 
   /** Restarts a machine, unless the life has stopped it. */
-  void restart(NodeHome machine) {
+  public void restart(NodeHome machine) {
     if (!stage().stopped().contains(machine.name())) {
       stop(machine);
       start(machine);
     }
   }
 
-  void kill(NodeHome machine) {
+  public void kill(NodeHome machine) {
     signalAndAwaitExit(machine, SupervisedNode::kill);
   }
 
   /** Brings about the exit of a machine, which stays down until {@link #start}. */
-  void signalAndAwaitExit(NodeHome machine, Consumer<SupervisedNode> signal) {
+  public void signalAndAwaitExit(NodeHome machine, Consumer<SupervisedNode> signal) {
     SupervisedNode process = nodes.get(machine.name());
     runOnLoop(
         () -> {
@@ -565,7 +566,7 @@ final class OperatorDriver {
   }
 
   /** Kills a machine and destroys its home. */
-  void killAndDeleteHome(NodeHome machine) {
+  public void killAndDeleteHome(NodeHome machine) {
     kill(machine);
     run.terminal().shell("rm -r %s", machine.path());
     runOnLoop(nodes.get(machine.name()).record()::onRebuilt);
@@ -575,13 +576,13 @@ final class OperatorDriver {
    * Returns whether a machine got a new home while it was stopped, and has not run since. Call it
    * on the loop's thread.
    */
-  boolean hasUnusedHome(NodeHome machine) {
+  public boolean hasUnusedHome(NodeHome machine) {
     return stage().stopped().contains(machine.name())
         && nodes.get(machine.name()).record().heights().isEmpty();
   }
 
   /** Returns the newest height at which a block or a relay has shown a validator's signature. */
-  long lastSignedHeight(ChainName chain, String node) {
+  public long lastSignedHeight(ChainName chain, String node) {
     return run.loop()
         .callAndWait(
             () ->
@@ -591,7 +592,7 @@ final class OperatorDriver {
   }
 
   /** Waits for a height, unless an upgrade leaves the chain without a quorum first. */
-  void awaitHeight(ChainName chain, long height) {
+  public void awaitHeight(ChainName chain, long height) {
     BooleanSupplier hasEnded =
         () ->
             chains.isUpgraded(chain.pair())
@@ -610,7 +611,7 @@ final class OperatorDriver {
    * validators among them have signed some. Chains whose honest running validators are too few need
    * not advance.
    */
-  void awaitNewBlocksOn(List<String> some) {
+  public void awaitNewBlocksOn(List<String> some) {
     // The next block may have been under way already.
     Map<ChainName, Long> goals =
         Maps.toMap(List.of(ChainName.values()), chain -> chains.height(chain) + 2);
@@ -643,7 +644,7 @@ final class OperatorDriver {
    * Returns whether the running validators of some chains are a quorum without one node. Liars
    * count only on the newest chains.
    */
-  boolean hasQuorumWithout(PairName pair, String without) {
+  public boolean hasQuorumWithout(PairName pair, String without) {
     Stage now = stage();
     long running =
         now.signing(pair).stream()
@@ -675,7 +676,7 @@ final class OperatorDriver {
                                     && one.record().heights().getOrDefault(chain, 0L) >= height));
   }
 
-  void awaitLeftBehind(String node) {
+  public void awaitLeftBehind(String node) {
     await(
         node + " to reach the upgrade that it has missed",
         () ->
@@ -692,7 +693,7 @@ final class OperatorDriver {
   }
 
   /** Returns whether an honest node has a critical condition although its chains can decide. */
-  boolean hasAlarm() {
+  public boolean hasAlarm() {
     return stage().running().stream()
         .filter(node -> run.homes().roster().isHonest(node) && hasQuorumWithout(pairOf(node), ""))
         .flatMap(node -> machines(node).stream())
@@ -700,7 +701,7 @@ final class OperatorDriver {
         .anyMatch(code -> NoFalseAlarm.mustClearAfterFaults(code, run.scenario()));
   }
 
-  static Stream<String> readConditionCodes(NodeHome machine) {
+  public static Stream<String> readConditionCodes(NodeHome machine) {
     return machine.member().status().stream()
         .flatMap(status -> status.conditions().stream())
         .map(ConditionJson::code);

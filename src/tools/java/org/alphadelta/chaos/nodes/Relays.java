@@ -14,10 +14,10 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import javax.net.ssl.SSLSocket;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.crypto.KeyPair;
-import org.alphadelta.crypto.NodeTls;
+import org.alphadelta.core.crypto.KeyPair;
+import org.alphadelta.core.crypto.NodeTls;
 import org.alphadelta.harness.HomeSetup;
-import org.alphadelta.wire.ListenAddress;
+import org.alphadelta.protocol.wire.ListenAddress;
 
 /**
  * A relay in front of each node. A relay ends TLS with its node's key, and dials that node with the
@@ -27,11 +27,11 @@ import org.alphadelta.wire.ListenAddress;
  * <p>Each node gets a loopback subnet of its own, where the system has more than 127.0.0.1. Limits
  * and bans by address then hit only the node that has earned them.
  */
-final class Relays implements AutoCloseable {
+public final class Relays implements AutoCloseable {
   private static final int HANDSHAKE_MILLIS = 20_000;
 
   /** A node behind a relay, and the port on which it really listens. */
-  record Backend(String name, KeyPair nodeKey, int port) {}
+  public record Backend(String name, KeyPair nodeKey, int port) {}
 
   private record Door(Backend backend, NodeTls tls, ServerSocket listener) {}
 
@@ -41,7 +41,7 @@ final class Relays implements AutoCloseable {
   private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
 
   /** Opens a port for each of these nodes. Connections wait until {@link #serve} is called. */
-  Relays(List<String> names) throws IOException {
+  public Relays(List<String> names) throws IOException {
     for (String name : names) {
       listeners.put(name, listen(listeners.size()));
     }
@@ -57,7 +57,7 @@ final class Relays implements AutoCloseable {
   }
 
   /** Returns the address at which peers dial each node. */
-  Map<String, ListenAddress> addresses() {
+  public Map<String, ListenAddress> addresses() {
     Map<String, ListenAddress> addresses = new LinkedHashMap<>();
     listeners.forEach(
         (name, listener) ->
@@ -66,7 +66,7 @@ final class Relays implements AutoCloseable {
     return addresses;
   }
 
-  void serve(List<Backend> backends, Link.Listener frames) {
+  public void serve(List<Backend> backends, Link.Listener frames) {
     backends.forEach(this::registerBackend);
     newest.values().forEach(door -> Thread.startVirtualThread(() -> accept(door, frames)));
   }
@@ -100,7 +100,7 @@ final class Relays implements AutoCloseable {
   }
 
   /** Relays the connection inside a tunnel that ends at the receiver of this link. */
-  void relayTunnel(Link lastHop, long id, Link.Listener frames) {
+  public void relayTunnel(Link lastHop, long id, Link.Listener frames) {
     Door door = Objects.requireNonNull(newest.get(lastHop.to()));
     lastHop.tapTunnel(
         id,

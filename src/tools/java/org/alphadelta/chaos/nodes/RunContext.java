@@ -20,7 +20,7 @@ import org.alphadelta.harness.Terminal;
  * @param progress receives lines for the user
  * @param jars the user's jars
  */
-record RunContext(
+public record RunContext(
     Scenario scenario,
     Homes homes,
     EventLoop loop,
@@ -33,22 +33,22 @@ record RunContext(
     List<Path> jars,
     RunFacts facts) {
 
-  Terminal terminal() {
+  public Terminal terminal() {
     return homes.terminal();
   }
 
   /** Returns a terminal with a host's release, for commands that name none of its files. */
-  Terminal terminal(String host) {
+  public Terminal terminal(String host) {
     return terminal().withLaunchers(words -> installations.launcher(host));
   }
 
   /** Returns the log file of a process. */
-  Path logFile(String name) {
+  public Path logFile(String name) {
     return homes.directory().resolveSibling("logs").resolve(name + ".log");
   }
 
   /** Returns the log of a process so far. A scenario's own settings may change its format. */
-  String readLog(String name) {
+  public String readLog(String name) {
     try {
       return Files.readString(logFile(name), StandardCharsets.ISO_8859_1);
     } catch (IOException e) {
@@ -60,7 +60,7 @@ record RunContext(
    * Adds an event to the history. Only the loop's thread may call this. Paths become relative to
    * the run's directory, so that a replay elsewhere has the same history.
    */
-  void record(Event event) {
+  public void record(Event event) {
     if (event instanceof Event.NodeStopped(String node, Event.StopCause cause, String detail)) {
       history.record(new Event.NodeStopped(node, cause, relativizePaths(detail)));
     } else if (event
@@ -75,16 +75,16 @@ record RunContext(
     }
   }
 
-  String relativizePaths(String text) {
+  public String relativizePaths(String text) {
     return text.replace(homes.directory().getParent() + "/", "");
   }
 
-  void subscribe(Consumer<Event> reader) {
+  public void subscribe(Consumer<Event> reader) {
     history.subscribe(entry -> reader.accept(entry.event()));
   }
 
   /** Shows the user a line that begins with the time of the run. */
-  void reportProgress(String line) {
+  public void reportProgress(String line) {
     logbook.log("run.note " + line);
     progress.accept(loop.nowMillis() / 1_000 + " s: " + line);
   }

@@ -12,7 +12,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.alphadelta.access.InputFile;
 import org.alphadelta.chaos.history.Roster;
 import org.alphadelta.chaos.scenario.Defaults;
 import org.alphadelta.chaos.scenario.PairName;
@@ -20,17 +19,18 @@ import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.NetworkId;
-import org.alphadelta.crypto.KeyPair;
-import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.core.crypto.KeyPair;
 import org.alphadelta.harness.Generation;
 import org.alphadelta.harness.HomeSetup;
 import org.alphadelta.harness.Terminal;
+import org.alphadelta.operator.access.InputFile;
+import org.alphadelta.protocol.genesis.GenesisPair;
 
 /** Creates the genesis that a scenario describes. */
-record ScenarioGenesisFiles(
+public record ScenarioGenesisFiles(
     Scenario scenario, Path directory, List<NodeHome> nodes, Terminal terminal) {
   /** The Alpha blocks that may pass between the draft of a proposal and its inclusion. */
-  static final long MARGIN_BLOCKS = 10;
+  public static final long MARGIN_BLOCKS = 10;
 
   /** A Delta gate that no run reaches. */
   private static final long NEVER = 900_000;
@@ -38,18 +38,18 @@ record ScenarioGenesisFiles(
   /** In a life, about as many seconds in which the operators must vote. */
   private static final long LIFE_VOTING_PERIOD = 40;
 
-  static final long CREDITS = 1_000_000_000_000L;
+  public static final long CREDITS = 1_000_000_000_000L;
   private static final int MAX_CLIENTS = 2_000;
 
   /** An account sends again after this many seconds, when its last transfer should be final. */
   private static final int SECONDS_BETWEEN_TRANSFERS = 5;
 
-  Path folder(PairName pair) {
+  public Path folder(PairName pair) {
     return directory.resolveSibling("genesis" + List.of(PairName.values()).indexOf(pair));
   }
 
   /** Returns an unused folder for a genesis that is to follow a pair. */
-  Path findUnusedSuccessorFolder(PairName pair) {
+  public Path findUnusedSuccessorFolder(PairName pair) {
     String name = "genesis" + (List.of(PairName.values()).indexOf(pair) + 1);
     return Stream.iterate(1, n -> n + 1)
         .map(n -> directory.resolveSibling(n == 1 ? name : name + "-" + n))
@@ -65,7 +65,7 @@ record ScenarioGenesisFiles(
   }
 
   /** Returns a sentence if a life's genesis or its proposals cannot have the given periods. */
-  static Optional<String> findTooShortPeriod(Scenario life) {
+  public static Optional<String> findTooShortPeriod(Scenario life) {
     Map<String, Long> given = life.deployment().parameters();
     long leastNotice =
         given.getOrDefault("freeze", Defaults.FREEZE) + life.network().members().size();
@@ -129,7 +129,7 @@ record ScenarioGenesisFiles(
   }
 
   /** Returns the options that fund these validators and the clients. */
-  List<String> accountOptions(NetworkId network, List<PublicKey> validators) {
+  public List<String> accountOptions(NetworkId network, List<PublicKey> validators) {
     Stream<PublicKey> traders =
         Stream.of(Trader.values()).filter(any -> scenario.hasPayments()).map(Trader::key);
     return Streams.concat(

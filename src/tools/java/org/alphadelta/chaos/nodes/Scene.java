@@ -20,7 +20,7 @@ public final class Scene {
   private final RunContext run;
   private final OperatorDriver driver;
 
-  Scene(RunContext run, OperatorDriver driver) {
+  public Scene(RunContext run, OperatorDriver driver) {
     this.run = run;
     this.driver = driver;
   }
@@ -34,7 +34,7 @@ public final class Scene {
     return driver.stage();
   }
 
-  RunContext run() {
+  public RunContext run() {
     return run;
   }
 

@@ -8,8 +8,8 @@ import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.MissionFailed;
 
 /** The lines of one response of {@code /metrics}. */
-record Scrape(List<String> lines) {
-  static Scrape of(LiveMember node) {
+public record Scrape(List<String> lines) {
+  public static Scrape of(LiveMember node) {
     Bytes text =
         node.node()
             .getBytesIfFound("/metrics")
@@ -18,7 +18,7 @@ record Scrape(List<String> lines) {
   }
 
   /** Sums up the series of a metric that have these label values. Seconds become milliseconds. */
-  long sum(String name, String... labels) {
+  public long sum(String name, String... labels) {
     double sum =
         lines.stream()
             .filter(line -> line.startsWith(name) && "{ ".indexOf(line.charAt(name.length())) >= 0)

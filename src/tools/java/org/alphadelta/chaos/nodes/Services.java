@@ -22,14 +22,14 @@ import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.Ports;
 import org.alphadelta.harness.simulator.Simulation;
-import org.alphadelta.store.chain.ChainPointer;
-import org.alphadelta.store.disk.FileDisk;
-import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.storage.chain.ChainPointer;
+import org.alphadelta.storage.disk.FileDisk;
+import org.alphadelta.storage.disk.HomeLayout;
 
 /**
  * What runs beside the nodes: signers, the databases of clusters, and archives after a handover.
  */
-final class Services implements AutoCloseable {
+public final class Services implements AutoCloseable {
 
   private final RunContext run;
   private final Map<String, SignerHost> signers = new HashMap<>();
@@ -39,12 +39,12 @@ final class Services implements AutoCloseable {
   private final Set<String> unpowered = new HashSet<>();
   private Optional<Thread> lastWork = Optional.empty();
 
-  Services(RunContext run) {
+  public Services(RunContext run) {
     this.run = run;
   }
 
   /** Gives the founders their signers and clusters, before any node starts. */
-  void setUpSignersAndClusters() throws IOException {
+  public void setUpSignersAndClusters() throws IOException {
     Stage first = run.scenario().firstStage();
     for (String node : first.committee().members()) {
       if (first.hasSigner(node)) {
@@ -83,7 +83,7 @@ final class Services implements AutoCloseable {
    * Saves the shared journal of each cluster, whose database ends with the run. Only the loop's
    * thread may call this.
    */
-  void exportJournals() {
+  public void exportJournals() {
     lastWork.ifPresent(Uninterruptibles::joinUninterruptibly);
     new TreeMap<>(clusters)
         .forEach(
@@ -93,11 +93,11 @@ final class Services implements AutoCloseable {
             });
   }
 
-  Optional<SignerHost> signer(String node) {
+  public Optional<SignerHost> signer(String node) {
     return Optional.ofNullable(signers.get(node));
   }
 
-  Cluster cluster(String node) {
+  public Cluster cluster(String node) {
     return Objects.requireNonNull(clusters.get(node), node);
   }
 
@@ -105,7 +105,7 @@ final class Services implements AutoCloseable {
    * Starts a node's archive once it is complete, as {@code adn-archive.path} does, unless enough
    * archives with all chains run.
    */
-  synchronized void startArchiveIfNeeded(NodeHome node) {
+  public synchronized void startArchiveIfNeeded(NodeHome node) {
     Path home = node.layout().archive().root();
     if (archives.containsKey(node.name()) && unpowered.remove(node.name())) {
       startArchive(node, Objects.requireNonNull(archives.get(node.name())));
@@ -162,7 +162,7 @@ final class Services implements AutoCloseable {
   }
 
   /** Returns the exit code of each archive process of a machine that has ended. */
-  synchronized List<Integer> listArchiveExits(String machine) {
+  public synchronized List<Integer> listArchiveExits(String machine) {
     return archiveProcesses.get(machine).stream()
         .filter(process -> !process.isAlive())
         .map(Process::exitValue)
@@ -197,12 +197,12 @@ final class Services implements AutoCloseable {
     signers.values().forEach(SignerHost::closeRelays);
   }
 
-  synchronized Map<String, LiveMember> archives() {
+  public synchronized Map<String, LiveMember> archives() {
     return new TreeMap<>(archives);
   }
 
   /** Lets all processes outlive the run, until those in {@code processes.json} are stopped. */
-  void leaveRunning() {
+  public void leaveRunning() {
     clusters.forEach(
         (node, cluster) ->
             run.processes()

@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
-import org.alphadelta.api.json.Json;
 import org.alphadelta.chaos.history.Claim;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.core.Bytes;
@@ -18,6 +17,7 @@ import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.EventReading;
 import org.alphadelta.journal.NodeEvent;
 import org.alphadelta.journal.NodeEvents;
+import org.alphadelta.node.api.json.Json;
 
 /** Saves a cluster's shared journal into the run's directory, with {@code adn journal export}. */
 public final class SharedJournal {

@@ -13,20 +13,20 @@ import org.alphadelta.chaos.scenario.HostFault;
 import org.alphadelta.chaos.scenario.Release;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.crypto.TokenUri;
+import org.alphadelta.core.crypto.TokenUri;
 import org.alphadelta.harness.Ports;
 import org.alphadelta.harness.Relay;
 import org.alphadelta.harness.SignerSetup;
 import org.alphadelta.harness.Terminal;
 import org.alphadelta.signer.serve.SignerHome;
-import org.alphadelta.store.disk.HomeLayout;
-import org.alphadelta.store.signing.SigningOrigin;
+import org.alphadelta.storage.disk.HomeLayout;
+import org.alphadelta.storage.signing.SigningOrigin;
 
 /**
  * The signer of one validator, with its SoftHSM tokens if it has any. It follows
  * docs/tasks/remote-signer.md. All methods block.
  */
-final class SignerHost {
+public final class SignerHost {
 
   private static final String PIN = "123456";
 
@@ -113,29 +113,29 @@ final class SignerHost {
         .shell("cp -pR %s %s %s", home.resolve("keys"), home.resolve("signer.conf"), saved);
   }
 
-  String readLinkKey() {
+  public String readLinkKey() {
     return run.terminal().adn("signer status --home %s", home).path("link_key").asText();
   }
 
   /** Returns the setting with which a machine listens for this signer. */
-  String formatPortSetting(NodeHome machine) {
+  public String formatPortSetting(NodeHome machine) {
     return "adn.signer.port=" + portNumber(machine);
   }
 
-  int portNumber(NodeHome machine) {
+  public int portNumber(NodeHome machine) {
     return ports.computeIfAbsent(
         machine.name(), first -> Ports.free(1, machine.member().p2pPort()).getFirst());
   }
 
   /** Returns whether the signer runs on the validator's first machine, and shares its fate. */
-  boolean isLocal() {
+  public boolean isLocal() {
     return !run.scenario().network().hasSigner(validator.name());
   }
 
   /**
    * Starts the signer for the present node keys of its machines. A running signer is stopped first.
    */
-  synchronized void startOrRestart() {
+  public synchronized void startOrRestart() {
     serving = true;
     nodes =
         ports.entrySet().stream()
@@ -191,12 +191,12 @@ final class SignerHost {
   }
 
   /** Kills the signer, and keeps it from starting until {@link #release}. */
-  synchronized void killAndHoldDown(String reason) {
+  public synchronized void killAndHoldDown(String reason) {
     heldDownBy.add(reason);
     kill();
   }
 
-  synchronized void release(String reason) {
+  public synchronized void release(String reason) {
     if (heldDownBy.remove(reason) && serving) {
       restart();
     }
@@ -213,7 +213,7 @@ final class SignerHost {
     return Release.signerOf(validator.name());
   }
 
-  void addKey() {
+  public void addKey() {
     List<String> key = List.of();
     if (hasToken) {
       Path file = saved.resolve("validator-" + keys + ".key");
@@ -229,15 +229,15 @@ final class SignerHost {
     run.terminal().type("signer approve %s --home %s --yes", request, home);
   }
 
-  void approveCertificate(Path file) {
+  public void approveCertificate(Path file) {
     run.terminal().type("signer approve --certificate %s --home %s --yes", file, home);
   }
 
-  void withdrawRequest(String request) {
+  public void withdrawRequest(String request) {
     run.terminal().type("signer withdraw %s --home %s", request, home);
   }
 
-  void approveAll() {
+  public void approveAll() {
     run.terminal()
         .adn("signer approvals --home %s", home)
         .path("requests")
@@ -245,7 +245,7 @@ final class SignerHost {
   }
 
   /** Destroys the signer's directory, and puts the saved keys into a new one. Tokens survive. */
-  synchronized void wipeAndRestoreKeys() {
+  public synchronized void wipeAndRestoreKeys() {
     stop();
     run.terminal()
         .shell(
@@ -253,24 +253,24 @@ final class SignerHost {
             home, saved.resolve("keys"), saved.resolve("signer.conf"), home);
   }
 
-  SigningOrigin origin() {
+  public SigningOrigin origin() {
     return SignerHome.of(home).signingHistoryCompleteMarker();
   }
 
   /** Stops the signer until {@link #startOrRestart}. */
-  synchronized void stop() {
+  public synchronized void stop() {
     serving = false;
     kill();
   }
 
   /** Stops signing for good, and writes the report. */
-  void stopSigningPermanently(Path report) {
+  public void stopSigningPermanently(Path report) {
     stop();
     terminal.adn("signer stop --home %s --out %s --yes", home, report);
     startOrRestart();
   }
 
-  Terminal.Outcome recover(Path pins, List<String> options) {
+  public Terminal.Outcome recover(Path pins, List<String> options) {
     return terminal.type("signer recover --home %s --pins %s %s --yes", home, pins, options);
   }
 }

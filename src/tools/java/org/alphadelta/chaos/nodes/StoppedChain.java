@@ -9,16 +9,16 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Deployment;
-import org.alphadelta.consensus.message.OwnMessage;
-import org.alphadelta.consensus.signing.SignRecord;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.harness.Directories;
-import org.alphadelta.ledger.CommittedBlock;
-import org.alphadelta.store.chain.LevelBlockStore;
-import org.alphadelta.store.disk.FileDisk;
-import org.alphadelta.store.disk.HomeLayout;
-import org.alphadelta.store.disk.StoreDamage;
-import org.alphadelta.store.signing.FileSignState;
+import org.alphadelta.protocol.consensus.message.OwnMessage;
+import org.alphadelta.protocol.consensus.signing.SignRecord;
+import org.alphadelta.protocol.ledger.block.CommittedBlock;
+import org.alphadelta.storage.chain.LevelBlockStore;
+import org.alphadelta.storage.disk.FileDisk;
+import org.alphadelta.storage.disk.HomeLayout;
+import org.alphadelta.storage.disk.StoreDamage;
+import org.alphadelta.storage.signing.FileSignState;
 
 /**
  * What a stopped node has on its disk of one chain. It is read from copies, so the node finds its

@@ -16,11 +16,11 @@ import java.util.function.Consumer;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Event.StopCause;
 import org.alphadelta.chaos.scenario.ChainName;
-import org.alphadelta.consensus.message.Position;
-import org.alphadelta.consensus.message.SigningStep;
 import org.alphadelta.harness.Waiting;
 import org.alphadelta.harness.simulator.SimulatedProcess;
 import org.alphadelta.harness.simulator.Simulation;
+import org.alphadelta.protocol.consensus.message.Position;
+import org.alphadelta.protocol.consensus.message.SigningStep;
 
 /**
  * The life of one node across its processes. It runs whenever nothing holds it down.
@@ -33,8 +33,8 @@ import org.alphadelta.harness.simulator.Simulation;
  * STARTING, UP, DYING -> DOWN   the process has exited
  * </pre>
  */
-final class SupervisedNode {
-  static final Duration START_PATIENCE = Duration.ofMinutes(5);
+public final class SupervisedNode {
+  public static final Duration START_PATIENCE = Duration.ofMinutes(5);
   private static final Duration SIGNAL_DELAY = Duration.ofSeconds(5);
 
   /** The exit codes after SIGHUP, SIGINT and SIGTERM. */
@@ -83,82 +83,82 @@ final class SupervisedNode {
     this.record = new NodeRecord(run, home.name());
   }
 
-  NodeHome home() {
+  public NodeHome home() {
     return home;
   }
 
-  NodeRecord record() {
+  public NodeRecord record() {
     return record;
   }
 
   /** Returns the current process, if it runs in the simulator. */
-  Optional<SimulatedProcess> simulatedProcess() {
+  public Optional<SimulatedProcess> simulatedProcess() {
     return process.filter(SimulatedProcess.class::isInstance).map(SimulatedProcess.class::cast);
   }
 
-  boolean isRunning() {
+  public boolean isRunning() {
     return state == State.STARTING || state == State.UP;
   }
 
-  boolean isUp() {
+  public boolean isUp() {
     return state == State.UP;
   }
 
-  boolean isDown() {
+  public boolean isDown() {
     return state == State.DOWN;
   }
 
-  boolean isFrozen() {
+  public boolean isFrozen() {
     return !frozenBy.isEmpty();
   }
 
-  boolean isHeldDownBy(String reason) {
+  public boolean isHeldDownBy(String reason) {
     return heldDownBy.contains(reason);
   }
 
   /** Returns whether the node is on its way up, and nothing holds it down. */
-  boolean isStarting() {
+  public boolean isStarting() {
     return heldDownBy.isEmpty() && state != State.UP && state != State.DOWN;
   }
 
   /** Returns whether the node is starting, and has not used up {@link #START_PATIENCE}. */
-  boolean isStartingWithinTimeLimit() {
+  public boolean isStartingWithinTimeLimit() {
     return isStarting() && timeInStateMillis() < START_PATIENCE.toMillis();
   }
 
   /** Returns whether the current process has sent a proposal or vote of its own. */
-  boolean hasSigned() {
+  public boolean hasSigned() {
     return !lastSigned.isEmpty();
   }
 
   /** Returns the newest proposal or vote that the current process has sent on a chain. */
-  Position lastSigned(ChainName chain) {
+  public Position lastSigned(ChainName chain) {
     return lastSigned.getOrDefault(chain, Position.NONE);
   }
 
   /** Returns the number of processes that were started. */
-  int startCount() {
+  public int startCount() {
     return starts;
   }
 
   /** Returns how long the node has been in its current state. */
-  long timeInStateMillis() {
+  public long timeInStateMillis() {
     return run.loop().nowMillis() - sinceMillis;
   }
 
   /** Keeps the node from starting. A running process is not affected. */
-  void addStartHold(String reason) {
+  public void addStartHold(String reason) {
     heldDownBy.add(reason);
   }
 
   /** Ends a hold, and starts the node unless another hold remains. */
-  void releaseStartHold(String reason) {
+  public void releaseStartHold(String reason) {
     heldDownBy.remove(reason);
     prepareStartIfDue();
   }
 
   /** Sends SIGKILL, if the node runs. It starts again at once unless something holds it down. */
-  void kill() {
+  public void kill() {
     signalProcess(StopCause.KILLED, Process::destroyForcibly);
   }
 
@@ -171,7 +171,7 @@ final class SupervisedNode {
   }
 
   /** Sends SIGTERM. A node that is still starting is killed, so it writes no class-data archive. */
-  void stop() {
+  public void stop() {
     List.copyOf(frozenBy).forEach(this::thaw);
     signalProcess(StopCause.PLANNED, isUp() ? Process::destroy : Process::destroyForcibly);
   }
@@ -198,11 +198,11 @@ final class SupervisedNode {
   }
 
   /** Makes the relays lose all messages from and to this node, or ends that. */
-  void setCutOffFromPeers(boolean cut) {
+  public void setCutOffFromPeers(boolean cut) {
     cuts += cut ? 1 : -1;
   }
 
-  boolean isCutOff() {
+  public boolean isCutOff() {
     return cuts > 0;
   }
 
@@ -244,7 +244,7 @@ final class SupervisedNode {
   }
 
   /** Reports that the process has begun a handshake, which it does only with open chains. */
-  void onResponsive() {
+  public void onResponsive() {
     if (state == State.STARTING) {
       enterState(State.UP);
       onDisk.forEach(
@@ -255,7 +255,7 @@ final class SupervisedNode {
     }
   }
 
-  void onSigned(ChainName chain, Position position) {
+  public void onSigned(ChainName chain, Position position) {
     lastSigned.merge(chain, position, Comparators::max);
     long height = position.height() - (position.step() == SigningStep.PRECOMMIT ? 0 : 1);
     watcher.ifPresent(current -> current.requestBlockFetch(chain, height));
@@ -284,7 +284,7 @@ final class SupervisedNode {
    * Reads all blocks from the stopped node's disk, and records those that are new or differ. The
    * chains are recorded as opened, so that the checker sees what a restart would find.
    */
-  void recordAllStoredBlocks() {
+  public void recordAllStoredBlocks() {
     Map<ChainName, Long> from = record.heights();
     from.replaceAll((chain, height) -> 1L);
     List<StoppedChain> found = readDiskAndRecordBlocks(from);
@@ -299,12 +299,12 @@ final class SupervisedNode {
   }
 
   /** Stops following the node, because the run is over. */
-  void stopWatching() {
+  public void stopWatching() {
     watcher.ifPresent(NodeWatcher::close);
     home.member().node().shutdown();
   }
 
-  String readExitReason() {
+  public String readExitReason() {
     return launcher.readExitReason(home);
   }
 

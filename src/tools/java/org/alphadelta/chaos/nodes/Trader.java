@@ -8,11 +8,11 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Labeled;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Sha256;
-import org.alphadelta.crypto.KeyFile;
-import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.core.crypto.KeyFile;
+import org.alphadelta.core.crypto.KeyPair;
 
 /** The accounts that pay with a key file in a life. The genesis funds them. */
-enum Trader implements Labeled {
+public enum Trader implements Labeled {
   EXCHANGE,
   /** Makes equal payments without idempotency keys. */
   PLAIN,
@@ -27,7 +27,7 @@ enum Trader implements Labeled {
     return KeyPair.ofSeed(Sha256.plain(Bytes.utf8("trader " + label())).bytes());
   }
 
-  PublicKey key() {
+  public PublicKey key() {
     return keys().publicKey();
   }
 
@@ -35,7 +35,7 @@ enum Trader implements Labeled {
    * Returns the key file, and writes it if need be. It is not encrypted, which spares each command
    * a key derivation.
    */
-  synchronized Path writeKeyFileIfMissing(Path directory) {
+  public synchronized Path writeKeyFileIfMissing(Path directory) {
     Path file = directory.resolve(label() + ".pem");
     try {
       if (!Files.exists(file)) {

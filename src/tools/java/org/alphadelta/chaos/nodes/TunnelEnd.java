@@ -11,10 +11,10 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.wire.TunnelMessage;
-import org.alphadelta.wire.TunnelMessage.TunnelClose;
-import org.alphadelta.wire.TunnelMessage.TunnelCredit;
-import org.alphadelta.wire.TunnelMessage.TunnelData;
+import org.alphadelta.protocol.wire.TunnelMessage;
+import org.alphadelta.protocol.wire.TunnelMessage.TunnelClose;
+import org.alphadelta.protocol.wire.TunnelMessage.TunnelCredit;
+import org.alphadelta.protocol.wire.TunnelMessage.TunnelData;
 
 /**
  * Turns one side of a tunnel into a socket, so that a relay can end its TLS like that of any other

@@ -11,11 +11,11 @@ import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.MessageKind;
 import org.alphadelta.chaos.history.Transmission;
 import org.alphadelta.chaos.scenario.ChainName;
-import org.alphadelta.consensus.message.BlockProposal;
-import org.alphadelta.consensus.message.ConsensusMessage;
-import org.alphadelta.consensus.message.Vote;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.protocol.consensus.message.BlockProposal;
+import org.alphadelta.protocol.consensus.message.ConsensusMessage;
+import org.alphadelta.protocol.consensus.message.Vote;
 
 /** The proposals, votes and polkas of a run, with what became of each. */
 final class MessageLog implements Consumer<Entry> {

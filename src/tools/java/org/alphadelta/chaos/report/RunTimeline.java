@@ -17,10 +17,10 @@ import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Roster;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Mode;
-import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.core.Hash;
-import org.alphadelta.ledger.Block;
-import org.alphadelta.runtime.UpgradeStep;
+import org.alphadelta.node.runtime.UpgradeStep;
+import org.alphadelta.protocol.consensus.message.CommitCertificate;
+import org.alphadelta.protocol.ledger.block.Block;
 
 /** The course of a run, without its messages: blocks, rules, outages, transfers and the upgrade. */
 final class RunTimeline implements Consumer<Entry> {

@@ -2,7 +2,7 @@ package org.alphadelta.chaos.report;
 
 import java.util.List;
 import org.alphadelta.core.Durations;
-import org.alphadelta.runtime.UpgradeStep;
+import org.alphadelta.node.runtime.UpgradeStep;
 
 /** The steps of the swap on each node, as bars over time. */
 final class UpgradeChart {

@@ -13,11 +13,10 @@ import java.util.stream.Stream;
 import org.alphadelta.chaos.attack.Attacks;
 import org.alphadelta.chaos.behavior.Behavior;
 import org.alphadelta.chaos.behavior.Behaviors;
-import org.alphadelta.chaos.check.Checker;
 import org.alphadelta.chaos.check.Property;
+import org.alphadelta.chaos.check.verdict.Checker;
 import org.alphadelta.chaos.engine.Simulator;
-import org.alphadelta.chaos.nodes.LifeOperation;
-import org.alphadelta.chaos.nodes.NetworkRun;
+import org.alphadelta.chaos.operations.LifeOperation;
 import org.alphadelta.chaos.scenario.Catalog;
 import org.alphadelta.chaos.scenario.CatalogEntry;
 import org.alphadelta.chaos.scenario.Deployment;
@@ -29,12 +28,13 @@ import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.ScenarioReader;
 import org.alphadelta.chaos.search.EngineRunner;
 import org.alphadelta.chaos.search.Runner;
+import org.alphadelta.chaos.supervisor.NetworkRun;
 import org.alphadelta.chaos.workload.Mixed;
 import org.alphadelta.chaos.workload.NewAccounts;
 import org.alphadelta.chaos.workload.Workload;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.SignatureVerifier;
-import org.alphadelta.crypto.Ed25519;
+import org.alphadelta.core.crypto.Ed25519;
 
 /**
  * All behaviours, faults and properties of a run: those of adn, and the user's own.

@@ -15,10 +15,10 @@ import org.alphadelta.chaos.behavior.Behaviors;
 import org.alphadelta.chaos.check.Property;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.history.Verdict;
-import org.alphadelta.chaos.nodes.LifeOperation;
-import org.alphadelta.chaos.nodes.NetworkRun;
+import org.alphadelta.chaos.operations.LifeOperation;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.chaos.supervisor.NetworkRun;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.harness.Directories;
 

@@ -20,8 +20,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.behavior.Behaviors;
 import org.alphadelta.chaos.scenario.Mode;
-import org.alphadelta.config.NearestKey;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.node.config.NearestKey;
 
 /**
  * The lives of {@code adn chaos check}: every file in the folder {@code chaos/check} of the tools

@@ -12,13 +12,11 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.attack.Attacks;
 import org.alphadelta.chaos.behavior.Adversary;
-import org.alphadelta.chaos.check.Checker;
+import org.alphadelta.chaos.check.verdict.Checker;
 import org.alphadelta.chaos.history.HistoryFile;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.history.Roster;
 import org.alphadelta.chaos.history.RunHistory;
-import org.alphadelta.chaos.nodes.JoinRun;
-import org.alphadelta.chaos.nodes.OwnValidator;
 import org.alphadelta.chaos.scenario.CatalogEntry;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Parameter;
@@ -27,9 +25,11 @@ import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.ScenarioReader;
 import org.alphadelta.chaos.scenario.ScenarioWriter;
 import org.alphadelta.chaos.scenario.Trigger;
-import org.alphadelta.consensus.signing.SignRecord;
+import org.alphadelta.chaos.supervisor.JoinRun;
+import org.alphadelta.chaos.supervisor.OwnValidator;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.ChainParameters;
+import org.alphadelta.protocol.consensus.signing.SignRecord;
 
 /** A scenario that a user's own validator can run alone in the user's own network. */
 public record JoinPlan(OwnValidator validator, Scenario scenario, ChaosCatalog catalog) {

@@ -15,7 +15,6 @@ import org.alphadelta.chaos.history.Entry;
 import org.alphadelta.chaos.history.MergedLog;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.history.Verdict;
-import org.alphadelta.chaos.nodes.NetworkRun;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Operation;
 import org.alphadelta.chaos.scenario.Scenario;
@@ -23,6 +22,7 @@ import org.alphadelta.chaos.scenario.ScenarioWriter;
 import org.alphadelta.chaos.search.Failure;
 import org.alphadelta.chaos.search.Runner;
 import org.alphadelta.chaos.search.Shrinker;
+import org.alphadelta.chaos.supervisor.NetworkRun;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.harness.Directories;
 

@@ -10,7 +10,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
-import org.alphadelta.chaos.check.Checker;
+import org.alphadelta.chaos.check.verdict.Checker;
 import org.alphadelta.chaos.engine.VerificationCache;
 import org.alphadelta.chaos.history.Entry;
 import org.alphadelta.chaos.history.Event;
@@ -18,9 +18,7 @@ import org.alphadelta.chaos.history.HistoryFile;
 import org.alphadelta.chaos.history.MergedLog;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.history.RunHistory;
-import org.alphadelta.chaos.nodes.Breakpoint;
 import org.alphadelta.chaos.nodes.Narrator;
-import org.alphadelta.chaos.nodes.NetworkRun;
 import org.alphadelta.chaos.report.Report;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Scenario;
@@ -28,6 +26,8 @@ import org.alphadelta.chaos.scenario.ScenarioWriter;
 import org.alphadelta.chaos.search.Failure;
 import org.alphadelta.chaos.search.Runner;
 import org.alphadelta.chaos.search.Shrinker;
+import org.alphadelta.chaos.supervisor.Breakpoint;
+import org.alphadelta.chaos.supervisor.NetworkRun;
 
 /**
  * Connects an engine to the checker and to the files of a run.

@@ -9,8 +9,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.alphadelta.chaos.scenario.ScenarioLimits;
-import org.alphadelta.config.NearestKey;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.node.config.NearestKey;
 
 /**
  * The text of a scenario, from a file or from the scenarios that ship with adn.

@@ -9,22 +9,22 @@ import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.alphadelta.api.json.Json;
-import org.alphadelta.chaos.check.Checker;
+import org.alphadelta.chaos.check.verdict.Checker;
 import org.alphadelta.chaos.history.Entry;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.HistoryFile;
 import org.alphadelta.chaos.history.HistoryJson;
 import org.alphadelta.chaos.history.Result;
-import org.alphadelta.chaos.nodes.Breakpoint;
 import org.alphadelta.chaos.nodes.Narrator;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.ScenarioReader;
 import org.alphadelta.chaos.scenario.ScenarioWriter;
+import org.alphadelta.chaos.supervisor.Breakpoint;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.harness.simulator.Sandbox;
 import org.alphadelta.harness.simulator.Simulation;
+import org.alphadelta.node.api.json.Json;
 
 /**
  * Runs {@link NetworkRun} and the checker on a simulated machine. Only classes of the JDK can pass

@@ -15,11 +15,11 @@ import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BinaryOperator;
-import org.alphadelta.api.json.Json;
 import org.alphadelta.chaos.history.HistoryJson;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.harness.simulator.Sandbox;
+import org.alphadelta.node.api.json.Json;
 
 /**
  * The JVMs in which a search runs {@link SimulatedRun}. A JVM simulates one machine at a time, and

@@ -11,7 +11,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.alphadelta.core.chain.NetworkId;
-import org.alphadelta.wire.Endpoint;
+import org.alphadelta.protocol.wire.Endpoint;
 
 /** Reads the parts of a scenario that introduce nodes and chains. */
 final class NetworkReader {

@@ -7,7 +7,7 @@ import java.util.ServiceLoader;
 /**
  * The operations that adn itself has. Their classes belong to the runner, on which neither this
  * package nor the checker or the explorer may depend. So the runner offers its list, {@code
- * chaos/nodes/BuiltInOperations}, as a service.
+ * chaos/operations/BuiltInOperations}, as a service.
  */
 public interface OperationList {
   /**

@@ -7,8 +7,8 @@ import java.util.Set;
 
 /**
  * All that can be said about an operation without running it. The reader of scenarios, the checker
- * and the explorer ask these questions; {@code chaos/nodes/LifeOperation} adds the steps. Every
- * method has a default.
+ * and the explorer ask these questions; {@code chaos/operations/LifeOperation} adds the steps.
+ * Every method has a default.
  *
  * <p>One instance serves all uses, so it keeps no state, and each method gets the settings of one
  * use. The methods from {@link #expectedOutcome} on only help the explorer and the shrinker to

@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
-import org.alphadelta.config.NearestKey;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.node.config.NearestKey;
 
 /** Collects the errors in one scenario file, so that all are reported at once. */
 final class Problems {

@@ -11,10 +11,10 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.alphadelta.chaos.scenario.CatalogEntry.Category;
-import org.alphadelta.consensus.message.SigningStep;
 import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.governance.ChangeRules;
-import org.alphadelta.runtime.UpgradeStep;
+import org.alphadelta.node.runtime.UpgradeStep;
+import org.alphadelta.protocol.consensus.message.SigningStep;
+import org.alphadelta.protocol.governance.ChangeRules;
 
 /** Reads the behaviours and faults of a scenario, and checks each against its catalogue entry. */
 final class RuleReader {

@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.NetworkId;
-import org.alphadelta.governance.ProposalTerms;
+import org.alphadelta.protocol.governance.ProposalTerms;
 
 /**
  * What a network looks like at one moment of its life. It is immutable, and each method {@code

@@ -3,8 +3,8 @@ package org.alphadelta.chaos.scenario;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import org.alphadelta.consensus.message.SigningStep;
-import org.alphadelta.runtime.UpgradeStep;
+import org.alphadelta.node.runtime.UpgradeStep;
+import org.alphadelta.protocol.consensus.message.SigningStep;
 
 /**
  * The position at which a rule starts: a rule's {@code at} block. All given parts must hold at

@@ -18,14 +18,14 @@ import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Roster;
 import org.alphadelta.chaos.history.Transmission;
 import org.alphadelta.chaos.scenario.ChainName;
-import org.alphadelta.consensus.message.BlockProposal;
-import org.alphadelta.consensus.message.ConsensusMessage;
-import org.alphadelta.consensus.message.Position;
-import org.alphadelta.consensus.message.SigningStep;
-import org.alphadelta.consensus.message.Vote;
-import org.alphadelta.consensus.message.VoteType;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.protocol.consensus.message.BlockProposal;
+import org.alphadelta.protocol.consensus.message.ConsensusMessage;
+import org.alphadelta.protocol.consensus.message.Position;
+import org.alphadelta.protocol.consensus.message.SigningStep;
+import org.alphadelta.protocol.consensus.message.Vote;
+import org.alphadelta.protocol.consensus.message.VoteType;
 
 /**
  * Reads one history, and collects the abstract states of consensus that it passes through. A state

@@ -16,8 +16,8 @@ import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.Span;
 import org.alphadelta.chaos.scenario.Trigger;
 import org.alphadelta.chaos.scenario.Window;
-import org.alphadelta.consensus.message.SigningStep;
 import org.alphadelta.core.Labeled;
+import org.alphadelta.protocol.consensus.message.SigningStep;
 
 /**
  * A period with faults. It turns each {@link Kind} of trouble into rules with random settings. No

@@ -30,10 +30,10 @@ import org.alphadelta.chaos.scenario.Span;
 import org.alphadelta.chaos.scenario.Stage;
 import org.alphadelta.chaos.scenario.Trigger;
 import org.alphadelta.chaos.scenario.Window;
-import org.alphadelta.consensus.message.SigningStep;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
-import org.alphadelta.runtime.UpgradeStep;
+import org.alphadelta.node.runtime.UpgradeStep;
+import org.alphadelta.protocol.consensus.message.SigningStep;
 
 /**
  * Draws the lies and faults that meet the last operation of a life.

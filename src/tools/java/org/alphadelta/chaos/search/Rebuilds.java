@@ -16,7 +16,7 @@ import org.alphadelta.chaos.scenario.ScenarioLimits;
 import org.alphadelta.chaos.scenario.Span;
 import org.alphadelta.chaos.scenario.Trigger;
 import org.alphadelta.chaos.scenario.Window;
-import org.alphadelta.consensus.message.SigningStep;
+import org.alphadelta.protocol.consensus.message.SigningStep;
 
 /**
  * Gives the validators of a generated scenario remote signers, and draws the faults that go with

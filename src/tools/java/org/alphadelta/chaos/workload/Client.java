@@ -4,10 +4,10 @@ import java.util.List;
 import org.alphadelta.chaos.check.Books;
 import org.alphadelta.chaos.scenario.Draws;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.crypto.KeyPair;
-import org.alphadelta.ledger.Payload.TransferPublic;
-import org.alphadelta.ledger.SignedTransaction;
-import org.alphadelta.ledger.Transaction;
+import org.alphadelta.core.crypto.KeyPair;
+import org.alphadelta.protocol.ledger.transaction.Payload.TransferPublic;
+import org.alphadelta.protocol.ledger.transaction.SignedTransaction;
+import org.alphadelta.protocol.ledger.transaction.Transaction;
 
 /**
  * A client that is about to send. Its account has no transfer under way.

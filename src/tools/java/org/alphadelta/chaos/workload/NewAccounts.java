@@ -2,8 +2,8 @@ package org.alphadelta.chaos.workload;
 
 import java.util.List;
 import org.alphadelta.chaos.history.Roster;
-import org.alphadelta.ledger.Payload.TransferPublic;
-import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.protocol.ledger.transaction.Payload.TransferPublic;
+import org.alphadelta.protocol.ledger.transaction.SignedTransaction;
 
 /** Lets the state grow by one account with each transfer. */
 public final class NewAccounts implements Workload {

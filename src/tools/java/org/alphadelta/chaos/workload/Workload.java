@@ -2,7 +2,7 @@ package org.alphadelta.chaos.workload;
 
 import com.google.common.base.CaseFormat;
 import java.util.List;
-import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.protocol.ledger.transaction.SignedTransaction;
 
 /**
  * What the clients of a run send. A scenario names the class {@code FooBar} with {@code

@@ -6,10 +6,10 @@ import java.util.function.Predicate;
 import org.alphadelta.app.InstalledJars;
 import org.alphadelta.app.Upgrades;
 import org.alphadelta.cli.VotePreflight;
-import org.alphadelta.config.BuildInfo;
 import org.alphadelta.core.chain.NetworkId;
-import org.alphadelta.runtime.Journaling;
-import org.alphadelta.runtime.UpgradeProtocol;
+import org.alphadelta.node.config.BuildInfo;
+import org.alphadelta.node.runtime.Journaling;
+import org.alphadelta.node.runtime.UpgradeProtocol;
 
 /**
  * Lets each process be the build that its {@code ADN_BUILD} names. The builds differ only in their

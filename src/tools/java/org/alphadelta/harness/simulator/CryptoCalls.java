@@ -12,7 +12,7 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.chain.GenesisHeader;
-import org.alphadelta.crypto.Ed25519;
+import org.alphadelta.core.crypto.Ed25519;
 
 /**
  * Real cryptography, whose results the processes of a run share. Each node would otherwise repeat

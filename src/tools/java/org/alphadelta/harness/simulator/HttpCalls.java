@@ -25,15 +25,15 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Flow;
 import javax.net.ssl.SSLSession;
-import org.alphadelta.api.http.Answer;
-import org.alphadelta.api.http.BindFailure;
-import org.alphadelta.api.http.Call;
-import org.alphadelta.api.http.EventStream;
-import org.alphadelta.api.http.HttpGateway;
-import org.alphadelta.api.http.HttpPort;
-import org.alphadelta.api.http.HttpServer;
 import org.alphadelta.app.NodeWiring;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.node.api.http.Answer;
+import org.alphadelta.node.api.http.BindFailure;
+import org.alphadelta.node.api.http.Call;
+import org.alphadelta.node.api.http.EventStream;
+import org.alphadelta.node.api.http.HttpGateway;
+import org.alphadelta.node.api.http.HttpPort;
+import org.alphadelta.node.api.http.HttpServer;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -17,7 +17,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import org.alphadelta.api.http.HttpGateway;
+import org.alphadelta.node.api.http.HttpGateway;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -19,9 +19,9 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.alphadelta.core.OperatorError;
-import org.alphadelta.crypto.Ed25519;
-import org.alphadelta.store.leveldb.LevelEngine;
-import org.alphadelta.store.leveldb.NativeLibrary;
+import org.alphadelta.core.crypto.Ed25519;
+import org.alphadelta.storage.leveldb.LevelEngine;
+import org.alphadelta.storage.leveldb.NativeLibrary;
 
 /**
  * The way into the simulator. A sandbox loads a second copy of adn and Akka through {@link

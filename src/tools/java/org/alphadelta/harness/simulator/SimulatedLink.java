@@ -11,12 +11,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import org.alphadelta.cluster.machine.MachineLink;
-import org.alphadelta.cluster.machine.MachineMessage;
-import org.alphadelta.cluster.machine.MachinePort;
-import org.alphadelta.cluster.machine.MembershipSettings;
-import org.alphadelta.serial.MessageSerializer;
-import org.alphadelta.wire.ListenAddress;
+import org.alphadelta.node.cluster.machine.MachineLink;
+import org.alphadelta.node.cluster.machine.MachineMessage;
+import org.alphadelta.node.cluster.machine.MachinePort;
+import org.alphadelta.node.cluster.machine.MembershipSettings;
+import org.alphadelta.node.serial.MessageSerializer;
+import org.alphadelta.protocol.wire.ListenAddress;
 
 /**
  * Takes the place of Akka Cluster. It sends serialized messages between the same addresses, so

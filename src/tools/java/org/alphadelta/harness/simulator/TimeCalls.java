@@ -22,7 +22,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.AbstractQueuedSynchronizer;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.LockSupport;
-import org.alphadelta.runtime.Uptime;
+import org.alphadelta.node.runtime.Uptime;
 import org.jspecify.annotations.Nullable;
 
 /** The clocks, and every way to wait with a timeout, in virtual time. */

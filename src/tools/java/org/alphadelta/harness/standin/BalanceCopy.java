@@ -9,18 +9,18 @@ import java.util.function.BiConsumer;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.genesis.AccountsRoot;
-import org.alphadelta.genesis.GenesisAccount;
-import org.alphadelta.ledger.Account;
-import org.alphadelta.ledger.ChainState;
-import org.alphadelta.ledger.Receipt;
-import org.alphadelta.ledger.tree.StateChunk;
-import org.alphadelta.ledger.tree.StateNode.Leaf;
-import org.alphadelta.ledger.tree.StateOutline;
-import org.alphadelta.ledger.tree.StatePart;
-import org.alphadelta.ledger.tree.StatePartitioner;
-import org.alphadelta.ledger.tree.StateTree;
-import org.alphadelta.store.chain.StateFiles;
+import org.alphadelta.protocol.genesis.AccountsRoot;
+import org.alphadelta.protocol.genesis.GenesisAccount;
+import org.alphadelta.protocol.ledger.state.Account;
+import org.alphadelta.protocol.ledger.state.ChainState;
+import org.alphadelta.protocol.ledger.state.Receipt;
+import org.alphadelta.protocol.ledger.tree.StateChunk;
+import org.alphadelta.protocol.ledger.tree.StateNode.Leaf;
+import org.alphadelta.protocol.ledger.tree.StateOutline;
+import org.alphadelta.protocol.ledger.tree.StatePart;
+import org.alphadelta.protocol.ledger.tree.StatePartitioner;
+import org.alphadelta.protocol.ledger.tree.StateTree;
+import org.alphadelta.storage.chain.snapshot.StateFiles;
 
 /**
  * The balances of a chain as the accounts of a new genesis. A genesis has no sequence numbers and

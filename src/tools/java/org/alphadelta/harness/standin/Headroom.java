@@ -8,7 +8,7 @@ import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.Quantities;
 import org.alphadelta.harness.Memory;
-import org.alphadelta.store.disk.Volumes;
+import org.alphadelta.storage.disk.Volumes;
 
 /**
  * Ends the work on a copy before it harms a validator on the same machine, or when the user asks.

@@ -12,21 +12,21 @@ import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.ChainParameters;
-import org.alphadelta.founding.AccountsFile;
-import org.alphadelta.genesis.GenesisAccount;
-import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.harness.Directories;
-import org.alphadelta.ledger.ChainState;
-import org.alphadelta.store.chain.AccountEstimate;
-import org.alphadelta.store.chain.HomeView;
-import org.alphadelta.store.chain.LevelBlockStore;
-import org.alphadelta.store.chain.StateFiles;
-import org.alphadelta.store.chain.StoreFiles;
-import org.alphadelta.store.disk.FileDisk;
-import org.alphadelta.store.disk.FileTree;
-import org.alphadelta.store.disk.HomeLayout;
-import org.alphadelta.store.disk.ReadOnlyDisk;
-import org.alphadelta.store.disk.Volumes;
+import org.alphadelta.operator.founding.AccountsFile;
+import org.alphadelta.protocol.genesis.GenesisAccount;
+import org.alphadelta.protocol.genesis.GenesisPair;
+import org.alphadelta.protocol.ledger.state.ChainState;
+import org.alphadelta.storage.chain.AccountEstimate;
+import org.alphadelta.storage.chain.HomeView;
+import org.alphadelta.storage.chain.LevelBlockStore;
+import org.alphadelta.storage.chain.StoreFiles;
+import org.alphadelta.storage.chain.snapshot.StateFiles;
+import org.alphadelta.storage.disk.FileDisk;
+import org.alphadelta.storage.disk.FileTree;
+import org.alphadelta.storage.disk.HomeLayout;
+import org.alphadelta.storage.disk.ReadOnlyDisk;
+import org.alphadelta.storage.disk.Volumes;
 
 /**
  * The newest state of both chains in a home, whose node may be running. Opening LevelDB writes, so

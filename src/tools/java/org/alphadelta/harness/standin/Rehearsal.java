@@ -11,8 +11,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.alphadelta.access.HashPrefix;
-import org.alphadelta.api.json.GenesisApi.PairJson;
 import org.alphadelta.cli.Shell;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
@@ -21,15 +19,17 @@ import org.alphadelta.core.Quantities;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
-import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.MissionFailed;
 import org.alphadelta.harness.SlowLinks;
 import org.alphadelta.harness.Terminal;
-import org.alphadelta.store.chain.StoredBlocks;
-import org.alphadelta.store.disk.HomeLayout;
-import org.alphadelta.store.disk.Volumes;
+import org.alphadelta.node.api.json.GenesisApi.PairJson;
+import org.alphadelta.operator.access.HashPrefix;
+import org.alphadelta.protocol.genesis.GenesisGenerator;
+import org.alphadelta.storage.chain.StoredBlocks;
+import org.alphadelta.storage.disk.HomeLayout;
+import org.alphadelta.storage.disk.Volumes;
 
 /**
  * Runs a proposed upgrade on stand-in validators that have a real home's balances.

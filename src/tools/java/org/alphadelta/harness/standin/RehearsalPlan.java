@@ -5,12 +5,12 @@ import java.util.List;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.GenesisHeader;
-import org.alphadelta.genesis.AccountsRoot;
-import org.alphadelta.genesis.GenesisAccount;
-import org.alphadelta.genesis.GenesisPair;
-import org.alphadelta.genesis.GenesisParameters;
 import org.alphadelta.harness.BlockTrigger;
 import org.alphadelta.harness.ChainTiming;
+import org.alphadelta.protocol.genesis.AccountsRoot;
+import org.alphadelta.protocol.genesis.GenesisAccount;
+import org.alphadelta.protocol.genesis.GenesisPair;
+import org.alphadelta.protocol.genesis.GenesisParameters;
 
 /** Decides how the chains of a rehearsal differ from the real ones. */
 record RehearsalPlan(GenesisPair realSource, GenesisPair realTarget, StandIns standIns) {

@@ -4,12 +4,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.alphadelta.api.json.GenesisApi.PairJson;
 import org.alphadelta.core.Durations;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Quantities;
 import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.store.disk.FreeSpaceCheck;
+import org.alphadelta.node.api.json.GenesisApi.PairJson;
+import org.alphadelta.storage.disk.FreeSpaceCheck;
 
 /**
  * The result of a {@link Rehearsal}. It names the real proposal and chains.

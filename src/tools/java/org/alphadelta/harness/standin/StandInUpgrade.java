@@ -7,9 +7,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
-import org.alphadelta.api.json.GovernanceApi.TallyJson;
-import org.alphadelta.api.json.NodeApi.ConditionJson;
-import org.alphadelta.api.json.NodeApi.VersionJson;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.ChainKind;
@@ -23,6 +20,9 @@ import org.alphadelta.harness.MissionFailed;
 import org.alphadelta.harness.OtherBuilds;
 import org.alphadelta.harness.Terminal;
 import org.alphadelta.harness.Waiting;
+import org.alphadelta.node.api.json.GovernanceApi.TallyJson;
+import org.alphadelta.node.api.json.NodeApi.ConditionJson;
+import org.alphadelta.node.api.json.NodeApi.VersionJson;
 
 /**
  * Takes the stand-ins through an upgrade with the operators' commands. A method throws {@link

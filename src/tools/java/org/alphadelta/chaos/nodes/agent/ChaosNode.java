@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.alphadelta.access.HomeFiles;
 import org.alphadelta.app.Main;
 import org.alphadelta.app.NodeWiring;
 import org.alphadelta.chaos.attack.Attacks;
@@ -25,15 +24,16 @@ import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.ScenarioReader;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.Shell;
-import org.alphadelta.config.ConfigException;
-import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.Signer;
-import org.alphadelta.crypto.KeyFileException;
-import org.alphadelta.p2p.Dial;
-import org.alphadelta.p2p.PeerInterceptor;
-import org.alphadelta.store.disk.HomeLayout;
-import org.alphadelta.store.disk.HomeLock;
+import org.alphadelta.core.crypto.KeyFileException;
+import org.alphadelta.node.config.ConfigException;
+import org.alphadelta.node.config.NodeConfig;
+import org.alphadelta.node.p2p.Dial;
+import org.alphadelta.node.p2p.PeerInterceptor;
+import org.alphadelta.operator.access.HomeFiles;
+import org.alphadelta.storage.disk.HomeLayout;
+import org.alphadelta.storage.disk.HomeLock;
 
 /**
  * Runs {@code adn start} with behaviours and disk faults inside. A {@link NodeAgent} builds its

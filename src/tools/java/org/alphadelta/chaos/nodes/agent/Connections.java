@@ -7,10 +7,10 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.history.Transmission;
 import org.alphadelta.chaos.scenario.PairName;
-import org.alphadelta.p2p.PeerConnection;
-import org.alphadelta.p2p.PeerInterceptor;
-import org.alphadelta.wire.GoodbyeReason;
-import org.alphadelta.wire.PeerMessage;
+import org.alphadelta.node.p2p.PeerConnection;
+import org.alphadelta.node.p2p.PeerInterceptor;
+import org.alphadelta.protocol.wire.GoodbyeReason;
+import org.alphadelta.protocol.wire.PeerMessage;
 
 /** The open connections of a Byzantine node, under the names that behaviours use. */
 final class Connections {

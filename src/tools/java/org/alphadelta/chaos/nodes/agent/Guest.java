@@ -15,8 +15,8 @@ import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.ScenarioDraft;
 import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.wire.GenesisMessage;
-import org.alphadelta.wire.PeerMessage;
+import org.alphadelta.protocol.wire.GenesisMessage;
+import org.alphadelta.protocol.wire.PeerMessage;
 
 /**
  * The behaviours of a validator in a user's own network. The node is honest until it has caught up

@@ -12,10 +12,10 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.BiConsumer;
 import org.alphadelta.chaos.scenario.HostFault;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.store.disk.Disk;
-import org.alphadelta.store.disk.DiskFailure;
-import org.alphadelta.store.disk.DiskFile;
-import org.alphadelta.store.disk.Underway;
+import org.alphadelta.storage.disk.Disk;
+import org.alphadelta.storage.disk.DiskFailure;
+import org.alphadelta.storage.disk.DiskFile;
+import org.alphadelta.storage.disk.Underway;
 
 /**
  * The faults that are switched on inside a node's process, with the disk and the clock that suffer

@@ -2,11 +2,11 @@ package org.alphadelta.chaos.nodes.agent;
 
 import org.alphadelta.chaos.behavior.Interceptor;
 import org.alphadelta.chaos.history.Transmission;
-import org.alphadelta.p2p.Departure;
-import org.alphadelta.p2p.PeerConnection;
-import org.alphadelta.p2p.PeerInterceptor;
-import org.alphadelta.wire.CompactMessage;
-import org.alphadelta.wire.PeerMessage;
+import org.alphadelta.node.p2p.Departure;
+import org.alphadelta.node.p2p.PeerConnection;
+import org.alphadelta.node.p2p.PeerInterceptor;
+import org.alphadelta.protocol.wire.CompactMessage;
+import org.alphadelta.protocol.wire.PeerMessage;
 
 /** Takes every message of a node, and gives it to the behaviours on the host's thread. */
 record Interception(NodeHost host, Interceptor behaviours) implements PeerInterceptor {

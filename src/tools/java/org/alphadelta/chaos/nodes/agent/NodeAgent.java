@@ -27,7 +27,7 @@ import org.alphadelta.chaos.scenario.ScenarioWriter;
 import org.alphadelta.chaos.scenario.Trigger;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.harness.Launch;
-import org.alphadelta.ledger.Block;
+import org.alphadelta.protocol.ledger.block.Block;
 import org.jspecify.annotations.Nullable;
 
 /**

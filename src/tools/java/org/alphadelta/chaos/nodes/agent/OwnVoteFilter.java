@@ -12,7 +12,7 @@ import java.util.Collections;
 import java.util.Enumeration;
 import java.util.List;
 import java.util.Objects;
-import org.alphadelta.chain.Consensus;
+import org.alphadelta.node.chain.consensus.Consensus;
 import scala.Option;
 
 /**

@@ -3,12 +3,6 @@ package org.alphadelta.chaos.nodes.agent;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import org.alphadelta.consensus.message.BlockProposal;
-import org.alphadelta.consensus.message.OwnMessage;
-import org.alphadelta.consensus.message.Position;
-import org.alphadelta.consensus.message.SignedVote;
-import org.alphadelta.consensus.message.SigningStep;
-import org.alphadelta.consensus.message.Vote;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signature;
@@ -16,6 +10,12 @@ import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
+import org.alphadelta.protocol.consensus.message.BlockProposal;
+import org.alphadelta.protocol.consensus.message.OwnMessage;
+import org.alphadelta.protocol.consensus.message.Position;
+import org.alphadelta.protocol.consensus.message.SignedVote;
+import org.alphadelta.protocol.consensus.message.SigningStep;
+import org.alphadelta.protocol.consensus.message.Vote;
 
 /**
  * The key with which behaviours sign in a user's own home, which must stay usable. It notes the

@@ -14,7 +14,7 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
-import org.alphadelta.api.json.Json;
+import org.alphadelta.node.api.json.Json;
 
 /**
  * Carries {@link Signal}s over a socket, each as one line with its type and its JSON. Only a thread

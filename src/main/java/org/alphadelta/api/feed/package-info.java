@@ -1,5 +1,0 @@
-/** One account's transfers on both chains and across upgrades, read with one cursor. */
-@NullMarked
-package org.alphadelta.api.feed;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,0 @@
-/**
- * The light client: the HTTP client through which commands query a running node, and the checks
- * that let them use an untrusted node. Read {@link org.alphadelta.client.NodeHttpClient} and {@link
- * org.alphadelta.client.LightClient} first.
- */
-@NullMarked
-package org.alphadelta.client;
-
-import org.jspecify.annotations.NullMarked;

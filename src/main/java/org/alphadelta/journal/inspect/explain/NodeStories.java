@@ -1,0 +1,253 @@
+package org.alphadelta.journal.inspect.explain;
+
+import static com.google.common.base.Strings.lenientFormat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.condition.ConditionCode;
+import org.alphadelta.journal.EventCodecs;
+import org.alphadelta.journal.EventId;
+import org.alphadelta.journal.HomeEvent;
+import org.alphadelta.journal.JournalRecord;
+import org.alphadelta.journal.NodeEvent;
+import org.alphadelta.journal.Streams;
+import org.alphadelta.journal.inspect.read.EventJson;
+import org.alphadelta.journal.inspect.read.RecordSource;
+import org.alphadelta.journal.inspect.read.Timeline;
+import org.alphadelta.protocol.consensus.message.Offence;
+import org.alphadelta.protocol.genesis.GenesisEvent;
+
+/** Explains how a node joined its network, why it stopped, and what happened at a given height. */
+public final class NodeStories {
+  private NodeStories() {}
+
+  /**
+   * Explains which governors' attestations led the node to accept a genesis, and which accounts its
+   * chains have inherited.
+   *
+   * @param alpha the Alpha genesis hash, or empty for every genesis
+   */
+  public static Story explainJoin(Optional<Hash> alpha, RecordSource source, EventCodecs codecs) {
+    Story.Draft draft = new Story.Draft(codecs);
+    Timeline.of(source, List.of(Streams.GENESIS, Streams.NODE))
+        .forEachEvent(
+            codecs,
+            (record, event) -> {
+              if (event instanceof GenesisEvent genesis
+                  && alpha.filter(hash -> !hash.equals(genesis.pair().alpha())).isEmpty()) {
+                draft.addSentence(record);
+                if (genesis instanceof GenesisEvent.GenesisAccepted accepted) {
+                  draft.addSentence(describeAttesters(accepted, codecs), record.id());
+                }
+              } else if (event instanceof HomeEvent.Restored && alpha.isEmpty()) {
+                draft.addSentence(record);
+              } else if (event instanceof NodeEvent.AccountsInherited inherited
+                  && alpha.filter(hash -> !hash.equals(inherited.pair().alpha())).isEmpty()) {
+                draft.addSentence(record);
+              }
+            });
+    return draft.toStory();
+  }
+
+  private static String describeAttesters(
+      GenesisEvent.GenesisAccepted accepted, EventCodecs codecs) {
+    return "These governors attested it: "
+        + String.join(
+            ", ",
+            accepted.attestations().stream()
+                .map(
+                    signed ->
+                        codecs.validatorName(
+                            accepted.pair().alpha(), signed.attestation().governor()))
+                .toList())
+        + ".";
+  }
+
+  /**
+   * Explains why the node stopped. {@code event} is the id of the journal record of the stop; if it
+   * is empty, the latest stop is explained. A killed process writes no such record, so its stop is
+   * identified by the record of the next start. In the journal of a clustered validator, the end of
+   * a holder's term counts as a stop. So it does in the stream of a machine that has never stopped.
+   */
+  public static Story explainStop(
+      Optional<EventId> event, RecordSource source, EventCodecs codecs) {
+    Ends ends = new Ends(event, codecs);
+    Timeline.withoutAudit(source).forEachEvent(codecs, ends::onEvent);
+    return ends.story;
+  }
+
+  private static final class Ends {
+    private final Optional<EventId> wanted;
+    private final EventCodecs codecs;
+    private Optional<JournalRecord> before = Optional.empty();
+    private final List<JournalRecord> losses = new ArrayList<>();
+    private boolean hasEnded;
+    private boolean running;
+    private Optional<String> holder = Optional.empty();
+    private Story story = Story.NONE;
+
+    private Ends(Optional<EventId> wanted, EventCodecs codecs) {
+      this.wanted = wanted;
+      this.codecs = codecs;
+    }
+
+    private void onEvent(JournalRecord record, Object event) {
+      switch (event) {
+        case NodeEvent.NodeStopped stopped -> onRunEnded(record, Optional.empty());
+        // A machine's own stream has this event too, but no holder: its node runs on.
+        case NodeEvent.SeatLost lost when holder.isPresent() ->
+            onRunEnded(record, Optional.empty());
+        case NodeEvent.SeatLost lost when wanted.isPresent() || !hasEnded ->
+            buildStoryIfWanted(record, Optional.empty());
+        case NodeEvent.NodeStarted started -> onRunStarted(record, running);
+        case NodeEvent.SeatTaken taken -> {
+          onRunStarted(record, holder.isPresent());
+          holder = Optional.of(taken.machine());
+        }
+        case HomeEvent home -> {
+          if (home.mayHaveLostEvents()) {
+            losses.add(record);
+          }
+          return; // it belongs to the next run
+        }
+        default -> {}
+      }
+      before = Optional.of(record);
+    }
+
+    private void onRunStarted(JournalRecord record, boolean lacksEnd) {
+      if (holder.isPresent()) {
+        onRunEnded(record, holder.map(Ends::describeSeatLoss));
+      } else if (!losses.isEmpty()) {
+        onRunEnded(
+            record,
+            Optional.of(
+                "When and why the node stopped is unknown, because the journal may have lost events."));
+      } else if (lacksEnd) {
+        onRunEnded(
+            record,
+            Optional.of(
+                "When and why the node stopped is unknown, because no end is recorded."
+                    + " A kill, a power loss or a failed disk leaves none."));
+      }
+      losses.clear();
+      running = true;
+    }
+
+    private static String describeSeatLoss(String machine) {
+      return lenientFormat(
+          "Machine %s lost the seat, and this stream does not record why. Its own stream, %s, may say more.",
+          machine, Streams.ofMachine(Streams.NODE, machine));
+    }
+
+    private void onRunEnded(JournalRecord record, Optional<String> inferred) {
+      buildStoryIfWanted(record, inferred);
+      hasEnded = true;
+      running = false;
+      holder = Optional.empty();
+    }
+
+    /**
+     * {@code inferred} describes an end that has no record, so that only the next beginning shows
+     * it.
+     */
+    private void buildStoryIfWanted(JournalRecord record, Optional<String> inferred) {
+      if (wanted.filter(id -> !id.equals(record.id())).isPresent()) {
+        return;
+      }
+      Story.Draft draft = new Story.Draft(codecs);
+      draft.addSentence(inferred.orElseGet(() -> codecs.describe(record)), record.id());
+      losses.forEach(draft::addSentence);
+      before.ifPresent(
+          last ->
+              draft.addSentence(
+                  lenientFormat(
+                      "The last event before that was at %s: %s",
+                      Timeline.formatTime(codecs.occurredMillis(last)), codecs.describe(last)),
+                  last.id()));
+      if (inferred.isPresent()) {
+        draft.addSentence(record);
+      }
+      story = draft.toStory();
+    }
+  }
+
+  /** Explains the evidence against validators, on both chains and in genesis attestations. */
+  public static Story explainEvidence(RecordSource source, EventCodecs codecs) {
+    Story.Draft draft = new Story.Draft(codecs);
+    Map<PublicKey, String> offenders = new LinkedHashMap<>();
+    List<EventId> proofs = new ArrayList<>();
+    Timeline.of(
+            source,
+            List.of(
+                Streams.GENESIS,
+                Streams.evidence(ChainKind.ALPHA),
+                Streams.evidence(ChainKind.DELTA)))
+        .forEachEvent(
+            codecs,
+            (record, event) -> {
+              if (event instanceof Offence offence) {
+                offenders.computeIfAbsent(
+                    offence.evidence().offender(),
+                    key -> codecs.validatorName(offence.chain().genesis(), key));
+              } else if (event instanceof GenesisEvent.AttestedTwice twice) {
+                offenders.computeIfAbsent(
+                    twice.evidence().first().attestation().governor(),
+                    key -> codecs.validatorName(twice.pair().alpha(), key));
+              } else {
+                return;
+              }
+              proofs.add(record.id());
+              draft.addSentence(
+                  "At "
+                      + Timeline.formatTime(codecs.occurredMillis(record))
+                      + ": "
+                      + codecs.describe(record),
+                  record.id());
+            });
+    if (!proofs.isEmpty()) {
+      draft.prependSentence(
+          lenientFormat(
+              "The journal holds evidence against %s. 'adn journal verify' checks its signatures; see %s.",
+              String.join(", ", offenders.values()), ConditionCode.EVIDENCE_FOUND.runbookPath()),
+          proofs);
+    }
+    return draft.toStory();
+  }
+
+  /** Lists every event that mentions this height, on any chain. */
+  public static Story explainHeight(long height, RecordSource source, EventCodecs codecs) {
+    Story.Draft draft = new Story.Draft(codecs);
+    String wanted = Long.toString(height);
+    Timeline.withoutAudit(source)
+        .forEachEvent(
+            codecs,
+            (record, event) -> {
+              if (mentionsHeight(EventJson.of(event), wanted)) {
+                draft.addSentence(record);
+              }
+            });
+    return draft.toStory();
+  }
+
+  private static boolean mentionsHeight(JsonNode json, String height) {
+    for (Map.Entry<String, JsonNode> field : json.properties()) {
+      if (field.getKey().endsWith("height") && field.getValue().asText().equals(height)) {
+        return true;
+      }
+    }
+    for (JsonNode child : json) {
+      if (mentionsHeight(child, height)) {
+        return true;
+      }
+    }
+    return false;
+  }
+}

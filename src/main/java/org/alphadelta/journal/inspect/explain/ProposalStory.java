@@ -1,0 +1,405 @@
+package org.alphadelta.journal.inspect.explain;
+
+import static com.google.common.base.Strings.lenientFormat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.Role;
+import org.alphadelta.journal.AdminEvent;
+import org.alphadelta.journal.Correlation;
+import org.alphadelta.journal.EventCodecs;
+import org.alphadelta.journal.EventId;
+import org.alphadelta.journal.EventReading;
+import org.alphadelta.journal.JournalRecord;
+import org.alphadelta.journal.NodeEvent;
+import org.alphadelta.journal.Streams;
+import org.alphadelta.journal.inspect.read.RecordSource;
+import org.alphadelta.journal.inspect.read.Timeline;
+import org.alphadelta.protocol.genesis.GenesisEvent;
+import org.alphadelta.protocol.governance.Approval;
+import org.alphadelta.protocol.governance.Ballot;
+import org.alphadelta.protocol.governance.Decision;
+import org.alphadelta.protocol.governance.ProposalStatus;
+import org.alphadelta.protocol.governance.governor.GovernorEvent;
+import org.alphadelta.protocol.governance.governor.RatifierEvent;
+
+/**
+ * Explains one proposal and the resulting upgrade: the votes, the decision and its rules, the steps
+ * that this node took, and any downtime.
+ */
+public final class ProposalStory {
+
+  private final Hash id;
+  private final EventCodecs codecs;
+  private final Story.Draft draft;
+  private final Downtime downtime;
+  private final CitedRequests requests;
+  private final Map<PublicKey, Vote> votes = new TreeMap<>();
+  private Optional<Vote> own = Optional.empty();
+  private Optional<GovernorEvent.ProposalRecorded> proposal = Optional.empty();
+  private Optional<RatifierEvent> decision = Optional.empty();
+  private Optional<EventId> decidedAt = Optional.empty();
+
+  /** The approvals of other proposals, by their block. They show why a proposal lapsed. */
+  private final Map<Hash, EventId> approvals = new TreeMap<>();
+
+  /**
+   * The journal event that says why this node's upgrade is blocked, or empty if it is not blocked.
+   */
+  private Optional<EventId> blocked = Optional.empty();
+
+  private boolean upgraded;
+
+  /** The event that ends the upgrade on this node. */
+  private Optional<JournalRecord> finished = Optional.empty();
+
+  /** The event with which this node began the upgrade. */
+  private Optional<EventId> activated = Optional.empty();
+
+  /** The event with which this node accepted the target genesis from its peers. */
+  private Optional<EventId> joined = Optional.empty();
+
+  private record Vote(Hash chain, Ballot ballot, Role role, EventId at) {}
+
+  private ProposalStory(Hash id, EventCodecs codecs, BlockTimes times) {
+    this.id = id;
+    this.codecs = codecs;
+    this.draft = new Story.Draft(codecs);
+    this.requests = new CitedRequests(draft);
+    this.downtime = new Downtime(draft, times, codecs);
+  }
+
+  public static Story of(Hash proposal, RecordSource source, EventCodecs codecs, BlockTimes times) {
+    ProposalStory story = new ProposalStory(proposal, codecs, times);
+    Timeline.of(source, source.streams()).records().forEachOrdered(story::onRecord);
+    story.addClosingSentences();
+    story.addAdvice();
+    story.prependVerdict();
+    story.requests.addOmittedCountSentence();
+    return story.draft.toStory();
+  }
+
+  /** Returns the id of the proposal that the journal mentions last, if any. */
+  static Optional<Hash> findNewestProposal(RecordSource source) {
+    return findLastId(
+        Timeline.recordsWithoutAudit(source)
+            .flatMap(
+                record -> record.correlation().filter(Correlation::isAboutAProposal).stream()));
+  }
+
+  /**
+   * Returns the proposal id of the latest upgrade in the journal. A proposal counts as an upgrade
+   * once the chain has approved it, or once this node has begun to prepare for it.
+   */
+  static Optional<Hash> findNewestUpgrade(RecordSource source) {
+    return findLastId(
+        Timeline.recordsWithoutAudit(source)
+            .flatMap(
+                record ->
+                    record
+                        .correlation()
+                        .filter(of -> isApprovalOrUpgradeStep(record, of))
+                        .stream()));
+  }
+
+  private static boolean isApprovalOrUpgradeStep(JournalRecord record, Correlation of) {
+    return of.subject() == Correlation.Subject.UPGRADE
+        ? !hasKind(record, "dropped")
+        : hasKind(record, "proposal-approved");
+  }
+
+  private static Optional<Hash> findLastId(Stream<Correlation> subjects) {
+    return subjects.reduce((earlier, later) -> later).map(Correlation::id);
+  }
+
+  /**
+   * Returns whether a journal record holds an event of the given kind, such as {@code blocked}. It
+   * compares names instead of classes, because the mainnet build lacks the classes of the upgrade
+   * events.
+   */
+  private static boolean hasKind(JournalRecord record, String kind) {
+    return EventCodecs.kindOf(record.manifest()).equals(kind);
+  }
+
+  private void onRecord(JournalRecord record) {
+    Optional<Correlation> subject =
+        record.correlation().filter(of -> of.id().equals(id) && of.isAboutAProposal());
+    if (subject.isPresent()) {
+      onProposalRecord(record, subject.get().subject());
+    } else if (hasKind(record, "proposal-approved")
+        && codecs.decode(record) instanceof EventReading.Known known
+        && known.event() instanceof RatifierEvent.ProposalApproved approved) {
+      approvals.put(approved.block(), record.id());
+    } else if (record.stream().equals(Streams.GENESIS)
+        && codecs.decode(record) instanceof EventReading.Known known
+        && known.event() instanceof GenesisEvent.GenesisAccepted accepted
+        && isProposedGenesis(accepted.pair())) {
+      joined = Optional.of(record.id());
+    } else if ((record.stream().equals(Streams.NODE) || Streams.isAudit(record.stream()))
+        && codecs.decode(record) instanceof EventReading.Known known
+        && known.event() instanceof NodeEvent event) {
+      downtime.onEvent(record, event);
+      if (event instanceof AdminEvent request
+          && request.proposal().equals(Optional.of(id))
+          && draft.lastCitedEvent().isPresent()) {
+        requests.addSentenceOrCountOmitted(record, request);
+      }
+      if (event instanceof NodeEvent.AccountsInherited inherited
+          && isProposedGenesis(inherited.pair())) {
+        downtime.addPendingRestartSentences();
+        draft.addSentence(record);
+      }
+    }
+  }
+
+  private boolean isProposedGenesis(GenesisPairId pair) {
+    return proposal
+        .filter(p -> p.proposal().terms().alphaExpectedHash().equals(pair.alpha()))
+        .isPresent();
+  }
+
+  /**
+   * Adds a journal record about the proposal to the explanation. A record that needs no special
+   * treatment, or that this build cannot decode, is added with its standard one-sentence
+   * description.
+   */
+  private void onProposalRecord(JournalRecord record, Correlation.Subject subject) {
+    EventReading reading = codecs.decode(record);
+    // A status record accompanies the decision, so it does not count as separate activity.
+    boolean followsStart =
+        !hasKind(record, "status-recorded") && downtime.addPendingRestartSentences();
+    if (reading instanceof EventReading.Known known
+        && known.event() instanceof GovernorEvent event) {
+      onGovernorEvent(record, event);
+    } else if (reading instanceof EventReading.Known known
+        && known.event() instanceof RatifierEvent event) {
+      addPendingVoteSentences();
+      downtime.noteIfDownAtDecision(record, event, known.blockMillis(), followsStart);
+      onDecision(record, event);
+    } else if (subject == Correlation.Subject.UPGRADE) {
+      onUpgradeStep(record);
+    } else {
+      draft.addSentence(record);
+    }
+  }
+
+  private void onGovernorEvent(JournalRecord record, GovernorEvent event) {
+    switch (event) {
+      case GovernorEvent.ProposalRecorded e -> {
+        proposal = Optional.of(e);
+        draft.addSentence(record);
+      }
+      case GovernorEvent.VoteRecorded e ->
+          votes.put(e.voter(), new Vote(e.chain(), e.cast().ballot(), e.role(), record.id()));
+      case GovernorEvent.VoteCast e -> {
+        own = Optional.of(new Vote(e.chain(), e.ballot(), Role.GOVERNOR, record.id()));
+        draft.addSentence(record);
+      }
+      case GovernorEvent.VoteAbandoned e -> {
+        own = own.filter(vote -> vote.ballot() != e.ballot());
+        draft.addSentence(record);
+      }
+      case GovernorEvent.YesDismissed e -> {
+        own = Optional.empty();
+        draft.addSentence(record);
+      }
+      case GovernorEvent.Own e -> draft.addSentence(record);
+      case GovernorEvent.ReadinessRecorded e -> addSentencesIfGenesisDiffers(record, e);
+      case GovernorEvent.TallyRecorded e -> {}
+      case GovernorEvent.StatusRecorded e -> {}
+    }
+  }
+
+  /**
+   * Adds a validator's readiness report to the explanation, but only if it shows a problem. The
+   * report states the genesis hashes that the validator computed, and these should equal the hashes
+   * in the proposal.
+   */
+  private void addSentencesIfGenesisDiffers(
+      JournalRecord record, GovernorEvent.ReadinessRecorded event) {
+    if (proposal
+        .filter(p -> !Approval.reportsExpectedGenesis(p.proposal().terms(), event.readiness()))
+        .isPresent()) {
+      draft.addSentence(record);
+      draft.addSentence(
+          codecs.validatorName(event.chain(), event.voter())
+              + " computed a genesis that differs from the one in the proposal.",
+          record.id());
+    }
+  }
+
+  private void onDecision(JournalRecord record, RatifierEvent event) {
+
+    draft.addSentence(record);
+    decision = Optional.of(event);
+    decidedAt = Optional.of(record.id());
+    Optional<Decision> rules =
+        switch (event) {
+          case RatifierEvent.ProposalApproved e -> e.decision();
+          case RatifierEvent.ProposalClosed e when e.status() == ProposalStatus.REJECTED ->
+              e.decision();
+          case RatifierEvent.ProposalClosed e -> Optional.empty();
+        };
+    rules.ifPresent(
+        decided -> decided.rules().forEach(rule -> draft.addSentence(describe(rule), record.id())));
+    if (event instanceof RatifierEvent.ProposalClosed closed
+        && closed.status() == ProposalStatus.WITHDRAWN) {
+      draft.addSentence("Its proposer withdrew it.", record.id());
+    }
+  }
+
+  /** Runs after the last record, because the rival's approval may be recorded after the lapse. */
+  private void addLapseReason(RatifierEvent.ProposalClosed closed) {
+    EventId at = decidedAt.orElseThrow();
+    Optional.ofNullable(approvals.get(closed.block()))
+        .ifPresentOrElse(
+            rival ->
+                draft.addSentence(
+                    "Another proposal was approved first, and a chain can approve only one upgrade.",
+                    List.of(rival, at)),
+            () ->
+                draft.addSentence(
+                    "A validator change was approved first, and votes count only for the committee in which they were cast. The proposal can be submitted again once the change is effective.",
+                    at));
+  }
+
+  private static String describe(Approval.Rule rule) {
+    return (rule.ok() ? "Enough " : "Not enough ")
+        + Approval.describe(rule.name())
+        + ": needed "
+        + rule.need()
+        + ", had "
+        + rule.have()
+        + ".";
+  }
+
+  private void addPendingVoteSentences() {
+    for (Role role : Role.values()) {
+      for (Ballot ballot : Ballot.values()) {
+        List<String> voters = new ArrayList<>();
+        List<EventId> events = new ArrayList<>();
+        votes.forEach(
+            (voter, vote) -> {
+              if (vote.role() == role && vote.ballot() == ballot) {
+                voters.add(codecs.validatorName(vote.chain(), voter));
+                events.add(vote.at());
+              }
+            });
+        if (!voters.isEmpty()) {
+          String who = role == Role.GOVERNOR ? "Governors" : "Public validators";
+          draft.addSentence(
+              who + " that voted " + ballot + ": " + String.join(", ", voters) + ".", events);
+        }
+      }
+    }
+    votes.clear();
+  }
+
+  private void onUpgradeStep(JournalRecord record) {
+    if (hasKind(record, "activated")) {
+      activated = Optional.of(record.id());
+    }
+    if (hasKind(record, "completed") || hasKind(record, "handed-over")) {
+      finished = Optional.of(record);
+    }
+    upgraded = decision.isPresent() || activated.isPresent() || upgraded;
+    blocked = hasKind(record, "blocked") ? Optional.of(record.id()) : Optional.empty();
+    draft.addSentence(record);
+  }
+
+  private void addClosingSentences() {
+    if (decision.isEmpty() || blocked.isPresent()) {
+      downtime.addPendingRestartSentences();
+    }
+    addPendingVoteSentences(); // a node that catches up may record them after the decision
+    if (decision.isEmpty() && activated.isPresent()) {
+      draft.addSentence(
+          "This node never executed the activation block. It relied on the upgrade certificate.",
+          activated.get());
+    } else if (decision.isEmpty()) {
+      proposal.ifPresent(
+          open ->
+              draft.addSentence(
+                  "No decision is recorded yet. Voting ends at height "
+                      + open.proposal().votingEndsHeight()
+                      + ", and the proposal is decided at height "
+                      + open.proposal().terms().activationHeight()
+                      + ".",
+                  draft.lastCitedEvent().orElseThrow()));
+    } else if (decision.get() instanceof RatifierEvent.ProposalClosed closed
+        && closed.status() == ProposalStatus.LAPSED) {
+      addLapseReason(closed);
+    }
+  }
+
+  /** Says where the operator can go on from a handover, or from staying. */
+  private void addAdvice() {
+    if (finished.filter(last -> hasKind(last, "handed-over")).isPresent()) {
+      draft.addSentence(
+          "The next build begins a new journal, and moves this one to archive/. Read it there with --home HOME/archive.",
+          finished.get().id());
+    } else if (decision.orElse(null) instanceof RatifierEvent.ProposalApproved
+        && !upgraded
+        && blocked.isEmpty()
+        && joined.isEmpty()
+        && own.filter(vote -> vote.ballot() == Ballot.YES).isEmpty()) {
+      draft.addSentence(
+          "To move to the new chains, run 'adn upgrade follow'; see docs/runbooks/left-behind.md.",
+          decidedAt.orElseThrow());
+    }
+  }
+
+  private void prependVerdict() {
+    String name = "Proposal " + id.brief();
+    if (decision.orElse(null) instanceof RatifierEvent.ProposalClosed closed) {
+      draft.prependSentence(
+          lenientFormat("%s ended as %s at height %s.", name, closed.status(), closed.height()),
+          decidedAt.orElseThrow());
+    } else if (decision.isPresent() || activated.isPresent()) {
+      draft.prependSentence(
+          name + " was approved. " + describeOwnUpgradeProgress(),
+          Stream.of(
+                  own.map(Vote::at),
+                  decidedAt.or(() -> activated),
+                  blocked,
+                  joined,
+                  finished.map(JournalRecord::id))
+              .flatMap(Optional::stream)
+              .toList());
+    } else {
+      draft
+          .lastCitedEvent()
+          .ifPresent(
+              last -> draft.prependSentence(name + " is not decided in this journal.", last));
+    }
+  }
+
+  private String describeOwnUpgradeProgress() {
+    if (finished.isPresent()) {
+      return hasKind(finished.get(), "completed")
+          ? "This node has completed the upgrade."
+          : "This node has handed its home over to the next build.";
+    }
+    if (blocked.isPresent()) {
+      return "This validator voted yes, but its upgrade is still blocked.";
+    }
+    if (upgraded) {
+      return "This node has begun the upgrade, and has not completed it.";
+    }
+    if (joined.isPresent()) {
+      return "This node has joined the new chains afterwards.";
+    }
+    return own.filter(vote -> vote.ballot() == Ballot.YES).isPresent()
+        ? "This validator voted yes, but no step of its upgrade is recorded yet."
+        : "This node stays on the source chain because "
+            + own.map(vote -> "it voted " + vote.ballot()).orElse("it cast no vote")
+            + ".";
+  }
+}

@@ -1,0 +1,153 @@
+package org.alphadelta.journal.inspect.read;
+
+import com.google.common.primitives.Longs;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.journal.Streams;
+import org.alphadelta.storage.disk.DiskFailure;
+import org.alphadelta.storage.disk.StoreDamage;
+import org.alphadelta.storage.leveldb.LevelEntries;
+import org.alphadelta.storage.leveldb.LevelLog;
+
+/**
+ * Reads the streams of an Akka Persistence journal directly from its files, one entry at a time. It
+ * bypasses LevelDB, which modifies a database on opening and stops at the first damage.
+ *
+ * @param numbers Akka's number for each stream name
+ * @param counters the highest sequence number stored for each stream
+ */
+public record JournalFiles(
+    Path directory, SortedMap<String, Integer> numbers, Map<String, Long> counters)
+    implements RecordSource {
+  public JournalFiles {
+    numbers = new TreeMap<>(numbers);
+    counters = Map.copyOf(counters);
+  }
+
+  /**
+   * Looks up the streams of a journal, without reading or checking their records. {@link
+   * StoppedJournal} is the reader that reports damage.
+   *
+   * @throws DiskFailure if a file cannot be read
+   */
+  public static JournalFiles open(Path directory) {
+    SortedMap<String, Integer> numbers = readStreamNumbers(directory);
+    Map<Bytes, byte[]> stored =
+        LevelEntries.readValues(
+            directory,
+            LevelLog.Content.OWN,
+            numbers.values().stream().map(number -> AkkaKey.encodeRecordKey(number, 0)).toList());
+    Map<String, Long> counters = new TreeMap<>();
+    numbers.forEach(
+        (name, number) -> {
+          byte[] counter = stored.get(Bytes.of(AkkaKey.encodeRecordKey(number, 0)));
+          if (counter != null && counter.length == Long.BYTES) {
+            counters.put(name, Longs.fromByteArray(counter));
+          }
+        });
+    numbers.keySet().retainAll(counters.keySet());
+    return new JournalFiles(directory, numbers, counters);
+  }
+
+  /** Reads Akka's number for each stream that this version knows. */
+  static SortedMap<String, Integer> readStreamNumbers(Path directory) {
+    SortedMap<String, Integer> numbers = new TreeMap<>();
+    LevelEntries.walk(
+        directory,
+        new LevelEntries.Range(
+            AkkaKey.encodeNameKey(AkkaKey.FIRST_STREAM), AkkaKey.encodeNameKey(Integer.MAX_VALUE)),
+        entry -> {
+          entry
+              .value()
+              .map(name -> new String(name, StandardCharsets.UTF_8))
+              .filter(
+                  name -> Streams.isKnown(name) && AkkaKey.isNameCounterOrRecordKey(entry.key()))
+              .ifPresent(name -> numbers.putIfAbsent(name, AkkaKey.of(entry.key()).mapping()));
+          return true;
+        });
+    return numbers;
+  }
+
+  @Override
+  public List<String> streams() {
+    return List.copyOf(numbers.keySet());
+  }
+
+  @Override
+  public OptionalLong storedSequenceCounter(String stream) {
+    Long counter = counters.get(stream);
+    return counter == null ? OptionalLong.empty() : OptionalLong.of(counter);
+  }
+
+  @Override
+  public void read(String stream, long from, Visitor visitor) {
+    Integer number = numbers.get(stream);
+    if (number != null) {
+      OneForEach records = new OneForEach(visitor);
+      try {
+        LevelEntries.walk(
+            directory,
+            new LevelEntries.Range(
+                AkkaKey.encodeRecordKey(number, from), AkkaKey.encodeRecordKey(number + 1, 0)),
+            records);
+      } catch (DiskFailure failure) {
+        // The stream ends here, and the file check reports the damage. This call only rethrows a
+        // permission error.
+        StoreDamage.of(failure);
+      }
+      records.flush();
+    }
+  }
+
+  /**
+   * Turns LevelDB entries into one journal entry per sequence number. The node never overwrites or
+   * deletes a record. If LevelDB holds two versions of a record, the record is therefore reported
+   * as unreadable.
+   */
+  private static final class OneForEach implements LevelEntries.Visitor {
+    private final Visitor visitor;
+    private Optional<StoredEntry> last = Optional.empty();
+
+    private OneForEach(Visitor visitor) {
+      this.visitor = visitor;
+    }
+
+    @Override
+    public boolean visit(LevelEntries.Entry found) {
+      Optional<StoredEntry> next = toStoredEntry(found);
+      if (next.isEmpty()) {
+        return true;
+      }
+      long sequence = next.get().sequence();
+      if (last.filter(entry -> entry.sequence() == sequence).isPresent()) {
+        last = Optional.of(new StoredEntry.Unreadable(sequence, "the record was overwritten"));
+        return true;
+      }
+      boolean more = last.isEmpty() || visitor.visit(last.get());
+      last = more ? next : Optional.empty();
+      return more;
+    }
+
+    private void flush() {
+      last.ifPresent(visitor::visit);
+    }
+
+    private static Optional<StoredEntry> toStoredEntry(LevelEntries.Entry found) {
+      if (found.key().length != AkkaKey.BYTES) {
+        return Optional.empty(); // not an Akka key; reported as damage elsewhere
+      }
+      AkkaKey key = AkkaKey.of(found.key());
+      return Optional.of(
+          key.kind() == AkkaKey.Kind.RECORD && found.value().isPresent()
+              ? StoredEntry.of(key.sequence(), found.value().get())
+              : new StoredEntry.Unreadable(key.sequence(), "the record is marked as deleted"));
+    }
+  }
+}

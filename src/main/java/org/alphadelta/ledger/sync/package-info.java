@@ -1,9 +1,0 @@
-/**
- * Catching up with a chain: scheduling block requests to peers, and verifying snapshots.
- *
- * <p>Read {@link org.alphadelta.ledger.sync.BlockSync} first.
- */
-@NullMarked
-package org.alphadelta.ledger.sync;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,354 @@
+package org.alphadelta.node.api.admin;
+
+import static org.alphadelta.node.api.admin.AdminRoute.change;
+import static org.alphadelta.node.api.admin.AdminRoute.readOnly;
+import static org.alphadelta.node.api.http.RouteTable.await;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.log.LogLevels;
+import org.alphadelta.journal.JournalRecord;
+import org.alphadelta.node.api.http.Answer;
+import org.alphadelta.node.api.http.Call;
+import org.alphadelta.node.api.http.Forwarding;
+import org.alphadelta.node.api.http.HttpOperation;
+import org.alphadelta.node.api.http.Problem;
+import org.alphadelta.node.api.http.Status;
+import org.alphadelta.node.api.json.AccessApi.Scope;
+import org.alphadelta.node.api.json.JournalApi.RecordsJson;
+import org.alphadelta.node.api.json.JournalApi.StreamsJson;
+import org.alphadelta.node.api.json.Json;
+import org.alphadelta.node.api.json.NodeApi.PeersJson;
+import org.alphadelta.node.api.json.NodeApi.StatusJson;
+import org.alphadelta.node.api.json.RequestApi.AcceptedJson;
+import org.alphadelta.node.api.json.RequestApi.ProposalRequestJson;
+import org.alphadelta.node.api.json.RequestApi.RecordedVoteJson;
+import org.alphadelta.node.api.json.RequestApi.TransferRequestJson;
+import org.alphadelta.node.api.json.RequestApi.VoteRequestJson;
+import org.alphadelta.node.api.routes.ChainRoutes;
+import org.alphadelta.node.api.routes.JournalPage;
+import org.alphadelta.node.api.routes.NodeClient;
+import org.alphadelta.node.api.routes.NodeResponses;
+import org.alphadelta.node.chain.ledger.LedgerView;
+import org.alphadelta.node.cluster.machine.HolderPort;
+import org.alphadelta.node.root.NodePort;
+import org.alphadelta.node.root.PairSelector;
+import org.alphadelta.node.runtime.CommandResult;
+import org.alphadelta.node.runtime.RequestDeadline;
+import org.alphadelta.protocol.genesis.GenesisParameters;
+import org.alphadelta.protocol.genesis.UpgradeCertificate;
+import org.alphadelta.protocol.governance.ProposalTerms;
+import org.alphadelta.protocol.ledger.transaction.Draft;
+import org.alphadelta.protocol.ledger.transaction.Payload;
+import org.alphadelta.protocol.ledger.transaction.Payload.TransferPublic;
+
+/**
+ * The routes of the admin port, through which the operator makes the node sign transactions with
+ * its validator key. Each route belongs either to the validator or to this machine.
+ *
+ * @param holder present in a cluster, where it takes all requests for the validator
+ */
+public record AdminRoutes(NodePort node, Optional<HolderPort> holder, AccessRoutes access) {
+
+  private static final HttpOperation.Body SMALL =
+      new HttpOperation.Body(List.of(Answer.JSON), 4 * 1024);
+  private static final HttpOperation.Body TERMS =
+      new HttpOperation.Body(List.of(Answer.JSON), ChainRoutes.BROADCAST_BYTES);
+  private static final HttpOperation.Body PARAMETERS =
+      new HttpOperation.Body(List.of(ChainRoutes.BINARY), GenesisParameters.MAX_FILE_BYTES);
+
+  private static final HttpOperation.Body CERTIFICATE =
+      new HttpOperation.Body(List.of(ChainRoutes.BINARY), UpgradeCertificate.MAX_BYTES);
+
+  /** Returns the operations of this machine's port, which journal in this machine's journal. */
+  public List<HttpOperation> endpoints() {
+    List<AdminRoute> routes = new ArrayList<>(validatorRoutes());
+    holder.ifPresent(to -> routes.replaceAll(route -> withForwarding(to, route)));
+    routes.addAll(machineRoutes());
+    routes.addAll(new LogRoutes(LogLevels.ofProcess()).routes());
+    routes.addAll(access.routes());
+    AdminDoor door =
+        new AdminDoor(events -> node.appendAudit(events, false), access.tokens().refusals());
+    List<HttpOperation> all = new ArrayList<>(Json.mapList(routes, door::toGuardedOperation));
+    all.add(OpenApi.adminEndpoint(List.copyOf(all), door));
+    return all;
+  }
+
+  /** Returns the operations of a cluster's holder, which journal in the validator's journal. */
+  public List<HttpOperation> holderEndpoints() {
+    AdminDoor door = new AdminDoor(events -> node.appendAudit(events, true), new ScopeRefusals());
+    return Json.mapList(validatorRoutes(), door::toGuardedOperation);
+  }
+
+  private static AdminRoute withForwarding(HolderPort to, AdminRoute route) {
+    return switch (route) {
+      case AdminRoute.Query query ->
+          new AdminRoute.Query(
+              query.scope(),
+              query.operation().withHandler(call -> Forwarding.forwardToHolder(to, call)));
+      case AdminRoute.Change change ->
+          new AdminRoute.Change(
+              change.scope(),
+              change.operation(),
+              call -> {
+                AdminRoute.Parsed here = change.parser().apply(call);
+                return new AdminRoute.Parsed(here.command(), () -> forward(to, here, call));
+              });
+    };
+  }
+
+  /** A parameter file also stays here, so that its only copy is not lost with the holder. */
+  private static Answer forward(HolderPort to, AdminRoute.Parsed here, Call call) {
+    if (here.command() instanceof AdminCommand.PinParameters) {
+      Answer stored = here.action().get();
+      if (stored.status() != Status.ACCEPTED) {
+        return stored;
+      }
+    }
+    return Forwarding.forwardToHolder(to, call);
+  }
+
+  /** Returns the routes that need the validator's keys or state. They run on this node. */
+  private List<AdminRoute> validatorRoutes() {
+    List<AdminRoute> routes =
+        List.of(
+            change(
+                Scope.GOVERN,
+                AdminRoute.post("/votes", "Vote on a proposal", SMALL)
+                    .withOperationId("castVote", RecordedVoteJson.class)
+                    .withRequestType(VoteRequestJson.class),
+                AdminRoutes::parseVote,
+                this::castVote),
+            change(
+                Scope.GOVERN,
+                post("submitProposal", "/proposals", "Submit a proposal", TERMS)
+                    .withRequestType(ProposalRequestJson.class),
+                AdminRoutes::parseProposal,
+                (proposal, deadline) ->
+                    signAndSubmit(new Payload.SubmitProposal(proposal.terms()), deadline)),
+            change(
+                Scope.GOVERN,
+                post(
+                    "withdrawProposal",
+                    "/proposals/{proposal}/withdraw",
+                    "Withdraw this validator's proposal",
+                    HttpOperation.Body.NONE),
+                call -> new AdminCommand.WithdrawProposal(call.pathHash("proposal")),
+                (withdrawal, deadline) ->
+                    signAndSubmit(new Payload.WithdrawProposal(withdrawal.id()), deadline)),
+            change(
+                Scope.PAY,
+                post("transfer", "/transfers", "Transfer credits", SMALL)
+                    .withRequestType(TransferRequestJson.class),
+                this::parseTransfer,
+                this::signAndSubmitTransfer),
+            change(
+                Scope.GOVERN,
+                post(
+                    "pinParameters",
+                    "/parameters",
+                    "Store a parameter file and serve it to peers",
+                    PARAMETERS),
+                call -> new AdminCommand.PinParameters(call.body()),
+                (pin, deadline) -> awaitResponse(node.pinParameters(pin.content(), deadline))),
+            change(
+                Scope.OPERATE,
+                post(
+                    "retryUpgrade",
+                    "/upgrades/retry",
+                    "Retry a blocked upgrade",
+                    HttpOperation.Body.NONE),
+                call -> new AdminCommand.RetryUpgrade(),
+                (retry, deadline) -> awaitResponse(node.retryUpgrade(deadline))),
+            // Like a Yes, this makes the validator leave its chain.
+            change(
+                Scope.GOVERN,
+                post(
+                        "followUpgrade",
+                        "/upgrades/follow",
+                        "Follow the upgrade that a certificate proves, without a Yes",
+                        CERTIFICATE)
+                    .withQuery(
+                        "skip_closing",
+                        "If true, the node leaves the source Delta without its closing block."),
+                AdminRoutes::parseFollow,
+                (follow, deadline) ->
+                    awaitResponse(
+                        node.followUpgrade(follow.certificate(), follow.skipsClosing(), deadline))),
+            readOnly(
+                HttpOperation.get(
+                        "/v1/admin/holder/status",
+                        "Get the status of the machine that signs",
+                        this::serveStatus)
+                    .withOperationId("getHolderStatus", StatusJson.class)));
+    return Stream.concat(
+            routes.stream(), new ValidatorAdminRoutes(new NodeClient(node)).routes().stream())
+        .toList();
+  }
+
+  private List<AdminRoute> machineRoutes() {
+    return List.of(
+        readOnly(
+            HttpOperation.get("/v1/admin/status", "Get the node's status", this::serveStatus)
+                .withOperationId("getAdminStatus", StatusJson.class)),
+        readOnly(
+            HttpOperation.get(
+                    "/v1/admin/peers", "List the peers with their addresses", this::servePeers)
+                .withOperationId("listAdminPeers", PeersJson.class)),
+        readOnly(
+            HttpOperation.get(
+                    "/v1/admin/journal/streams", "List the journal's streams", this::serveStreams)
+                .withOperationId("listAdminStreams", StreamsJson.class)),
+        readOnly(
+            JournalPage.withPagingQueries(
+                    HttpOperation.get(
+                        "/v1/admin/journal/streams/{stream}/records",
+                        "List a stream's records as canonical bytes, for verification",
+                        this::serveRecords))
+                .withOperationId("listRecords", RecordsJson.class)));
+  }
+
+  private static HttpOperation post(
+      String id, String path, String summary, HttpOperation.Body body) {
+    return AdminRoute.post(path, summary, body).withOperationId(id, AcceptedJson.class);
+  }
+
+  private static AdminCommand.CastVote parseVote(Call call) {
+    VoteRequestJson vote = call.parseBody(VoteRequestJson.class);
+    return new AdminCommand.CastVote(vote.proposal(), vote.ballot());
+  }
+
+  private static AdminCommand.SubmitProposal parseProposal(Call call) {
+    Bytes bytes = call.parseBody(ProposalRequestJson.class).terms();
+    return new AdminCommand.SubmitProposal(
+        ChainRoutes.requireDecoded(ProposalTerms.CODEC.decode(bytes)));
+  }
+
+  private static AdminCommand.FollowUpgrade parseFollow(Call call) {
+    return new AdminCommand.FollowUpgrade(
+        ChainRoutes.requireDecoded(UpgradeCertificate.CODEC.decode(call.body())),
+        call.queryFlag("skip_closing"));
+  }
+
+  private AdminCommand.Transfer parseTransfer(Call call) {
+    TransferRequestJson transfer = call.parseBody(TransferRequestJson.class);
+    Optional<PublicKey> sender =
+        transfer.from().map(text -> Call.parseKey("from", node.network(), text));
+    Optional<Long> sequence =
+        transfer.sequence().map(number -> requireAtLeast(0, "sequence", number));
+    TransferPublic terms = parsePayload(transfer);
+    return new AdminCommand.Transfer(
+        transfer.chain(),
+        new Address(node.network(), terms.recipient()),
+        terms,
+        transfer.maxFee().isPresent(),
+        sender,
+        sequence,
+        transfer.genesisHash());
+  }
+
+  private Answer castVote(AdminCommand.CastVote vote, RequestDeadline deadline) {
+    CommandResult result = await(node.castVote(vote.id(), vote.ballot(), deadline));
+    Optional<Address> voter =
+        node.keys().map(own -> new Address(node.network(), own.current().publicKey()));
+    return switch (result) {
+      case CommandResult.Accepted(Hash id) ->
+          Answer.accepted(new RecordedVoteJson(Optional.of(id), voter, Optional.empty()));
+      case CommandResult.Recorded(Optional<String> waitsFor) ->
+          Answer.accepted(new RecordedVoteJson(Optional.empty(), voter, waitsFor));
+      case CommandResult.Refused refused -> ChainRoutes.toResponse(refused, any -> false);
+    };
+  }
+
+  private Answer signAndSubmit(Payload payload, RequestDeadline deadline) {
+    return awaitResponse(node.signAndSubmit(ChainKind.ALPHA, Draft.of(payload), deadline));
+  }
+
+  private static Answer awaitResponse(CompletionStage<CommandResult> result) {
+    return ChainRoutes.toResponse(await(result), any -> false);
+  }
+
+  private Answer signAndSubmitTransfer(AdminCommand.Transfer transfer, RequestDeadline deadline) {
+    TransferPublic terms = transfer.terms();
+    TransferPublic priced =
+        transfer.hasMaxFee()
+            ? terms
+            : await(node.view(PairSelector.RUNNING, transfer.chain()))
+                .map(view -> terms.withMaxFee(fee(terms, view)))
+                .orElse(terms);
+    Draft draft = new Draft(transfer.genesis(), transfer.sender(), transfer.sequence(), priced);
+    return ChainRoutes.toResponse(
+        await(node.signAndSubmit(transfer.chain(), draft, deadline)),
+        id -> isTransactionAfterSplit(transfer.chain(), id));
+  }
+
+  private static long fee(TransferPublic transfer, LedgerView view) {
+    return transfer.fee(
+        view.parameters(), view.state().findAccount(transfer.recipient()).isEmpty());
+  }
+
+  /** Asks no actor, because the answer to an accepted transfer must not fail. */
+  private boolean isTransactionAfterSplit(ChainKind kind, Hash id) {
+    return node.feed().chains().reversed().stream()
+        .filter(chain -> chain.wasCurrent() && chain.view().chain().kind() == kind)
+        .limit(1)
+        .anyMatch(chain -> chain.view().wasNotIncludedBySplit(id));
+  }
+
+  private TransferPublic parsePayload(TransferRequestJson transfer) {
+    long amount = requireAtLeast(1, "amount", transfer.amount());
+    PublicKey recipient = Call.parseKey("to", node.network(), transfer.to());
+    Bytes memo = transfer.memo().orElse(Bytes.EMPTY);
+    if (memo.length() > TransferPublic.MAX_MEMO_BYTES) {
+      throw Problem.malformed(
+              "memo",
+              memo.length() + " bytes",
+              "at most " + TransferPublic.MAX_MEMO_BYTES + " bytes")
+          .toException();
+    }
+    Bytes nonce = transfer.nonce().orElse(Bytes.EMPTY);
+    boolean idempotent = transfer.idempotent().orElse(false);
+    if ((idempotent || !nonce.isEmpty()) && nonce.length() != TransferPublic.NONCE_BYTES) {
+      throw Problem.malformed(
+              "nonce", nonce.length() + " bytes", TransferPublic.NONCE_BYTES + " bytes")
+          .toException();
+    }
+    long lastValidHeight =
+        requireAtLeast(0, "last_valid_height", transfer.lastValidHeight().orElse(0L));
+    long maxFee = requireAtLeast(0, "max_fee", transfer.maxFee().orElse(0L));
+    return new TransferPublic(recipient, amount, memo, nonce, lastValidHeight, idempotent, maxFee);
+  }
+
+  private static long requireAtLeast(long least, String name, long value) {
+    return Call.parseNumber(name, Long.toString(value), least, Long.MAX_VALUE);
+  }
+
+  private Answer serveStatus(Call call) {
+    return Answer.ok(NodeResponses.adminStatus(await(node.status())));
+  }
+
+  private Answer servePeers(Call call) {
+    return Answer.ok(NodeResponses.peersWithAddresses(await(node.status())));
+  }
+
+  private Answer serveStreams(Call call) {
+    return Answer.ok(StreamsJson.of(await(node.journal().readStreams())));
+  }
+
+  private Answer serveRecords(Call call) {
+    JournalPage page = JournalPage.read(node, call);
+    return Answer.ok(
+        new RecordsJson(
+            page.stream(),
+            page.nextSequence(),
+            Json.mapList(page.records(), JournalRecord::canonical)));
+  }
+}

@@ -1,0 +1,45 @@
+package org.alphadelta.node.api.journal;
+
+import java.util.List;
+import java.util.SortedMap;
+import org.alphadelta.journal.EventCodecs;
+import org.alphadelta.journal.inspect.explain.BlockTimes;
+import org.alphadelta.journal.inspect.read.RecordSource;
+import org.alphadelta.journal.inspect.read.VerificationReport;
+
+/** A journal that is served over HTTP. Its methods may block, and must be thread-safe. */
+public interface ServedJournal {
+  /** Returns whether this process is the node that writes the journal. */
+  boolean isLive();
+
+  /** Returns whether this process is a machine of a cluster. */
+  default boolean isClusterJournal() {
+    return false;
+  }
+
+  /** Returns the last sequence number of each stream, without reading any record. */
+  SortedMap<String, Long> lastSequences();
+
+  /** Returns the records, at least up to the present {@link #lastSequences}. */
+  RecordSource records();
+
+  /** Returns codecs that name validators by their addresses. */
+  EventCodecs codecs();
+
+  /** Verifies {@code records}, which is a view of {@link #records}. */
+  VerificationReport verify(RecordSource records);
+
+  /** Returns whether {@link #verify} also checks the other files of the home. */
+  default boolean verifiesHome() {
+    return false;
+  }
+
+  /** Returns one sentence for each problem that was found when the journal was opened. */
+  default List<String> problems() {
+    return List.of();
+  }
+
+  default BlockTimes blockTimes() {
+    return BlockTimes.UNKNOWN;
+  }
+}

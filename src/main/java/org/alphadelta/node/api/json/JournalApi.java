@@ -1,0 +1,81 @@
+package org.alphadelta.node.api.json;
+
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_ABSENT;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
+import org.alphadelta.journal.JournalUnavailable;
+import org.alphadelta.journal.Streams;
+import org.alphadelta.node.api.json.Json.Numeric;
+
+/** The JSON records for a node's event journal and its streams. */
+public interface JournalApi {
+  /** Clients of 0.2.0 hash each name in {@code streams} as it is, so it has no machine's stream. */
+  record StreamsJson(
+      List<String> streams,
+      @JsonPropertyDescription("The own streams of a cluster's machines, such as `node@m1`.")
+          @JsonInclude(NON_ABSENT)
+          Optional<List<String>> machineStreams,
+      @JsonPropertyDescription(
+              "Says which streams could not be read. Absent if the lists are complete.")
+          @JsonInclude(NON_ABSENT)
+          Optional<String> lacking) {
+    public static StreamsJson of(List<String> names) {
+      return new StreamsJson(
+          names.stream().filter(name -> !Streams.isOfMachine(name)).toList(),
+          Optional.of(names.stream().filter(Streams::isOfMachine).toList())
+              .filter(some -> !some.isEmpty()),
+          Streams.areAllMachineStreams(names)
+              ? Optional.of(JournalUnavailable.LACKING)
+              : Optional.empty());
+    }
+  }
+
+  /**
+   * A page of journal events. To get the following page, pass the value of {@code next} as the
+   * query parameter {@code from}.
+   */
+  record EventsJson(String stream, long next, List<EventJson> events) {}
+
+  /** A page of canonically encoded journal records, for clients that verify the hash chain. */
+  record RecordsJson(String stream, long next, List<Bytes> records) {}
+
+  /** A journal record with a description for the operator. */
+  record EventJson(
+      @JsonPropertyDescription("The record's number in its stream, from 1.") long sequence,
+      @JsonPropertyDescription("The kind and version of the event.") String manifest,
+      @JsonPropertyDescription("The record's stored time, which its hash covers.") @Numeric
+          long timeMillis,
+      @JsonPropertyDescription("When the event happened. Nodes up to 0.3.0 omit it.")
+          @JsonInclude(NON_ABSENT)
+          @Numeric
+          Optional<Long> occurredMillis,
+      @JsonPropertyDescription("The link of the record before it.") Hash previous,
+      @JsonPropertyDescription("The record's hash.") Hash link,
+      @JsonPropertyDescription("The event's canonical bytes.") Bytes payload,
+      @JsonPropertyDescription("The proposal, upgrade or joining that it is about.")
+          @JsonInclude(NON_ABSENT)
+          Optional<String> correlation,
+      @JsonPropertyDescription("The record that has caused it, without a machine's name.")
+          @JsonInclude(NON_ABSENT)
+          Optional<String> cause,
+      @JsonPropertyDescription("`known`, `unknown` or `malformed`: whether it decodes.")
+          String reading,
+      @JsonPropertyDescription("The event in words, which may change.") String sentence,
+      @JsonPropertyDescription("Its stream. Only server-sent events have this field.")
+          @JsonInclude(NON_ABSENT)
+          Optional<String> stream) {}
+
+  record StreamStatesJson(List<StreamStateJson> streams) {}
+
+  /**
+   * The current end of one journal stream. {@code sequence} and {@code link} are the number and
+   * hash of the stream's latest record. {@code stateHash} is the hash of the state that results
+   * from replaying the stream up to that record.
+   */
+  record StreamStateJson(String stream, long sequence, Hash link, Hash stateHash) {}
+}

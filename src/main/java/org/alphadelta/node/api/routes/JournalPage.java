@@ -1,0 +1,76 @@
+package org.alphadelta.node.api.routes;
+
+import static com.google.common.base.Strings.lenientFormat;
+import static org.alphadelta.node.api.http.RouteTable.await;
+
+import java.util.List;
+import org.alphadelta.journal.JournalRecord;
+import org.alphadelta.journal.JournalUnavailable;
+import org.alphadelta.journal.Streams;
+import org.alphadelta.node.api.http.Call;
+import org.alphadelta.node.api.http.HttpOperation;
+import org.alphadelta.node.root.NodePort;
+
+/** A page of records of one journal stream. */
+public record JournalPage(String stream, long from, List<JournalRecord> records) {
+  private static final int DEFAULT_RECORDS = 100;
+
+  /** The maximum number of records in a page. */
+  private static final int MAX_RECORDS = 1_000;
+
+  /**
+   * A page of journal records ends early once its payloads reach this many bytes. The client
+   * requests the remaining records as the next page.
+   */
+  private static final long MAX_BYTES = 1024 * 1024;
+
+  public JournalPage {
+    records = List.copyOf(records);
+  }
+
+  /** Adds the paging query parameters, which {@link #read} parses, to a route. */
+  public static HttpOperation withPagingQueries(HttpOperation operation) {
+    return operation
+        .withQuery("from", "The first sequence number to return. Default: 1.")
+        .withQuery(
+            "limit",
+            lenientFormat(
+                "The maximum number of records, up to %s. Default: %s.",
+                MAX_RECORDS, DEFAULT_RECORDS));
+  }
+
+  /** Reads the requested page. Fails with a 404 problem if the stream does not exist. */
+  public static JournalPage read(NodePort node, Call call) {
+    String stream = call.pathParam("stream");
+    long from = call.queryNumber("from", 1, 1, Long.MAX_VALUE);
+    int limit = (int) call.queryNumber("limit", DEFAULT_RECORDS, 1, MAX_RECORDS);
+    List<String> streams = await(node.journal().readStreams());
+    if (!streams.contains(stream)) {
+      if (Streams.areAllMachineStreams(streams)) {
+        throw new JournalUnavailable();
+      }
+      throw NodeClient.notFoundError("stream", stream, "one of " + String.join(", ", streams));
+    }
+    return new JournalPage(
+        stream, from, truncateToMaxBytes(await(node.journal().readRecords(stream, from, limit))));
+  }
+
+  /** Returns as many leading records as stay within {@link #MAX_BYTES}, but at least one. */
+  private static List<JournalRecord> truncateToMaxBytes(List<JournalRecord> records) {
+    long bytes = 0;
+    int count = 0;
+    for (JournalRecord record : records) {
+      bytes += record.payload().length();
+      if (count > 0 && bytes > MAX_BYTES) {
+        break;
+      }
+      count++;
+    }
+    return records.subList(0, count);
+  }
+
+  /** Returns the sequence number at which the following page starts. */
+  public long nextSequence() {
+    return records.isEmpty() ? from : records.getLast().sequence() + 1;
+  }
+}

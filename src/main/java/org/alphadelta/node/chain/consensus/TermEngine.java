@@ -1,0 +1,393 @@
+package org.alphadelta.node.chain.consensus;
+
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.javadsl.ActorContext;
+import akka.actor.typed.javadsl.TimerScheduler;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.log.LogCode;
+import org.alphadelta.node.chain.ChainSettings;
+import org.alphadelta.node.chain.consensus.Consensus.Answered;
+import org.alphadelta.node.chain.consensus.Consensus.Blocks;
+import org.alphadelta.node.chain.consensus.Consensus.Bodies;
+import org.alphadelta.node.chain.consensus.Consensus.Command;
+import org.alphadelta.node.chain.consensus.Consensus.Elapsed;
+import org.alphadelta.node.chain.consensus.Consensus.EvidenceFound;
+import org.alphadelta.node.chain.consensus.Consensus.Gathered;
+import org.alphadelta.node.chain.consensus.Consensus.Marked;
+import org.alphadelta.node.chain.consensus.Consensus.Matched;
+import org.alphadelta.node.chain.consensus.Consensus.Membership;
+import org.alphadelta.node.chain.consensus.Consensus.Notification;
+import org.alphadelta.node.chain.consensus.Consensus.OwnSeen;
+import org.alphadelta.node.chain.consensus.Consensus.Progress;
+import org.alphadelta.node.chain.consensus.Consensus.SafetyStop;
+import org.alphadelta.node.chain.consensus.Consensus.Settled;
+import org.alphadelta.node.chain.consensus.Consensus.Setup;
+import org.alphadelta.node.chain.consensus.Consensus.SignerDue;
+import org.alphadelta.node.chain.consensus.Consensus.Start;
+import org.alphadelta.node.chain.consensus.Consensus.StopAfter;
+import org.alphadelta.node.chain.ledger.ChainLedger;
+import org.alphadelta.node.chain.mempool.Mempool;
+import org.alphadelta.node.metrics.ChainMetrics;
+import org.alphadelta.node.metrics.RoundTimer;
+import org.alphadelta.node.metrics.SignatureTally;
+import org.alphadelta.node.p2p.PeerConnection;
+import org.alphadelta.protocol.consensus.engine.Effect;
+import org.alphadelta.protocol.consensus.engine.Engine;
+import org.alphadelta.protocol.consensus.engine.EngineInput;
+import org.alphadelta.protocol.consensus.engine.PeerIdentity;
+import org.alphadelta.protocol.consensus.message.ConsensusMessage;
+import org.alphadelta.protocol.consensus.message.OwnMessage;
+import org.alphadelta.protocol.consensus.message.SignedVote;
+import org.alphadelta.protocol.consensus.round.Timeout;
+import org.alphadelta.protocol.consensus.round.TimeoutKind;
+import org.alphadelta.protocol.consensus.signing.VoteGaps;
+import org.alphadelta.protocol.ledger.BlockExecutor;
+import org.alphadelta.protocol.ledger.block.Block;
+import org.alphadelta.protocol.ledger.pool.CompactBlock;
+import org.alphadelta.protocol.ledger.pool.PartialBlock;
+import org.alphadelta.protocol.wire.CompactMessage;
+import org.alphadelta.protocol.wire.GoodbyeReason;
+import org.alphadelta.protocol.wire.PeerMessage;
+import org.alphadelta.signer.ChainChannel;
+
+/**
+ * One term's {@link Engine} for a chain, with all that must not outlive the term. It feeds peer
+ * messages, timeouts and validation results to the engine, and performs its effects. It runs inside
+ * {@link Consensus}.
+ */
+final class TermEngine {
+  private final ChainKind kind;
+  private final Engine engine;
+  private final Optional<ChainChannel> signer;
+  private final Blocks blocks;
+  private final Bodies bodies;
+  private final BlockRebuilder rebuilder = new BlockRebuilder(new Rebuilding());
+  private final SignatureTally signatures;
+  private final RoundTimer rounds;
+  private final ActorRef<Notification> pair;
+  private final TimerScheduler<Command> timers;
+  private final ConsensusPeers peers;
+  private final ActorRef<Mempool.Gathered> gathered;
+  private final ActorRef<ChainLedger.Answer> answers;
+  private final ActorRef<Mempool.Matched> matched;
+  private final Runnable closeFiles;
+  private long firstHeight;
+  private long working;
+
+  /** Whether this is Alpha on a cluster's holder, and no vote has been possible yet. */
+  private boolean takingOver;
+
+  /** The committee of the height {@link #working}. */
+  private Committee committee = Committee.EMPTY;
+
+  TermEngine(
+      ActorContext<Command> context,
+      TimerScheduler<Command> timers,
+      Setup setup,
+      ConsensusPeers peers,
+      ActorRef<Notification> pair) {
+    this.closeFiles = setup.closeFiles();
+    this.engine = setup.engine();
+    this.signer = setup.signer();
+    this.kind = engine.chain().kind();
+    this.blocks = setup.blocks();
+    this.bodies = setup.bodies();
+    this.peers = peers;
+    this.signatures = setup.signatures();
+    this.rounds = setup.rounds();
+    this.takingOver = setup.holdsSeat() && kind == ChainKind.ALPHA;
+    this.pair = pair;
+    this.timers = timers;
+    this.gathered = context.messageAdapter(Mempool.Gathered.class, Gathered::new);
+    this.matched = context.messageAdapter(Mempool.Matched.class, Matched::new);
+    this.answers = context.messageAdapter(ChainLedger.Answer.class, Answered::new);
+    ActorRef<Command> self = context.getSelf();
+    signer.ifPresent(channel -> channel.setReplyListener(() -> self.tell(new SignerDue())));
+    engine.setOwnMessageSender(this::perform);
+  }
+
+  void handle(Consensus.Input input) {
+    switch (input) {
+      case Start start -> startHeight(start);
+      case StopAfter stop -> runEngine(new EngineInput.StopAfter(stop.height()));
+      case OwnSeen seen -> runEngine(new EngineInput.SeeOwn(seen.vote()));
+      case Settled settled -> onHeightCommitted(settled.height());
+      case Gathered(Mempool.Gathered(long height, int round, var candidates, var recent)) -> {
+        bodies.sender().setAttachedTransactions(recent);
+        blocks.ledger().tell(new ChainLedger.Build(height, round, candidates, answers));
+      }
+      case Matched(Mempool.Matched(PartialBlock block)) -> rebuilder.onMempoolMatched(block);
+      case Answered(ChainLedger.Answer answer) -> onLedgerAnswer(answer);
+      case Membership membership -> runEngine(membership.keys());
+      case SignerDue due -> runEngine(new EngineInput.AskSigner());
+      case Elapsed elapsed -> runEngine(new EngineInput.Elapse(elapsed.timeout()));
+    }
+  }
+
+  void close() {
+    signer.ifPresent(
+        channel -> channel.setReplyListener(() -> {})); // the channel outlives the term
+    closeFiles.run();
+  }
+
+  Progress sampleProgress(Set<PublicKey> validators) {
+    signatures.tick();
+    int round = engine.view().map(v -> v.round().orElse(v.exchanging() ? -1 : 0)).orElse(0);
+    return new Progress(
+        round,
+        validators,
+        engine.awaitedVoters(),
+        signatures.lastOwnVoteHeight(),
+        signatures.takeVoters());
+  }
+
+  private void startHeight(Start start) {
+    if (start.height() > working) {
+      firstHeight = working == 0 ? start.height() : firstHeight;
+      working = start.height();
+      committee = start.committee();
+      bodies.sender().onHeightEnded();
+      bodies.held().startHeight(working);
+      rebuilder.startHeight(working);
+      signatures.onHeightStarted(working, start.committee());
+      runEngine(
+          new EngineInput.StartHeight(
+              start.height(), start.committee(), blocks.heights().nowMillis()));
+    }
+  }
+
+  private void onLedgerAnswer(ChainLedger.Answer answer) {
+    switch (answer) {
+      case ChainLedger.Built built -> {
+        bodies.held().add(built.block(), built.body());
+        runEngine(
+            new EngineInput.ValueBuilt(
+                built.height(), built.round(), built.block().hash(), built.body()));
+      }
+      case ChainLedger.Validated validated -> onBlockValidated(validated);
+    }
+  }
+
+  private void onBlockValidated(ChainLedger.Validated validated) {
+    validated
+        .refusal()
+        .ifPresent(
+            reason ->
+                LogCode.CHAIN_BLOCK_REJECTED.log(
+                    "{} at height {}: rejected the proposed block {}: {}",
+                    kind,
+                    validated.height(),
+                    validated.id().brief(),
+                    reason.sentence()));
+    runEngine(
+        new EngineInput.ValueValidated(validated.height(), validated.id(), validated.refusal()));
+  }
+
+  private void onHeightCommitted(long height) {
+    engine.voteGaps().ifPresent(gaps -> gaps.onHeightFinished(height));
+    if (working > 0 && height >= working) {
+      signatures.onBlockExecuted(working);
+      runEngine(new EngineInput.HeightSynced(height));
+    }
+  }
+
+  void onEvent(PeerConnection.Event event) {
+    PeerConnection connection = event.connection();
+    switch (event) {
+      case PeerConnection.Opened opened ->
+          runEngine(new EngineInput.MeetPeer(toPeerIdentity(connection)));
+      case PeerConnection.Closed closed -> runEngine(new EngineInput.ForgetPeer(connection.name()));
+      case PeerConnection.Received received -> {
+        if (received.message() instanceof PeerMessage.ConsensusFrame frame) {
+          connection.memberKeys().forEach(sender -> signatures.onMessage(sender, frame.message()));
+          runEngine(new EngineInput.Receive(toPeerIdentity(connection), frame.message()));
+        } else if (received.message() instanceof CompactMessage message) {
+          onCompact(connection, message);
+        }
+      }
+    }
+  }
+
+  private void onCompact(PeerConnection from, CompactMessage message) {
+    List<PublicKey> keys = from.memberKeys();
+    if (keys.isEmpty()) {
+      return;
+    }
+    switch (message) {
+      case CompactMessage.CompactBody body -> rebuilder.onCompactBlock(keys, body.block());
+      case CompactMessage.MissingRequest request ->
+          from.send(
+              request.answer(
+                  bodies.held().serveTransactionsOnce(request.value(), keys.getFirst())));
+      case CompactMessage.MissingResponse response ->
+          rebuilder.onMissingTransactions(keys, response.value(), response.transactions());
+    }
+  }
+
+  private final class Rebuilding implements BlockRebuilder.Output {
+    private static final PeerIdentity NO_PEER = new PeerIdentity("mempool", Optional.empty());
+
+    @Override
+    public List<PublicKey> dueProposers(long height) {
+      return engine.upcomingProposers(height);
+    }
+
+    @Override
+    public boolean lacksBody(Hash value) {
+      return engine.needsBody(value);
+    }
+
+    @Override
+    public void matchAgainstMempool(CompactBlock compact) {
+      blocks.mempool().tell(new Mempool.Match(compact, matched));
+    }
+
+    @Override
+    public void requestMissingTransactions(PublicKey holder, PartialBlock block) {
+      PeerConnection.broadcast(
+          peers.reserveMemoryAndFindConnections(holder),
+          CompactMessage.MissingRequest.of(kind, block));
+    }
+
+    @Override
+    public void requestFullBlock(PublicKey holder, Hash value) {
+      peers.send(
+          peers.reserveMemoryAndFindConnections(holder),
+          new ConsensusMessage.ValueRequest(working, value));
+    }
+
+    @Override
+    public void onBlockRebuilt(Block block) {
+      if (!engine.needsBody(block.hash())) {
+        return;
+      }
+      Bytes body = block.canonical();
+      bodies.held().add(block, body);
+      runEngine(
+          new EngineInput.Receive(
+              NO_PEER, new ConsensusMessage.ValueResponse(working, block.hash(), body)));
+    }
+
+    @Override
+    public void recordRebuildMetric(ChainMetrics.Rebuild result) {
+      bodies.metrics().recordCompactBlockRebuild(kind, result);
+    }
+  }
+
+  /** Names a peer by the key that it has at the current height, if it has one there. */
+  private PeerIdentity toPeerIdentity(PeerConnection connection) {
+    return new PeerIdentity(
+        connection.name(),
+        connection
+            .keyIn(committee)
+            .or(connection::firstMemberKey)
+            .or(connection.standing()::departedKey));
+  }
+
+  private void runEngine(EngineInput input) {
+    List<Effect> effects = engine.handle(input);
+    engine
+        .voteGaps()
+        .ifPresent(this::reportVoteGaps); // before a safety stop, which withdraws a gap
+    effects.forEach(this::perform);
+    engine.view().ifPresent(this::onEngineView);
+    if (engine.awaitsSigner() && !timers.isTimerActive(new SignerDue())) {
+      timers.startSingleTimer(new SignerDue(), ChainSettings.SIGNER_POLL);
+    }
+  }
+
+  private void reportVoteGaps(VoteGaps gaps) {
+    for (var gap = gaps.poll(); gap.isPresent(); gap = gaps.poll()) {
+      pair.tell(new Consensus.Unvoted(kind, gap.get()));
+    }
+  }
+
+  private void onEngineView(Engine.View view) {
+    if (takingOver && engine.canVote()) {
+      takingOver = false;
+      LogCode.SEAT_CAN_VOTE
+          .with("height", view.height())
+          .log("this machine can vote on Alpha from height {}", view.height());
+    }
+    rounds.recordDurationIfRoundEnded(view);
+    peers.reserveMemoryForProposer(view.height(), view.round().orElse(0), committee);
+  }
+
+  private void perform(Effect effect) {
+    switch (effect) {
+      case Effect.Broadcast broadcast -> {
+        peers.broadcast(broadcast.message(), committee, bodies);
+        signatures.onOwnBroadcast(broadcast.message());
+        if (broadcast.message() instanceof ConsensusMessage.VoteMessage(SignedVote own)) {
+          blocks.heights().recordOwnVote(engine.chain(), new OwnMessage.OfVote(own).position());
+        }
+      }
+      case Effect.Send send ->
+          peers.find(send.to()).ifPresent(to -> peers.send(List.of(to), send.message()));
+      case Effect.RequestBody request ->
+          rebuilder.rebuildOrRequestBody(request.message().value(), request.holder());
+      case Effect.Schedule schedule ->
+          timers.startSingleTimer(
+              schedule.timeout(),
+              new Elapsed(schedule.timeout()),
+              Duration.ofMillis(remainingMillis(schedule)));
+      case Effect.BuildBlock build ->
+          blocks
+              .mempool()
+              .tell(new Mempool.Gather(build.height(), build.round(), build.mayWait(), gathered));
+      case Effect.ValidateBlock judge -> requestValidation(judge);
+      case Effect.Decided decided -> {
+        timers.cancelAll();
+        signer.ifPresent(channel -> channel.cacheCommitCertificate(decided.certificate()));
+        blocks.ledger().tell(new ChainLedger.Decided(decided.body(), decided.certificate()));
+        signatures.onDecided(decided.certificate());
+        engine.voteGaps().ifPresent(gaps -> gaps.onDecided(working));
+      }
+      case Effect.Marked marked -> pair.tell(new Marked(kind));
+      case Effect.EvidenceFound found -> pair.tell(new EvidenceFound(kind, found.evidence()));
+      case Effect.PeerRefused refused ->
+          peers
+              .find(refused.peer())
+              .ifPresent(peer -> peer.close(GoodbyeReason.MISBEHAVED, refused.reason().sentence()));
+      case Effect.SigningRefused refused ->
+          LogCode.CHAIN_SIGNING_REFUSED.log("refused to sign: {}", refused.reason().sentence());
+      case Effect.Withheld withheld ->
+          LogCode.CHAIN_MESSAGE_WITHHELD.log(
+              "withheld a message from the remote signer: {}", withheld.reason().sentence());
+      case Effect.SafetyStop stop ->
+          pair.tell(new SafetyStop(kind, stop.reason(), stop.isOfStorage()));
+    }
+  }
+
+  /**
+   * The pause before a height counts from the moment at which this process had the previous block.
+   * A machine that takes over signing has already waited for part of it as a standby.
+   */
+  private long remainingMillis(Effect.Schedule schedule) {
+    Timeout timeout = schedule.timeout();
+    long waited =
+        timeout.kind() == TimeoutKind.PAUSE && timeout.height() == firstHeight
+            ? blocks.heights().headAgeMillis(engine.chain(), timeout.height() - 1)
+            : 0;
+    return Math.max(0, schedule.millis() - waited);
+  }
+
+  private void requestValidation(Effect.ValidateBlock block) {
+    rebuilder.onBodyArrived(block.value());
+    var candidate =
+        new BlockExecutor.Candidate(block.height(), block.value(), block.body(), block.fresh());
+    blocks
+        .ledger()
+        .tell(
+            new ChainLedger.Validate(
+                candidate, bodies.held().decodeAndCache(block.value(), block.body()), answers));
+  }
+}

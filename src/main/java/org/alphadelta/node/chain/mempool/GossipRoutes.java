@@ -1,0 +1,187 @@
+package org.alphadelta.node.chain.mempool;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Sha256;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.node.p2p.PeerConnection;
+import org.alphadelta.node.runtime.BoundedMap;
+import org.alphadelta.protocol.ledger.pool.TransactionPool.Source;
+import org.alphadelta.protocol.ledger.transaction.SignedTransaction;
+import org.alphadelta.protocol.wire.PeerClass;
+import org.alphadelta.protocol.wire.PeerMessage.Recognition.Verdict;
+
+/**
+ * Chooses the peers to which a transaction is gossiped, so that it reaches each validator once.
+ *
+ * <ul>
+ *   <li>A member sends the transactions of non-members to all other members.
+ *   <li>An observer sends a transfer to one member, the sender's <em>entry</em>. Each time the
+ *       sender is overdue, the next member becomes its entry.
+ *   <li>An observer that reaches no member sends to all its configured peers.
+ *   <li>An observer passes on a member's transaction only once it is overdue. An honest member has
+ *       sent it to the others, but a dishonest one may have given it to this node alone, to block
+ *       another transaction with the same sequence number.
+ * </ul>
+ *
+ * <p>Not thread-safe.
+ */
+final class GossipRoutes {
+  /** The number of senders whose change of entry is remembered. */
+  private static final int MAX_MOVED_SENDERS = 5_000;
+
+  private final Collection<PeerConnection> peers;
+  private final BoundedMap<PublicKey, Integer> moves = new BoundedMap<>(MAX_MOVED_SENDERS);
+  private Predicate<PublicKey> proposes = key -> true;
+  private boolean signs;
+
+  /** Creates the routes. {@code peers} is a live view of the open connections. */
+  GossipRoutes(Collection<PeerConnection> peers) {
+    this.peers = peers;
+  }
+
+  /** Sets whether this node's term has keys. Peers take a standby for an observer. */
+  void setSigning(boolean now) {
+    signs = now;
+  }
+
+  void setProposers(Committee committee) {
+    proposes = committee::contains;
+  }
+
+  /** Returns whether a peer can get new transactions. Other peers would only send them back. */
+  static boolean receivesGossip(PeerConnection peer) {
+    return peer.peerClass() != PeerClass.UNTRUSTED || !peer.guardedMembers().isEmpty();
+  }
+
+  /** Returns the recipients of each new transaction from this source, for the current peers. */
+  Function<SignedTransaction, List<PeerConnection>> recipientsOfNewTransactions(Source source) {
+    if (isSeenAsMember()) {
+      List<PeerConnection> all = recipientsAsMember(source);
+      return signed -> all;
+    }
+    if (isOtherMember(source)) {
+      return signed -> List.of();
+    }
+    List<PeerConnection> all = peersExceptSource(source, GossipRoutes::receivesGossip);
+    boolean isSentry = peers.stream().anyMatch(peer -> peer.isPrivatePeer() && isMember(peer));
+    Map<PublicKey, List<PeerConnection>> ways =
+        connectionsByProposer(isSentry ? peersExceptSource(source, GossipRoutes::isMember) : all);
+    return signed ->
+        signed.isTransfer() && !ways.isEmpty()
+            ? List.of(selectPeerBySenderHash(signed.transaction().sender(), ways))
+            : all;
+  }
+
+  /**
+   * Returns the recipients of one sender's overdue transactions, and moves the sender to its next
+   * entry. Configured observers get them too, because they may know better members.
+   */
+  List<PeerConnection> rotateRecipientsOfOverdue(
+      Source source, List<SignedTransaction> transactions) {
+    if (isSeenAsMember()) {
+      return recipientsAsMember(source);
+    }
+
+    List<PeerConnection> all = peersExceptSource(source, GossipRoutes::receivesGossip);
+    Map<PublicKey, List<PeerConnection>> ways = connectionsByProposer(all);
+    if (ways.isEmpty() || !transactions.stream().allMatch(SignedTransaction::isTransfer)) {
+      return all;
+    }
+    PublicKey sender = transactions.getFirst().transaction().sender();
+    moves.put(sender, moves.get(sender).orElse(0) + 1);
+    PeerConnection entry = selectPeerBySenderHash(sender, ways);
+    return all.stream()
+        .filter(peer -> peer.equals(entry) || (!isMember(peer) && peer.guardedMembers().isEmpty()))
+        .toList();
+  }
+
+  /**
+   * Returns whether some member may count this node as a member. That member would not forward this
+   * node's transactions, whatever this node's own chain says about the committee.
+   */
+  private boolean isSeenAsMember() {
+    return signs
+        && peers.stream()
+            .anyMatch(
+                peer ->
+                    isMember(peer)
+                        && peer.standing().recognition().orElse(Verdict.MEMBER) == Verdict.MEMBER);
+  }
+
+  private static boolean isMember(PeerConnection peer) {
+    return peer.peerClass() == PeerClass.MEMBER;
+  }
+
+  private static boolean isOtherMember(Source source) {
+    return source.member() && !source.equals(Mempool.OWN);
+  }
+
+  /** Returns whether this node proposes a source's transactions, and need not pass them on. */
+  boolean isFinalHopFor(Source source) {
+    return isSeenAsMember() && isOtherMember(source);
+  }
+
+  /** Configured peers get a copy, so that a standby has the mempool when it takes over. */
+  private List<PeerConnection> recipientsAsMember(Source source) {
+    boolean entersHere = !isOtherMember(source);
+    return peersExceptSource(
+        source,
+        peer ->
+            isMember(peer)
+                ? entersHere
+                : peer.peerClass() == PeerClass.PINNED && !peer.isOwnSentry());
+  }
+
+  private List<PeerConnection> peersExceptSource(Source source, Predicate<PeerConnection> wanted) {
+    return peers.stream()
+        .filter(peer -> wanted.test(peer) && !peer.name().equals(source.name()))
+        .toList();
+  }
+
+  /**
+   * Returns the live connections that lead to each proposer: its own, or else those of its
+   * sentries. A member counts once, so that it cannot attract more senders by naming many sentries.
+   */
+  private Map<PublicKey, List<PeerConnection>> connectionsByProposer(
+      List<PeerConnection> candidates) {
+    Map<PublicKey, List<PeerConnection>> ways = new HashMap<>();
+    Map<PublicKey, List<PeerConnection>> direct = new HashMap<>();
+    for (PeerConnection peer : candidates) {
+      if (!peer.isProbablyDead()) {
+        peer.guardedMembers()
+            .forEach(key -> ways.computeIfAbsent(key, first -> new ArrayList<>()).add(peer));
+        peer.memberKeys().forEach(key -> direct.put(key, List.of(peer)));
+      }
+    }
+    ways.putAll(direct);
+    ways.keySet().removeIf(proposes.negate());
+    return ways;
+  }
+
+  /**
+   * Ranks the members by rendezvous hashing. All observers then agree on a sender's entry, which
+   * keeps its transfers in order, and a member that comes or goes moves only its own senders.
+   */
+  private PeerConnection selectPeerBySenderHash(
+      PublicKey sender, Map<PublicKey, List<PeerConnection>> ways) {
+    Map<Hash, List<PeerConnection>> ranked = new TreeMap<>();
+    ways.forEach((member, through) -> ranked.put(rendezvousHash(sender, member), through));
+    int moved = moves.get(sender).orElse(0);
+    List<PeerConnection> through =
+        List.copyOf(ranked.values()).get(Math.floorMod(moved, ranked.size()));
+    return through.get(Math.floorMod(sender.hashCode() + moved / ranked.size(), through.size()));
+  }
+
+  private static Hash rendezvousHash(PublicKey sender, PublicKey member) {
+    return Sha256.plain(sender.bytes(), member.bytes());
+  }
+}

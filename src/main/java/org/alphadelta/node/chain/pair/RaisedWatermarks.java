@@ -1,0 +1,94 @@
+package org.alphadelta.node.chain.pair;
+
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.core.ValidatorId;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.crypto.ValidatorKeys;
+import org.alphadelta.node.chain.monitor.Activity;
+import org.alphadelta.node.runtime.NodeEnvironment;
+import org.alphadelta.protocol.consensus.message.Position;
+import org.alphadelta.protocol.consensus.message.SigningStep;
+import org.alphadelta.protocol.consensus.signing.Bar;
+import org.alphadelta.protocol.consensus.signing.SignRecord;
+import org.alphadelta.protocol.ledger.ChainHead;
+import org.alphadelta.signer.SignerChannels;
+import org.alphadelta.storage.signing.SigningFolder;
+
+/**
+ * The raised watermarks and the barred chains of this validator, for its status. A home's states
+ * are read once, because no command changes them while the node runs. A remote signer reports its
+ * own.
+ */
+public record RaisedWatermarks(List<SignRecord> stored, Optional<SignerChannels> signer) {
+  static final RaisedWatermarks NONE = new RaisedWatermarks(List.of(), Optional.empty());
+
+  static RaisedWatermarks of(NodeEnvironment node) {
+    Optional<ValidatorId> self = node.keys().map(ValidatorKeys::identity);
+    List<SignRecord> stored =
+        new SigningFolder(node.home())
+            .readEntries().stream()
+                .filter(SigningFolder.State.class::isInstance)
+                .map(entry -> ((SigningFolder.State) entry).record())
+                .filter(record -> self.equals(Optional.of(record.validator())))
+                .toList();
+    return new RaisedWatermarks(stored, SignerChannels.of(node.keys()));
+  }
+
+  /** Returns the signing states as their owner has them. */
+  private List<SignRecord> signingStates() {
+    return signer.map(SignerChannels::states).orElse(stored);
+  }
+
+  /** Returns the terminal mark that the home had for a chain when it was opened. */
+  Optional<Long> findTerminalMark(ChainId chain) {
+    return stored.stream()
+        .filter(one -> one.chain().equals(chain))
+        .flatMap(one -> one.lastHeight().stream())
+        .findFirst();
+  }
+
+  /** Returns why the validator never signs on a chain again. A home with a signer can stop too. */
+  public Optional<Bar> findSigningBar(ChainId chain) {
+    return signer
+        .flatMap(remote -> remote.permanentRefusalReason(chain))
+        .or(
+            () ->
+                stored.stream()
+                    .filter(one -> one.chain().equals(chain))
+                    .flatMap(one -> one.permanentBarReason().stream())
+                    .findFirst());
+  }
+
+  /**
+   * Returns the last height at which the validator may not vote in the first round. It is 0 if
+   * there is none, as on a chain with a {@link #findSigningBar}.
+   */
+  public long lastHeightWithheldFromVoting(ChainId chain) {
+    return signingStates().stream()
+        .filter(
+            record -> record.isWatermarkRaisedByOperator() && record.permanentBarReason().isEmpty())
+        .filter(record -> record.chain().equals(chain))
+        .map(SignRecord::watermark)
+        .mapToLong(
+            at ->
+                at.compareTo(new Position(at.height(), 0, SigningStep.PRECOMMIT)) < 0
+                    ? at.height() - 1
+                    : at.height())
+        .max()
+        .orElse(0);
+  }
+
+  /**
+   * Corrects the activity of a validator that would sign the next height but for its signing state.
+   */
+  Activity overrideActivityIfCannotSign(Activity otherwise, ChainHead head) {
+    boolean signs = otherwise == Activity.VALIDATING || otherwise == Activity.WAITING;
+    if ((signs || otherwise == Activity.CLOSING) && findSigningBar(head.chain()).isPresent()) {
+      return Activity.BARRED;
+    }
+    return signs && head.nextHeight() <= lastHeightWithheldFromVoting(head.chain())
+        ? Activity.BELOW_WATERMARK
+        : otherwise;
+  }
+}

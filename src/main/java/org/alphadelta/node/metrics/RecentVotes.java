@@ -1,0 +1,50 @@
+package org.alphadelta.node.metrics;
+
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.ChainId;
+
+/**
+ * The verdicts of {@link SignatureTally} for the newest heights of each chain. Thread-safe, and a
+ * reader never makes consensus wait.
+ */
+public final class RecentVotes {
+  /** The most heights that are remembered for a chain. */
+  public static final int HEIGHTS = 128;
+
+  private final Map<ChainId, NavigableMap<Long, Map<PublicKey, Boolean>>> chains =
+      new ConcurrentHashMap<>();
+
+  /**
+   * Records that a committee member has voted at a height, or that it has missed it. A vote
+   * outweighs a miss.
+   */
+  public void record(ChainId chain, long height, PublicKey member, boolean voted) {
+    var heights = chains.computeIfAbsent(chain, first -> new ConcurrentSkipListMap<>());
+    heights
+        .computeIfAbsent(height, first -> new ConcurrentHashMap<>())
+        .merge(member, voted, Boolean::logicalOr);
+    heights.headMap(heights.lastKey() - HEIGHTS, true).clear();
+  }
+
+  /** Returns the two chains of the latest generations that have verdicts. */
+  public List<ChainId> newestChains() {
+    return chains.keySet().stream().sorted(ChainId.BY_SUCCESSION.reversed()).limit(2).toList();
+  }
+
+  /** Returns the newest height with a verdict, or 0. */
+  public long newestHeight(ChainId chain) {
+    var heights = chains.get(chain);
+    return heights == null || heights.isEmpty() ? 0 : heights.lastKey();
+  }
+
+  /** Returns whether each member has voted at a height. Members without a verdict are left out. */
+  public Map<PublicKey, Boolean> votesAt(ChainId chain, long height) {
+    Map<Long, Map<PublicKey, Boolean>> heights = chains.get(chain);
+    return heights == null ? Map.of() : Map.copyOf(heights.getOrDefault(height, Map.of()));
+  }
+}

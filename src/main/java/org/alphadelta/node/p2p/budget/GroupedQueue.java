@@ -1,0 +1,107 @@
+package org.alphadelta.node.p2p.budget;
+
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * A fair queue with two levels of round-robin. It rotates over groups (such as subnets), and within
+ * each group over accounts (such as IP ranges). Each item is added with a {@link CostAccount} that
+ * names its group and account.
+ */
+public final class GroupedQueue<T> {
+  private final Map<Object, Map<Object, Deque<T>>> groups = new LinkedHashMap<>();
+
+  public boolean isEmpty() {
+    return groups.isEmpty();
+  }
+
+  int size() {
+    return groups.values().stream().mapToInt(GroupedQueue::size).sum();
+  }
+
+  /** Returns the number of items queued for this account. */
+  int size(CostAccount account) {
+    return Optional.ofNullable(groups.get(account.group()))
+        .map(holders -> holders.get(account.holder()))
+        .map(Deque::size)
+        .orElse(0);
+  }
+
+  public void add(CostAccount account, T item) {
+    groups
+        .computeIfAbsent(account.group(), group -> new LinkedHashMap<>())
+        .computeIfAbsent(account.holder(), holder -> new ArrayDeque<>())
+        .add(item);
+  }
+
+  /** Returns the next item without removing it. The queue must not be empty. */
+  public T peek() {
+    return firstEntry(firstEntry(groups).getValue()).getValue().getFirst();
+  }
+
+  /**
+   * Removes the next item, round-robin over groups (such as subnets) and then over the accounts in
+   * each group.
+   */
+  public T removeNext() {
+    Map.Entry<Object, Map<Object, Deque<T>>> group = firstEntry(groups);
+    Map.Entry<Object, Deque<T>> holder = firstEntry(group.getValue());
+    T item = holder.getValue().remove();
+    group.getValue().remove(holder.getKey());
+    if (!holder.getValue().isEmpty()) {
+      group.getValue().put(holder.getKey(), holder.getValue());
+    }
+    groups.remove(group.getKey());
+    if (!group.getValue().isEmpty()) {
+      groups.put(group.getKey(), group.getValue());
+    }
+    return item;
+  }
+
+  /** Removes a specific queued item. */
+  public void remove(CostAccount account, T item) {
+    Map<Object, Deque<T>> holders = Objects.requireNonNull(groups.get(account.group()));
+    Deque<T> own = Objects.requireNonNull(holders.get(account.holder()));
+    own.removeLastOccurrence(item);
+    if (own.isEmpty()) {
+      holders.remove(account.holder());
+    }
+    if (holders.isEmpty()) {
+      groups.remove(account.group());
+    }
+  }
+
+  /**
+   * Removes an item from the heaviest user of the queue. It picks the group with the most items,
+   * then that group's account with the most items, and removes the account's newest item. In a tie,
+   * it picks the group or account that would be served last.
+   */
+  T removeFromLargest() {
+    Map.Entry<Object, Map<Object, Deque<T>>> group =
+        lastMaxEntry(groups, Comparator.comparingInt(GroupedQueue::size));
+    Map.Entry<Object, Deque<T>> holder =
+        lastMaxEntry(group.getValue(), Comparator.comparingInt(Deque::size));
+    T item = holder.getValue().getLast();
+    remove(new CostAccount(group.getKey(), holder.getKey()), item);
+    return item;
+  }
+
+  private static int size(Map<Object, ? extends Deque<?>> holders) {
+    return holders.values().stream().mapToInt(Deque::size).sum();
+  }
+
+  private static <V> Map.Entry<Object, V> firstEntry(Map<Object, V> turns) {
+    return turns.entrySet().iterator().next();
+  }
+
+  private static <V> Map.Entry<Object, V> lastMaxEntry(Map<Object, V> turns, Comparator<V> order) {
+    return turns.entrySet().stream()
+        .reduce((one, other) -> order.compare(other.getValue(), one.getValue()) >= 0 ? other : one)
+        .orElseThrow();
+  }
+}

@@ -1,0 +1,50 @@
+package org.alphadelta.node.root;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.core.chain.ValidatorNames;
+import org.alphadelta.node.chain.ChainSettings;
+import org.alphadelta.node.health.HealthSnapshot;
+import org.alphadelta.node.p2p.PeerSettings;
+import org.alphadelta.node.runtime.NodeEnvironment;
+import org.alphadelta.node.runtime.Stop;
+import org.alphadelta.node.runtime.Term;
+import org.alphadelta.node.runtime.Watchdog;
+import org.alphadelta.protocol.genesis.FollowRule;
+
+/**
+ * The settings and dependencies with which a node starts.
+ *
+ * @param firstTerm also has the machine's own journal, which lasts through all terms
+ * @param seat is empty unless the node is a cluster's machine
+ * @param volumes returns the last measurement without waiting for a disk
+ * @param names the operator's names for validators; the node adds the keys that its chains name
+ * @param runs is called with the network of each chain pair that becomes current, because an
+ *     upgrade can change the network
+ * @param stop shuts the process down in an orderly way; it may be called more than once
+ */
+public record NodeSetup(
+    NodeEnvironment environment,
+    FollowRule follow,
+    PeerSettings peers,
+    ChainSettings chains,
+    Term firstTerm,
+    String build,
+    String version,
+    NodeStart start,
+    Supplier<Optional<SeatStatus>> seat,
+    Supplier<List<HealthSnapshot.Volume>> volumes,
+    Watchdog watchdog,
+    AtomicReference<ValidatorNames> names,
+    Consumer<NetworkId> runs,
+    Consumer<Stop> stop) {
+
+  ValidatorNames currentNames() {
+    return Objects.requireNonNull(names.get());
+  }
+}

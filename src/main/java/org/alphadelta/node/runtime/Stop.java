@@ -1,0 +1,92 @@
+package org.alphadelta.node.runtime;
+
+import akka.persistence.typed.internal.JournalFailureException;
+import com.google.common.base.Throwables;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.PublicText;
+import org.alphadelta.core.Stopping;
+
+/**
+ * The exit code and the reason with which a node stops itself. The journal gets the public wording
+ * of {@code why}, and the log gets its details.
+ */
+public record Stop(int exitCode, PublicText why) {
+  /** Creates a stop of which the journal learns only what the exit code means. */
+  public Stop(int exitCode, String details) {
+    this(exitCode, describeExitCode(exitCode).withDetails(details));
+  }
+
+  private static PublicText describeExitCode(int exitCode) {
+    return switch (exitCode) {
+      case ExitCode.USAGE -> PublicText.of("the configuration is wrong");
+      case ExitCode.UNREACHABLE -> PublicText.of("the database is not usable");
+      case ExitCode.SAFETY_STOP -> PublicText.of("it would be unsafe to continue");
+      case ExitCode.WRONG_BUILD -> PublicText.of("it needs another release or build of adn");
+      case ExitCode.NO_ROOM -> PublicText.of("the disk is full");
+      case ExitCode.NOT_READY -> PublicText.of("an address, a port or a file is not available");
+      default -> PublicText.of("an unexpected failure");
+    };
+  }
+
+  /** Returns the reason with its details, which only the operator may read. */
+  public String reason() {
+    return why.detailed();
+  }
+
+  /** Returns the line to print for the operator. */
+  public String formatLine() {
+    return exitCode == ExitCode.SAFETY_STOP ? "safety stop: " + reason() : reason();
+  }
+
+  /**
+   * Maps an actor's failure to an exit code. Only adn's own exceptions and a failed journal are
+   * safety stops. An unreachable database or a lost seat explains any failure that it has caused.
+   * Neither is a sign of damaged data, so a restart is safe.
+   *
+   * @param who the name of an actor or another part of the node, which is public
+   */
+  public static Stop of(String who, Throwable failure) {
+    List<Stop> known =
+        Throwables.getCausalChain(failure).stream()
+            .flatMap(at -> fromKnownFailure(who, at).stream())
+            .toList();
+    return known.stream()
+        .filter(stop -> stop.exitCode() == ExitCode.UNREACHABLE)
+        .findFirst()
+        .or(() -> known.stream().findFirst())
+        .orElseGet(
+            () ->
+                new Stop(
+                    ExitCode.FAILURE,
+                    PublicText.of("%s failed", PublicText.vouchFor(who))
+                        .withDetails(who + " failed: " + failure)));
+  }
+
+  private static Optional<Stop> fromKnownFailure(String who, Throwable failure) {
+    return switch (failure) {
+      case Stopping own -> attributedTo(own.exitCode(), who, own.kind().withDetails(failure));
+      case JournalFailureException journal ->
+          attributedTo(
+              ExitCode.SAFETY_STOP,
+              who,
+              PublicText.of("the journal has failed").withDetails(journal));
+      // The message of a failed batch has the whole statement, with its values.
+      case SQLException sql ->
+          attributedTo(
+              ExitCode.UNREACHABLE,
+              who,
+              describeExitCode(ExitCode.UNREACHABLE)
+                  .withDetails(Objects.requireNonNullElse(sql.getNextException(), sql)));
+      default -> Optional.empty();
+    };
+  }
+
+  private static Optional<Stop> attributedTo(int exitCode, String who, PublicText reason) {
+    return Optional.of(
+        new Stop(exitCode, PublicText.of("%s: %s", PublicText.vouchFor(who), reason)));
+  }
+}

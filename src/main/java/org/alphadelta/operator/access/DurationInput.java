@@ -1,0 +1,66 @@
+package org.alphadelta.operator.access;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Reads the durations that people type, such as {@code 90s}, {@code 24h} or {@code 1d12h}. */
+public final class DurationInput {
+  private static final Duration YEAR = Duration.ofDays(365).plusHours(6);
+
+  /** The units by the patterns of their names, which are those of systemd.time(7). */
+  private static final Map<String, Duration> UNITS =
+      Map.of(
+          "ms|msec",
+          Duration.ofMillis(1),
+          "s|secs?|seconds?",
+          Duration.ofSeconds(1),
+          "m|mins?|minutes?",
+          Duration.ofMinutes(1),
+          "h|hrs?|hours?",
+          Duration.ofHours(1),
+          "d|days?",
+          Duration.ofDays(1),
+          "w|weeks?",
+          Duration.ofDays(7),
+          "months?",
+          YEAR.dividedBy(12),
+          "y|years?",
+          YEAR);
+
+  private static final Pattern PART = Pattern.compile("([0-9]{1,9}(?:[.][0-9]{1,9})?) ?([a-z]+) ?");
+  private static final Pattern TIME = Pattern.compile("(" + PART + "){1,6}");
+
+  /** A caller can add this to the current time without an overflow. */
+  private static final long MAX_MILLIS = Long.MAX_VALUE / 2;
+
+  private DurationInput() {}
+
+  /**
+   * Returns the time in whole milliseconds, or empty unless the text consists of numbers with
+   * units.
+   */
+  public static Optional<Duration> parse(String text) {
+    if (!TIME.matcher(text).matches()) {
+      return Optional.empty();
+    }
+    double millis = 0;
+    Matcher part = PART.matcher(text);
+    while (part.find()) {
+      Optional<Duration> unit =
+          UNITS.entrySet().stream()
+              .filter(named -> part.group(2).matches(named.getKey()))
+              .map(Map.Entry::getValue)
+              .findAny();
+      if (unit.isEmpty()) {
+        return Optional.empty();
+      }
+      millis += Double.parseDouble(part.group(1)) * unit.get().toMillis();
+    }
+    return millis > (double) MAX_MILLIS
+        ? Optional.empty()
+        : Optional.of(Duration.ofMillis(Math.round(millis)));
+  }
+}

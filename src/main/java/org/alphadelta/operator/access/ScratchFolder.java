@@ -1,0 +1,63 @@
+package org.alphadelta.operator.access;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.alphadelta.core.crypto.SyncedFiles;
+import org.alphadelta.storage.disk.FileDisk;
+import org.alphadelta.storage.disk.FileTree;
+
+/**
+ * A temporary directory for a command's intermediate files. Closing it deletes it with its content.
+ */
+public record ScratchFolder(Path path) implements AutoCloseable {
+  static ScratchFolder createBeside(Path directory) throws IOException {
+    Path parent = Objects.requireNonNullElse(directory.toAbsolutePath().getParent(), directory);
+    SyncedFiles.createDirectories(parent);
+    return new ScratchFolder(Files.createTempDirectory(parent, ".adn"));
+  }
+
+  /**
+   * Creates a temporary directory on the file system of {@code directory}, so that files can be
+   * moved there. If {@code directory} exists, it may be a mount point, so the temporary directory
+   * is created inside it.
+   */
+  public static ScratchFolder createOnDiskOf(Path directory) throws IOException {
+    return Files.isDirectory(directory)
+        ? new ScratchFolder(Files.createTempDirectory(directory, ".adn"))
+        : createBeside(directory);
+  }
+
+  /**
+   * Creates a temporary directory in {@code parent} if that can be written, and otherwise in the
+   * system's. It is also deleted if the command is interrupted.
+   */
+  public static ScratchFolder createPreferablyIn(Path parent) throws IOException {
+    return Files.isWritable(parent)
+        ? deleteAtExit(Files.createTempDirectory(parent, ".adn"))
+        : createUntilExit();
+  }
+
+  /** Creates a directory in the system's temporary one. It is deleted when the process exits. */
+  public static ScratchFolder createUntilExit() throws IOException {
+    return deleteAtExit(Files.createTempDirectory("adn"));
+  }
+
+  private static ScratchFolder deleteAtExit(Path path) {
+    Runtime.getRuntime()
+        .addShutdownHook(new Thread(() -> new FileTree(new FileDisk(), path).delete()));
+    return new ScratchFolder(path);
+  }
+
+  @Override
+  public void close() throws IOException {
+    try (Stream<Path> files = Files.walk(path)) {
+      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+        Files.delete(file);
+      }
+    }
+  }
+}

@@ -1,0 +1,88 @@
+package org.alphadelta.operator.backup;
+
+import static com.google.common.base.Strings.lenientFormat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.storage.disk.FreeSpaceCheck;
+import org.alphadelta.storage.disk.Volumes;
+
+/**
+ * Adds up what a command is about to write on each volume, so that it can refuse before it starts.
+ * It leaves {@link FreeSpaceCheck#SPARE_MIB}, because a node may share the volume.
+ */
+final class Room {
+  private record Need(Path folder, long bytes, long homeBytes) {}
+
+  private final Map<Object, Need> volumes = new LinkedHashMap<>();
+
+  /** Plans to write {@code bytes} at a path, which need not exist yet. */
+  Room addRequiredSpace(Path path, long bytes) {
+    return addRequiredSpace(path, bytes, 0);
+  }
+
+  /**
+   * Like {@link #addRequiredSpace(Path, long)}, for a home that must have room to start afterwards.
+   *
+   * @param homeBytes the file's final size. It counts as a database, to be safe.
+   */
+  Room addRequiredSpace(Path path, long bytes, long homeBytes) {
+    Path folder = Volumes.nearestExisting(path.toAbsolutePath().resolve("..").normalize());
+    if (!Files.isDirectory(folder) || !Files.isWritable(folder)) {
+      throw OperatorError.usage(
+          folder + " is not a directory that this user can write. Check the path and its owner.");
+    }
+    volumes.merge(
+        Volumes.volumeId(folder),
+        new Need(folder, bytes, homeBytes),
+        (one, other) ->
+            new Need(
+                one.folder(), one.bytes() + other.bytes(), one.homeBytes() + other.homeBytes()));
+    return this;
+  }
+
+  /** Fails with exit code 12 if a volume is too full. */
+  void requireFreeSpace() {
+    for (Need need : volumes.values()) {
+      long neededMib = (need.bytes() >> 20) + requiredHeadroomMib(need);
+      long freeMib = Volumes.freeBytes(need.folder()) >> 20;
+      if (freeMib < neededMib) {
+        throw new OperatorError(
+            ExitCode.NO_ROOM,
+            lenientFormat(
+                "The disk of %s has %s MiB free, but %s MiB are needed. Free some space, or use"
+                    + " another disk.",
+                need.folder(), freeMib, neededMib));
+      }
+    }
+  }
+
+  /** A small volume for a few files, such as {@code signing/}, need only satisfy the node. */
+  private static long requiredHeadroomMib(Need need) {
+    long forStart =
+        FreeSpaceCheck.FLOOR_MIB + 1 + FreeSpaceCheck.compactionReserveMib(need.homeBytes());
+    return need.bytes() >> 20 == 0 ? forStart : Math.max(forStart, FreeSpaceCheck.SPARE_MIB);
+  }
+
+  /** Fails with exit code 12 if a write has failed because a planned volume has filled up since. */
+  void throwIfDiskFull(Exception failure) {
+    for (Need need : volumes.values()) {
+      if (Volumes.freeBytes(need.folder()) >> 20 == 0) {
+        throw new OperatorError(
+            ExitCode.NO_ROOM,
+            lenientFormat(
+                "The disk of %s is full (%s). Free some space, and run the command again.",
+                need.folder(), failure.getMessage()));
+      }
+      Optional<String> noInodes = FreeSpaceCheck.at(need.folder()).probeInodeShortage();
+      if (noInodes.isPresent()) {
+        throw new OperatorError(ExitCode.NO_ROOM, noInodes.get());
+      }
+    }
+  }
+}

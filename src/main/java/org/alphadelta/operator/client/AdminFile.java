@@ -1,0 +1,116 @@
+package org.alphadelta.operator.client;
+
+import static com.google.common.base.Strings.lenientFormat;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.Optional;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.node.api.json.Json;
+import org.alphadelta.storage.disk.AtomicFile;
+import org.alphadelta.storage.disk.HomeLayout;
+
+/**
+ * The content of {@code run/admin.json}, which tells commands how to reach a running node. The file
+ * can remain after a crash.
+ *
+ * @param port the admin port on loopback
+ * @param token the bearer token for the admin port
+ * @param pid the node's process id
+ * @param rest the URL of the public port
+ * @param certificate the SHA-256 hash of the public port's certificate, if the port uses TLS
+ * @param home the home in which the node runs
+ */
+public record AdminFile(
+    int port,
+    String token,
+    @Json.Numeric long pid,
+    Optional<String> rest,
+    Optional<Hash> certificate,
+    Optional<FolderId> home) {
+  private static final long MAX_BYTES = 4096;
+
+  /**
+   * Writes the file for this process. The file is replaced atomically, so readers never see a
+   * partial file.
+   */
+  public static void write(Path file, int port, String token, URI rest, Optional<Hash> certificate)
+      throws IOException {
+    AdminFile content =
+        new AdminFile(
+            port,
+            token,
+            ProcessHandle.current().pid(),
+            Optional.of(rest.toString()),
+            certificate,
+            Optional.of(homeOf(file)));
+    AtomicFile.ownerOnly(file).replace(Json.write(content), Bytes.utf8("\n"));
+  }
+
+  /**
+   * Reads {@code run/admin.json}, in which a running node publishes its admin port and token.
+   * Returns empty if the file is missing or was copied from another home, or if the node's process
+   * has exited.
+   */
+  public static Optional<AdminFile> readIfRunning(HomeLayout home) throws IOException {
+    return readIfPresent(home).filter(admin -> ProcessHandle.of(admin.pid()).isPresent());
+  }
+
+  /** Like {@link #readIfRunning}, but also for a process that has exited or is in a container. */
+  public static Optional<AdminFile> readIfPresent(HomeLayout home) throws IOException {
+    try {
+      AdminFile admin = read(home.adminFile());
+      FolderId here = homeOf(home.adminFile());
+      return admin.home.stream().allMatch(here::isSame) ? Optional.of(admin) : Optional.empty();
+    } catch (NoSuchFileException stopped) {
+      return Optional.empty();
+    }
+  }
+
+  /**
+   * Returns a client for the admin port of the node that runs in the directory {@code home}. Fails
+   * with exit code 5 if the node is not running.
+   */
+  public static NodeHttpClient adminClient(HomeLayout home) throws IOException {
+    AdminFile admin = readIfRunning(home).orElseThrow(() -> notRunningError(home));
+    return NodeHttpClient.forAdminPort(admin.port(), admin.token());
+  }
+
+  /** Returns a client for the public port, which accepts only the node's own certificate. */
+  public Optional<NodeHttpClient> publicClient() {
+    return rest.map(url -> NodeHttpClient.withPinnedCertificate(URI.create(url), certificate));
+  }
+
+  public static OperatorError notRunningError(HomeLayout home) {
+    return new OperatorError(
+        ExitCode.UNREACHABLE,
+        lenientFormat(
+            "node unreachable: no node is running in %s. Start it with 'adn start --home %s'.",
+            home, home));
+  }
+
+  private static FolderId homeOf(Path file) throws IOException {
+    return FolderId.ofParent(Objects.requireNonNull(file.getParent()));
+  }
+
+  private static AdminFile read(Path file) throws IOException {
+    try {
+      if (Files.size(file) <= MAX_BYTES) {
+        AdminFile admin = Json.read(Bytes.of(Files.readAllBytes(file)).utf8(), AdminFile.class);
+        if (admin.port >= 1 && admin.port <= 65535 && !admin.token.isEmpty() && admin.pid >= 1) {
+          return admin;
+        }
+      }
+    } catch (Json.MalformedException e) {
+      // Reported below.
+    }
+    throw OperatorError.usage(file + " is malformed. Restart the node, which rewrites this file.");
+  }
+}

@@ -1,0 +1,389 @@
+package org.alphadelta.operator.forensics;
+
+import static com.google.common.base.Strings.lenientFormat;
+
+import com.google.common.base.Suppliers;
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Multimaps;
+import com.google.common.io.ByteStreams;
+import com.google.common.io.MoreFiles;
+import java.io.BufferedWriter;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.ProviderNotFoundException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.DisplayName;
+import org.alphadelta.core.chain.ValidatorNames;
+import org.alphadelta.core.crypto.Ed25519;
+import org.alphadelta.core.crypto.KeyFileException;
+import org.alphadelta.core.crypto.KeyPair;
+import org.alphadelta.journal.Streams;
+import org.alphadelta.journal.inspect.read.ExportFile;
+import org.alphadelta.journal.inspect.read.Finding;
+import org.alphadelta.journal.inspect.read.RecordJson;
+import org.alphadelta.journal.inspect.read.RecordSource;
+import org.alphadelta.journal.inspect.read.StoppedJournal;
+import org.alphadelta.journal.inspect.read.Timeline;
+import org.alphadelta.journal.inspect.verify.JournalStreamCheckpoint;
+import org.alphadelta.journal.inspect.verify.SignedNote;
+import org.alphadelta.node.api.json.Json;
+import org.alphadelta.node.config.ConfigException;
+import org.alphadelta.operator.access.AdminAccess;
+import org.alphadelta.operator.access.CommandContext;
+import org.alphadelta.operator.access.HomeFiles;
+import org.alphadelta.operator.access.NameLookup;
+import org.alphadelta.operator.access.ScratchFolder;
+import org.alphadelta.operator.client.NodeHttpClient;
+import org.alphadelta.storage.disk.HomeLayout;
+
+/**
+ * The journal in an archive of {@code adn debug dump}. Its folder has an export, another for each
+ * machine of a cluster, and one signed checkpoint of all their streams.
+ */
+public final class DumpedJournal implements RecordSource {
+  public static final String FOLDER = "journal";
+
+  /** The most events of an audit that a dump holds. */
+  static final int MAX_AUDIT_EVENTS = 10_000;
+
+  /** The most that a reader unpacks, which is several million events. */
+  private static final long MAX_UNPACKED_BYTES = 2L << 30;
+
+  /** The folder has up to two files for each machine of a cluster, and five more. */
+  private static final int MAX_FILES = 256;
+
+  private static final String NEWEST_AUDIT = "newest-audit-";
+  private static final String EVENTS = "events";
+  private static final String EXPORT = ".jsonl";
+  private static final String CHECKPOINT = "checkpoint";
+  private static final String NODE_KEY = "node-key.pub";
+  private static final String NAMES = "names.txt";
+  private static final int MAX_TEXT_BYTES = 1 << 20;
+
+  static final Finding AUDIT_OMITTED =
+      Finding.of(
+          Finding.Kind.UNCHECKED,
+          "an audit was too long for this dump; its newest events are in "
+              + FOLDER
+              + "/"
+              + NEWEST_AUDIT
+              + "*, unsigned");
+
+  private final Path folder;
+  private final SortedMap<String, ExportFile> byStream = new TreeMap<>();
+  private final List<Finding> findings = new ArrayList<>();
+
+  private DumpedJournal(Path folder, UnaryOperator<Path> toSeekable) throws IOException {
+    this.folder = folder;
+    try (DirectoryStream<Path> files =
+        Files.newDirectoryStream(folder, EVENTS + "{,@*}" + EXPORT)) {
+      for (Path file : files) {
+        ExportFile export = ExportFile.open(file, toSeekable.apply(file));
+        String name = MoreFiles.getNameWithoutExtension(file);
+        export
+            .streams()
+            .forEach(stream -> byStream.put(Streams.onSameMachineAs(name, stream), export));
+        findings.addAll(export.findings());
+      }
+    }
+  }
+
+  /** Returns empty if the file is no ZIP archive. The archive stays open until the process ends. */
+  static Optional<DumpedJournal> open(Path file) throws IOException {
+    return open(file, MAX_UNPACKED_BYTES);
+  }
+
+  static Optional<DumpedJournal> open(Path file, long maxBytes) throws IOException {
+    if (!Files.isRegularFile(file) || !readText(file, 2).equals("PK")) {
+      return Optional.empty();
+    }
+    try {
+      Path folder = FileSystems.newFileSystem(file).getPath(FOLDER);
+      if (exceedsLimits(folder, maxBytes)) {
+        throw OperatorError.no(
+            lenientFormat(
+                "The journal in %s unpacks to more than %s MiB or %s files, so it is not read. If you trust the archive, unzip it and give journal/events.jsonl as --file.",
+                file, maxBytes >> 20, MAX_FILES));
+      }
+      DumpedJournal dump = new DumpedJournal(folder, DumpedJournal::unpackEntry);
+      if (dump.byStream.isEmpty()
+          && dump.findings.isEmpty()
+          && dump.readLines(CHECKPOINT).isEmpty()) {
+        throw OperatorError.cannotTell(file + " has no journal. Its README.txt says why.");
+      }
+      return Optional.of(dump);
+    } catch (IOException | ProviderNotFoundException e) {
+      throw OperatorError.no(
+          file + " is a damaged archive, or has no journal. Create one with 'adn debug dump'.");
+    }
+  }
+
+  /** Exports are read in pages, and each page would inflate a ZIP entry again from its start. */
+  private static Path unpackEntry(Path entry) {
+    try (InputStream in = Files.newInputStream(entry)) {
+      Path copy = ScratchFolder.createUntilExit().path().resolve(EVENTS + EXPORT);
+      Files.copy(in, copy);
+      return copy;
+    } catch (IOException e) {
+      throw OperatorError.cannotTell(
+          "Cannot unpack the dump's journal into the temporary directory ("
+              + e.getMessage()
+              + "). Make room there, or name another with ADN_JAVA_OPTS=-Djava.io.tmpdir=DIR.");
+    }
+  }
+
+  /** Unpacks the files to count their bytes, because an archive's headers can state any size. */
+  private static boolean exceedsLimits(Path folder, long maxBytes) throws IOException {
+    List<Path> files = MoreFiles.listFiles(folder);
+    if (files.size() > MAX_FILES) {
+      return true;
+    }
+    long freeBytes = maxBytes;
+    for (Path file : Iterables.filter(files, Files::isRegularFile)) {
+      try (InputStream in = Files.newInputStream(file)) {
+        freeBytes -= ByteStreams.exhaust(ByteStreams.limit(in, freeBytes + 1));
+      }
+    }
+    return freeBytes < 0;
+  }
+
+  private static String readText(Path file, int maxBytes) throws IOException {
+    if (!Files.isRegularFile(file)) {
+      return "";
+    }
+    try (InputStream in = Files.newInputStream(file)) {
+      return new String(in.readNBytes(maxBytes), StandardCharsets.UTF_8);
+    }
+  }
+
+  private List<String> readLines(String name) throws IOException {
+    return readText(folder.resolve(name), MAX_TEXT_BYTES).lines().toList();
+  }
+
+  public Journal toJournal() throws IOException {
+    List<Finding> all = new ArrayList<>(findings);
+    checkSignature(Optional.empty())
+        .filter(one -> one.kind() != Finding.Kind.UNCHECKED)
+        .ifPresent(all::add);
+    try (DirectoryStream<Path> shortened = Files.newDirectoryStream(folder, NEWEST_AUDIT + "*")) {
+      if (shortened.iterator().hasNext()) {
+        all.add(AUDIT_OMITTED);
+      }
+    }
+    return new Journal(this, all, Optional.empty(), false)
+        .withNames(Suppliers.ofInstance(readValidatorNames()));
+  }
+
+  /** Returns the names that the node knew. They are not signed. */
+  private ValidatorNames readValidatorNames() throws IOException {
+    SortedMap<PublicKey, DisplayName> names = new TreeMap<>();
+    for (String line : readLines(NAMES)) {
+      String[] words = line.split(" ", 2);
+      parseKey(words[0])
+          .ifPresent(
+              key ->
+                  DisplayName.parse(words[words.length - 1])
+                      .ifPresent(name -> names.put(key, name)));
+    }
+    return new ValidatorNames(names);
+  }
+
+  private static Optional<PublicKey> parseKey(String hex) {
+    try {
+      return Optional.of(PublicKey.ofHex(hex));
+    } catch (IllegalArgumentException malformed) {
+      return Optional.empty();
+    }
+  }
+
+  /**
+   * Checks that the signature covers exactly these records.
+   *
+   * @param trusted the node key that the reader expects; anybody can sign with the archive's own
+   */
+  Optional<Finding> checkSignature(Optional<PublicKey> trusted) throws IOException {
+    List<String> lines = readLines(CHECKPOINT);
+    Optional<PublicKey> own = parseKey(String.join("", readLines(NODE_KEY)));
+    Optional<PublicKey> signer = trusted.or(() -> own);
+    if (lines.isEmpty() || signer.isEmpty()) {
+      return finding(
+          trusted.isPresent() ? Finding.Kind.WRONG : Finding.Kind.UNKNOWN,
+          "this dump is not signed; see its README.txt");
+    }
+    SignedNote note = SignedNote.parse(lines).getFirst();
+    if (!note.isSignedBy(lines.getFirst(), signer.get(), Ed25519.verifier())) {
+      return finding(
+          Finding.Kind.WRONG, "this dump is not signed by node key " + signer.get().hex());
+    }
+    List<JournalStreamCheckpoint> found = JournalStreamCheckpoint.of(this, allStreams());
+    if (found.isEmpty() || !note.text().equals(JournalStreamCheckpoint.format(found))) {
+      return finding(
+          Finding.Kind.REWRITTEN, "the records of this dump differ from those that were signed");
+    }
+    return trusted.isPresent()
+        ? Optional.empty()
+        : finding(
+            Finding.Kind.UNCHECKED,
+            "this dump is signed by node key "
+                + signer.get().hex()
+                + "; give --node-key to require the key that you know");
+  }
+
+  private static Optional<Finding> finding(Finding.Kind kind, String what) {
+    return Optional.of(Finding.of(kind, what));
+  }
+
+  @Override
+  public List<String> streams() {
+    return allStreams().stream().filter(name -> !Streams.isOfMachine(name)).toList();
+  }
+
+  @Override
+  public List<String> allStreams() {
+    return List.copyOf(byStream.keySet());
+  }
+
+  @Override
+  public void read(String stream, long from, Visitor visitor) {
+    Optional.ofNullable(byStream.get(stream))
+        .ifPresent(export -> export.read(Streams.withoutMachine(stream), from, visitor));
+  }
+
+  /** Fills the folder. Each step may fail by itself, and may run on another thread. */
+  public static final class Writer {
+    private final JournalSource.Opener opener;
+    private volatile Supplier<ValidatorNames> names = () -> ValidatorNames.NONE;
+
+    /** Whether all that could be reached is exported, and is undamaged. */
+    private volatile boolean isSound;
+
+    /** Reads a home and its database, without asking its node. */
+    public Writer(HomeLayout home, CommandContext context) {
+      this.opener = () -> HomeJournal.openWithoutNode(home, context);
+    }
+
+    /** Reads through a node's admin port. */
+    public Writer(NodeHttpClient admin) {
+      this.opener =
+          () ->
+              new Journal(
+                      RemoteRecords.of(admin, /* isAdminPort= */ true),
+                      List.of(),
+                      Optional.empty(),
+                      true)
+                  .withNames(
+                      () -> NameLookup.fetchFromNode(AdminAccess.discoverPublicClient(admin)));
+    }
+
+    /**
+     * Exports the events that can be reached.
+     *
+     * @throws OperatorError afterwards, if some are lacking
+     */
+    public void exportEvents(Path folder) throws IOException {
+      Journal journal = opener.open();
+      names = journal.names();
+      List<String> streams = journal.source().allStreams();
+      if (!streams.stream().allMatch(Streams::isWellFormed)) {
+        throw OperatorError.no("a stream has an invalid name");
+      }
+      Files.createDirectories(folder);
+      Optional<OperatorError> failure = Optional.empty();
+      for (var file :
+          Multimaps.index(streams, stream -> Streams.onSameMachineAs(stream, EVENTS))
+              .asMap()
+              .entrySet()) {
+        Path export = folder.resolve(file.getKey() + EXPORT);
+        try {
+          export(journal.source(), file.getValue(), export);
+        } catch (OperatorError cut) {
+          // Half an export would pass for a whole one. The machine's own streams may still be
+          // readable.
+          Files.delete(export);
+          failure = Optional.of(cut);
+        }
+      }
+      isSound = failure.isEmpty() && !journal.isDamaged();
+      failure = failure.or(() -> journal.lacking().map(OperatorError::cannotTell));
+      if (failure.isPresent()) {
+        throw failure.get();
+      }
+    }
+
+    /** Exports the journal from before a handover to mainnet, if there is one. */
+    public static void exportPreMainnetJournal(HomeLayout home, Path file) throws IOException {
+      if (Files.isDirectory(home.archive().journal())) {
+        RecordSource source = StoppedJournal.of(home.archive().journal()).source();
+        export(source, source.streams(), file);
+      }
+    }
+
+    /**
+     * A signature covers whole streams, and a long audit would take up the time for all others. So
+     * only its newest events are exported, to a file beside the signed ones.
+     */
+    static void export(RecordSource source, Collection<String> streams, Path file)
+        throws IOException {
+      try (BufferedWriter out = Files.newBufferedWriter(file)) {
+        for (String stream : streams) {
+          long omitted =
+              Streams.isAudit(stream) ? source.readLastSequence(stream) - MAX_AUDIT_EVENTS : 0;
+          if (omitted <= 0) {
+            write(Timeline.of(source, List.of(stream)), out);
+          } else {
+            try (BufferedWriter beside =
+                Files.newBufferedWriter(file.resolveSibling(NEWEST_AUDIT + file.getFileName()))) {
+              write(Timeline.forwardFrom(source, Map.of(stream, omitted), Map.of()), beside);
+            }
+          }
+        }
+      }
+    }
+
+    private static void write(Timeline timeline, BufferedWriter out) throws IOException {
+      for (var records = timeline.records().iterator(); records.hasNext(); ) {
+        out.write(RecordJson.toExportJson(records.next()) + "\n");
+      }
+    }
+
+    /** Signs the exports with the node key, unless one is incomplete or damaged. */
+    public void sign(Path folder, HomeLayout home, CommandContext context)
+        throws IOException, ConfigException, KeyFileException {
+      DumpedJournal written =
+          new DumpedJournal(Files.createDirectories(folder), UnaryOperator.identity());
+      List<JournalStreamCheckpoint> all = JournalStreamCheckpoint.of(written, written.allStreams());
+      if (!isSound || all.isEmpty()) {
+        throw OperatorError.no("the journal is empty, damaged or not wholly exported");
+      }
+      KeyPair key = HomeFiles.readNodeKey(HomeFiles.loadConfig(home, context));
+      Files.writeString(folder.resolve(NODE_KEY), key.publicKey().hex() + "\n");
+      Files.writeString(
+          folder.resolve(CHECKPOINT), JournalStreamCheckpoint.sign(all, key).toString());
+    }
+
+    public void writeValidatorNames(Path folder) throws IOException {
+      Files.writeString(
+          Files.createDirectories(folder).resolve(NAMES),
+          String.join(
+              "",
+              Json.mapList(
+                  names.get().names().entrySet(),
+                  one -> one.getKey().hex() + " " + one.getValue() + "\n")));
+    }
+  }
+}

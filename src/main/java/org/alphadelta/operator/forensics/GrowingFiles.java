@@ -1,0 +1,36 @@
+package org.alphadelta.operator.forensics;
+
+import java.util.List;
+import java.util.OptionalLong;
+import org.alphadelta.journal.inspect.read.RecordSource;
+
+/** The files of a running node, up to the records that they had when they were opened. */
+record GrowingFiles(RecordSource files) implements RecordSource {
+  /** A read ends early if a compaction deletes its file. The next read finds the new file. */
+  private static final int ATTEMPTS = 3;
+
+  @Override
+  public List<String> streams() {
+    return files.streams();
+  }
+
+  @Override
+  public OptionalLong storedSequenceCounter(String stream) {
+    return files.storedSequenceCounter(stream);
+  }
+
+  @Override
+  public void read(String stream, long from, Visitor visitor) {
+    long end = storedSequenceCounter(stream).orElse(Long.MAX_VALUE);
+    long[] last = {from - 1};
+    for (int attempt = 0; attempt < ATTEMPTS && last[0] < end; attempt++) {
+      files.read(
+          stream,
+          last[0] + 1,
+          entry -> {
+            last[0] = entry.sequence() <= end && visitor.visit(entry) ? entry.sequence() : end;
+            return last[0] < end;
+          });
+    }
+  }
+}

@@ -1,0 +1,212 @@
+package org.alphadelta.operator.forensics;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.journal.JournalDamage;
+import org.alphadelta.journal.JournalUnavailable;
+import org.alphadelta.journal.Streams;
+import org.alphadelta.journal.inspect.read.Finding;
+import org.alphadelta.journal.inspect.read.JournalAnchorFindings;
+import org.alphadelta.journal.inspect.read.RecordSource;
+import org.alphadelta.journal.inspect.read.StoppedJournal;
+import org.alphadelta.node.cluster.DatabaseRecords;
+import org.alphadelta.node.config.ClusterKeys;
+import org.alphadelta.node.config.NodeConfig;
+import org.alphadelta.operator.access.AdminAccess;
+import org.alphadelta.operator.access.CommandContext;
+import org.alphadelta.operator.access.HomeFiles;
+import org.alphadelta.operator.access.NameLookup;
+import org.alphadelta.operator.access.SharedRecords;
+import org.alphadelta.storage.disk.HomeLayout;
+import org.alphadelta.storage.disk.ReadOnlyDisk;
+import org.alphadelta.storage.disk.StoreDamage;
+
+/**
+ * Opens the journal of a home (ADR 176). A stopped node's journal is read from its files, a running
+ * node's through its admin port, and a clustered validator's from its database. If the node or the
+ * database fails, the files remain.
+ */
+public final class HomeJournal {
+  /** How long a node may take to list its streams before its files are read instead. */
+  private static final Duration PATIENCE = Duration.ofSeconds(5);
+
+  private HomeJournal() {}
+
+  /** Returns all of the validator's streams, or fails. */
+  static Journal openCompleteOrFail(Path directory, CommandContext context) throws IOException {
+    if (AdminAccess.hasOnlyTokenAccess(directory, context.shell())) {
+      Journal served = openPossiblyIncomplete(directory, context);
+      if (served.lacking().isPresent()) {
+        throw new OperatorError(ExitCode.UNREACHABLE, new JournalUnavailable().kind().toString());
+      }
+      return served;
+    }
+    HomeLayout home = requireHome(directory);
+    Optional<NodeConfig> cluster = SharedRecords.findClusterConfig(home, context);
+    Journal journal =
+        cluster.isPresent()
+            ? openDatabase(home, cluster.get(), context)
+            : openUnclustered(home, () -> openViaAdminPort(home, context, RemoteRecords.PATIENCE));
+    return journal.withNames(() -> NameLookup.readFromHome(home));
+  }
+
+  /** Returns the events that can be reached. {@link Journal#lacking} names the others. */
+  public static Journal openPossiblyIncomplete(Path directory, CommandContext context)
+      throws IOException {
+    if (AdminAccess.hasOnlyTokenAccess(directory, context.shell())) {
+      return Journal.ofNode(AdminAccess.discoverPublicClient(directory, context.shell()));
+    }
+    HomeLayout home = requireHome(directory);
+    return open(home, context, () -> openViaAdminPortOrFiles(home, context));
+  }
+
+  /** Like {@link #openPossiblyIncomplete}, but never asks the node, which may be stuck. */
+  static Journal openWithoutNode(HomeLayout home, CommandContext context) throws IOException {
+    return open(home, context, () -> readFiles(home));
+  }
+
+  private static Journal open(
+      HomeLayout home, CommandContext context, JournalSource.Opener ifRunning) throws IOException {
+    Optional<NodeConfig> cluster = SharedRecords.findClusterConfig(home, context);
+    Journal journal =
+        cluster.isPresent()
+            ? openClusterMachine(home, cluster.get(), context)
+            : openUnclustered(home, ifRunning);
+    return journal.withNames(() -> NameLookup.readFromHome(home));
+  }
+
+  /** For a reader of the journal, damage is a verdict and no safety stop. */
+  private static HomeLayout requireHome(Path directory) {
+    try {
+      return HomeFiles.requireHome(directory);
+    } catch (StoreDamage format) {
+      throw new OperatorError(
+          ExitCode.NO, format.getMessage() + ". See docs/reference/formats.md.");
+    }
+  }
+
+  private static Journal openUnclustered(HomeLayout home, JournalSource.Opener ifRunning)
+      throws IOException {
+    return switch (StoppedJournal.read(home)) {
+      case StoppedJournal.Read(StoppedJournal journal) ->
+          new Journal(
+              journal.source(), journal.findFileAndAnchorProblems(home), Optional.of(home), false);
+      case StoppedJournal.InUse inUse -> ifRunning.open();
+      case StoppedJournal.Missing missing -> emptyDamagedJournalOrThrow(home, missing);
+    };
+  }
+
+  private static Journal openDatabase(HomeLayout home, NodeConfig config, CommandContext context)
+      throws IOException {
+    JournalAnchorFindings.Comparison anchor =
+        SharedRecords.readSigningState(
+            home, context, JournalAnchorFindings::readAnchorForComparison);
+    RecordSource source = DatabaseRecords.openJournal(config);
+    return new Journal(source, anchor.compareWith(source), Optional.empty(), true);
+  }
+
+  private static Journal openClusterMachine(
+      HomeLayout home, NodeConfig config, CommandContext context) throws IOException {
+    if (!hasFiles(home.machineLayout())) {
+      return openDatabase(home, config, context);
+    }
+    Journal own = openUnclustered(home.machineLayout(), () -> readFiles(home.machineLayout()));
+    List<Finding> findings = new ArrayList<>(own.findings());
+    RecordSource shared = RecordSource.of(List.of());
+    try {
+      Journal database = openDatabase(home, config, context);
+      shared = database.source();
+      findings.addAll(database.findings());
+    } catch (OperatorError failure) {
+      if (!own.source().streams().contains(Streams.NODE)) {
+        throw failure;
+      }
+      // An outage needs no more words, but a wrong password or a forged row does.
+      if (failure.exitCode() != ExitCode.UNREACHABLE) {
+        boolean isForged = failure.exitCode() == ExitCode.SAFETY_STOP;
+        findings.add(
+            Finding.of(
+                isForged ? Finding.Kind.WRONG : Finding.Kind.UNKNOWN,
+                String.join(" ", failure.lines())));
+      }
+    }
+    String machine = config.settings().get(ClusterKeys.MACHINE);
+    return new Journal(
+        new MachineRecords(shared, own.source(), machine), findings, Optional.empty(), true);
+  }
+
+  /** The anchor is read first, so that it cannot name records that are newer than those read. */
+  private static Journal openViaAdminPort(
+      HomeLayout home, CommandContext context, Duration patience) throws IOException {
+    JournalAnchorFindings.Comparison anchor = JournalAnchorFindings.readAnchorForComparison(home);
+    RecordSource source =
+        RemoteRecords.of(
+            AdminAccess.adminClient(home.root(), context.shell()),
+            /* isAdminPort= */ true,
+            patience);
+    return new Journal(source, anchor.compareWith(source), Optional.of(home), true);
+  }
+
+  private static Journal openViaAdminPortOrFiles(HomeLayout home, CommandContext context)
+      throws IOException {
+    try {
+      return openViaAdminPort(home, context, PATIENCE);
+    } catch (OperatorError failure) {
+      // A refused token must not be bypassed.
+      boolean isBroken =
+          failure.exitCode() == ExitCode.UNREACHABLE
+              || failure.exitCode() == ExitCode.FAILURE
+              || failure.lines().getFirst().startsWith(JournalDamage.CODE);
+      if (!isBroken || !hasFiles(home)) {
+        throw failure;
+      }
+      return readFiles(home)
+          .withIncompleteNote(
+              "The node does not serve its journal, so its files were read. They lack what it has not yet recorded.");
+    }
+  }
+
+  private static boolean hasFiles(HomeLayout home) {
+    return !new ReadOnlyDisk().list(StoppedJournal.directory(home)).isEmpty();
+  }
+
+  /** Reads the files of a node that may be writing them. Its unfinished write is no finding. */
+  private static Journal readFiles(HomeLayout home) {
+    JournalAnchorFindings.Comparison anchor = JournalAnchorFindings.readAnchorForComparison(home);
+    StoppedJournal files = StoppedJournal.of(StoppedJournal.directory(home));
+    if (!files.damages().isEmpty()) {
+      // A compaction may have deleted a file during the first reading.
+      files = StoppedJournal.of(StoppedJournal.directory(home));
+    }
+    RecordSource source = new GrowingFiles(files.source());
+    List<Finding> findings = new ArrayList<>(files.damages());
+    findings.addAll(anchor.compareWith(source));
+    return new Journal(source, findings, Optional.of(home), true);
+  }
+
+  /**
+   * Returns an empty journal for a node directory that has no journal files. The anchor file in
+   * {@code signing/} keeps the newest record hashes outside the journal. If it shows that records
+   * once existed, the journal was lost and is reported as damaged.
+   */
+  private static Journal emptyDamagedJournalOrThrow(
+      HomeLayout home, StoppedJournal.Missing missing) {
+    RecordSource nothing = RecordSource.of(List.of());
+    Journal journal =
+        new Journal(
+            nothing,
+            JournalAnchorFindings.readAnchorForComparison(home).compareWith(nothing),
+            Optional.of(home),
+            false);
+    if (!journal.isDamaged()) {
+      throw OperatorError.of(ExitCode.CANNOT_TELL, missing);
+    }
+    return journal;
+  }
+}

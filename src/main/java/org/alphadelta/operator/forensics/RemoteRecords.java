@@ -1,0 +1,101 @@
+package org.alphadelta.operator.forensics;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.journal.Correlation;
+import org.alphadelta.journal.EventId;
+import org.alphadelta.journal.JournalRecord;
+import org.alphadelta.journal.Streams;
+import org.alphadelta.journal.inspect.read.RecordSource;
+import org.alphadelta.journal.inspect.read.StoredEntry;
+import org.alphadelta.journal.inspect.read.Timeline;
+import org.alphadelta.node.api.json.JournalApi.EventJson;
+import org.alphadelta.node.api.json.JournalApi.EventsJson;
+import org.alphadelta.node.api.json.JournalApi.RecordsJson;
+import org.alphadelta.node.api.json.JournalApi.StreamsJson;
+import org.alphadelta.node.api.json.Json;
+import org.alphadelta.operator.client.NodeHttpClient;
+import org.alphadelta.operator.client.RemoteGenesis;
+
+/** Reads the journal of a running node over HTTP, one page at a time. It verifies no hash. */
+record RemoteRecords(
+    NodeHttpClient node, boolean isAdminPort, List<String> allStreams, Runnable beforeRequest)
+    implements RecordSource {
+  private static final String PUBLIC = "/v1/journal/streams";
+  private static final String ADMIN = "/v1/admin/journal/streams";
+
+  /** How long to wait for a node if there is nothing else to read. */
+  static final Duration PATIENCE = Duration.ofMinutes(1);
+
+  /** Asks the node which streams it has now. */
+  static RemoteRecords of(NodeHttpClient node, boolean isAdminPort) {
+    return of(node, isAdminPort, PATIENCE);
+  }
+
+  static RemoteRecords of(NodeHttpClient node, boolean isAdminPort, Duration patience) {
+    StreamsJson listed = node.get(isAdminPort ? ADMIN : PUBLIC, StreamsJson.class, patience);
+    List<String> streams = new ArrayList<>(listed.streams());
+    listed.machineStreams().ifPresent(streams::addAll);
+    return new RemoteRecords(
+        node, isAdminPort, streams.stream().distinct().sorted().toList(), () -> {});
+  }
+
+  /** Returns a copy that runs {@code check} before it asks for a page. */
+  RemoteRecords withCheckBeforeEachRequest(Runnable check) {
+    return new RemoteRecords(node, isAdminPort, allStreams, check);
+  }
+
+  @Override
+  public List<String> streams() {
+    return allStreams.stream().filter(name -> !Streams.isOfMachine(name)).toList();
+  }
+
+  @Override
+  public void read(String stream, long from, Visitor visitor) {
+    List<JournalRecord> some = allStreams.contains(stream) ? fetchPage(stream, from) : List.of();
+    long last = from - 1;
+    while (!some.isEmpty()) {
+      for (JournalRecord record : some) {
+        if (record.sequence() <= last) {
+          throw OperatorError.no(node + " sent the records of " + stream + " out of order.");
+        }
+        last = record.sequence();
+        if (!visitor.visit(new StoredEntry.Recorded(record.sequence(), record))) {
+          return;
+        }
+      }
+      some = fetchPage(stream, last + 1);
+    }
+  }
+
+  private List<JournalRecord> fetchPage(String stream, long from) {
+    beforeRequest.run();
+    String query = "?from=" + from + "&limit=" + Timeline.PAGE;
+    if (isAdminPort) {
+      RecordsJson page = node.get(ADMIN + "/" + stream + "/records" + query, RecordsJson.class);
+      return Json.mapList(
+          page.records(), bytes -> RemoteGenesis.decode(bytes, JournalRecord.CODEC));
+    }
+    EventsJson page = node.get(PUBLIC + "/" + stream + "/events" + query, EventsJson.class);
+    return Json.mapList(page.events(), event -> toRecord(stream, event));
+  }
+
+  private JournalRecord toRecord(String stream, EventJson event) {
+    try {
+      return new JournalRecord(
+          Streams.withoutMachine(stream),
+          event.sequence(),
+          event.previous(),
+          event.manifest(),
+          event.payload(),
+          event.timeMillis(),
+          event.link(),
+          event.correlation().map(Correlation::parse),
+          event.cause().map(EventId::parse));
+    } catch (IllegalArgumentException e) {
+      throw OperatorError.no(node + " sent a malformed journal record (" + e.getMessage() + ").");
+    }
+  }
+}

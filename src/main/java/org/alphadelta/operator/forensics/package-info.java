@@ -1,0 +1,10 @@
+/**
+ * Reads the records of an incident, wherever they are. {@code Journal} opens the journal of a home,
+ * a running node, a cluster's database, an export or a dump, for the analyses in {@code inspect}.
+ * {@code ForkSearch} collects the proof of a fork, and {@code SavedResponses} reads a saved proof
+ * of state.
+ */
+@NullMarked
+package org.alphadelta.operator.forensics;
+
+import org.jspecify.annotations.NullMarked;

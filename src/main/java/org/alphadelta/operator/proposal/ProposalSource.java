@@ -1,0 +1,96 @@
+package org.alphadelta.operator.proposal;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.alphadelta.core.HeightForecast;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.Rejection;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.ChainParameters;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.node.api.json.ChainApi.HeadJson;
+import org.alphadelta.node.api.json.RivalJson;
+import org.alphadelta.operator.client.NodeHttpClient;
+import org.alphadelta.operator.client.RemoteGenesis;
+import org.alphadelta.protocol.governance.DecisionOrder;
+import org.alphadelta.protocol.governance.GovernanceRejections;
+import org.alphadelta.protocol.governance.ProposalRules;
+import org.alphadelta.protocol.governance.ProposalStatus;
+import org.alphadelta.protocol.governance.ProposalTerms;
+
+/**
+ * The chains that a draft would upgrade.
+ *
+ * @param node empty if the chains were read from files; {@code forecast} then knows no height
+ */
+public record ProposalSource(
+    SourcePair chains, HeightForecast forecast, Optional<NodeHttpClient> node) {
+
+  public static ProposalSource ofFiles(SourcePair chains) {
+    return new ProposalSource(chains, HeightForecast.NONE, Optional.empty());
+  }
+
+  /** Asks a node, and verifies nothing. Fails with exit code 3 if it has approved an upgrade. */
+  public static ProposalSource fetch(NodeHttpClient node) {
+    OperatorError.requireValid(
+        node,
+        new ProposalLookup(node)
+            .fetchProposals("", 0, 0).stream()
+                .filter(one -> one.status() == ProposalStatus.APPROVED)
+                .findFirst()
+                .map(one -> GovernanceRejections.upgradeApproved(one.proposalId())));
+    SourcePair chains =
+        SourcePair.fetchUnverified(node, RemoteGenesis.fetchPair(node), OptionalLong.empty());
+    return new ProposalSource(
+        chains,
+        new HeightForecast(
+            node.get("/network/alpha/height/latest", HeadJson.class).height(),
+            System.currentTimeMillis(),
+            OptionalLong.of(chains.parameters(ChainKind.ALPHA).blockIntervalMillis())),
+        Optional.of(node));
+  }
+
+  /** Returns the parameters in force on Alpha. */
+  public ChainParameters parameters() {
+    return chains.parameters(ChainKind.ALPHA);
+  }
+
+  public List<RivalJson> fetchRivals(ProposalTerms draft) {
+    return node.map(ProposalLookup::new)
+        .map(lookup -> lookup.fetchRivals(DecisionOrder.ofDraft(draft), forecast))
+        .orElse(List.of());
+  }
+
+  /**
+   * Fails with exit code 3 if the terms break a rule. Only a node can tell whether the activation
+   * height is possible.
+   */
+  public void requireValidTerms(Object subject, ProposalTerms terms) {
+    Committee committee = chains.members();
+    Optional<Rejection> rejection =
+        ProposalRules.checkTerms(terms, chains.pair().id().chain(ChainKind.ALPHA), committee);
+    if (node.isEmpty()) {
+      OperatorError.requireValid(
+          subject + " (judged without a node, which may know newer validators)", rejection);
+      return;
+    }
+    OperatorError.requireValid(
+        subject, rejection.or(() -> ProposalRules.checkIdentities(terms, committee)));
+    long next = forecast.height() + 1;
+    Optional<Rejection> wrong =
+        ProposalRules.checkHeights(terms.activationHeight(), next, parameters(), committee.size());
+    if (wrong.isPresent()) {
+      ProposalRules.Window window = ProposalRules.Window.of(next, parameters(), committee.size());
+      throw OperatorError.no(
+          wrong.get().code()
+              + ": the upgrade cannot activate at height "
+              + forecast.format(terms.activationHeight())
+              + ". Choose a height from "
+              + forecast.format(window.earliest())
+              + " to "
+              + forecast.format(window.latest())
+              + ", and leave time to submit.");
+    }
+  }
+}

@@ -1,0 +1,216 @@
+package org.alphadelta.operator.recovery;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.ValidatorId;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.node.cluster.DatabaseRecords;
+import org.alphadelta.node.cluster.PausedDatabase;
+import org.alphadelta.node.config.NodeConfig;
+import org.alphadelta.operator.access.HomeFiles;
+import org.alphadelta.operator.access.ScratchFolder;
+import org.alphadelta.operator.access.SharedRecords;
+import org.alphadelta.operator.backup.SignStates;
+import org.alphadelta.protocol.consensus.message.Position;
+import org.alphadelta.protocol.consensus.message.SigningStep;
+import org.alphadelta.protocol.consensus.signing.SignRecord;
+import org.alphadelta.protocol.genesis.UpgradeCertificate;
+import org.alphadelta.protocol.genesis.UpgradeCertificates;
+import org.alphadelta.protocol.ledger.proof.CommitteeChange;
+import org.alphadelta.signer.serve.SignerHome;
+import org.alphadelta.storage.chain.ChainPointer;
+import org.alphadelta.storage.chain.StoredBlocks;
+import org.alphadelta.storage.disk.FileDisk;
+import org.alphadelta.storage.disk.HomeLayout;
+import org.alphadelta.storage.disk.HomeLock;
+import org.alphadelta.storage.genesis.CertificateStore;
+import org.alphadelta.storage.genesis.GenesisFiles;
+import org.alphadelta.storage.genesis.GenesisSummary;
+import org.alphadelta.storage.signing.FollowedCommittee;
+import org.alphadelta.storage.signing.Recovery;
+import org.alphadelta.storage.signing.SigningHold;
+import org.alphadelta.storage.signing.SigningOrigin;
+
+/**
+ * The owner of a validator's signing state during a recovery. It signs nothing until it is closed.
+ */
+sealed interface StateOwner extends Closeable {
+  /** The watermark that forbids no signature. */
+  Position CHAIN_START = new Position(1, 0, SigningStep.NONE);
+
+  /** Returns the origin of the owner's files, or of a copy of the database's. */
+  SigningOrigin origin();
+
+  /** Returns the validator's keys, oldest first. */
+  List<PublicKey> keys();
+
+  /** Stores the newest committees, if the owner has no chains from which to learn them. */
+  default void storeCommittees(CertifiedHeights heights, List<ChainTip> tips) {}
+
+  /**
+   * Raises the watermarks as {@link SigningOrigin#applyRecovery} does, and lets the owner sign
+   * again.
+   */
+  default void applyRecovery(Recovery recovery) {
+    origin().applyRecovery(recovery);
+  }
+
+  default List<SignRecord> readSignStates() {
+    return SignStates.readAll(origin().home()).values().stream()
+        .filter(state -> state.validator().equals(origin().validator()))
+        .toList();
+  }
+
+  /** Returns the upgrade certificates that the owner has stored. */
+  default List<UpgradeCertificate> readCertificates() {
+    return new CertificateStore(origin().disk(), origin().home()).readAll();
+  }
+
+  /**
+   * Returns the chains that the validator has run or signed on. A watermark at the start of a chain
+   * does not count, so that a recovery before a handover can be repeated.
+   */
+  default Stream<ChainId> readUsedChains() {
+    return Stream.concat(
+        new ChainPointer(origin().disk(), origin().home())
+            .read().map(pair -> pair.chain(ChainKind.ALPHA)).stream(),
+        readSignStates().stream()
+            .filter(state -> state.watermark().compareTo(CHAIN_START) > 0)
+            .map(SignRecord::chain));
+  }
+
+  /**
+   * Returns where each chain's signing state ends or, if that is lost, its stored blocks. The new
+   * chains of an upgrade that the validator has voted for may have neither yet.
+   */
+  default Map<ChainId, Position> readLastPositions() {
+    Map<ChainId, Position> ends = new LinkedHashMap<>();
+    for (UpgradeCertificate upgrade : readCertificates()) {
+      if (keys().stream().noneMatch(upgrade.stayers()::contains)) {
+        for (ChainKind kind : ChainKind.values()) {
+          ends.put(UpgradeCertificates.successor(upgrade.terms()).chain(kind), CHAIN_START);
+        }
+      }
+    }
+    for (GenesisSummary known : GenesisFiles.read(origin().disk(), origin().home()).pairs()) {
+      for (ChainKind kind : ChainKind.values()) {
+        long stored = StoredBlocks.readHeight(origin().home().blocks(known.pair(), kind));
+        ends.put(known.pair().chain(kind), new Position(stored + 1, 0, SigningStep.NONE));
+      }
+    }
+    readSignStates().stream()
+        .filter(state -> !state.isRemoteSignerStub())
+        .forEach(state -> ends.put(state.chain(), state.watermark()));
+    ends.values().removeIf(Position.BARRED::equals);
+    return ends;
+  }
+
+  static StateOwner of(SignerHome signer) {
+    return new AtSigner(
+        signer.signingHistoryCompleteMarker(),
+        signer.readSettings().publicKeys(),
+        HomeLock.acquire(signer.layout()));
+  }
+
+  static StateOwner of(HomeLayout home) {
+    SharedRecords.requireNotClustered(home);
+    SigningHold.of(home).requireNotRetired();
+    return new InHome(
+        new SigningOrigin(new FileDisk(), home, requireValidatorId(home)),
+        readPublicKeys(home),
+        HomeFiles.lock(home));
+  }
+
+  static StateOwner of(NodeConfig machine, PausedDatabase database) throws IOException {
+    ValidatorId validator = requireValidatorId(machine.home());
+    ScratchFolder scratch = new ScratchFolder(Files.createTempDirectory("adn"));
+    HomeLayout copy = new HomeLayout(scratch.path());
+    DatabaseRecords.copySigningFiles(machine, copy);
+    return new InDatabase(
+        database,
+        new SigningOrigin(new FileDisk(), copy, validator),
+        readPublicKeys(machine.home()),
+        scratch);
+  }
+
+  private static ValidatorId requireValidatorId(HomeLayout home) {
+    return home.validatorId()
+        .orElseThrow(
+            () ->
+                OperatorError.usage(
+                    home.validatorKey()
+                        + " is missing or unreadable. Restore it from your backup first."));
+  }
+
+  private static List<PublicKey> readPublicKeys(HomeLayout home) {
+    return home.validatorKeyFiles().readPublicKeys();
+  }
+
+  /** A remote signer. */
+  record AtSigner(SigningOrigin origin, List<PublicKey> keys, HomeLock lock) implements StateOwner {
+    @Override
+    public void storeCommittees(CertifiedHeights heights, List<ChainTip> tips) {
+      heights
+          .alphaSplitIfDeltaOpen()
+          .ifPresent(
+              split ->
+                  new FollowedCommittee(origin.disk(), origin.home(), split.header().chain())
+                      .write(split));
+      for (ChainTip tip : tips) {
+        var followed = new FollowedCommittee(origin.disk(), origin.home(), tip.chain());
+        // A node that may be out of date must not lead the signer back to keys that have left.
+        if (tip.hasSafeWatermark() || epoch(tip.lastChange()) >= epoch(followed.read())) {
+          tip.lastChange().ifPresent(followed::write);
+        }
+      }
+    }
+
+    private static int epoch(Optional<CommitteeChange> last) {
+      return last.map(change -> change.header().nextEpoch()).orElse(0);
+    }
+
+    @Override
+    public void close() {
+      lock.close();
+    }
+  }
+
+  /** The database of a cluster whose machines have the keys. */
+  record InDatabase(
+      PausedDatabase database, SigningOrigin origin, List<PublicKey> keys, ScratchFolder scratch)
+      implements StateOwner {
+    @Override
+    public void applyRecovery(Recovery recovery) {
+      database.applyRecoveryAndWaiveReports(origin, recovery);
+    }
+
+    @Override
+    public void close() throws IOException {
+      scratch.close();
+    }
+  }
+
+  /** The home of a single machine that has the keys. */
+  record InHome(SigningOrigin origin, List<PublicKey> keys, HomeLock lock) implements StateOwner {
+    /** A home that signs on its own account no longer awaits a move. */
+    @Override
+    public void applyRecovery(Recovery recovery) {
+      origin.applyRecovery(recovery);
+      SigningHold.of(origin.home()).pendingMoveMarker().clear();
+    }
+
+    @Override
+    public void close() {
+      lock.close();
+    }
+  }
+}

@@ -1,7 +1,0 @@
-package org.alphadelta.p2p;
-
-import org.alphadelta.p2p.budget.PeerMemory;
-import org.alphadelta.p2p.budget.WorkBudget;
-
-/** The memory and CPU budgets that all connections of this node share. */
-public record PeerBudgets(PeerMemory memory, WorkBudget work) {}

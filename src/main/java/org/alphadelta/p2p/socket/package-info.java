@@ -1,8 +1,0 @@
-/**
- * The parts below a connection: the selector loop, TLS records, the send queue and timers. They
- * know no actor.
- */
-@NullMarked
-package org.alphadelta.p2p.socket;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,31 @@
+package org.alphadelta.protocol.consensus.engine;
+
+import java.util.function.Function;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.protocol.consensus.round.Proposers;
+import org.alphadelta.protocol.consensus.round.Timeouts;
+
+/**
+ * The fixed configuration of an engine: its chain, its timeouts and its proposer selection.
+ *
+ * @param timeouts the timeouts of the heights that a committee signs, which follow its block
+ *     interval
+ * @param quickBlocks the number of first heights that have no block interval (consensus rule 30)
+ * @param quickTimeouts the timeouts of those heights
+ */
+public record EngineConfig(
+    ChainId chain,
+    Function<Committee, Timeouts> timeouts,
+    Proposers proposers,
+    long quickBlocks,
+    Timeouts quickTimeouts) {
+
+  boolean skipsBlockInterval(long height) {
+    return height <= quickBlocks;
+  }
+
+  Timeouts timeoutsAt(HeightState height) {
+    return skipsBlockInterval(height.number) ? quickTimeouts : timeouts.apply(height.committee);
+  }
+}

@@ -1,0 +1,251 @@
+package org.alphadelta.protocol.consensus.signing;
+
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Signature;
+import org.alphadelta.core.SignerRefused;
+import org.alphadelta.core.SignerUnavailable;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.protocol.consensus.message.OwnMessage;
+import org.alphadelta.protocol.consensus.message.Position;
+import org.alphadelta.protocol.consensus.message.Vote;
+
+/**
+ * The node's side of a signing state that a remote signer owns (consensus rule 31). The node stores
+ * no signature. It recalls the state, and then sends each request without waiting for the one
+ * before. After any failure it recalls the state again, and repeats the requests above it.
+ */
+final class RemoteSigning implements SigningOwner {
+  /** The most requests that await their answer. A distant signer can be many heights behind. */
+  static final int MAX_OPEN = 60;
+
+  /** A request is given up when the node is more than this many rounds ahead of it. */
+  private static final int MAX_ROUNDS_LATE = 8;
+
+  private record Open(SignRequest request, SignerChannel.Reply<Signature> reply) {}
+
+  private record Recall(Optional<OwnMessage> shown, SignerChannel.Reply<SignRecord> reply) {}
+
+  /**
+   * The node's own file. It says only that a signer owns the state, and whether the node has left.
+   */
+  private final MessageSigner stub;
+
+  private final SignerChannel channel;
+  private final VoteGaps gaps = new VoteGaps();
+
+  /** The requests of the current height, at most three per round. */
+  private final NavigableMap<Position, SignRequest> due = new TreeMap<>();
+
+  private final Deque<Open> open = new ArrayDeque<>();
+  private Optional<Recall> recall = Optional.empty();
+  private Optional<SignRecord> known = Optional.empty();
+  private HeightMemory recalled = HeightMemory.EMPTY;
+
+  /** The highest signature of this validator that {@link #known} does not account for. */
+  private Optional<OwnMessage> unexplained = Optional.empty();
+
+  /** Everything up to this position has been signed or requested. */
+  private Position asked = Position.NONE;
+
+  private long height;
+  private boolean mustRecall = true;
+  private boolean mustRestore;
+  private boolean isMember;
+  private boolean signed;
+
+  RemoteSigning(MessageSigner stub, SignerChannel channel) {
+    this.stub = stub;
+    this.channel = channel;
+  }
+
+  @Override
+  public boolean holdsKey(PublicKey key) {
+    return stub.holdsKey(key);
+  }
+
+  @Override
+  public Optional<PublicKey> keyFor(long at, Committee committee)
+      throws IOException, SafetyViolation {
+    Optional<PublicKey> key = stub.keyFor(at, committee);
+    // A recall shows the signer that the key has left. No further request would.
+    mustRecall |= isMember && key.isEmpty();
+    isMember = key.isPresent();
+    return key;
+  }
+
+  @Override
+  public Optional<OwnMessage> reconcileLogAtHeightStart(
+      long next, List<OwnMessage> logged, long count) throws IOException, SafetyViolation {
+    stub.loadRecord()
+        .last()
+        .ifPresent(this::reconcileSeenSignature); // from the time before the signer
+    stub.updateAndStoreRecord(SignRecord::toRemoteSignerStub);
+    logged.forEach(this::reconcileSeenSignature);
+    height = next;
+    due.clear();
+    gaps.setQueuedHeight(0);
+    mustRestore = true;
+    return Optional.empty();
+  }
+
+  @Override
+  public Outcome sign(SignRequest request) {
+    due.putIfAbsent(request.position(), request);
+    due.keySet().removeIf(old -> request.position().round() - old.round() > MAX_ROUNDS_LATE);
+    gaps.setQueuedHeight(height);
+    return new Outcome.Queued();
+  }
+
+  @Override
+  public VoteGaps voteGaps() {
+    return gaps;
+  }
+
+  @Override
+  public boolean hasSignedSinceStart() {
+    return signed;
+  }
+
+  /**
+   * Another node of this validator may have asked for the signature, so the signer must judge it.
+   */
+  @Override
+  public void reconcileSeenSignature(OwnMessage seen) {
+    if (known.map(record -> record.contradicts(seen)).orElse(true)
+        && unexplained
+            .map(highest -> seen.position().compareTo(highest.position()) > 0)
+            .orElse(true)) {
+      gaps.recordPossibleVote(seen.position().height());
+      unexplained = Optional.of(seen);
+      mustRecall = true;
+    }
+  }
+
+  @Override
+  public boolean mayLackOwnMessages(long at) {
+    return true;
+  }
+
+  @Override
+  public void forbidSigningAbove(long last) throws IOException, SafetyViolation {
+    stub.updateAndStoreRecord(record -> record.toRemoteSignerStub().withTerminalMark(last));
+    due.keySet().removeIf(position -> position.height() > last);
+    channel.reportChainLeft();
+    gaps.ignoreHeightsAbove(last);
+  }
+
+  @Override
+  public void onRoundStalled() {
+    mustRecall = true;
+  }
+
+  @Override
+  public boolean needsPolling() {
+    return mustRecall || recall.isPresent() || !open.isEmpty();
+  }
+
+  @Override
+  public Optional<HeightMemory> pollReplies() {
+    List<OwnMessage> messages = new ArrayList<>();
+    try {
+      pollSignatures(messages);
+      pollSigningStateReply();
+      sendDueRequests();
+    } catch (SignerUnavailable | SignerRefused failure) {
+      abandonOpenRequests();
+    }
+    if (!mustRestore && messages.isEmpty()) {
+      return Optional.empty();
+    }
+    HeightMemory news = mustRestore ? recalled.forHeight(height) : HeightMemory.EMPTY;
+    mustRestore = false;
+    for (OwnMessage message : messages) {
+      news = news.with(message);
+    }
+    return Optional.of(news);
+  }
+
+  private void pollSignatures(List<OwnMessage> messages) {
+    while (!open.isEmpty()) {
+      Optional<Signature> signature = open.getFirst().reply().poll();
+      if (signature.isEmpty()) {
+        return;
+      }
+      OwnMessage message = open.removeFirst().request().toSignedMessage(signature.get());
+      known = known.map(record -> record.withSigned(message));
+      signed = true;
+      gaps.onSigned(message);
+      messages.add(message);
+    }
+  }
+
+  private void pollSigningStateReply() {
+    Optional<SignRecord> state = recall.flatMap(sent -> sent.reply().poll());
+    if (state.isPresent()) {
+      if (recall.orElseThrow().shown().equals(unexplained)) {
+        unexplained = Optional.empty();
+      }
+      recall = Optional.empty();
+      Optional<OwnMessage> lastBefore = known.flatMap(SignRecord::last);
+      known = state;
+      lastBefore.ifPresent(
+          this::reconcileSeenSignature); // the signer may have been rolled back meanwhile
+      recalled = state.get().memory();
+      asked = state.get().watermark();
+      mustRestore = true;
+      gaps.onStateLoaded(state.get());
+    }
+  }
+
+  private void sendDueRequests() {
+    if (mustRecall && recall.isEmpty() && open.isEmpty()) {
+      recall = Optional.of(new Recall(unexplained, channel.requestSigningState(unexplained)));
+      mustRecall = false;
+    }
+    for (SignRequest wanted : due.tailMap(asked, false).values()) {
+      if (mustRecall || recall.isPresent() || open.size() == MAX_OPEN) {
+        return;
+      }
+      if (wanted.position().height() <= recalled.finalHeight()
+          || recalled.isProposalIgnoringLock(wanted.message())) {
+        continue;
+      }
+      SignRequest request = toNilIfLocked(wanted);
+      open.addLast(new Open(request, channel.requestSignature(request)));
+      asked = request.position();
+      gaps.onSignatureRequested(asked.height());
+    }
+  }
+
+  /** A prevote that was chosen before the lock was recalled becomes nil if the lock forbids it. */
+  private SignRequest toNilIfLocked(SignRequest request) {
+    return request
+        .vote()
+        .filter(
+            vote ->
+                recalled
+                    .findConflictingLock(vote)
+                    .filter(lock -> request.polkaSince(lock.round()).isEmpty())
+                    .isPresent())
+        .map(
+            vote ->
+                new Vote(
+                    vote.type(), vote.height(), vote.round(), Optional.empty(), vote.validator()))
+        .map(nil -> SignRequest.of(nil, Optional.empty(), request.roundVotes()))
+        .orElse(request);
+  }
+
+  private void abandonOpenRequests() {
+    open.clear();
+    recall = Optional.empty();
+    mustRecall = true;
+  }
+}

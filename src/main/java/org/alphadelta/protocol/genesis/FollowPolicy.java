@@ -1,0 +1,253 @@
+package org.alphadelta.protocol.genesis;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.crypto.ValidatorKeys;
+import org.alphadelta.protocol.consensus.signing.Bar;
+import org.alphadelta.protocol.governance.ProposalTerms;
+import org.alphadelta.protocol.ledger.ChainHead;
+
+/**
+ * Says which chains are a node's own, from what the node has verified and what its operator has
+ * chosen.
+ *
+ * <p>A node follows every upgrade, with three exceptions. A validator that did not vote Yes stays.
+ * So does a node whose operator has set {@code adn.genesis.follow = chain}, and one whose build
+ * cannot run the new network. A Yes and {@code adn upgrade follow} each override these. A recovery
+ * on later chains overrides the first.
+ *
+ * @param keys the keys of this node's validator, whether or not it may sign now
+ * @param current the verified pair to which the node has moved last, if any
+ */
+public record FollowPolicy(
+    FollowRule rule, Optional<ValidatorKeys> keys, Pins pins, Optional<GenesisPairId> current) {
+
+  /**
+   * The state of an upgrade's source chains, while they are open in a term.
+   *
+   * @param deltaBar why the validator never signs on the source Delta again, if that is so
+   * @param terminalMark the last height that its signing state allows on the source Alpha, if there
+   *     is a limit
+   * @param isRetired whether an upgrade has already told these chains to stop
+   * @param continuesPastSplit whether Alpha has reached its split, and does not end there
+   * @param isStuck whether the peers have supplied no block for a long time
+   */
+  public record OpenSource(
+      Optional<Bar> deltaBar,
+      Optional<Long> terminalMark,
+      boolean isRetired,
+      boolean continuesPastSplit,
+      boolean isStuck) {}
+
+  /**
+   * The traces that an upgrade may have left on a machine. The predicates may read the disk.
+   *
+   * @param journaled the newest pair whose Alpha the validator's journal has reached
+   * @param isRetired tests whether a journaled step has taken the machine off a pair
+   * @param isOpen tests whether the machine has a pair's chains open
+   * @param hasGenesis tests whether the machine stores a pair's genesis
+   * @param hasSignStates tests whether the validator has signing states for a pair
+   */
+  public record Traces(
+      Optional<GenesisPairId> journaled,
+      Predicate<GenesisPairId> isRetired,
+      Predicate<GenesisPairId> isOpen,
+      Predicate<GenesisPairId> hasGenesis,
+      Predicate<GenesisPairId> hasSignStates) {}
+
+  /** Whether a validator repeats an upgrade that its journal has lost, and in which role. */
+  public enum Recall {
+    NONE,
+    AS_YES_VOTER,
+    AS_STAYER
+  }
+
+  public PairStatus statusOf(GenesisPairId pair) {
+    return PairStatus.of(pair, current);
+  }
+
+  /**
+   * Returns whether this node ends both chains of a pair at their splits: it takes no later block,
+   * and may not sign one. This is known at the activation block, before there is any certificate.
+   *
+   * @param alpha the head of the pair's Alpha chain
+   */
+  public boolean stopsChainsAtUpgrade(GenesisPairId pair, ChainHead alpha) {
+    return statusOf(pair) == PairStatus.LEFT
+        || rule.isArchive()
+        || pins.isBeforePinnedGeneration(pair)
+        || keys.filter(own -> alpha.leftInUpgrade(own::holds)).isPresent()
+        || (alpha.split().isPresent()
+            && alpha.state().governance().approvedProposal().stream()
+                .anyMatch(
+                    upgrade ->
+                        isFollowingAllowed(upgrade.terms())
+                            && !staysOnSource(pair, alpha.committee())));
+  }
+
+  /**
+   * Returns whether this node must carry out an upgrade once a recovery on later chains has barred
+   * its validator from the source chains. That needs neither a Yes nor the old blocks, because the
+   * operator has already given those chains up.
+   */
+  public boolean mustUpgradeIfSigningBarred(UpgradeCertificate upgrade) {
+    return statusOf(UpgradeCertificates.source(upgrade)) != PairStatus.LEFT
+        && rule.follows()
+        && holdsKeyIn(upgrade.committee());
+  }
+
+  /**
+   * Returns whether a validator that was recovered on later chains follows an upgrade now. It reads
+   * the source chains up to their split, as long as peers supply them. If they end there, as for a
+   * Yes voter, the upgrade is already under way.
+   */
+  public boolean followsAfterRecovery(UpgradeCertificate upgrade, OpenSource source) {
+    return mustLeaveAfterRecovery(upgrade, source)
+        && (source.isStuck() || source.continuesPastSplit());
+  }
+
+  /**
+   * Returns whether such a validator stops waiting for the closing block, on which it could not
+   * vote anyway.
+   */
+  public boolean skipsClosingBlock(UpgradeCertificate upgrade, OpenSource source) {
+    return mustLeaveAfterRecovery(upgrade, source) && source.isStuck();
+  }
+
+  private boolean mustLeaveAfterRecovery(UpgradeCertificate upgrade, OpenSource source) {
+    return source.deltaBar().equals(Optional.of(Bar.RECOVERED_LATER))
+        && mustUpgradeIfSigningBarred(upgrade);
+  }
+
+  /**
+   * Returns whether this stayer's terminal mark on the source Alpha shows that its operator has
+   * chosen to follow an upgrade. A cluster's restored journal may have lost that choice.
+   */
+  public boolean followsByEarlierChoice(UpgradeCertificate upgrade, OpenSource source) {
+    return !source.isRetired()
+        && statusOf(UpgradeCertificates.source(upgrade)) != PairStatus.LEFT
+        && holdsKeyIn(upgrade.stayers())
+        && source.terminalMark().equals(Optional.of(upgrade.activation().height()));
+  }
+
+  /**
+   * Decides whether to repeat an upgrade that a restored database has lost, where no open chain
+   * would lead to it.
+   */
+  public Recall decideRepeatOfLostUpgrade(UpgradeCertificate upgrade, Traces traces) {
+    GenesisPairId source = UpgradeCertificates.source(upgrade);
+    boolean hasStayed = holdsKeyIn(upgrade.stayers());
+    boolean isRetired = traces.isRetired().test(source);
+    boolean isJournalBehind =
+        traces.journaled().equals(Optional.of(source))
+            && (isRetired || statusOf(source) == PairStatus.LEFT);
+    if (!isJournalBehind || !holdsKeyIn(upgrade.committee())) {
+      return Recall.NONE;
+    }
+    boolean isOpen = traces.isOpen().test(source);
+    if (!hasStayed) {
+      // Open source chains lead a Yes voter to the upgrade, but its machine may have dropped them.
+      return !isOpen && traces.hasGenesis().test(source) ? Recall.AS_YES_VOTER : Recall.NONE;
+    }
+    // A machine that lacked the stayer's key may have followed by itself. So a journaled step or a
+    // new signing state must show the operator's choice.
+    boolean wasChosen =
+        isRetired || traces.hasSignStates().test(UpgradeCertificates.successor(upgrade.terms()));
+    return wasChosen && (isOpen || traces.hasGenesis().test(source))
+        ? Recall.AS_STAYER
+        : Recall.NONE;
+  }
+
+  /**
+   * Returns whether a certified invalid block after this head stops the node. Otherwise only that
+   * chain stalls. Above a split, a single stayer may be the whole committee, and must not stop the
+   * sentries on which a handover depends.
+   */
+  public boolean shouldInvalidBlockStopNode(GenesisPairId pair, ChainHead head) {
+    return statusOf(pair) != PairStatus.LEFT
+        && (head.split().isEmpty() || staysOnSource(pair, head.committee()));
+  }
+
+  /**
+   * Returns the upgrades of {@code proven} that lead to the genesis which this node must fetch and
+   * accept. They end before an upgrade that this validator carries out itself, unless the node has
+   * done so and follows a later one.
+   *
+   * @param works tests whether this validator has a signing state for a pair, and so may have
+   *     signed there
+   */
+  public Succession upgradesToJoin(Succession proven, Predicate<GenesisPairId> works) {
+    List<UpgradeCertificate> upgrades = proven.certificates();
+    int joined = 0;
+    for (int i = 0; i < upgrades.size(); i++) {
+      UpgradeCertificate upgrade = upgrades.get(i);
+      // A validator that signed on the source chains must run the upgrade itself, so that it is
+      // durably barred from signing there before it signs on the target chains.
+      boolean swaps =
+          holdsKeyIn(upgrade.committee()) && works.test(UpgradeCertificates.source(upgrade));
+      if (hasSignStateOnlyAfterUpgrade(upgrades.subList(i, upgrades.size()), works)
+          || (!swaps
+              && (hasFollowed(upgrade) || isFollowingAllowed(upgrade.terms()))
+              && !staysOnSource(upgrade))) {
+        joined = i + 1;
+      } else if (!hasCarriedOutUpgrade(upgrade, works)) {
+        break;
+      }
+    }
+    return proven.prefix(joined);
+  }
+
+  /**
+   * An operator who recovers a stayer into an empty home chooses its chains by naming their nodes.
+   * A cluster's machine likewise joins the chains to which its validator has moved without it.
+   */
+  private boolean hasSignStateOnlyAfterUpgrade(
+      List<UpgradeCertificate> rest, Predicate<GenesisPairId> works) {
+    UpgradeCertificate first = rest.getFirst();
+    return (staysOnSource(first) || rule.cluster().isPresent())
+        && rule.runs().test(first.terms().targetNetwork())
+        && !works.test(UpgradeCertificates.source(first))
+        && rest.stream().map(one -> UpgradeCertificates.successor(one.terms())).anyMatch(works);
+  }
+
+  /** A recovery can give a stayer a signing state for chains to which it has never moved. */
+  private boolean hasCarriedOutUpgrade(UpgradeCertificate upgrade, Predicate<GenesisPairId> works) {
+    return works.test(UpgradeCertificates.successor(upgrade.terms()))
+        && (!staysOnSource(upgrade)
+            || statusOf(UpgradeCertificates.source(upgrade)) == PairStatus.LEFT);
+  }
+
+  /** A setting never takes a home back to chains that it has left. An archive serves those. */
+  private boolean hasFollowed(UpgradeCertificate upgrade) {
+    return !rule.isArchive() && statusOf(UpgradeCertificates.source(upgrade)) == PairStatus.LEFT;
+  }
+
+  private boolean isFollowingAllowed(ProposalTerms upgrade) {
+    return rule.follows() && rule.runs().test(upgrade.targetNetwork());
+  }
+
+  private boolean staysOnSource(UpgradeCertificate upgrade) {
+    return staysOnSource(UpgradeCertificates.source(upgrade), upgrade.stayers());
+  }
+
+  /**
+   * A replaced validator shares its identity with its replacement, so the identity counts only
+   * where the keys are unknown: on a cluster's machine, which may lack a rotated key, and until a
+   * remote signer has named them.
+   */
+  private boolean staysOnSource(GenesisPairId source, Committee stayers) {
+    boolean mayLackKey = rule.cluster().filter(line -> !line.isReplaced()).isPresent();
+    boolean areKeysUnknown =
+        keys.map(
+                own -> (own.mayBeIncomplete() || mayLackKey) && statusOf(source) != PairStatus.LEFT)
+            .orElse(true);
+    return holdsKeyIn(stayers) || (areKeysUnknown && rule.isValidatorIn(stayers));
+  }
+
+  private boolean holdsKeyIn(Committee committee) {
+    return keys.flatMap(own -> own.findSignerIn(committee)).isPresent();
+  }
+}

@@ -1,0 +1,33 @@
+package org.alphadelta.protocol.genesis;
+
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.alphadelta.core.ValidatorId;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.NetworkId;
+
+/**
+ * The operator's settings that decide which upgrades a node follows. {@link FollowPolicy} applies
+ * them.
+ *
+ * @param follows whether the operator allows following upgrades ({@code adn.genesis.follow})
+ * @param validator this node's validator, if any
+ * @param runs tests whether this build can run a network
+ * @param cluster is present on a cluster's machine
+ * @param isArchive whether this process only serves chains that its home has left
+ */
+public record FollowRule(
+    boolean follows,
+    Optional<ValidatorId> validator,
+    Predicate<NetworkId> runs,
+    Optional<ClusterLine> cluster,
+    boolean isArchive) {
+
+  /** Returns whether the committee has this node's validator, with whichever key. */
+  public boolean isValidatorIn(Committee committee) {
+    // The first key of a home that replaces a lost one is not the identity that the chain knows.
+    return validator
+        .filter(id -> committee.key(id).isPresent() || committee.contains(id.firstKey()))
+        .isPresent();
+  }
+}

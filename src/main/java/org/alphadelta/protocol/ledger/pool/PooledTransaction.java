@@ -1,0 +1,43 @@
+package org.alphadelta.protocol.ledger.pool;
+
+import org.alphadelta.protocol.ledger.transaction.SignedTransaction;
+
+/**
+ * A transaction in the mempool.
+ *
+ * @param size its encoded size in bytes
+ * @param cost the balance that it needs: amount plus the highest possible fee for a transfer, or 0
+ *     for governance
+ * @param source the peer or local port that delivered it, or the port of a client that has since
+ *     submitted it
+ * @param arrival a number that grows with each transaction that the mempool takes
+ */
+record PooledTransaction(
+    SignedTransaction signed, int size, long cost, TransactionPool.Source source, long arrival) {
+  /** The mempool holds each entry once. A sender cannot choose its arrival. */
+  @Override
+  public int hashCode() {
+    return Long.hashCode(arrival);
+  }
+
+  @Override
+  public boolean equals(Object other) {
+    return this == other;
+  }
+
+  PooledTransaction with(long otherCost, TransactionPool.Source otherSource) {
+    return new PooledTransaction(signed, size, otherCost, otherSource, arrival);
+  }
+
+  long sequence() {
+    return signed.transaction().sequence();
+  }
+
+  boolean isTransferOfPeer() {
+    return !isGovernance() && !source.isClient();
+  }
+
+  boolean isGovernance() {
+    return !signed.isTransfer();
+  }
+}

@@ -1,8 +1,0 @@
-/**
- * Lets a validator sign again after its signing state was lost or restored, at heights where it
- * cannot have signed before (ADR 131). Read {@code SignerRecovery} first.
- */
-@NullMarked
-package org.alphadelta.recovery;
-
-import org.jspecify.annotations.NullMarked;

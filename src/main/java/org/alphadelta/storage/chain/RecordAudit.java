@@ -1,0 +1,85 @@
+package org.alphadelta.storage.chain;
+
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.storage.chain.records.BlockKeys;
+import org.alphadelta.storage.chain.records.CheckedRecords;
+import org.alphadelta.storage.disk.StoreDamage;
+import org.alphadelta.storage.leveldb.LevelEntries;
+import org.alphadelta.storage.leveldb.LevelFiles;
+
+/**
+ * Verifies all {@link CheckedRecords} of a closed block store, without changing a file. Memory use
+ * does not depend on the size of the store.
+ */
+public final class RecordAudit {
+  private final OldRecordCount old = new OldRecordCount();
+  private byte[] previous = new byte[0];
+  private Optional<LevelFiles.Damage> damage = Optional.empty();
+
+  /** The sum of a digest of each record, minus the same sum over the witnesses. */
+  private long unwitnessed;
+
+  private RecordAudit() {}
+
+  /** Verifies LevelDB's files and, if they are intact, the records in them. */
+  public static LevelFiles.Report check(Path directory) {
+    return check(directory, () -> {});
+  }
+
+  static LevelFiles.Report check(Path directory, Runnable onRecord) {
+    RecordAudit audit = new RecordAudit();
+    LevelFiles.Report files =
+        LevelFiles.checkBlocks(
+            directory,
+            entry -> {
+              audit.onEntry(entry);
+              onRecord.run();
+            });
+    return files.damages().isEmpty()
+        ? new LevelFiles.Report(audit.damages(directory), files.torn())
+        : files;
+  }
+
+  private List<LevelFiles.Damage> damages(Path directory) {
+    if (damage.isEmpty() && unwitnessed != 0) {
+      String what = "a record is missing or out of date; see docs/monitoring/damage.md";
+      return List.of(new LevelFiles.Damage(directory, 0, what));
+    }
+    Optional<LevelFiles.Damage> lost =
+        old.findMissing()
+            .map(key -> CheckedRecords.damageError(directory, key, "is missing").what())
+            .map(what -> new LevelFiles.Damage(directory, 0, what));
+    return damage.or(() -> lost).stream().toList();
+  }
+
+  private void onEntry(LevelEntries.Entry entry) {
+    boolean newest = !Arrays.equals(entry.key(), previous);
+    previous = entry.key();
+    if (newest && damage.isEmpty() && entry.value().isPresent()) {
+      try {
+        verifyRecord(entry.file(), entry.key(), entry.value().get());
+      } catch (StoreDamage found) {
+        damage = Optional.of(new LevelFiles.Damage(entry.file(), entry.offset(), found.what()));
+      }
+    }
+  }
+
+  private void verifyRecord(Path file, byte[] key, byte[] stored) {
+    if (BlockKeys.isChecksumCopy(key)) {
+      unwitnessed -= digest(key, stored);
+      return;
+    }
+    old.add(key, CheckedRecords.verifyAndStripChecksum(file, key, stored));
+    if (BlockKeys.hasChecksumCopy(key)) {
+      unwitnessed += digest(BlockKeys.checksumCopy(key), CheckedRecords.checksumIn(stored));
+    }
+  }
+
+  private static long digest(byte[] witness, byte[] checksum) {
+    return ByteBuffer.wrap(CheckedRecords.checksum(witness, checksum)).getInt();
+  }
+}

@@ -1,0 +1,32 @@
+/**
+ * Stores each chain's blocks and state, along with state snapshots and the pointer to the current
+ * chain pair. Large data that never changes is appended to files, and a small LevelDB says how much
+ * of those files counts. The layouts are in {@code docs/reference/formats.md}.
+ *
+ * <p>Read first: {@link org.alphadelta.storage.chain.LevelBlockStore}. A block takes these steps:
+ *
+ * <ol>
+ *   <li><b>State.</b> {@code LevelState} packs the changed part of the accounts tree into pages.
+ *       {@code AccountPages} syncs them to a file, or adds them to the LevelDB batch if they are
+ *       few (ADR 180).
+ *   <li><b>Block.</b> {@code BlockWriter} appends the block to the {@code Segments}, and syncs it.
+ *       A small block waits in the batch instead ({@code WaitingBlocks}, ADR 183). {@code
+ *       CertificateWindow} decides whether its certificate goes with it, or into the batch until it
+ *       expires (ADR 178).
+ *   <li><b>Commit.</b> {@code CheckedRecords} syncs the batch, which names the new height, the
+ *       state roots and the lengths of the files. After a crash before this step, nothing of the
+ *       block counts.
+ *   <li><b>Index.</b> {@code BlockIndexes} adds the block in memory, and writes sorted runs in the
+ *       background. It fills any gap from the blocks (ADR 179).
+ *   <li><b>Pruning.</b> Much later, {@code PageCollector} frees the obsolete pages. If the node
+ *       prunes, {@code BlockPruning} copies what is kept for ever, and deletes the segment.
+ * </ol>
+ *
+ * <p>Opening a store writes to it. So commands read its files through {@code StoredBlocks}, and
+ * check or copy them through {@code StoreFiles}. Both also understand the stores of 0.2.0 and
+ * 0.3.0, which {@code HomeConversion} converts at a node's first start.
+ */
+@NullMarked
+package org.alphadelta.storage.chain;
+
+import org.jspecify.annotations.NullMarked;

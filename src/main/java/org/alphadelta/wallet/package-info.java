@@ -1,9 +1,0 @@
-/**
- * Makes payments and reads accounts through a node that is not trusted (ADR 142). {@code Payment}
- * pays at most once, {@code OutcomeProver} proves how an attempt has ended, and {@code FeedCheck}
- * reconciles an account's history with its proven balances.
- */
-@NullMarked
-package org.alphadelta.wallet;
-
-import org.jspecify.annotations.NullMarked;

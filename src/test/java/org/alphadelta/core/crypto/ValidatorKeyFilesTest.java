@@ -1,0 +1,127 @@
+package org.alphadelta.core.crypto;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Signer;
+import org.alphadelta.core.SignerRefused;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.Member;
+import org.alphadelta.core.chain.Role;
+import org.alphadelta.protocol.governance.Actors;
+import org.alphadelta.storage.disk.AtomicFile;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ValidatorKeyFilesTest {
+  private static final Passphrase PASSPHRASE = Passphrase.of("a passphrase");
+  private static final String SECOND = "validator-" + Actors.v(1).hex().substring(0, 8) + "-1.key";
+
+  @TempDir private Path home;
+  private ValidatorKeyFiles files;
+
+  @BeforeEach
+  void aHomeWithOneKey() throws IOException {
+    QuickKeys.nodeKey(home, Actors.pair(9));
+    files = new ValidatorKeyFiles(home.resolve("keys/validator.key"));
+    QuickKeys.write(files.first(), Actors.pair(1), PASSPHRASE);
+  }
+
+  private ValidatorKeys load(boolean generates) throws KeyFileException {
+    return files.load(
+        home.resolve("keys/passphrase"),
+        generates ? Optional.of(new SecureRandom()) : Optional.empty(),
+        (file, list) -> AtomicFile.ownerOnly(file).replace(list));
+  }
+
+  @Test
+  @Tag("campaign")
+  void aPreparedKeySurvivesARestartAndIsOfferedUntilTheChainNamesIt() throws Exception {
+    PublicKey next = load(true).rotation().prepareNextKey().publicKey();
+    assertThat(Files.getPosixFilePermissions(home.resolve("keys").resolve(SECOND)))
+        .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+
+    ValidatorKeys restarted = load(true);
+    assertThat(restarted.rotation().prepareNextKey().publicKey()).isEqualTo(next);
+    restarted.updateCurrentKey(Committee.of(List.of(new Member(next, Role.GOVERNOR))));
+    PublicKey third = restarted.rotation().prepareNextKey().publicKey();
+
+    assertThat(files.readPublicKeys()).containsExactly(Actors.v(1), next, third);
+  }
+
+  @Test
+  void aClusteredValidatorRotatesOnlyToAKeyFromItsOperator() throws Exception {
+    ValidatorKeys keys = load(false);
+    assertThatThrownBy(() -> keys.rotation().prepareNextKey())
+        .isInstanceOf(SignerRefused.class)
+        .hasMessageContaining(SECOND);
+
+    QuickKeys.write(home.resolve("keys").resolve(SECOND), Actors.pair(2), PASSPHRASE);
+
+    assertThat(keys.rotation().prepareNextKey().publicKey()).isEqualTo(Actors.v(2));
+  }
+
+  @Test
+  void readsTheSpareDirectoryAndIgnoresTheKeysOfAnEarlierValidator() throws Exception {
+    Path spare = Files.createDirectory(home.resolve(ValidatorKeyFiles.SPARE_DIRECTORY));
+    QuickKeys.write(spare.resolve(SECOND), Actors.pair(2), PASSPHRASE);
+    assertThat(load(true).all())
+        .extracting(Signer::publicKey)
+        .containsExactly(Actors.v(1), Actors.v(2));
+
+    QuickKeys.write(files.first(), Actors.pair(3), PASSPHRASE);
+
+    assertThat(files.readPublicKeys()).containsExactly(Actors.v(3));
+  }
+
+  @Test
+  void writesNoKeyUnderAPassphraseThatDoesNotOpenTheFirstKey() throws Exception {
+    ValidatorKeys keys = load(true);
+    Files.writeString(home.resolve("keys/passphrase"), "another passphrase\n");
+    assertThatThrownBy(() -> keys.rotation().prepareNextKey()).isInstanceOf(SignerRefused.class);
+    assertThat(files.listRotatedFiles()).isEmpty();
+  }
+
+  private void rotateAndDestroyTheFirstKey() throws Exception {
+    QuickKeys.write(home.resolve("keys").resolve(SECOND), Actors.pair(2), PASSPHRASE);
+    load(false);
+    Files.delete(files.first());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"keys", ValidatorKeyFiles.SPARE_DIRECTORY})
+  void aDestroyedFirstKeyStillNamesTheSigningStates(String listDirectory) throws Exception {
+    rotateAndDestroyTheFirstKey();
+    Files.move(
+        files.keyListFile(),
+        Files.createDirectories(home.resolve(listDirectory)).resolve("validator.pub"));
+
+    assertThat(load(false).all()).hasSize(2).first().isEqualTo(new MissingKey(Actors.v(1)));
+    assertThat(KeyFile.readPublicKey(files.first())).contains(Actors.v(1));
+  }
+
+  @Test
+  void aRotatedKeyNeverBecomesAFirstKey() throws Exception {
+    rotateAndDestroyTheFirstKey();
+    Files.move(home.resolve("keys").resolve(SECOND), files.first());
+    assertThatThrownBy(() -> load(false))
+        .isInstanceOf(KeyFileException.class)
+        .hasMessageContaining(SECOND);
+
+    Files.move(files.first(), home.resolve("keys").resolve(SECOND));
+    Files.delete(files.keyListFile());
+    assertThatThrownBy(() -> load(false)).isInstanceOf(KeyFileException.class);
+  }
+}

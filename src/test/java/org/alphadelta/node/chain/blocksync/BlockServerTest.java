@@ -1,0 +1,154 @@
+package org.alphadelta.node.chain.blocksync;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import akka.actor.testkit.typed.javadsl.BehaviorTestKit;
+import akka.actor.testkit.typed.javadsl.TestInbox;
+import akka.actor.typed.ActorRef;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.node.p2p.Peer;
+import org.alphadelta.node.p2p.PeerConnection;
+import org.alphadelta.node.runtime.ActorSystemRun;
+import org.alphadelta.node.runtime.ActorSystemTest;
+import org.alphadelta.node.runtime.FakePeer;
+import org.alphadelta.node.runtime.Pairs;
+import org.alphadelta.protocol.genesis.GenesisPair;
+import org.alphadelta.protocol.ledger.TestChains;
+import org.alphadelta.protocol.ledger.block.CommittedBlock;
+import org.alphadelta.protocol.wire.PeerMessage.BlocksRequest;
+import org.alphadelta.protocol.wire.PeerMessage.BlocksResponse;
+import org.alphadelta.protocol.wire.PeerMessage.ChainStatus;
+import org.alphadelta.storage.chain.LevelBlockStore;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Serves a real store of four small blocks. */
+class BlockServerTest extends ActorSystemTest {
+  private static final GenesisPair PAIR = Pairs.testnet(4);
+
+  private final TestChains chains = Pairs.chains(PAIR);
+  private final AtomicLong nanos = new AtomicLong();
+  private LevelBlockStore store;
+  private ActorRef<BlockServer.Command> server;
+
+  @BeforeEach
+  void serve() {
+    life = new ActorSystemRun(home);
+    store = openBlockStore();
+    chains.storeAlpha(store);
+    server = life.kit.spawn(BlockServer.create(ChainKind.ALPHA, store, nanos::get));
+  }
+
+  private FakePeer peer(String name) {
+    return new FakePeer(life, name, event -> server.tell(new BlockServer.Event(event))).connects();
+  }
+
+  /** Advances time until the server's CPU budget is refilled. */
+  private void rest() {
+    nanos.addAndGet(Duration.ofSeconds(1).toNanos());
+  }
+
+  private static BlocksRequest request(long from) {
+    return new BlocksRequest(ChainKind.ALPHA, from, 50);
+  }
+
+  private List<CommittedBlock> blocks(long from) {
+    return TestChains.committed(
+        chains.alphaBlocks.subList((int) from - 1, chains.alphaBlocks.size()));
+  }
+
+  @Test
+  void answersWithTheBlocksThatItHas() {
+    FakePeer peer = peer("peer");
+    peer.says(request(2));
+    assertThat(peer.hears(BlocksResponse.class).decode().orThrow()).isEqualTo(blocks(2));
+  }
+
+  @Test
+  void anEndedChainRepeatsItsHeightForPeersThatOpenItLater() {
+    ChainStatus last = new ChainStatus(ChainKind.ALPHA, 4, PAIR.id().alpha(), 0);
+    server.tell(new BlockServer.Announce(last));
+    FakePeer peer = peer("peer");
+    peer.hears(ChainStatus.class);
+    peer.says(request(1));
+    peer.hears(BlocksResponse.class); // so the timer is set
+
+    life.time.timePasses(Duration.ofSeconds(1));
+
+    assertThat(peer.hears(ChainStatus.class)).isEqualTo(last);
+  }
+
+  @Test
+  void aRequestBeyondTheEndIsAnsweredWithNothing() {
+    FakePeer peer = peer("peer");
+    peer.says(request(Long.MAX_VALUE));
+    assertThat(peer.hears(BlocksResponse.class).blocks()).isEmpty();
+  }
+
+  @Test
+  void readsNothingMoreForAPeerThatDoesNotTakeItsAnswer() {
+    FakePeer silent = peer("does not read");
+    for (int i = 0; i < 1000; i++) {
+      silent.says(request(1));
+    }
+    Runnable first = silent.takesLater(BlocksResponse.class);
+    rest();
+    FakePeer honest = peer("honest");
+    honest.says(request(3));
+    assertThat(honest.hears(BlocksResponse.class).decode().orThrow()).isEqualTo(blocks(3));
+    silent.isHandled(0); // no request is acknowledged yet
+    rest();
+    first.run();
+    silent.takesLater(BlocksResponse.class);
+    silent.isHandled(1);
+  }
+
+  @Test
+  void untrustedPeersShareOneCpuBudget() {
+    FakePeer first = peer("first");
+    first.says(request(1));
+    first.hears(BlocksResponse.class);
+    FakePeer second = peer("second");
+    second.says(request(1));
+    new FakePeer(life, "unknown", event -> server.tell(new BlockServer.Event(event)))
+        .says(request(1))
+        .isHandled(1); // so the one before waits for its timer
+    second.hearsNothing();
+    rest();
+    life.time.timePasses(Duration.ofSeconds(1));
+    second.hears(BlocksResponse.class);
+  }
+
+  @Test
+  void theConnectionsOfAValidatorShareOneTurn() {
+    BehaviorTestKit<BlockServer.Command> kit =
+        BehaviorTestKit.create(BlockServer.create(ChainKind.ALPHA, store, nanos::get));
+    List<TestInbox<Peer.Command>> inboxes = new ArrayList<>();
+    for (int validator : List.of(1, 1, 2)) {
+      inboxes.add(TestInbox.create());
+      PeerConnection peer =
+          FakePeer.ofMember(inboxes.getLast().getRef(), validator, "node " + inboxes.size());
+      kit.run(new BlockServer.Event(new PeerConnection.Opened(peer)));
+      kit.run(new BlockServer.Event(new PeerConnection.Received(peer, request(1), 0, 0)));
+    }
+    kit.runOne();
+    kit.runOne();
+    assertThat(inboxes).map(TestInbox::hasMessages).containsExactly(true, false, true);
+  }
+
+  @Test
+  void aPeerThatHangsUpIsForgotten() {
+    FakePeer gone = peer("gone");
+    gone.says(request(1));
+    Runnable taken = gone.takesLater(BlocksResponse.class);
+    gone.says(request(1));
+    gone.hangsUp();
+    taken.run();
+    gone.says(request(1));
+    gone.isHandled(3); // they no longer hold memory
+  }
+}

@@ -1,0 +1,87 @@
+package org.alphadelta.node.chain.pair;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.base.Splitter;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.Set;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.node.chain.consensus.Consensus;
+import org.alphadelta.node.chain.pair.PairState.Fact;
+import org.alphadelta.protocol.ledger.ChainHead;
+import org.alphadelta.protocol.ledger.SplitChains;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class PairStateTest {
+  private static final ChainHead BEHIND = ChainHead.genesis(SplitChains.CLOSED_DELTA.origin());
+
+  /** Words in capitals are facts, which hold from then on. */
+  private static PairState after(String story) {
+    PairState state = PairState.OPENED.withTermAttached();
+    Set<Fact> facts = EnumSet.noneOf(Fact.class);
+    for (String word : Splitter.on(' ').split(story)) {
+      switch (word) {
+        case "attach" -> state = state.withTermAttached();
+        case "detach" -> state = state.withTermDetached();
+        case "leave" -> state = state.withLastAlphaHeight(SplitChains.ACTIVATION);
+        case "elsewhere" -> state = state.withClosedElsewhere();
+        case "alpha" -> state = state.withTerminalMarkWritten(ChainKind.ALPHA);
+        case "delta" -> state = state.withTerminalMarkWritten(ChainKind.DELTA);
+        case "second" -> state = state.restingIfReplacedAndIdle(facts, Duration.ofSeconds(1));
+        case "minute" -> state = state.restingIfReplacedAndIdle(facts, Duration.ofMinutes(1));
+        case "hour" -> state = state.restingIfReplacedAndIdle(facts, Duration.ofHours(1));
+        default -> facts.add(Fact.valueOf(word));
+      }
+      state = state.closedIfBothChainsEnded(facts);
+    }
+    return state;
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "hour, RUNNING, Attached",
+    "DELTA_ENDED hour, CLOSED, Attached",
+    "DELTA_ENDED REPLACED second, CLOSED, Attached",
+    "DELTA_ENDED REPLACED minute, RESTING, Attached",
+    "DELTA_ENDED REPLACED leave hour, CLOSED, Attached",
+    "REPLACED minute, RUNNING, Attached",
+    "REPLACED hour, RESTING, Attached",
+    "REPLACED ALPHA_SPLIT hour, RUNNING, Attached",
+    "REPLACED hour leave alpha delta, RESTING, Left",
+    "ALPHA_DEPARTED DELTA_ENDED, RUNNING, Attached",
+    "leave alpha alpha BOTH_DEPARTED DELTA_ENDED, RUNNING, Leaving",
+    "leave alpha delta, RUNNING, Leaving",
+    "leave alpha delta BOTH_DEPARTED, CLOSED, Left",
+    "leave alpha elsewhere, RUNNING, Leaving",
+    "leave alpha elsewhere delta alpha, CLOSED, Left",
+    "leave alpha elsewhere delta REPLACED minute, RESTING, Left",
+    "leave alpha attach, RUNNING, Leaving",
+    "leave alpha detach attach delta BOTH_DEPARTED, RUNNING, Leaving",
+    "detach leave elsewhere alpha delta, RUNNING, Detached",
+    "detach leave DELTA_ENDED REPLACED minute, RESTING, Detached",
+    "leave elsewhere alpha delta detach attach REPLACED hour, CLOSED, Attached",
+    "leave elsewhere alpha delta detach attach alpha delta, CLOSED, Left",
+    "STANDS_BY leave alpha REPLACED hour, RUNNING, Leaving",
+    "STANDS_BY elsewhere REPLACED hour, RESTING, Attached",
+  })
+  void takesOnlyTheListedTransitions(String story, PairState.Life life, String duty) {
+    assertThat(after(story).life()).isEqualTo(life);
+    assertThat(after(story).duty().getClass().getSimpleName()).isEqualTo(duty);
+  }
+
+  @Test
+  void aValidatorOwesItsDeltaVotesUntilTheClosingBlockIsProven() {
+    assertThat(after("leave alpha").deltaTerminalMarkIfClosedElsewhere(BEHIND)).isEmpty();
+    assertThat(after("leave elsewhere").deltaTerminalMarkIfClosedElsewhere(BEHIND))
+        .contains(new Consensus.StopAfter(1));
+  }
+
+  @Test
+  void aValidatorThatStaysIsNeverLimited() {
+    assertThat(after("elsewhere").deltaTerminalMarkIfClosedElsewhere(BEHIND)).isEmpty();
+    assertThat(after("elsewhere").alphaTerminalMark()).isEmpty();
+  }
+}

@@ -1,0 +1,262 @@
+package org.alphadelta.protocol.genesis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.alphadelta.Records;
+import org.alphadelta.core.ValidatorId;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.core.crypto.ValidatorKeys;
+import org.alphadelta.node.runtime.Pairs;
+import org.alphadelta.protocol.consensus.signing.Bar;
+import org.alphadelta.protocol.governance.Actors;
+import org.alphadelta.protocol.governance.ProposalTerms;
+import org.alphadelta.protocol.ledger.TestChains;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * Tests joining after two upgrades. Validators 1, 2 and 3 approved the upgrade from testnet g0 to
+ * g1, and validator 4 did not. Validators 1, 2, 3 and the new 5 then approved the upgrade to
+ * mainnet.
+ */
+class FollowPolicyTest {
+  private static final Committee NEXT = Actors.committee(List.of(1, 2, 3, 5), List.of());
+  private static final GenesisPair SOURCE = TestGenesis.testnet(0, Actors.committee(4, 0));
+  private static final TestGenesis.Upgrade FIRST =
+      TestGenesis.upgrade(SOURCE, NetworkId.TESTNET, 1, NEXT, List.of(1, 2, 3));
+  private static final TestGenesis.Upgrade SECOND =
+      TestGenesis.upgrade(FIRST.target(), NetworkId.MAINNET, 0, NEXT, List.of(1, 2, 3, 5));
+  private static final Succession LINE =
+      new Succession(Pairs.pins(SOURCE), List.of(FIRST.certificate(), SECOND.certificate()));
+
+  /**
+   * Validator 0 means a node without a validator key. {@code signedIn} is the testnet generation in
+   * which the node has signed.
+   */
+  @ParameterizedTest(name = "{0}")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          an observer goes to the newest generation     | true  | true  | 0 | none | 2
+          a stranger's validator too                    | true  | true  | 9 | none | 2
+          whoever is told to stay stays                 | false | true  | 0 | none | 0
+          no build goes to a network that it cannot run | true  | false | 0 | none | 1
+          a No voter keeps its chain                    | true  | true  | 4 | none | 0
+          a No voter that is recovered on g1 goes on    | true  | false | 4 | 1    | 1
+          a Yes voter with an empty home joins          | true  | true  | 1 | none | 2
+          a Yes voter that signed leaves by its upgrade | true  | true  | 1 | 0    | 0
+          also where it is a member since that upgrade  | true  | true  | 5 | 1    | 1
+          """)
+  void aNodeJoinsTheNewestGenerationThatIsItsOwn(
+      String promise, boolean follows, boolean runsMainnet, int key, String signedIn, int joined) {
+    FollowRule rule =
+        new FollowRule(
+            follows,
+            key == 0 ? Optional.empty() : Optional.of(new ValidatorId(Actors.v(key))),
+            network -> runsMainnet || network != NetworkId.MAINNET,
+            Optional.empty(),
+            false);
+    assertThat(
+            followPolicy(rule, key, Optional.empty())
+                .upgradesToJoin(LINE, pair -> signedIn.equals(String.valueOf(pair.generation()))))
+        .as(promise)
+        .isEqualTo(LINE.prefix(joined));
+  }
+
+  @Test
+  void aMachineWithoutItsValidatorsKeyStaysUnlessTheValidatorWasReplaced() {
+    for (boolean isReplaced : List.of(false, true)) {
+      FollowRule rule =
+          Records.with(following(4), "cluster", Optional.of(new Line(isReplaced, List.of())));
+      assertThat(followPolicy(rule, 9, Optional.empty()).upgradesToJoin(LINE, any -> false))
+          .isEqualTo(isReplaced ? LINE : LINE.prefix(0));
+    }
+  }
+
+  @Test
+  void aMachineThatIsToldToStayJoinsTheChainsForWhichItsValidatorHasVoted() {
+    FollowRule rule =
+        new FollowRule(
+            false,
+            following(1).validator(),
+            any -> true,
+            Optional.of(new Line(false, List.of())),
+            false);
+    FollowPolicy machine = followPolicy(rule, 1, Optional.of(SOURCE.id()));
+
+    assertThat(machine.upgradesToJoin(LINE, SOURCE.id()::equals)).isEqualTo(LINE.prefix(0));
+    assertThat(machine.upgradesToJoin(LINE, FIRST.target().id()::equals)).isEqualTo(LINE.prefix(1));
+  }
+
+  private record Line(boolean isReplaced, List<UpgradeCertificate> certificates)
+      implements ClusterLine {
+    @Override
+    public boolean hasMovedTo(GenesisPairId pair) {
+      return false;
+    }
+  }
+
+  private static FollowRule following(int validator) {
+    return new FollowRule(
+        true,
+        Optional.of(new ValidatorId(Actors.v(validator))),
+        any -> true,
+        Optional.empty(),
+        false);
+  }
+
+  private static FollowPolicy followPolicy(
+      FollowRule rule, int key, Optional<GenesisPairId> current) {
+    return new FollowPolicy(
+        rule,
+        key == 0 ? Optional.empty() : Optional.of(ValidatorKeys.of(Actors.pair(key))),
+        LINE.pinned(),
+        current);
+  }
+
+  @Test
+  void pairsBeforeTheCurrentOneAreLeftAndAllOthersAwaited() {
+    FollowPolicy moved = followPolicy(following(1), 1, Optional.of(FIRST.target().id()));
+
+    assertThat(
+            Stream.of(SOURCE, FIRST.target(), SECOND.target())
+                .map(pair -> moved.statusOf(pair.id())))
+        .containsExactly(PairStatus.LEFT, PairStatus.CURRENT, PairStatus.AWAITED);
+    assertThat(PairStatus.of(SOURCE.id(), Optional.empty())).isEqualTo(PairStatus.AWAITED);
+  }
+
+  @Test
+  void anInvalidBlockAboveASplitStopsOnlyAStayerAndReachesNoArchive() {
+    GenesisPair source = Pairs.testnet(4);
+    Optional<GenesisPairId> current = Optional.of(source.id());
+    TestChains chains = Pairs.chains(source);
+    FollowRule testnetOnly =
+        new FollowRule(false, Optional.empty(), any -> false, Optional.empty(), false);
+    FollowPolicy sentry = followPolicy(testnetOnly, 0, current);
+    assertThat(sentry.shouldInvalidBlockStopNode(source.id(), chains.alpha)).isTrue();
+
+    ProposalTerms terms = Pairs.terms(source, Pairs.successor(source, 3, 1000), 30);
+    chains.upgrade(Records.with(terms, "readinessRequired", false), List.of(1, 2, 3));
+
+    assertThat(sentry.shouldInvalidBlockStopNode(source.id(), chains.alpha)).isFalse();
+    assertThat(
+            followPolicy(following(4), 4, current)
+                .shouldInvalidBlockStopNode(source.id(), chains.alpha))
+        .isTrue();
+    FollowRule archive =
+        new FollowRule(false, Optional.empty(), any -> false, Optional.empty(), true);
+    assertThat(sentry.stopsChainsAtUpgrade(source.id(), chains.alpha)).isFalse();
+    assertThat(followPolicy(archive, 0, current).stopsChainsAtUpgrade(source.id(), chains.alpha))
+        .isTrue();
+  }
+
+  @Test
+  void aStandbyGoesByItsIdentityAndAReplacedValidatorByItsKey() {
+    assertThat(followPolicy(following(4), 0, Optional.empty()).upgradesToJoin(LINE, pair -> false))
+        .as("the standby of a stayer")
+        .isEqualTo(LINE.prefix(0));
+    for (int identity : List.of(1, 4)) {
+      assertThat(
+              followPolicy(following(identity), 9, Optional.empty())
+                  .upgradesToJoin(LINE, SOURCE.id()::equals))
+          .as("replaced by a Yes voter or a stayer")
+          .isEqualTo(LINE);
+    }
+  }
+
+  @Test
+  void aStayerGoesOnOnlyIfItHasMoved() {
+    assertThat(
+            followPolicy(following(4), 4, Optional.of(SOURCE.id()))
+                .upgradesToJoin(LINE, pair -> true))
+        .isEqualTo(LINE.prefix(0));
+    assertThat(
+            followPolicy(following(4), 4, Optional.of(FIRST.target().id()))
+                .upgradesToJoin(LINE, pair -> pair.network() == NetworkId.TESTNET))
+        .isEqualTo(LINE);
+  }
+
+  @Test
+  void anUpgradedValidatorFollowsALaterUpgradeInWhichItHadNoVote() {
+    TestGenesis.Upgrade out =
+        TestGenesis.upgrade(SOURCE, NetworkId.TESTNET, 1, NEXT, List.of(1, 2, 3, 4));
+    TestGenesis.Upgrade later =
+        TestGenesis.upgrade(out.target(), NetworkId.TESTNET, 2, NEXT, List.of(1, 2, 3, 5));
+    Succession line =
+        new Succession(Pairs.pins(SOURCE), List.of(out.certificate(), later.certificate()));
+    FollowPolicy rule = followPolicy(following(4), 4, Optional.empty());
+
+    assertThat(rule.upgradesToJoin(line, pair -> pair.generation() == 0))
+        .as("before it")
+        .isEqualTo(line.prefix(0));
+    assertThat(rule.upgradesToJoin(line.prefix(1), pair -> true))
+        .as("its own step")
+        .isEqualTo(line.prefix(0));
+    assertThat(rule.upgradesToJoin(line, pair -> pair.generation() < 2)).isEqualTo(line);
+  }
+
+  @ParameterizedTest(name = "validator {0} with {1}")
+  @CsvSource({
+    "1, behind left genesis, AS_YES_VOTER",
+    "1, behind left genesis open, NONE",
+    "1, behind left, NONE",
+    "1, behind genesis, NONE",
+    "1, left genesis, NONE",
+    "9, behind left genesis, NONE",
+    "4, behind left genesis open, NONE",
+    "4, behind left open states, AS_STAYER",
+    "4, behind retired genesis, AS_STAYER",
+    "4, behind retired, NONE"
+  })
+  void aLostUpgradeIsRepeatedOnlyIfItsTracesShowIt(
+      int key, String facts, FollowPolicy.Recall expected) {
+    GenesisPairId target = FIRST.target().id();
+    var traces =
+        new FollowPolicy.Traces(
+            Optional.of(facts.contains("behind") ? SOURCE.id() : target),
+            pair -> facts.contains("retired"),
+            pair -> facts.contains("open"),
+            pair -> facts.contains("genesis"),
+            pair -> pair.equals(target) && facts.contains("states"));
+    FollowPolicy policy =
+        followPolicy(
+            following(key), key, Optional.of(facts.contains("left") ? target : SOURCE.id()));
+
+    assertThat(policy.decideRepeatOfLostUpgrade(FIRST.certificate(), traces)).isEqualTo(expected);
+  }
+
+  @ParameterizedTest(name = "validator {0} with {1}")
+  @CsvSource({
+    "4, barred, false, false, false",
+    "4, barred split, true, false, false",
+    "4, barred stuck, true, true, false",
+    "9, barred stuck, false, false, false",
+    "4, split stuck, false, false, false",
+    "4, marked, false, false, true",
+    "4, marked retired, false, false, false",
+    "1, marked, false, false, false"
+  })
+  void openChainsAreLeftAfterARecoveryOrAChoice(
+      int key, String facts, boolean afterRecovery, boolean skipsClosing, boolean byChoice) {
+    UpgradeCertificate upgrade = FIRST.certificate();
+    var source =
+        new FollowPolicy.OpenSource(
+            facts.contains("barred") ? Optional.of(Bar.RECOVERED_LATER) : Optional.empty(),
+            Optional.of(upgrade.activation().height() + (facts.contains("marked") ? 0 : 1)),
+            facts.contains("retired"),
+            facts.contains("split"),
+            facts.contains("stuck"));
+    FollowPolicy policy = followPolicy(following(key), key, Optional.of(SOURCE.id()));
+
+    assertThat(policy.followsAfterRecovery(upgrade, source)).isEqualTo(afterRecovery);
+    assertThat(policy.skipsClosingBlock(upgrade, source)).isEqualTo(skipsClosing);
+    assertThat(policy.followsByEarlierChoice(upgrade, source)).isEqualTo(byChoice);
+  }
+}

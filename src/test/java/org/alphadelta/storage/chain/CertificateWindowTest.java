@@ -1,0 +1,140 @@
+package org.alphadelta.storage.chain;
+
+import static org.alphadelta.storage.chain.records.SampleStores.HEIGHT;
+import static org.alphadelta.storage.chain.records.SampleStores.SPLIT;
+import static org.alphadelta.storage.chain.records.SampleStores.block;
+import static org.alphadelta.storage.chain.records.SampleStores.grow;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.LongStream;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.chain.Header;
+import org.alphadelta.protocol.governance.Actors;
+import org.alphadelta.protocol.ledger.BlockStore;
+import org.alphadelta.protocol.ledger.TestChains;
+import org.alphadelta.protocol.ledger.block.Block;
+import org.alphadelta.protocol.ledger.block.BlockBatch;
+import org.alphadelta.protocol.ledger.block.CertifiedBlock;
+import org.alphadelta.protocol.ledger.block.CommittedBlock;
+import org.alphadelta.protocol.ledger.transaction.Payload;
+import org.alphadelta.protocol.ledger.transaction.SignedTransaction;
+import org.alphadelta.storage.chain.records.BlockKeys;
+import org.alphadelta.storage.chain.records.Retention;
+import org.alphadelta.storage.chain.records.SampleStores;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class CertificateWindowTest {
+  private static final Retention FEW_STATES = new Retention(3, 0, 0);
+
+  @TempDir private Path directory;
+
+  private static List<Long> certifiedUpTo(BlockStore store, long last) {
+    return LongStream.rangeClosed(1, last)
+        .filter(at -> store.certifiedBlock(at).isPresent())
+        .boxed()
+        .toList();
+  }
+
+  @Test
+  void oldBlocksKeepOneInFiftyAndThoseThatProofsNeed() {
+    Map<Long, CommittedBlock> blocks = new TreeMap<>();
+    try (LevelBlockStore store = LevelBlockStore.open(directory, FEW_STATES)) {
+      grow(store, HEIGHT, 1);
+      assertThat(certifiedUpTo(store, HEIGHT - 51))
+          .containsExactly(1L, (long) SPLIT, 50L, 100L, 150L);
+      for (int age = 0; age < BlockStore.RECENT_BLOCKS; age++) {
+        assertThat(store.certifiedBlock(HEIGHT - age)).contains(block(HEIGHT - age));
+      }
+      LongStream.rangeClosed(1, HEIGHT)
+          .forEach(at -> blocks.put(at, store.block(at).orElseThrow()));
+    }
+    assertThat(StoredBlocks.read(directory, blocks.keySet()).blocks()).isEqualTo(blocks);
+    assertThat(StoredBlocks.readValue(directory, BlockKeys.certificate(HEIGHT - 51))).isEmpty();
+  }
+
+  @Test
+  void aHeldStateKeepsItsCertificate() {
+    try (LevelBlockStore store = LevelBlockStore.open(directory, FEW_STATES)) {
+      grow(store, 5, 1);
+      BlockStore.Hold hold = store.protectStateFromPruning(4).orElseThrow();
+      grow(store, 150, 50);
+      assertThat(store.certifiedBlock(3)).isEmpty();
+      assertThat(store.certifiedBlock(4)).contains(block(4));
+      hold.release();
+      grow(store, 152, 1);
+      assertThat(store.certifiedBlock(4)).isEmpty();
+    }
+  }
+
+  @Test
+  void anAuditorKeepsAllThatItHadAndAllThatItGets() {
+    try (LevelBlockStore store = LevelBlockStore.open(directory, FEW_STATES)) {
+      grow(store, 4, 1);
+    }
+    try (LevelBlockStore store =
+        LevelBlockStore.open(directory, FEW_STATES.withAllCertificates(true))) {
+      grow(store, 8, 1);
+      grow(store, 150, 20);
+      assertThat(certifiedUpTo(store, 8)).hasSize(8);
+    }
+    try (LevelBlockStore store = LevelBlockStore.open(directory, FEW_STATES)) {
+      grow(store, 151, 1);
+      assertThat(certifiedUpTo(store, 8)).containsExactly(1L, 5L, 6L, 7L, 8L);
+    }
+  }
+
+  /** Live blocks precede batches that are full by their count or by their size. */
+  @Test
+  void blockSyncServesEveryHeightAfterLiveAndFetchedBlocks() {
+    try (LevelBlockStore store = LevelBlockStore.open(directory, FEW_STATES)) {
+      grow(store, SPLIT, 50);
+      grow(store, 40, 1);
+    }
+    try (LevelBlockStore store = LevelBlockStore.open(directory, FEW_STATES)) {
+      grow(store, 90, 50);
+      for (int at = 91; at <= 93; at++) {
+        SampleStores.append(store, List.of(enlarge(at)));
+      }
+      SampleStores.append(store, List.of(enlarge(94), enlarge(95)));
+      grow(store, 98, 1);
+      grow(store, 160, 50);
+      grow(store, 170, 1);
+
+      assertThat(certifiedUpTo(store, 110)).containsExactly(1L, 32L, 40L, 90L, 92L, 93L, 95L, 98L);
+      for (long at = 1; at <= store.height(); at++) {
+        for (int count : List.of(1, BlockBatch.MAX_BLOCKS)) {
+          List<Bytes> answer = store.readSyncResponse(at, count);
+          assertThat(answer).as("from %s", at).isNotEmpty();
+          assertThat(answer.getLast().length())
+              .isGreaterThan(
+                  store.encodedWithoutCertificate(at + answer.size() - 1).orElseThrow().length());
+        }
+        store
+            .certifiedBlock(at)
+            .ifPresent(
+                own ->
+                    assertThat(own.certificate())
+                        .isEqualTo(block(own.block().height()).certificate()));
+      }
+    }
+  }
+
+  /** Returns a block that fills more than half of a response. The store validates no block. */
+  private static CertifiedBlock enlarge(int height) {
+    Header header = block(height).block().header();
+    SignedTransaction large =
+        TestChains.sign(
+            header.chain(),
+            Actors.pair(4),
+            height,
+            new Payload.TransferPublic(Actors.v(2), 1, Bytes.of(new byte[800])));
+    return new CertifiedBlock(
+        new Block(header, Collections.nCopies(140, large)), block(height).certificate());
+  }
+}

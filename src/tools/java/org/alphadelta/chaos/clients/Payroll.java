@@ -1,0 +1,206 @@
+package org.alphadelta.chaos.clients;
+
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicLong;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.history.PaymentOrder;
+import org.alphadelta.chaos.nodes.NodeHome;
+import org.alphadelta.chaos.nodes.OperatorDriver;
+import org.alphadelta.chaos.nodes.RunContext;
+import org.alphadelta.chaos.nodes.Trader;
+import org.alphadelta.chaos.scenario.HostFault;
+import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.OperationType.Trait;
+import org.alphadelta.chaos.scenario.Rule;
+import org.alphadelta.chaos.scenario.Span;
+import org.alphadelta.chaos.scenario.Stage;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.harness.Waiting;
+import org.alphadelta.node.api.json.RequestApi.TransferRequestJson;
+import org.alphadelta.operator.client.NodeHttpClient;
+import org.alphadelta.protocol.ledger.state.Receipt;
+
+/**
+ * Orders payments from a validator's account on the admin ports of all its machines, as a payout
+ * script would. Every other order has an idempotency key, and is sent twice.
+ *
+ * <p>Unlike {@code adn tx transfer --wait}, it never sends an accepted order again. It relies on
+ * the node's promise to pay what it has answered with status 202 (ADR 169), and records that answer
+ * as exit code 0, so that {@code paid-once} judges it. The promise ends with the validator's
+ * chains, fees and stored data. The orders therefore go on only through the operations that change
+ * none of these, which are {@code wait} and most kinds of {@code fail-over}.
+ */
+public final class Payroll implements AutoCloseable {
+  private static final Duration PAUSE = Duration.ofMillis(500);
+
+  /** After these, a pending payment may be gone with its record, or be dropped for its age. */
+  private static final Set<HostFault> FORGETTING =
+      Set.of(HostFault.RESTORED_DISK, HostFault.FLIPPED_BIT, HostFault.CLOCK_JUMP, HostFault.CLOCK);
+
+  private final RunContext run;
+  private final OperatorDriver driver;
+  private final Cashier cashier;
+  private final List<Thread> clients = new ArrayList<>();
+  private final AtomicLong orders = new AtomicLong();
+
+  /** The transactions of the accepted payments, by the payments' numbers. */
+  private final Map<Long, Hash> accepted = new ConcurrentSkipListMap<>();
+
+  private final Set<Hash> inBlocks = ConcurrentHashMap.newKeySet();
+  private volatile boolean isOrdering;
+  private volatile boolean isWatching;
+
+  Payroll(RunContext run, OperatorDriver driver, Cashier cashier) {
+    this.run = run;
+    this.driver = driver;
+    this.cashier = cashier;
+    run.subscribe(this::onEvent);
+  }
+
+  private void onEvent(Event event) {
+    if (isWatching && event instanceof Event.BlockStored stored) {
+      stored.block().block().transactions().forEach(signed -> inBlocks.add(signed.id()));
+    }
+  }
+
+  /** Begins the orders of the operation with this number, if the node makes the promise. */
+  public void startPaymentsIfGuaranteed(String node, int number) {
+    Stage now = driver.stage();
+    if (!now.signing().contains(node)
+        || !run.homes().roster().isHonest(node)
+        || now.hasSigner(node)
+        || !now.hasQuorum()
+        || !now.open().isEmpty()
+        || hasPaymentLosingRule(node, number)) {
+      run.reportProgress(node + " cannot promise payments now, so its admin port gets no orders");
+      return;
+    }
+    isOrdering = true;
+    isWatching = true;
+    for (NodeHome machine : driver.machines(node)) {
+      clients.add(run.loop().runInBackground("payroll", () -> sendPaymentsUntilStopped(machine)));
+    }
+  }
+
+  /** The first operation that ends the orders counts too, because its rules start at once. */
+  private boolean hasPaymentLosingRule(String node, int first) {
+    long last =
+        first
+            + 1
+            + run.scenario().life().stream()
+                .skip(first)
+                .takeWhile(Payroll::continuesDuring)
+                .count();
+    for (Rule rule : run.scenario().faults()) {
+      Span during = rule.during().orElse(Span.ALL);
+      if (HostFault.of(rule).filter(Payroll::mayLosePayments).isPresent()
+          && rule.node().map(run.scenario()::nodeOf).equals(Optional.of(node))
+          && during.first() <= last
+          && during.last() >= first - 1) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static boolean mayLosePayments(HostFault fault) {
+    return fault.losesCommits() || FORGETTING.contains(fault);
+  }
+
+  private static boolean continuesDuring(Operation operation) {
+    return operation.has(Trait.KEEPS_ORDERS)
+        && operation.fault().filter(Payroll::mayLosePayments).isEmpty();
+  }
+
+  /** Ends the orders unless they go on during this operation, and waits for their blocks. */
+  public void finishOrdersUnlessContinuing(Operation operation) {
+    if (continuesDuring(operation)) {
+      return;
+    }
+    isOrdering = false;
+    if (!clients.isEmpty()) {
+      driver.await("the admin ports' answers", () -> clients.stream().noneMatch(Thread::isAlive));
+      clients.clear();
+      accepted.forEach(
+          (payment, id) ->
+              driver.await(
+                  "a block with payment %s (%s), which an admin port has accepted"
+                      .formatted(payment, id.brief()),
+                  () -> inBlocks.contains(id)));
+      accepted.clear();
+      isWatching = false;
+    }
+  }
+
+  /** Each order has its own amount, by which the checker finds its transfers. */
+  private void sendPaymentsUntilStopped(NodeHome machine) {
+    NodeHome validator = run.homes().node(run.scenario().nodeOf(machine.name()));
+    while (isOrdering) {
+      long number = orders.incrementAndGet();
+      Optional<String> key = number % 2 == 0 ? Optional.of("payroll-" + number) : Optional.empty();
+      var order =
+          new PaymentOrder(
+              ChainKind.ALPHA, validator.node().key(), Trader.STEADY.key(), number, key);
+      for (int sent = 0; sent < (key.isPresent() ? 2 : 1) && isOrdering; sent++) {
+        send(order, machine);
+        Waiting.until(PAUSE, PAUSE, () -> false);
+      }
+    }
+  }
+
+  private void send(PaymentOrder order, NodeHome machine) {
+    NodeHttpClient admin;
+    try {
+      admin = machine.member().adminClient();
+    } catch (UncheckedIOException down) {
+      return;
+    }
+    long payment = cashier.recordPaymentStarted(machine.name(), order);
+    try {
+      Hash id = admin.postAndReturnId("/v1/admin/transfers", toRequest(order));
+      accepted.put(payment, id);
+      cashier.record(new Event.PaymentEnded(payment, ExitCode.DONE, Optional.of(id)));
+    } catch (OperatorError failure) {
+      // An interrupted request has no answer.
+      if (!Thread.currentThread().isInterrupted()) {
+        run.terminal().comment("Payment " + payment + ": " + failure.lines().getFirst());
+        cashier.record(new Event.PaymentEnded(payment, failure.exitCode(), Optional.empty()));
+      }
+    } finally {
+      admin.shutdown();
+    }
+  }
+
+  /** Leaves the sequence number and the fee to the node. */
+  private static TransferRequestJson toRequest(PaymentOrder order) {
+    return new TransferRequestJson(
+        order.chain(),
+        order.recipient().hex(),
+        order.credits(),
+        Optional.of(order.sender().hex()),
+        /* memo= */ Optional.empty(),
+        order.key().map(Receipt::nonceOf),
+        /* lastValidHeight= */ Optional.empty(),
+        Optional.of(order.key().isPresent()),
+        /* maxFee= */ Optional.empty(),
+        /* sequence= */ Optional.empty(),
+        /* genesisHash= */ Optional.empty());
+  }
+
+  @Override
+  public void close() {
+    isOrdering = false;
+    clients.forEach(Thread::interrupt);
+  }
+}

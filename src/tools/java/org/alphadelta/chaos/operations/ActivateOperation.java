@@ -1,0 +1,90 @@
+package org.alphadelta.chaos.operations;
+
+import static org.alphadelta.chaos.scenario.OperationType.unless;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.alphadelta.chaos.scenario.Arguments;
+import org.alphadelta.chaos.scenario.Drawing;
+import org.alphadelta.chaos.scenario.Forecast;
+import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.OperationOutcome;
+import org.alphadelta.chaos.scenario.Parameter;
+import org.alphadelta.chaos.scenario.Request;
+import org.alphadelta.chaos.scenario.Stage;
+
+/** The operation {@code activate}. */
+final class ActivateOperation implements LifeOperation {
+
+  @Override
+  public String name() {
+    return "activate";
+  }
+
+  @Override
+  public String description() {
+    return "Runs until all proposed upgrades are decided, and every running Yes voter signs the new chains.";
+  }
+
+  @Override
+  public List<Parameter> parameters() {
+    return List.of(
+        Parameter.optional(
+            "fails-over",
+            Parameter.Type.NODE,
+            "A cluster of three machines. Its signing machine is killed and loses its disk, and the next one is killed during the swap."));
+  }
+
+  @Override
+  public Set<Trait> traits() {
+    return Set.of(Trait.NEEDS_BLOCKS);
+  }
+
+  @Override
+  public Optional<Request> request(Arguments given) {
+    return Optional.of(new Request.Activation());
+  }
+
+  @Override
+  public Optional<String> findMistake(Arguments given, Stage first, List<Operation> earlier) {
+    return unless(
+        given.text("fails-over").stream()
+            .allMatch(one -> first.isClustered(one) && first.deployment().machines() >= 3),
+        "'fails-over' needs a cluster with 'machines = 3'.");
+  }
+
+  @Override
+  public OperationOutcome expectedOutcome(Arguments given, Stage now) {
+    Forecast forecast = now.forecast();
+    if (!now.hasQuorum()) {
+      return OperationOutcome.STALLED;
+    }
+    if (forecast.upgrade().isPresent()) {
+      return forecast.isUpgrading() ? OperationOutcome.DONE : OperationOutcome.REJECTED;
+    }
+    return forecast.hasNoPendingProposal() ? OperationOutcome.SKIPPED : OperationOutcome.DONE;
+  }
+
+  @Override
+  public Stage expectedAfter(Arguments given, Stage now) {
+    return now.withForecast(now.forecast().withUpgrade(now.forecast().upgrade(), 0))
+        .afterActivationHeight();
+  }
+
+  @Override
+  public boolean applies(Arguments given, Stage now) {
+    return !now.forecast().hasNoPendingProposal();
+  }
+
+  @Override
+  public Arguments draw(Drawing drawing) {
+    return Arguments.NONE;
+  }
+
+  @Override
+  public void perform(Operator operator, Arguments given) {
+    given.text("fails-over").ifPresent(cluster -> new SwapFailover(operator, cluster).run());
+    operator.governance().awaitActivation();
+  }
+}

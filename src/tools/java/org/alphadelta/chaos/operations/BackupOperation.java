@@ -1,0 +1,111 @@
+package org.alphadelta.chaos.operations;
+
+import static org.alphadelta.chaos.scenario.OperationType.unless;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.alphadelta.chaos.nodes.NodeHome;
+import org.alphadelta.chaos.scenario.Arguments;
+import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.Parameter;
+import org.alphadelta.chaos.scenario.SafetyMargin;
+import org.alphadelta.chaos.scenario.Stage;
+
+/** The operation {@code backup}. */
+final class BackupOperation implements LifeOperation {
+
+  @Override
+  public String name() {
+    return "backup";
+  }
+
+  @Override
+  public String description() {
+    return "Makes and verifies a backup of a node.";
+  }
+
+  @Override
+  public List<Parameter> parameters() {
+    return List.of(
+        Parameter.node(),
+        Parameter.optional(
+            "copy",
+            Parameter.Type.FLAG,
+            "Stops the validator instead, and copies its whole home with the signing state."));
+  }
+
+  @Override
+  public Set<Trait> traits() {
+    return Set.of(Trait.LOCAL, Trait.BRIEF, Trait.AWAITS_NO_BLOCKS);
+  }
+
+  @Override
+  public Optional<String> findMistake(Arguments given, Stage first, List<Operation> earlier) {
+    String node = given.node();
+    return unless(
+        !given.flag("copy") || !(first.hasSigner(node) || first.isClustered(node)),
+        node + " has no signing state in its home. Remove 'copy'.");
+  }
+
+  @Override
+  public Optional<String> findObstacle(Arguments given, Stage now) {
+    String node = given.node();
+    return given.flag("copy")
+        ? now.describeIfStopped(node)
+            .or(
+                () ->
+                    unless(now.signing().contains(node), node + " does not sign the newest chains"))
+        : Maintenance.findStoppedClusterObstacle(node, now);
+  }
+
+  @Override
+  public Stage begin(Arguments given, Stage now) {
+    return now.afterBackup(backupName(given));
+  }
+
+  @Override
+  public boolean applies(Arguments given, Stage now) {
+    return Maintenance.canWorkOnHome(given.node(), now);
+  }
+
+  @Override
+  public boolean isSafe(Arguments given, SafetyMargin margin) {
+    return margin.isHonest(given.node());
+  }
+
+  @Override
+  public List<String> writingCommands() {
+    return List.of("backup create");
+  }
+
+  @Override
+  public void perform(Operator operator, Arguments given) {
+    NodeHome node = operator.home(given.node());
+    if (given.flag("copy")) {
+      copyHome(operator, node);
+    } else {
+      operator.maintenance(given.node()).backUp(node.siblingPath("backup"));
+      operator
+          .terminal()
+          .withBuildFor(node.requiredBuildNetwork())
+          .adn("backup verify %s", node.siblingPath("backup"));
+    }
+  }
+
+  /** Returns the name of the backup that these settings make or restore. */
+  static String backupName(Arguments given) {
+    return given.node() + (given.flag("copy") ? ".copy" : "");
+  }
+
+  /** Copies the whole home with its signing state, which the runbook forbids. */
+  private static void copyHome(Operator operator, NodeHome node) {
+    operator.driver().stop(node);
+    operator
+        .terminal()
+        .shell(
+            "rm -rf %s; cp -a %s %s",
+            node.siblingPath("copy"), node.path(), node.siblingPath("copy"));
+    operator.driver().start(node);
+  }
+}

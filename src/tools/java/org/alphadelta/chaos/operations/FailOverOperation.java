@@ -1,0 +1,127 @@
+package org.alphadelta.chaos.operations;
+
+import static org.alphadelta.chaos.scenario.OperationType.unless;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.alphadelta.chaos.scenario.Arguments;
+import org.alphadelta.chaos.scenario.Deployment;
+import org.alphadelta.chaos.scenario.Drawing;
+import org.alphadelta.chaos.scenario.HostFault;
+import org.alphadelta.chaos.scenario.Mode;
+import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.PairName;
+import org.alphadelta.chaos.scenario.Parameter;
+import org.alphadelta.chaos.scenario.SafetyMargin;
+import org.alphadelta.chaos.scenario.Stage;
+
+/** The operation {@code fail-over}. {@link FailOver} has its steps. */
+final class FailOverOperation implements LifeOperation {
+
+  @Override
+  public String name() {
+    return "fail-over";
+  }
+
+  @Override
+  public String description() {
+    return "Strikes the signing machine or the database of a clustered validator, and repairs it once the validator signs again.";
+  }
+
+  @Override
+  public List<Parameter> parameters() {
+    return List.of(
+        Parameter.node(),
+        Parameter.optional("fault", Parameter.Type.WORD, "What goes wrong. The default is kill.")
+            .oneOf(HostFault.failOverNames()),
+        Parameter.optional(
+            "pause",
+            Parameter.Type.DURATION,
+            "The least time that the fault 'pause' or 'suspend' lasts."));
+  }
+
+  @Override
+  public Set<Trait> traits() {
+    return Set.of(Trait.TAKES_MACHINE, Trait.KEEPS_ORDERS);
+  }
+
+  @Override
+  public String describe(Arguments given) {
+    return name()
+        + " "
+        + given.node()
+        + given.text("fault").map(fault -> " with " + fault).orElse("");
+  }
+
+  @Override
+  public Optional<HostFault> fault(Arguments given) {
+    return Optional.of(HostFault.parseFailOverName(given.text("fault").orElse("kill")));
+  }
+
+  @Override
+  public Optional<String> findMistake(Arguments given, Stage first, List<Operation> earlier) {
+    return unless(
+            first.isClustered(given.node()),
+            given.node() + " is not clustered. Add it to 'network.clustered'.")
+        .or(
+            () ->
+                unless(
+                    first.deployment().relays()
+                        || !fault(given).equals(Optional.of(HostFault.PEERS_CUT)),
+                    "Only relays can cut a machine off from its peers. Remove 'network.relays'."));
+  }
+
+  @Override
+  public Optional<String> findObstacle(Arguments given, Stage now) {
+    return now.describeIfStopped(given.node())
+        .or(
+            () ->
+                unless(
+                    now.isClustered(given.node()),
+                    "the handover has ended the cluster of " + given.node()));
+  }
+
+  @Override
+  public boolean applies(Arguments given, Stage now) {
+    return now.runs(given.node())
+        && now.forecast().hasNoPendingProposal()
+        && now.isClustered(given.node());
+  }
+
+  /**
+   * A holder without peers is replaced only if it owes them votes. A recovery needs chains that go
+   * on without it.
+   */
+  @Override
+  public boolean isSafe(Arguments given, SafetyMargin margin) {
+    String node = given.node();
+    PairName place = margin.stage().pairOf(node);
+    List<String> members = margin.stage().members(place);
+    return margin.hasHonestQuorumWithout(place, "")
+        && switch (fault(given).orElseThrow()) {
+          case PEERS_CUT -> members.contains(node) && members.size() > 1;
+          case HOLDER_AND_PRIMARY ->
+              members.contains(node) && margin.hasHonestQuorumWithout(place, node);
+          default -> true;
+        };
+  }
+
+  @Override
+  public Arguments draw(Drawing drawing) {
+    Deployment deployment = drawing.now().deployment();
+    List<HostFault> faults =
+        HostFault.OF_FAIL_OVER.stream()
+            .filter(fault -> fault.runsOn(Mode.SIM) && fault.runsOn(deployment.chooseMode()))
+            .filter(fault -> fault != HostFault.PEERS_CUT || deployment.relays())
+            .toList();
+    return drawing
+        .chooseSubject(this)
+        .with("fault", new Arguments.Text(drawing.dice().among(faults).label()));
+  }
+
+  @Override
+  public void perform(Operator operator, Arguments given) {
+    new FailOver(operator, given.node()).perform(operator.operation());
+  }
+}

@@ -1,0 +1,106 @@
+package org.alphadelta.chaos.operations;
+
+import static org.alphadelta.chaos.scenario.OperationType.unless;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.alphadelta.chaos.nodes.OperatorDriver;
+import org.alphadelta.chaos.scenario.Arguments;
+import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.OperationOutcome;
+import org.alphadelta.chaos.scenario.Parameter;
+import org.alphadelta.chaos.scenario.Request;
+import org.alphadelta.chaos.scenario.SafetyMargin;
+import org.alphadelta.chaos.scenario.Stage;
+
+/** The operation {@code follow}. It follows docs/runbooks/left-behind.md. */
+final class FollowOperation implements LifeOperation {
+
+  @Override
+  public String name() {
+    return "follow";
+  }
+
+  @Override
+  public String description() {
+    return "Takes a node that an upgrade has left behind to the newest chains, with 'adn upgrade follow'.";
+  }
+
+  @Override
+  public List<Parameter> parameters() {
+    return List.of(Parameter.node());
+  }
+
+  @Override
+  public Set<Trait> traits() {
+    return Set.of(Trait.LOCAL, Trait.RESUMES);
+  }
+
+  @Override
+  public Optional<Request> request(Arguments given) {
+    return Optional.of(new Request.Follow());
+  }
+
+  @Override
+  public Optional<String> findMistake(Arguments given, Stage first, List<Operation> earlier) {
+    return unless(
+        !first.deployment().allSentries().contains(given.node()),
+        "A sentry goes with its validator. Let that one follow.");
+  }
+
+  @Override
+  public Optional<String> findObstacle(Arguments given, Stage now) {
+    return now.describeIfStopped(given.node());
+  }
+
+  @Override
+  public OperationOutcome expectedOutcome(Arguments given, Stage now) {
+    return now.pairOf(given.node()) == now.pair() || !now.isMember(given.node())
+        ? OperationOutcome.REFUSED
+        : OperationOutcome.DONE;
+  }
+
+  @Override
+  public Stage expectedAfter(Arguments given, Stage now) {
+    return now.afterLossOfOldBlocks(given.node()).afterFollowing(given.node(), now.pair());
+  }
+
+  @Override
+  public boolean applies(Arguments given, Stage now) {
+    String node = given.node();
+    return now.runs(node)
+        && (now.isStayer(node)
+            || (now.isMember(node)
+                && (now.forecast().hasNoPendingProposal() || now.pairOf(node) != now.pair())));
+  }
+
+  @Override
+  public boolean isSafe(Arguments given, SafetyMargin margin) {
+    return margin.isHonest(given.node())
+        && margin.hasPeerServingAllBlocks(given.node(), margin.stage().pair());
+  }
+
+  @Override
+  public List<String> writingCommands() {
+    return List.of("upgrade follow");
+  }
+
+  @Override
+  public void perform(Operator operator, Arguments given) {
+    String node = given.node();
+    Stage now = operator.stage();
+    OperatorDriver driver = operator.driver();
+    Maintenance maintenance = operator.maintenance(node);
+    if (now.pairOf(node) == now.pair()) {
+      driver.retryUntilSuccess(
+          node + " to follow",
+          () ->
+              driver.typeOrThrowIfFinallyRefused(
+                  node, any -> true, () -> maintenance.typeFollow(driver.stage())));
+    } else {
+      maintenance.recoverSigningIfTargetBarred(now.pairOf(node), now.pair(), false);
+      maintenance.followUpgrade();
+    }
+  }
+}

@@ -1,0 +1,81 @@
+package org.alphadelta.chaos.operations;
+
+import static org.alphadelta.chaos.scenario.OperationType.unless;
+
+import com.google.common.collect.Sets;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.alphadelta.chaos.clients.Trading;
+import org.alphadelta.chaos.scenario.Arguments;
+import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.Parameter;
+import org.alphadelta.chaos.scenario.SafetyMargin;
+import org.alphadelta.chaos.scenario.Stage;
+
+/** The operation {@code lag}. {@link Trading} has the steps of all operations with payments. */
+final class LagOperation implements LifeOperation {
+
+  @Override
+  public String name() {
+    return "lag";
+  }
+
+  @Override
+  public String description() {
+    return "Cuts an observer off from its peers until 'settle'. Clients still reach it.";
+  }
+
+  @Override
+  public List<Parameter> parameters() {
+    return List.of(Parameter.node());
+  }
+
+  @Override
+  public Set<Trait> traits() {
+    return Set.of(Trait.IN_BACKGROUND, Trait.PAYS, Trait.KEEPS_LAG, Trait.AWAITS_NO_BLOCKS);
+  }
+
+  @Override
+  public Optional<String> findMistake(Arguments given, Stage first, List<Operation> earlier) {
+    return unless(
+        first.deployment().relays(),
+        "Only an observer behind relays can lag. Remove 'network.relays'.");
+  }
+
+  @Override
+  public Optional<String> findObstacle(Arguments given, Stage now) {
+    return now.describeIfStopped(given.node())
+        .or(() -> unless(now.isObserver(given.node()), given.node() + " is no observer"));
+  }
+
+  @Override
+  public Stage expectedAfter(Arguments given, Stage now) {
+    return now.withForecast(
+        now.forecast()
+            .withTrading(true, Sets.union(now.forecast().lagging(), Set.of(given.node()))));
+  }
+
+  @Override
+  public boolean applies(Arguments given, Stage now) {
+    return now.runs(given.node())
+        && now.isObserver(given.node())
+        && now.deployment().relays()
+        && !now.forecast().lagging().contains(given.node());
+  }
+
+  @Override
+  public boolean isSafe(Arguments given, SafetyMargin margin) {
+    return margin.isHonest(given.node());
+  }
+
+  @Override
+  public boolean isCompletedBy(Arguments given, Operation later) {
+    return later.type() instanceof SettleOperation;
+  }
+
+  @Override
+  public void perform(Operator operator, Arguments given) {
+    operator.trading().cutOffFromPeers(given.node());
+  }
+}

@@ -1,0 +1,520 @@
+package org.alphadelta.chaos.operations;
+
+import static java.util.Objects.requireNonNull;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.history.Roster;
+import org.alphadelta.chaos.nodes.NodeHome;
+import org.alphadelta.chaos.nodes.NotDone;
+import org.alphadelta.chaos.nodes.OperatorDriver;
+import org.alphadelta.chaos.nodes.RunContext;
+import org.alphadelta.chaos.nodes.SignerHost;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.PairName;
+import org.alphadelta.chaos.scenario.Stage;
+import org.alphadelta.core.Labeled;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.harness.MissionFailed;
+import org.alphadelta.harness.Terminal;
+import org.alphadelta.harness.Waiting;
+import org.alphadelta.node.api.json.GenesisApi.PairJson;
+import org.alphadelta.node.api.json.Json;
+import org.alphadelta.node.api.json.NodeApi.StatusJson;
+import org.alphadelta.protocol.genesis.GenesisPair;
+import org.alphadelta.protocol.genesis.UpgradeCertificates;
+import org.alphadelta.storage.disk.FileDisk;
+import org.alphadelta.storage.genesis.CertificateStore;
+import org.alphadelta.storage.signing.SigningOrigin;
+
+/** The steps of docs/runbooks that several operations take on one node's machines. */
+record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
+
+  private static final Pattern WATERMARK =
+      Pattern.compile("will continue on .* (alpha|delta) \\w+ after height (\\d+)");
+
+  private static final Duration WITNESS_PATIENCE = Duration.ofSeconds(30);
+
+  /**
+   * Returns whether operators can work on a node's home. A cluster needs its other machines for
+   * that.
+   */
+  static boolean canWorkOnHome(String node, Stage now) {
+    return now.places().containsKey(node) && findStoppedClusterObstacle(node, now).isEmpty();
+  }
+
+  static Optional<String> findStoppedClusterObstacle(String node, Stage now) {
+    return now.isClustered(node) ? now.describeIfStopped(node) : Optional.empty();
+  }
+
+  private Terminal terminalForNodeBuild() {
+    return run.terminal().withBuildFor(node.requiredBuildNetwork());
+  }
+
+  Optional<SignerHost> signer() {
+    return driver.services().signer(node.name());
+  }
+
+  private boolean isClustered() {
+    return driver.stage().isClustered(node.name());
+  }
+
+  boolean ownsSigningState() {
+    return node.node().part() != Roster.Part.JOINER && signer().isEmpty() && !isClustered();
+  }
+
+  /** Copies the keys to a safe place. That is due again whenever they change. */
+  void saveKeys() {
+    run.terminal()
+        .shell("cp -pRT %s %s", node.path().resolve("keys"), node.siblingPath("saved-keys"));
+  }
+
+  void restoreKeys() {
+    run.terminal()
+        .shell("cp -pRT %s %s", node.siblingPath("saved-keys"), node.path().resolve("keys"));
+  }
+
+  /** Gives a new node the pin file of some chains, and starts it. */
+  void startNew(PairName pinned, Path pins) {
+    run.homes().configureNewcomer(node.name(), driver.stage().network(pinned), driver.stage());
+    run.homes().copyPins(node, pins);
+    saveKeysAndStart();
+  }
+
+  void saveKeysAndStart() {
+    saveKeys();
+    driver.machines(node.name()).forEach(driver::start);
+  }
+
+  /** The new backup shares files with the one that it replaces. */
+  void backUp(Path backup) {
+    Path next = node.siblingPath("next-backup");
+    terminalForNodeBuild().adn("backup create %s --home %s", next, node.path());
+    run.terminal().shell("rm -rf %s; mv %s %s", backup, next, backup);
+  }
+
+  boolean isOnlyNodeOfItsChains() {
+    return driver.isMember(node.name()) && !isClustered() && !hasOtherRunningNode(currentPair());
+  }
+
+  private boolean hasOtherRunningNode(PairName pair) {
+    String own = run.scenario().nodeOf(node.name());
+    return driver.stage().running().stream()
+        .anyMatch(other -> !other.equals(own) && driver.pairOf(other) == pair);
+  }
+
+  void wipeAndRestore(Path backup) {
+    Terminal build = terminalForNodeBuild();
+    driver.killAndDeleteHome(node);
+    build.adn("backup restore %s --home %s", backup, node.path());
+    restoreKeys();
+  }
+
+  /** Adds the archives to the peers of a node that is to read the chains from before a handover. */
+  void addArchivePeers() {
+    List<String> peers = new ArrayList<>(run.homes().peers(node.name()));
+    if (peers.addAll(
+        0,
+        driver.services().archives().values().stream()
+            .map(one -> "127.0.0.1:" + one.p2pPort())
+            .toList())) {
+      run.terminal().configure(node.path(), List.of("adn.p2p.peers=" + Json.toTree(peers)));
+    }
+  }
+
+  /** Takes a node that runs older chains to the newest ones. */
+  void followUpgrade() {
+    Stage next = driver.stage();
+    if (isClustered() && next.network() == NetworkId.MAINNET) {
+      reduceClusterToOneMachine();
+    }
+    run.terminal().shell("touch %s", followedMarker());
+    driver.retryUntilSuccess(node.name() + " to follow", () -> typeFollow(next));
+    driver.record(new Event.NodePlaced(node.name(), next.pair()));
+    new Sentries(run).rebuildSentriesOf(node.name(), driver);
+    if (next.network() == NetworkId.MAINNET && signer().isPresent()) {
+      // The mainnet build opens no port before its signer has attested the genesis.
+      driver.await(
+          "the takeover of " + node.name(),
+          () -> {
+            signer().get().approveAll();
+            return isOn(next.pair());
+          });
+    }
+  }
+
+  Terminal.Outcome typeFollow(Stage next) {
+    signer().ifPresent(SignerHost::approveAll);
+    List<String> options = new ArrayList<>();
+    driver
+        .chooseNextAfterRefusals(otherWitnesses(next.pair()))
+        .ifPresent(other -> options.addAll(List.of("--node", other.restUri().toString())));
+    if (next.network() == NetworkId.MAINNET
+        && driver.chains().height(ChainName.of(next.pair(), ChainKind.ALPHA)) > 0) {
+      options.add("--skip-closing");
+    }
+    return driver.type(node.name(), "upgrade follow %s --timeout 5s --yes", options);
+  }
+
+  private Stream<NodeHome> otherWitnesses(PairName pair) {
+    return driver
+        .findRespondingHonestNodes(pair)
+        .filter(other -> !other.node().key().equals(node.node().key()));
+  }
+
+  boolean isOn(PairName pair) {
+    return node.member()
+        .status()
+        .flatMap(StatusJson::pair)
+        .flatMap(running -> run.homes().findChain(running.alpha()))
+        .filter(chain -> chain.pair() == pair)
+        .isPresent();
+  }
+
+  /** Exists once the validator has followed an upgrade late. Older backups lack that choice. */
+  private Path followedMarker() {
+    return node.siblingPath("followed");
+  }
+
+  boolean hasFollowedUpgradeLate() {
+    return Files.exists(followedMarker());
+  }
+
+  /** A cluster hands over on one machine, which here is its first. */
+  void reduceClusterToOneMachine() {
+    driver.moveSeatTo(node);
+    driver.machines(node.name()).stream().skip(1).forEach(driver::stop);
+    run.terminal().shell("rm -f %s/cluster.key", node.siblingPath("saved-keys"));
+  }
+
+  void replaceHomeAndStart(boolean hasOldPins) {
+    runDiskLossRecovery(
+        () -> {
+          replaceHome(hasOldPins && ownsSigningState() && driver.isMember(node.name()));
+          startAndTakeSeat();
+        });
+  }
+
+  /**
+   * Does work that begins with the loss of the node's disk, and ends with its start. If no other
+   * node runs a validator's chains, the runbooks promise nothing. The operators still try, because
+   * nodes that have left those chains may serve their blocks, but a failure is then the scenario's
+   * mistake.
+   */
+  void runDiskLossRecovery(Runnable work) {
+    if (!isOnlyNodeOfItsChains()) {
+      work.run();
+      return;
+    }
+    try {
+      work.run();
+      driver.awaitNewBlocksOn(List.of(node.name()));
+    } catch (MissionFailed failure) {
+      throw NotDone.mistake(
+          "%s did not recover, and no other node runs its chains: %s. Let an observer join them first."
+              .formatted(node.name(), failure.getMessage()));
+    }
+  }
+
+  /** Until the old Delta has closed, no node runs mainnet, so its pin file verifies nothing. */
+  private PairName choosePinnedPair(boolean hasOldPins) {
+    Stage now = driver.stage();
+    if (hasOldPins) {
+      return now.foundingPair();
+    }
+    return isNeededForClosingBlock()
+        ? Collections.max(now.older().keySet())
+        : now.pairOf(node.name());
+  }
+
+  /** Only validators vote. A sentry or an observer with the old pin file would stay behind. */
+  private boolean isNeededForClosingBlock() {
+    return driver.chains().isHandoverStalled()
+        && currentPair() == driver.stage().pair()
+        && driver.isMember(run.scenario().nodeOf(node.name()));
+  }
+
+  /** Gives the node a new home, and leaves it stopped. */
+  void replaceHome() {
+    replaceHome(false);
+  }
+
+  private void replaceHome(boolean hasOldPins) {
+    driver.killAndDeleteHome(node);
+    signer().filter(SignerHost::isLocal).ifPresent(this::wipeAndRecoverSigner);
+    if (isClustered()) {
+      NodeHome holder = driver.seatHolder(node.name());
+      NodeHome other = holder.equals(node) ? driver.machines(node.name()).get(1) : holder;
+      driver.retryUntilSuccess(
+          "a new home for " + node.name(),
+          () -> driver.services().cluster(node.name()).addMachine(node, other));
+    } else {
+      PairName pinned = choosePinnedPair(hasOldPins);
+      initHome(run.homes().pinFile(pinned), driver.stage().network(pinned));
+    }
+    // Sentries and their validator know each other by their node keys.
+    if (new Sentries(run).configure(node.name(), driver.stage()) || ownsSigningState()) {
+      restoreKeys();
+    }
+    if (ownsSigningState()) {
+      recoverSigningState();
+    }
+    saveKeys();
+    run.homes().markRebuilt(node);
+    signer().ifPresent(this::approveMissedUpgradeCertificate);
+    signer().ifPresent(SignerHost::startOrRestart);
+  }
+
+  /** A new home has no certificate for a signer that has missed the upgrade to its chains. */
+  private void approveMissedUpgradeCertificate(SignerHost host) {
+    GenesisPair pair = requireNonNull(run.homes().pairs().get(driver.stage().pairOf(node.name())));
+    List<PublicKey> keys = run.homes().roster().find(node.name()).orElseThrow().keys();
+    if (host.origin().hasStates(pair.id()) || keys.stream().noneMatch(pair.committee()::contains)) {
+      return;
+    }
+    run.homes().nodes().stream()
+        .map(other -> new CertificateStore(new FileDisk(), other.layout()))
+        .flatMap(
+            store ->
+                store.readAll().stream()
+                    .filter(one -> UpgradeCertificates.successor(one.terms()).equals(pair.id()))
+                    .map(store::path))
+        .findFirst()
+        .ifPresent(host::approveCertificate);
+  }
+
+  private void initHome(Path pins, NetworkId network) {
+    List<String> options = new ArrayList<>(List.of("--pins", pins.toString()));
+    signer()
+        .ifPresent(
+            host ->
+                options.addAll(
+                    List.of(
+                        "--signer",
+                        host.readLinkKey(),
+                        "--validator-key",
+                        node.node().key().hex(),
+                        "--set",
+                        "adn.signer.host=127.0.0.1",
+                        "--set",
+                        host.formatPortSetting(node))));
+    // The other validators may all be private, and a node without a genesis accepts no dial.
+    if (!run.scenario().deployment().sentries().containsKey(node.name())) {
+      Stream.concat(run.scenario().deployment().allSentries().stream(), fallbackObserverPeers())
+          .filter(peer -> !peer.equals(node.name()))
+          .distinct()
+          .forEach(peer -> options.addAll(List.of("--peer", run.homes().address(peer).toString())));
+    }
+    run.homes().runAdnInit(node.name(), network, options);
+  }
+
+  /** Returns the joiners that have the blocks, if no other validator of these chains runs. */
+  private Stream<String> fallbackObserverPeers() {
+    Stage now = driver.stage();
+    return now.signing(currentPair()).stream().allMatch(node.name()::equals)
+        ? now.running().stream()
+            .filter(
+                one ->
+                    now.pairOf(one) == currentPair()
+                        && run.homes().node(one).node().part() == Roster.Part.JOINER)
+        : Stream.empty();
+  }
+
+  /** Destroys the disk of the node's signer, and recovers the signer from its saved keys. */
+  void rebuildSignerAfterDiskLoss() {
+    SignerHost host = signer().orElseThrow();
+    wipeAndRecoverSigner(host);
+    host.startOrRestart();
+  }
+
+  /** Starts the node. A cluster's machine then gets the seat, to show that it can sign. */
+  void startAndTakeSeat() {
+    driver.start(node);
+    if (isClustered()) {
+      driver.awaitNewBlocksOn(List.of(node.name()));
+      driver.moveSeatTo(node);
+    }
+  }
+
+  void recoverSigningState() {
+    Terminal.Outcome recovered = recoverSigningState(this::currentPair);
+    if (isOnlyNodeOfItsChains()) {
+      requireSafeWatermarks(recovered);
+    }
+  }
+
+  /**
+   * Without a witness, a recovery continues where the home's records end. The runbook lets the
+   * operator compare those heights first.
+   */
+  private void requireSafeWatermarks(Terminal.Outcome recovered) {
+    for (MatchResult line :
+        WATERMARK.matcher(recovered.out() + recovered.err()).results().toList()) {
+      ChainName chain =
+          ChainName.of(currentPair(), Labeled.of(ChainKind.class, line.group(1)).orElseThrow());
+      long signed = driver.lastSignedHeight(chain, node.name());
+      if (signed > Long.parseLong(line.group(2))) {
+        throw new MissionFailed(
+            "'signer recover' lets it sign %s after height %s, but it has signed height %s"
+                .formatted(chain.words(), line.group(2), signed));
+      }
+    }
+  }
+
+  private PairName currentPair() {
+    return driver.pairOf(run.scenario().nodeOf(node.name()));
+  }
+
+  /** An upgrade may activate between two attempts, so each one asks for the chains. */
+  private Terminal.Outcome recoverSigningState(Supplier<PairName> pair) {
+    List<Terminal.Outcome> attempts = new ArrayList<>();
+    driver.retryUntilSuccess(
+        "the recovery of " + node.name(),
+        () -> {
+          attempts.add(
+              terminalForNodeBuild()
+                  .type(
+                      "signer recover --home %s %s --yes",
+                      node.path(), awaitWitnessAndBuildOptions(pair.get())));
+          return requireValidatorNotReplaced(attempts.getLast());
+        });
+    return attempts.getLast();
+  }
+
+  private void wipeAndRecoverSigner(SignerHost host) {
+    host.wipeAndRestoreKeys();
+    recoverSigningState(host, this::currentPair);
+  }
+
+  private void recoverSigningState(SignerHost host, Supplier<PairName> pair) {
+    driver.retryUntilSuccess(
+        "the recovery of the signer of " + node.name(),
+        () ->
+            requireValidatorNotReplaced(
+                host.recover(
+                    run.homes().pinFile(choosePinnedPair(false)),
+                    awaitWitnessAndBuildOptions(pair.get()))));
+  }
+
+  /**
+   * No second attempt helps once the command has found that another key has taken the validator's
+   * place.
+   */
+  private Terminal.Outcome requireValidatorNotReplaced(Terminal.Outcome recovery) {
+    boolean isReplaced =
+        !driver.isMember(node.name())
+            && run.scenario().life().stream()
+                .flatMap(one -> one.change().stream())
+                .anyMatch(change -> change.replaces(node.name()));
+    if (isReplaced && recovery.err().contains("has replaced you")) {
+      throw NotDone.mistake(recovery.complaint() + " Name the node that has taken its place.");
+    }
+    return recovery;
+  }
+
+  /**
+   * Follows "If the new chains are barred" in docs/runbooks/lost-disk.md, if the validator's last
+   * recovery did not come before the upgrade of {@code source}.
+   */
+  void recoverSigningIfTargetBarred(PairName source, PairName target, boolean wasAlone) {
+    GenesisPairId id = requireNonNull(run.homes().pairs().get(target)).id();
+    if (signer()
+        .map(SignerHost::origin)
+        .or(
+            () ->
+                node.layout()
+                    .validatorId()
+                    .map(own -> new SigningOrigin(new FileDisk(), node.layout(), own)))
+        .filter(
+            origin ->
+                (wasAlone && origin.recoveryCutoffMillis() > 0)
+                    || driver.chains().wasUpgradedBefore(source, origin.recoveryCutoffMillis()))
+        .filter(origin -> !origin.hasStates(id))
+        .isEmpty()) {
+      return;
+    }
+    if (signer().isPresent()) {
+      if (wasAlone) { // no node can run the new chains, so the signer must have seen their
+        // certificate
+        var shown = new CertificateStore(new FileDisk(), signer().get().origin().home());
+        driver.await(
+            "the refusal of the signer of " + node.name(),
+            () ->
+                shown.readAll().stream()
+                    .anyMatch(one -> UpgradeCertificates.successor(one.terms()).equals(id)));
+      }
+      signer().get().stop();
+      recoverSigningState(signer().get(), () -> target);
+      signer().get().startOrRestart();
+      return;
+    }
+    List<NodeHome> machines = driver.machines(node.name());
+    machines.reversed().forEach(driver::stop);
+    if (isClustered()) {
+      terminalForNodeBuild().type("cluster recover --restored --home %s", node.path());
+    }
+    recoverSigningState(() -> target);
+    machines.forEach(driver::start);
+  }
+
+  /**
+   * Names another validator. If the chains wait for this one, no position is provably safe, and the
+   * operator accepts the risk.
+   */
+  private List<String> awaitWitnessAndBuildOptions(PairName pair) {
+    List<String> options =
+        new ArrayList<>(
+            driver.hasQuorumWithout(pair, run.scenario().nodeOf(node.name()))
+                    && !isNeededForClosingBlock()
+                ? List.of()
+                : List.of("--accept-double-signing"));
+    awaitWitness(pair)
+        .ifPresent(other -> options.addAll(List.of("--node", other.restUri().toString())));
+    // A private node cannot dial an archive for the genesis of an earlier upgrade.
+    if (isBehindMainnetSentries() && driver.stage().older().size() > 1) {
+      driver
+          .services()
+          .archives()
+          .values()
+          .forEach(archive -> options.addAll(List.of("--node", archive.node().toString())));
+    }
+    return options;
+  }
+
+  /**
+   * Chooses another node that runs these chains. If a fault has taken them all down, the operator
+   * waits, because a recovery without a node would sign heights again.
+   */
+  private Optional<NodeHome> awaitWitness(PairName pair) {
+    Optional<GenesisPairId> id = Optional.of(requireNonNull(run.homes().pairs().get(pair)).id());
+    Function<NodeHome, Optional<GenesisPairId>> runs =
+        other -> other.member().status().flatMap(StatusJson::pair).map(PairJson::id);
+    Waiting.until(
+        WITNESS_PATIENCE,
+        () ->
+            !hasOtherRunningNode(pair)
+                || otherWitnesses(pair).map(runs).anyMatch(Optional::isPresent));
+    return driver.chooseNextAfterRefusals(
+        otherWitnesses(pair)
+            .filter(other -> isNeededForClosingBlock() || runs.apply(other).equals(id)));
+  }
+
+  boolean isBehindMainnetSentries() {
+    return driver.stage().network(currentPair()) == NetworkId.MAINNET
+        && driver.stage().deployment().sentries().containsKey(node.name());
+  }
+}

@@ -1,0 +1,82 @@
+package org.alphadelta.chaos.operations;
+
+import java.util.Optional;
+import org.alphadelta.chaos.scenario.Arguments;
+import org.alphadelta.chaos.scenario.Forecast;
+import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.Request;
+import org.alphadelta.chaos.scenario.SafetyMargin;
+import org.alphadelta.chaos.scenario.Stage;
+
+/** The operation {@code propose}. */
+final class ProposeOperation extends ProposingOperation {
+  /**
+   * The Alpha blocks, and about the seconds, that each operation between a proposal and its
+   * activation gets.
+   */
+  private static final long BLOCKS_PER_OPERATION = 15;
+
+  ProposeOperation() {
+    super(false);
+  }
+
+  @Override
+  public String name() {
+    return "propose";
+  }
+
+  @Override
+  public String description() {
+    return "Proposes an upgrade and votes on it. Alpha then slows down until 'activate'.";
+  }
+
+  @Override
+  public Stage expectedAfter(Arguments given, Stage now) {
+    Forecast forecast = now.forecast();
+    return now.withForecast(
+        forecast.withUpgrade(
+            forecast.isUpgrading() ? forecast.upgrade() : Optional.of(forecastVote(given, now)),
+            forecast.proposals() + 1));
+  }
+
+  @Override
+  public boolean applies(Arguments given, Stage now) {
+    Forecast forecast = now.forecast();
+    return now.pair().next().isPresent()
+        && forecast.hasTimeForAnotherVote()
+        && (forecast.hasNoPendingProposal() || forecast.upgrade().isPresent())
+        && forecast.proposals() < Math.min(2, now.signing().size());
+  }
+
+  /**
+   * Each proposal needs an honest proposer of its own. A handover must not end a cluster during
+   * some other operation.
+   */
+  @Override
+  public boolean isSafe(Arguments given, SafetyMargin margin) {
+    Stage now = margin.stage();
+    return super.isSafe(given, margin)
+        && now.forecast().proposals() < margin.honest(now.signing()).size()
+        && expectedAfterDecision(given, now)
+            .committee()
+            .clustered()
+            .equals(now.committee().clustered());
+  }
+
+  @Override
+  public boolean isCompletedBy(Arguments given, Operation later) {
+    return later.hasRequest(Request.Activation.class);
+  }
+
+  @Override
+  public void perform(Operator operator, Arguments given) {
+    long between =
+        operator.run().scenario().life().stream()
+            .skip(operator.number())
+            .takeWhile(later -> !isCompletedBy(given, later))
+            .count();
+    operator
+        .governance()
+        .proposeUpgradeAndVote(operator.operation(), BLOCKS_PER_OPERATION * between);
+  }
+}

@@ -1,0 +1,63 @@
+package org.alphadelta.chaos.operations;
+
+import static org.alphadelta.chaos.scenario.OperationType.unless;
+
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.chaos.scenario.Arguments;
+import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.Parameter;
+import org.alphadelta.chaos.scenario.Stage;
+
+/**
+ * The operation {@code roll-back}. {@link NewBinary} has the steps that it shares with {@code
+ * update}.
+ */
+final class RollBackOperation implements LifeOperation {
+
+  @Override
+  public String name() {
+    return "roll-back";
+  }
+
+  @Override
+  public String description() {
+    return "Returns a node and its signer to the release that they ran before. It needs real processes.";
+  }
+
+  @Override
+  public List<Parameter> parameters() {
+    return List.of(
+        Parameter.node(),
+        NewBinary.ONLY,
+        NewBinary.KILL,
+        Parameter.optional(
+            "refused",
+            Parameter.Type.FLAG,
+            "That release must refuse each home with exit code 11 and one line, and change nothing. The newer one then goes on."));
+  }
+
+  @Override
+  public Optional<String> findMistake(Arguments given, Stage first, List<Operation> earlier) {
+    return NewBinary.findUnknownHost(given, first)
+        .or(
+            () ->
+                unless(
+                    earlier.stream()
+                        .anyMatch(
+                            one ->
+                                one.type() instanceof UpdateOperation
+                                    && one.node().equals(given.node())),
+                    given.node() + " has no earlier release. Put an 'update' before this."));
+  }
+
+  @Override
+  public Optional<String> findObstacle(Arguments given, Stage now) {
+    return now.describeIfStopped(given.node());
+  }
+
+  @Override
+  public void perform(Operator operator, Arguments given) {
+    new NewBinary(operator, given, Optional.empty()).perform();
+  }
+}

@@ -1,0 +1,77 @@
+package org.alphadelta.chaos.operations;
+
+import static org.alphadelta.chaos.scenario.OperationType.unless;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.alphadelta.chaos.scenario.Arguments;
+import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.Parameter;
+import org.alphadelta.chaos.scenario.Release;
+import org.alphadelta.chaos.scenario.Stage;
+
+/**
+ * The operation {@code update}. {@link NewBinary} has the steps that it shares with {@code
+ * roll-back}.
+ */
+public final class UpdateOperation implements LifeOperation {
+
+  @Override
+  public String name() {
+    return "update";
+  }
+
+  @Override
+  public String description() {
+    return "Installs another release on a node, machine by machine, and then on its signer. It needs real processes.";
+  }
+
+  @Override
+  public List<Parameter> parameters() {
+    return List.of(
+        Parameter.node(),
+        Parameter.optional(
+            "to",
+            Parameter.Type.WORD,
+            "One of 'network.releases'. The default is 'this', which runs the scenario."),
+        NewBinary.ONLY,
+        NewBinary.KILL,
+        Parameter.optional(
+            "schema",
+            Parameter.Type.FLAG,
+            "Stops all machines of a cluster, and migrates its database, which the new release must ask for. Trusts the records of a release without MACs."));
+  }
+
+  @Override
+  public Optional<String> findMistake(Arguments given, Stage first, List<Operation> earlier) {
+    return NewBinary.findUnknownHost(given, first).or(() -> findReleaseMistake(given, first));
+  }
+
+  @Override
+  public Optional<String> findObstacle(Arguments given, Stage now) {
+    return now.describeIfStopped(given.node());
+  }
+
+  @Override
+  public void perform(Operator operator, Arguments given) {
+    new NewBinary(operator, given, Optional.of(release(given))).perform();
+  }
+
+  /** Returns the release that is to be installed. */
+  public static String release(Arguments given) {
+    return given.text("to").orElse(Release.THIS);
+  }
+
+  private static Optional<String> findReleaseMistake(Arguments given, Stage first) {
+    if (given.flag("schema")
+        && !(first.isClustered(given.node()) && given.list("only").isEmpty())) {
+      return Optional.of("'schema' needs all machines of a cluster. Remove it, or 'only'.");
+    }
+    String to = release(given);
+    Set<String> releases = first.deployment().releases().keySet();
+    return to.equals(Release.THIS)
+        ? unless(!releases.isEmpty(), "An update needs another release. Add 'network.releases'.")
+        : unless(releases.contains(to), "Add the release '" + to + "' to 'network.releases'.");
+  }
+}

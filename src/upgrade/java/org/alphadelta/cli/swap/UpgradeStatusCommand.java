@@ -1,0 +1,184 @@
+package org.alphadelta.cli.swap;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.alphadelta.cli.AdnCommand;
+import org.alphadelta.cli.NodeOption;
+import org.alphadelta.cli.Table;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.journal.EventCodecs;
+import org.alphadelta.node.api.json.GenesisApi.PairJson;
+import org.alphadelta.node.api.json.GovernanceApi.ProposalJson;
+import org.alphadelta.node.api.json.GovernanceApi.TallyJson;
+import org.alphadelta.node.api.json.NodeApi.UpgradeJson;
+import org.alphadelta.node.api.json.NodeApi.UpgradesJson;
+import org.alphadelta.node.config.ConfigException;
+import org.alphadelta.node.runtime.UpgradeStep;
+import org.alphadelta.node.swap.ChainSwap;
+import org.alphadelta.node.swap.ChainSwapEvent;
+import org.alphadelta.node.swap.ChainSwapState;
+import org.alphadelta.node.swap.Obstacle;
+import org.alphadelta.node.swap.Upgrade;
+import org.alphadelta.node.swap.UpgradeStatusText;
+import org.alphadelta.operator.access.HomeFiles;
+import org.alphadelta.operator.access.SharedRecords;
+import org.alphadelta.operator.client.NodeHttpClient;
+import org.alphadelta.operator.client.Watch;
+import org.alphadelta.operator.forensics.Journal;
+import org.alphadelta.operator.proposal.ProposalLookup;
+import org.alphadelta.protocol.governance.ProposalStatus;
+import org.alphadelta.storage.disk.HomeLayout;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code adn upgrade status}: prints the step that each upgrade has reached. */
+@Command(
+    name = "status",
+    description =
+        "Show the progress of the newest upgrade. 'adn journal show succession' lists every step.",
+    footer = {
+      "  adn upgrade status --home node1",
+      "  adn upgrade status --home node1 --watch",
+      "  adn upgrade status --node http://127.0.0.1:4180 -o json"
+    })
+final class UpgradeStatusCommand extends AdnCommand {
+
+  @Mixin private final NodeOption where = new NodeOption();
+
+  @Option(names = "--watch", description = "Print each step until the upgrade is done.")
+  private boolean watches;
+
+  @Override
+  protected int run() throws IOException, ConfigException, InterruptedException {
+    Optional<HomeLayout> home = where.home().map(HomeFiles::requireHome);
+    Optional<NodeHttpClient> node =
+        home.isPresent()
+            ? NodeOption.findRunningNode(home.get(), context())
+            : Optional.of(where.publicClient(context()));
+    // A machine of a cluster may not be the one that upgrades, so its database knows better.
+    boolean readsJournal =
+        home.isPresent()
+            && (node.isEmpty()
+                || SharedRecords.findClusterConfig(home.get(), context()).isPresent());
+    Optional<Journal> journal =
+        readsJournal ? Optional.of(Journal.ofHome(home.get().root(), context())) : Optional.empty();
+    Supplier<UpgradesJson> upgrades =
+        () ->
+            journal
+                .map(found -> readUpgrades(found, context().codecs()))
+                .orElseGet(() -> node.orElseThrow().get("/v1/upgrades", UpgradesJson.class));
+    if (!watches) {
+      UpgradesJson json = upgrades.get();
+      printUpgrades(json, node);
+      return ExitCode.DONE;
+    }
+    if (node.isEmpty()) {
+      throw new OperatorError(
+          ExitCode.UNREACHABLE,
+          "node unreachable: the node is stopped. Start it, or leave out --watch.");
+    }
+    findOpenProposal(node.get())
+        .ifPresent(
+            open ->
+                printNote(
+                    "note: waiting for the decision on proposal "
+                        + open.brief()
+                        + ". It appears below once a block holds this validator's Yes."));
+    Watch.pollAndPrintChanges(
+        json -> isDone(json, node.get()),
+        upgrades::get,
+        json -> formatUpgrades(json, any -> Optional.empty()),
+        json -> printUpgrades(json, node));
+    return ExitCode.DONE;
+  }
+
+  private void printUpgrades(UpgradesJson json, Optional<NodeHttpClient> node) {
+    print(
+        formatUpgrades(
+            json, upgrade -> node.flatMap(running -> forecastActivation(running, upgrade))),
+        json);
+  }
+
+  private static Optional<String> forecastActivation(NodeHttpClient node, UpgradeJson upgrade) {
+    if (!upgrade.step().equals(UpgradeStep.PREFLIGHTED.label())) {
+      return Optional.empty();
+    }
+    try {
+      return node.getIfFound("/v1/proposals/" + upgrade.proposalId() + "/tally", TallyJson.class)
+          .filter(tally -> tally.status() == ProposalStatus.OPEN)
+          .map(
+              tally ->
+                  new ProposalLookup(node)
+                      .fetchForecast(tally.height())
+                      .format(tally.activationHeight()));
+    } catch (OperatorError starting) {
+      return Optional.empty();
+    }
+  }
+
+  /** While a proposal is open, a completed upgrade is an earlier one. */
+  private static boolean isDone(UpgradesJson json, NodeHttpClient node) {
+    String step = json.upgrades().isEmpty() ? "" : json.upgrades().getFirst().step();
+    return step.equals(UpgradeStep.HANDED_OVER.label())
+        || (step.equals(UpgradeStep.COMPLETED.label()) && findOpenProposal(node).isEmpty());
+  }
+
+  private static Optional<Hash> findOpenProposal(NodeHttpClient node) {
+    try {
+      return new ProposalLookup(node)
+          .fetchProposals("", 0, 0).stream()
+              .filter(one -> one.status() == ProposalStatus.OPEN)
+              .map(ProposalJson::proposalId)
+              .findFirst();
+    } catch (OperatorError betweenChains) {
+      return Optional.empty();
+    }
+  }
+
+  /** Builds from the journal what a node answers to {@code /v1/upgrades}. */
+  private static UpgradesJson readUpgrades(Journal journal, EventCodecs codecs) {
+    ChainSwapState state = ChainSwapState.EMPTY;
+    for (ChainSwapEvent event :
+        journal.readEvents(ChainSwap.STREAM, ChainSwapEvent.class, codecs)) {
+      state = state.withEvent(event);
+    }
+    return new UpgradesJson(
+        Stream.concat(state.upgradeForStatus().stream(), state.knownUpgrades().stream())
+            .distinct()
+            .map(UpgradeStatusCommand::toJson)
+            .toList());
+  }
+
+  private static UpgradeJson toJson(Upgrade upgrade) {
+    return new UpgradeJson(
+        upgrade.proposal(),
+        upgrade.label(),
+        Optional.of(PairJson.of(upgrade.target())),
+        upgrade.obstacle().map(Obstacle::sentence),
+        UpgradeStatusText.describe(upgrade));
+  }
+
+  private static List<String> formatUpgrades(
+      UpgradesJson json, Function<UpgradeJson, Optional<String>> activation) {
+    Table table = new Table();
+    for (UpgradeJson upgrade : json.upgrades()) {
+      table
+          .row("")
+          .row("proposal", upgrade.proposalId())
+          .row("target", upgrade.target().map(PairJson::name).orElse("none"))
+          .rowIfPresent("activation", activation.apply(upgrade))
+          .row("step", upgrade.step())
+          .row("", upgrade.sentence());
+    }
+    return json.upgrades().isEmpty()
+        ? List.of("no upgrade so far")
+        : table.lines().stream().skip(1).toList();
+  }
+}

@@ -1,0 +1,138 @@
+package org.alphadelta.node.swap;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.alphadelta.core.Signer;
+import org.alphadelta.core.SignerRefused;
+import org.alphadelta.core.SignerUnavailable;
+import org.alphadelta.core.UnsafeState;
+import org.alphadelta.core.ValidatorId;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.Role;
+import org.alphadelta.core.crypto.ValidatorKeys;
+import org.alphadelta.node.runtime.NodeEnvironment;
+import org.alphadelta.protocol.genesis.GenesisPair;
+import org.alphadelta.protocol.genesis.SignedAttestation;
+import org.alphadelta.storage.disk.DiskFailure;
+import org.alphadelta.storage.disk.StoreDamage;
+import org.alphadelta.storage.signing.AttestationSlot;
+import org.alphadelta.storage.signing.FileSignState;
+import org.alphadelta.storage.signing.SigningOrigin;
+
+/**
+ * Creates the files that a validator needs before it may sign on the new chains of an upgrade. Each
+ * chain gets a signing state, which prevents double signing. A governor also stores an attestation:
+ * its signature over the new genesis hashes.
+ */
+record SigningFiles(NodeEnvironment environment) {
+  /**
+   * Signs the new genesis hashes and stores the signature, if the key belongs to a governor of the
+   * new chains (a validator that vouches for their genesis). Returns a reason to block the upgrade
+   * if the key has already signed a different genesis. Does nothing for an upgrade to mainnet,
+   * because the mainnet build signs later.
+   */
+  Optional<Obstacle> attestIfGovernor(Upgrade upgrade, GenesisPair pair, Signer key) {
+    boolean governor =
+        upgrade
+            .terms()
+            .successor()
+            .role(key.publicKey())
+            .filter(r -> r == Role.GOVERNOR)
+            .isPresent();
+    if (!governor || upgrade.isMainnetHandover()) {
+      return Optional.empty();
+    }
+    AttestationSlot.Outcome outcome;
+    try {
+      outcome = attestationSlot(upgrade.target(), key).attest(pair, key);
+    } catch (SignerUnavailable | SignerRefused notNow) {
+      return Optional.of(Obstacle.ofAwaitedSigner(String.valueOf(notNow.getMessage())));
+    }
+    return switch (outcome) {
+      case AttestationSlot.Recorded recorded -> Optional.empty();
+      case AttestationSlot.KeyMissing missing -> Optional.empty();
+      case AttestationSlot.Refused refused ->
+          Optional.of(
+              Obstacle.ofConflictingAttestation(
+                  refused.earlier().attestation().pair(), upgrade.target()));
+    };
+  }
+
+  /** Returns the identity that names this validator's signing states, on every chain. */
+  Optional<ValidatorId> identity() {
+    return environment.keys().map(ValidatorKeys::identity);
+  }
+
+  /** Returns a reason to block the upgrade if the last recovery has barred the new chains. */
+  Optional<Obstacle> createSignStates(Upgrade upgrade, ValidatorId validator) {
+    var origin = new SigningOrigin(environment.disk(), environment.home(), validator);
+    if (origin.mustHaveStates(upgrade.target())) {
+      requireSignStates(upgrade, validator);
+    }
+    if (!origin.tryInitializeNodeStates(
+        upgrade.target(), environment.keys().orElseThrow().areRemote())) {
+      if (origin.recoveryCutoffMillis() > 0) {
+        return Optional.of(Obstacle.ofRecoveryNeeded(upgrade.target()));
+      }
+      throw new StoreDamage(environment.home().signingOriginFile(), 0, origin.recoveryAdvice());
+    }
+    // A crash may have come between a rename and the sync of its directory, so always sync.
+    environment.disk().syncDirectory(environment.home().signing());
+    return Optional.empty();
+  }
+
+  void requireSignStates(Upgrade upgrade, ValidatorId validator) {
+    for (ChainKind kind : ChainKind.values()) {
+      Path path = environment.home().signState(upgrade.target().chain(kind), validator);
+      if (!environment.disk().exists(path)) {
+        throw new StoreDamage(
+            path,
+            0,
+            "the signing state is missing, although this home has the chains of "
+                + upgrade.target());
+      }
+    }
+  }
+
+  interface OnSignState {
+    void run(FileSignState state) throws IOException;
+  }
+
+  void runOnSignState(ChainId chain, ValidatorId validator, OnSignState action) {
+    var state = new FileSignState(environment.disk(), environment.home(), chain, validator);
+    try {
+      action.run(state);
+    } catch (IOException e) {
+      if (e.getCause() instanceof DiskFailure failure) {
+        throw failure;
+      }
+      throw new UnsafeState(e.toString(), e);
+    } finally {
+      state.close();
+    }
+  }
+
+  private AttestationSlot attestationSlot(GenesisPairId pair, Signer key) {
+    return new AttestationSlot(
+        environment.disk(), environment.home(), pair.network(), pair.generation(), key.publicKey());
+  }
+
+  /**
+   * Returns this validator's key in the committee of the upgrade's new chains, if it holds one.
+   * Otherwise returns empty, and the node follows the new chains without signing.
+   */
+  Optional<Signer> findTargetSigner(Upgrade upgrade) {
+    return environment.validatorIn(upgrade.terms().successor());
+  }
+
+  /**
+   * Returns this validator's signature over the genesis hashes of the upgrade's new chains, if it
+   * has made one.
+   */
+  Optional<SignedAttestation> readAttestation(Upgrade upgrade) {
+    return findTargetSigner(upgrade).flatMap(key -> attestationSlot(upgrade.target(), key).read());
+  }
+}
