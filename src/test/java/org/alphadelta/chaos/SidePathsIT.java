@@ -25,7 +25,10 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Simulates short lives from {@code .ci/lives}, in which a node leaves the path of a Yes voter. */
+/**
+ * Simulates short lives from {@code src/test/scenarios/operations}, in which a node leaves the path
+ * of a Yes voter.
+ */
 @NotInMainnetBuild
 @ResourceLock(Simulated.SANDBOX)
 @Tag("full")
@@ -43,7 +46,7 @@ class SidePathsIT {
       })
   void isValid(String life) throws IOException {
     ChaosCatalog catalog = ChaosCatalog.builtIn();
-    String text = Files.readString(Path.of(".ci/lives", life + ".conf"));
+    String text = Files.readString(Path.of("src/test/scenarios/operations", life + ".conf"));
     Scenario scenario = catalog.read(new ScenarioSource(life, text), Set.of(Mode.SIM));
 
     Result result =

@@ -19,7 +19,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ClusterFaultsTest {
   @Test
   void theCampaignHasEveryFault() throws IOException {
-    Path file = Path.of(System.getProperty("adn.basedir", "."), ".ci/cluster-faults.conf");
+    Path file =
+        Path.of(System.getProperty("adn.basedir", "."), "src/test/scenarios/cluster-faults.conf");
     Scenario campaign =
         ChaosCatalog.builtIn()
             .read(new ScenarioSource("test", Files.readString(file)), Set.of(Mode.REAL));

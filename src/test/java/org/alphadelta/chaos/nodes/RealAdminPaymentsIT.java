@@ -10,7 +10,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * The planned moves of .ci/simulated/admin-payments.conf, on real processes and a real database.
+ * The planned moves of src/test/scenarios/clusters/admin-payments.conf, on real processes and a
+ * real database.
  */
 @Tag("full")
 @NotInMainnetBuild

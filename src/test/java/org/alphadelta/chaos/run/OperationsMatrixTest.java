@@ -48,7 +48,7 @@ class OperationsMatrixTest {
 
   private static List<Scenario> lives() throws IOException {
     ChaosCatalog catalog = ChaosCatalog.builtIn();
-    try (Stream<Path> files = Files.list(Path.of(".ci/lives"))) {
+    try (Stream<Path> files = Files.list(Path.of("src/test/scenarios/operations"))) {
       return files
           .filter(file -> file.toString().endsWith(".conf"))
           .map(file -> catalog.read(ScenarioSource.file(file), Set.of(Mode.REAL)))

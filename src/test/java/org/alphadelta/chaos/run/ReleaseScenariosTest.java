@@ -22,7 +22,7 @@ class ReleaseScenariosTest {
   @ValueSource(strings = {"rolling-update", "mixed-network", "mixed-to-mainnet", "new-schema"})
   void aLifeWithReleasesIsWrittenAsItWasReadAndNeedsRealProcesses(String name) {
     ChaosCatalog catalog = ChaosCatalog.builtIn();
-    Path file = Path.of(".ci/releases", name + ".conf");
+    Path file = Path.of("src/test/scenarios/releases", name + ".conf");
     Scenario read = catalog.read(ScenarioSource.file(file), Set.of(Mode.REAL));
 
     assertThat(catalog.read(new ScenarioSource(name, ScenarioWriter.write(read)), Set.of()))

@@ -26,8 +26,8 @@ import org.junit.jupiter.api.Test;
 class AdminPaymentsIT extends OnSimulatedCluster {
 
   /**
-   * The other kinds of takeover are in .ci/simulated/admin-payments.conf. No fault of a scenario
-   * can aim at this one write.
+   * The other kinds of takeover are in src/test/scenarios/clusters/admin-payments.conf. No fault of
+   * a scenario can aim at this one write.
    */
   @Test
   void aPaymentWhoseRecordWasNotConfirmedIsMadeOnceByTheNextTerm() throws IOException {
