@@ -72,7 +72,7 @@ class SeededNodeBugsTest {
     VOTES_LEFT_OUT(
         "protocol.ledger.Execution",
         "bytes + size >",
-        "BUG && candidate.transaction().payload() instanceof Payload.CastVote || @",
+        "BUG && candidate.transaction().payload() instanceof org.alphadelta.protocol.ledger.transaction.Payload.CastVote || @",
         life(ALONE + "life = [{ does = upgrade }]")),
     SELF_TRANSFER_MINTS(
         "protocol.ledger.WorkingState",
