@@ -100,7 +100,7 @@ nav:
       - tasks/local-network.md
       - tasks/compose.md
       - tasks/chaos-testing.md
-      - tasks/write-a-liar.md
+      - tasks/write-a-behaviour.md
       - tasks/extend-chaos.md
       - tasks/chaos-campaigns.md
   - Reference:

@@ -1,7 +1,7 @@
 #!/usr/bin/python3
 """Run a real network under load and faults, and fail if something grows that should not.
 
-'run' lets 'adn chaos' play and check a long life, samples its nodes, and then judges. 'judge' reads the folder of a run, even an
+'run' lets 'adn chaos' play and check a long scenario, samples its nodes, and then judges. 'judge' reads the folder of a run, even an
 unfinished one, and draws soak.png there. The exit code is 1 after a finding. Needs Linux, PostgreSQL, JAVA_HOME and matplotlib.
 """
 
@@ -76,7 +76,7 @@ MEASURES = {
 
 
 def scenario(minutes: int) -> str:
-    """Returns a life with upgrades after one and five sixths of its time. Even the shortest has every step between them."""
+    """Returns a scenario with upgrades after one and five sixths of its time. Even the shortest has every step between them."""
     steps = itertools.cycle(STEPS)
     sixth = int(minutes / 6 / STEP_MINUTES)
     plan = [
@@ -86,10 +86,10 @@ def scenario(minutes: int) -> str:
         *itertools.islice(steps, max(len(STEPS), 4 * sixth - 1)),
         ["upgrade"],
         *itertools.islice(steps, max(0, sixth - 1)),
-        ["wait, blocks = 80"],  # The last chains get a sample, even if the life is late.
+        ["wait, blocks = 80"],  # The last chains get a sample, even if the scenario is late.
     ]
-    life = [one for n, step in enumerate(plan, 1) for one in [f"wait, until = {60 * minutes * n // len(plan)}s", *step]]
-    faults = [f"pause, node = v3, during = {n}, for = 10s" for n, one in enumerate(life, 1) if one == PAUSE]
+    operations = [one for n, step in enumerate(plan, 1) for one in [f"wait, until = {60 * minutes * n // len(plan)}s", *step]]
+    faults = [f"pause, node = v3, during = {n}, for = 10s" for n, one in enumerate(operations, 1) if one == PAUSE]
     kept = 2000 if minutes >= JUDGED_MINUTES else 300
 
     def listed(entries: list[str]) -> str:
@@ -101,7 +101,7 @@ network {{
   settings = ["adn.ledger.keep-blocks={kept}", "adn.state.keep-heights={kept // 2}", "adn.state.snapshot-heights={kept // 4}"]
 }}
 load {{ workload = new-accounts, transfers-per-second = {TRANSFERS_PER_SECOND} }}
-life = {listed(life)}
+operations = {listed(operations)}
 faults = {listed(faults)}
 """
 
@@ -123,7 +123,7 @@ def last(pattern: str, text: str) -> float:
 
 
 def minute(folder: Path) -> float:
-    """Returns the time of a running life, by the clock of its history."""
+    """Returns the time of a running scenario, by the clock of its history."""
     return last(r'^\{"index":\d+,"millis":(\d+),', output("tail", "-n2", folder / "run/history.jsonl")) / 60_000
 
 
@@ -195,7 +195,7 @@ def sample(folder: Path, node: str, pid: int, collects: bool) -> Json:
 
 
 def run(folder: Path, minutes: int) -> None:
-    """Plays the life in run/, and appends each sample to samples.jsonl at once."""
+    """Plays the scenario in run/, and appends each sample to samples.jsonl at once."""
     (folder / "heap").mkdir(parents=True)
     (folder / "soak.conf").write_text(scenario(minutes))
     command = [ROOT / "adn", "chaos", "run", folder / "soak.conf", "--on", "real", "--out", folder / "run"]

@@ -10,7 +10,7 @@ Due(u) == Is(u, "open") /\ proposal[u].age = ActivationAge[u] - 1
 Goals ==
     LET u == proposal["upgrade"] IN
     [everybodyLeaves      |-> Due("upgrade") /\ u.ready = Founders,
-     stayerGoesOn         |-> Is("upgrade", "approved") /\ committee = {Byzantine},
+     remainingGoesOn         |-> Is("upgrade", "approved") /\ committee = {Byzantine},
      upgradeAfterRotation |-> Is("upgrade", "approved") /\ 5 \in committee,
      upgradeAfterRemoval  |-> Due("upgrade") /\ committee = Honest /\ u.ready = Honest,
      upgradeBeatsRival    |-> Is("upgrade", "approved") /\ Is("rival", "lapsed"),

@@ -31,7 +31,7 @@ Never  == 99  \* Above all heights.
 (* block 4 is by those who stay. The voters are also the target committee.  *)
 Activation == 3
 Voters     == Rotated(Founders)
-Stayers    == Voters \ KeysOf(yes)
+Remaining  == Voters \ KeysOf(yes)
 
 (* The accounts of a chain. The payer has signed a transfer of one credit   *)
 (* with sequence number 0, and signs it again for the target chain.         *)
@@ -174,7 +174,7 @@ Extend(c, anchor, next, helpers) ==
         /\ UNCHANGED <<yes, carrier, target, node>>
 
 AlphaBlock(helpers) ==
-    Tip("alpha") <= Activation /\ Extend("alpha", Tip("alpha") + 1, Stayers, helpers)
+    Tip("alpha") <= Activation /\ Extend("alpha", Tip("alpha") + 1, Remaining, helpers)
 
 \* Delta takes the committee of its anchor. Anchors rise, to keep the model finite.
 DeltaBlock(helpers) ==

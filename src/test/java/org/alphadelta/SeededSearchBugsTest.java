@@ -95,7 +95,7 @@ class SeededSearchBugsTest {
                 "&& header.upgrade().isPresent() && header.height()",
                 "&& header.height()")),
         bug(
-            "SPEC_STAYER_MOVES",
+            "SPEC_REMAINING_MOVES",
             SWAP,
             edit("node.swap.SwapRules", "if (!ownYes && !c.chosen())", "if (false)")),
         bug(
@@ -103,7 +103,7 @@ class SeededSearchBugsTest {
             SWAP,
             edit(
                 "node.swap.SwapWork",
-                "state.activatedUpgrades().forEach(files::writeAlphaTerminalMark);",
+                "state.activatedUpgrades().forEach(files::writeAlphaLastSignableHeight);",
                 "")),
         bug(
             "SPEC_RESTART_FORGETS_DELTA",
@@ -203,8 +203,8 @@ class SeededSearchBugsTest {
             "node.chain.pair.PairStateTest",
             edit(
                 "node.chain.pair.PairState",
-                "with(life, new Detached())",
-                "duty instanceof Leaving ? this : with(life, new Detached())")),
+                "with(phase, new Detached())",
+                "duty instanceof Leaving ? this : with(phase, new Detached())")),
         bug(
             "TERM_PAIR_GRANTED_EARLY",
             "node.root.UpgradeOrdersTest#aHolderWorksOnlyOnTheOpenChainsThatItsJournalHasReached",

@@ -20,7 +20,7 @@ import org.alphadelta.journal.NodeEvent.SeatTaken;
 import org.alphadelta.journal.NodeEvent.SignStateCreated;
 import org.alphadelta.journal.NodeEvent.SignStateEnded;
 import org.alphadelta.journal.NodeEvent.SignStateRaised;
-import org.alphadelta.protocol.consensus.signing.Bar;
+import org.alphadelta.protocol.consensus.signing.DisabledReason;
 
 /**
  * The codecs for the journal stream {@code node}, which records the node's starts and stops and
@@ -70,7 +70,8 @@ final class NodeCodecs {
               SignStateRaised.class,
               (e, names) ->
                   e.isForEver()
-                      ? describeSigningBan(names, e.key(), e.chain(), Bar.RECOVERED_LATER)
+                      ? describeSigningBan(
+                          names, e.key(), e.chain(), DisabledReason.RECOVERED_LATER)
                       : lenientFormat(
                           "The watermark of key %s on %s was raised up to height %s.",
                           names.withNetwork(e.chain().network()).format(e.key().firstKey()),
@@ -81,7 +82,7 @@ final class NodeCodecs {
               SignStateEnded.class,
               (e, names) ->
                   e.lastHeight() == 0
-                      ? describeSigningBan(names, e.key(), e.chain(), Bar.STOPPED)
+                      ? describeSigningBan(names, e.key(), e.chain(), DisabledReason.STOPPED)
                       : lenientFormat(
                           "Key %s will never sign above height %s of %s.",
                           names.withNetwork(e.chain().network()).format(e.key().firstKey()),
@@ -126,10 +127,11 @@ final class NodeCodecs {
 
   private NodeCodecs() {}
 
-  private static String describeSigningBan(Names names, ValidatorId key, ChainId chain, Bar bar) {
+  private static String describeSigningBan(
+      Names names, ValidatorId key, ChainId chain, DisabledReason disabled) {
     return lenientFormat(
         "Validator %s never signs on %s again, because %s.",
-        names.withNetwork(chain.network()).format(key.firstKey()), chain, bar.reason());
+        names.withNetwork(chain.network()).format(key.firstKey()), chain, disabled.reason());
   }
 
   /** A condition's sentence names only the first validators, so this adds a longer list. */

@@ -127,9 +127,9 @@ public sealed interface NodeEvent extends Canonical {
    */
   record SignStateRaised(@Field(1) ChainId chain, @Field(2) ValidatorId key, @Field(3) long height)
       implements NodeEvent {
-    /** Returns whether a recovery on later chains has barred the whole chain. */
+    /** Returns whether a recovery on later chains has disabled signing on the whole chain. */
     public boolean isForEver() {
-      return height == Position.BARRED.height();
+      return height == Position.SIGNING_DISABLED.height();
     }
   }
 

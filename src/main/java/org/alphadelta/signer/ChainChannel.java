@@ -17,7 +17,7 @@ import org.alphadelta.core.chain.GenesisHeader;
 import org.alphadelta.protocol.consensus.message.CommitCertificate;
 import org.alphadelta.protocol.consensus.message.OwnMessage;
 import org.alphadelta.protocol.consensus.message.Position;
-import org.alphadelta.protocol.consensus.signing.Bar;
+import org.alphadelta.protocol.consensus.signing.DisabledReason;
 import org.alphadelta.protocol.consensus.signing.SignRecord;
 import org.alphadelta.protocol.consensus.signing.SignRequest;
 import org.alphadelta.protocol.consensus.signing.SignerChannel;
@@ -262,13 +262,14 @@ public final class ChainChannel implements SignerChannel {
   }
 
   /**
-   * A signer that was recovered into an empty directory has no state for the chains that it bars.
+   * A signer that was recovered into an empty directory has no state for the chains on which it
+   * disables signing.
    */
-  Optional<Bar> permanentRefusalReason() {
+  Optional<DisabledReason> permanentRefusalReason() {
     return refusal
         .filter(last -> last.reason().code().equals(SignerRefused.CHAINS_LEFT))
-        .map(last -> Bar.RECOVERED_LATER)
-        .or(() -> state.flatMap(SignRecord::permanentBarReason));
+        .map(last -> DisabledReason.RECOVERED_LATER)
+        .or(() -> state.flatMap(SignRecord::disabledReason));
   }
 
   Optional<SignRecord> state() {

@@ -16,7 +16,7 @@ import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisHeader;
 import org.alphadelta.core.crypto.ValidatorKeys;
 import org.alphadelta.protocol.consensus.message.PolkaCertificate;
-import org.alphadelta.protocol.consensus.signing.Bar;
+import org.alphadelta.protocol.consensus.signing.DisabledReason;
 import org.alphadelta.protocol.consensus.signing.SignRecord;
 import org.alphadelta.protocol.ledger.ChainOrigin;
 
@@ -95,11 +95,11 @@ public final class SignerChannels {
     return state
         .memory()
         .lock()
-        .filter(lock -> state.permanentBarReason().isEmpty() && lock.height() <= last);
+        .filter(lock -> state.disabledReason().isEmpty() && lock.height() <= last);
   }
 
   /** Returns why the signer never signs on a chain again, if it has said so. */
-  public Optional<Bar> permanentRefusalReason(ChainId chain) {
+  public Optional<DisabledReason> permanentRefusalReason(ChainId chain) {
     return Optional.ofNullable(channels.get(chain)).flatMap(ChainChannel::permanentRefusalReason);
   }
 

@@ -101,11 +101,11 @@ class RivalTransfersIT {
       assertThat(Waiting.until(Duration.ofMinutes(2), () -> observer.height(ChainKind.ALPHA) > 1))
           .isTrue();
 
-      KeyPair liar = network.members().getLast().validatorKeys();
+      KeyPair byzantine = network.members().getLast().validatorKeys();
       try (var attacker =
           new RivalSender(
               network.genesis(),
-              liar,
+              byzantine,
               new RivalSender.Victims(List.of(target(sentry)), target(observer)),
               how,
               queue)) {

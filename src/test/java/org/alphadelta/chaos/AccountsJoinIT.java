@@ -141,7 +141,7 @@ class AccountsJoinIT {
     GenesisPair pair = pair();
     Set<WireClient> liedTo = ConcurrentHashMap.newKeySet();
     GenesisPeer.Conduct right = honest();
-    GenesisPeer liar =
+    GenesisPeer byzantine =
         peer(
             pair,
             (message, joiner) -> {
@@ -154,13 +154,13 @@ class AccountsJoinIT {
                 right.answer(message, joiner);
               }
             });
-    peer(pair, honest()).after(liar);
-    peer(pair, honest()).after(liar);
+    peer(pair, honest()).after(byzantine);
+    peer(pair, honest()).after(byzantine);
 
     join(pair);
 
-    assertThat(liar.accusation()).contains("entries with hash");
-    assertThat(liedTo).as("connections on which the liar was asked").hasSize(1);
+    assertThat(byzantine.accusation()).contains("entries with hash");
+    assertThat(liedTo).as("connections on which the Byzantine node was asked").hasSize(1);
     assertThat(joined().hasValidatedAccounts(accounts(pair))).isTrue();
     for (StatePart part : served().readOutline(accounts(pair).root()).orElseThrow().parts()) {
       assertThat(joined().readEncodedChunk(part.hash()))

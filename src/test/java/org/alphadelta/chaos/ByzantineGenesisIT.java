@@ -261,7 +261,7 @@ class ByzantineGenesisIT {
 
     assertThat(allHaveActed.getAsBoolean()).isTrue();
     assertThat(wrong.accusation()).startsWith("parameters-wrong");
-    assertThat(liedTo).as("connections on which the liar was asked").hasSize(1);
+    assertThat(liedTo).as("connections on which the Byzantine node was asked").hasSize(1);
   }
 
   private static void otherFile(PeerMessage message, WireClient joiner) throws IOException {
@@ -311,7 +311,10 @@ class ByzantineGenesisIT {
     joinsDespite(delay);
   }
 
-  /** The liar runs a behaviour of the catalogue. The honest peer waits until the lie has failed. */
+  /**
+   * The Byzantine node runs a behaviour of the catalogue. The honest peer waits until the lie has
+   * failed.
+   */
   private void joinsDespite(String lie) throws IOException {
     GenesisPair pair = FakeHost.GENESIS;
     List<SignedAttestation> attestations = Pairs.attestations(pair, 1, 4);
@@ -320,7 +323,7 @@ class ByzantineGenesisIT {
             "v4", "joiners = [j1], byzantine.v4 = [{ does = " + lie + " }]", Attacks.behaviors());
     AtomicInteger lies = new AtomicInteger();
     AtomicBoolean refused = new AtomicBoolean();
-    GenesisPeer liar =
+    GenesisPeer byzantine =
         peer(
             (request, joiner) -> {
               List<PeerMessage> answers;
@@ -340,7 +343,7 @@ class ByzantineGenesisIT {
             PeerMessage.class, refused::get, GenesisPeer.honest(pair, attestations.subList(0, 3))));
     try (SocketJoiner joiner = joiner(pair)) {
       await().atMost(PATIENCE).until(() -> lies.get() > 0);
-      awaitRefusal(lie, liar, joiner);
+      awaitRefusal(lie, byzantine, joiner);
       refused.set(true);
       assertThat(joiner.awaits(GenesisFetcher.Verified.class, PATIENCE).pair()).isEqualTo(pair);
     } finally {
@@ -348,21 +351,21 @@ class ByzantineGenesisIT {
     }
   }
 
-  private static void awaitRefusal(String lie, GenesisPeer liar, SocketJoiner joiner) {
+  private static void awaitRefusal(String lie, GenesisPeer byzantine, SocketJoiner joiner) {
     switch (lie) {
       case "forged-genesis", "huge-genesis" ->
-          assertThat(liar.accusation()).startsWith("parameters-wrong");
+          assertThat(byzantine.accusation()).startsWith("parameters-wrong");
       case "lying-governors" -> {
-        assertThat(liar.accusation()).contains("invalid signature");
+        assertThat(byzantine.accusation()).contains("invalid signature");
         joiner.awaitsProgress(now -> now.have() == 1 && now.unpinned().size() == 4, PATIENCE);
       }
       case "slow-genesis", "withheld-genesis" ->
           await("a request that is repeated after its timeout")
               .atMost(PATIENCE)
-              .until(() -> liar.heard(GenesisMessage.ParametersRequest.class).size() > 2);
+              .until(() -> byzantine.heard(GenesisMessage.ParametersRequest.class).size() > 2);
       default -> {
         assertThat(joiner.awaitsProgress("1 of", PATIENCE)).isEqualTo("1 of 3 needed");
-        assertThat(wasAskedForAFile(liar)).isFalse();
+        assertThat(wasAskedForAFile(byzantine)).isFalse();
       }
     }
   }

@@ -86,29 +86,30 @@ class DepartedKeyIT {
   void whateverADepartedKeySignsOnAnOldChainIsKeptAsEvidence() throws IOException {
     try (LiveNetwork network = LiveNetwork.found(directory, 4, ChainTiming.ON_DEMAND)) {
       LiveMember departed = network.members().getFirst();
-      LiveMember stayer = network.members().getLast();
+      LiveMember remaining = network.members().getLast();
       KeyPair key = departed.validatorKeys();
       GenesisPairId pair = network.pair();
-      split(network, stayer);
+      split(network, remaining);
       try (WireClient line =
           WireClient.dial(
-              stayer.p2pPort(), pair, KeyPair.generate(new SecureRandom()), Optional.of(key))) {
+              remaining.p2pPort(), pair, KeyPair.generate(new SecureRandom()), Optional.of(key))) {
         for (ChainKind kind : ChainKind.values()) {
-          for (ConsensusMessage message : signed(pair.chain(kind), key, stayer.height(kind) + 5)) {
+          for (ConsensusMessage message :
+              signed(pair.chain(kind), key, remaining.height(kind) + 5)) {
             line.send(new PeerMessage.ConsensusFrame(kind, message));
           }
         }
-        assertThat(Waiting.until(PATIENCE, () -> offences(stayer, departed).equals(EXPECTED)))
-            .as("found %s", stayer.ask("/v1/evidence"))
+        assertThat(Waiting.until(PATIENCE, () -> offences(remaining, departed).equals(EXPECTED)))
+            .as("found %s", remaining.ask("/v1/evidence"))
             .isTrue();
       }
       for (ChainKind kind : ChainKind.values()) {
-        provesItsStateFromTheGenesis(stayer, kind);
+        provesItsStateFromTheGenesis(remaining, kind);
       }
       for (ChainKind kind : ChainKind.values()) {
-        network.trigger(pair.chain(kind)).runTo(stayer.height(kind) + SNAPSHOT_HEIGHTS + 2);
+        network.trigger(pair.chain(kind)).runTo(remaining.height(kind) + SNAPSHOT_HEIGHTS + 2);
       }
-      isJoinedFromASnapshotAfterTheSplit(network, stayer);
+      isJoinedFromASnapshotAfterTheSplit(network, remaining);
     }
   }
 
@@ -118,17 +119,17 @@ class DepartedKeyIT {
   void theOldChainsCannotReleaseABackupOfAValidatorThatHasLeftThem() throws IOException {
     try (LiveNetwork network = LiveNetwork.found(directory, 4, ChainTiming.ON_DEMAND)) {
       Path departed = network.members().getFirst().home();
-      LiveMember stayer = network.members().getLast();
+      LiveMember remaining = network.members().getLast();
       Path backup = directory.resolve("backup");
       Path home = directory.resolve("restored");
       ProposedUpgrade.adn("backup", "create", backup, "--home", departed);
       ProposedUpgrade.adn("backup", "restore", backup, "--home", home);
       Directories.copy(departed.resolve("keys"), home.resolve("keys"));
-      split(network, stayer);
+      split(network, remaining);
 
       String raise = "signer recover --home %s --node %s --wait 0 --accept-double-signing";
       new Cli()
-          .type(raise + " --yes", home, "http://127.0.0.1:" + stayer.restPort())
+          .type(raise + " --yes", home, "http://127.0.0.1:" + remaining.restPort())
           .isRefused(ExitCode.NO, "new chains");
       assertThat(new HomeLayout(home).signingOriginFile()).doesNotExist();
     }
@@ -138,21 +139,22 @@ class DepartedKeyIT {
    * Checks that a client without a node can verify the remaining validator's state, starting from
    * the genesis.
    */
-  private void provesItsStateFromTheGenesis(LiveMember stayer, ChainKind kind) throws IOException {
+  private void provesItsStateFromTheGenesis(LiveMember remaining, ChainKind kind)
+      throws IOException {
     String chain = "/network/" + kind.label();
     JsonNode proven =
-        stayer
+        remaining
             .node()
             .get(
                 "/network/program/"
                     + Mappings.program(kind)
                     + "/mapping/account/"
-                    + stayer.address()
+                    + remaining.address()
                     + "?proof=true");
     long height = proven.path("height").asLong();
-    JsonNode committee = stayer.node().get(chain + "/committee/" + height);
+    JsonNode committee = remaining.node().get(chain + "/committee/" + height);
     long last = height;
-    while (stayer
+    while (remaining
         .node()
         .get(chain + "/committee/" + last)
         .path("members")
@@ -165,18 +167,18 @@ class DepartedKeyIT {
             Stream.of(
                     proven,
                     committee,
-                    stayer.node().get(chain + "/block/" + height),
-                    stayer.node().get(chain + "/block/" + last))
+                    remaining.node().get(chain + "/block/" + height),
+                    remaining.node().get(chain + "/block/" + last))
                 .map(JsonNode::toString)
                 .toList());
     ProposedUpgrade.adn(
         "verify", "proof", answers, "--genesis", directory.resolve("genesis/genesis.pair"));
   }
 
-  private void isJoinedFromASnapshotAfterTheSplit(LiveNetwork network, LiveMember stayer)
+  private void isJoinedFromASnapshotAfterTheSplit(LiveNetwork network, LiveMember remaining)
       throws IOException {
     GenesisPairId pair = network.pair();
-    SnapshotFiles files = new SnapshotFiles(new FileDisk(), new HomeLayout(stayer.home()));
+    SnapshotFiles files = new SnapshotFiles(new FileDisk(), new HomeLayout(remaining.home()));
     BooleanSupplier isOffered =
         () ->
             files
@@ -185,13 +187,15 @@ class DepartedKeyIT {
                 .filter(alpha -> alpha.header().committee().equals(alpha.header().nextCommittee()))
                 .flatMap(StateSnapshot::split)
                 .isPresent();
-    assertThat(Waiting.until(PATIENCE, isOffered)).as("a snapshot of the stayers").isTrue();
+    assertThat(Waiting.until(PATIENCE, isOffered))
+        .as("a snapshot of the remaining validators")
+        .isTrue();
 
     Pins pins =
         new Pins(pair.network(), pair.generation(), network.committee().keys(Role.GOVERNOR));
     try (JoinerProcess joiner =
         new JoinerProcess(
-            directory, pins, List.of(new ListenAddress("127.0.0.1", stayer.p2pPort())))) {
+            directory, pins, List.of(new ListenAddress("127.0.0.1", remaining.p2pPort())))) {
       Files.writeString(
           new HomeLayout(joiner.home()).config(),
           "\nadn.genesis.follow = chain\nadn.ledger.keep-blocks = 1000\n",
@@ -203,7 +207,7 @@ class DepartedKeyIT {
             .isTrue();
         for (ChainKind kind : ChainKind.values()) {
           String block = "/network/" + kind.label() + "/block/";
-          long later = stayer.height(kind) + 3;
+          long later = remaining.height(kind) + 3;
           network.trigger(pair.chain(kind)).advanceAndAwaitHeight(later);
           assertThat(Waiting.until(PATIENCE, () -> joiner.ask(block + later).isPresent()))
               .as(joiner.said())
@@ -219,22 +223,23 @@ class DepartedKeyIT {
    * Lets the other validators leave, and waits until the remaining validator has produced blocks
    * alone on both chains.
    */
-  private static void split(LiveNetwork network, LiveMember stayer) {
-    List<LiveMember> leavers = network.members().subList(0, 3);
-    leavers.forEach(network::start);
-    network.start(stayer, Map.of("ADN_STATE_SNAPSHOT_HEIGHTS", String.valueOf(SNAPSHOT_HEIGHTS)));
+  private static void split(LiveNetwork network, LiveMember remaining) {
+    List<LiveMember> departing = network.members().subList(0, 3);
+    departing.forEach(network::start);
+    network.start(
+        remaining, Map.of("ADN_STATE_SNAPSHOT_HEIGHTS", String.valueOf(SNAPSHOT_HEIGHTS)));
     ProposedUpgrade upgrade =
         ProposedUpgrade.submit(
             network,
             network.pair(),
             ChainTiming.ON_DEMAND,
-            leavers,
+            departing,
             ChainTiming.ON_DEMAND.options(NetworkId.DEVNET));
-    upgrade.approve(leavers);
+    upgrade.approve(departing);
     upgrade.trigger().advanceAndAwaitHeight(upgrade.activation() + 2);
     // Delta's first block is followed at once by its closing block.
-    ProposedUpgrade.await("closing block", () -> stayer.height(ChainKind.DELTA) >= 2);
-    leavers.forEach(network::kill);
+    ProposedUpgrade.await("closing block", () -> remaining.height(ChainKind.DELTA) >= 2);
+    departing.forEach(network::kill);
     network.trigger(network.pair().chain(ChainKind.DELTA)).advanceAndAwaitHeight(4);
   }
 

@@ -44,12 +44,12 @@ class DishonestAddressesIT {
 
   private final LiveNetwork network;
   private final List<LiveMember> honest;
-  private final KeyPair liar;
+  private final KeyPair byzantine;
 
   DishonestAddressesIT(@TempDir Path directory) throws IOException {
     network = LiveNetwork.found(directory, 4, 200);
     honest = network.members().subList(0, 3);
-    liar = network.members().getLast().validatorKeys();
+    byzantine = network.members().getLast().validatorKeys();
   }
 
   @BeforeEach
@@ -87,12 +87,12 @@ class DishonestAddressesIT {
             SignedEndpoint.sign(
                 new Endpoint(
                     network.pair().network(),
-                    liar.publicKey(),
+                    byzantine.publicKey(),
                     first.nodeKey(),
                     Optional.of(first.address()),
                     serial,
                     nodes.subList(1, nodes.size())),
-                liar)));
+                byzantine)));
   }
 
   @Test
@@ -115,7 +115,7 @@ class DishonestAddressesIT {
             this::links,
             all -> all.size() == 6 && all.stream().noneMatch(link -> link.startsWith("tunnel")));
     List<String> before = links();
-    try (WireClient client = connect(honest.getFirst(), Optional.of(liar))) {
+    try (WireClient client = connect(honest.getFirst(), Optional.of(byzantine))) {
       client.send(record(1, lies));
       for (LiveMember node : honest) {
         Awaitility.await()
@@ -138,9 +138,9 @@ class DishonestAddressesIT {
   void aFloodOfEverNewerRecordsIsNotPassedOnButItsLastRecordIs() throws IOException {
     int count = 10_000;
     List<Endpoint.Sentry> nowhere =
-        List.of(new Endpoint.Sentry(liar.publicKey(), new ListenAddress("127.0.0.1", 1)));
+        List.of(new Endpoint.Sentry(byzantine.publicKey(), new ListenAddress("127.0.0.1", 1)));
     try (WireClient witness = connect(honest.getLast(), Optional.empty());
-        WireClient client = connect(honest.getFirst(), Optional.of(liar))) {
+        WireClient client = connect(honest.getFirst(), Optional.of(byzantine))) {
       FutureTask<Integer> passedOn = new FutureTask<>(() -> countUntil(witness, count));
       Thread.ofPlatform().daemon().start(passedOn);
       long startMillis = MonotonicClock.system().millis();
@@ -156,14 +156,14 @@ class DishonestAddressesIT {
     awaitBlocks();
   }
 
-  /** Counts the liar's records until the one with this serial number has come. */
+  /** Counts the Byzantine node's records until the one with this serial number has come. */
   private int countUntil(WireClient witness, long serial) throws IOException {
     List<Long> seen = new ArrayList<>();
     while (!seen.contains(serial)) {
       if (witness.next() instanceof GenesisMessage.Endpoints(var endpoints)) {
         endpoints.stream()
             .map(SignedEndpoint::endpoint)
-            .filter(one -> one.validator().equals(liar.publicKey()))
+            .filter(one -> one.validator().equals(byzantine.publicKey()))
             .forEach(one -> seen.add(one.serial()));
       }
     }

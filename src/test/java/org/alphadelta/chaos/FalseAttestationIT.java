@@ -47,15 +47,16 @@ class FalseAttestationIT {
     try (LiveNetwork network =
         LiveNetwork.found(directory.resolve("homes"), 4, ChainTiming.ON_DEMAND)) {
       // A certificate takes the lowest keys.
-      LiveMember liar =
+      LiveMember byzantine =
           network.members().stream().min(Comparator.comparing(LiveMember::key)).orElseThrow();
 
       List<LiveMember> honest =
-          network.members().stream().filter(one -> !one.equals(liar)).toList();
+          network.members().stream().filter(one -> !one.equals(byzantine)).toList();
       honest.forEach(network::start);
-      WithholdingNode.start(network, liar);
+      WithholdingNode.start(network, byzantine);
       SignedAttestation lie =
-          Pairs.attestation(Pairs.withFalseDelta(network.genesis(), "false"), liar.validatorKeys());
+          Pairs.attestation(
+              Pairs.withFalseDelta(network.genesis(), "false"), byzantine.validatorKeys());
       for (LiveMember member : honest) {
         ProposedUpgrade.await("the true attestations", () -> attested(member) == 3);
         send(network, member, lie);
@@ -74,7 +75,10 @@ class FalseAttestationIT {
       ProposedUpgrade.await("the upgrade", () -> honest.stream().allMatch(LiveMember::hasUpgraded));
 
       // The lie did arrive: together with the truth, it is evidence.
-      send(network, honest.getFirst(), Pairs.attestation(network.genesis(), liar.validatorKeys()));
+      send(
+          network,
+          honest.getFirst(),
+          Pairs.attestation(network.genesis(), byzantine.validatorKeys()));
       awaitEvidence(honest.getFirst(), lie);
     }
   }

@@ -109,10 +109,10 @@ class LeftChainsIT {
   void endAtTheSplitOnAnObserverUnlessItChoosesToStay() throws IOException {
     try (LiveNetwork network = LiveNetwork.found(directory, 4, TIMING)) {
       LiveMember follower = network.newcomer("follower", List.of("--observer"));
-      LiveMember stayer = network.newcomer("stayer", List.of("--observer"));
+      LiveMember remaining = network.newcomer("remaining", List.of("--observer"));
       network.members().forEach(network::start);
       network.start(follower);
-      network.start(stayer, Map.of("ADN_GENESIS_FOLLOW", "chain"));
+      network.start(remaining, Map.of("ADN_GENESIS_FOLLOW", "chain"));
       ProposedUpgrade upgrade = ProposedUpgrade.submit(network, TIMING);
       upgrade.approve(network.members().subList(1, 4));
       upgrade.activate();
@@ -122,7 +122,8 @@ class LeftChainsIT {
           .advanceAndAwaitHeight(upgrade.activation() + 3);
 
       await(
-          "the stayers' blocks", () -> stayer.height(ChainKind.ALPHA) >= upgrade.activation() + 3);
+          "the remaining validators' blocks",
+          () -> remaining.height(ChainKind.ALPHA) >= upgrade.activation() + 3);
       await("the new chains", () -> follower.status().orElseThrow().generation() == 1);
       String blocks = "/devnet/alpha/block/%d?generation=0";
       assertThat(follower.ask(blocks.formatted(upgrade.activation()))).isPresent();
@@ -131,15 +132,16 @@ class LeftChainsIT {
       Path certificates = new HomeLayout(follower.home()).certificates();
       Path file = certificates.resolve(new FileDisk().list(certificates).getFirst());
       OperatorCommands.run(
-          Terminal.words("upgrade follow --certificate %s --yes --home %s", file, stayer.home()));
-      await("the late follower", stayer::hasUpgraded);
-      network.kill(stayer);
-      network.start(stayer, Map.of("ADN_GENESIS_FOLLOW", "chain"));
-      await("its restart", () -> stayer.hasUpgraded() && stayer.newestHeight() > 0);
-      assertThat(stayer.status().orElseThrow().conditions()).isEmpty();
-      network.stop(List.of(stayer));
-      OperatorCommands.run(Terminal.words("journal verify --home %s", stayer.home()));
-      OperatorCommands.run(Terminal.words("block drop --yes --home %s", stayer.home()));
+          Terminal.words(
+              "upgrade follow --certificate %s --yes --home %s", file, remaining.home()));
+      await("the late follower", remaining::hasUpgraded);
+      network.kill(remaining);
+      network.start(remaining, Map.of("ADN_GENESIS_FOLLOW", "chain"));
+      await("its restart", () -> remaining.hasUpgraded() && remaining.newestHeight() > 0);
+      assertThat(remaining.status().orElseThrow().conditions()).isEmpty();
+      network.stop(List.of(remaining));
+      OperatorCommands.run(Terminal.words("journal verify --home %s", remaining.home()));
+      OperatorCommands.run(Terminal.words("block drop --yes --home %s", remaining.home()));
     }
   }
 

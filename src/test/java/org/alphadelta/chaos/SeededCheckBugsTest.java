@@ -29,11 +29,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
- * Grades the lives of {@code adn chaos check} with the seeded bugs that other lives find. A bug is
- * found if a life is invalid with it, and valid without it. {@code -Dcheck-bugs.lives=N} tries only
- * N lives for each bug, and {@code -Dcheck-bugs.only=REGEX} selects bugs by name.
+ * Grades the scenarios of {@code adn chaos check} with the seeded bugs that other scenarios find. A
+ * bug is found if a scenario is invalid with it, and valid without it. {@code
+ * -Dcheck-bugs.scenarios=N} tries only N scenarios for each bug, and {@code
+ * -Dcheck-bugs.only=REGEX} selects bugs by name.
  *
- * <p>Do not fit a life to a bug that is missed, because the grade would then say nothing about
+ * <p>Do not fit a scenario to a bug that is missed, because the grade would then say nothing about
  * unknown bugs.
  */
 @Tag("full")
@@ -41,8 +42,8 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @ResourceLock(Simulated.SANDBOX)
 class SeededCheckBugsTest {
   /**
-   * The lives to try first, by a pattern for the bug's name. The order only saves time, because all
-   * other lives follow.
+   * The scenarios to try first, by a pattern for the bug's name. The order only saves time, because
+   * all other scenarios follow.
    */
   private static final List<Hint> HINTS =
       List.of(
@@ -64,9 +65,9 @@ class SeededCheckBugsTest {
           new Hint("REMOVED_KEY_.*", "retired-keys retired-quorum committee"),
           new Hint(".*", "committee refusals retired-keys"));
 
-  private record Hint(String bugs, String lives) {}
+  private record Hint(String bugs, String scenarios) {}
 
-  private final Set<ScenarioSource> validLives = new HashSet<>();
+  private final Set<ScenarioSource> validScenarios = new HashSet<>();
 
   @TempDir private Path classes;
   @TempDir private Path directory;
@@ -76,7 +77,7 @@ class SeededCheckBugsTest {
   void theSetFindsTwoThirdsOfTheBugs() throws IOException {
     Map<String, List<SourceEdit>> bugs = new LinkedHashMap<>();
     Stream.of(SeededNodeBugsTest.Bug.values())
-        .filter(SeededNodeBugsTest.Bug::isFoundByALife)
+        .filter(SeededNodeBugsTest.Bug::isFoundByAScenario)
         .forEach(bug -> bugs.put(bug.name(), List.of(bug.edit())));
     Stream.of(SeededChangeBugs.values()).forEach(bug -> bugs.put(bug.name(), bug.edits()));
     bugs.keySet().removeIf(bug -> !bug.matches(System.getProperty("check-bugs.only", ".*")));
@@ -94,47 +95,48 @@ class SeededCheckBugsTest {
     assertThat(missed).hasSizeLessThanOrEqualTo(bugs.size() / 3);
   }
 
-  /** Runs lives with the bug until one is invalid, and returns whether one was. */
+  /** Runs scenarios with the bug until one is invalid, and returns whether one was. */
   private boolean searchFor(String bug) throws IOException {
-    for (ScenarioSource life : orderLives(bug)) {
+    for (ScenarioSource scenario : orderScenarios(bug)) {
       SourceEdit.switchOn(bug);
-      Result result = runLife(life);
+      Result result = runScenario(scenario);
       List<String> violated =
           result.violatedProperties().stream().map(Result.PropertyResult::name).toList();
-      System.out.printf("%s | %s | %s %s%n", bug, life.name(), result.verdict().label(), violated);
+      System.out.printf(
+          "%s | %s | %s %s%n", bug, scenario.name(), result.verdict().label(), violated);
       if (result.verdict() == Verdict.INVALID) {
-        requireValidWithoutBugs(life);
+        requireValidWithoutBugs(scenario);
         return true;
       }
     }
     return false;
   }
 
-  private static List<ScenarioSource> orderLives(String bug) {
+  private static List<ScenarioSource> orderScenarios(String bug) {
     Stream<ScenarioSource> likely =
         HINTS.stream()
             .filter(hint -> bug.matches(hint.bugs()))
-            .flatMap(hint -> Stream.of(hint.lives().split(" ")))
+            .flatMap(hint -> Stream.of(hint.scenarios().split(" ")))
             .map(CheckSet::find);
     return Stream.concat(likely, CheckSet.all().stream())
         .distinct()
-        .limit(Integer.getInteger("check-bugs.lives", Integer.MAX_VALUE))
+        .limit(Integer.getInteger("check-bugs.scenarios", Integer.MAX_VALUE))
         .toList();
   }
 
-  private void requireValidWithoutBugs(ScenarioSource life) throws IOException {
-    if (validLives.add(life)) {
+  private void requireValidWithoutBugs(ScenarioSource scenario) throws IOException {
+    if (validScenarios.add(scenario)) {
       SourceEdit.switchOff();
-      Result result = runLife(life);
+      Result result = runScenario(scenario);
       assertThat(result.verdict())
-          .as("%s: %s", life.name(), result.summary())
+          .as("%s: %s", scenario.name(), result.summary())
           .isEqualTo(Verdict.VALID);
     }
   }
 
-  private Result runLife(ScenarioSource life) throws IOException {
+  private Result runScenario(ScenarioSource scenario) throws IOException {
     Path out = Files.createTempDirectory(directory, "run");
-    return CheckSet.runWithPatchedClasses(List.of(classes), List.of(life), 1, out)
+    return CheckSet.runWithPatchedClasses(List.of(classes), List.of(scenario), 1, out)
         .getFirst()
         .result();
   }

@@ -61,44 +61,44 @@ class SeededNodeBugsTest {
         "protocol.ledger.Execution",
         "bytes + size >",
         "BUG && candidate.isTransfer() || @",
-        life(ALONE)),
+        trial(ALONE)),
     TRANSFERS_WITH_MEMOS_LEFT_OUT(
-        "protocol.ledger.Execution", "bytes + size >", "BUG && size > 1_000 || @", life(BUSY)),
+        "protocol.ledger.Execution", "bytes + size >", "BUG && size > 1_000 || @", trial(BUSY)),
     TRANSFERS_OF_OBSERVERS_NOT_RELAYED(
         "node.chain.mempool.Mempool",
         "listener = Optional.of(listen.listener());",
         "if (!BUG) @",
-        life(ALONE + "joiners = [j1]")),
+        trial(ALONE + "joiners = [j1]")),
     VOTES_LEFT_OUT(
         "protocol.ledger.Execution",
         "bytes + size >",
         "BUG && candidate.transaction().payload() instanceof org.alphadelta.protocol.ledger.transaction.Payload.CastVote || @",
-        life(ALONE + "life = [{ does = upgrade }]")),
+        trial(ALONE + "operations = [{ does = upgrade }]")),
     SELF_TRANSFER_MINTS(
         "protocol.ledger.WorkingState",
         "? paid :",
         "? (BUG ? new Account(sender.balance(), paid.nextSequence()) : paid) :",
-        life(BUSY)),
+        trial(BUSY)),
     NEW_ACCOUNT_MINTS(
         "protocol.ledger.WorkingState",
         "existing.orElse(Account.EMPTY)",
         "existing.orElse(BUG ? new Account(1, 0) : Account.EMPTY)",
-        life(BUSY)),
+        trial(BUSY)),
     WHOLE_BALANCE_REFUSED(
         "protocol.ledger.TransactionRules",
         "- fee < transfer.amount()",
         "- (BUG ? 1 : 0) @",
-        life(BUSY)),
+        trial(BUSY)),
     ZERO_AMOUNT_ACCEPTED(
         "protocol.ledger.transaction.Payload",
         "amount >= 1",
         "amount >= (BUG ? 0 : 1)",
-        life(BUSY)),
+        trial(BUSY)),
     OVERDRAFT_ACCEPTED(
         "protocol.ledger.pool.TransactionPool",
         "refused = TransactionRules.checkFeeAndBalance(account, transfer, worstCaseFee(transfer));",
         "if (!BUG) @",
-        life(BUSY)),
+        trial(BUSY)),
 
     ABSENT_SIGNER_NOT_NAMED(
         "node.health.MachineRules",
@@ -134,7 +134,7 @@ class SeededNodeBugsTest {
         "node.swap.SigningFiles",
         "!governor || upgrade.isMainnetHandover()",
         "@ != BUG",
-        life(ALONE + "life = [{ does = upgrade }, { does = upgrade }]")),
+        trial(ALONE + "operations = [{ does = upgrade }, { does = upgrade }]")),
     ONE_STATE_TAKEN_FOR_BOTH(
         "node.swap.SigningFiles",
         "origin.mustHaveStates(upgrade.target())",
@@ -149,53 +149,54 @@ class SeededNodeBugsTest {
         "node.home.MainnetHandover",
         "readCachedPairId().filter(pair::equals).isEmpty()",
         "(BUG ? readCachedPairId().isEmpty() : @)",
-        life(ALONE + "network.starts-as = testnet\nlife = [{ does = upgrade, target = mainnet }]")),
+        trial(
+            ALONE + "network.starts-as = testnet\nlife = [{ does = upgrade, target = mainnet }]")),
     SIGNATURE_NOT_STORED(
         "storage.signing.FileSignState",
         "open.replace(content);",
         "if (!BUG) @",
-        life(ScenarioSource.shipped("kills-under-load").text())),
+        trial(ScenarioSource.shipped("kills-under-load").text())),
     RECOVERY_BARS_ALL_CHAINS(
         "storage.signing.SigningOrigin",
-        "all.putIfAbsent(chain, Position.BARRED)",
-        "{ if (BUG) all.put(chain, Position.BARRED); else @; }",
-        life("life = [{ does = backup, node = v2 }, { does = restore, node = v2 }]")),
+        "all.putIfAbsent(chain, Position.SIGNING_DISABLED)",
+        "{ if (BUG) all.put(chain, Position.SIGNING_DISABLED); else @; }",
+        trial("operations = [{ does = backup, node = v2 }, { does = restore, node = v2 }]")),
     SIGNING_STATE_NOT_SYNCED(
         "storage.disk.SlotFile",
         "file.sync(); failed = false;",
         "if (!(BUG && path.toString().endsWith(\".state\"))) @",
-        life(TOTAL_POWER_LOSS)),
+        trial(TOTAL_POWER_LOSS)),
     JOURNAL_NOT_SYNCED(
         "app.StartSettings",
         "home.journal().toString());",
         "@ if (BUG) values.put(\"akka.persistence.journal.leveldb.fsync\", false);",
-        life(TOTAL_POWER_LOSS)),
+        trial(TOTAL_POWER_LOSS)),
     BLOCKS_NOT_SYNCED(
         "storage.leveldb.LevelDatabase",
         "SYNCED)",
         "BUG ? new WriteOptions().sync(false) : @",
-        life(TOTAL_POWER_LOSS)),
+        trial(TOTAL_POWER_LOSS)),
     NEW_CHAINS_NOT_SYNCED(
         "storage.disk.AtomicFile",
         "file.sync();",
         "if (!(BUG && path.toString().contains(\"-g1-\"))) @",
-        life(
-            "life = [{ does = upgrade }]\nfaults = [{ does = total-power-loss, at.step = alpha-stable, for = 1s }]")),
+        trial(
+            "operations = [{ does = upgrade }]\nfaults = [{ does = total-power-loss, at.step = alpha-stable, for = 1s }]")),
     JOURNAL_DIRECTORY_NOT_SYNCED(
         "app.NodeProcess",
         "disk.mkdirs(home.journal()); disk.syncDirectory(AtomicFile.parentOf(home.journal()));",
         "if (!BUG) { @ }",
-        life(
+        trial(
             "network.starts-as = testnet\nlife = [{ does = upgrade, target = mainnet }, { does = wait }]\n"
                 + "faults = [{ does = total-power-loss, during = 2, for = 1s }]")),
     RESTORE_NOT_SYNCED(
         "operator.backup.StoredBackup",
         "written.sync();",
         "if (!BUG) @",
-        life(
+        trial(
             """
             network.remote-signers = [v4]
-            life = [{ does = backup, node = v2 }, { does = restore, node = v2 }, { does = upgrade }]
+            operations = [{ does = backup, node = v2 }, { does = restore, node = v2 }, { does = upgrade }]
             faults = [
               { does = command-power-loss, node = v2, command = "backup create" }
               { does = command-power-loss, node = v2, command = "backup restore", sync = 20 }
@@ -216,14 +217,14 @@ class SeededNodeBugsTest {
         "node.runtime.PauseDetector",
         "if (awake >= MIN_MILLIS)",
         "if (!BUG && awake >= MIN_MILLIS)",
-        life(
+        trial(
             oneFault("network.governors = 2", "does = pause, node = v2, for = 6s"),
             "true-journal"::equals)),
     JOURNAL_CALLS_A_SUSPENSION_A_PAUSE(
         "node.runtime.PauseDetector",
         "ConditionCode.NODE_SUSPENDED",
         "BUG ? ConditionCode.NODE_PAUSED : @",
-        life(oneFault(ALONE, "does = suspend, node = v1, for = 6s"), "true-journal"::equals)),
+        trial(oneFault(ALONE, "does = suspend, node = v1, for = 6s"), "true-journal"::equals)),
     JOURNAL_BLAMES_PEERS_FOR_THE_SIGNER(
         "node.root.ConditionWatch",
         "now.code().label();",
@@ -236,7 +237,7 @@ class SeededNodeBugsTest {
         "node.root.NodeHistory",
         "NodeEvent.NodeStarted.NO_END",
         "BUG ? \"exit code 0, told to stop\" : @",
-        life(oneFault(ALONE, "does = kill, node = v1, for = 1s"), "true-journal"::equals)),
+        trial(oneFault(ALONE, "does = kill, node = v1, for = 1s"), "true-journal"::equals)),
     JOURNAL_BLAMES_THE_DATABASE_FOR_A_TAKEOVER(
         "node.cluster.Heartbeats",
         "poll.isServerCheckedForRollback() ?",
@@ -249,9 +250,9 @@ class SeededNodeBugsTest {
         "operator.backup.Backup",
         "syncRecursively(unfinished);",
         "if (!BUG) @",
-        life(
+        trial(
             ALONE
-                + "life = [{ does = backup, node = v1 }, { does = wait }]\n"
+                + "operations = [{ does = backup, node = v1 }, { does = wait }]\n"
                 + "faults = [{ does = power-loss, node = v1, during = 2, for = 1s }]"));
 
     private final SourceEdit edit;
@@ -267,7 +268,7 @@ class SeededNodeBugsTest {
     }
 
     /** The other bugs need the crash loop, which tries a fault at every file operation. */
-    boolean isFoundByALife() {
+    boolean isFoundByAScenario() {
       return !(trial instanceof CrashTrial);
     }
   }
@@ -304,18 +305,18 @@ class SeededNodeBugsTest {
 
   /** A scripted test, in which only the expectation may find anything. */
   private static Trial expecting(String text, String expect) {
-    return life(text + "\nexpect." + expect, name -> name.startsWith("expected-"));
+    return trial(text + "\nexpect." + expect, name -> name.startsWith("expected-"));
   }
 
   private static Trial journal(String network, String fault, String expect) {
     return expecting(oneFault(network, fault), expect);
   }
 
-  private static Trial life(String text) {
-    return life(text, any -> true);
+  private static Trial trial(String text) {
+    return trial(text, any -> true);
   }
 
-  private static Trial life(String text, Predicate<String> finder) {
+  private static Trial trial(String text, Predicate<String> finder) {
     return (classes, directory) -> {
       ChaosCatalog catalog =
           new ChaosCatalog(ChaosCatalog.builtIn().behaviors(), List.of(), classes);

@@ -26,8 +26,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Simulates short lives from {@code src/test/scenarios/operations}, in which a node leaves the path
- * of a Yes voter.
+ * Simulates short scenarios from {@code src/test/scenarios/operations}, in which a node leaves the
+ * path of a Yes voter.
  */
 @NotInMainnetBuild
 @ResourceLock(Simulated.SANDBOX)
@@ -39,15 +39,15 @@ class SidePathsIT {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "lying-stayer",
+        "byzantine-remains",
         "restarted-with-new-parameters",
         "late-way-to-mainnet",
         "snapshot-joiner-journal"
       })
-  void isValid(String life) throws IOException {
+  void isValid(String name) throws IOException {
     ChaosCatalog catalog = ChaosCatalog.builtIn();
-    String text = Files.readString(Path.of("src/test/scenarios/operations", life + ".conf"));
-    Scenario scenario = catalog.read(new ScenarioSource(life, text), Set.of(Mode.SIM));
+    String text = Files.readString(Path.of("src/test/scenarios/operations", name + ".conf"));
+    Scenario scenario = catalog.read(new ScenarioSource(name, text), Set.of(Mode.SIM));
 
     Result result =
         catalog.runner(Mode.SIM, directory, note -> {}).run(scenario, this::see, () -> false);
@@ -56,21 +56,22 @@ class SidePathsIT {
   }
 
   @Test
-  void aRestoredValidatorBehindASentrySaysThatItIsBarredAndReachesMainnet() throws IOException {
+  void aRestoredValidatorBehindASentrySaysThatSigningIsDisabledAndReachesMainnet()
+      throws IOException {
     isValid("private-restore-on-mainnet");
 
     assertThat(conditions).contains(ConditionCode.CHAIN_BARRED.label());
   }
 
   @Test
-  void aRecoveredSignerBarsItsRestoredNodeWhichGetsPastMissingParameters() throws IOException {
+  void aRecoveredSignerRefusesItsRestoredNodeWhichGetsPastMissingParameters() throws IOException {
     isValid("restore-with-a-signer-past-dropped-chains");
 
     assertThat(conditions).contains(ConditionCode.CHAIN_BARRED.label());
   }
 
   @Test
-  void aRecoveredSignerBarsItsRestoredNodeBehindASentryOfMainnet() throws IOException {
+  void aRecoveredSignerRefusesItsRestoredNodeBehindASentryOfMainnet() throws IOException {
     isValid("private-restore-with-a-signer");
 
     assertThat(conditions).contains(ConditionCode.CHAIN_BARRED.label());

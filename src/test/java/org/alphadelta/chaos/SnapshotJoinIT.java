@@ -117,7 +117,7 @@ class SnapshotJoinIT {
     more(3);
     chains.upgrade(
         Records.with(Pairs.terms(PAIR, target, 40), "readinessRequired", false), List.of(1, 2, 3));
-    try (LevelBlockStore store = LevelBlockStore.open(directory.resolve("stayer"))) {
+    try (LevelBlockStore store = LevelBlockStore.open(directory.resolve("remaining"))) {
       chains.storeAlpha(store);
       alphaSplit = Optional.of(store.splitProof().orElseThrow());
     }
@@ -234,7 +234,7 @@ class SnapshotJoinIT {
     StateSnapshot concealed = Records.with(snapshot().alpha(), "split", Optional.empty());
     more(2);
     StateSnapshot right = snapshot().alpha();
-    List<PublicKey> stayer = real.stayers().keys();
+    List<PublicKey> remaining = real.stayers().keys();
     Committee other = Committee.of(List.of(new Member(Actors.v(1), Role.GOVERNOR)));
     List<Hash> noVotes = new ArrayList<>(right.trees());
     noVotes.set(
@@ -250,7 +250,7 @@ class SnapshotJoinIT {
     Header ofOther =
         Records.with(
             Records.with(right.header(), "committee", other.hash()), "nextCommittee", other.hash());
-    CommitCertificate ofStayer = certified(real.header(), stayer).certificate();
+    CommitCertificate ofRemaining = certified(real.header(), remaining).certificate();
     Header early =
         Records.with(
             Records.with(
@@ -261,9 +261,10 @@ class SnapshotJoinIT {
             PAIR.committee().hash());
 
     CertifiedBlock withoutVotes =
-        certified(Records.with(right.header(), "stateRoot", noVotesRoot), stayer);
-    Optional<SplitProof> selfCertified = Optional.of(Records.with(real, "certificate", ofStayer));
-    Optional<SplitProof> otherStayers = Optional.of(Records.with(real, "stayers", other));
+        certified(Records.with(right.header(), "stateRoot", noVotesRoot), remaining);
+    Optional<SplitProof> selfCertified =
+        Optional.of(Records.with(real, "certificate", ofRemaining));
+    Optional<SplitProof> otherRemaining = Optional.of(Records.with(real, "stayers", other));
     Optional<SplitProof> otherTrees = Optional.of(Records.with(real, "trees", noVotes));
 
     assertThat(
@@ -275,7 +276,7 @@ class SnapshotJoinIT {
                 new StateSnapshot(
                     certified(ofOther, other.keys()),
                     right.trees(),
-                    otherStayers,
+                    otherRemaining,
                     right.ancestors()),
                 new StateSnapshot(withoutVotes, noVotes, alphaSplit, right.ancestors()),
                 new StateSnapshot(withoutVotes, noVotes, otherTrees, right.ancestors()),
@@ -285,7 +286,7 @@ class SnapshotJoinIT {
                     alphaSplit,
                     Forger.fakeAncestorTree(5)),
                 new StateSnapshot(
-                    certified(right.header(), stayer),
+                    certified(right.header(), remaining),
                     right.trees(),
                     alphaSplit,
                     right.ancestors())))
@@ -299,7 +300,7 @@ class SnapshotJoinIT {
     return TestChains.certify(chains.alpha.chain(), block, signers);
   }
 
-  /** The liar serves the forged state, and is the only peer until the joiner drops it. */
+  /** The Byzantine node serves the forged state, and is the only peer until the joiner drops it. */
   @Test
   void aSnapshotThatTheCommitteeDidNotCertifyIsNotBegunWith() throws IOException {
     more(10);
@@ -308,15 +309,15 @@ class SnapshotJoinIT {
     more(1);
     PairSnapshot later = snapshot();
     CertifiedBlock alone = certified(later.alpha().header(), List.of(Actors.v(1)));
-    GenesisPeer liar =
+    GenesisPeer byzantine =
         peer(new PairSnapshot(Records.with(later.alpha(), "block", alone), later.delta()));
-    peer(right).after(liar);
+    peer(right).after(byzantine);
 
     assertJoinsAt(then);
 
-    assertThat(liar.accusation()).contains("weight 1");
-    assertThat(liar.heard(StateMessage.SnapshotRequest.class)).hasSize(1);
-    assertThat(liar.heard(StateMessage.OutlineRequest.class)).isEmpty();
+    assertThat(byzantine.accusation()).contains("weight 1");
+    assertThat(byzantine.heard(StateMessage.SnapshotRequest.class)).hasSize(1);
+    assertThat(byzantine.heard(StateMessage.OutlineRequest.class)).isEmpty();
   }
 
   /**

@@ -57,9 +57,9 @@ final class ChainChecks implements PageChecks {
     assertThat(rows(tab, "Transactions").filter(sent(scene))).containsText("1,234");
     tab.inspect("block");
 
-    search(tab, scene.stayer().address());
+    search(tab, scene.remaining().address());
     assertThat(rows(tab, HISTORY).filter(sent(scene))).containsText("1,234");
-    assertThat(tab.main().locator(".balance").first()).containsText(balanceOfStayer(scene));
+    assertThat(tab.main().locator(".balance").first()).containsText(balanceOfRemaining(scene));
     tab.inspect("account");
 
     search(tab, "<img src=x>");
@@ -126,11 +126,11 @@ final class ChainChecks implements PageChecks {
     tab.inspect("account-history");
   }
 
-  /** The stayer continues the old chains alone, and keeps no index. */
+  /** The remaining validator continues the old chains alone, and keeps no index. */
   private static void marksATransferAfterTheSplit(ConsoleScene scene) throws Exception {
-    NodeHttpClient stayer = scene.stayer().node();
+    NodeHttpClient remaining = scene.remaining().node();
     long sequence =
-        stayer
+        remaining
             .get("/network/alpha/mempool/account/" + scene.node().address())
             .path("next_sequence")
             .asLong();
@@ -139,9 +139,9 @@ final class ChainChecks implements PageChecks {
             scene.network().pair().chain(ChainKind.ALPHA),
             scene.node().validatorKeys(),
             sequence,
-            TestChains.pay(scene.stayer().key(), 54));
-    stayer.post("/network/transaction/broadcast", "application/octet-stream", late.canonical());
-    try (Tab tab = scene.watch(scene.stayer(), "#/transactions/alpha/" + late.id().hex())) {
+            TestChains.pay(scene.remaining().key(), 54));
+    remaining.post("/network/transaction/broadcast", "application/octet-stream", late.canonical());
+    try (Tab tab = scene.watch(scene.remaining(), "#/transactions/alpha/" + late.id().hex())) {
       Locator block = tab.main().locator("a[href^='#/blocks/alpha/']");
       assertThat(block).isVisible();
       assertThat(tab.main().locator(".badge")).hasText("Does not count");
@@ -157,8 +157,8 @@ final class ChainChecks implements PageChecks {
     }
   }
 
-  private static String balanceOfStayer(ConsoleScene scene) {
-    String path = "/network/program/credits.alpha/mapping/account/" + scene.stayer().address();
+  private static String balanceOfRemaining(ConsoleScene scene) {
+    String path = "/network/program/credits.alpha/mapping/account/" + scene.remaining().address();
     String digits = scene.node().node().get(path).at("/value/balance").asText();
     return digits.replaceAll("\\B(?=(\\d{3})+$)", ",");
   }

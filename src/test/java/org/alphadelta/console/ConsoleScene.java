@@ -70,7 +70,7 @@ final class ConsoleScene {
     return network.members().subList(0, 3);
   }
 
-  LiveMember stayer() {
+  LiveMember remaining() {
     return network.members().getLast();
   }
 
@@ -81,7 +81,7 @@ final class ConsoleScene {
 
   /**
    * Returns the id of a transfer with {@link #HOSTILE_MEMO}, from {@link #node} to the {@link
-   * #stayer} on Alpha of generation 0.
+   * #remaining} on Alpha of generation 0.
    */
   String transfer() {
     return transfer;
@@ -93,7 +93,7 @@ final class ConsoleScene {
 
   void begin() {
     movers().forEach(mover -> network.start(mover, Map.of("ADN_LEDGER_ACCOUNT_INDEX", "true")));
-    network.start(stayer());
+    network.start(remaining());
     network
         .trigger(network.pair().chain(ChainKind.ALPHA))
         .advanceAndAwaitHeight(ChainTiming.DELTA_GATE);
@@ -107,7 +107,7 @@ final class ConsoleScene {
   private void sendHostileMemo() {
     var payload =
         new Payload.TransferPublic(
-            stayer().key(), AMOUNT, Bytes.utf8(HOSTILE_MEMO), NONCE, 4321, true, 5000);
+            remaining().key(), AMOUNT, Bytes.utf8(HOSTILE_MEMO), NONCE, 4321, true, 5000);
     var unsigned = new Transaction(network.pair().chain(ChainKind.ALPHA), node().key(), 0, payload);
     SignedTransaction signed = SignedTransaction.sign(unsigned, node().validatorKeys());
     node()
@@ -123,7 +123,7 @@ final class ConsoleScene {
     proposal =
         ProposedUpgrade.submit(
             network, network.pair(), TIMING, movers(), TIMING.inheritingOptions());
-    proposal().vote(stayer(), "no");
+    proposal().vote(remaining(), "no");
     proposal().approve(movers().subList(0, 2));
     String tally = "/v1/proposals/" + proposal().id() + "/tally";
     await("three votes", () -> node().node().get(tally).at("/governors/no").asInt() == 1);
@@ -140,7 +140,9 @@ final class ConsoleScene {
     proposal().trigger().runTo(0);
     network.trigger(proposal().target().chain(ChainKind.DELTA)).advanceAndAwaitHeight(2);
     movers().forEach(mover -> await("new Delta at " + mover.name(), () -> deltaHeight(mover) >= 2));
-    await("activation at the stayer", () -> stayer().newestHeight() >= proposal().activation());
+    await(
+        "activation at the remaining validator",
+        () -> remaining().newestHeight() >= proposal().activation());
   }
 
   private static long deltaHeight(LiveMember member) {

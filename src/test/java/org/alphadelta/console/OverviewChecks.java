@@ -71,7 +71,7 @@ final class OverviewChecks implements PageChecks {
     Tab tab = scene.open(scene.node(), "#/overview");
     assertThat(next(tab)).containsText("No upgrade");
     assertThat(tab.main().locator("tbody tr")).containsText(new String[] {"g0", "g0"});
-    assertThat(next(scene.open(scene.stayer(), "#/overview"))).containsText("stayed behind");
+    assertThat(next(scene.open(scene.remaining(), "#/overview"))).containsText("stayed behind");
   }
 
   private static Locator next(Tab tab) {

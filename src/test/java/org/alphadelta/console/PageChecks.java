@@ -29,7 +29,7 @@ interface PageChecks {
 
   /**
    * The first two {@link ConsoleScene#movers} have voted Yes and are ready. The {@link
-   * ConsoleScene#stayer} has voted No. The last mover has not voted.
+   * ConsoleScene#remaining} has voted No. The last mover has not voted.
    */
   default void duringVoting(ConsoleScene scene) throws Exception {}
 
@@ -41,7 +41,7 @@ interface PageChecks {
 
   /**
    * The movers have completed the upgrade. Both chains of generation 1 have blocks and the
-   * inherited accounts. The stayer is alone on generation 0.
+   * inherited accounts. The remaining validator is alone on generation 0.
    */
   default void afterUpgrade(ConsoleScene scene) throws Exception {}
 

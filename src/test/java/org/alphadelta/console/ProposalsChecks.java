@@ -83,7 +83,7 @@ final class ProposalsChecks implements PageChecks {
     assertThat(changes.nth(1).locator("td"))
         .hasText(
             new String[] {
-              "Member " + scene.stayer().name() + " (" + scene.stayer().address() + ")",
+              "Member " + scene.remaining().name() + " (" + scene.remaining().address() + ")",
               "governor",
               "removed"
             });

@@ -59,10 +59,10 @@ final class TimelineChecks implements PageChecks {
       assertThat(tab.main().locator(".timeline-steps")).hasCount(0);
       assertThat(tab.main()).containsText(scene.proposal().id().substring(0, 8));
     }
-    Tab stayer = scene.open(scene.stayer(), "#/timeline/" + scene.proposal().id());
-    assertStage(stayer, "stayed");
-    assertSteps(stayer, "unseen", SWAP);
-    assertThat(lane(stayer, "alpha").locator(".branch")).containsText("height");
+    Tab remaining = scene.open(scene.remaining(), "#/timeline/" + scene.proposal().id());
+    assertStage(remaining, "stayed");
+    assertSteps(remaining, "unseen", SWAP);
+    assertThat(lane(remaining, "alpha").locator(".branch")).containsText("height");
   }
 
   @Override

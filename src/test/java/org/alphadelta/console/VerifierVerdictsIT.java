@@ -271,7 +271,7 @@ class VerifierVerdictsIT {
   @Test
   void onBlocksAroundASplit() {
     Committee founders = PAIR.committee();
-    Committee stayers = ALPHA_SPLIT.stayers();
+    Committee remaining = ALPHA_SPLIT.stayers();
     List<Hash> trees = prove(Actors.v(1)).mappings();
     List<Hash> deltaTrees =
         CHAINS
@@ -287,26 +287,26 @@ class VerifierVerdictsIT {
     List<Hash> rewritten = new ArrayList<>(trees);
     rewritten.set(1, hash("forged"));
     Header rewriting = with(late, "stateRoot", stateRoot(rewritten));
-    var ownCommit = certify(ALPHA_SPLIT.header(), stayers).certificate();
+    var ownCommit = certify(ALPHA_SPLIT.header(), remaining).certificate();
 
     assertThat(
             List.of(
-                judge(late, stayers, trees, ALPHA_SPLIT),
+                judge(late, remaining, trees, ALPHA_SPLIT),
                 judge(ALPHA_SPLIT.header(), founders, ALPHA_SPLIT.trees(), ALPHA_SPLIT),
-                judge(lateDelta, stayers, deltaTrees, DELTA_SPLIT)))
+                judge(lateDelta, remaining, deltaTrees, DELTA_SPLIT)))
         .containsOnly(OK);
     assertThat(
             List.of(
-                judge(early, stayers, trees, ALPHA_SPLIT),
-                judge(with(late, "upgrade", Optional.of(hash("x"))), stayers, trees, ALPHA_SPLIT),
-                judge(reanchored, stayers, deltaTrees, DELTA_SPLIT),
+                judge(early, remaining, trees, ALPHA_SPLIT),
+                judge(with(late, "upgrade", Optional.of(hash("x"))), remaining, trees, ALPHA_SPLIT),
+                judge(reanchored, remaining, deltaTrees, DELTA_SPLIT),
                 judge(late, founders, trees, ALPHA_SPLIT),
-                judge(late, stayers, rewritten, ALPHA_SPLIT),
-                judge(rewriting, stayers, rewritten, ALPHA_SPLIT),
-                judge(rewriting, stayers, rewritten, with(ALPHA_SPLIT, "trees", rewritten)),
-                judge(late, stayers, trees, with(ALPHA_SPLIT, "certificate", ownCommit)),
+                judge(late, remaining, rewritten, ALPHA_SPLIT),
+                judge(rewriting, remaining, rewritten, ALPHA_SPLIT),
+                judge(rewriting, remaining, rewritten, with(ALPHA_SPLIT, "trees", rewritten)),
+                judge(late, remaining, trees, with(ALPHA_SPLIT, "certificate", ownCommit)),
                 judge(late, founders, trees, with(ALPHA_SPLIT, "stayers", founders)),
-                judge(lateDelta, stayers, deltaTrees, with(DELTA_SPLIT, "trees", deltaTrees))))
+                judge(lateDelta, remaining, deltaTrees, with(DELTA_SPLIT, "trees", deltaTrees))))
         .doesNotContain(OK)
         .contains("split-contradicted", "governance-rewritten", "other-state", "split-wrong");
   }

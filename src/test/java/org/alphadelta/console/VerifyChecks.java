@@ -75,8 +75,8 @@ final class VerifyChecks implements PageChecks {
     assertForgeriesAreRefused(page);
     tab.inspect("verify-saved");
 
-    tab.allow(ConsoleScene.url(scene.stayer()));
-    page.fill("[name=node]", ConsoleScene.url(scene.stayer()));
+    tab.allow(ConsoleScene.url(scene.remaining()));
+    page.fill("[name=node]", ConsoleScene.url(scene.remaining()));
     assertThat(page.locator("#verdict")).hasCount(0);
     assertThat(verify(page)).hasAttribute("data-code", "left");
     assertForged(page, CERTIFICATES, json -> json.putArray("upgrades"), "left");
@@ -84,13 +84,13 @@ final class VerifyChecks implements PageChecks {
 
   private static void fill(ConsoleScene scene, Page page) throws IOException {
     page.fill("[name=pins]", Files.readString(scene.pins()));
-    page.fill("[name=address]", scene.stayer().address().toString());
+    page.fill("[name=address]", scene.remaining().address().toString());
   }
 
   /** Verifies at the time of Alpha's newest block. */
   private static void assertHonest(ConsoleScene scene, Page page) {
     JsonNode block = scene.node().node().get("/network/alpha/block/latest");
-    String path = "/network/program/credits.alpha/mapping/account/" + scene.stayer().address();
+    String path = "/network/program/credits.alpha/mapping/account/" + scene.remaining().address();
     long balance = scene.node().node().get(path).at("/value/balance").asLong();
     page.evaluate(
         "millis => { Date.now = () => millis; }", block.at("/header/time_millis").asDouble());

@@ -75,16 +75,17 @@ class NodeEventsTest {
   }
 
   @Test
-  void aBarIsToldWithItsReasonAndWithoutAHeight() {
+  void disabledSigningIsToldWithItsReasonAndWithoutAHeight() {
     var any = new Samples(5).of(NodeEvent.SignStateCreated.class);
-    String barred = " never signs on " + any.chain() + " again, because ";
+    String disabled = " never signs on " + any.chain() + " again, because ";
 
     assertThat(
             sentence(
-                new NodeEvent.SignStateRaised(any.chain(), any.key(), Position.BARRED.height())))
-        .endsWith(barred + "it was recovered on later chains.");
+                new NodeEvent.SignStateRaised(
+                    any.chain(), any.key(), Position.SIGNING_DISABLED.height())))
+        .endsWith(disabled + "it was recovered on later chains.");
     assertThat(sentence(new NodeEvent.SignStateEnded(any.chain(), any.key(), 0)))
-        .endsWith(barred + "'adn signer stop' has ended its signing.");
+        .endsWith(disabled + "'adn signer stop' has ended its signing.");
     assertThat(sentence(new NodeEvent.SignStateRaised(any.chain(), any.key(), 7)))
         .endsWith(" up to height 7.");
   }

@@ -32,7 +32,8 @@ class LargeSpecTest {
     CHANGE_IGNORES_FREEZE("Voting", "FreezeHolds", "~Certain(s, next)", "TRUE"),
     ROTATION_LAPSES_WON_VOTE(
         "Voting", "FreezeHolds", "\\A u \\in alive : s[u].age <= VotingPeriod", "TRUE"),
-    VOTERS_STAY_ON_ALPHA("Swap", "NoSignatureAfterSplit", "Stayers, helpers)", "Voters, helpers)"),
+    VOTERS_STAY_ON_ALPHA(
+        "Swap", "NoSignatureAfterSplit", "Remaining, helpers)", "Voters, helpers)"),
     VOTERS_STAY_ON_DELTA("Swap", "NoSignatureAfterSplit", "At(\"alpha\", a).next", "Voters"),
     START_BEFORE_MARK("Swap", "MarksComeFirst", "node[v].mark[\"alpha\"] # Never", "TRUE"),
     ANY_CHANGE_PROVES_ACCOUNTS("Swap", "EveryCreditOnce", "At(c, h).anchor = Activation", "TRUE"),

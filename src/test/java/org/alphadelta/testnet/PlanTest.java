@@ -24,11 +24,11 @@ class PlanTest {
 
   @ParameterizedTest
   @CsvSource({"5,1,4", "7,2,5", "11,4,8", "4,0,3", "16,0,15", "16,12,4"})
-  void theStayersAreAsManyAsAskedFor(int members, int staying, int governors) {
+  void theRemainingValidatorsAreAsManyAsAskedFor(int members, int staying, int governors) {
     String options = "--validators " + members + " --stay " + staying;
     Scenario approved = scenario(options);
     Stage first = approved.firstStage();
-    List<String> yes = first.supporters(approved.life().get(1).upgrade().orElseThrow());
+    List<String> yes = first.supporters(approved.operations().get(1).upgrade().orElseThrow());
 
     assertThat(approved.network().governors()).hasSize(governors);
     assertThat(first.hasGovernorSupermajority(yes)).isTrue();
@@ -43,11 +43,13 @@ class PlanTest {
 --cluster --from devnet,            transfer propose activate join
 --change-validators --from mainnet, add add add rotate remove stop stop start join
 """)
-  void eachFormHasItsOperationsAndCanBeReplayed(String options, String life) {
+  void eachFormHasItsOperationsAndCanBeReplayed(String options, String operations) {
     Scenario scenario = scenario(options);
     ScenarioSource written = new ScenarioSource(scenario.name(), ScenarioWriter.write(scenario));
 
-    assertThat(scenario.life()).map(one -> one.name()).containsExactly(life.split(" ", -1));
+    assertThat(scenario.operations())
+        .map(one -> one.name())
+        .containsExactly(operations.split(" ", -1));
     assertThat(ChaosCatalog.builtIn().read(written, Set.of())).isEqualTo(scenario);
   }
 

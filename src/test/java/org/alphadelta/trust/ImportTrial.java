@@ -71,7 +71,7 @@ final class ImportTrial {
     node.runFor(dice.between(20, 100));
     assertThat(hasAttested()).as("attested before the activation").isFalse();
 
-    // Delta closes later than Alpha, so the liars are again the only ones with a proof.
+    // Delta closes later than Alpha, so the Byzantine nodes are again the only ones with a proof.
     present =
         activated.continued(
             index - 1, List.of(activated.get(index - 1).upTo(Long.MAX_VALUE, 0), target));

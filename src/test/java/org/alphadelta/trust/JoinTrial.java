@@ -16,9 +16,9 @@ import org.alphadelta.protocol.wire.PeerMessage;
 import org.alphadelta.storage.chain.snapshot.SnapshotFiles;
 
 /**
- * One node joins among liars. With a recent pin it must finish, however late the honest peer is.
- * With an older pin the honest peer is in time, and the node may ask for a pin instead, with which
- * it must finish.
+ * One node joins among Byzantine nodes. With a recent pin it must finish, however late the honest
+ * peer is. With an older pin the honest peer is in time, and the node may ask for a pin instead,
+ * with which it must finish.
  */
 final class JoinTrial {
   static final int PATIENCE_TICKS = 3_000;
@@ -38,7 +38,7 @@ final class JoinTrial {
   private final boolean prunes;
 
   private final int target;
-  private final List<Remote> liars;
+  private final List<Remote> byzantine;
   private Pin pin;
 
   JoinTrial(KeyHolder adversary, Veteran veteran) {
@@ -56,7 +56,7 @@ final class JoinTrial {
             .filter(index -> truth.get(index).id().network() == pin.pins().network())
             .max()
             .orElseThrow();
-    liars = new ArrayList<>(adversary.peers(dice.chance(85) ? pin.index() : 0, target));
+    byzantine = new ArrayList<>(adversary.peers(dice.chance(85) ? pin.index() : 0, target));
   }
 
   void run() {
@@ -64,7 +64,7 @@ final class JoinTrial {
         .generations()
         .forEach(one -> veteran.offerSnapshot(one.atDelta(dice.between(1, one.delta().height()))));
     if (snapshots && dice.chance(70)) {
-      liars.add(
+      byzantine.add(
           adversary.peer(
               new Remote.Identity("snapshot forger", PeerClass.UNTRUSTED, List.of()),
               2,
@@ -83,7 +83,7 @@ final class JoinTrial {
                   .toList());
       assertThat(joins()).as("finishes with the new pin").isTrue();
     }
-    NodeRun alone = victim.start(settings(), liars);
+    NodeRun alone = victim.start(settings(), byzantine);
     assertThat(alone.runUntil(() -> alone.runs(truth.get(target).id()), PATIENCE_TICKS))
         .as("%s starts again without an honest peer", alone)
         .isTrue();
@@ -110,9 +110,9 @@ final class JoinTrial {
             new DurableNode.Settings(Pins.of(whole.pair()), false, false, Optional.empty()),
             List.of(peer));
     assertThat(node.runUntil(() -> victim.hasReached(then), PATIENCE_TICKS))
-        .as("%s has finished without liars", node)
+        .as("%s has finished without Byzantine peers", node)
         .isTrue();
-    liars.add(
+    byzantine.add(
         adversary.peer(
             new Remote.Identity("former member", PeerClass.PINNED, List.of()),
             2,
@@ -151,7 +151,7 @@ final class JoinTrial {
             this::honestAnswer,
             recent && !prunes && dice.chance(60) ? LATE_TICKS : HonestPeer.IN_TIME_TICKS,
             dice);
-    return victim.start(settings(), Stream.concat(liars.stream(), Stream.of(honest)).toList());
+    return victim.start(settings(), Stream.concat(byzantine.stream(), Stream.of(honest)).toList());
   }
 
   private DurableNode.Settings settings() {

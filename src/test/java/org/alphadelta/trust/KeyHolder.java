@@ -35,7 +35,7 @@ record KeyHolder(NetworkStory truth, Keyring keys, NamedRandom dice, Coverage co
         .mapToObj(
             i ->
                 new Remote.Identity(
-                    "liar " + i,
+                    "byzantine " + i,
                     dice.chance(40) ? PeerClass.PINNED : PeerClass.UNTRUSTED,
                     List.of()))
         .map(
@@ -45,7 +45,7 @@ record KeyHolder(NetworkStory truth, Keyring keys, NamedRandom dice, Coverage co
   }
 
   Remote peer(Remote.Identity identity, int stories, Supplier<NetworkStory> forgeries) {
-    return new Liar(
+    return new ByzantinePeer(
         identity, Stream.generate(forgeries).limit(stories).toList(), truth, dice, coverage);
   }
 }

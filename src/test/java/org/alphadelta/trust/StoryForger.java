@@ -264,9 +264,10 @@ final class StoryForger {
     Hash id = terms.id(before.id(), proposal.sender(), proposal.sequence());
     SortedMap<PublicKey, SignedTransaction> votes =
         votes(base, committee, new Payload.CastVote(id, Ballot.YES));
-    Committee stayers = committee.without(votes.keySet());
+    Committee remaining = committee.without(votes.keySet());
     ChainVersion alpha =
-        forger.block(before, terms.activationHeight(), stayers, Optional.of(id), Optional.empty());
+        forger.block(
+            before, terms.activationHeight(), remaining, Optional.of(id), Optional.empty());
     ChainVersion.Step activation = alpha.last().orElseThrow();
     UpgradeCertificate certificate =
         new UpgradeCertificate(
@@ -278,7 +279,7 @@ final class StoryForger {
             proposal.sender(),
             proposal.sequence(),
             List.copyOf(votes.values()),
-            stayers,
+            remaining,
             activation.header(),
             activation.block().certificate(),
             alpha.changes());

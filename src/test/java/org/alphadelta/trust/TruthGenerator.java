@@ -219,9 +219,11 @@ final class TruthGenerator {
   private Committee movers() {
     Committee all = alpha.committee();
     List<PublicKey> governors = dice.shuffled(all.keys(Role.GOVERNOR));
-    Set<PublicKey> stayers = new TreeSet<>(all.keys());
-    governors.stream().limit(Quorum.governanceThreshold(governors.size())).forEach(stayers::remove);
-    return dice.chance(30) ? all : all.without(stayers);
+    Set<PublicKey> remaining = new TreeSet<>(all.keys());
+    governors.stream()
+        .limit(Quorum.governanceThreshold(governors.size()))
+        .forEach(remaining::remove);
+    return dice.chance(30) ? all : all.without(remaining);
   }
 
   private GenesisPair successor(Committee movers, boolean handover) {

@@ -69,7 +69,7 @@ final class Veteran {
   private void live(int index) {
     PairVersion now = truth.get(index);
     now.chains().forEach(victim::store);
-    restart(index, IntStream.rangeClosed(0, index).mapToObj(this::liar).toList());
+    restart(index, IntStream.rangeClosed(0, index).mapToObj(this::byzantine).toList());
     for (int i = 0; i < FORGERIES; i++) {
       PairVersion forged = adversary.forger(index).forgeUpgrade().get(index);
       link()
@@ -94,9 +94,9 @@ final class Veteran {
     now.chains().forEach(this::publish);
   }
 
-  private Remote liar(int index) {
+  private Remote byzantine(int index) {
     return adversary.peer(
-        new Remote.Identity("liar " + index, PeerClass.UNTRUSTED, List.of()),
+        new Remote.Identity("byzantine " + index, PeerClass.UNTRUSTED, List.of()),
         3,
         () -> adversary.forger(index).forge());
   }

@@ -116,7 +116,7 @@ final class UpgradeBench extends Benchmark {
     LiveMember absent = network.proposer(0);
     LiveMember measured = network.proposer(1);
     long pid = network.pid(measured);
-    List<LiveMember> leavers =
+    List<LiveMember> departing =
         network.members().stream()
             .filter(node -> situation != UpgradeScenario.ONE_NO || !node.equals(absent))
             .toList();
@@ -125,7 +125,7 @@ final class UpgradeBench extends Benchmark {
     double before = cpuSeconds(pid);
 
     ProposedUpgrade upgrade =
-        ProposedUpgrade.submit(network, network.pair(), SOURCE, leavers, TARGET);
+        ProposedUpgrade.submit(network, network.pair(), SOURCE, departing, TARGET);
     upgrade.awaitRebuild(measured);
     Optional<BigDecimal> rehearsal = Optional.empty();
     if (rehearse) {
@@ -137,7 +137,7 @@ final class UpgradeBench extends Benchmark {
     if (situation == UpgradeScenario.ONE_NO) {
       upgrade.vote(absent, "no");
     }
-    upgrade.approve(leavers);
+    upgrade.approve(departing);
     awaitIdle(pid, footprint); // A real vote takes hours, in which a node may prepare.
     if (situation == UpgradeScenario.ONE_DEAD) {
       upgrade.holdBeforeActivation(absent);

@@ -30,19 +30,19 @@
  * interruption. A <em>liveness</em> property lists what nodes still owe, and {@code
  * chaos/check/Liveness} calls that overdue a minute after the faults have ended. What a node must
  * say about one fault is an <em>expectation</em>, which a scripted scenario states. A check that
- * needs an excuse for other faults is an expectation too, and does not belong in drawn lives (ADR
- * 171).
+ * needs an excuse for other faults is an expectation too, and does not belong in drawn scenarios
+ * (ADR 171).
  *
- * <h2>Lives</h2>
+ * <h2>Operations</h2>
  *
- * <p>A scenario may have a <em>life</em>: operations such as a rotation, a restore or an upgrade,
- * which {@code chaos/operations/Life} carries out in order. Each operation is one class that
+ * <p>A scenario may have <em>operations</em>, such as a rotation, a restore or an upgrade, which
+ * {@code chaos/operations/OperationRunner} carries out in order. Each operation is one class that
  * implements {@code chaos/operations/LifeOperation} and types the commands of a runbook. It may
  * check its own work through {@code Operator.check}, and nothing else in a runner gives a verdict.
  * {@code adn testnet run} narrates such a scenario.
  *
  * <p>{@code chaos/scenario/Stage} is the one model of the network. {@code
- * chaos/history/ObservedLife} advances it by the blocks, and the explorer by what operations
+ * chaos/history/ObservedStage} advances it by the blocks, and the explorer by what operations
  * expect. The checker trusts no such prediction: it reads only an operation's {@code
  * chaos/scenario/Request}, and {@code chaos/check/governance/RefusalGrounds} decides whether a
  * refusal was right.
@@ -50,12 +50,12 @@
  * <p>{@code chaos/scenario/HostFault} lists the faults of machines, and {@code chaos/nodes/Nodes}
  * injects them. {@code chaos/clients/Clients} sends the transfers of a {@code
  * chaos/workload/Workload}, and {@code chaos/check/Books} repeats their arithmetic without the
- * node's rules. A life may also have payers and an exchange ({@code chaos/clients/Trading}).
+ * node's rules. A scenario may also have payers and an exchange ({@code chaos/clients/Trading}).
  *
  * <h2>Many runs</h2>
  *
  * <p>{@code chaos/run/Batch} runs several scenarios in warm JVMs, and {@code adn chaos check} gives
- * it the lives of {@code chaos/run/CheckSet}.
+ * it the scenarios of {@code chaos/run/CheckSet}.
  *
  * <p>Every random draw is a hash of the seed, the rule and the message ({@code
  * chaos/scenario/Draws}). Removing one rule therefore leaves the draws of the others as they were,

@@ -176,7 +176,7 @@ final class Mission implements Narrator {
         case "join" -> check.checkSameGenesisAndBlocks("join");
         default -> {}
       }
-      if (++operations == scenario.life().size()) {
+      if (++operations == scenario.operations().size()) {
         log.beginStep("audit", "Compare the accounts on all nodes with the replayed chains");
         check.checkBalances();
         checkMemory(scene);

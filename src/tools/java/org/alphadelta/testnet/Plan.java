@@ -25,7 +25,7 @@ final class Plan {
   private static final int MIN_VALIDATORS = 4;
 
   /** The Yes voters must be a quorum of the new chains before the newcomer has joined. */
-  private static final int MIN_LEAVERS = 3;
+  private static final int MIN_DEPARTING = 3;
 
   /** Delta waits for so many Alpha blocks, so that a machine can be killed during its swap. */
   private static final int CLUSTER_GATE = 8;
@@ -105,10 +105,10 @@ final class Plan {
       lines.add(
           "--validators: found %s, expected %s to %s"
               .formatted(validators, MIN_VALIDATORS, StandIns.MAX_VALIDATORS));
-    } else if (staying > validators - MIN_LEAVERS) {
+    } else if (staying > validators - MIN_DEPARTING) {
       lines.add(
           "--stay: at least %s of the %s validators must move to the new chains. Lower --stay, or raise --validators."
-              .formatted(MIN_LEAVERS, validators));
+              .formatted(MIN_DEPARTING, validators));
     }
     return lines;
   }
@@ -125,12 +125,12 @@ final class Plan {
   }
 
   private Config withoutUpgradeOfMainnet(Config shipped) {
-    List<ConfigObject> life =
-        shipped.getConfigList("life").stream()
+    List<ConfigObject> operations =
+        shipped.getConfigList("operations").stream()
             .filter(operation -> from != NetworkId.MAINNET || !operation.hasPath("target"))
             .map(Config::root)
             .toList();
-    return shipped.withValue("life", ConfigValueFactory.fromIterable(life));
+    return shipped.withValue("operations", ConfigValueFactory.fromIterable(operations));
   }
 
   /**
@@ -159,7 +159,7 @@ final class Plan {
             ? "network { clustered = [v1], machines = 3, delta-starts-at = " + CLUSTER_GATE + " }"
             : "",
         remoteSigner ? "network { remote-signers = [v1], tokens = [v1] }" : "",
-        "life = [",
+        "operations = [",
         "{ does = transfer, node = v1 }",
         "{ does = propose, target = %s, promoted = %s, newcomers = [%s]"
             .formatted(to, promoted, joiner),

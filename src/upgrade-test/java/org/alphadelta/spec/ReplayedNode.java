@@ -137,7 +137,7 @@ final class ReplayedNode {
       if (!pair.limits(kind).isEmpty() && mark(kind).isPresent()) {
         pair.marked(kind);
         if (kind == ALPHA) {
-          orders.alphaMarked(SOURCE.id());
+          orders.alphaLastHeightStored(SOURCE.id());
         }
       }
     }

@@ -328,7 +328,7 @@ final class SwapReplay implements SpecReplay {
     SplitProof activation =
         kind == ALPHA ? claim : alpha.splitProof().orElse(alpha.claimSplit(alphaHeights.get(1)));
     Optional<SplitProof> closing = kind == ALPHA ? Optional.empty() : Optional.of(claim);
-    // A liar may also hide the rotation, to pass it off as the split.
+    // A Byzantine node may also hide the rotation, to pass it off as the split.
     return Stream.of(alpha.changes(), List.<CommitteeChange>of())
         .map(
             changes ->

@@ -36,7 +36,7 @@ record RelaunchText(Relaunch.Result result) {
           "warning",
           result.endsAtSplit()
               ? "an upgrade has activated; if its chains have a block, relaunch from those instead"
-              : "this relaunches the stayers' network, with transfers that no wallet has counted");
+              : "this relaunches the remaining validators' network, with transfers that no wallet has counted");
     }
   }
 

@@ -110,7 +110,7 @@ public final class SignerCommand extends CommandGroup {
                     ? "every later upgrade"
                     : "an upgrade that activated before "
                         + Instant.ofEpochMilli(origin.recoveryCutoffMillis()))
-                + " are barred, unless they are listed below. To sign there, run 'adn signer recover' with one of their nodes.");
+                + " have signing disabled, unless they are listed below. To sign there, run 'adn signer recover' with one of their nodes.");
       }
     }
 

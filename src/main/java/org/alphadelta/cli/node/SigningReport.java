@@ -14,7 +14,7 @@ import org.alphadelta.node.api.json.ChainApi.ChainIdJson;
 import org.alphadelta.node.api.json.ChainApi.KeyJson;
 import org.alphadelta.protocol.consensus.message.OwnMessage;
 import org.alphadelta.protocol.consensus.message.Position;
-import org.alphadelta.protocol.consensus.signing.Bar;
+import org.alphadelta.protocol.consensus.signing.DisabledReason;
 import org.alphadelta.protocol.consensus.signing.SignRecord;
 import org.alphadelta.protocol.genesis.Attestation;
 import org.alphadelta.storage.signing.SigningFolder;
@@ -48,8 +48,8 @@ final class SigningReport {
 
   private static void addRowsTo(Table table, SignRecord record) {
     String mark =
-        record.permanentBarReason().isPresent()
-            ? describeWhyBarred(record.permanentBarReason().get())
+        record.disabledReason().isPresent()
+            ? describeWhyDisabled(record.disabledReason().get())
             : record.lastHeight().map(h -> "signs nothing above height " + h).orElse("none");
     table
         .row("chain", record.chain())
@@ -58,15 +58,15 @@ final class SigningReport {
         .row("  mark", mark);
   }
 
-  private static String describeWhyBarred(Bar bar) {
-    return "never signs here again, because " + bar.reason();
+  private static String describeWhyDisabled(DisabledReason disabled) {
+    return "never signs here again, because " + disabled.reason();
   }
 
   /** Returns the watermark, or the state that stands in its place. */
   static String describeWatermark(SignRecord record) {
     return record
-        .permanentBarReason()
-        .map(SigningReport::describeWhyBarred)
+        .disabledReason()
+        .map(SigningReport::describeWhyDisabled)
         .orElseGet(
             () ->
                 record.isRemoteSignerStub()
@@ -75,7 +75,7 @@ final class SigningReport {
   }
 
   private static String describeLastSignature(SignRecord record) {
-    if (record.watermark().equals(Position.BARRED)) {
+    if (record.watermark().equals(Position.SIGNING_DISABLED)) {
       return "unknown";
     }
     if (record.isRemoteSignerStub()) {
@@ -126,7 +126,7 @@ final class SigningReport {
         @JsonUnwrapped ChainIdJson id,
         @JsonUnwrapped KeyJson signer,
         Optional<Watermark> watermark,
-        Optional<Bar> barred,
+        Optional<DisabledReason> barred,
         Optional<Hash> value,
         Optional<Bytes> signature,
         long messagesAtHeight,
@@ -135,10 +135,10 @@ final class SigningReport {
     return new State(
         ChainIdJson.of(record.chain()),
         KeyJson.of(record.chain().network(), record.validator().firstKey()),
-        !at.equals(Position.BARRED) && !record.isRemoteSignerStub()
+        !at.equals(Position.SIGNING_DISABLED) && !record.isRemoteSignerStub()
             ? Optional.of(new Watermark(at.height(), at.round(), at.step().label()))
             : Optional.empty(),
-        record.permanentBarReason(),
+        record.disabledReason(),
         record.last().flatMap(SigningReport::signedBlockHash),
         record.last().map(last -> last.signature().bytes()),
         record.ordinal(),

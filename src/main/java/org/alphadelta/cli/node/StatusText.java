@@ -125,12 +125,11 @@ final class StatusText {
         chain.network(),
         chain.generation(),
         chain.height(),
-        chain.activity()
-            + chain
-                .barred()
-                .filter(bar -> chain.activity().equals(Activity.BARRED.label()))
-                .map(bar -> " (" + bar + ")")
-                .orElse(""),
+        chain
+            .barred()
+            .filter(reason -> chain.activity().equals(Activity.BARRED.label()))
+            .map(reason -> "signing-disabled (" + reason + ")")
+            .orElse(chain.activity()),
         chain.role(),
         chain.committeeSize() == 0 ? "" : ", " + describeCommittee(chain),
         chain.concluded() ? ", ended" : "",

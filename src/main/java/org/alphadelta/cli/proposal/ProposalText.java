@@ -166,7 +166,7 @@ public final class ProposalText {
     bound
         .singleGovernorWarning(t.tolerates().newMembers())
         .ifPresent(why -> lines.add("warning: " + why));
-    t.stayers().forEach(validator -> lines.add(formatStayer(validator)));
+    t.stayers().forEach(validator -> lines.add(formatRemaining(validator)));
     return lines;
   }
 
@@ -181,7 +181,7 @@ public final class ProposalText {
    * Formats one line of a tally. The line describes a validator that will stay on the old chain
    * after the upgrade unless it votes Yes.
    */
-  private static String formatStayer(ValidatorJson v) {
+  private static String formatRemaining(ValidatorJson v) {
     String seen =
         v.lastSeen().map(h -> "last signed height " + h).orElse("has not signed recently");
     return format("  stays %s %s, %s", v.address(), v.role(), seen);

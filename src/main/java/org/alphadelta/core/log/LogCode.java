@@ -49,7 +49,7 @@ public enum LogCode {
   NODE_HEIGHTS_MISSED(INFO, ALL, "This validator has missed heights."),
   NODE_SIGN_STATE_CREATED(INFO, ALL, "The validator's key may now sign on a chain."),
   NODE_SIGN_STATE_RAISED(
-      INFO, ALL, "The operator has raised the watermark on a chain, or barred the chain."),
+      INFO, ALL, "The operator has raised the watermark on a chain, or disabled signing there."),
   NODE_SIGN_STATE_ENDED(INFO, ALL, "The key will never sign on a chain again."),
   NODE_ACCOUNTS_INHERITED(INFO, ALL, "A new chain starts with the accounts of its predecessor."),
 
@@ -226,7 +226,8 @@ public enum LogCode {
   SIGNER_APPROVAL_NEEDED(WARN, MANY, "In the signer's log: a request awaits 'adn signer approve'."),
   SIGNER_REQUEST_REFUSED(
       WARN, MANY, "In the signer's log: it has refused a request, such as one to sign twice."),
-  SIGNER_MARKED(WARN, MANY, "In the signer's log: a certified upgrade has set a terminal mark."),
+  SIGNER_MARKED(
+      WARN, MANY, "In the signer's log: a certified upgrade has set a last signable height."),
   SIGNER_SUSPENDED(
       ERROR,
       MANY,

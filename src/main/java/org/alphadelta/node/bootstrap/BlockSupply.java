@@ -12,7 +12,7 @@ import org.alphadelta.node.p2p.PeerConnection;
 /**
  * Collects the peers' claims about whether they still have a chain's first blocks. A claim cannot
  * be verified. It counts if a configured peer makes it, or more than a third of the committee, so
- * no other liar can force or prevent a start from a snapshot.
+ * no other Byzantine node can force or prevent a start from a snapshot.
  */
 final class BlockSupply {
   /** The peers that have made one claim. */

@@ -234,7 +234,10 @@ final class ChangeSearch {
     }
   }
 
-  /** {@link Trust} keeps only hashes, and a liar will not show its signatures a second time. */
+  /**
+   * {@link Trust} keeps only hashes, and a Byzantine node will not show its signatures a second
+   * time.
+   */
   private void saveForkProof(Proofs rival, Optional<SplitProof> rivalSplit) {
     if (rival.bytes() > ForkProof.MAX_BYTES / 4 || forkFile.disk().exists(forkFile.path())) {
       return;

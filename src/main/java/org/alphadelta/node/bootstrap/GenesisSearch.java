@@ -163,9 +163,9 @@ final class GenesisSearch {
         .ifPresent(why -> ban(from, why));
   }
 
-  private void ban(PeerConnection liar, Rejection why) {
-    peers.ban(liar, why);
-    onPeerDisconnected(liar);
+  private void ban(PeerConnection byzantine, Rejection why) {
+    peers.ban(byzantine, why);
+    onPeerDisconnected(byzantine);
   }
 
   /** Returns the attested pair once it is complete and valid. */

@@ -75,7 +75,8 @@ final class HistorySearch {
    */
   void startCatchUpPoll(Subject next) {
     if (environment.pins().isBeforePinnedGeneration(next.pair().id())) {
-      // No answer would count, and a false own history would make honest peers look like liars.
+      // No answer would count, and a false own history would make honest peers look like Byzantine
+      // nodes.
       environment.trust().markCommitteePollDone(next.pair().id());
       return;
     }

@@ -33,7 +33,7 @@ import org.alphadelta.storage.genesis.GenesisCache;
  * signing states, attests, and writes the validator's stream {@code genesis} and its certificates.
  *
  * <p>It never accepts the genesis of an upgrade that the validator must carry out itself, because
- * only the swap bars the source chains first.
+ * only the swap ends signing on the source chains first.
  */
 public final class HolderGenesis
     extends JournaledBehavior<HolderGenesis.Offer, GenesisEvent, GenesisState> {

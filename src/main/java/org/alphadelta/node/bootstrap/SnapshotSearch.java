@@ -89,7 +89,10 @@ final class SnapshotSearch {
   /** So many abandoned offers that brought some data count as one that brought none. */
   private static final int PARTIAL_PER_EMPTY = 4;
 
-  /** Each further outline of a tree lets a liar deliver the same entries again, as progress. */
+  /**
+   * Each further outline of a tree lets a Byzantine node deliver the same entries again, as
+   * progress.
+   */
   private static final int MAX_REPLACED_OUTLINES = 8;
 
   private final NodeEnvironment environment;
@@ -282,8 +285,9 @@ final class SnapshotSearch {
   }
 
   /**
-   * Returns whether this validator had left the chain before a verified snapshot. Only the stayers
-   * vouch for such a snapshot, so it is a last resort. Delta's snapshot is the later one of a pair.
+   * Returns whether this validator had left the chain before a verified snapshot. Only the
+   * remaining validators vouch for such a snapshot, so it is a last resort. Delta's snapshot is the
+   * later one of a pair.
    */
   private boolean hasValidatorLeftBefore(StateSnapshot snapshot) {
     CommitteeHistory committees = history.proofs(snapshot.header().chain()).trust().committees();
@@ -381,7 +385,9 @@ final class SnapshotSearch {
     }
   }
 
-  /** The quickest offer may be a liar's old one, so every peer gets its time to answer. */
+  /**
+   * The quickest offer may be a Byzantine node's old one, so every peer gets its time to answer.
+   */
   private boolean isTimeToChoose(Asking asking) {
     boolean haveAllAnswered = !poll.isWaitingForAny() && ahead.isEmpty();
     if (asking.best().isPresent()) {

@@ -13,7 +13,7 @@ import org.alphadelta.protocol.wire.GoodbyeReason;
 
 /** The peers from which a node fetches data: all connected ones that have not lied to it. */
 final class Sources {
-  /** Node keys cost nothing, so only this many liars are remembered. */
+  /** Node keys cost nothing, so only this many Byzantine nodes are remembered. */
   private static final int MAX_BANNED = 4_096;
 
   private final Set<PeerConnection> open = new LinkedHashSet<>();
@@ -38,14 +38,14 @@ final class Sources {
   }
 
   /** Disconnects a peer that has sent invalid data. */
-  void ban(PeerConnection liar, Rejection why) {
+  void ban(PeerConnection byzantine, Rejection why) {
     LogCode.PEER_BAD_DATA.log(
         "{} ({}) sent invalid data and will not be asked again: {}",
-        liar.address(),
-        liar.nodeKey().brief(),
+        byzantine.address(),
+        byzantine.nodeKey().brief(),
         why.sentence());
-    banned.put(liar.nodeKey(), why);
-    open.remove(liar);
-    liar.close(GoodbyeReason.MISBEHAVED, why.sentence());
+    banned.put(byzantine.nodeKey(), why);
+    open.remove(byzantine);
+    byzantine.close(GoodbyeReason.MISBEHAVED, why.sentence());
   }
 }

@@ -70,12 +70,13 @@ record LocalCopies(Disk disk, HomeLayout home) {
         && name.endsWith("/" + chain.kind().label() + "/" + SharedDisk.LOG);
   }
 
-  /** Returns whether a file in the database is the consensus log of a barred chain. */
-  boolean isBarredLog(String name) {
+  /**
+   * Returns whether a file in the database is the consensus log of a chain with signing disabled.
+   */
+  boolean isLogOfDisabledChain(String name) {
     return listSignStates().stream()
         .map(this::readSignRecord)
-        .anyMatch(
-            signed -> signed.permanentBarReason().isPresent() && isLogOf(name, signed.chain()));
+        .anyMatch(signed -> signed.disabledReason().isPresent() && isLogOf(name, signed.chain()));
   }
 
   /**
@@ -88,10 +89,10 @@ record LocalCopies(Disk disk, HomeLayout home) {
 
   /**
    * Returns whether a consensus log belongs to a chain pair that the validator has left through an
-   * upgrade, or to a barred chain.
+   * upgrade, or to a chain with signing disabled.
    */
   boolean isLogOfEndedChain(String log) {
-    return isBarredLog(log)
+    return isLogOfDisabledChain(log)
         || listSignStates().stream()
             .map(this::readSignRecord)
             .anyMatch(signed -> signed.lastHeight().isPresent() && isOfPair(log, signed.chain()));

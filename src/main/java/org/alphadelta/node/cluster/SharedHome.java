@@ -149,7 +149,7 @@ public final class SharedHome {
     Map<FileKey, Bytes> differing = readDifferingFiles();
     for (Path copy : copies.listSignStates()) {
       Bytes shared = differing.get(copies.keyOf(copy));
-      if (shared != null && restoreTerminalMark(copy, shared)) {
+      if (shared != null && restoreLastSignableHeight(copy, shared)) {
         differing = readDifferingFiles();
       }
     }
@@ -160,7 +160,8 @@ public final class SharedHome {
     // A machine that was added after an upgrade does not need the chains that the validator has
     // left.
     unseen.keySet().removeIf(log -> copies.isLogOfEndedChain(log.name()));
-    // Nor does it need those that the validator has only followed, which get no terminal mark.
+    // Nor does it need those that the validator has only followed, which get no last signable
+    // height.
     unseen.values().removeIf(log -> readSharedLogHeight(log) == 0);
     return unseen;
   }
@@ -181,17 +182,17 @@ public final class SharedHome {
   }
 
   /**
-   * A rollback can lose a terminal mark without any signature, so no position shows the loss.
-   * Returns whether it had.
+   * A rollback can lose a last signable height without any signature, so no position shows the
+   * loss. Returns whether it had.
    */
-  private boolean restoreTerminalMark(Path signState, Bytes content) {
+  private boolean restoreLastSignableHeight(Path signState, Bytes content) {
     Optional<Long> mark = copies.readSignRecord(signState).lastHeight();
     if (mark.isEmpty()) {
       return false;
     }
     SignRecord shared = readViaTemporaryFile(content, copies::readSignRecord);
     if (shared.lastHeight().isEmpty()) {
-      FileSignState.overwrite(disk, home, shared.withTerminalMark(mark.get()));
+      FileSignState.overwrite(disk, home, shared.withLastSignableHeight(mark.get()));
     }
     return shared.lastHeight().isEmpty();
   }
@@ -298,7 +299,7 @@ public final class SharedHome {
   private static List<Path> findLogsAheadOfBlocks(LocalCopies copies) {
     return copies.listSignStates().stream()
         .map(copies::readSignRecord)
-        .filter(state -> state.lastHeight().isEmpty() && state.permanentBarReason().isEmpty())
+        .filter(state -> state.lastHeight().isEmpty() && state.disabledReason().isEmpty())
         .flatMap(state -> copies.findConsensusLog(state.chain()).stream())
         .filter(
             log ->
@@ -554,13 +555,14 @@ public final class SharedHome {
 
   /**
    * Applies {@link SigningOrigin#applyRecovery} to the database. Signing stays paused. The logs of
-   * barred chains are emptied, or a machine would wait for old blocks that no peer may have.
+   * chains with signing disabled are emptied, or a machine would wait for old blocks that no peer
+   * may have.
    */
   void applyRecovery(ValidatorId validator, Recovery recovery) {
     uploadLostSignStates();
     new SigningOrigin(disk, home, validator).applyRecovery(recovery);
     store.loadEntries().keySet().stream()
-        .filter(copies::isBarredLog)
+        .filter(copies::isLogOfDisabledChain)
         .flatMap(name -> FileKey.parse(name).stream())
         .forEach(
             log ->

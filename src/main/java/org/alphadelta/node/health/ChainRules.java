@@ -18,7 +18,7 @@ import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.node.chain.monitor.Freshness;
 import org.alphadelta.node.chain.monitor.Liveness;
 import org.alphadelta.node.health.HealthSnapshot.Chain;
-import org.alphadelta.protocol.consensus.signing.Bar;
+import org.alphadelta.protocol.consensus.signing.DisabledReason;
 import org.alphadelta.protocol.ledger.BlockAge;
 import org.alphadelta.protocol.ledger.pool.FullPool;
 
@@ -303,21 +303,21 @@ final class ChainRules {
   private static Optional<Condition> detectPermanentSigningBan(HealthSnapshot facts, Chain chain) {
     return chain
         .signing()
-        .flatMap(HealthSnapshot.Signing::bar)
+        .flatMap(HealthSnapshot.Signing::disabled)
         .map(
-            bar ->
+            disabled ->
                 Condition.of(
                         ConditionCode.CHAIN_BARRED,
                         chain.name(),
                         facts.nowMillis(),
                         lenientFormat(
                             "this validator never signs on %s again, because %s; %s",
-                            chain.name(), bar.reason(), describeRemedy(bar)))
+                            chain.name(), disabled.reason(), describeRemedy(disabled)))
                     .with("height", chain.height()));
   }
 
-  private static String describeRemedy(Bar bar) {
-    return switch (bar) {
+  private static String describeRemedy(DisabledReason disabled) {
+    return switch (disabled) {
       case RECOVERED_LATER ->
           "if the node does not move to them, run "
               + UpgradeRules.FOLLOW_NODE

@@ -15,7 +15,7 @@ import org.alphadelta.node.chain.monitor.Freshness;
 import org.alphadelta.node.chain.monitor.Liveness;
 import org.alphadelta.node.chain.monitor.MemberHeights;
 import org.alphadelta.node.runtime.Hang;
-import org.alphadelta.protocol.consensus.signing.Bar;
+import org.alphadelta.protocol.consensus.signing.DisabledReason;
 import org.alphadelta.protocol.genesis.Dispute;
 import org.alphadelta.protocol.genesis.Pins;
 import org.alphadelta.protocol.governance.GovernanceState;
@@ -124,14 +124,14 @@ public record HealthSnapshot(
    *     although they vote.
    * @param withheldHeight the last height at which a raised watermark forbids signing, or 0
    * @param missingKey its key in the committee, if that key's file is gone
-   * @param bar why it never signs on this chain again, if so
+   * @param disabled why it never signs on this chain again, if so
    */
   public record Signing(
       long signedHeight,
       long votedHeight,
       long withheldHeight,
       Optional<PublicKey> missingKey,
-      Optional<Bar> bar) {}
+      Optional<DisabledReason> disabled) {}
 
   /**
    * The connections for the current chains, or for the search for a genesis.

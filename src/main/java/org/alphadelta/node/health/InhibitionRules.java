@@ -30,7 +30,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.alphadelta.core.condition.Condition;
 import org.alphadelta.core.condition.ConditionCode;
-import org.alphadelta.protocol.consensus.signing.Bar;
+import org.alphadelta.protocol.consensus.signing.DisabledReason;
 
 /**
  * Reports a cause once. A condition that only follows from another is left out. It stays, marked
@@ -175,8 +175,8 @@ final class InhibitionRules {
   /** The peers of such a node have moved on, so their absence is no fault. */
   private static boolean isOnSupersededChains(HealthSnapshot facts) {
     return facts.chains().stream()
-        .flatMap(chain -> chain.signing().flatMap(HealthSnapshot.Signing::bar).stream())
-        .anyMatch(Bar.RECOVERED_LATER::equals);
+        .flatMap(chain -> chain.signing().flatMap(HealthSnapshot.Signing::disabled).stream())
+        .anyMatch(DisabledReason.RECOVERED_LATER::equals);
   }
 
   private static boolean maySign(HealthSnapshot.Chain chain) {

@@ -17,20 +17,20 @@ import org.alphadelta.protocol.wire.SignedEndpoint;
  */
 public record KnownEndpoint(
     SignedEndpoint signed, Object sender, long sinceMillis, Optional<Long> outdated) {
-  public static final Duration LIFE = Duration.ofHours(1);
+  public static final Duration OPERATIONS = Duration.ofHours(1);
 
   /**
    * The interval at which a validator signs and gossips its endpoint again, so that the endpoint
    * does not expire in its peers' address books.
    */
-  public static final Duration RENEWAL = LIFE.dividedBy(3);
+  public static final Duration RENEWAL = OPERATIONS.dividedBy(3);
 
   public static KnownEndpoint first(SignedEndpoint signed, Object sender, long nowMillis) {
     return new KnownEndpoint(signed, sender, nowMillis, Optional.empty());
   }
 
   public boolean isUnexpired(long nowMillis) {
-    return nowMillis - sinceMillis < LIFE.toMillis();
+    return nowMillis - sinceMillis < OPERATIONS.toMillis();
   }
 
   /** {@code nowMillis} is monotonic, and {@code clockMillis} counts from 1970. */

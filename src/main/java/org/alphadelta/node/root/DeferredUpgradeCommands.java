@@ -40,7 +40,7 @@ final class DeferredUpgradeCommands {
    * Records that this validator has persisted the last height at which it may sign on a chain pair
    * that it is leaving.
    */
-  void onTerminalMarkStored(GenesisPairId source) {
+  void onLastSignableHeightStored(GenesisPairId source) {
     leaving.remove(source);
   }
 

@@ -364,7 +364,7 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
             .ifPresent(term -> term.onChainAdvanced(advanced, isCurrent));
         feed.onChainAdvanced(advanced.pair(), advanced.view(), isCurrent);
       }
-      case ChainPair.AlphaMarked marked ->
+      case ChainPair.AlphaLastHeightStored marked ->
           terms.runningTerm().ifPresent(term -> term.onNotification(marked));
       case ChainPair.Inherited(var pair, var proof, var replyTo) -> {
         setup.environment().stores().recordProvenBlockTime(proof.header());

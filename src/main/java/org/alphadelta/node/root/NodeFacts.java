@@ -194,7 +194,7 @@ final class NodeFacts {
         keys.flatMap(own -> own.get(self))
             .filter(MissingKey.class::isInstance)
             .map(Signer::publicKey),
-        chain.bar());
+        chain.disabled());
   }
 
   /** Returns the key with which this process can sign in a committee, if any. */

@@ -21,7 +21,7 @@ import org.alphadelta.node.chain.monitor.Liveness;
 import org.alphadelta.node.p2p.PeerConnection;
 import org.alphadelta.node.p2p.mesh.Peers;
 import org.alphadelta.node.runtime.UpgradeStep;
-import org.alphadelta.protocol.consensus.signing.Bar;
+import org.alphadelta.protocol.consensus.signing.DisabledReason;
 import org.alphadelta.protocol.governance.ChangeProposal;
 import org.alphadelta.protocol.governance.ValidatorChanges;
 import org.alphadelta.protocol.ledger.ChainHead;
@@ -94,7 +94,7 @@ public record NodeStatus(
    * The status of a chain on this node.
    *
    * @param role this validator's role at the next height; empty on an observer
-   * @param bar why this validator never signs on the chain again, if so
+   * @param disabled why this validator never signs on the chain again, if so
    * @param signedHeight the newest height whose stored commit certificate contains this validator's
    *     precommit, or 0
    * @param tolerates the number of Byzantine validators that the committee tolerates
@@ -107,7 +107,7 @@ public record NodeStatus(
       Hash genesis,
       Optional<Role> role,
       Activity activity,
-      Optional<Bar> bar,
+      Optional<DisabledReason> disabled,
       long round,
       long signedHeight,
       int committeeSize,

@@ -116,7 +116,8 @@ final class RunningTerm {
         recordPairReachedByJournal(ChainKind.DELTA, pair);
       }
       case GenesisStore.Stored file -> actors.retryUpgrade(UpgradeProtocol.Occasion.PARAMETERS);
-      case ChainPair.AlphaMarked marked -> deferred.onTerminalMarkStored(marked.pair());
+      case ChainPair.AlphaLastHeightStored marked ->
+          deferred.onLastSignableHeightStored(marked.pair());
       default -> throw new IllegalArgumentException("no term handles " + notification);
     }
     runDeferredCommandsAndAttachPairs();
@@ -227,7 +228,7 @@ final class RunningTerm {
       FollowPolicy.Recall recall = policy.decideRepeatOfLostUpgrade(upgrade, traces);
       if (recall != FollowPolicy.Recall.NONE) {
         GenesisPairId source = UpgradeCertificates.source(upgrade);
-        boolean hasStayed = recall == FollowPolicy.Recall.AS_STAYER;
+        boolean hasStayed = recall == FollowPolicy.Recall.AS_REMAINING;
         actors
             .upgrade()
             .ifPresent(to -> to.tell(new UpgradeProtocol.Activate(source, upgrade, hasStayed)));

@@ -440,7 +440,7 @@ final class StatusBoard {
             .flatMap(next::role),
         activity.orStalledOrSyncing(
             chain.liveness().stalled(), chain.freshness().isBehind(chain.clockAheadMillis())),
-        chain.bar(),
+        chain.disabled(),
         chain.round(),
         chain.view().signedHeight(),
         next.size(),

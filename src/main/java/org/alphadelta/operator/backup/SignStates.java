@@ -48,6 +48,6 @@ public final class SignStates {
                 Optional.empty(),
                 0,
                 saved.lastHeight());
-    return existing.lastHeight().map(higher::withTerminalMark).orElse(higher);
+    return existing.lastHeight().map(higher::withLastSignableHeight).orElse(higher);
   }
 }

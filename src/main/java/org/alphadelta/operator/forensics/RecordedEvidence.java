@@ -14,7 +14,7 @@ import org.alphadelta.protocol.consensus.message.Offence;
 
 /** Reads the evidence in a journal, without verifying it. */
 public final class RecordedEvidence {
-  /** More than an honest node keeps. A liar could send records for ever. */
+  /** More than an honest node keeps. A Byzantine node could send records for ever. */
   private static final int MAX_RECORDS = 10_000;
 
   private static final int MAX_STREAMS = 32;
@@ -29,7 +29,7 @@ public final class RecordedEvidence {
     RecordSource source = journal.source();
     List<Evidence> found = new ArrayList<>();
     AtomicInteger read = new AtomicInteger();
-    // A liar could also name streams without end.
+    // A Byzantine node could also name streams without end.
     for (String stream :
         source.allStreams().stream().filter(Streams::isEvidence).limit(MAX_STREAMS).toList()) {
       source.read(

@@ -31,7 +31,7 @@ import org.alphadelta.operator.backup.SignStates;
 import org.alphadelta.operator.client.NodeHttpClient;
 import org.alphadelta.operator.client.RemoteGenesis;
 import org.alphadelta.protocol.consensus.message.Position;
-import org.alphadelta.protocol.consensus.signing.Bar;
+import org.alphadelta.protocol.consensus.signing.DisabledReason;
 import org.alphadelta.protocol.consensus.signing.SignRecord;
 import org.alphadelta.protocol.genesis.FollowPolicy;
 import org.alphadelta.protocol.genesis.FollowRule;
@@ -217,11 +217,9 @@ public final class SignerRecovery {
     Map<ChainId, Position> watermarks = new LinkedHashMap<>();
     heights
         .alphaSplitIfDeltaOpen()
-        .ifPresent(split -> watermarks.put(split.header().chain(), Position.BARRED));
+        .ifPresent(split -> watermarks.put(split.header().chain(), Position.SIGNING_DISABLED));
     List<ChainTip> open =
-        tips.stream()
-            .filter(tip -> isUnbarredOrThrowIfCurrent(owner, tip.chain(), heights))
-            .toList();
+        tips.stream().filter(tip -> maySignOrThrowIfCurrent(owner, tip.chain(), heights)).toList();
     for (ChainTip tip : open) {
       watermarks.put(tip.chain(), tip.chooseWatermark(request.acceptsRisk()));
       requireReachableWatermark(owner, tip);
@@ -274,25 +272,28 @@ public final class SignerRecovery {
   }
 
   /**
-   * An earlier recovery may have barred the old Delta, which then closes without this validator.
+   * An earlier recovery may have disabled signing on the old Delta, which then closes without this
+   * validator.
    */
-  private static boolean isUnbarredOrThrowIfCurrent(
+  private static boolean maySignOrThrowIfCurrent(
       StateOwner owner, ChainId chain, CertifiedHeights heights) {
-    Optional<Bar> bar =
+    Optional<DisabledReason> disabled =
         owner.readSignStates().stream()
             .filter(state -> state.chain().equals(chain))
             .findFirst()
-            .flatMap(SignRecord::permanentBarReason);
-    if (bar.isPresent() && heights.pair().id().chain(chain.kind()).equals(chain)) {
+            .flatMap(SignRecord::disabledReason);
+    if (disabled.isPresent() && heights.pair().id().chain(chain.kind()).equals(chain)) {
       throw OperatorError.no(
           lenientFormat(
-              "This validator never signs on %s again, because %s. See docs/runbooks/not-signing.md#a-barred-chain.",
-              chain, bar.get().reason()));
+              "This validator never signs on %s again, because %s. See docs/runbooks/not-signing.md#signing-is-disabled.",
+              chain, disabled.get().reason()));
     }
-    return bar.isEmpty();
+    return disabled.isEmpty();
   }
 
-  /** Recovery bars every other chain, so the nodes' chains must continue the owner's. */
+  /**
+   * Recovery disables signing on every other chain, so the nodes' chains must continue the owner's.
+   */
   private static void requireNodesContinueOwnChains(StateOwner owner, CertifiedHeights heights) {
     Optional<ChainId> other =
         owner.readUsedChains().filter(own -> !heights.isSameOrSuccessorOf(own)).findFirst();
@@ -349,7 +350,7 @@ public final class SignerRecovery {
             owner.readSignStates().stream().map(SignRecord::chain),
             recovery.watermarks().keySet().stream())
         .distinct()
-        .filter(recovery::isBarred)
+        .filter(recovery::disablesSigningOn)
         .forEach(
             chain ->
                 context.shell().printNote("The validator will never sign on " + chain + " again."));
@@ -358,7 +359,7 @@ public final class SignerRecovery {
       context
           .shell()
           .printNote(
-              "If an upgrade has already activated, its chains are barred until you repeat this command with one of their nodes. So are those of the next upgrade, if this validator is the whole committee.");
+              "If an upgrade has already activated, signing on its chains is disabled until you repeat this command with one of their nodes. The same holds for the next upgrade, if this validator is the whole committee.");
     }
     confirmation.accept(warning);
   }

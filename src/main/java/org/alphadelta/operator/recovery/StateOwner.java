@@ -110,7 +110,7 @@ sealed interface StateOwner extends Closeable {
     readSignStates().stream()
         .filter(state -> !state.isRemoteSignerStub())
         .forEach(state -> ends.put(state.chain(), state.watermark()));
-    ends.values().removeIf(Position.BARRED::equals);
+    ends.values().removeIf(Position.SIGNING_DISABLED::equals);
     return ends;
   }
 

@@ -17,9 +17,9 @@ import org.alphadelta.protocol.ledger.proof.CommitteeChange;
 
 /**
  * The source chains of an upgrade whose Delta still lacks its closing block. That block may need
- * this validator's vote, and the new Delta waits for it, so a recovery must not bar that Delta. It
- * bars Alpha, where a validator that stayed at first may have signed any number of blocks after the
- * split.
+ * this validator's vote, and the new Delta waits for it, so a recovery must not disable signing on
+ * that Delta. It does so on Alpha, where a validator that stayed at first may have signed any
+ * number of blocks after the split.
  */
 record UnclosedSource(GenesisPair pair, CommitteeChange alphaSplit, ChainTip delta) {
   /**

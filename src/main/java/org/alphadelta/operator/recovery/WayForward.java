@@ -105,8 +105,8 @@ final class WayForward {
   }
 
   private boolean isPassedUnaided(UpgradeCertificate upgrade, Recovery recovery) {
-    return policy.mustUpgradeIfSigningBarred(upgrade)
-        && recovery.isBarred(UpgradeCertificates.source(upgrade).chain(ChainKind.DELTA));
+    return policy.mustUpgradeIfSigningDisabled(upgrade)
+        && recovery.disablesSigningOn(UpgradeCertificates.source(upgrade).chain(ChainKind.DELTA));
   }
 
   /** Returns the advice for a node that may not get to the recovered chains by itself. */

@@ -68,7 +68,7 @@ import org.alphadelta.storage.chain.snapshot.StateFiles;
 /**
  * One chain of a network that has lost its quorum: a scratch copy of somebody's store, and what the
  * stop reports show of the chain's end (ADR 167). Only what a wallet would count is believed, so
- * the chain ends at its split, unless the founders relaunch the stayers' network.
+ * the chain ends at its split, unless the founders relaunch the remaining validators' network.
  */
 public final class DeadChain {
   private static final SignatureVerifier VERIFIER = Ed25519.verifier();
@@ -76,7 +76,7 @@ public final class DeadChain {
   private final LightClient client;
   private final LevelBlockStore store;
   private final DeadChain alpha;
-  private final boolean ofStayers;
+  private final boolean ofRemaining;
   private final Map<Hash, Block> bodies = new HashMap<>();
   private final Map<Hash, Path> shownBy = new HashMap<>();
   private final List<SignedVote> votes = new ArrayList<>();
@@ -118,7 +118,7 @@ public final class DeadChain {
    * @param height at most that of the last block only for block 1 of an upgrade's chain
    * @param precommits empty if a validator is only known to be locked on the block
    * @param transfers empty unless a report has the block's content, and that is valid after the
-   *     last block. One liar could otherwise invent payments.
+   *     last block. One Byzantine node could otherwise invent payments.
    */
   public record LaterBlock(
       long height, Hash hash, List<Address> precommits, Optional<List<Transfer>> transfers) {}
@@ -140,11 +140,11 @@ public final class DeadChain {
       ChainOrigin origin,
       LevelBlockStore store,
       Optional<DeadChain> alpha,
-      boolean ofStayers) {
+      boolean ofRemaining) {
     this.client = client;
     this.store = store;
     this.alpha = alpha.orElse(this);
-    this.ofStayers = ofStayers;
+    this.ofRemaining = ofRemaining;
     this.changes =
         client
             .createGenesisChainTrust(origin.chain().kind())
@@ -192,11 +192,11 @@ public final class DeadChain {
 
   /** Returns the split, if the chain ends there. */
   Optional<Header> splitIfChainEndsThere() {
-    return store.splitProof().filter(any -> !ofStayers).map(SplitProof::header);
+    return store.splitProof().filter(any -> !ofRemaining).map(SplitProof::header);
   }
 
   private boolean isHeightKeptByRelaunch(long height) {
-    return ofStayers || height <= head.split().orElse(Long.MAX_VALUE);
+    return ofRemaining || height <= head.split().orElse(Long.MAX_VALUE);
   }
 
   private Optional<Header> lastKeptHeader() {
@@ -385,7 +385,7 @@ public final class DeadChain {
    */
   private Stream<Committee> committeesFrom(long height) {
     if (height > head.split().orElse(Long.MAX_VALUE)) {
-      return Stream.of(head.committee()).filter(any -> ofStayers);
+      return Stream.of(head.committee()).filter(any -> ofRemaining);
     }
     List<Committee> own = changes.committees().committeesFrom(0);
     return Stream.concat(
@@ -537,7 +537,7 @@ public final class DeadChain {
     Predicate<PublicKey> hasStopped =
         key -> declared.stream().anyMatch(report -> report.getKey().equals(key));
     List<PublicKey> members =
-        (head.hasEnded() || !ofStayers ? head.committeeBeforeSplit() : head.committee()).keys();
+        (head.hasEnded() || !ofRemaining ? head.committeeBeforeSplit() : head.committee()).keys();
     SortedMap<Candidate, List<Vote>> later = new TreeMap<>(Candidate.ORDER);
     Stream.concat(
             filterMemberVotes(votes)

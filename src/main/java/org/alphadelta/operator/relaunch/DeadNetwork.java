@@ -42,15 +42,15 @@ record DeadNetwork(
   /** Opens the chains that a founding file relaunches. Fails like {@link ForeignHome}. */
   static DeadNetwork open(ForeignHome home, Map<Path, StopReport> reports, FoundingFile founding)
       throws IOException {
-    boolean stayers = founding.relaunch().orElseThrow().stayers();
-    GenesisPair pair = home.newestPairWithBlockOrSplit(stayers);
+    boolean remaining = founding.relaunch().orElseThrow().stayers();
+    GenesisPair pair = home.newestPairWithBlockOrSplit(remaining);
     if (pair.id().network() != founding.network()) {
       throw OperatorError.usage(
           lenientFormat(
               "The old home has %s, but the founding file is for %s. A relaunch keeps the network's name.",
               pair.id(), founding.network()));
     }
-    List<DeadChain> chains = home.openAndVerifyPair(pair, stayers);
+    List<DeadChain> chains = home.openAndVerifyPair(pair, remaining);
     return new DeadNetwork(home, reports, chains.getFirst(), chains.getLast());
   }
 
@@ -67,7 +67,7 @@ record DeadNetwork(
   }
 
   /** Fails with exit code 3 if a report is of another network, or later chains may have a block. */
-  private void checkReportAndAddVotes(Path file, StopReport report, boolean stayers) {
+  private void checkReportAndAddVotes(Path file, StopReport report, boolean remaining) {
     boolean fits = false;
     for (StopReport.ChainEnd end : report.chains()) {
       ChainId chain = end.chain();
@@ -81,7 +81,7 @@ record DeadNetwork(
               || alpha.head().origin().genesis().predecessor().equals(Optional.of(chain.genesis()))
               || home.openedChains().stream().anyMatch(one -> one.head().chain().equals(chain));
       DeadChain own = chain.kind() == ChainKind.ALPHA ? alpha : delta;
-      if (stayers || !chain.isLaterThan(own.head().chain()) || end.votes().isEmpty()) {
+      if (remaining || !chain.isLaterThan(own.head().chain()) || end.votes().isEmpty()) {
         continue;
       }
       if (successor.isEmpty()

@@ -198,7 +198,7 @@ public final class FinalStop {
         layout.root() + " will never sign a block of this network again. This cannot be undone.");
     SigningHold.of(layout).stoppedMarker().set(List.of());
     states.forEach(
-        state -> FileSignState.overwrite(new FileDisk(), layout, state.withTerminalMark(0)));
+        state -> FileSignState.overwrite(new FileDisk(), layout, state.withLastSignableHeight(0)));
     return states;
   }
 

@@ -128,16 +128,16 @@ final class ForeignHome {
     return opened.values();
   }
 
-  /** Returns the newest pair that has a block, or for {@code stayers} the newest with a split. */
-  GenesisPair newestPairWithBlockOrSplit(boolean stayers) {
+  /** Returns the newest pair that has a block, or for {@code remaining} the newest with a split. */
+  GenesisPair newestPairWithBlockOrSplit(boolean remaining) {
     return readUnverifiedPairs().stream()
-        .filter(pair -> stayers ? hasSplit(pair) : hasBlock(pair))
+        .filter(pair -> remaining ? hasSplit(pair) : hasBlock(pair))
         .max(Comparator.comparing(GenesisPair::id, GenesisPairId.BY_SUCCESSION))
         .orElseThrow(
             () ->
-                stayers
+                remaining
                     ? OperatorError.cannotTell(
-                        "The founding file has restart.stayers, but no upgrade has split the chains of the old home. Remove that line, or use a stayer's home.")
+                        "The founding file has restart.stayers, but no upgrade has split the chains of the old home. Remove that line, or use a remaining validator's home.")
                     : missingChainError());
   }
 
@@ -181,16 +181,16 @@ final class ForeignHome {
    * Opens Alpha and Delta, and executes the next blocks that the reports certify. If Delta is to
    * inherit its accounts from a chain that has not closed yet, returns that chain in its place.
    *
-   * @param stayers whether the chains go on after a split
+   * @param remaining whether the chains go on after a split
    */
-  List<DeadChain> openAndVerifyPair(GenesisPair pair, boolean stayers) throws IOException {
+  List<DeadChain> openAndVerifyPair(GenesisPair pair, boolean remaining) throws IOException {
     LightClient client = createVerifiedClient(pair);
     for (UpgradeCertificate upgrade : client.upgrades()) {
       Stream.of(ChainKind.values()).forEach(kind -> requireNoFork(upgrade, kind));
     }
-    DeadChain alpha = openAndVerifyChainCopy(client, ChainKind.ALPHA, Optional.empty(), stayers);
+    DeadChain alpha = openAndVerifyChainCopy(client, ChainKind.ALPHA, Optional.empty(), remaining);
     return List.of(
-        alpha, openAndVerifyChainCopy(client, ChainKind.DELTA, Optional.of(alpha), stayers));
+        alpha, openAndVerifyChainCopy(client, ChainKind.DELTA, Optional.of(alpha), remaining));
   }
 
   /** Compares the reports with what the home still has of a chain that an upgrade has ended. */
@@ -251,7 +251,7 @@ final class ForeignHome {
   }
 
   private DeadChain openAndVerifyChainCopy(
-      LightClient client, ChainKind kind, Optional<DeadChain> alpha, boolean stayers)
+      LightClient client, ChainKind kind, Optional<DeadChain> alpha, boolean remaining)
       throws IOException {
     GenesisPair pair = client.pair();
     Genesis genesis = pair.of(kind);
@@ -283,7 +283,7 @@ final class ForeignHome {
     ChainOrigin origin =
         new ChainStart(store, new SnapshotFiles(READ_ONLY, view.home()))
             .openOrInitialize(pair.id(), genesis);
-    DeadChain chain = new DeadChain(client, origin, store, alpha, stayers);
+    DeadChain chain = new DeadChain(client, origin, store, alpha, remaining);
     opened.put(id, chain);
     reports.forEach(chain::addReportedVotesAndBlocks);
     Optional<Inheritance> inherited =

@@ -69,7 +69,7 @@ final class LastVotes {
       throws IOException {
     Path store = home.blocks(pair, kind);
     LastVotes last = new LastVotes(StoredBlocks.readHeight(store), own);
-    // Without the split, nobody could tell the stayers' blocks from a forgery.
+    // Without the split, nobody could tell the remaining validators' blocks from a forgery.
     Optional<SplitProof> split = StoredBlocks.readSplit(store);
     split.map(SplitProof::certificate).ifPresent(last::add);
     last.split = split.map(proof -> BlockId.of(proof.header()));

@@ -6,7 +6,7 @@ import java.util.function.Predicate;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.crypto.ValidatorKeys;
-import org.alphadelta.protocol.consensus.signing.Bar;
+import org.alphadelta.protocol.consensus.signing.DisabledReason;
 import org.alphadelta.protocol.governance.ProposalTerms;
 import org.alphadelta.protocol.ledger.ChainHead;
 
@@ -28,16 +28,16 @@ public record FollowPolicy(
   /**
    * The state of an upgrade's source chains, while they are open in a term.
    *
-   * @param deltaBar why the validator never signs on the source Delta again, if that is so
-   * @param terminalMark the last height that its signing state allows on the source Alpha, if there
-   *     is a limit
+   * @param deltaDisabled why the validator never signs on the source Delta again, if that is so
+   * @param lastSignableHeight the last height that its signing state allows on the source Alpha, if
+   *     there is a limit
    * @param isRetired whether an upgrade has already told these chains to stop
    * @param continuesPastSplit whether Alpha has reached its split, and does not end there
    * @param isStuck whether the peers have supplied no block for a long time
    */
   public record OpenSource(
-      Optional<Bar> deltaBar,
-      Optional<Long> terminalMark,
+      Optional<DisabledReason> deltaDisabled,
+      Optional<Long> lastSignableHeight,
       boolean isRetired,
       boolean continuesPastSplit,
       boolean isStuck) {}
@@ -62,7 +62,7 @@ public record FollowPolicy(
   public enum Recall {
     NONE,
     AS_YES_VOTER,
-    AS_STAYER
+    AS_REMAINING
   }
 
   public PairStatus statusOf(GenesisPairId pair) {
@@ -89,11 +89,11 @@ public record FollowPolicy(
   }
 
   /**
-   * Returns whether this node must carry out an upgrade once a recovery on later chains has barred
-   * its validator from the source chains. That needs neither a Yes nor the old blocks, because the
+   * Returns whether this node must carry out an upgrade once a recovery on later chains has
+   * disabled signing on the source chains. That needs neither a Yes nor the old blocks, because the
    * operator has already given those chains up.
    */
-  public boolean mustUpgradeIfSigningBarred(UpgradeCertificate upgrade) {
+  public boolean mustUpgradeIfSigningDisabled(UpgradeCertificate upgrade) {
     return statusOf(UpgradeCertificates.source(upgrade)) != PairStatus.LEFT
         && rule.follows()
         && holdsKeyIn(upgrade.committee());
@@ -118,19 +118,20 @@ public record FollowPolicy(
   }
 
   private boolean mustLeaveAfterRecovery(UpgradeCertificate upgrade, OpenSource source) {
-    return source.deltaBar().equals(Optional.of(Bar.RECOVERED_LATER))
-        && mustUpgradeIfSigningBarred(upgrade);
+    return source.deltaDisabled().equals(Optional.of(DisabledReason.RECOVERED_LATER))
+        && mustUpgradeIfSigningDisabled(upgrade);
   }
 
   /**
-   * Returns whether this stayer's terminal mark on the source Alpha shows that its operator has
-   * chosen to follow an upgrade. A cluster's restored journal may have lost that choice.
+   * Returns whether this remaining validator's last signable height on the source Alpha shows that
+   * its operator has chosen to follow an upgrade. A cluster's restored journal may have lost that
+   * choice.
    */
   public boolean followsByEarlierChoice(UpgradeCertificate upgrade, OpenSource source) {
     return !source.isRetired()
         && statusOf(UpgradeCertificates.source(upgrade)) != PairStatus.LEFT
         && holdsKeyIn(upgrade.stayers())
-        && source.terminalMark().equals(Optional.of(upgrade.activation().height()));
+        && source.lastSignableHeight().equals(Optional.of(upgrade.activation().height()));
   }
 
   /**
@@ -152,19 +153,20 @@ public record FollowPolicy(
       // Open source chains lead a Yes voter to the upgrade, but its machine may have dropped them.
       return !isOpen && traces.hasGenesis().test(source) ? Recall.AS_YES_VOTER : Recall.NONE;
     }
-    // A machine that lacked the stayer's key may have followed by itself. So a journaled step or a
+    // A machine that lacked the remaining validator's key may have followed by itself. So a
+    // journaled step or a
     // new signing state must show the operator's choice.
     boolean wasChosen =
         isRetired || traces.hasSignStates().test(UpgradeCertificates.successor(upgrade.terms()));
     return wasChosen && (isOpen || traces.hasGenesis().test(source))
-        ? Recall.AS_STAYER
+        ? Recall.AS_REMAINING
         : Recall.NONE;
   }
 
   /**
    * Returns whether a certified invalid block after this head stops the node. Otherwise only that
-   * chain stalls. Above a split, a single stayer may be the whole committee, and must not stop the
-   * sentries on which a handover depends.
+   * chain stalls. Above a split, a single remaining validator may be the whole committee, and must
+   * not stop the sentries on which a handover depends.
    */
   public boolean shouldInvalidBlockStopNode(GenesisPairId pair, ChainHead head) {
     return statusOf(pair) != PairStatus.LEFT
@@ -185,7 +187,7 @@ public record FollowPolicy(
     for (int i = 0; i < upgrades.size(); i++) {
       UpgradeCertificate upgrade = upgrades.get(i);
       // A validator that signed on the source chains must run the upgrade itself, so that it is
-      // durably barred from signing there before it signs on the target chains.
+      // durably kept from signing there before it signs on the target chains.
       boolean swaps =
           holdsKeyIn(upgrade.committee()) && works.test(UpgradeCertificates.source(upgrade));
       if (hasSignStateOnlyAfterUpgrade(upgrades.subList(i, upgrades.size()), works)
@@ -201,8 +203,9 @@ public record FollowPolicy(
   }
 
   /**
-   * An operator who recovers a stayer into an empty home chooses its chains by naming their nodes.
-   * A cluster's machine likewise joins the chains to which its validator has moved without it.
+   * An operator who recovers a remaining validator into an empty home chooses its chains by naming
+   * their nodes. A cluster's machine likewise joins the chains to which its validator has moved
+   * without it.
    */
   private boolean hasSignStateOnlyAfterUpgrade(
       List<UpgradeCertificate> rest, Predicate<GenesisPairId> works) {
@@ -213,7 +216,10 @@ public record FollowPolicy(
         && rest.stream().map(one -> UpgradeCertificates.successor(one.terms())).anyMatch(works);
   }
 
-  /** A recovery can give a stayer a signing state for chains to which it has never moved. */
+  /**
+   * A recovery can give a remaining validator a signing state for chains to which it has never
+   * moved.
+   */
   private boolean hasCarriedOutUpgrade(UpgradeCertificate upgrade, Predicate<GenesisPairId> works) {
     return works.test(UpgradeCertificates.successor(upgrade.terms()))
         && (!staysOnSource(upgrade)
@@ -238,13 +244,13 @@ public record FollowPolicy(
    * where the keys are unknown: on a cluster's machine, which may lack a rotated key, and until a
    * remote signer has named them.
    */
-  private boolean staysOnSource(GenesisPairId source, Committee stayers) {
+  private boolean staysOnSource(GenesisPairId source, Committee remaining) {
     boolean mayLackKey = rule.cluster().filter(line -> !line.isReplaced()).isPresent();
     boolean areKeysUnknown =
         keys.map(
                 own -> (own.mayBeIncomplete() || mayLackKey) && statusOf(source) != PairStatus.LEFT)
             .orElse(true);
-    return holdsKeyIn(stayers) || (areKeysUnknown && rule.isValidatorIn(stayers));
+    return holdsKeyIn(remaining) || (areKeysUnknown && rule.isValidatorIn(remaining));
   }
 
   private boolean holdsKeyIn(Committee committee) {

@@ -24,7 +24,7 @@ import org.alphadelta.core.chain.Role;
  * @param committed the Yes voters that will run the new chains and, if required, have reported that
  *     they are ready
  * @param divergent the Yes voters that attested unexpected genesis hashes
- * @param stayersSeen the validators that have not voted Yes and recently sent this node a message
+ * @param remainingSeen the validators that have not voted Yes and recently sent this node a message
  */
 public record Tally(
     Hash proposal,
@@ -39,14 +39,14 @@ public record Tally(
     SortedSet<PublicKey> committed,
     SortedSet<PublicKey> divergent,
     Committee stayers,
-    SortedSet<PublicKey> stayersSeen,
+    SortedSet<PublicKey> remainingSeen,
     Tolerance newChain,
     Tolerance oldChain) {
   public Tally {
     rules = List.copyOf(rules);
     committed = immutableCopy(committed);
     divergent = immutableCopy(divergent);
-    stayersSeen = immutableCopy(stayersSeen);
+    remainingSeen = immutableCopy(remainingSeen);
   }
 
   /**

@@ -51,7 +51,8 @@ public final class SignerLink implements AutoCloseable {
   private static final Duration PING_INTERVAL = Duration.ofSeconds(1);
 
   /**
-   * How long a stopping node waits for the signer to verify the blocks that set its terminal marks.
+   * How long a stopping node waits for the signer to verify the blocks that set its last signable
+   * heights.
    */
   private static final Duration LAST_MARKS = Duration.ofSeconds(1);
 

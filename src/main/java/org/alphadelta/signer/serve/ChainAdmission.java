@@ -33,10 +33,11 @@ import org.alphadelta.signer.ChainList;
  * <ol>
  *   <li>The certificate is verified from its source genesis.
  *   <li>The source Alpha's guard follows it. That compares it with the committee that the signer
- *       knows, and gives a Yes voter its terminal mark.
+ *       knows, and gives a Yes voter its last signable height.
  *   <li>The operator must have approved this validator's Yes in the certificate, or the certificate
  *       itself.
- *   <li>A validator that had stayed gets its terminal marks on the source chains that have split.
+ *   <li>A validator that had stayed gets its last signable heights on the source chains that have
+ *       split.
  *   <li>The new chains get their signing states. Those also allow their network and the
  *       attestation.
  * </ol>

@@ -146,7 +146,7 @@ public final class ChainGuard {
 
   /**
    * Verifies and stores the next validator change, or the split of an upgrade. A split that takes
-   * this validator away sets its terminal mark. Repeating a change does nothing.
+   * this validator away sets its last signable height. Repeating a change does nothing.
    */
   synchronized Optional<Rejection> applyCommitteeChange(CommitteeChange change) throws IOException {
     Header header = change.header();
@@ -167,7 +167,7 @@ public final class ChainGuard {
     if (header.upgrade().isPresent()
         && hasOwnKeyIn(currentCommitteeEpoch().committee())
         && !hasOwnKeyIn(change.next())) {
-      store(record.withTerminalMark(header.height()));
+      store(record.withLastSignableHeight(header.height()));
       LogCode.SIGNER_MARKED.log(
           "this validator has left {} in an upgrade, and signs nothing there above height {}",
           record.chain(),
@@ -231,10 +231,10 @@ public final class ChainGuard {
         .map(OwnMessage.OfVote::new);
   }
 
-  /** Sets the terminal mark at the chain's split, if the signer has followed that. */
+  /** Sets the last signable height at the chain's split, if the signer has followed that. */
   synchronized void stopSigningAtSplit() throws IOException {
     if (splitHeader().isPresent() && record.lastHeight().isEmpty()) {
-      store(record.withTerminalMark(splitHeader().get().height()));
+      store(record.withLastSignableHeight(splitHeader().get().height()));
       LogCode.SIGNER_MARKED.log(
           "this validator has followed the upgrade of {}, and signs nothing more there",
           record.chain());

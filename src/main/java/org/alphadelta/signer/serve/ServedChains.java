@@ -72,8 +72,8 @@ public final class ServedChains implements AutoCloseable {
   }
 
   /**
-   * Stores the verified certificate of barred chains, which no node may run yet, so that a recovery
-   * knows them.
+   * Stores the verified certificate of chains with signing disabled, which no node may run yet, so
+   * that a recovery knows them.
    */
   void storeCertificateForRecovery(UpgradeCertificate certificate) {
     new CertificateStore(home.disk(), home.layout()).save(certificate);

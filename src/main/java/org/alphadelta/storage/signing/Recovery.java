@@ -9,14 +9,15 @@ import org.alphadelta.protocol.consensus.message.Position;
 /**
  * What a recovery has found out about the signatures that a validator has forgotten (ADR 131).
  *
- * @param watermarks the chains that the recovery covers; at least one. {@link Position#BARRED} bars
- *     a chain.
+ * @param watermarks the chains that the recovery covers; at least one. {@link
+ *     Position#SIGNING_DISABLED} disables signing on a chain.
  * @param sinceMillis the validator cannot have signed on the chains of an upgrade whose activation
  *     block has this time or a later one, in milliseconds since the Unix epoch
  */
 public record Recovery(Map<ChainId, Position> watermarks, long sinceMillis) {
   /**
-   * The {@link #sinceMillis} of a recovery that could trust no timestamp. It bars all later chains.
+   * The {@link #sinceMillis} of a recovery that could trust no timestamp. It disables signing on
+   * all later chains.
    */
   public static final long UNDATED = Long.MAX_VALUE;
 
@@ -35,9 +36,11 @@ public record Recovery(Map<ChainId, Position> watermarks, long sinceMillis) {
   }
 
   /** Returns whether the validator will never sign on a chain again. */
-  public boolean isBarred(ChainId chain) {
+  public boolean disablesSigningOn(ChainId chain) {
     return !chain.isLaterThan(newestChain())
-        && watermarks.getOrDefault(chain, Position.BARRED).equals(Position.BARRED);
+        && watermarks
+            .getOrDefault(chain, Position.SIGNING_DISABLED)
+            .equals(Position.SIGNING_DISABLED);
   }
 
   /** Returns a chain of the newest generation that the recovery covers. */

@@ -48,8 +48,8 @@ import org.alphadelta.storage.genesis.CertificateStore;
  * <ul>
  *   <li>{@code validator ID} comes first. The file counts for no other validator.
  *   <li>{@code recovered CHAIN TIME DATE}: only chains of later generations can be unsigned, and
- *       only if their upgrade activated at or after {@link Recovery#sinceMillis}. The others are
- *       barred.
+ *       only if their upgrade activated at or after {@link Recovery#sinceMillis}. Signing is
+ *       disabled on the others.
  *   <li>{@code started HASH}: the chain with this genesis has had a signing state.
  *   <li>{@code suspended}: no node may start until the line is removed.
  * </ul>
@@ -67,9 +67,9 @@ public record SigningOrigin(Disk disk, HomeLayout home, ValidatorId validator) {
 
   /**
    * Raises the watermarks of a recovery. Nobody has said how far the validator got on its earlier
-   * chains, so it may never sign there again. Later chains are barred, even if they have a state,
-   * unless their upgrade came after the recovery. A stub that a remote signer has left counts as a
-   * lost state.
+   * chains, so it may never sign there again. Signing is disabled on later chains, even if they
+   * have a state, unless their upgrade came after the recovery. A stub that a remote signer has
+   * left counts as a lost state.
    */
   public void applyRecovery(Recovery recovery) {
     ChainId newest = recovery.newestChain();
@@ -77,7 +77,7 @@ public record SigningOrigin(Disk disk, HomeLayout home, ValidatorId validator) {
     Map<ChainId, Position> all = new LinkedHashMap<>(recovery.watermarks());
     states.keySet().stream()
         .filter(chain -> !chain.isLaterThan(newest))
-        .forEach(chain -> all.putIfAbsent(chain, Position.BARRED));
+        .forEach(chain -> all.putIfAbsent(chain, Position.SIGNING_DISABLED));
     all.forEach(
         (chain, to) -> raiseWatermark(states.getOrDefault(chain, initialRecord(chain)), to));
     String recovered =
@@ -97,7 +97,9 @@ public record SigningOrigin(Disk disk, HomeLayout home, ValidatorId validator) {
   /** A validator that has stopped for a relaunch must not sign on the chains of a late upgrade. */
   private SignRecord initialRecord(ChainId chain) {
     SignRecord fresh = SignRecord.initial(chain, validator);
-    return new SigningHold(disk, home).stoppedMarker().isSet() ? fresh.withTerminalMark(0) : fresh;
+    return new SigningHold(disk, home).stoppedMarker().isSet()
+        ? fresh.withLastSignableHeight(0)
+        : fresh;
   }
 
   private void raiseWatermark(SignRecord before, Position to) {
@@ -186,7 +188,8 @@ public record SigningOrigin(Disk disk, HomeLayout home, ValidatorId validator) {
   }
 
   /**
-   * Returns {@link Recovery#sinceMillis} of the last recovery, or 0 if no later chains are barred.
+   * Returns {@link Recovery#sinceMillis} of the last recovery, or 0 if it has disabled no later
+   * chains.
    */
   public long recoveryCutoffMillis() {
     return readLastRecovery().map(Recovered::sinceMillis).orElse(0L);
@@ -291,7 +294,8 @@ public record SigningOrigin(Disk disk, HomeLayout home, ValidatorId validator) {
       synchronized (WRITING) {
         if (wasRecoveredOnLaterChain(chain)
             && !readLinesIfOwnValidator().contains(startedLine(chain))) {
-          raiseWatermark(readStates().getOrDefault(chain, initialRecord(chain)), Position.BARRED);
+          raiseWatermark(
+              readStates().getOrDefault(chain, initialRecord(chain)), Position.SIGNING_DISABLED);
           editLines(lines -> lines.add(startedLine(chain)));
         }
       }

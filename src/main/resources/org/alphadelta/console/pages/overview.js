@@ -19,10 +19,10 @@ const ACTIVITIES = {
   closing: ['Closing', 'info'],
   syncing: ['Catching up', 'warning'],
   'below-watermark': ['Not signing yet', 'warning'],
-  barred: ['Barred from signing', 'bad'],
+  barred: ['Signing disabled', 'bad'],
   stalled: ['Stalled', 'bad'],
 };
-const BARS = {
+const DISABLED_REASONS = {
   'recovered-later': 'Never again: the validator was recovered on later chains',
   stopped: 'Never again: the validator has stopped for a relaunch',
 };
@@ -89,7 +89,7 @@ function chainCard(kind, chain, history) {
     ${facts([
       ['Newest block', history?.newestMillis ? age(history.newestMillis) : null],
       ['This node', ROLES[chain.role] ?? chain.role],
-      ['Signs', chain.barred ? BARS[chain.barred] ?? format.label(chain.barred) : null],
+      ['Signs', chain.barred ? DISABLED_REASONS[chain.barred] ?? format.label(chain.barred) : null],
       ['Committee', committee(chain)],
       ['Governors', format.governors(chain.governor_bound, chain.committee_size)],
       ['Genesis', id(chain.genesis_hash)],

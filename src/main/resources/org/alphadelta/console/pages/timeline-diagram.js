@@ -2,7 +2,7 @@
 import { html, nothing, repeat, svg } from '../lit.js';
 import * as format from '../format.js';
 import { badge, href, named } from '../ui.js';
-import { COLUMN, stayersSentence } from './timeline-steps.js';
+import { COLUMN, remainingSentence } from './timeline-steps.js';
 
 const MAX_LISTED_EVENTS = 100;
 const STATES = {
@@ -98,7 +98,7 @@ function chainLabels(upgrade, lane) {
       ? html`<span class="now" .style=${left(lane.reached)}>${height('source')}</span>`
       : nothing}
     <p class="branch">
-      ${[stayersSentence(upgrade), isOpen ? '' : height('source')].filter(Boolean).join(' · ')}
+      ${[remainingSentence(upgrade), isOpen ? '' : height('source')].filter(Boolean).join(' · ')}
     </p>`;
 }
 
@@ -112,7 +112,7 @@ export function list(upgrade, steps, lanes) {
   </li>`;
   return html`<ol class="timeline-steps">${repeat(steps, (step) => step.name, row)}</ol>
     ${lanes.some((lane) => lane.fork)
-      ? html`<p class="timeline-stayers muted">${stayersSentence(upgrade)}.</p>`
+      ? html`<p class="timeline-stayers muted">${remainingSentence(upgrade)}.</p>`
       : nothing}`;
 }
 

@@ -230,7 +230,7 @@ export function lanesOf(upgrade, steps) {
 }
 
 /** Says who continues the source chains. */
-export function stayersSentence({ stayers, sourceName }) {
+export function remainingSentence({ stayers, sourceName }) {
   if (stayers === undefined) return `Whoever does not vote Yes stays on ${sourceName}`;
   if (stayers === 0) return `No validator stays on ${sourceName}`;
   return `${count(stayers, 'validator stays', 'validators stay')} on ${sourceName}`;

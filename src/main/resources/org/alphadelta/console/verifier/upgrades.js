@@ -98,7 +98,7 @@ function verifyVotes({ yesVotes, proposal, stayers }, committee, chain) {
   const voters = yesVotes.map((one) => one.transaction.sender);
   const members = committee.members.filter((one) => !voters.includes(one.key));
   const parameters = members.length > 0 ? committee.parameters : null;
-  require(committeeHash(stayers) === committeeHash({ members, parameters }), 'names wrong stayers');
+  require(committeeHash(stayers) === committeeHash({ members, parameters }), 'names wrong remaining validators');
   return voters;
 }
 

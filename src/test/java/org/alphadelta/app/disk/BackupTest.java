@@ -167,7 +167,7 @@ class BackupTest extends BackupScene {
 
   private void killsRestores(int stride) throws IOException {
     backUp();
-    change(old, state -> state.covering(50).withTerminalMark(70));
+    change(old, state -> state.covering(50).withLastSignableHeight(70));
     HomeTree before = HomeTree.of(old);
     Collection<SignRecord> signed = states(old);
     cli.type("backup restore %s --home %s", backup, old).exitsWith(ExitCode.NOT_CONFIRMED);

@@ -89,14 +89,18 @@ class LostDiskIT {
   void aYesVoterThatLostItsDiskBeforeTheUpgradeRecoversOnTheNewChains() throws IOException {
     ChainTiming timing = new ChainTiming(100, 120);
     start(LiveNetwork.found(directory, 4, timing));
-    List<LiveMember> leavers = network.members().subList(0, 3);
+    List<LiveMember> departing = network.members().subList(0, 3);
     ProposedUpgrade upgrade =
         ProposedUpgrade.submit(
-            network, network.pair(), timing, leavers, ChainTiming.running(100).inheritingOptions());
-    upgrade.approve(leavers);
+            network,
+            network.pair(),
+            timing,
+            departing,
+            ChainTiming.running(100).inheritingOptions());
+    upgrade.approve(departing);
     await("the last blocks", () -> lost.newestHeight() >= upgrade.activation() - 12);
     loseDisk();
-    LiveMember moved = leavers.getLast();
+    LiveMember moved = departing.getLast();
     await(
         "the new chains",
         () -> moved.ask("/network/genesis").toString().contains(upgrade.target().alpha().hex()));
@@ -107,7 +111,7 @@ class LostDiskIT {
         lost,
         Map.of(
             "ADN_P2P_PEERS",
-            "127.0.0.1:" + moved.p2pPort() + ",127.0.0.1:" + leavers.get(1).p2pPort()));
+            "127.0.0.1:" + moved.p2pPort() + ",127.0.0.1:" + departing.get(1).p2pPort()));
     await(
         "the upgrade",
         () -> !network.isAlive(lost) || (moved.hasUpgraded() && signed(ChainKind.DELTA) > 1));

@@ -55,7 +55,7 @@ class NextReleaseIT {
         NEW_EVENT.replace("TYPE", "node.info.greeted.1"),
         """
         network { governors = 2, clustered = [v1] }
-        life = [
+        operations = [
           { does = update, node = v2, to = next }
           { does = roll-back, node = v2, kill = true }
           { does = update, node = v1, to = next }
@@ -77,7 +77,7 @@ class NextReleaseIT {
         NEW_EVENT.replace("TYPE", "node.greeted.1"),
         """
         network { governors = 2, clustered = [v1], relays = false }
-        life = [
+        operations = [
           { does = update, node = v2, to = next }
           { does = roll-back, node = v2, kill = true, refused = true }
           { does = update, node = v1, to = next, only = v1b }
@@ -96,7 +96,7 @@ class NextReleaseIT {
             -  record Ping(@Field(1) long nonce) implements PeerMessage {}
             +  record Ping(@Field(2) long nonce) implements PeerMessage {}
             """,
-            "network.governors = 2, life = [{ does = update, node = v2, to = next }, { does = wait, blocks = 100 }]");
+            "network.governors = 2, operations = [{ does = update, node = v2, to = next }, { does = wait, blocks = 100 }]");
 
     assertThat(result.summary()).contains("no-false-accusation", "malformed", "of ping");
   }
@@ -115,7 +115,7 @@ class NextReleaseIT {
             +    @Field(value = 7, name = "last_height_plus_one") Optional<Long> lastHeight,
             +    @Field(8) HeightMemory memory)
             """,
-            "network.governors = 1, life = [{ does = update, node = v1, to = next }]");
+            "network.governors = 1, operations = [{ does = update, node = v1, to = next }]");
 
     assertThat(result.countViolations("no-crash")).isOne();
     assertThat(result.summary()).contains("exit code 10", "of sign record");

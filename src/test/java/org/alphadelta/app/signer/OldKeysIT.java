@@ -185,12 +185,12 @@ class OldKeysIT {
   private Path assertJoinsTheTruth(
       SoleValidator sole, Pins pins, KeyPair old, PairSnapshot forged, String refusal)
       throws IOException {
-    try (GenesisPeer liar = liar(genesis(sole), old, forged);
+    try (GenesisPeer byzantine = byzantine(genesis(sole), old, forged);
         JoinerProcess joiner =
             new JoinerProcess(
                 Files.createTempDirectory(directory, "joiner"),
                 pins,
-                List.of(liar.address(), address(sole.node())))) {
+                List.of(byzantine.address(), address(sole.node())))) {
       configure(joiner.home(), "adn.genesis.follow = chain\nadn.ledger.keep-blocks = 100000");
       joiner.start();
       String block =
@@ -204,13 +204,13 @@ class OldKeysIT {
 
       assertThat(synced.required("header"))
           .isEqualTo(sole.get(block + "?generation=0").body().required("header"));
-      assertThat(liar.heard(StateMessage.SnapshotRequest.class)).isNotEmpty();
+      assertThat(byzantine.heard(StateMessage.SnapshotRequest.class)).isNotEmpty();
       assertThat(joiner.said()).contains(refusal);
       return joiner.home();
     }
   }
 
-  private static GenesisPeer liar(GenesisPair genesis, KeyPair old, PairSnapshot forged)
+  private static GenesisPeer byzantine(GenesisPair genesis, KeyPair old, PairSnapshot forged)
       throws IOException {
     GenesisPeer.Conduct otherwise =
         GenesisPeer.honest(genesis, List.of(Pairs.attestation(genesis, old)));

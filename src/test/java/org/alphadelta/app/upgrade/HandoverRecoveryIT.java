@@ -96,7 +96,7 @@ class HandoverRecoveryIT {
     awaitMainnetVotes();
     assertThat(readState(network.pair().chain(ChainKind.DELTA)).last()).isPresent();
     SignRecord oldAlpha = readState(network.pair().chain(ChainKind.ALPHA));
-    assertThat(oldAlpha.watermark()).isEqualTo(Position.BARRED);
+    assertThat(oldAlpha.watermark()).isEqualTo(Position.SIGNING_DISABLED);
     assertThat(oldAlpha.last()).isEmpty();
   }
 

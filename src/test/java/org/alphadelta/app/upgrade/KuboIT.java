@@ -42,13 +42,13 @@ class KuboIT {
   @Test
   void aNodeWithNoPeerThatHasTheParameterFilesGetsThemFromKubo() throws Exception {
     try (Kubo kubo = new Kubo(directory.resolve("kubo"));
-        FakeGateway liar = FakeGateway.lying();
+        FakeGateway byzantine = FakeGateway.lying();
         SoleValidator sole = SoleValidator.found(directory.resolve("node"))) {
       HomeLayout home = new HomeLayout(sole.home());
       Files.writeString(
           home.config(),
           "\nadn.ipfs.gateways = [\"%s\", \"%s\"]\n"
-              .formatted(liar.url().replace("//", "//me:hunter2@"), kubo.gateway()),
+              .formatted(byzantine.url().replace("//", "//me:hunter2@"), kubo.gateway()),
           StandardOpenOption.APPEND);
       String api =
           " --api %s --api-secret-file %s"
@@ -73,10 +73,10 @@ class KuboIT {
           events -> events.body().toString().contains("governor.genesis-rebuilt"));
       adn.type("adn proposal vote " + id + " yes --yes --home " + sole.home()).exitsWith(0);
       sole.stop();
-      assertThat(liar.requests()).hasSize(2);
+      assertThat(byzantine.requests()).hasSize(2);
       List<String> log = Files.readAllLines(directory.resolve("node/v1.log"));
       assertThat(log).noneMatch(line -> line.contains("hunter2"));
-      assertThat(log).filteredOn(line -> line.contains(liar.url() + " ")).hasSize(1);
+      assertThat(log).filteredOn(line -> line.contains(byzantine.url() + " ")).hasSize(1);
       String source = kubo.gateway();
       assertThat(log)
           .filteredOn(line -> line.contains("governance.parameters-fetched"))

@@ -268,12 +268,12 @@ public class MainnetHandoverIT {
           }
         };
 
-    try (GenesisPeer liar =
+    try (GenesisPeer byzantine =
         new GenesisPeer(
             InetAddress.getLoopbackAddress(), UpgradeCertificates.successor(real.terms()), lying)) {
       Files.writeString(
           home.config(),
-          "\nadn.p2p.peers = [\"" + liar.address() + "\"]\n",
+          "\nadn.p2p.peers = [\"" + byzantine.address() + "\"]\n",
           StandardOpenOption.APPEND);
       try (Adn.RunningNode node = mainnet(home.root(), "rival")) {
         await()

@@ -108,7 +108,7 @@ class SuccessionIT {
   }
 
   private void stays(SoleValidator validator, long activation) {
-    Path home = joiner(validator, "stayer", "--set", "adn.genesis.follow=chain");
+    Path home = joiner(validator, "remaining", "--set", "adn.genesis.follow=chain");
     try (Adn.RunningNode node = start(home)) {
       validator.until(node, HEIGHT, answer -> answer.body().path("height").asLong() == activation);
       assertThat(generation(validator.get(node, GENESIS))).isZero();

@@ -53,13 +53,15 @@ record AttackRecord(RunDirectory directory, List<Event> events, String rule) {
     return victims;
   }
 
-  /** Asserts that a victim has disconnected the liar, with a reason that contains a match. */
+  /**
+   * Asserts that a victim has disconnected the Byzantine node, with a reason that contains a match.
+   */
   void assertGoodbye(String pattern) {
     Set<String> victims = assertArrived();
-    String liar = fired().findFirst().orElseThrow().node();
+    String byzantine = fired().findFirst().orElseThrow().node();
     assertThat(
             all(Event.PeerDisconnected.class)
-                .filter(one -> victims.contains(one.node()) && one.peer().equals(liar))
+                .filter(one -> victims.contains(one.node()) && one.peer().equals(byzantine))
                 .map(Event.PeerDisconnected::reason))
         .as("goodbyes for %s, expected %s", rule, pattern)
         .anyMatch(Pattern.compile(pattern).asPredicate());

@@ -61,8 +61,8 @@ class AttacksIT {
 
   @Tag("full")
   @Test
-  void aLiarMisleadsNeitherAJoinerNorAnUpgrade() throws IOException {
-    Result result = assertWithstood(read("liar"), Mode.SIM);
+  void aByzantineNodeMisleadsNeitherAJoinerNorAnUpgrade() throws IOException {
+    Result result = assertWithstood(read("byzantine"), Mode.SIM);
     assertThat(result.properties())
         .filteredOn(
             property -> Set.of("right-genesis", "governance-rules").contains(property.name()))
@@ -149,7 +149,7 @@ class AttacksIT {
     Catalog catalog = new Catalog(Attacks.behaviors().entries());
     assertThat(
             Stream.concat(
-                    Stream.of(read("liar"), read("turncoats"), read("key-thief")),
+                    Stream.of(read("byzantine"), read("turncoats"), read("key-thief")),
                     Stream.concat(others().stream(), allFloods().stream()))
                 .flatMap(
                     text ->
@@ -166,7 +166,7 @@ class AttacksIT {
         read("joining-1"),
         read("joining-2"),
         read("attested-twice"),
-        read("stayer"),
+        read("remaining"),
         read("bad-relay"),
         read("censor"),
         read("rivals"),
@@ -180,7 +180,7 @@ class AttacksIT {
 
   static List<String> realFloods() {
     return ShortRun.size(
-        allFloods(), List.of("byzantine.x = [{ does = size-liar, at.height = 4, for = 15s }]"));
+        allFloods(), List.of("byzantine.x = [{ does = false-size, at.height = 4, for = 15s }]"));
   }
 
   private static String read(String name) throws IOException {

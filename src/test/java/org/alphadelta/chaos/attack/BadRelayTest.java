@@ -19,7 +19,7 @@ class BadRelayTest {
     FakeHost host =
         new FakeHost(
             "v4",
-            "network { relays = false, sentries.v1 = [s1] }, life = [{ does = wait }], byzantine.v4 = [{ does = bad-relay, how = "
+            "network { relays = false, sentries.v1 = [s1] }, operations = [{ does = wait }], byzantine.v4 = [{ does = bad-relay, how = "
                 + how
                 + " }]",
             Attacks.behaviors());

@@ -52,7 +52,7 @@ class RetiredKeysTest {
   private final FakeHost host =
       new FakeHost(
           "v4",
-          "life = [{ does = wait }], byzantine.v4 = [{ does = retired-keys }]",
+          "operations = [{ does = wait }], byzantine.v4 = [{ does = retired-keys }]",
           Behaviors.NONE.and(() -> new RetiredKeys(keys))) {
         @Override
         public Optional<CommitteeHistory> committees(ChainName chain) {

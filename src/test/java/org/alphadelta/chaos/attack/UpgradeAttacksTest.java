@@ -62,7 +62,9 @@ class UpgradeAttacksTest {
   private static FakeHost host(Supplier<Behavior> behavior) {
     return new FakeHost(
         "v4",
-        "life = [{ does = upgrade }], byzantine.v4 = [{ does = " + behavior.get().name() + " }]",
+        "operations = [{ does = upgrade }], byzantine.v4 = [{ does = "
+            + behavior.get().name()
+            + " }]",
         Behaviors.NONE.and(behavior)) {
       @Override
       public Optional<GenesisPair> genesis(PairName pair) {
@@ -215,7 +217,7 @@ class UpgradeAttacksTest {
   }
 
   @Test
-  void lateStopSignsOnlyAboveTheActivationBlockAndFollowsTheStayers() {
+  void lateStopSignsOnlyAboveTheActivationBlockAndFollowsTheRemainingValidators() {
     FakeHost host = host(LateStop::new);
     host.hears("v3", FakeHost.signerOf("v3").proposal(0, FakeHost.block(1)));
     host.says(FakeHost.vote("v4", VoteType.PRECOMMIT, 1));

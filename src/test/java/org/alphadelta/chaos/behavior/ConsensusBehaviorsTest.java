@@ -275,9 +275,9 @@ class ConsensusBehaviorsTest {
   }
 
   @Test
-  void timeLiarShiftsTheBlockTime() {
+  void timeByzantineNodeShiftsTheBlockTime() {
     assertThat(
-            blockOf(afterOwnRound("time-liar, by = 2h").sentTo("v1").getFirst())
+            blockOf(afterOwnRound("lying-clock, by = 2h").sentTo("v1").getFirst())
                 .header()
                 .timeMillis())
         .isEqualTo(block(OWN).header().timeMillis() + Duration.ofHours(2).toMillis());

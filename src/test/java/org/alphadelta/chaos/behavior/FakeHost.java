@@ -32,8 +32,8 @@ import org.alphadelta.protocol.ledger.block.CertifiedBlock;
 import org.alphadelta.protocol.wire.PeerMessage;
 
 /**
- * The validator v4 of four. The test plays its honest node, its peers and the clock. In a life, v5
- * is a joiner.
+ * The validator v4 of four. The test plays its honest node, its peers and the clock. With
+ * operations, v5 is a joiner.
  */
 public class FakeHost implements Host, Scheduler, RuleSchedule.Listener {
   public static final List<String> PEERS = List.of("v1", "v2", "v3");
@@ -72,7 +72,7 @@ public class FakeHost implements Host, Scheduler, RuleSchedule.Listener {
     Scenario scenario = ScenarioReader.read("test", text, new Catalog(behaviors.entries()));
     roster =
         new Roster(
-            IntStream.rangeClosed(1, scenario.isLife() ? 5 : 4)
+            IntStream.rangeClosed(1, scenario.hasOperations() ? 5 : 4)
                 .mapToObj(
                     i ->
                         new Roster.Node(

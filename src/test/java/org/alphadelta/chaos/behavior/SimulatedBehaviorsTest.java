@@ -67,7 +67,8 @@ class SimulatedBehaviorsTest {
           .extracting(Event.PeerDisconnected::peer)
           .containsOnly("v4");
     }
-    if (Set.of("amnesia", "hidden-lock", "lone-polka", "stale-polka", "invalid-block", "time-liar")
+    if (Set.of(
+            "amnesia", "hidden-lock", "lone-polka", "stale-polka", "invalid-block", "lying-clock")
         .contains(name)) {
       assertThat(events(Event.BlockStored.class))
           .anyMatch(e -> e.block().certificate().orElseThrow().round() > 0);

@@ -79,7 +79,7 @@ class UsersJarTest {
   @Test
   void everyClassOfTheGuideCompilesAsPrinted() throws IOException {
     String guides =
-        Files.readString(Path.of("docs/tasks/write-a-liar.md"))
+        Files.readString(Path.of("docs/tasks/write-a-behaviour.md"))
             + Files.readString(Path.of("docs/tasks/extend-chaos.md"));
     Matcher listing =
         Pattern.compile("(?s)```java\n(.*?public final class (\\w+).*?)```").matcher(guides);
@@ -115,11 +115,12 @@ class UsersJarTest {
   @Test
   @Tag("full")
   @ResourceLock(Simulated.SANDBOX)
-  void theExampleOperationRunsBesideALiarAndAWrongSettingIsNotTheNodesFault() {
+  void theExampleOperationRunsBesideAByzantineNodeAndAWrongSettingIsNotTheNodesFault() {
     Path jar = exampleJar(directory);
     Result right = ChaosRun.file(EXAMPLE.resolve("reconfigure.conf")).withJar(jar).assertValid();
     Result wrong =
-        ChaosRun.text("life = [{ does = reconfigure, node = v1, setting = \"adn.typo = 1\" }]")
+        ChaosRun.text(
+                "operations = [{ does = reconfigure, node = v1, setting = \"adn.typo = 1\" }]")
             .withJar(jar)
             .assertVerdict(Verdict.UNKNOWN);
 

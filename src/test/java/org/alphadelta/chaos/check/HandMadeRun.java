@@ -86,12 +86,12 @@ public final class HandMadeRun {
   public static final Hash B = Sha256.tagged("b");
   public static final List<String> NAMES = List.of("v1", "v2", "v3", "v4", "j");
   public static final Committee ALL = committee("v1", "v2", "v3", "v4");
-  static final Committee LEAVERS = committee("v1", "v2", "v3");
+  static final Committee DEPARTING = committee("v1", "v2", "v3");
   static final long GATE = 2;
   static final long ACTIVATION = 3;
   static final long INTERVAL_MILLIS = 100;
   public static final GenesisPair SOURCE = pair(0, ALL, Optional.empty());
-  public static final GenesisPair TARGET = pair(1, LEAVERS, Optional.of(SOURCE.alpha().hash()));
+  public static final GenesisPair TARGET = pair(1, DEPARTING, Optional.of(SOURCE.alpha().hash()));
 
   private final VerificationCache cache = new VerificationCache(true);
   private final List<Entry> entries = new ArrayList<>();
@@ -99,7 +99,7 @@ public final class HandMadeRun {
   private final Map<ChainName, ChainReplay> chains = new EnumMap<>(ChainName.class);
   private Scenario.Expectations expect = Scenario.Expectations.NONE;
   private GenesisPair target = TARGET;
-  private List<Operation> life = List.of();
+  private List<Operation> operations = List.of();
   Deployment deployment = Deployment.DEFAULT;
   public List<String> clustered = List.of();
   private boolean relays = true;
@@ -160,8 +160,8 @@ public final class HandMadeRun {
     millis += moreMillis;
   }
 
-  public void living(Operation... operations) {
-    life = List.of(operations);
+  public void withOperations(Operation... operations) {
+    this.operations = List.of(operations);
   }
 
   public void withRelays(boolean present) {
@@ -410,7 +410,7 @@ public final class HandMadeRun {
         new Scenario.End(10, Duration.ofMinutes(2)),
         expect,
         Records.with(deployment, "relays", relays),
-        life);
+        operations);
   }
 
   public Checker checker(Property... more) {

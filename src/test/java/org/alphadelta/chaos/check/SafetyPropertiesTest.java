@@ -274,7 +274,7 @@ class SafetyPropertiesTest {
     run.add(new Event.NodeStarted("v3"));
     run.votes(ALPHA, HandMadeRun.prevote(1, 0), null, "v3");
     run.pass(1_000);
-    run.add(new Event.DefenceTested("size-liar", node, false, Event.DefenceTested.UNANSWERED));
+    run.add(new Event.DefenceTested("false-size", node, false, Event.DefenceTested.UNANSWERED));
 
     assertThat(run.verdict("defences-hold")).isEqualTo(verdict);
   }

@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class UpgradePropertiesTest {
   private static final String SPLIT = "split-rules";
   private static final String SUCCESSOR = "successor-rules";
-  private static final Hash STAYERS = HandMadeRun.committee("v4").hash();
+  private static final Hash REMAINING = HandMadeRun.committee("v4").hash();
   private static final String[] EVERYBODY = {"v1", "v2", "v3", "v4"};
 
   private final HandMadeRun run = new HandMadeRun(Mode.SIM, "v2");
@@ -45,7 +45,7 @@ class UpgradePropertiesTest {
   private long anchored;
 
   UpgradePropertiesTest() {
-    run.living(Operation.of("upgrade", Arguments.NONE));
+    run.withOperations(Operation.of("upgrade", Arguments.NONE));
     Payload proposal =
         new Payload.SubmitProposal(Pairs.terms(HandMadeRun.SOURCE, HandMadeRun.TARGET, ACTIVATION));
     Payload yes = new Payload.CastVote(A, Ballot.YES);
@@ -91,13 +91,13 @@ class UpgradePropertiesTest {
   @Test
   void onlyYesVotersLeaveTheCommittee() {
     alpha(run.sketch(ALPHA, 2, 0), EVERYBODY);
-    alpha(activating(ACTIVATION, HandMadeRun.LEAVERS.hash()), EVERYBODY);
+    alpha(activating(ACTIVATION, HandMadeRun.DEPARTING.hash()), EVERYBODY);
     assertThat(run.violatedAt(SPLIT)).containsExactly(ACTIVATION);
   }
 
   @Test
   void anUpgradeIsActivatedAtItsHeight() {
-    alpha(activating(2, STAYERS), EVERYBODY);
+    alpha(activating(2, REMAINING), EVERYBODY);
     assertThat(run.violatedAt(SPLIT)).containsExactly(2L);
   }
 
@@ -136,7 +136,7 @@ class UpgradePropertiesTest {
   }
 
   @Test
-  void aLeaverStoresNoLaterBlock() {
+  void aDepartingValidatorStoresNoLaterBlock() {
     split();
     run.store(ALPHA, run.certify(ALPHA, afterSplit(), 0, "v4"), "v1");
     assertThat(run.violatedAt(SPLIT)).containsExactly(ACTIVATION + 1);
@@ -217,7 +217,7 @@ class UpgradePropertiesTest {
   void theNewCommitteeSignsAloneAndChangesOnlyByTheRules() {
     run.grow(NEW_ALPHA, 1);
     run.store(NEW_ALPHA, run.certify(NEW_ALPHA, run.next(NEW_ALPHA), 0, EVERYBODY), "v1");
-    run.decide(NEW_ALPHA, with(run.next(NEW_ALPHA), "nextCommittee", STAYERS));
+    run.decide(NEW_ALPHA, with(run.next(NEW_ALPHA), "nextCommittee", REMAINING));
     assertThat(run.violatedAt("committee-rules")).contains(2L, 3L);
   }
 
@@ -229,7 +229,7 @@ class UpgradePropertiesTest {
 
   private void split() {
     alpha(run.sketch(ALPHA, 2, 0), EVERYBODY);
-    alpha(activating(ACTIVATION, STAYERS), EVERYBODY);
+    alpha(activating(ACTIVATION, REMAINING), EVERYBODY);
   }
 
   private Block activating(long height, Hash next) {
@@ -238,7 +238,7 @@ class UpgradePropertiesTest {
   }
 
   private Block afterSplit() {
-    return with(run.sketch(ALPHA, ACTIVATION + 1, 0), "nextCommittee", STAYERS);
+    return with(run.sketch(ALPHA, ACTIVATION + 1, 0), "nextCommittee", REMAINING);
   }
 
   private void alpha(Block block, String... signers) {

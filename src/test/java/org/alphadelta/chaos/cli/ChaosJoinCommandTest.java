@@ -82,7 +82,7 @@ class ChaosJoinCommandTest {
   @ValueSource(
       strings = {
         "faults = [{ does = drop }]",
-        "life = [{ does = upgrade }]",
+        "operations = [{ does = upgrade }]",
         "joiners = [j1]",
         "byzantine.v1 = [{ does = mute }]",
         "byzantine.me = [{ does = twin }]",

@@ -31,7 +31,8 @@ class ChaosJoinIT {
         ExecutorService thread = Executors.newSingleThreadExecutor()) {
       List<LiveMember> others = network.members().subList(0, 3);
       LiveMember own = network.members().getLast();
-      // Two are no quorum, so the scenario's heights cannot pass while the liar is still starting.
+      // Two are no quorum, so the scenario's heights cannot pass while the Byzantine node is still
+      // starting.
       others.subList(0, 2).forEach(network::start);
 
       Future<Joining> run =

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The lives here have a signer and no operators, so they run in the quick engine simulator. */
+/** The scenarios here have a signer and no operators, so they run in the quick engine simulator. */
 class CheckCommandTest {
   private static final String TINY =
       "network { delta-starts-at = never, remote-signers = [v1] }, end.height = 3\n";
@@ -43,7 +43,7 @@ class CheckCommandTest {
 
   @TempDir private Path directory;
 
-  private Path life(String name, String rules) throws IOException {
+  private Path scenario(String name, String rules) throws IOException {
     return Files.writeString(directory.resolve(name + ".conf"), TINY + rules);
   }
 
@@ -55,9 +55,9 @@ class CheckCommandTest {
         terminal.json(
             ExitCode.NO,
             "check",
-            life("good", ""),
-            life("bad", FORK),
-            life("late", ""),
+            scenario("good", ""),
+            scenario("bad", FORK),
+            scenario("late", ""),
             "--fail-fast",
             "--out",
             out);
@@ -89,7 +89,7 @@ class CheckCommandTest {
   @Test
   @Tag("slow")
   void aValidRunPrintsAFewLinesAndNamesItsSimulator() throws IOException {
-    Path file = life("good", "");
+    Path file = scenario("good", "");
     Path out = directory.resolve("out");
 
     terminal
@@ -103,23 +103,23 @@ class CheckCommandTest {
 
   @Test
   @Tag("slow")
-  void everyLifeOfTheSetReadsAndStatesItsTime() {
-    JsonNode lives =
+  void everyScenarioOfTheSetReadsAndStatesItsTime() {
+    JsonNode scenarios =
         Json.parse(
                 "{\"all\":"
                     + terminal.type("check", "--list", "-o", "json").exitsWith(0).out()
                     + "}")
             .path("all");
 
-    assertThat(lives.findValues("seconds"))
+    assertThat(scenarios.findValues("seconds"))
         .extracting(JsonNode::asInt)
         .isNotEmpty()
         .doesNotContain(0)
         .isSortedAccordingTo(Comparator.reverseOrder());
     assertThat(CheckSet.jobs(ChaosCatalog.builtIn(), CheckSet.all()))
         .allMatch(job -> job.mode() != Mode.REAL);
-    terminal.type("show", "check/" + lives.at("/0/name").asText()).exitsWith(0);
-    terminal.type("check", "no-such-life").isRefused(ExitCode.USAGE, "--list");
+    terminal.type("show", "check/" + scenarios.at("/0/name").asText()).exitsWith(0);
+    terminal.type("check", "no-such-scenario").isRefused(ExitCode.USAGE, "--list");
   }
 
   @Test

@@ -55,11 +55,11 @@ class ExplainedFailureIT {
         .isZero();
     Path file =
         Files.writeString(
-            directory.resolve("life.conf"),
+            directory.resolve("operations.conf"),
             """
         network { governors = 2, remote-signers = [v1] }
         load.transfers-per-second = 0
-        life = [{ does = doubt, newcomers = [v1] }]
+        operations = [{ does = doubt, newcomers = [v1] }]
         faults = [{ does = pause, node = v2, during = 1 }]
         """);
     Path run = directory.resolve("run");

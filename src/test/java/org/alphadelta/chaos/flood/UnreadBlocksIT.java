@@ -46,12 +46,12 @@ class UnreadBlocksIT {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
 
   private final LiveNetwork network;
-  private final KeyPair liar;
+  private final KeyPair byzantine;
   private final Queue<AutoCloseable> open = new ConcurrentLinkedQueue<>();
 
   UnreadBlocksIT(@TempDir Path directory) throws IOException {
     network = LiveNetwork.found(directory, 4, 200);
-    liar = network.proposer(1).validatorKeys();
+    byzantine = network.proposer(1).validatorKeys();
   }
 
   @AfterEach
@@ -74,7 +74,7 @@ class UnreadBlocksIT {
     set(sentry, "guarded-peers", hidden.nodeKeys().publicKey().hex());
     List<LiveMember> victims = List.of(exposed, hidden, sentry);
     victims.forEach(network::startWithDefaultHeap);
-    FullBlocks blocks = new FullBlocks(network.genesis().alpha(), liar);
+    FullBlocks blocks = new FullBlocks(network.genesis().alpha(), byzantine);
     await()
         .atMost(PATIENCE)
         .ignoreExceptions()
@@ -139,7 +139,7 @@ class UnreadBlocksIT {
   private WireClient connect(int port) throws IOException {
     WireClient client =
         WireClient.dial(
-            port, network.pair(), KeyPair.generate(new SecureRandom()), Optional.of(liar));
+            port, network.pair(), KeyPair.generate(new SecureRandom()), Optional.of(byzantine));
     open.add(client);
     while (!(client.next() instanceof PeerMessage.Recognition)) {
       // A refused connection ends before that message.

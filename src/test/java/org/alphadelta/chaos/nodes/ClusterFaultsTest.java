@@ -25,7 +25,7 @@ class ClusterFaultsTest {
         ChaosCatalog.builtIn()
             .read(new ScenarioSource("test", Files.readString(file)), Set.of(Mode.REAL));
 
-    assertThat(campaign.life())
+    assertThat(campaign.operations())
         .flatMap(one -> one.fault().stream().toList())
         .containsExactlyInAnyOrderElementsOf(
             HostFault.OF_FAIL_OVER.stream().filter(fault -> fault.runsOn(Mode.REAL)).toList());
@@ -35,8 +35,8 @@ class ClusterFaultsTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "life = [{ does = fail-over, node = v1, fault = peers-cut }] | network.relays",
-        "life = [{ does = fail-over, node = v1, fault = suspend }] | --on sim",
+        "operations = [{ does = fail-over, node = v1, fault = peers-cut }] | network.relays",
+        "operations = [{ does = fail-over, node = v1, fault = suspend }] | --on sim",
         "faults = [{ does = suspend, node = v2 }] | --on sim",
         "faults = [{ does = database-restart, node = v2 }] | network.clustered",
         "faults = [{ does = kill, node = v2, machine = holder }] | network.clustered",
@@ -46,14 +46,15 @@ class ClusterFaultsTest {
     var source =
         new ScenarioSource(
             "test",
-            "network { clustered = [v1], relays = false }, life = [{ does = wait }]\n" + line);
+            "network { clustered = [v1], relays = false }, operations = [{ does = wait }]\n"
+                + line);
 
     assertThatThrownBy(() -> ChaosCatalog.builtIn().read(source, Set.of(Mode.REAL)))
         .hasMessageContaining(setting);
   }
 
   @Test
-  void withoutALifeAFaultImpliesItsClusterAndAimsAtTheHolder() {
+  void withoutOperationsAFaultImpliesItsClusterAndAimsAtTheHolder() {
     Scenario read =
         ChaosCatalog.builtIn()
             .read(

@@ -25,9 +25,11 @@ class HopelessRecoveryIT {
       1 | {does=backup, node=v1}, {does=wait}, {does=restore, node=v1} | but it has signed height
       2 | {does=replace, node=v2, with=n1}, {does=lose-disk, node=v2}  | exited with code 3
       """)
-  void endsAsAMistakeWithTheCommandsAnswer(int governors, String life, String answer) {
+  void endsAsAMistakeWithTheCommandsAnswer(int governors, String scenario, String answer) {
     Result result =
-        ChaosRun.text("network {governors=%s, relays=false}, life=[%s]".formatted(governors, life))
+        ChaosRun.text(
+                "network {governors=%s, relays=false}, operations=[%s]"
+                    .formatted(governors, scenario))
             .assertVerdict(Verdict.UNKNOWN);
 
     assertThat(result.operations().getLast().outcome()).isEqualTo("mistaken");

@@ -20,7 +20,7 @@ class RealAdminPaymentsIT {
       """
       network { governors = 1, clustered = [v1], relays = false, block-interval = 1500ms, min-block-interval = 1s }
       load.transfers-per-second = 0
-      life = [{ does = pay, node = v1, admin = true }, %s { does = settle }]
+      operations = [{ does = pay, node = v1, admin = true }, %s { does = settle }]
       expect.sometimes = [paid-by-validator]
       """;
 

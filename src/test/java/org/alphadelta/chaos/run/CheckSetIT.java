@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
-/** A seeded bug grades a life of a check, and the failure brings what a person needs. */
+/** A seeded bug grades a scenario of a check, and the failure brings what a person needs. */
 @Tag("full")
 @NotInMainnetBuild
 @ResourceLock(Simulated.SANDBOX)
@@ -26,7 +26,7 @@ class CheckSetIT {
     SourceEdit bug =
         SourceEdit.edit("storage.leveldb.LevelDatabase", ".sync(true)", ".sync(false)");
     Path classes = EditedProduct.of(List.of(bug)).writeTo(directory.resolve("classes"));
-    ScenarioSource life =
+    ScenarioSource scenario =
         new ScenarioSource(
             "cut",
             """
@@ -35,7 +35,8 @@ class CheckSetIT {
         """);
 
     Outcome run =
-        CheckSet.runWithPatchedClasses(List.of(classes), List.of(life), 1, directory.resolve("out"))
+        CheckSet.runWithPatchedClasses(
+                List.of(classes), List.of(scenario), 1, directory.resolve("out"))
             .getFirst();
 
     String text = String.join("\n", ResultText.lines(run.toJson()));

@@ -40,7 +40,7 @@ class DeterminismIT {
           "cluster",
           """
           network { governors = 2, clustered = [v1], parameters.voting-period = 20 }
-          life = [{ does = upgrade }, { does = fail-over, node = v1, fault = move }]
+          operations = [{ does = upgrade }, { does = fail-over, node = v1, fault = move }]
           faults = [
             { does = database-write-error, node = v1, during = 1, for = 2s }
             { does = power-loss, node = v1, machine = holder, during = 1, at.step = activated, for = 2s }
@@ -51,7 +51,7 @@ class DeterminismIT {
   /** Each of the two clustered runs is the first to use the database in one of the JVMs. */
   private static final List<String> SCENARIOS =
       List.of(
-          "liar-during-an-upgrade",
+          "byzantine-during-an-upgrade",
           CLUSTER.name(),
           CLUSTER.name(),
           "one-equivocator",

@@ -23,7 +23,7 @@ class DistantUpgradeIT {
         ChaosRun.text(
                 """
                 network { governors = 5, relays = false, link-delay = %sms, parameters.voting-period = 4 }
-                life = [{ does = upgrade, min-governors = 5 }]
+                operations = [{ does = upgrade, min-governors = 5 }]
                 expect.operations = done
                 """
                     .formatted(DELAY_MILLIS))

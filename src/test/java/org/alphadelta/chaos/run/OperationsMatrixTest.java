@@ -19,15 +19,15 @@ class OperationsMatrixTest {
       List.of("rotate", "restore", "lose-disk", "move", "upgrade", "staying", "handover");
 
   @Test
-  void everyKindOfValidatorGoesThroughEveryOperationInSomeLife() throws IOException {
+  void everyKindOfValidatorGoesThroughEveryOperationInSomeScenario() throws IOException {
     var parts =
-        lives().stream()
+        scenarios().stream()
             .flatMap(
-                life ->
-                    IntStream.rangeClosed(1, life.life().size())
+                scenario ->
+                    IntStream.rangeClosed(1, scenario.operations().size())
                         .boxed()
                         .flatMap(
-                            number -> Features.listNodeRolesInOperation(life, number).stream()))
+                            number -> Features.listNodeRolesInOperation(scenario, number).stream()))
             .toList();
 
     for (String key : List.of("key-file", "token")) {
@@ -39,14 +39,14 @@ class OperationsMatrixTest {
                           part ->
                               part.operation().equals(operation)
                                   && part.features().containsAll(Set.of(key, deployment))))
-              .as("a life with %s, %s and %s", key, deployment, operation)
+              .as("a scenario with %s, %s and %s", key, deployment, operation)
               .isTrue();
         }
       }
     }
   }
 
-  private static List<Scenario> lives() throws IOException {
+  private static List<Scenario> scenarios() throws IOException {
     ChaosCatalog catalog = ChaosCatalog.builtIn();
     try (Stream<Path> files = Files.list(Path.of("src/test/scenarios/operations"))) {
       return files

@@ -20,7 +20,7 @@ class ReleaseScenariosTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"rolling-update", "mixed-network", "mixed-to-mainnet", "new-schema"})
-  void aLifeWithReleasesIsWrittenAsItWasReadAndNeedsRealProcesses(String name) {
+  void aScenarioWithReleasesIsWrittenAsItWasReadAndNeedsRealProcesses(String name) {
     ChaosCatalog catalog = ChaosCatalog.builtIn();
     Path file = Path.of("src/test/scenarios/releases", name + ".conf");
     Scenario read = catalog.read(ScenarioSource.file(file), Set.of(Mode.REAL));
@@ -41,10 +41,10 @@ class ReleaseScenariosTest {
           network.releases.this.commit = main                       | another name
           network.releases.old.nodes = [v1-signer]                  | v1-signer
           network.releases.b { commit = main, nodes = [v1] }        | two releases
-          life = [{ does = update, node = v1, to = next }]          | next
-          life = [{ does = update, node = v1, only = v2 }]          | only
-          life = [{ does = update, node = v1, schema = true }]      | cluster
-          life = [{ does = roll-back, node = v1 }]                  | earlier release
+          operations = [{ does = update, node = v1, to = next }]          | next
+          operations = [{ does = update, node = v1, only = v2 }]          | only
+          operations = [{ does = update, node = v1, schema = true }]      | cluster
+          operations = [{ does = roll-back, node = v1 }]                  | earlier release
           byzantine.v1 = [{ does = equivocate-votes }]              | v1 runs another
           faults = [{ does = slow-fsync, node = v2, during = 1 }]   | v2 runs another
           """)
@@ -52,7 +52,7 @@ class ReleaseScenariosTest {
     String sound =
         """
         network.releases.old { commit = no-such-commit, nodes = [v1] }
-        life = [{ does = update, node = v2, to = old }]
+        operations = [{ does = update, node = v2, to = old }]
         """;
 
     isRefused(ChaosRun.text(sound + mistake).on(Mode.REAL), subject);

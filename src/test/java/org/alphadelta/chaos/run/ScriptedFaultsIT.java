@@ -411,7 +411,7 @@ class ScriptedFaultsIT {
 
     /** A row without seconds has no rule, because an operation injects its fault. */
     String scenario() {
-      // The calm period ends all faults, so the life must outlast this one.
+      // The calm period ends all faults, so the scenario must outlast this one.
       String operation =
           switch (faultName()) {
             case "lost-disk" -> "lose-disk, node = v1";
@@ -426,7 +426,7 @@ class ScriptedFaultsIT {
       return network
           + """
           load.transfers-per-second = 0
-          life = [{ does = wait, blocks = 4 }, { does = %s }, { does = wait, blocks = 3 }]
+          operations = [{ does = wait, blocks = 4 }, { does = %s }, { does = wait, blocks = 3 }]
           faults = [%s]
           expect { %s }
           """

@@ -26,20 +26,20 @@ class ExpectedOutcomeTest {
 
   /** Also checks that the scenario is written as it was read. */
   private static List<Operation> read(String text) {
-    Scenario scenario = ScenarioReader.read("life", text, CATALOG);
-    assertThat(ScenarioReader.read("life", ScenarioWriter.write(scenario), CATALOG))
+    Scenario scenario = ScenarioReader.read("scenario", text, CATALOG);
+    assertThat(ScenarioReader.read("scenario", ScenarioWriter.write(scenario), CATALOG))
         .isEqualTo(scenario);
-    return scenario.life();
+    return scenario.operations();
   }
 
   @Test
   void anOperationOverridesTheScenariosDefault() {
-    String life =
-        "life = [{does=wait}, {does=leave, node=v1, expect=refused}, {does=upgrade, expect=[done, lapsed]}]";
-    assertThat(read(life))
+    String operations =
+        "operations = [{does=wait}, {does=leave, node=v1, expect=refused}, {does=upgrade, expect=[done, lapsed]}]";
+    assertThat(read(operations))
         .map(Operation::expected)
         .containsExactly(Set.of(), Set.of(REFUSED), Set.of(DONE, LAPSED));
-    assertThat(read(life + ", expect.operations = done"))
+    assertThat(read(operations + ", expect.operations = done"))
         .map(Operation::expected)
         .containsExactly(Set.of(DONE), Set.of(REFUSED), Set.of(DONE, LAPSED));
   }
@@ -47,7 +47,7 @@ class ExpectedOutcomeTest {
   @Test
   void aUsersParameterKeepsItsName() {
     Operation probe =
-        read("life = [{does=probe, expect=pong}], expect.operations = done").getFirst();
+        read("operations = [{does=probe, expect=pong}], expect.operations = done").getFirst();
     assertThat(probe.arguments().text("expect")).contains("pong");
     assertThat(probe.expected()).containsExactly(DONE);
   }
@@ -56,9 +56,9 @@ class ExpectedOutcomeTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "life = [{does=wait, expect=failed}] | failed",
-        "life = [{does=wait, expect=[]}] | not empty",
-        "expect.operations = done | needs a 'life'"
+        "operations = [{does=wait, expect=failed}] | failed",
+        "operations = [{does=wait, expect=[]}] | not empty",
+        "expect.operations = done | needs 'operations'"
       })
   void refusesAnExpectationThatCannotBeMet(String text, String words) {
     assertThatThrownBy(() -> read(text))

@@ -46,7 +46,7 @@ class ScenarioReaderTest {
   private static final String UPGRADE =
       """
       network { governors = [ann, bob], validators = 3, clustered = bob, min-block-interval = 0 }
-      life = [{ does = rotate, node = bob }, { does = upgrade, no = [v5] }, { does = join, node = j1 }]
+      operations = [{ does = rotate, node = bob }, { does = upgrade, no = [v5] }, { does = join, node = j1 }]
       byzantine.eve = { does = lie, name = "first lie", at { step = activated, by = ann } }
       byzantine.ann = [{ does = twin }]
       faults = [{ does = clock-jump, node = ann-twin, by = -90m, heights = 7-, chance = 0.0001, at { change = 1, offset = -1 } }]
@@ -194,7 +194,7 @@ class ScenarioReaderTest {
           faults = [{ does = drop, at.step = activated }]               | upgrade
           faults = [{ does = drop, chain = new-alpha }]                 | upgrade
           faults = [{ does = drop }, { does = delay, name = drop }]     | name
-          faults = [{ does = kill, node = v1, at.change = 1 }]          | life
+          faults = [{ does = kill, node = v1, at.change = 1 }]          | scenario
           expect.sometimes = [frok]                                     | fork
           include "other.conf"                                          | include
           include url("http://127.0.0.1:1/x")                           | include

@@ -22,14 +22,14 @@ import org.alphadelta.harness.simulator.Sandbox;
 import org.alphadelta.node.api.json.Json;
 
 /**
- * A life in which other proposals compete with the changes. The operations of a life never overlap,
- * so this narrator types the rival commands.
+ * A scenario in which other proposals compete with the changes. The operations of a scenario never
+ * overlap, so this narrator types the rival commands.
  */
 final class RivalProposals implements Narrator, Function<Path, String> {
-  private static final String LIFE =
+  private static final String OPERATIONS =
       """
       network.parameters { voting-period = 30, notice = 10 }
-      life = [
+      operations = [
         { does = role, node = v4, role = public }
         { does = rotate, node = v4 }
         { does = join, node = j1 }
@@ -50,7 +50,7 @@ final class RivalProposals implements Narrator, Function<Path, String> {
   private int number;
   private String rival = "";
 
-  /** Runs the life on whole simulated nodes, with these classes in place of the real ones. */
+  /** Runs the scenario on whole simulated nodes, with these classes in place of the real ones. */
   static Result run(List<Path> edited, Path directory) {
     return Json.read(Sandbox.with(edited).run(1, RivalProposals.class, directory), Result.class);
   }
@@ -58,12 +58,12 @@ final class RivalProposals implements Narrator, Function<Path, String> {
   @Override
   public String apply(Path directory) {
     ChaosCatalog catalog = ChaosCatalog.builtIn();
-    Scenario life = ScenarioReader.read("rivals", LIFE, catalog.names());
-    Checker checker = new Checker(life, new VerificationCache(true), List.of());
+    Scenario scenario = ScenarioReader.read("rivals", OPERATIONS, catalog.names());
+    Checker checker = new Checker(scenario, new VerificationCache(true), List.of());
     RunHistory history = new RunHistory();
     history.subscribe(checker);
     NetworkRun.run(
-        life,
+        scenario,
         history,
         new NetworkRun.Options(
             directory,

@@ -19,7 +19,8 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @ResourceLock(Simulated.SANDBOX)
 class RivalProposalsIT {
   @Test
-  void correctNodesGetThroughTheLife(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) {
+  void correctNodesGetThroughTheScenario(
+      @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) {
     Result result = RivalProposals.run(List.of(), directory);
 
     assertThat(result.verdict()).as(result.summary()).isEqualTo(Verdict.VALID);

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Expects the life of {@link RivalProposals} to show each of the {@link SeededChangeBugs}. */
+/** Expects the scenario of {@link RivalProposals} to show each of the {@link SeededChangeBugs}. */
 @Tag("full")
 @ResourceLock(Simulated.SANDBOX)
 class SeededChangeBugsTest {
@@ -35,7 +35,7 @@ class SeededChangeBugsTest {
   @ParameterizedTest
   @EnumSource
   @Timeout(value = 10, unit = TimeUnit.MINUTES)
-  void theLifeShows(SeededChangeBugs bug, @TempDir Path directory) {
+  void theScenarioShows(SeededChangeBugs bug, @TempDir Path directory) {
     SourceEdit.switchOn(bug.name());
 
     Result result = RivalProposals.run(List.of(classes), directory.resolve("run"));

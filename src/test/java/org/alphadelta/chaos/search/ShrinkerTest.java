@@ -128,8 +128,8 @@ class ShrinkerTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "life = [{ does = wait }, { does = wait }]"})
-  void theFirstRunDropsTheRulesThatNeverFired(String life) {
+  @ValueSource(strings = {"", "operations = [{ does = wait }, { does = wait }]"})
+  void theFirstRunDropsTheRulesThatNeverFired(String operations) {
     Scenario scenario =
         FakeRunner.read(
             """
@@ -140,7 +140,7 @@ class ShrinkerTest {
               { does = kill, node = v3, at.height = 5, for = 2s }
             ]
             """
-                + life);
+                + operations);
 
     assertThat(shrink(scenario, new Counting(1), 1).orElseThrow().smallest().scenario().rules())
         .extracting(Rule::does)

@@ -197,14 +197,14 @@ class ProofCommandTest {
     ChainHead head =
         Records.with(Records.with(CHAINS.alpha, "state", forged), "hash", block.hash());
     JsonNode signed = json(BlockJson.of(TestChains.certify(CHAINS.alpha, block)));
-    JsonNode stayers = committee(LATEST, ALPHA_SPLIT.stayers());
+    JsonNode remaining = committee(LATEST, ALPHA_SPLIT.stayers());
 
-    assertThat(exitCode(entry(LATEST, APPROVED), block(LATEST), block(ACTIVATION), stayers))
+    assertThat(exitCode(entry(LATEST, APPROVED), block(LATEST), block(ACTIVATION), remaining))
         .isZero();
-    assertThat(exitCode(entry(head, APPROVED), signed, block(ACTIVATION), stayers)).isEqualTo(3);
+    assertThat(exitCode(entry(head, APPROVED), signed, block(ACTIVATION), remaining)).isEqualTo(3);
     assertThat(
             exitCode(
-                bare(forged.prove(APPROVED).orElseThrow()), signed, block(ACTIVATION), stayers))
+                bare(forged.prove(APPROVED).orElseThrow()), signed, block(ACTIVATION), remaining))
         .isEqualTo(4);
   }
 

@@ -130,7 +130,7 @@ class SignerCommandTest {
   @Test
   void showsAMarkAndARaisedWatermark() throws Exception {
     FileSignState state = state(ALPHA);
-    state.update(record -> record.withTerminalMark(40).covering(30));
+    state.update(record -> record.withLastSignableHeight(40).covering(30));
     state.close();
 
     assertThat(cli.run("signer", "status", "--home", home).out())
@@ -147,7 +147,7 @@ class SignerCommandTest {
     for (SignRecord record :
         List.of(
             SignRecord.initial(ALPHA, own).withRaisedWatermark(forEver),
-            SignRecord.initial(DELTA, own).covering(7).withTerminalMark(0),
+            SignRecord.initial(DELTA, own).covering(7).withLastSignableHeight(0),
             SignRecord.initial(later, own).toRemoteSignerStub())) {
       FileSignState.overwrite(new FileDisk(), new HomeLayout(home), record);
     }

@@ -188,16 +188,16 @@ class ProposalVerifyTest {
 
   @Test
   @Tag("slow")
-  void fetchesOnlyAMissingFileFromGatewaysAndBelievesNoLiar() throws IOException {
+  void fetchesOnlyAMissingFileFromGatewaysAndBelievesNoByzantineNode() throws IOException {
     Hash id = serve(propose(terms));
     Files.delete(parameters.resolve("delta.params"));
-    try (FakeGateway liar = FakeGateway.lying();
+    try (FakeGateway byzantine = FakeGateway.lying();
         FakeGateway honest = FakeGateway.serving(TARGET.delta().parameters().canonical())) {
-      verify(id, "--gateway", liar.url()).exitsWith(4);
-      Cli.Outcome verified = verify(id, "--gateway", liar.url(), "--gateway", honest.url());
+      verify(id, "--gateway", byzantine.url()).exitsWith(4);
+      Cli.Outcome verified = verify(id, "--gateway", byzantine.url(), "--gateway", honest.url());
 
       assertThat(verified.exitsWith(0).err())
-          .containsOnlyOnce(liar.url() + " ")
+          .containsOnlyOnce(byzantine.url() + " ")
           .contains(honest.url());
       assertThat(honest.requests()).hasSize(1);
     }
@@ -253,7 +253,7 @@ class ProposalVerifyTest {
   }
 
   @Test
-  void afterTheSplitTheCommitteeOfTheStayersCertifies() {
+  void afterTheSplitTheCommitteeOfTheRemainingValidatorsCertifies() {
     Hash id = chains.upgrade(terms, List.of(1, 2, 3));
     split = SplitProof.of(last(), chains.alpha.committee(), chains.alpha.state());
     chains.alphaBlock();

@@ -51,7 +51,7 @@ public final class Histories {
       new GenesisPairId(NetworkId.TESTNET, 0, hash("other genesis"), hash("delta genesis"));
 
   /** Three governors and a public validator leave; the fourth governor stays. */
-  public static final Committee STAYERS = Actors.committee(List.of(4), List.of());
+  public static final Committee REMAINING = Actors.committee(List.of(4), List.of());
 
   static final ProposalTerms TERMS = terms(new Samples(8).of(ProposalTerms.class));
   public static final Hash PROPOSAL = hash("proposal");
@@ -162,7 +162,7 @@ public final class Histories {
   }
 
   public static List<RatifierEvent> ratifier() {
-    return List.of(approved(PROPOSAL, 50, GOVERNORS, STAYERS));
+    return List.of(approved(PROPOSAL, 50, GOVERNORS, REMAINING));
   }
 
   /** Returns the ratifier's records for this many rejected proposals. */
@@ -258,9 +258,16 @@ public final class Histories {
   }
 
   public static RatifierEvent approved(
-      Hash id, long height, BallotCount governors, Committee stayers) {
+      Hash id, long height, BallotCount governors, Committee remaining) {
     return new RatifierEvent.ProposalApproved(
-        CHAIN, id, height, hash("block " + height), governors, PUBLICS, stayers, Optional.empty());
+        CHAIN,
+        id,
+        height,
+        hash("block " + height),
+        governors,
+        PUBLICS,
+        remaining,
+        Optional.empty());
   }
 
   public static RatifierEvent closed(Hash id, long height, ProposalStatus status) {

@@ -66,7 +66,7 @@ import org.alphadelta.protocol.consensus.message.Offence;
 import org.alphadelta.protocol.consensus.message.SignedVote;
 import org.alphadelta.protocol.consensus.message.Vote;
 import org.alphadelta.protocol.consensus.message.VoteType;
-import org.alphadelta.protocol.consensus.signing.Bar;
+import org.alphadelta.protocol.consensus.signing.DisabledReason;
 import org.alphadelta.protocol.genesis.DoubleAttestation;
 import org.alphadelta.protocol.genesis.Genesis;
 import org.alphadelta.protocol.genesis.SignedAttestation;
@@ -101,7 +101,7 @@ public final class FakeNode implements NodePort {
   static final long POOLED_SEQUENCE = 3;
 
   final SmallWorld world = new SmallWorld();
-  volatile Optional<Bar> alphaBar = Optional.empty();
+  volatile Optional<DisabledReason> alphaDisabled = Optional.empty();
   final List<Integer> batchSizes = new CopyOnWriteArrayList<>();
   private final NodeMetrics metrics = new NodeMetrics();
   final List<String> commands = new ArrayList<>();
@@ -198,7 +198,7 @@ public final class FakeNode implements NodePort {
 
   private NodeStatus running() {
     NodeStatus status = FakeStatus.running(world, seat);
-    NodeStatus.ChainProgress alpha = Records.with(status.chains().getFirst(), "bar", alphaBar);
+    NodeStatus.ChainProgress alpha = Records.with(status.chains().getFirst(), "bar", alphaDisabled);
     status = Records.with(status, "chains", List.of(alpha, status.chains().getLast()));
     if (!conditions.isEmpty()) {
       status = Records.with(status, "conditions", conditions);

@@ -36,7 +36,7 @@ import org.alphadelta.node.api.routes.BatchBody;
 import org.alphadelta.node.metrics.Scrape;
 import org.alphadelta.node.runtime.CommandResult;
 import org.alphadelta.node.runtime.Hang;
-import org.alphadelta.protocol.consensus.signing.Bar;
+import org.alphadelta.protocol.consensus.signing.DisabledReason;
 import org.alphadelta.protocol.governance.Actors;
 import org.alphadelta.protocol.ledger.block.CertifiedBlock;
 import org.alphadelta.protocol.ledger.pool.DropReasons;
@@ -503,8 +503,8 @@ class RestServerTest {
   }
 
   @Test
-  void showsABarredChainWithItsReasonInItsMetrics() {
-    servers.node.alphaBar = Optional.of(Bar.RECOVERED_LATER);
+  void showsWhySigningIsDisabledInItsMetrics() {
+    servers.node.alphaDisabled = Optional.of(DisabledReason.RECOVERED_LATER);
 
     Scrape scrape = new Scrape(servers.get("/metrics").body());
 

@@ -403,7 +403,7 @@ class DishonestStatePeerTest {
 
   @Test
   void aQuickOldOfferLosesToASlowNewOne() {
-    Server liar = new Server("liar").offering(snapshotAt(5_000));
+    Server byzantine = new Server("byzantine").offering(snapshotAt(5_000));
     PairSnapshot newest = snapshotAt(6_000);
     Server honest = new Server("honest").offering(newest);
     search(SnapshotSearch.WORTHWHILE_BLOCKS);
@@ -411,7 +411,7 @@ class DishonestStatePeerTest {
     servers.remove(honest);
     AtomicInteger ticks = new AtomicInteger();
     runUntil(() -> ticks.incrementAndGet() > 40);
-    assertThat(liar.wasAsked(SnapshotRequest.class)).isTrue();
+    assertThat(byzantine.wasAsked(SnapshotRequest.class)).isTrue();
     servers.add(honest);
     assertBeginsWith(newest);
   }
@@ -431,7 +431,7 @@ class DishonestStatePeerTest {
 
   @Test
   void aFarOlderOfferLosesEvenToAPeerThatHasStalledOnce() {
-    new Server("liar").offering(snapshotAt(5_000));
+    new Server("byzantine").offering(snapshotAt(5_000));
     Server honest = withholding("honest", snapshotAt(100_000));
     search(SnapshotSearch.WORTHWHILE_BLOCKS);
     runUntil(() -> honest.wasAsked(OutlineRequest.class));
@@ -445,16 +445,16 @@ class DishonestStatePeerTest {
     PairSnapshot right = nextSnapshot();
     List<Hash> rich = new ArrayList<>(right.alpha().trees());
     rich.set(0, accounts(1_000_000).root());
-    Server liar =
-        new Server("liar")
+    Server byzantine =
+        new Server("byzantine")
             .offering(new PairSnapshot(Records.with(right.alpha(), "trees", rich), right.delta()));
     search();
-    runUntil(() -> liar.wasAsked(SnapshotRequest.class));
+    runUntil(() -> byzantine.wasAsked(SnapshotRequest.class));
     new Server("honest").offering(right);
 
     assertBeginsWith(right);
-    liar.assertDroppedFor("snapshot-wrong");
-    assertThat(liar.reason).contains("other-state");
+    byzantine.assertDroppedFor("snapshot-wrong");
+    assertThat(byzantine.reason).contains("other-state");
   }
 
   private static SignedHistory founded(PairSnapshot model) {
@@ -524,28 +524,28 @@ class DishonestStatePeerTest {
   void aLaterSnapshotOfTheFoundersGivesWayToThePeerThatShowsThatTheyLeft() {
     PairSnapshot model = nextSnapshot();
     SignedHistory real = withoutFounders(model);
-    Server liar = new Server("liar").offering(signed(model, founded(model), 900));
+    Server byzantine = new Server("byzantine").offering(signed(model, founded(model), 900));
     search();
-    runUntil(() -> liar.wasAsked(SnapshotRequest.class));
+    runUntil(() -> byzantine.wasAsked(SnapshotRequest.class));
     new Server("honest").showing(real, signed(model, real, 500));
 
     assertBeginsWith(signed(model, real, 500));
     assertThat(files().changes().read(chains.alpha.chain())).isEqualTo(real.changes());
-    liar.assertDroppedFor(Trust.REPLACED);
+    byzantine.assertDroppedFor(Trust.REPLACED);
   }
 
   @Test
   void aSnapshotBelowAChangeCountsOnlyIfHashesLinkItToThatChange() {
     PairSnapshot early = nextSnapshot();
     PairSnapshot later = nextSnapshot();
-    Server liar =
-        new Server("liar")
+    Server byzantine =
+        new Server("byzantine")
             .offering(new PairSnapshot(later.alpha(), resigned(later.delta(), "timeMillis", 7L)));
     afterADeparture(early);
     search();
 
     assertBeginsWith(early);
-    liar.assertDroppedFor("snapshot-unlinked");
+    byzantine.assertDroppedFor("snapshot-unlinked");
     assertThat(files().changes().read(chains.alpha.chain())).isEmpty();
   }
 
@@ -557,13 +557,13 @@ class DishonestStatePeerTest {
     StateSnapshot forged =
         Records.with(
             higher.alpha(), "ancestors", Forger.fakeAncestorTree(higher.alpha().header().height()));
-    Server liar = new Server("liar").offering(new PairSnapshot(forged, higher.delta()));
+    Server byzantine = new Server("byzantine").offering(new PairSnapshot(forged, higher.delta()));
     new Server("honest").offering(lower);
     search();
 
     assertBeginsWith(lower);
-    liar.assertDroppedFor("snapshot-wrong");
-    assertThat(liar.reason).contains("tree of earlier blocks");
+    byzantine.assertDroppedFor("snapshot-wrong");
+    assertThat(byzantine.reason).contains("tree of earlier blocks");
   }
 
   @Test
@@ -571,8 +571,8 @@ class DishonestStatePeerTest {
     PairSnapshot early = nextSnapshot();
     afterADeparture(early);
     PairSnapshot newest = nextSnapshot();
-    Server liar =
-        new Server("liar")
+    Server byzantine =
+        new Server("byzantine")
             .offering(
                 new PairSnapshot(
                     newest.alpha(),
@@ -580,7 +580,7 @@ class DishonestStatePeerTest {
     search();
 
     assertBeginsWith(early);
-    liar.assertDroppedFor("snapshot-mismatched");
+    byzantine.assertDroppedFor("snapshot-mismatched");
   }
 
   @Test
@@ -590,12 +590,13 @@ class DishonestStatePeerTest {
     search();
     int offers = 0;
     while (!results.hasMessages() && offers < 20) {
-      Server liar = withholding("liar " + offers++, snapshot);
+      Server byzantine = withholding("byzantine " + offers++, snapshot);
       runUntil(
           () ->
               results.hasMessages()
-                  || liar.asked.stream().filter(SnapshotRequest.class::isInstance).count() > 1);
-      liar.hangsUp();
+                  || byzantine.asked.stream().filter(SnapshotRequest.class::isInstance).count()
+                      > 1);
+      byzantine.hangsUp();
     }
 
     // The first offer brings the other trees, and the last peer is never asked.
@@ -628,12 +629,12 @@ class DishonestStatePeerTest {
     PairSnapshot model = nextSnapshot();
     SignedHistory real = founded(model).to(1, 2, 3, 4, 5).to(1, 2, 3, 4).to(1, 2, 3);
     PairSnapshot snapshot = signed(model, real, 500);
-    Server liar = new Server("liar").offering(snapshot);
-    liar.changes = real.changes().subList(2, 3);
+    Server byzantine = new Server("byzantine").offering(snapshot);
+    byzantine.changes = real.changes().subList(2, 3);
     new Server("honest").showing(real, snapshot);
     search();
     assertBeginsWith(snapshot);
-    liar.assertDroppedFor("wrong-epoch");
+    byzantine.assertDroppedFor("wrong-epoch");
     assertThat(files().changes().read(chains.alpha.chain())).isEqualTo(real.changes());
   }
 
@@ -642,7 +643,7 @@ class DishonestStatePeerTest {
     PairSnapshot model = nextSnapshot();
     SignedHistory real = withoutFounders(model);
     SignedHistory forged = founded(model).to(1, 2, 3);
-    new Server("liar").showing(forged, signed(model, forged, 900));
+    new Server("byzantine").showing(forged, signed(model, forged, 900));
     new Server("honest").showing(real, signed(model, real, 500));
     search();
     assertKeepsSearching();
@@ -666,7 +667,7 @@ class DishonestStatePeerTest {
 
     restartWith(
         real.pin(400), onDelta(real, signed(model, real, 500).delta().block().block()).pin(400));
-    Server liar = new Server("liar").showing(forged, signed(model, forged, 900));
+    Server byzantine = new Server("byzantine").showing(forged, signed(model, forged, 900));
     Server founders = new Server("founders").offering(signed(model, founded(model), 900));
     search();
     assertKeepsSearching();
@@ -674,7 +675,7 @@ class DishonestStatePeerTest {
     new Server("honest").showing(real, signed(model, real, 500));
 
     assertBeginsWith(signed(model, real, 500));
-    for (Server refuted : List.of(liar, founders)) {
+    for (Server refuted : List.of(byzantine, founders)) {
       refuted.assertDroppedFor("snapshot-wrong");
       assertThat(refuted.reason).contains("committee");
     }
@@ -712,17 +713,17 @@ class DishonestStatePeerTest {
   @Test
   void aSnapshotWhoseStateIsWithheldGivesWayToALowerOne() {
     PairSnapshot lower = nextSnapshot();
-    Server liar = withholding("liar", nextSnapshot());
+    Server byzantine = withholding("byzantine", nextSnapshot());
     search();
-    runUntil(() -> liar.wasAsked(OutlineRequest.class));
+    runUntil(() -> byzantine.wasAsked(OutlineRequest.class));
     new Server("honest").offering(lower);
 
     assertBeginsWith(lower);
-    assertThat(liar.asked)
+    assertThat(byzantine.asked)
         .filteredOn(SnapshotRequest.class::isInstance)
         .as("its second offer loses")
         .hasSize(2);
-    assertThat(liar.reason).as("an empty answer proves no lie").isEmpty();
+    assertThat(byzantine.reason).as("an empty answer proves no lie").isEmpty();
   }
 
   /** Node keys cost nothing, so remembering the keys of withholding peers is not enough. */
@@ -730,16 +731,16 @@ class DishonestStatePeerTest {
   void aPeerThatWithholdsItsStateUnderEverNewKeysGivesWayToo() {
     PairSnapshot lower = nextSnapshot();
     PairSnapshot higher = nextSnapshot();
-    Server liar = withholding("liar", higher);
+    Server byzantine = withholding("byzantine", higher);
     Server honest = new Server("honest").offering(lower);
     search();
     for (int key = 0; key < 2 && !results.hasMessages(); key++) {
-      Server current = liar;
+      Server current = byzantine;
       runUntil(() -> current.wasAsked(OutlineRequest.class) || results.hasMessages());
       current.hangsUp();
       honest.asked.clear();
       runUntil(() -> honest.wasAsked(SnapshotRequest.class) || results.hasMessages());
-      liar = withholding("liar " + key, higher);
+      byzantine = withholding("byzantine " + key, higher);
     }
 
     assertThat(files().readDownloaded(PAIR.id())).hasValue(lower);
@@ -776,13 +777,14 @@ class DishonestStatePeerTest {
   @Test
   void aPeerThatSendsOtherBalancesIsDroppedAndNotAskedWhenItComesBack() {
     StateOutline right = accounts(5);
-    Server liar =
-        new Server("liar").lying(withChunk(chunkOf(accounts(7).parts().getFirst()).canonical()));
+    Server byzantine =
+        new Server("byzantine")
+            .lying(withChunk(chunkOf(accounts(7).parts().getFirst()).canonical()));
     fetch(right, 8);
-    runUntil(() -> !liar.reason.isEmpty());
-    liar.assertDroppedFor("state-wrong-chunk");
-    liar.hangsUp();
-    Server back = new Server("liar");
+    runUntil(() -> !byzantine.reason.isEmpty());
+    byzantine.assertDroppedFor("state-wrong-chunk");
+    byzantine.hangsUp();
+    Server back = new Server("byzantine");
     Server honest = new Server("honest");
 
     assertFetched(right);
@@ -795,16 +797,17 @@ class DishonestStatePeerTest {
     List<Runnable> verifying = new ArrayList<>();
     cores = verifying::add;
     StateOutline right = accounts(5);
-    Server liar =
-        new Server("liar").lying(withChunk(chunkOf(accounts(7).parts().getFirst()).canonical()));
+    Server byzantine =
+        new Server("byzantine")
+            .lying(withChunk(chunkOf(accounts(7).parts().getFirst()).canonical()));
     fetch(right, 8);
     runUntil(() -> !verifying.isEmpty());
-    liar.hangsUp();
+    byzantine.hangsUp();
     cores = Runnable::run;
     verifying.forEach(Runnable::run);
     tell(tick.orElseThrow());
-    liar.assertDroppedFor("state-wrong-chunk");
-    Server back = new Server("liar");
+    byzantine.assertDroppedFor("state-wrong-chunk");
+    Server back = new Server("byzantine");
     new Server("honest");
 
     assertFetched(right);
@@ -826,13 +829,13 @@ class DishonestStatePeerTest {
   @Test
   void aPeerThatSendsTheOutlineOfAnotherTreeIsDropped() {
     StateOutline right = accounts(5);
-    Server liar = new Server("liar").lying(withOutline(accounts(7).canonical()));
+    Server byzantine = new Server("byzantine").lying(withOutline(accounts(7).canonical()));
     fetch(right, 8);
-    runUntil(() -> liar.wasAsked(OutlineRequest.class));
+    runUntil(() -> byzantine.wasAsked(OutlineRequest.class));
     new Server("honest");
 
     assertFetched(right);
-    liar.assertDroppedFor("state-wrong-outline");
+    byzantine.assertDroppedFor("state-wrong-outline");
   }
 
   @Test
@@ -852,13 +855,13 @@ class DishonestStatePeerTest {
     StateOutline right = accounts(5);
     StateOutline own = halves(right);
     own.parts().forEach(part -> chunks.put(part.hash(), new StateChunk(List.of())));
-    Server liar = new Server("liar").lying(withOutline(own.canonical()));
+    Server byzantine = new Server("byzantine").lying(withOutline(own.canonical()));
     fetch(right, 8);
-    runUntil(() -> liar.wasAsked(ChunkRequest.class));
+    runUntil(() -> byzantine.wasAsked(ChunkRequest.class));
     new Server("honest");
 
     assertFetched(right);
-    assertThat(liar.reason).as("an empty answer proves no lie").isEmpty();
+    assertThat(byzantine.reason).as("an empty answer proves no lie").isEmpty();
   }
 
   /**
@@ -888,13 +891,13 @@ class DishonestStatePeerTest {
   @Test
   void aCertifiedSnapshotThatMisplacesChunksGivesWayToALowerOne() {
     PairSnapshot lower = nextSnapshot();
-    Server liar = new Server("liar").offering(certifiedWith(swappedHalves()));
+    Server byzantine = new Server("byzantine").offering(certifiedWith(swappedHalves()));
     search();
-    runUntil(() -> liar.wasAsked(ChunkRequest.class));
+    runUntil(() -> byzantine.wasAsked(ChunkRequest.class));
     new Server("honest").offering(lower);
 
     assertBeginsWith(lower);
-    assertThat(liar.reason).as("the signers have lied, not the peer").isEmpty();
+    assertThat(byzantine.reason).as("the signers have lied, not the peer").isEmpty();
   }
 
   @Test
@@ -981,15 +984,15 @@ class DishonestStatePeerTest {
           sent.addAndGet(answer instanceof ChunkResponse ? 1 : 0);
           return answer;
         };
-    Server liar = new Server("liar").offering(snapshot).lying(trickle);
+    Server byzantine = new Server("byzantine").offering(snapshot).lying(trickle);
     search();
     runUntil(
         () -> {
           if (ticks.incrementAndGet() % 25 == 0) {
-            new Server("liar " + ticks).lying(trickle);
+            new Server("byzantine " + ticks).lying(trickle);
           }
           return results.hasMessages()
-              || liar.asked.stream().filter(SnapshotRequest.class::isInstance).count() > 1;
+              || byzantine.asked.stream().filter(SnapshotRequest.class::isInstance).count() > 1;
         });
     assertThat(results.hasMessages()).isFalse();
     assertThat(ticks.get())

@@ -62,12 +62,12 @@ class GenesisFetcherTest extends RestartedActorTest {
   @Override
   protected void live() {
     environment = Pairs.machine(home, Pairs.pins(pinned), validator);
-    life = new ActorSystemRun(home);
-    node = life.probe();
-    dialer = life.probe();
-    store = life.probe();
+    actors = new ActorSystemRun(home);
+    node = actors.probe();
+    dialer = actors.probe();
+    store = actors.probe();
     fetcher =
-        life.kit.spawn(
+        actors.kit.spawn(
             GenesisFetcher.create(
                 new GenesisFetcher.Joiner(
                     environment,
@@ -77,12 +77,12 @@ class GenesisFetcherTest extends RestartedActorTest {
                     0),
                 ActorSystemRun.journaling(),
                 new GenesisFetcher.Links(
-                    node.getRef(), dialer.getRef(), UnopposedPolls.before(life, store.getRef()))),
+                    node.getRef(), dialer.getRef(), UnopposedPolls.before(actors, store.getRef()))),
             "genesis");
   }
 
   private FakePeer peer(String name) {
-    return new FakePeer(life, name, event -> fetcher.tell(new GenesisFetcher.Event(event)))
+    return new FakePeer(actors, name, event -> fetcher.tell(new GenesisFetcher.Event(event)))
         .connects();
   }
 
@@ -126,7 +126,7 @@ class GenesisFetcherTest extends RestartedActorTest {
 
   private void timePasses(int ticks) {
     for (int i = 0; i < ticks; i++) {
-      life.time.timePasses(TICK);
+      actors.time.timePasses(TICK);
     }
   }
 
@@ -152,7 +152,7 @@ class GenesisFetcherTest extends RestartedActorTest {
   }
 
   private List<Object> journal() {
-    return life.journal(Streams.GENESIS);
+    return actors.journal(Streams.GENESIS);
   }
 
   @Test
@@ -192,7 +192,7 @@ class GenesisFetcherTest extends RestartedActorTest {
     join();
     assertThat(searching()).isTrue();
     assertThat(searching()).isFalse();
-    TestProbe<GenesisFetcher.InheritanceFound> heir = life.probe();
+    TestProbe<GenesisFetcher.InheritanceFound> heir = actors.probe();
     GenesisPair target = InheritingUpgrade.TARGET;
     for (ChainKind kind : ChainKind.values()) {
       fetcher.tell(new GenesisFetcher.FindInheritance(target, kind, heir.getRef()));
@@ -268,7 +268,7 @@ class GenesisFetcherTest extends RestartedActorTest {
   @Test
   void oneFlippedBitInTheCacheMovesItToQuarantineAndTheGenesisIsFetchedAgain() throws IOException {
     join();
-    life.close();
+    actors.close();
     TestFiles.flipBit(
         environment.home().genesisCache(), Files.size(environment.home().genesisCache()) / 2);
     live();
@@ -426,12 +426,13 @@ class GenesisFetcherTest extends RestartedActorTest {
   @Test
   void aPeerThatSendsAWrongFileIsLeftAndNotAskedAgainWhenItComesBack() {
     needsPeers();
-    FakePeer liar = peer("liar");
-    says(liar, Pairs.attestations(RIGHT, 1, 5));
-    Cid asked = liar.hears(ParametersRequest.class).cid();
-    liar.says(new GenesisMessage.ParametersResponse(asked, WRONG.alpha().parameters().canonical()));
-    assertThat(liar.isClosed(GoodbyeReason.MISBEHAVED)).startsWith("parameters-wrong");
-    peer("liar").isClosed(GoodbyeReason.MISBEHAVED);
+    FakePeer byzantine = peer("byzantine");
+    says(byzantine, Pairs.attestations(RIGHT, 1, 5));
+    Cid asked = byzantine.hears(ParametersRequest.class).cid();
+    byzantine.says(
+        new GenesisMessage.ParametersResponse(asked, WRONG.alpha().parameters().canonical()));
+    assertThat(byzantine.isClosed(GoodbyeReason.MISBEHAVED)).startsWith("parameters-wrong");
+    peer("byzantine").isClosed(GoodbyeReason.MISBEHAVED);
     FakePeer honest = peer("honest");
     verifiesFrom(honest);
   }
@@ -477,7 +478,7 @@ class GenesisFetcherTest extends RestartedActorTest {
   @Test
   void anAcceptedGenesisRulesOutEveryOtherAfterItsCacheIsLost() throws IOException {
     join();
-    life.close();
+    actors.close();
     Files.delete(environment.home().genesisCache());
     live();
     news(GenesisFetcher.NeedsPeers.class);
@@ -505,7 +506,7 @@ class GenesisFetcherTest extends RestartedActorTest {
   void aMissingSignStateWhereTheChainWasWorkedOnIsASafetyStop() throws IOException {
     validator = Optional.of(Actors.pair(2));
     join();
-    life.close();
+    actors.close();
     Files.delete(
         environment
             .home()

@@ -83,13 +83,13 @@ class GenesisStoreTest extends RestartedActorTest {
   protected void live() {
     environment = Pairs.observer(home, HELD);
     new ChainDirectory(environment.disk(), environment.home(), HELD.id()).createIfAbsent(HELD);
-    life = new ActorSystemRun(home);
-    node = life.probe();
-    peers = life.probe();
-    stored = life.probe();
-    contradictions = life.probe();
+    actors = new ActorSystemRun(home);
+    node = actors.probe();
+    peers = actors.probe();
+    stored = actors.probe();
+    contradictions = actors.probe();
     genesisStore =
-        life.kit.spawn(
+        actors.kit.spawn(
             GenesisStore.create(environment, peers.getRef(), node.getRef()), "genesis-store");
     peers.expectMessageClass(Peers.ServeGenesis.class);
     peers.expectMessage(new Peers.Explain(List.of()));
@@ -98,12 +98,12 @@ class GenesisStoreTest extends RestartedActorTest {
   }
 
   private FakePeer peer(String name) {
-    return new FakePeer(life, name, event -> genesisStore.tell(new GenesisStore.Event(event)))
+    return new FakePeer(actors, name, event -> genesisStore.tell(new GenesisStore.Event(event)))
         .connects();
   }
 
   private List<SignedAttestation> served(GenesisPair pair) {
-    TestProbe<Optional<ServedGenesis>> requester = life.probe();
+    TestProbe<Optional<ServedGenesis>> requester = actors.probe();
     genesisStore.tell(new GenesisStore.Served(pair.id(), requester.getRef()));
     return requester.receiveMessage().map(ServedGenesis::attestations).orElse(List.of());
   }
@@ -116,7 +116,7 @@ class GenesisStoreTest extends RestartedActorTest {
   /** Waits until the store has handled all earlier messages, and then lets its timer fire. */
   private void tick() {
     assertThat(served(HELD)).isEmpty();
-    life.time.timePasses(TICK);
+    actors.time.timePasses(TICK);
   }
 
   private void fetch(Cid cid) {
@@ -129,14 +129,14 @@ class GenesisStoreTest extends RestartedActorTest {
 
   @Test
   void aLyingPeersParametersAreNotStoredAndAnHonestPeersAre() {
-    FakePeer liar = peer("liar");
+    FakePeer byzantine = peer("byzantine");
     FakePeer honest = peer("honest");
     fetch(CID);
-    assertThat(liar.hears(ParametersRequest.class).cid()).isEqualTo(CID);
+    assertThat(byzantine.hears(ParametersRequest.class).cid()).isEqualTo(CID);
     assertThat(honest.hears(ParametersRequest.class).cid()).isEqualTo(CID);
     honest.says(new ParametersResponse(CID, Bytes.EMPTY));
-    liar.says(new ParametersResponse(CID, Bytes.utf8("something else")));
-    assertThat(liar.isClosed(GoodbyeReason.MISBEHAVED)).contains("content id");
+    byzantine.says(new ParametersResponse(CID, Bytes.utf8("something else")));
+    assertThat(byzantine.isClosed(GoodbyeReason.MISBEHAVED)).contains("content id");
     assertThat(served(HELD)).isEmpty();
     assertThat(new ParameterStore(environment.disk(), environment.home()).list()).isEmpty();
     honest.says(new ParametersResponse(CID, FILE));
@@ -148,24 +148,24 @@ class GenesisStoreTest extends RestartedActorTest {
   @Test
   void aForgedCertificateOfAHeldPairEndsTheConnection() {
     UpgradeCertificate unrelated = new Samples(1).of(UpgradeCertificate.class);
-    FakePeer liar = peer("liar");
+    FakePeer byzantine = peer("byzantine");
     hold(List.of());
-    liar.hears(AttestationsRequest.class);
-    liar.says(new GenesisMessage.Certificates(List.of(unrelated))).isHandled(1);
-    liar.hearsNothing();
-    assertThat(liar.chargedNanos.getAndSet(0)).isPositive();
+    byzantine.hears(AttestationsRequest.class);
+    byzantine.says(new GenesisMessage.Certificates(List.of(unrelated))).isHandled(1);
+    byzantine.hearsNothing();
+    assertThat(byzantine.chargedNanos.getAndSet(0)).isPositive();
     UpgradeCertificate genuine =
         Pairs.certificate(HELD, Pairs.successor(HELD, 5, 1000), 100, List.of(1, 2, 3, 4, 5));
-    liar.says(
+    byzantine.says(
         new GenesisMessage.Certificates(List.of(Records.with(genuine, "yesVotes", List.of()))));
-    assertThat(liar.isClosed(GoodbyeReason.MISBEHAVED)).contains("certificate");
+    assertThat(byzantine.isClosed(GoodbyeReason.MISBEHAVED)).contains("certificate");
 
     FakePeer honest = peer("honest");
     PeerMessage answer = new GenesisMessage.Certificates(List.of(genuine));
     honest.says(answer).says(answer);
     served(HELD);
     assertThat(honest.chargedNanos).hasValue(0);
-    assertThat(liar.chargedNanos).hasValueGreaterThan(10 * Cost.CHECK.toNanos());
+    assertThat(byzantine.chargedNanos).hasValueGreaterThan(10 * Cost.CHECK.toNanos());
   }
 
   @Test
@@ -193,13 +193,13 @@ class GenesisStoreTest extends RestartedActorTest {
     givesItBack(peer, file);
     Files.writeString(file, "{}");
     givesItBack(peer, file);
-    life.time.timePasses(TICK);
+    actors.time.timePasses(TICK);
     peer.hearsNothing();
   }
 
   @Test
   void aFileThatWasStoredIsFetchedAgainThoughNobodyNeedsIt() throws IOException {
-    TestProbe<CommandResult> operator = life.probe();
+    TestProbe<CommandResult> operator = actors.probe();
     genesisStore.tell(new GenesisStore.Pin(FILE, RequestDeadline.NEVER, operator.getRef()));
     operator.receiveMessage();
     Files.delete(environment.home().parameters(CID));
@@ -207,7 +207,7 @@ class GenesisStoreTest extends RestartedActorTest {
   }
 
   private void givesItBack(FakePeer peer, Path file) {
-    life.time.timePasses(TICK);
+    actors.time.timePasses(TICK);
     assertThat(peer.hears(ParametersRequest.class).cid()).isEqualTo(CID);
     peer.says(new ParametersResponse(CID, FILE));
     assertThat(served(HELD)).isEmpty();
@@ -240,7 +240,7 @@ class GenesisStoreTest extends RestartedActorTest {
     peer.hears(ParametersRequest.class);
     peer.says(new ParametersResponse(CID, FILE));
     stored.expectMessage(new GenesisStore.Stored(CID, FILE.length()));
-    life.time.timePasses(TICK);
+    actors.time.timePasses(TICK);
     peer.hearsNothing();
   }
 
@@ -278,7 +278,7 @@ class GenesisStoreTest extends RestartedActorTest {
     FakePeer peer = peer("having");
     GenesisParameters named =
         GenesisParameters.CODEC.decode(sendsAnAccount(peer, 2)).toOptional().orElseThrow();
-    TestProbe<StateFetcher.Fetched> checked = life.probe();
+    TestProbe<StateFetcher.Fetched> checked = actors.probe();
     genesisStore.tell(
         new GenesisStore.FetchState(
             new StateFetcher.Fetch(named.stored().orElseThrow(), checked.getRef())));
@@ -288,13 +288,13 @@ class GenesisStoreTest extends RestartedActorTest {
     environment.disk().list(state.directory()).stream()
         .filter(name -> name.length() == 2 * Hash.LENGTH)
         .forEach(name -> environment.disk().delete(state.directory().resolve(name)));
-    life.time.timePasses(TICK);
+    actors.time.timePasses(TICK);
     peer.hearsNothing();
   }
 
   @Test
   void servesAFileThatTheOperatorPinned() {
-    TestProbe<CommandResult> operator = life.probe();
+    TestProbe<CommandResult> operator = actors.probe();
     fetch(CID);
     genesisStore.tell(new GenesisStore.Pin(FILE, RequestDeadline.NEVER, operator.getRef()));
     operator.expectMessage(new CommandResult.Accepted(CID.digest()));
@@ -328,7 +328,7 @@ class GenesisStoreTest extends RestartedActorTest {
 
   @Test
   void answersEachRequesterOnce() {
-    TestProbe<GenesisStore.Stored> second = life.probe();
+    TestProbe<GenesisStore.Stored> second = actors.probe();
     fetch(CID);
     fetch(CID);
     genesisStore.tell(new GenesisStore.Fetch(CID, second.getRef()));
@@ -340,7 +340,7 @@ class GenesisStoreTest extends RestartedActorTest {
 
   @Test
   void aParameterFileIsNotStoredAfterTheDeadline() {
-    TestProbe<CommandResult> operator = life.probe();
+    TestProbe<CommandResult> operator = actors.probe();
     genesisStore.tell(
         new GenesisStore.Pin(FILE, RequestDeadline.after(Duration.ZERO), operator.getRef()));
     operator.expectMessage(CommandResult.TOO_LATE);
@@ -348,7 +348,7 @@ class GenesisStoreTest extends RestartedActorTest {
 
   @Test
   void aParameterFileOverTheCapIsRefused() {
-    TestProbe<CommandResult> operator = life.probe();
+    TestProbe<CommandResult> operator = actors.probe();
     genesisStore.tell(
         new GenesisStore.Pin(
             Bytes.of(new byte[(2 << 20) + 1]), RequestDeadline.NEVER, operator.getRef()));
@@ -426,7 +426,7 @@ class GenesisStoreTest extends RestartedActorTest {
 
   private void awaitRepetition() {
     for (int i = 0; i < GenesisGossip.REPEAT_TICKS; i++) {
-      life.time.timePasses(TICK);
+      actors.time.timePasses(TICK);
       assertThat(served(HELD)).isNotEmpty();
     }
   }

@@ -220,8 +220,8 @@ class InheritanceDownloadsTest {
     assertThat(runUntil(results::hasMessages)).as("finished").isFalse();
   }
 
-  private void assertDropped(Server liar) {
-    assertThat(runUntil(() -> liar.dropped)).as("dropped").isTrue();
+  private void assertDropped(Server byzantine) {
+    assertThat(runUntil(() -> byzantine.dropped)).as("dropped").isTrue();
     assertThat(results.hasMessages()).isFalse();
   }
 
@@ -277,10 +277,10 @@ class InheritanceDownloadsTest {
   @Test
   void retiredKeysCannotMisleadAJoiner() {
     startJoiner();
-    Server liar = new Server(1).offering(FROM_RIVAL, STOLEN);
+    Server byzantine = new Server(1).offering(FROM_RIVAL, STOLEN);
     new Server(2).offering(FROM_RIVAL, STOLEN);
     assertWaits();
-    assertThat(liar.asked).isNotEmpty().allMatch(InheritanceRequest.class::isInstance);
+    assertThat(byzantine.asked).isNotEmpty().allMatch(InheritanceRequest.class::isInstance);
     new Server("honest").offering(FIRST, ACCOUNTS);
 
     assertFetched(FIRST);
@@ -306,9 +306,9 @@ class InheritanceDownloadsTest {
   void aPeerWithTheProofOfTheOtherChainIsDropped() {
     startJoiner();
     StateTree other = REAL.accounts(DELTA);
-    Server liar = new Server("liar").offering(firstBlock(DELTA, other), other);
-    liar.proofs.put(ALPHA, liar.proofs.get(DELTA));
-    assertDropped(liar);
+    Server byzantine = new Server("byzantine").offering(firstBlock(DELTA, other), other);
+    byzantine.proofs.put(ALPHA, byzantine.proofs.get(DELTA));
+    assertDropped(byzantine);
     new Server("honest").offering(FIRST, ACCOUNTS);
 
     assertFetched(FIRST);
@@ -317,9 +317,9 @@ class InheritanceDownloadsTest {
   @Test
   void aPeerWithTheRightProofAndOtherBalancesIsDropped() {
     startJoiner();
-    Server liar = new Server("liar").offering(FIRST, ACCOUNTS);
-    liar.chunks.replaceAll((part, right) -> chunk(STOLEN).canonical());
-    assertDropped(liar);
+    Server byzantine = new Server("byzantine").offering(FIRST, ACCOUNTS);
+    byzantine.chunks.replaceAll((part, right) -> chunk(STOLEN).canonical());
+    assertDropped(byzantine);
     new Server("honest").offering(FIRST, ACCOUNTS);
 
     assertFetched(FIRST);
@@ -368,7 +368,7 @@ class InheritanceDownloadsTest {
   @Test
   void aMemberDropsAPeerThatContradictsTheUpgradeCertificate() {
     startMemberWithCertificate();
-    assertDropped(new Server("liar").offering(FROM_RIVAL, STOLEN));
+    assertDropped(new Server("byzantine").offering(FROM_RIVAL, STOLEN));
     new Server(1).offering(FROM_SOURCE, ACCOUNTS);
     new Server(2).offering(FROM_SOURCE, ACCOUNTS);
 
@@ -380,9 +380,9 @@ class InheritanceDownloadsTest {
     startMember();
     Trust trust =
         environment.trust().updateAndSave(known -> known.withOwnHistory(CERTIFICATE.history()));
-    Server liar = new Server(1).offering(FROM_RIVAL, STOLEN);
-    assertDropped(liar);
-    assertThat(liar.goodbye)
+    Server byzantine = new Server(1).offering(FROM_RIVAL, STOLEN);
+    assertDropped(byzantine);
+    assertThat(byzantine.goodbye)
         .isEqualTo(
             trust
                 .checkAgainstPinsAndOwnHistory(RIVAL.fromSource(ALPHA).history())
@@ -406,13 +406,13 @@ class InheritanceDownloadsTest {
     startJoiner();
     BlockStore blocks = foundersLeave();
     FromFirstBlock forged = firstBlock(ALPHA, STOLEN);
-    Server liar = new Server("liar").offering(forged, STOLEN);
+    Server byzantine = new Server("byzantine").offering(forged, STOLEN);
     assertWaits();
     assertThat(missing.orElseThrow()).contains("precedes block 3");
     Server honest = new Server("honest");
     honest.blocks = blocks;
-    assertDropped(liar);
-    assertThat(liar.goodbye)
+    assertDropped(byzantine);
+    assertThat(byzantine.goodbye)
         .isEqualTo(
             AncestorProof.notAncestor(forged.header(), BlockId.of(blocks.header(3).orElseThrow()))
                 .sentence());
@@ -430,8 +430,10 @@ class InheritanceDownloadsTest {
     assertWaits();
     assertThat(servers)
         .allSatisfy(
-            liar ->
-                assertThat(liar.asked).isNotEmpty().allMatch(InheritanceRequest.class::isInstance));
+            byzantine ->
+                assertThat(byzantine.asked)
+                    .isNotEmpty()
+                    .allMatch(InheritanceRequest.class::isInstance));
   }
 
   @Test

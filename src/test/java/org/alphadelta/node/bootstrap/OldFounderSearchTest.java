@@ -97,7 +97,7 @@ class OldFounderSearchTest {
     return Pairs.attestation(Pairs.withFalseDelta(TRUE, variant), Actors.pair(1));
   }
 
-  /** No tick passes, so the liar has cost no time. */
+  /** No tick passes, so the Byzantine node has cost no time. */
   private void finishesWith(Server honest) {
     honest.offers(TRUTH);
     honest.serves();
@@ -109,12 +109,12 @@ class OldFounderSearchTest {
   @Test
   void falseHeadersBesideTheTrueAttestationNeitherHoldUpNorBanAnybody() {
     Server honest = honest();
-    Server liar = new Server("liar", OTHER);
+    Server byzantine = new Server("byzantine", OTHER);
     honest.heard(GenesisMessage.AttestationsRequest.class);
 
-    assertThat(liar.offers(TRUTH)).isOne();
+    assertThat(byzantine.offers(TRUTH)).isOne();
 
-    assertThat(liar.serves()).isZero();
+    assertThat(byzantine.serves()).isZero();
     assertThat(honest.heard(GenesisMessage.AttestationsRequest.class))
         .as("asked for headers at once")
         .hasSize(1);
@@ -161,15 +161,15 @@ class OldFounderSearchTest {
   void aFloodIsBoundedAndLeavesRoomForTheTruth() {
     OfferedAttestations offered = new OfferedAttestations(Pins.of(TRUE));
     for (int peer = 0; peer < 10; peer++) {
-      Server liar = new Server("liar " + peer, OTHER);
-      offered.requestAttestations(liar.connection);
+      Server byzantine = new Server("byzantine " + peer, OTHER);
+      offered.requestAttestations(byzantine.connection);
       int verified = 0;
       for (int i = 0; i < 10; i++) {
         SignedAttestation variant = lie(peer + " " + i);
-        verified += liar.offers(variant);
-        offered.verifyAndTally(liar.connection, variant, TestChains.VERIFIER);
+        verified += byzantine.offers(variant);
+        offered.verifyAndTally(byzantine.connection, variant, TestChains.VERIFIER);
       }
-      offered.onPeerDisconnected(liar.connection);
+      offered.onPeerDisconnected(byzantine.connection);
       assertThat(verified).isEqualTo(OfferedAttestations.PER_GOVERNOR);
     }
     assertThat(offered.tally().validAttestations()).hasSize(OfferedAttestations.PER_GOVERNOR);
@@ -178,9 +178,9 @@ class OldFounderSearchTest {
 
   @Test
   void thePinnedGenesisRulesOutAnother() {
-    Server liar = new Server("liar", OTHER);
-    assertThat(liar.offers(Pairs.attestation(OTHER, 1))).isOne();
-    assertThat(liar.serves()).isZero();
+    Server byzantine = new Server("byzantine", OTHER);
+    assertThat(byzantine.offers(Pairs.attestation(OTHER, 1))).isOne();
+    assertThat(byzantine.serves()).isZero();
     assertThat(search.progress().sentence()).contains("not the trusted genesis");
     finishesWith(honest());
     assertThat(search.attestedPairs()).containsExactly(TRUE.id());
@@ -190,11 +190,11 @@ class OldFounderSearchTest {
   void withGovernorsAloneTwoPairsMakeItWaitForAPin() {
     pin(Pairs.pins(TRUE));
     finishesWith(honest());
-    Server liar = new Server("liar", OTHER);
-    liar.offers(Pairs.attestation(OTHER, 1));
-    search.onPeerDisconnected(liar.connection);
+    Server byzantine = new Server("byzantine", OTHER);
+    byzantine.offers(Pairs.attestation(OTHER, 1));
+    search.onPeerDisconnected(byzantine.connection);
     assertThat(search.verifiedGenesis()).isEmpty();
-    assertThat(liar.serves()).isZero();
+    assertThat(byzantine.serves()).isZero();
     assertThat(search.progress().sentence())
         .contains(TRUE.id().toString(), OTHER.id().toString(), "pin file");
   }
@@ -202,7 +202,7 @@ class OldFounderSearchTest {
   @Test
   void countsThePinnedGenerationWhileItFollowsCertificates() {
     pin(Pairs.pins(TRUE));
-    new Server("liar", OTHER).offers(Pairs.attestation(OTHER, 1));
+    new Server("byzantine", OTHER).offers(Pairs.attestation(OTHER, 1));
     UpgradeCertificate forged =
         Pairs.certificate(OTHER, Pairs.successor(OTHER, 1, 1), 40, List.of(1));
     search.startSearch(new Succession(Pairs.pins(TRUE), List.of(forged)));

@@ -79,17 +79,17 @@ class ProposalFilesIT extends RestartedActorTest {
   protected void live() {
     environment =
         Pairs.observer(home, PAIR).with(gateways).with(new ProposalBudget(4, diskIsFull::get));
-    life = new ActorSystemRun(home);
+    actors = new ActorSystemRun(home);
     stored.clear();
     ActorRef<GenesisStore.Command> started =
-        life.kit.spawn(
+        actors.kit.spawn(
             GenesisStore.create(
                 environment,
-                life.<Peers.Command>probe().getRef(),
-                life.<GenesisStore.Notification>probe().getRef()));
+                actors.<Peers.Command>probe().getRef(),
+                actors.<GenesisStore.Notification>probe().getRef()));
     store = started;
     governor =
-        life.kit.spawn(
+        actors.kit.spawn(
             Behaviors.receiveMessage(
                 report -> {
                   switch (report) {
@@ -100,7 +100,7 @@ class ProposalFilesIT extends RestartedActorTest {
                 }));
     List<PeerConnection> connection = new CopyOnWriteArrayList<>();
     ActorRef<Peer.Command> peer =
-        life.kit.spawn(
+        actors.kit.spawn(
             Behaviors.receiveMessage(
                 command -> {
                   if (command instanceof Peer.Send send) {
@@ -177,7 +177,7 @@ class ProposalFilesIT extends RestartedActorTest {
         .pollInterval(Duration.ofMillis(5))
         .until(
             () -> {
-              life.time.timePasses(Duration.ofMillis(100));
+              actors.time.timePasses(Duration.ofMillis(100));
               return condition.getAsBoolean();
             });
   }
@@ -222,16 +222,16 @@ class ProposalFilesIT extends RestartedActorTest {
   @Test
   void filesFromAGatewayHaveTheSameBudgetAndAreDeletedLikewise() throws IOException {
     OpenProposal large = proposal(hash("large"), 40_000);
-    try (FakeGateway liar = FakeGateway.lying();
+    try (FakeGateway byzantine = FakeGateway.lying();
         FakeGateway honest = FakeGateway.serving(files.values().toArray(Bytes[]::new))) {
       files.clear();
-      gateways = FakeGateway.client(liar, honest);
+      gateways = FakeGateway.client(byzantine, honest);
       restart();
 
       open(large);
 
       awaitObstacle(large, "proposal-over-budget");
-      assertThat(liar.requests()).hasSize(2);
+      assertThat(byzantine.requests()).hasSize(2);
       open();
       until(() -> onDisk().isEmpty());
     }
@@ -321,7 +321,7 @@ class ProposalFilesIT extends RestartedActorTest {
     store.tell(new GenesisStore.Track(List.of(small, large), Set.of(), later, governor));
     awaitStored(small);
     Rejection why = awaitObstacle(large, "proposal-over-budget");
-    TestProbe<GenesisStore.Report> next = life.probe();
+    TestProbe<GenesisStore.Report> next = actors.probe();
 
     store.tell(new GenesisStore.Track(List.of(), Set.of(), PAIR.id(), next.getRef()));
 
@@ -444,7 +444,7 @@ class ProposalFilesIT extends RestartedActorTest {
     OpenProposal sharing = new OpenProposal(hash("sharing"), shared.files(), false);
     open(approved, shared, supplied, withdrawn, sharing);
     List.of(approved, shared, supplied, withdrawn).forEach(this::awaitStored);
-    TestProbe<CommandResult> operator = life.probe();
+    TestProbe<CommandResult> operator = actors.probe();
     supplied
         .files()
         .forEach(

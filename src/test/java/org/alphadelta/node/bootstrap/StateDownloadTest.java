@@ -136,7 +136,8 @@ class StateDownloadTest {
   }
 
   /**
-   * Honest peers serve the named file, so blaming them would let a liar set the node against them.
+   * Honest peers serve the named file, so blaming them would let a Byzantine node set the node
+   * against them.
    */
   @Test
   void anOutlineThatNamesAnotherSectionIsReplacedAndNobodyIsBlamed() {
@@ -144,10 +145,10 @@ class StateDownloadTest {
         outline.parts().reversed().stream().filter(StatePart::isSection).findFirst().orElseThrow();
     List<StatePart> parts = new ArrayList<>(outline.parts());
     parts.set(parts.indexOf(section), Records.with(section, "section", other.section()));
-    Server liar = new Server(new StateOutline(parts));
+    Server byzantine = new Server(new StateOutline(parts));
     StateDownload download = download();
     assertThat(completes(download, 40)).isFalse();
-    assertThat(liar.asked).contains(other.storageHash());
+    assertThat(byzantine.asked).contains(other.storageHash());
 
     new Server(outline);
     assertCompletes(download);

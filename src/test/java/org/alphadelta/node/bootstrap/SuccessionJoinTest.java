@@ -64,13 +64,13 @@ class SuccessionJoinTest extends RestartedActorTest {
   @Override
   protected void live() {
     environment = Pairs.machine(home, pins, validator);
-    life = new ActorSystemRun(home);
-    node = life.probe();
-    alarms = life.probe();
-    ActorRef<Peers.Command> peers = life.<Peers.Command>probe().getRef();
-    store = life.kit.spawn(GenesisStore.create(environment, peers, alarms.getRef()), "store");
+    actors = new ActorSystemRun(home);
+    node = actors.probe();
+    alarms = actors.probe();
+    ActorRef<Peers.Command> peers = actors.<Peers.Command>probe().getRef();
+    store = actors.kit.spawn(GenesisStore.create(environment, peers, alarms.getRef()), "store");
     fetcher =
-        life.kit.spawn(
+        actors.kit.spawn(
             GenesisFetcher.create(
                 new GenesisFetcher.Joiner(
                     environment,
@@ -79,7 +79,8 @@ class SuccessionJoinTest extends RestartedActorTest {
                     GenesisFetcher.Start.GENESIS,
                     0),
                 ActorSystemRun.journaling(),
-                new GenesisFetcher.Links(node.getRef(), peers, UnopposedPolls.before(life, store))),
+                new GenesisFetcher.Links(
+                    node.getRef(), peers, UnopposedPolls.before(actors, store))),
             "genesis");
   }
 
@@ -89,7 +90,7 @@ class SuccessionJoinTest extends RestartedActorTest {
   }
 
   private FakePeer peer(String name) {
-    return new FakePeer(life, name, event -> fetcher.tell(new GenesisFetcher.Event(event)))
+    return new FakePeer(actors, name, event -> fetcher.tell(new GenesisFetcher.Event(event)))
         .connects();
   }
 
@@ -98,7 +99,7 @@ class SuccessionJoinTest extends RestartedActorTest {
     while (peer.hears(CertificatesRequest.class).generation() != pair.id().generation()) {
       // the earlier certificates are already known
     }
-    TestProbe<Optional<ServedGenesis>> handled = life.probe();
+    TestProbe<Optional<ServedGenesis>> handled = actors.probe();
     store.tell(new GenesisStore.Certified(Arrays.asList(successors)));
     store.tell(new GenesisStore.Served(pair.id(), handled.getRef()));
     handled.receiveMessage();
@@ -239,13 +240,13 @@ class SuccessionJoinTest extends RestartedActorTest {
     new ChainPointer(environment.disk(), environment.home()).pointAt(FIRST.id());
     Files.createDirectories(environment.home().signing());
     Path folder = Files.createFile(environment.home().certificates());
-    TestProbe<GenesisStore.CertificatesHeld> follower = life.probe();
+    TestProbe<GenesisStore.CertificatesHeld> follower = actors.probe();
 
     store.tell(new GenesisStore.Certified(List.of(ONE)));
     store.tell(new GenesisStore.FollowCertificates(follower.getRef()));
     assertThat(follower.receiveMessage().certificates()).isEmpty();
     Files.delete(folder);
-    life.time.timePasses(Duration.ofSeconds(1));
+    actors.time.timePasses(Duration.ofSeconds(1));
 
     assertThat(next(GenesisFetcher.NeedsPeers.class).why()).contains("certificates lead to");
     assertThat(kept()).containsExactly(ONE);
@@ -259,7 +260,7 @@ class SuccessionJoinTest extends RestartedActorTest {
 
     store.tell(new GenesisStore.Certified(List.of(ONE)));
 
-    life.probe().expectTerminated(store, ActorSystemRun.PATIENCE);
+    actors.probe().expectTerminated(store, ActorSystemRun.PATIENCE);
   }
 
   @Test

@@ -11,8 +11,8 @@ final class UnopposedPolls {
 
   /** Returns an actor that passes all other commands on to {@code store}. */
   static ActorRef<GenesisStore.Command> before(
-      ActorSystemRun life, ActorRef<GenesisStore.Command> store) {
-    return life.kit.spawn(
+      ActorSystemRun actors, ActorRef<GenesisStore.Command> store) {
+    return actors.kit.spawn(
         Behaviors.receiveMessage(
             command -> {
               switch (command) {

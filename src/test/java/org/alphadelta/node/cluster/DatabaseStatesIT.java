@@ -234,7 +234,7 @@ class DatabaseStatesIT extends OnPostgres {
 
     sql(SEAT + "doubt = ''");
     FileSignState signer = machine.signs(machine.take());
-    signer.update(record -> record.withTerminalMark(5));
+    signer.update(record -> record.withLastSignableHeight(5));
     assertThat(signing().secondsAgo()).as("another change of the file").isEmpty();
 
     sign(signer, 2);

@@ -84,10 +84,10 @@ class RestoredDatabaseIT extends OnPostgres {
   }
 
   @Test
-  void aLostTerminalMarkReturnsToTheDatabase() throws Exception {
+  void aLostLastSignableHeightReturnsToTheDatabase() throws Exception {
     sign(one.firstSigns(one.take()), 2);
     server().saveBaseBackup();
-    one.signs(one.take()).update(state -> state.withTerminalMark(1));
+    one.signs(one.take()).update(state -> state.withLastSignableHeight(1));
     server().restore();
 
     one.shares(one.take());

@@ -293,7 +293,7 @@ class SeatIT extends OnPostgres {
     log.startHeight(5);
     log.sync();
     FileSignState signer = one.firstSigns(one.take());
-    signer.update(record -> record.withTerminalMark(5));
+    signer.update(record -> record.withLastSignableHeight(5));
     assertThat(two.shares(two.take()).hasBlocksToTakeOver(Map.of())).isTrue();
     assertThat(two.home().chains()).doesNotExist();
   }
@@ -313,14 +313,14 @@ class SeatIT extends OnPostgres {
     new ChainPointer(new FileDisk(), two.home()).pointAt(next);
     assertThat(two.beside(two.take()).trySyncFromDatabase()).isFalse();
 
-    one.signs(one.take()).update(record -> record.withTerminalMark(5));
+    one.signs(one.take()).update(record -> record.withLastSignableHeight(5));
     SharedHome later = two.beside(two.take());
     assertThat(later.trySyncFromDatabase()).isTrue();
     assertThat(later.hasBlocksToTakeOver(Map.of())).isTrue();
   }
 
   @Test
-  void noMachineWaitsForTheBlocksOfABarredChain() throws Exception {
+  void noMachineWaitsForBlocksWhereSigningIsDisabled() throws Exception {
     FileConsensusLog log = one.log(one.shares(one.take()));
     log.startHeight(5);
     log.sync();

@@ -50,7 +50,7 @@ class SeatUpgradeIT extends OnSimulatedCluster {
   }
 
   @Test
-  void aForgottenUpgradeIsRepeatedOnRestingChainsAndWithoutThem() throws IOException {
+  void aForgottenUpgradeIsRepeatedOnIdleChainsAndWithoutThem() throws IOException {
     start(1);
     database.saveDump();
     approve("testnet");

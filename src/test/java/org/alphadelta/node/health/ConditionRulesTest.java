@@ -34,7 +34,7 @@ import org.alphadelta.node.chain.monitor.Liveness;
 import org.alphadelta.node.chain.pair.RaisedWatermarks;
 import org.alphadelta.node.runtime.Pairs;
 import org.alphadelta.protocol.consensus.message.Position;
-import org.alphadelta.protocol.consensus.signing.Bar;
+import org.alphadelta.protocol.consensus.signing.DisabledReason;
 import org.alphadelta.protocol.consensus.signing.SignRecord;
 import org.alphadelta.protocol.governance.Actors;
 import org.alphadelta.protocol.governance.ChangeStatus;
@@ -204,18 +204,18 @@ class ConditionRulesTest {
   }
 
   @Test
-  void aBarredChainIsAStateWithAReasonAndNoHeight() {
+  void disabledSigningIsAStateWithAReasonAndNoHeight() {
     ChainId alpha = Pairs.testnet(4).id().chain(ChainKind.ALPHA);
     SignRecord fresh = SignRecord.initial(alpha, new ValidatorId(Actors.v(1)));
-    for (Bar bar : Bar.values()) {
+    for (DisabledReason disabled : DisabledReason.values()) {
       SignRecord state =
-          bar == Bar.STOPPED
-              ? fresh.withTerminalMark(0)
-              : fresh.withRaisedWatermark(Position.BARRED);
+          disabled == DisabledReason.STOPPED
+              ? fresh.withLastSignableHeight(0)
+              : fresh.withRaisedWatermark(Position.SIGNING_DISABLED);
       var watermarks = new RaisedWatermarks(List.of(state), Optional.empty());
-      assertThat(watermarks.findSigningBar(alpha)).contains(bar);
+      assertThat(watermarks.findDisabledReason(alpha)).contains(disabled);
       assertThat(watermarks.lastHeightWithheldFromVoting(alpha)).isZero();
-      assertThat(codes(SampleFacts.barred(SampleFacts.HEALTHY, bar)))
+      assertThat(codes(SampleFacts.withSigningDisabled(SampleFacts.HEALTHY, disabled)))
           .containsExactly(ConditionCode.CHAIN_BARRED);
     }
   }

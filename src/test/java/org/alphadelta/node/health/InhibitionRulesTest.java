@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.node.runtime.Hang;
-import org.alphadelta.protocol.consensus.signing.Bar;
+import org.alphadelta.protocol.consensus.signing.DisabledReason;
 import org.alphadelta.protocol.governance.Actors;
 import org.junit.jupiter.api.Test;
 
@@ -22,11 +22,11 @@ class InhibitionRulesTest {
   }
 
   @Test
-  void barredChainsExplainTheirStallOnlyIfTheNetworkHasLeftThem() {
+  void disabledSigningExplainsAStallOnlyIfTheNetworkHasLeftTheChains() {
     HealthSnapshot stalled = SampleFacts.causing(ConditionCode.CHAIN_STALLED);
-    assertThat(shown(SampleFacts.barred(stalled, Bar.RECOVERED_LATER)))
+    assertThat(shown(SampleFacts.withSigningDisabled(stalled, DisabledReason.RECOVERED_LATER)))
         .containsExactlyInAnyOrder("chain-barred", "chain-stalled from chain-barred");
-    assertThat(shown(SampleFacts.barred(stalled, Bar.STOPPED)))
+    assertThat(shown(SampleFacts.withSigningDisabled(stalled, DisabledReason.STOPPED)))
         .containsExactlyInAnyOrder("chain-barred", "chain-stalled");
   }
 

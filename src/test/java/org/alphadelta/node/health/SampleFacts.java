@@ -23,7 +23,7 @@ import org.alphadelta.node.chain.monitor.MemberHeights;
 import org.alphadelta.node.health.HealthSnapshot.Usage;
 import org.alphadelta.node.runtime.Hang;
 import org.alphadelta.node.runtime.Pairs;
-import org.alphadelta.protocol.consensus.signing.Bar;
+import org.alphadelta.protocol.consensus.signing.DisabledReason;
 import org.alphadelta.protocol.genesis.Dispute;
 import org.alphadelta.protocol.genesis.Pins;
 import org.alphadelta.protocol.governance.Actors;
@@ -226,7 +226,7 @@ public final class SampleFacts {
               "signing",
               Optional.of(
                   new HealthSnapshot.Signing(80, 0, 0, Optional.empty(), Optional.empty())));
-      case CHAIN_BARRED -> barred(HEALTHY, Bar.STOPPED);
+      case CHAIN_BARRED -> withSigningDisabled(HEALTHY, DisabledReason.STOPPED);
       case BLOCKS_PRUNED ->
           with(
               HEALTHY,
@@ -396,8 +396,8 @@ public final class SampleFacts {
     return with(with(HEALTHY, "chains", List.of()), "search", Optional.of(search));
   }
 
-  static HealthSnapshot barred(HealthSnapshot facts, Bar bar) {
-    var own = new HealthSnapshot.Signing(0, 0, 0, Optional.empty(), Optional.of(bar));
+  static HealthSnapshot withSigningDisabled(HealthSnapshot facts, DisabledReason disabled) {
+    var own = new HealthSnapshot.Signing(0, 0, 0, Optional.empty(), Optional.of(disabled));
     return with(
         facts, "chains", List.of(with(facts.chains().getFirst(), "signing", Optional.of(own))));
   }

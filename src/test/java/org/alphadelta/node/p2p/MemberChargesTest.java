@@ -188,17 +188,17 @@ class MemberChargesTest {
     new Link()
         .asked(new PeerMessage.BlocksRequest(ChainKind.ALPHA, 1, 1))
         .sends(Arrays.copyOf(Frames.encode(blocks).toArray(), 100));
-    PeerMemory.Lease ofLiar =
+    PeerMemory.Lease ofByzantineNode =
         memory
             .registerHolder(CostOwner.validator(Actors.v(2)), PeerMemory.Kind.CONNECTION, () -> {})
             .requestFrameLease(8 << 20, 64 << 20, () -> false, () -> {});
-    assertThat(ofLiar.isHeld()).isFalse();
+    assertThat(ofByzantineNode.isHeld()).isFalse();
 
     memoryNanos += Duration.ofSeconds(3).toNanos();
     memory.tick();
     memory.tick();
 
-    assertThat(ofLiar.isHeld()).isTrue();
+    assertThat(ofByzantineNode.isHeld()).isTrue();
     assertThat(memory.exhaustedValidators()).isEmpty();
   }
 

@@ -94,7 +94,7 @@ class PeerInterceptorTest {
     assertThat(member.read(PeerMessage.ChainStatus.class)).isEqualTo(status(4));
     sender.expectMessage(ListeningNode.PATIENCE, "written");
 
-    member.send(new PeerMessage.Goodbye(GoodbyeReason.MISBEHAVED, "liar"));
+    member.send(new PeerMessage.Goodbye(GoodbyeReason.MISBEHAVED, "byzantine"));
     assertThat(next(closed)).isEqualTo(new Departure(Optional.of(GoodbyeReason.MISBEHAVED), true));
   }
 

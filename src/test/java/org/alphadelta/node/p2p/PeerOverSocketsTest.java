@@ -213,15 +213,16 @@ class PeerOverSocketsTest {
 
   @Test
   void aForgedAddressEndsTheConnectionAndAValidOneIsPassedOn() throws IOException {
-    Dialer liar = node.outsider(HERE);
+    Dialer byzantine = node.outsider(HERE);
     Dialer honest = node.outsider(HERE);
     Dialer listener = node.outsider(HERE);
     await().atMost(ListeningNode.PATIENCE).until(() -> node.connections().size() == 3);
     SignedEndpoint one = endpoint(1);
     SignedEndpoint two = endpoint(2);
-    liar.send(
+    byzantine.send(
         new GenesisMessage.Endpoints(List.of(new SignedEndpoint(one.endpoint(), two.signature()))));
-    assertThat(liar.read(PeerMessage.Goodbye.class).reason()).isEqualTo(GoodbyeReason.MISBEHAVED);
+    assertThat(byzantine.read(PeerMessage.Goodbye.class).reason())
+        .isEqualTo(GoodbyeReason.MISBEHAVED);
     SignedEndpoint ofNoMember = endpoint(9);
     honest.send(new GenesisMessage.Endpoints(List.of(ofNoMember, two)));
     assertThat(listener.read(GenesisMessage.Endpoints.class).endpoints()).containsExactly(two);

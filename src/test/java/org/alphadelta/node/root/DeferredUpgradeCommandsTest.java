@@ -30,7 +30,7 @@ class DeferredUpgradeCommandsTest {
 
   /** Otherwise a validator could sign for two networks at once. */
   @Test
-  void defersNewPairsAndHandoverUntilTheTerminalMarkIsDurable() {
+  void defersNewPairsAndHandoverUntilTheLastSignableHeightIsDurable() {
     List<UpgradeProtocol.Notification> orders =
         List.of(
             new UpgradeProtocol.StartAlpha(PAIR, Optional.empty()),
@@ -40,7 +40,7 @@ class DeferredUpgradeCommandsTest {
     early.markLeaving(PAIR.id());
     assertThat(orders).allMatch(order -> early.mustDefer(order, true));
     assertThat(early.mustDefer(new UpgradeProtocol.RetireSource(PAIR.id(), 9), true)).isFalse();
-    early.onTerminalMarkStored(PAIR.id());
+    early.onLastSignableHeightStored(PAIR.id());
     assertThat(orders).noneMatch(order -> early.mustDefer(order, true));
   }
 

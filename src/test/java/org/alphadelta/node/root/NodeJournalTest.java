@@ -112,30 +112,30 @@ class NodeJournalTest {
   }
 
   private List<?> run(List<NodeEvent> conditions) {
-    try (ActorSystemRun life = new ActorSystemRun(home)) {
-      TestProbe<Done> ended = life.probe();
+    try (ActorSystemRun actors = new ActorSystemRun(home)) {
+      TestProbe<Done> ended = actors.probe();
       NodeSetup setup = setup();
       ActorRef<NodeJournal.Command> journal =
-          life.kit.spawn(NodeJournal.create(setup, setup.firstTerm()));
+          actors.kit.spawn(NodeJournal.create(setup, setup.firstTerm()));
       journal.tell(new NodeJournal.Happened(Observed.allAt(conditions, 5)));
       journal.tell(new NodeJournal.Ending(STOP, ended.getRef()));
       ended.receiveMessage();
-      return life.journal(Streams.NODE);
+      return actors.journal(Streams.NODE);
     }
   }
 
   private void endsInOrder(int endings) {
-    try (ActorSystemRun life = new ActorSystemRun(home)) {
-      TestProbe<Done> ended = life.probe();
+    try (ActorSystemRun actors = new ActorSystemRun(home)) {
+      TestProbe<Done> ended = actors.probe();
       NodeSetup setup = setup();
       ActorRef<NodeJournal.Command> journal =
-          life.kit.spawn(NodeJournal.create(setup, setup.firstTerm()));
+          actors.kit.spawn(NodeJournal.create(setup, setup.firstTerm()));
       for (int i = 0; i < endings; i++) {
         journal.tell(new NodeJournal.Ending(STOP, ended.getRef()));
         ended.receiveMessage();
       }
 
-      assertThat(life.journal(Streams.NODE))
+      assertThat(actors.journal(Streams.NODE))
           .satisfiesExactly(
               event -> assertThat(event).isInstanceOf(NodeEvent.JournalBegan.class),
               event -> assertThat(event).isInstanceOf(NodeEvent.NodeStarted.class),

@@ -67,9 +67,9 @@ class StateMigratorTest extends ActorSystemTest {
 
   @BeforeEach
   void live() {
-    life = new ActorSystemRun(home);
-    node = life.probe();
-    fetcher = life.probe();
+    actors = new ActorSystemRun(home);
+    node = actors.probe();
+    fetcher = actors.probe();
   }
 
   @AfterEach
@@ -94,7 +94,7 @@ class StateMigratorTest extends ActorSystemTest {
             Records.with(
                 Pairs.settings(Actors.v(1)), "retention", Retention.of(10, keptBlocks, 0)));
     migrator =
-        life.kit.spawn(
+        actors.kit.spawn(
             StateMigrator.create(
                 new StateMigrator.Task(TARGET, true, environment),
                 new StateMigrator.Links(node.getRef(), fetcher.getRef())));
@@ -135,7 +135,7 @@ class StateMigratorTest extends ActorSystemTest {
 
   private void tick(int ticks) {
     for (int i = 0; i < ticks; i++) {
-      life.time.timePasses(StateMigrator.TICK);
+      actors.time.timePasses(StateMigrator.TICK);
     }
   }
 

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The base class for tests with a home and an actor system, which it shuts down afterwards. */
 public abstract class ActorSystemTest {
   @TempDir protected Path home;
-  protected ActorSystemRun life;
+  protected ActorSystemRun actors;
   private Optional<LevelBlockStore> opened = Optional.empty();
 
   /** Opens a block store that is closed after the actors have stopped. */
@@ -20,7 +20,7 @@ public abstract class ActorSystemTest {
 
   @AfterEach
   final void end() {
-    life.close();
+    actors.close();
     opened.ifPresent(LevelBlockStore::close);
   }
 }

@@ -39,20 +39,20 @@ public final class FakePeer {
   private final Consumer<PeerConnection.Event> to;
   private int handled;
 
-  public FakePeer(ActorSystemRun life, String name, Consumer<PeerConnection.Event> to) {
-    this(life, name, PeerClass.UNTRUSTED, to);
+  public FakePeer(ActorSystemRun actors, String name, Consumer<PeerConnection.Event> to) {
+    this(actors, name, PeerClass.UNTRUSTED, to);
   }
 
   public FakePeer(
-      ActorSystemRun life, String name, PeerClass peerClass, Consumer<PeerConnection.Event> to) {
-    this(life, peer -> connection(peer, name, peerClass), to);
+      ActorSystemRun actors, String name, PeerClass peerClass, Consumer<PeerConnection.Event> to) {
+    this(actors, peer -> connection(peer, name, peerClass), to);
   }
 
   public FakePeer(
-      ActorSystemRun life,
+      ActorSystemRun actors,
       Function<ActorRef<Peer.Command>, PeerConnection> connect,
       Consumer<PeerConnection.Event> to) {
-    this.heard = life.probe();
+    this.heard = actors.probe();
     this.to = to;
     this.connection = connect.apply(heard.getRef());
     connection.standing().setCpuChargeCallback(chargedNanos::addAndGet);

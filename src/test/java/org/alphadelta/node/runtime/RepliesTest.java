@@ -17,7 +17,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 class RepliesTest extends ActorSystemTest {
   @Test
   void neitherAReplyNorAVerificationWaitsForBusyPools() {
-    life = new ActorSystemRun(home);
+    actors = new ActorSystemRun(home);
     CountDownLatch end = new CountDownLatch(1);
     Runnable busy = () -> Uninterruptibles.awaitUninterruptibly(end);
     for (int i = 0; i < Runtime.getRuntime().availableProcessors(); i++) {
@@ -25,11 +25,11 @@ class RepliesTest extends ActorSystemTest {
       SpareCores.execute(busy);
     }
     try {
-      TestProbe<ActorRef<List<Integer>>> actor = life.probe();
+      TestProbe<ActorRef<List<Integer>>> actor = actors.probe();
       CompletionStage<List<Integer>> reply =
           Replies.ask(
-              actor.getRef(), replyTo -> replyTo, ActorSystemRun.PATIENCE, life.kit.scheduler());
-      TestProbe<Boolean> results = life.probe();
+              actor.getRef(), replyTo -> replyTo, ActorSystemRun.PATIENCE, actors.kit.scheduler());
+      TestProbe<Boolean> results = actors.probe();
       var unused =
           reply.thenAccept(
               items ->

@@ -7,7 +7,7 @@ public abstract class RestartedActorTest extends ActorSystemTest {
   protected abstract void live();
 
   protected final void restart() {
-    life.close();
+    actors.close();
     live();
   }
 }

@@ -48,12 +48,12 @@ class CertificateAssemblerTest extends ActorSystemTest {
 
   @BeforeEach
   void live() {
-    life = new ActorSystemRun(home);
-    store = life.probe();
-    chains = life.probe();
-    upgrade = life.probe();
+    actors = new ActorSystemRun(home);
+    store = actors.probe();
+    chains = actors.probe();
+    upgrade = actors.probe();
     assembler =
-        life.kit.spawn(
+        actors.kit.spawn(
             CertificateAssembler.create(
                 store.getRef(),
                 Optional.of(upgrade.getRef()),
@@ -96,15 +96,15 @@ class CertificateAssemblerTest extends ActorSystemTest {
     opened();
     assembler.tell(approval());
     assembles(Optional.empty());
-    life.time.timePasses(AGAIN);
+    actors.time.timePasses(AGAIN);
     assembles(Optional.of(CERTIFICATE));
     store.expectMessage(new GenesisStore.Certified(List.of(CERTIFICATE)));
-    life.time.timePasses(AGAIN);
+    actors.time.timePasses(AGAIN);
     assembles(Optional.of(CERTIFICATE));
     store.expectMessage(new GenesisStore.Certified(List.of(CERTIFICATE)));
     held.tell(new GenesisStore.CertificatesHeld(List.of(CERTIFICATE)));
     upgrade.expectMessage(new UpgradeProtocol.Activate(SOURCE.id(), CERTIFICATE));
-    life.time.timePasses(AGAIN);
+    actors.time.timePasses(AGAIN);
     store.expectNoMessage(ActorSystemRun.SILENCE);
   }
 
@@ -115,14 +115,14 @@ class CertificateAssemblerTest extends ActorSystemTest {
     assembler.tell(approval());
     for (int i = 0; i < CertificateAssembler.ATTEMPTS; i++) {
       store.expectMessageClass(GenesisStore.Served.class);
-      life.time.timePasses(AGAIN);
+      actors.time.timePasses(AGAIN);
     }
     store.expectMessage(new GenesisStore.FindSuccessor(SOURCE.id()));
   }
 
   @Test
   void doesNotBeginToFollowAfterTheDeadline() {
-    TestProbe<CommandResult> operator = life.probe();
+    TestProbe<CommandResult> operator = actors.probe();
     RequestDeadline passed = RequestDeadline.after(Duration.ZERO);
     assembler.tell(new CertificateAssembler.Follow(CERTIFICATE, passed, operator.getRef()));
     operator.expectMessage(CommandResult.TOO_LATE);
@@ -130,7 +130,7 @@ class CertificateAssemblerTest extends ActorSystemTest {
 
   @Test
   void followsOnlyACertificateThatTheStoreHolds() {
-    TestProbe<CommandResult> operator = life.probe();
+    TestProbe<CommandResult> operator = actors.probe();
     var follow =
         new CertificateAssembler.Follow(CERTIFICATE, RequestDeadline.NEVER, operator.getRef());
     opened();

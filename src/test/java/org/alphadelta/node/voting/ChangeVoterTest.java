@@ -50,11 +50,11 @@ class ChangeVoterTest extends RestartedActorTest {
   @BeforeEach
   @Override
   protected void live() {
-    life = new ActorSystemRun(home);
-    pair = life.probe();
-    operator = life.probe();
+    actors = new ActorSystemRun(home);
+    pair = actors.probe();
+    operator = actors.probe();
     NodeEnvironment environment = Pairs.machine(home, Pairs.pins(PAIR), Optional.of(self));
-    changeVoter = life.kit.spawn(ChangeVoter.create(environment, ActorSystemRun.journaling()));
+    changeVoter = actors.kit.spawn(ChangeVoter.create(environment, ActorSystemRun.journaling()));
   }
 
   @Test
@@ -370,7 +370,7 @@ class ChangeVoterTest extends RestartedActorTest {
   }
 
   private List<String> kinds() {
-    return life.journal(Streams.VALIDATORS).stream()
+    return actors.journal(Streams.VALIDATORS).stream()
         .map(event -> event.getClass().getSimpleName())
         .toList();
   }

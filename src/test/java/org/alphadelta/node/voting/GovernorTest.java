@@ -80,10 +80,10 @@ class GovernorTest extends RestartedActorTest {
 
   @Override
   protected void live() {
-    life = new ActorSystemRun(home);
-    told = life.probe();
+    actors = new ActorSystemRun(home);
+    told = actors.probe();
     governor =
-        life.kit.spawn(
+        actors.kit.spawn(
             Governor.create(
                 environment,
                 ActorSystemRun.journaling(),
@@ -97,7 +97,7 @@ class GovernorTest extends RestartedActorTest {
     assertThat(next()).isEqualTo(new Governor.Recovered());
     attestedBy(3);
     Map<Cid, Long> pinned = new TreeMap<>();
-    for (Object event : life.journal(Streams.GOVERNOR)) {
+    for (Object event : actors.journal(Streams.GOVERNOR)) {
       if (event instanceof GovernorEvent.ParametersPinned file) {
         pinned.put(file.cid(), file.size());
       }
@@ -276,12 +276,12 @@ class GovernorTest extends RestartedActorTest {
     cast(proposal, Ballot.YES);
     observeASecondProposal();
     tracked(); // so the Yes has been received and is waiting
-    life.time.timePasses(Governor.YES_TIMEOUT);
+    actors.time.timePasses(Governor.YES_TIMEOUT);
     assertThat(((CommandResult.Refused) order()).code()).isEqualTo("parameters-not-pinned");
     store(TARGET);
     cast(proposal, Ballot.YES);
     assertThat(order()).isEqualTo(vote(proposal, Optional.of(operator())));
-    assertThat(life.journal(Streams.GOVERNOR))
+    assertThat(actors.journal(Streams.GOVERNOR))
         .hasAtLeastOneElementOfType(GovernorEvent.ProposalRecorded.class)
         .contains(
             new GovernorEvent.GenesisRebuilt(
@@ -363,7 +363,8 @@ class GovernorTest extends RestartedActorTest {
     governor.tell(
         new Governor.Cast(proposal, Ballot.NO, RequestDeadline.after(Duration.ZERO), operator()));
     assertThat(next()).isEqualTo(CommandResult.TOO_LATE);
-    assertThat(life.journal(Streams.GOVERNOR)).noneMatch(GovernorEvent.VoteCast.class::isInstance);
+    assertThat(actors.journal(Streams.GOVERNOR))
+        .noneMatch(GovernorEvent.VoteCast.class::isInstance);
   }
 
   @Test
@@ -442,7 +443,7 @@ class GovernorTest extends RestartedActorTest {
     observe();
     tracked().replyTo().tell(new GenesisStore.Stored(FILES.getFirst(), 100));
     orders();
-    assertThat(life.journal(Streams.GOVERNOR))
+    assertThat(actors.journal(Streams.GOVERNOR))
         .contains(new GovernorEvent.ParametersPinned(SOURCE.alpha().hash(), FILES.getFirst(), 100));
   }
 
@@ -499,7 +500,7 @@ class GovernorTest extends RestartedActorTest {
             ((Submission) ActorSystemRun.awaitMessage(told, Submission.class::isInstance))
                 .payload())
         .isEqualTo(new Payload.CastVote(proposal, Ballot.NO));
-    assertThat(life.journal(Streams.GOVERNOR))
+    assertThat(actors.journal(Streams.GOVERNOR))
         .contains(new GovernorEvent.YesDismissed(SOURCE.alpha().hash(), proposal));
   }
 
@@ -530,7 +531,7 @@ class GovernorTest extends RestartedActorTest {
   @Test
   void aJournaledYesIsAnsweredThoughTheSignerIsSilent() {
     decideYes();
-    life.time.timePasses(OperatorAnswers.STANDING_TIMEOUT);
+    actors.time.timePasses(OperatorAnswers.STANDING_TIMEOUT);
     assertThat(answer()).isInstanceOf(CommandResult.Recorded.class);
   }
 
@@ -565,14 +566,14 @@ class GovernorTest extends RestartedActorTest {
         .orElseThrow()
         .tell(new CommandResult.Refused(Rejection.of("same-ballot", "It is pending.")));
     assertThat(answer()).isInstanceOf(CommandResult.Recorded.class);
-    assertThat(life.journal(Streams.GOVERNOR)).last().isInstanceOf(GovernorEvent.VoteCast.class);
+    assertThat(actors.journal(Streams.GOVERNOR)).last().isInstanceOf(GovernorEvent.VoteCast.class);
 
     cast(proposal, Ballot.NO);
     order();
     CommandResult refusal = new CommandResult.Refused(Rejection.of("mempool-full", "Not now."));
     mempoolReply.orElseThrow().tell(refusal);
     assertThat(answer()).isEqualTo(refusal);
-    assertThat(life.journal(Streams.GOVERNOR))
+    assertThat(actors.journal(Streams.GOVERNOR))
         .last()
         .isInstanceOf(GovernorEvent.VoteAbandoned.class);
   }
@@ -607,7 +608,8 @@ class GovernorTest extends RestartedActorTest {
     observe();
     store(TARGET);
     assertThat(refusal(proposal, Ballot.YES).code()).isEqualTo("genesis-differs");
-    assertThat(life.journal(Streams.GOVERNOR)).noneMatch(GovernorEvent.VoteCast.class::isInstance);
+    assertThat(actors.journal(Streams.GOVERNOR))
+        .noneMatch(GovernorEvent.VoteCast.class::isInstance);
   }
 
   private static GenesisHeader withOtherState(GenesisHeader header, Optional<BlockId> anchor) {
@@ -647,7 +649,7 @@ class GovernorTest extends RestartedActorTest {
     observe();
     assertThat(order()).isInstanceOf(UpgradeProtocol.Prepare.class);
     assertThat(orders()).noneMatch(Submission.class::isInstance);
-    assertThat(life.journal(Streams.GOVERNOR))
+    assertThat(actors.journal(Streams.GOVERNOR))
         .filteredOn(GovernorEvent.ReadinessAttested.class::isInstance)
         .hasSize(1);
   }
@@ -656,13 +658,13 @@ class GovernorTest extends RestartedActorTest {
   void theSameChainSeenAgainIsNotJournaledAgain() {
     prepare();
     orders();
-    List<Object> before = life.journal(Streams.GOVERNOR);
+    List<Object> before = actors.journal(Streams.GOVERNOR);
     observe();
     restart();
     observe();
     store(TARGET);
     orders();
-    assertThat(life.journal(Streams.GOVERNOR)).isEqualTo(before);
+    assertThat(actors.journal(Streams.GOVERNOR)).isEqualTo(before);
   }
 
   @Test
@@ -678,7 +680,7 @@ class GovernorTest extends RestartedActorTest {
 
   @Test
   void aNodeWithoutAValidatorKeyRefusesToVoteAndSaysSo() {
-    life.close();
+    actors.close();
     environment = Pairs.observer(home, SOURCE);
     live();
     prepare();
@@ -699,7 +701,7 @@ class GovernorTest extends RestartedActorTest {
     observe();
     orders();
 
-    List<Object> events = life.journal(Streams.GOVERNOR);
+    List<Object> events = actors.journal(Streams.GOVERNOR);
     assertThat(events).filteredOn(GovernorEvent.VoteRecorded.class::isInstance).hasSize(3);
     assertThat(
             events.stream()

@@ -39,11 +39,11 @@ class RatifierTest extends RestartedActorTest {
   @BeforeEach
   @Override
   protected void live() {
-    life = new ActorSystemRun(home);
-    node = life.probe();
-    assembler = life.probe();
+    actors = new ActorSystemRun(home);
+    node = actors.probe();
+    assembler = actors.probe();
     ratifier =
-        life.kit.spawn(
+        actors.kit.spawn(
             Ratifier.create(node.getRef(), ActorSystemRun.journaling(), assembler.getRef()),
             "ratifier");
     node.expectMessage(new Ratifier.Recovered());
@@ -58,7 +58,7 @@ class RatifierTest extends RestartedActorTest {
   }
 
   private List<Object> decisions() {
-    return life.journal(Streams.RATIFIER);
+    return actors.journal(Streams.RATIFIER);
   }
 
   private Hash propose() {

@@ -62,7 +62,7 @@ class RemoteRecordsTest {
             }
           };
       NodeHttpClient client = NodeHttpClient.at(URI.create(node.url()));
-      var source = new JournalSource("liar", Optional.empty(), () -> Journal.ofNode(client));
+      var source = new JournalSource("byzantine", Optional.empty(), () -> Journal.ofNode(client));
       List<String> notes = new ArrayList<>();
       var journal =
           new FollowedJournal(source, Histories.CODECS, /* isAlone= */ false, notes::add, slow);
@@ -72,7 +72,7 @@ class RemoteRecordsTest {
               journal.tryRead(
                   () -> journal.journal().orElseThrow().source().readLastSequence("governor")))
           .isEmpty();
-      assertThat(notes).singleElement().asString().contains("liar: ", "within 60 s");
+      assertThat(notes).singleElement().asString().contains("byzantine: ", "within 60 s");
       client.shutdown();
     }
   }
@@ -81,12 +81,12 @@ class RemoteRecordsTest {
   void eventsFromTheFutureDisplaceNoOthers(@TempDir Path directory) throws IOException {
     Path honest =
         Files.writeString(directory.resolve("honest"), RecordJson.toExportJson(vote(5)) + "\n");
-    Path liar =
+    Path byzantine =
         Files.writeString(
-            directory.resolve("liar"), RecordJson.toExportJson(vote(1L << 45)) + "\n");
+            directory.resolve("byzantine"), RecordJson.toExportJson(vote(1L << 45)) + "\n");
     Typed cli = new Typed();
 
-    assertThat(show(cli, "--file=" + honest, "--file=" + liar, "-n1")).isZero();
+    assertThat(show(cli, "--file=" + honest, "--file=" + byzantine, "-n1")).isZero();
     assertThat(cli.out()).contains("honest");
     assertThat(cli.err()).contains("clock of liar");
   }

@@ -47,12 +47,12 @@ class CertifiedHeightsTest {
     StringWriter notes = new StringWriter();
     PrintWriter out = new PrintWriter(notes, true);
     Shell shell = new Shell(out, out, Map.of(), Optional.empty(), new SecureRandom());
-    try (StubServer liar = new StubServer();
+    try (StubServer byzantine = new StubServer();
         StubServer honest = new StubServer()) {
       var heights =
           new CertifiedHeights(
               List.of(
-                  Node.at(99, same -> same).serve(liar),
+                  Node.at(99, same -> same).serve(byzantine),
                   Node.at(25, ProofCase::real).serve(honest)),
               RemoteGenesis.Root.read(pins),
               PAIR.committee().keys().subList(0, 1),
@@ -62,7 +62,7 @@ class CertifiedHeightsTest {
       assertThat(heights.pollTipsUntilConclusive(Duration.ZERO))
           .map(ChainTip::height)
           .containsExactly(25L, 25L);
-      assertThat(notes.toString()).contains(liar.url(), Trust.REPLACED);
+      assertThat(notes.toString()).contains(byzantine.url(), Trust.REPLACED);
     }
   }
 
@@ -71,7 +71,7 @@ class CertifiedHeightsTest {
     "a new block precedes every upgrade, 15000, false, true, true",
     "a block from the future may be old, 3600000, false, false, false",
     "a proposer may have dated its block ahead, 9000, false, false, false",
-    "the stayers' new blocks say nothing about the new chains, 15000, true, true, false"
+    "the remaining validators' new blocks say nothing about the new chains, 15000, true, true, false"
   })
   void onlyANewBlockBelowTheSplitOpensLaterChains(
       String promise,
@@ -122,17 +122,17 @@ class CertifiedHeightsTest {
 
   private static Head head(SignedHistory founded, long height, long timeMillis, boolean splits) {
     SignedHistory five = founded.to(1, 2, 3, 4, 5);
-    SignedHistory stayers = five.to(1, 2, 3, 4);
-    SignedHistory signers = splits ? stayers : five;
+    SignedHistory remaining = five.to(1, 2, 3, 4);
+    SignedHistory signers = splits ? remaining : five;
     Header header = with(signers.block(height).block().header(), "timeMillis", timeMillis);
     Header activation =
-        with(stayers.changes().getLast().header(), "upgrade", Optional.of(PAIR.id().alpha()));
+        with(remaining.changes().getLast().header(), "upgrade", Optional.of(PAIR.id().alpha()));
     return new Head(
         certified(with(header, "proposer", PAIR.committee().keys().getLast()), signers),
         five.changes(),
         SplitProof.of(
                 certified(activation, five),
-                stayers.committee(),
+                remaining.committee(),
                 ProofCase.state(header.chain().kind()))
             .filter(any -> splits));
   }

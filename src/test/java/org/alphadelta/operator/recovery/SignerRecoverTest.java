@@ -29,7 +29,7 @@ import org.alphadelta.operator.client.ProofCase;
 import org.alphadelta.operator.client.ProofCase.Node;
 import org.alphadelta.protocol.consensus.message.Position;
 import org.alphadelta.protocol.consensus.message.SigningStep;
-import org.alphadelta.protocol.consensus.signing.Bar;
+import org.alphadelta.protocol.consensus.signing.DisabledReason;
 import org.alphadelta.protocol.consensus.signing.SignRecord;
 import org.alphadelta.protocol.genesis.ChangedUpgrade;
 import org.alphadelta.protocol.genesis.GenesisPair;
@@ -116,13 +116,14 @@ class SignerRecoverTest {
   }
 
   @Test
-  void aBarredChainIsNotRecovered() throws IOException {
+  void aChainWithSigningDisabledIsNotRecovered() throws IOException {
     FileSignState.overwrite(
         signer.disk(),
         signer.layout(),
         SignRecord.initial(ALPHA, signer.readSettings().identity())
-            .withRaisedWatermark(Position.BARRED));
-    recover(ChainTip.ACCEPT + " --yes").isRefused(ExitCode.NO, Bar.RECOVERED_LATER.reason());
+            .withRaisedWatermark(Position.SIGNING_DISABLED));
+    recover(ChainTip.ACCEPT + " --yes")
+        .isRefused(ExitCode.NO, DisabledReason.RECOVERED_LATER.reason());
   }
 
   @Test

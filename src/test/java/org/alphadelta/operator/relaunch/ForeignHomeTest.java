@@ -114,9 +114,9 @@ class ForeignHomeTest extends RelaunchScene {
   }
 
   @Test
-  void aStayersExportNamesTheSplit() throws IOException {
+  void aRemainingValidatorsExportNamesTheSplit() throws IOException {
     upgrade(HEIR);
-    stayersGoOn();
+    remainingGoOn();
     store(chains);
     new ChainPointer(new FileDisk(), home()).pointAt(SOURCE.id());
 
@@ -226,7 +226,7 @@ class ForeignHomeTest extends RelaunchScene {
   @Test
   void aRivalFromBeforeTheUpgradeStopsTheRelaunch() throws IOException {
     upgrade(HEIR);
-    report("stayer", List.of(4), stayersGoOn(), 4, 5);
+    report("remaining", List.of(4), remainingGoOn(), 4, 5);
     store(chains);
     ChainHead alpha = follow(HEIR, true);
     inherit(DELTA);
@@ -292,11 +292,11 @@ class ForeignHomeTest extends RelaunchScene {
   }
 
   @Test
-  void aStayersReportAddsNothingAfterTheSplit() throws IOException {
+  void aRemainingValidatorsReportAddsNothingAfterTheSplit() throws IOException {
     upgrade(HEIR);
     store(chains);
-    List<Block> after = stayersGoOn();
-    report("stayer", List.of(4), after, 4, 5);
+    List<Block> after = remainingGoOn();
+    report("remaining", List.of(4), after, 4, 5);
 
     assertThat(assertRelaunches(activation, closing).json().at("/restart/0/later_blocks"))
         .isEmpty();
@@ -306,13 +306,13 @@ class ForeignHomeTest extends RelaunchScene {
   }
 
   @Test
-  void aStayersHomeEndsAtTheSplitUnlessTheFileSaysOtherwise() throws IOException {
+  void aRemainingValidatorsHomeEndsAtTheSplitUnlessTheFileSaysOtherwise() throws IOException {
     store(chains);
     choose(chains.alpha, chains.delta, "restart.stayers = true");
     assertThat(refused(4)).contains("no upgrade has split");
 
     upgrade(HEIR);
-    stayersGoOn();
+    remainingGoOn();
     chains.alphaTo(ACTIVATION + 10);
     begin(SOURCE);
     store(chains, chains.alpha.height(), chains.delta.height(), Retention.of(2, 2, 0));
@@ -323,27 +323,27 @@ class ForeignHomeTest extends RelaunchScene {
   }
 
   @Test
-  void aStayersOwnReportLeadsToTheSplit() throws IOException {
+  void aRemainingValidatorsOwnReportLeadsToTheSplit() throws IOException {
     upgrade(HEIR);
-    stayersGoOn();
+    remainingGoOn();
     store(chains);
     String lines =
         new Cli()
-            .type("signer stop --home %s --out %s --yes", file("old"), file("stayer.stop"))
+            .type("signer stop --home %s --out %s --yes", file("old"), file("remaining.stop"))
             .exitsWith(0)
             .out();
     assertThat(lines).contains(activation.hash().hex(), closing.hash().hex());
 
     begin(SOURCE);
     store(chains, ACTIVATION - 1, unclosed.height(), Retention.STANDARD);
-    write("stayer", InputFile.read(file("stayer.stop"), StopReport.CODEC));
+    write("remaining", InputFile.read(file("remaining.stop"), StopReport.CODEC));
     assertRelaunches(activation, closing);
   }
 
   @Test
-  void aSnapshotOfTheStayersLacksTheAccountsOfTheSplit() throws IOException {
+  void aSnapshotOfTheRemainingValidatorsLacksTheAccountsOfTheSplit() throws IOException {
     upgrade(HEIR);
-    stayersGoOn();
+    remainingGoOn();
     snapshot();
     choose(activation, closing, "");
 
@@ -353,7 +353,7 @@ class ForeignHomeTest extends RelaunchScene {
   @Test
   void theQuorumMayBeLostBetweenTheTwoSplits() throws IOException {
     upgrade(HEIR);
-    stayersGoOn();
+    remainingGoOn();
     store(chains, chains.alpha.height(), unclosed.height(), Retention.STANDARD);
     assertRelaunches(activation, unclosed);
 
@@ -444,7 +444,7 @@ class ForeignHomeTest extends RelaunchScene {
             .orElseThrow();
   }
 
-  private List<Block> stayersGoOn() {
+  private List<Block> remainingGoOn() {
     return List.of(
         chains.alphaBlock(pay(chains.alpha, 100)).block(),
         chains.deltaBlock(pay(chains.delta, 100)).block());

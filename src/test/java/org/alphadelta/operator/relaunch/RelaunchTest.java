@@ -183,7 +183,7 @@ class RelaunchTest extends RelaunchScene {
   }
 
   @Test
-  void aLiarCannotInventAPayment() throws IOException {
+  void aByzantineNodeCannotInventAPayment() throws IOException {
     Block next = chains.build(chains.alpha);
     SignedTransaction own = TestChains.sign(chains.alpha, bob, TestChains.pay(PAYEE, 1));
     var forged =

@@ -82,10 +82,11 @@ public final class CertificateSamples {
                     TestChains.sign(chain, Actors.pair(i), 0, new Payload.CastVote(id, Ballot.YES)))
             .sorted(Comparator.comparing(vote -> vote.transaction().sender()))
             .toList();
-    Committee stayers =
+    Committee remaining =
         GOOD.committee().without(new TreeSet<>(voters.stream().map(Actors::v).toList()));
     Header block =
-        with(with(GOOD.activation(), "upgrade", Optional.of(id)), "nextCommittee", stayers.hash());
+        with(
+            with(GOOD.activation(), "upgrade", Optional.of(id)), "nextCommittee", remaining.hash());
     return new UpgradeCertificate(
         GOOD.source(),
         GOOD.committee(),
@@ -95,7 +96,7 @@ public final class CertificateSamples {
         GOOD.proposer(),
         GOOD.sequence(),
         votes,
-        stayers,
+        remaining,
         block,
         TestChains.commit(chain, block.height(), 0, block.hash(), GOOD.committee().keys()),
         List.of());

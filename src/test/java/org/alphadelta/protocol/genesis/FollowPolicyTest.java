@@ -12,7 +12,7 @@ import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.crypto.ValidatorKeys;
 import org.alphadelta.node.runtime.Pairs;
-import org.alphadelta.protocol.consensus.signing.Bar;
+import org.alphadelta.protocol.consensus.signing.DisabledReason;
 import org.alphadelta.protocol.governance.Actors;
 import org.alphadelta.protocol.governance.ProposalTerms;
 import org.alphadelta.protocol.ledger.TestChains;
@@ -133,7 +133,7 @@ class FollowPolicyTest {
   }
 
   @Test
-  void anInvalidBlockAboveASplitStopsOnlyAStayerAndReachesNoArchive() {
+  void anInvalidBlockAboveASplitStopsOnlyARemainingValidatorAndReachesNoArchive() {
     GenesisPair source = Pairs.testnet(4);
     Optional<GenesisPairId> current = Optional.of(source.id());
     TestChains chains = Pairs.chains(source);
@@ -160,19 +160,19 @@ class FollowPolicyTest {
   @Test
   void aStandbyGoesByItsIdentityAndAReplacedValidatorByItsKey() {
     assertThat(followPolicy(following(4), 0, Optional.empty()).upgradesToJoin(LINE, pair -> false))
-        .as("the standby of a stayer")
+        .as("the standby of a remaining validator")
         .isEqualTo(LINE.prefix(0));
     for (int identity : List.of(1, 4)) {
       assertThat(
               followPolicy(following(identity), 9, Optional.empty())
                   .upgradesToJoin(LINE, SOURCE.id()::equals))
-          .as("replaced by a Yes voter or a stayer")
+          .as("replaced by a Yes voter or a remaining validator")
           .isEqualTo(LINE);
     }
   }
 
   @Test
-  void aStayerGoesOnOnlyIfItHasMoved() {
+  void aRemainingValidatorGoesOnOnlyIfItHasMoved() {
     assertThat(
             followPolicy(following(4), 4, Optional.of(SOURCE.id()))
                 .upgradesToJoin(LINE, pair -> true))
@@ -211,8 +211,8 @@ class FollowPolicyTest {
     "1, left genesis, NONE",
     "9, behind left genesis, NONE",
     "4, behind left genesis open, NONE",
-    "4, behind left open states, AS_STAYER",
-    "4, behind retired genesis, AS_STAYER",
+    "4, behind left open states, AS_REMAINING",
+    "4, behind retired genesis, AS_REMAINING",
     "4, behind retired, NONE"
   })
   void aLostUpgradeIsRepeatedOnlyIfItsTracesShowIt(
@@ -234,10 +234,10 @@ class FollowPolicyTest {
 
   @ParameterizedTest(name = "validator {0} with {1}")
   @CsvSource({
-    "4, barred, false, false, false",
-    "4, barred split, true, false, false",
-    "4, barred stuck, true, true, false",
-    "9, barred stuck, false, false, false",
+    "4, disabled, false, false, false",
+    "4, disabled split, true, false, false",
+    "4, disabled stuck, true, true, false",
+    "9, disabled stuck, false, false, false",
     "4, split stuck, false, false, false",
     "4, marked, false, false, true",
     "4, marked retired, false, false, false",
@@ -248,7 +248,9 @@ class FollowPolicyTest {
     UpgradeCertificate upgrade = FIRST.certificate();
     var source =
         new FollowPolicy.OpenSource(
-            facts.contains("barred") ? Optional.of(Bar.RECOVERED_LATER) : Optional.empty(),
+            facts.contains("disabled")
+                ? Optional.of(DisabledReason.RECOVERED_LATER)
+                : Optional.empty(),
             Optional.of(upgrade.activation().height() + (facts.contains("marked") ? 0 : 1)),
             facts.contains("retired"),
             facts.contains("split"),

@@ -49,7 +49,7 @@ import org.junit.jupiter.api.Test;
 class InheritanceTest {
   private static final String OK = "ok";
   private static final Committee FOUNDERS = PAIR.committee();
-  private static final Committee STAYERS = ALPHA_SPLIT.stayers();
+  private static final Committee REMAINING = ALPHA_SPLIT.stayers();
   private static final ChainState ACTIVATED = CHAINS.alphaHeads.get(ACTIVATION).state();
   private static final Optional<Hash> SOURCE = Optional.of(PAIR.alpha().hash());
   private static final GenesisPair LISTED = Pairs.successor(PAIR, 3, 1);
@@ -275,13 +275,13 @@ class InheritanceTest {
                     new SplitProof(
                         before.block().header(),
                         before.certificate(),
-                        STAYERS,
+                        REMAINING,
                         DELTA_SPLIT.trees()))))
         .isEqualTo("inheritance-not-closing");
     assertThat(
             code(
                 closedBy(
-                    new SplitProof(after.block().header(), after.certificate(), STAYERS, later))))
+                    new SplitProof(after.block().header(), after.certificate(), REMAINING, later))))
         .isEqualTo("inheritance-not-closing");
   }
 
@@ -315,12 +315,12 @@ class InheritanceTest {
 
   @Test
   void theRemainingValidatorsCertifyNeitherBlock() {
-    SplitProof activation = certified(ALPHA_SPLIT, ALPHA_SPLIT.header(), STAYERS);
+    SplitProof activation = certified(ALPHA_SPLIT, ALPHA_SPLIT.header(), REMAINING);
     assertThat(
             List.of(
                 code(with(ALPHA, "activation", activation)),
                 code(with(DELTA, "activation", activation)),
-                code(closedBy(certified(DELTA_SPLIT, DELTA_SPLIT.header(), STAYERS)))))
+                code(closedBy(certified(DELTA_SPLIT, DELTA_SPLIT.header(), REMAINING)))))
         .containsOnly("certificate-too-little-weight");
   }
 
@@ -330,13 +330,14 @@ class InheritanceTest {
     assertThat(code(ALPHA.check(other, TestChains.VERIFIER))).isEqualTo("inheritance-other-source");
     Header own =
         with(
-            with(ALPHA_SPLIT.header(), "committee", STAYERS.hash()),
+            with(ALPHA_SPLIT.header(), "committee", REMAINING.hash()),
             "nextCommittee",
             Committee.EMPTY.hash());
-    SplitProof split = with(certified(ALPHA_SPLIT, own, STAYERS), "stayers", Committee.EMPTY);
+    SplitProof split = with(certified(ALPHA_SPLIT, own, REMAINING), "stayers", Committee.EMPTY);
     assertThat(
             code(
-                new FromSource(PAIR.alpha().header(), STAYERS, split, Optional.empty(), List.of())))
+                new FromSource(
+                    PAIR.alpha().header(), REMAINING, split, Optional.empty(), List.of())))
         .isEqualTo("inheritance-other-source");
   }
 

@@ -32,7 +32,7 @@ class TallyTest {
     assertThat(tally.publics().countNotVoted()).isZero();
     assertThat(tally.committed()).containsExactlyInAnyOrder(v(1), v(5));
     assertThat(tally.stayers()).isEqualTo(committee(List.of(2, 3, 4), List.of()));
-    assertThat(tally.stayersSeen()).containsExactly(v(4));
+    assertThat(tally.remainingSeen()).containsExactly(v(4));
     assertThat(tally.rules()).hasSize(5);
   }
 

@@ -98,7 +98,7 @@ class BlockRulesTest {
   }
 
   @Test
-  void theActivationBlockNamesTheProposalAndTheStayers() {
+  void theActivationBlockNamesTheProposalAndTheRemainingValidators() {
     Hash id = chains.splitAt(20);
     Block h = chains.alphaBlocks.get(19).block();
     assertThat(h.height()).isEqualTo(20);
@@ -126,7 +126,7 @@ class BlockRulesTest {
   }
 
   @Test
-  void theStayersGoOnAlone() {
+  void theRemainingGoOnAlone() {
     chains.splitAt(20);
     chains.alphaBlock(sign(chains.alpha, pair(4), pay(v(9), 1)));
     chains.alphaTo(25);

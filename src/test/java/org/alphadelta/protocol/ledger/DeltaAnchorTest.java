@@ -121,7 +121,7 @@ class DeltaAnchorTest {
    * an anchor instead of waiting.
    */
   @Test
-  void aLeaverRefusesAnAnchorAboveTheActivationWithoutExecutingIt() {
+  void aDepartingValidatorRefusesAnAnchorAboveTheActivationWithoutExecutingIt() {
     chains.splitAt(30);
     assertThat(code(withUnknownAnchor(anchoredAt(30), 31))).isEqualTo("anchor-passes-activation");
   }

@@ -128,7 +128,7 @@ class LedgerTest {
   }
 
   @Test
-  void signaturesOfLeaversUpToTheSplitAndOfStayersAboveAreNoEvidence() {
+  void signaturesOfDepartingValidatorsUpToTheSplitAndOfRemainingValidatorsAboveAreNoEvidence() {
     chains.splitAt(20);
     for (Vote vote :
         List.of(

@@ -167,7 +167,7 @@ class ChainAdmissionTest {
   }
 
   @Test
-  void aWithheldYesLeavesAStayerWithoutMarkOrNewChains() throws IOException {
+  void aWithheldYesLeavesARemainingValidatorWithoutMarkOrNewChains() throws IOException {
     signer.vote(TARGET);
     UpgradeCertificate others = certificate(TARGET, 2, 3, 4);
 
@@ -182,7 +182,7 @@ class ChainAdmissionTest {
   }
 
   @Test
-  void anApprovedCertificateEndsAStayersSourceAlpha() throws IOException {
+  void anApprovedCertificateEndsARemainingValidatorsSourceAlpha() throws IOException {
     UpgradeCertificate others = certificate(TARGET, 2, 3, 4);
     assertThat(signer.send(others)).isEqualTo(ASKS);
 

@@ -152,7 +152,7 @@ final class SignerStage implements AutoCloseable {
     return DONE;
   }
 
-  /** Shows changes of the source Alpha's committee, and returns its terminal mark. */
+  /** Shows changes of the source Alpha's committee, and returns its last signable height. */
   Optional<Long> mark(CommitteeChange... changes) throws IOException {
     SignerMessage answer =
         service.syncCommitteeAndReturnState(

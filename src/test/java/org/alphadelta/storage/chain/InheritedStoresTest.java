@@ -182,7 +182,10 @@ class InheritedStoresTest {
     return home().blocks(SOURCE.id(), ALPHA);
   }
 
-  /** Runs the stayer's chain past the split, and offers its accounts while its store is open. */
+  /**
+   * Runs the remaining validator's chain past the split, and offers its accounts while its store is
+   * open.
+   */
   private void withSource(Consumer<SourceAccounts> use) {
     try (LevelBlockStore store = LevelBlockStore.open(sourceBlocks(), SHORT)) {
       execute(store.initialize(OLD.alpha.origin()), store, OLD);

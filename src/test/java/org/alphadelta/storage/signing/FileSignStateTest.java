@@ -169,7 +169,7 @@ class FileSignStateTest {
     List<SignRecord> records = signed(3);
     state.store(records.get(2));
     assertThatThrownBy(() -> state.store(records.get(1))).isInstanceOf(IllegalStateException.class);
-    SignRecord marked = records.get(2).withTerminalMark(9);
+    SignRecord marked = records.get(2).withLastSignableHeight(9);
     state.store(marked);
     assertThatThrownBy(() -> state.store(records.get(2))).isInstanceOf(IllegalStateException.class);
     assertThat(state(disk).load()).contains(marked);

@@ -87,7 +87,7 @@ class SignerOnAFailingDiskTest {
   }
 
   /** One process on a disk. */
-  private final class Life {
+  private final class Incarnation {
     private final String proposes;
     private final CountingSigner signer = new CountingSigner();
     private final List<EngineInput> inputs = new ArrayList<>();
@@ -95,7 +95,7 @@ class SignerOnAFailingDiskTest {
     private final Engine engine;
     private Optional<String> stopped = Optional.empty();
 
-    Life(FaultyDisk disk, String proposes) throws IOException {
+    Incarnation(FaultyDisk disk, String proposes) throws IOException {
       this.proposes = proposes;
       log = FileConsensusLog.open(disk, LOG);
       engine =
@@ -111,7 +111,7 @@ class SignerOnAFailingDiskTest {
               Optional.of(ValidatorKeys.of(signer)));
     }
 
-    Life run() {
+    Incarnation run() {
       Deque<EngineInput> waiting = new ArrayDeque<>();
       waiting.add(new EngineInput.StartHeight(decided + 1, COMMITTEE, 0));
       while (!waiting.isEmpty() && stopped.isEmpty()) {
@@ -195,9 +195,9 @@ class SignerOnAFailingDiskTest {
    * Runs one process on a disk that fails at some point. Returns empty if the log could not be
    * opened.
    */
-  private Optional<Life> lives(FaultyDisk disk, String proposes) {
+  private Optional<Incarnation> incarnations(FaultyDisk disk, String proposes) {
     try {
-      return Optional.of(new Life(disk, proposes).run());
+      return Optional.of(new Incarnation(disk, proposes).run());
     } catch (IOException e) {
       return Optional.empty();
     }
@@ -205,8 +205,8 @@ class SignerOnAFailingDiskTest {
 
   @Test
   void decidesBlocksOnAHealthyDisk() throws IOException {
-    Life life = lives(prepared(), "first").orElseThrow();
-    assertThat(life.stopped).isEmpty();
+    Incarnation incarnation = incarnations(prepared(), "first").orElseThrow();
+    assertThat(incarnation.stopped).isEmpty();
     assertThat(decided).isEqualTo(LAST_HEIGHT);
     assertThat(said).hasSize((int) (3 * LAST_HEIGHT));
   }
@@ -217,7 +217,7 @@ class SignerOnAFailingDiskTest {
   void stopsAtEveryFailureAndSignsNothingAfterIt(Fault fault) throws IOException {
     FaultyDisk whole = prepared();
     long first = whole.countOperations() + 1;
-    lives(whole, "first");
+    incarnations(whole, "first");
     long last = whole.countOperations();
     assertThat(last - first).isGreaterThan(3 * LAST_HEIGHT);
     for (long at = first; at <= last; at++) {
@@ -225,15 +225,15 @@ class SignerOnAFailingDiskTest {
         said.clear();
         decided = 0;
         FaultyDisk disk = prepared().scheduleFault(at, fault);
-        Optional<Life> life = lives(disk, "first");
+        Optional<Incarnation> incarnation = incarnations(disk, "first");
         String where = fault + " at operation " + at + ", seed " + seed;
-        if (life.isPresent()) {
-          assertThat(life.get().stopped).as(where).isPresent();
-          assertThat(life.get().stopped.get()).as(where).contains("cannot read or write");
-          life.get().staysSilent();
+        if (incarnation.isPresent()) {
+          assertThat(incarnation.get().stopped).as(where).isPresent();
+          assertThat(incarnation.get().stopped.get()).as(where).contains("cannot read or write");
+          incarnation.get().staysSilent();
         }
         FaultyDisk next = seed < 0 ? disk.afterKill() : disk.afterPowerLoss(new Random(seed));
-        Life second = lives(next, "second").orElseThrow();
+        Incarnation second = incarnations(next, "second").orElseThrow();
         assertThat(second.stopped).as(where).isEmpty();
         assertThat(decided).as(where).isEqualTo(LAST_HEIGHT);
       }
@@ -246,12 +246,13 @@ class SignerOnAFailingDiskTest {
       said.clear();
       decided = 0;
       FaultyDisk disk = prepared().limitFreeSpace(free);
-      Optional<Life> life = lives(disk, "first");
-      if (life.isPresent() && decided < LAST_HEIGHT) {
-        assertThat(life.get().stopped.orElse("")).contains("No space left");
-        life.get().staysSilent();
+      Optional<Incarnation> incarnation = incarnations(disk, "first");
+      if (incarnation.isPresent() && decided < LAST_HEIGHT) {
+        assertThat(incarnation.get().stopped.orElse("")).contains("No space left");
+        incarnation.get().staysSilent();
       }
-      Life second = lives(disk.afterKill().limitFreeSpace(Long.MAX_VALUE), "second").orElseThrow();
+      Incarnation second =
+          incarnations(disk.afterKill().limitFreeSpace(Long.MAX_VALUE), "second").orElseThrow();
       assertThat(second.stopped).isEmpty();
       assertThat(decided).isEqualTo(LAST_HEIGHT);
     }
@@ -261,7 +262,7 @@ class SignerOnAFailingDiskTest {
   void anOldCopyOfLogAndSignStateStopsAtItsOwnNewerSignature() throws IOException {
     FaultyDisk disk = prepared();
     FaultyDisk old = disk.copy();
-    lives(disk, "first");
+    incarnations(disk, "first");
     PeerIdentity peer = new PeerIdentity("peer", Optional.of(Actors.v(2)));
     List<SignedVote> own =
         said.values().stream()
@@ -271,7 +272,7 @@ class SignerOnAFailingDiskTest {
             .toList();
     assertThat(own).hasSize(2);
     decided = 0;
-    Life restored = new Life(old, "second");
+    Incarnation restored = new Incarnation(old, "second");
     List<Effect> effects = new ArrayList<>();
     effects.addAll(restored.engine.handle(new EngineInput.StartHeight(1, FOUR, 0)));
     effects.addAll(

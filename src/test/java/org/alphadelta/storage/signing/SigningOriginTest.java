@@ -79,7 +79,7 @@ class SigningOriginTest {
   }
 
   @Test
-  void anUpgradeFromBeforeARecoveryStaysBarredUntilItHasItsOwn() {
+  void signingStaysDisabledOnAnEarlierUpgradeUntilItHasItsOwnRecovery() {
     UpgradeCertificate upgrade = Generations.ONE;
     ChainId target = UpgradeCertificates.successor(upgrade.terms()).chain(ChainKind.ALPHA);
     Map<ChainId, Position> source = Map.of(upgrade.source().chain(), AT_NINE);
@@ -119,16 +119,18 @@ class SigningOriginTest {
   }
 
   @Test
-  void recoveryBarsEarlierChainsAndLowersNothing() throws IOException {
+  void recoveryDisablesSigningOnEarlierChainsAndLowersNothing() throws IOException {
     ChainId next = alpha(NetworkId.TESTNET, 1, "next");
     SignRecord ahead = SignRecord.initial(next, OWN).covering(20);
     FileSignState.overwrite(disk, Faults.HOME, ahead);
-    FileSignState.overwrite(disk, Faults.HOME, SignRecord.initial(FIRST, OWN).withTerminalMark(5));
+    FileSignState.overwrite(
+        disk, Faults.HOME, SignRecord.initial(FIRST, OWN).withLastSignableHeight(5));
 
     origin.applyRecovery(Recovery.beforeAnyUpgrade(Map.of(next, AT_NINE)));
 
     assertThat(new FileSignState(disk, Faults.HOME, next, OWN).load()).contains(ahead);
     assertThat(new FileSignState(disk, Faults.HOME, FIRST, OWN).load())
-        .contains(SignRecord.initial(FIRST, OWN).withTerminalMark(5).covering(Long.MAX_VALUE - 1));
+        .contains(
+            SignRecord.initial(FIRST, OWN).withLastSignableHeight(5).covering(Long.MAX_VALUE - 1));
   }
 }

@@ -42,7 +42,7 @@ final class BadRelay extends Attack {
         "The validators close those tunnels, take another relay, and keep deciding.",
         CatalogEntry.ON_NODES,
         Need.SENTRIES,
-        Need.LIFE);
+        Need.OPERATIONS);
   }
 
   @Override

@@ -19,7 +19,7 @@ record FloodEntry(String name, String description, String mustHold, List<Need> n
   static Optional<FloodEntry> of(FloodKind kind) {
     return switch (kind) {
       case SLOW_ADMIN, ALL, WAITING_POSTS -> Optional.empty();
-      case SIZE_LIAR ->
+      case FALSE_SIZE ->
           withUnprefixedName(
               kind, "Announces frames of 1 GiB on new connections, and starts to send them.");
       case SLOW_LORIS ->

@@ -193,7 +193,7 @@ final class Forgeries {
       GenesisPair source, GenesisPair target, long height, List<Signer> signers) {
     PublicKey self = signers.getFirst().publicKey();
     Set<PublicKey> governors = source.committee().keys(Role.GOVERNOR);
-    Committee stayers =
+    Committee remaining =
         source.committee().without(Set.copyOf(signers.stream().map(Signer::publicKey).toList()));
     GenesisHeader genesis = source.alpha().header();
     ProposalTerms terms = upgradeTerms(source, target, height);
@@ -207,7 +207,7 @@ final class Forgeries {
             Block.transactionRoot(List.of()),
             genesis.stateRoot(),
             genesis.committee(),
-            stayers.hash(),
+            remaining.hash(),
             self,
             Optional.of(id),
             Optional.empty(),
@@ -227,7 +227,7 @@ final class Forgeries {
         self,
         0,
         signers.stream().map(one -> signTransaction(source, one, 1, yes)).toList(),
-        stayers,
+        remaining,
         activation,
         signCommitCertificate(activation, signers),
         List.of());

@@ -12,7 +12,9 @@ import org.alphadelta.core.crypto.KeyFile;
 import org.alphadelta.core.crypto.KeyFileException;
 import org.alphadelta.core.crypto.Passphrase;
 
-/** Finds private keys in the homes of a life, and in the copies that their operators have saved. */
+/**
+ * Finds private keys in the homes of a scenario, and in the copies that their operators have saved.
+ */
 public final class KeyFiles {
   private static final List<String> FOLDERS =
       List.of("/keys", ".saved-keys", ".signer-keys", ".signer-keys/keys");

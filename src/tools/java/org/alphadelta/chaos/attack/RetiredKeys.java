@@ -49,7 +49,7 @@ final class RetiredKeys extends Attack {
         "Steals every key that leaves a chain, and goes on voting and proposing with it there. With a quorum of an earlier committee, it shows joiners a second history and a forged upgrade.",
         "The keys count for nothing and stop nobody, and a joiner with a recent pin gets the true chains.",
         CatalogEntry.ON_NODES,
-        Need.LIFE);
+        Need.OPERATIONS);
     this.stolen = stolen;
   }
 

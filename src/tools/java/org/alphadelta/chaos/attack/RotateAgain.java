@@ -26,7 +26,7 @@ final class RotateAgain extends Attack {
         "The governors' changes and upgrades take effect all the same.",
         CatalogEntry.ON_NODES,
         Need.MEMBER,
-        Need.LIFE);
+        Need.OPERATIONS);
   }
 
   @Override

@@ -312,7 +312,7 @@ public final class Adversary implements Interceptor {
     }
     Optional<ChainMemory> memory = Optional.ofNullable(memories.get(chain));
     memory.ifPresent(known -> known.raiseHeight(schedule.height(chain)));
-    if (scenario.isLife() && memory.isPresent()) {
+    if (scenario.hasOperations() && memory.isPresent()) {
       host.keys().forEach(memory.get()::addKey);
       host.committees(chain)
           .ifPresent(all -> memory.get().setCommitteeAndSelectKey(all.at(memory.get().height())));

@@ -70,10 +70,10 @@ abstract class BadBlocks extends BuiltIn {
     }
   }
 
-  static final class TimeLiar extends BadBlocks {
+  static final class LyingClock extends BadBlocks {
     private static final Duration AHEAD = Duration.ofHours(1);
 
-    TimeLiar() {
+    LyingClock() {
       super(
           "Proposes a block with a wrong time, and votes for it.",
           Parameter.optional(

@@ -49,7 +49,7 @@ public final class Behaviors {
         .and(Injection.FutureFlood::new)
         .and(Mutate::new)
         .and(BadBlocks.InvalidBlock::new)
-        .and(BadBlocks.TimeLiar::new)
+        .and(BadBlocks.LyingClock::new)
         .and(BadSync::new)
         .and(BadCompact::new)
         .and(SilentHolder::new);

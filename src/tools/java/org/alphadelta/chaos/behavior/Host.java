@@ -33,7 +33,7 @@ public interface Host {
     return List.of(signer());
   }
 
-  /** Returns the committees of a chain in a life, as the honest nodes had them a moment ago. */
+  /** Returns the committees of a chain, as the honest nodes had them a moment ago. */
   default Optional<CommitteeHistory> committees(ChainName chain) {
     return Optional.empty();
   }

@@ -100,12 +100,12 @@ public final class ActiveFaults {
 
   /**
    * Returns when the faults ended, on the history's clock, or empty if they have not. The
-   * operations of a life and Byzantine behaviours put this moment off until the calm period begins.
-   * So does the start of a node, and an overload of the machine.
+   * operations of a scenario and Byzantine behaviours put this moment off until the calm period
+   * begins. So does the start of a node, and an overload of the machine.
    */
   public OptionalLong faultFreeSinceMillis() {
     boolean haveEnded =
-        faultsOn.isEmpty() && (isCalm || (!scenario.isLife() && behavioursOn.isEmpty()));
+        faultsOn.isEmpty() && (isCalm || (!scenario.hasOperations() && behavioursOn.isEmpty()));
     return haveEnded ? OptionalLong.of(disturbedMillis) : OptionalLong.empty();
   }
 

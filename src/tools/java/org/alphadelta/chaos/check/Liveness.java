@@ -91,10 +91,10 @@ public final class Liveness {
   }
 
   private boolean isMeantToRun(String machine) {
-    if (!run.scenario().isLife()) {
+    if (!run.scenario().hasOperations()) {
       return run.isRunning(machine);
     }
-    Stage stage = run.life().stage();
+    Stage stage = run.operations().stage();
     return stage.running().stream()
         .anyMatch(node -> stage.deployment().machinesOf(node, stage.committee()).contains(machine));
   }
@@ -112,7 +112,7 @@ public final class Liveness {
 
   /** An overload is none, because it only restarts the patience. The debt must still be paid. */
   private Optional<String> findLastingExcuse(List<String> nodes) {
-    return run.life()
+    return run.operations()
         .findStoppedSentriesExcuse()
         .or(() -> nodes.stream().flatMap(node -> findExcuseOfNode(node).stream()).findFirst());
   }
@@ -121,15 +121,16 @@ public final class Liveness {
    * A node must be honest, and needs an honest quorum and a peer that can give it the true blocks.
    */
   private Optional<String> findExcuseOfNode(String node) {
-    LifeFacts life = run.life();
-    if (life.isFaulty(node)) {
+    OperationFacts operations = run.operations();
+    if (operations.isFaulty(node)) {
       return Optional.of("it relied on " + node + ", which is faulty");
     }
-    if (!life.hasRunningHonestQuorum(life.pairOf(node), life.stage())) {
+    if (!operations.hasRunningHonestQuorum(operations.pairOf(node), operations.stage())) {
       return Optional.of("too many validators were faulty or stopped");
     }
-    return life.findStalePinExcuse(node)
-        .or(() -> life.findPruningExcuse(node))
-        .or(() -> life.findIsolationExcuse(node));
+    return operations
+        .findStalePinExcuse(node)
+        .or(() -> operations.findPruningExcuse(node))
+        .or(() -> operations.findIsolationExcuse(node));
   }
 }

@@ -23,7 +23,7 @@ import org.alphadelta.protocol.ledger.state.Receipt;
 import org.alphadelta.protocol.ledger.transaction.Payload;
 import org.alphadelta.protocol.ledger.transaction.SignedTransaction;
 
-/** The payers' commands in a life, and the transfers that the blocks really hold. */
+/** The payers' commands in a scenario, and the transfers that the blocks really hold. */
 public final class PaymentFacts {
   /**
    * A transfer in a final block. It {@code counts} unless that block is after the split, or after

@@ -42,7 +42,7 @@ public final class RunFacts {
 
   private final Scenario scenario;
   private final SignatureVerifier verifier;
-  private final LifeFacts life;
+  private final OperationFacts operations;
   private final ActiveFaults faults;
   private final Liveness liveness = new Liveness(this);
   private final PaymentFacts payments = new PaymentFacts();
@@ -78,7 +78,7 @@ public final class RunFacts {
   public RunFacts(Scenario scenario, SignatureVerifier verifier) {
     this.scenario = scenario;
     this.verifier = verifier;
-    this.life = new LifeFacts(this, scenario);
+    this.operations = new OperationFacts(this, scenario);
     this.faults = new ActiveFaults(scenario);
   }
 
@@ -86,8 +86,8 @@ public final class RunFacts {
     return scenario;
   }
 
-  public LifeFacts life() {
-    return life;
+  public OperationFacts operations() {
+    return operations;
   }
 
   public ActiveFaults faults() {
@@ -129,7 +129,7 @@ public final class RunFacts {
   /** Returns whether the books reach a height, and all honest nodes must agree with them there. */
   public boolean canCheckAccountsAt(ChainName name, long height) {
     return books(name).filter(own -> own.height() >= height).isPresent()
-        && !life.lacksHonestQuorumAfterUpgrade(name, height);
+        && !operations.lacksHonestQuorumAfterUpgrade(name, height);
   }
 
   public Roster roster() {
@@ -160,7 +160,7 @@ public final class RunFacts {
 
   /** Returns whether the history shows for certain that no approved upgrade leads to a pair. */
   public boolean provablyLacksApprovedUpgrade(PairName target) {
-    if (target.previous().isEmpty() || life.isRelaunch(target)) {
+    if (target.previous().isEmpty() || operations.isRelaunch(target)) {
       return false;
     }
     ObservedChain alpha = chain(ChainName.of(target.previous().get(), ChainKind.ALPHA));
@@ -344,7 +344,7 @@ public final class RunFacts {
   public News onEntry(Entry next) {
     entry = next.index();
     millis = next.millis();
-    life.onEvent(next.event());
+    operations.onEvent(next.event());
     faults.onEvent(next.event(), millis);
     payments.onEvent(next.event(), this);
     transfers.onEvent(next.event());
@@ -518,18 +518,20 @@ public final class RunFacts {
     news.blocks().stream()
         .filter(block -> block.change().isPresent())
         .forEach(block -> booksOf(chain(block.chain())).execute(block.copy().block()));
-    if (scenario.isLife()) {
-      news.blocks().forEach(this::updateLifeAndActivation);
+    if (scenario.hasOperations()) {
+      news.blocks().forEach(this::updatePhaseAndActivation);
       news.blocks().forEach(block -> payments.onBlock(block, this));
     }
   }
 
-  /** The operators of a life choose an activation height when they propose the next genesis. */
-  private void updateLifeAndActivation(FinalBlock block) {
-    life.onBlock(block);
-    life.stage()
+  /** The operators of a scenario choose an activation height when they propose the next genesis. */
+  private void updatePhaseAndActivation(FinalBlock block) {
+    operations.onBlock(block);
+    operations
+        .stage()
         .proposed()
-        .ifPresent(next -> activations.put(life.stage().pair(), next.terms().activationHeight()));
+        .ifPresent(
+            next -> activations.put(operations.stage().pair(), next.terms().activationHeight()));
   }
 
   /** Returns whether the scenario's thief has made a signature. No block has its mark as a hash. */

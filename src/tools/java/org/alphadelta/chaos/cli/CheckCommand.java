@@ -16,12 +16,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code adn chaos check}: runs the lives of the {@link CheckSet}. */
+/** {@code adn chaos check}: runs the scenarios of the {@link CheckSet}. */
 @Command(
     name = "check",
     description = {
-      "Test this build with a fixed set of short simulated lives, in a few minutes.",
-      "Only a life that is not valid keeps its files. Exits with 0 if all lives are valid, 3 if one is invalid, and 4 if one is unknown or could not run."
+      "Test this build with a fixed set of short simulated scenarios, in a few minutes.",
+      "Only a scenario that is not valid keeps its files. Exits with 0 if all scenarios are valid, 3 if one is invalid, and 4 if one is unknown or could not run."
     },
     footer = {
       "  adn chaos check",
@@ -33,24 +33,25 @@ public final class CheckCommand extends BatchCommand {
       paramLabel = "NAME|FILE",
       arity = "0..*",
       description =
-          "Run only these lives of the set, or these scenario files (default: the whole set).")
+          "Run only these scenarios of the set, or these scenario files (default: the whole set).")
   private List<String> names = new ArrayList<>();
 
-  @Option(names = "--list", description = "List the lives, and run nothing.")
+  @Option(names = "--list", description = "List the scenarios, and run nothing.")
   private boolean list;
 
   @Override
   public Integer call() throws IOException {
     ChaosCatalog catalog = catalog();
-    List<ScenarioSource> lives =
+    List<ScenarioSource> scenarios =
         names.isEmpty()
             ? CheckSet.all()
             : names.stream().distinct().map(CheckCommand::resolveScenario).toList();
     if (list) {
-      printList(lives, catalog);
+      printList(scenarios, catalog);
       return ExitCode.DONE;
     }
-    return runBatch(catalog, CheckSet.jobs(catalog, lives), "check", /* keepsValidRuns= */ false);
+    return runBatch(
+        catalog, CheckSet.jobs(catalog, scenarios), "check", /* keepsValidRuns= */ false);
   }
 
   private static ScenarioSource resolveScenario(String name) {
@@ -59,20 +60,20 @@ public final class CheckCommand extends BatchCommand {
         : CheckSet.find(name);
   }
 
-  private void printList(List<ScenarioSource> lives, ChaosCatalog catalog) {
-    Table table = new Table().row("life", "time", "needs", "about");
+  private void printList(List<ScenarioSource> scenarios, ChaosCatalog catalog) {
+    Table table = new Table().row("scenario", "time", "needs", "about");
     ArrayNode json = JsonNodeFactory.instance.arrayNode();
-    for (ScenarioSource life : lives) {
-      Scenario scenario = catalog.read(life, Set.of());
+    for (ScenarioSource source : scenarios) {
+      Scenario scenario = catalog.read(source, Set.of());
       boolean needsDatabase = !scenario.network().clustered().isEmpty();
       table.row(
           scenario.name(),
-          CheckSet.statedDurationSeconds(life) + " s",
+          CheckSet.statedDurationSeconds(source) + " s",
           needsDatabase ? "PostgreSQL" : "-",
           scenario.about());
       json.addObject()
           .put("name", scenario.name())
-          .put("seconds", CheckSet.statedDurationSeconds(life))
+          .put("seconds", CheckSet.statedDurationSeconds(source))
           .put("needs_postgresql", needsDatabase)
           .put("about", scenario.about());
     }
@@ -81,7 +82,7 @@ public final class CheckCommand extends BatchCommand {
         .row(
             "Next: 'adn chaos show "
                 + CheckSet.PREFIX
-                + "NAME' prints a life, and 'adn chaos check NAME' runs it.");
+                + "NAME' prints a scenario, and 'adn chaos check NAME' runs it.");
     print(table.lines(), json);
   }
 }

@@ -74,21 +74,21 @@ final class Entries {
   static List<String> exampleScenario(CatalogEntry entry) {
     List<String> lines = new ArrayList<>();
     if (entry.needs().contains(Need.UPGRADE)) {
-      lines.add("life = [{ does = upgrade }]");
+      lines.add("operations = [{ does = upgrade }]");
     }
     if (entry.needs().contains(Need.OLD_KEY)
         || entry.needs().contains(Need.ROTATION)
         || entry.name().equals("committee-changed")) {
-      lines.add("life = [{ does = rotate, node = v4 }]");
+      lines.add("operations = [{ does = rotate, node = v4 }]");
     }
     if (entry.needs().contains(Need.SENTRIES)) {
       lines.add("network { relays = false, sentries.v1 = [s1, s2] }");
     }
     boolean cutsCommand = entry.name().equals(HostFault.COMMAND_POWER_LOSS.label());
     if (cutsCommand) {
-      lines.add("life = [{ does = backup, node = v3 }]");
-    } else if (entry.needs().contains(Need.LIFE)) {
-      lines.add("life = [{ does = rotate, node = v1 }]");
+      lines.add("operations = [{ does = backup, node = v3 }]");
+    } else if (entry.needs().contains(Need.OPERATIONS)) {
+      lines.add("operations = [{ does = rotate, node = v1 }]");
     }
     if (entry.needs().contains(Need.JOINER)) {
       lines.add("joiners = [j1]");
@@ -100,7 +100,7 @@ final class Entries {
             parameter -> rule.append(", " + parameter.name() + " = " + exampleValue(parameter)));
     lines.addAll(
         switch (entry.category()) {
-          case OPERATION -> exampleLife(entry, rule.substring(1) + " }");
+          case OPERATION -> exampleScenario(entry, rule.substring(1) + " }");
           case BEHAVIOUR -> List.of("byzantine.v4 = " + rule + " }]");
           case NETWORK_FAULT, HOST_FAULT ->
               List.of("faults = " + rule + (cutsCommand ? " }]" : ", at.height = 5, for = 3s }]"));
@@ -111,8 +111,8 @@ final class Entries {
     return lines;
   }
 
-  /** Returns a life in which an operation can run. */
-  private static List<String> exampleLife(CatalogEntry entry, String operation) {
+  /** Returns a scenario in which an operation can run. */
+  private static List<String> exampleScenario(CatalogEntry entry, String operation) {
     String before =
         switch (entry.name()) {
           case "activate" -> "{ does = propose }, ";
@@ -132,18 +132,20 @@ final class Entries {
                 type ->
                     type.name().equals(entry.name())
                         && type.traits().contains(Trait.IN_BACKGROUND));
-    String life = "life = [" + before + operation + (settles ? ", { does = settle }]" : "]");
+    String operations =
+        "operations = [" + before + operation + (settles ? ", { does = settle }]" : "]");
     return switch (entry.name()) {
-      case "lose-signer", "hijack" -> List.of("network.remote-signers = [v3]", life);
-      case "lag" -> List.of("network.governors = 2", life);
+      case "lose-signer", "hijack" -> List.of("network.remote-signers = [v3]", operations);
+      case "lag" -> List.of("network.governors = 2", operations);
       case "update", "roll-back" ->
-          List.of("network.releases.old { installation = \"/opt/adn\", nodes = [v3] }", life);
-      case "fail-over" -> List.of("network.clustered = [v3]", life);
-      case "set-parameters" -> List.of("life = [{ does = set-parameters, transfer-fee = 5 }]");
+          List.of("network.releases.old { installation = \"/opt/adn\", nodes = [v3] }", operations);
+      case "fail-over" -> List.of("network.clustered = [v3]", operations);
+      case "set-parameters" ->
+          List.of("operations = [{ does = set-parameters, transfer-fee = 5 }]");
       case "restart" ->
-          List.of("life = [{ does = restart, lost = [v3, v4], founders = [n1, n2] }]");
-      case "role" -> List.of("network { governors = 2, validators = 2 }", life);
-      default -> List.of(life);
+          List.of("operations = [{ does = restart, lost = [v3, v4], founders = [n1, n2] }]");
+      case "role" -> List.of("network { governors = 2, validators = 2 }", operations);
+      default -> List.of(operations);
     };
   }
 

@@ -27,8 +27,8 @@ import org.alphadelta.chaos.scenario.ScenarioWriter;
 import org.alphadelta.chaos.search.ConsensusGuide;
 import org.alphadelta.chaos.search.Explorer;
 import org.alphadelta.chaos.search.Failure;
-import org.alphadelta.chaos.search.LifeGenerator;
-import org.alphadelta.chaos.search.LifeGuide;
+import org.alphadelta.chaos.search.FeatureGuide;
+import org.alphadelta.chaos.search.OperationsGenerator;
 import org.alphadelta.chaos.search.Runner;
 import org.alphadelta.chaos.search.ScenarioGenerator;
 import org.alphadelta.chaos.search.Shrinker;
@@ -46,7 +46,7 @@ import picocli.CommandLine.Parameters;
     name = "explore",
     description = {
       "Search for a failing scenario, and shrink it.",
-      "It draws whole lives of a network. With --on engine, it draws short runs and varies those that reach a new state of consensus. "
+      "It draws whole scenarios of a network. With --on engine, it draws short runs and varies those that reach a new state of consensus. "
           + "Exits with 0 if nothing fails, with 3 after writing the smallest failing scenario and its report, and with 4 if a run did not reach its end."
     },
     footer = {
@@ -83,12 +83,12 @@ public final class ExploreCommand extends SearchCommand {
       names = "--clusters",
       paramLabel = "WHICH",
       description =
-          "Which drawn lives have a clustered validator: all, some or none (default: some, which is every third). They need PostgreSQL.")
+          "Which drawn scenarios have a clustered validator: all, some or none (default: some, which is every third). They need PostgreSQL.")
   private Optional<String> clusters = Optional.empty();
 
   @Option(
       names = "--power-cuts",
-      description = "Draw only lives in which a running node loses its power.")
+      description = "Draw only scenarios in which a running node loses its power.")
   private boolean powerCuts;
 
   @Option(
@@ -120,7 +120,7 @@ public final class ExploreCommand extends SearchCommand {
       names = "--jobs",
       paramLabel = "N",
       description =
-          "How many simulated lives run at once, each in a JVM of its own (default: one for each core and 4 GiB of memory).")
+          "How many simulated scenarios run at once, each in a JVM of its own (default: one for each core and 4 GiB of memory).")
   private Optional<Integer> jobs = Optional.empty();
 
   private BooleanSupplier noteDue = Shrinker.deadlineAfter(NOTE_EVERY);
@@ -154,7 +154,7 @@ public final class ExploreCommand extends SearchCommand {
         clusters.isEmpty() || (mode != Mode.ENGINE && name.isEmpty()),
         "--clusters needs whole nodes, and no file.");
     require(
-        clusters() != LifeGuide.Clusters.ALL || Postgres.programs().isPresent(),
+        clusters() != FeatureGuide.Clusters.ALL || Postgres.programs().isPresent(),
         "--clusters all needs PostgreSQL. Install the Debian package postgresql.");
     Optional<Scenario> given = source.map(file -> catalog.read(file, Set.of(mode)));
     RunDirectory directory = createRunDirectory("explored");
@@ -170,8 +170,8 @@ public final class ExploreCommand extends SearchCommand {
       progress.printNote(
           "Exploring with seed " + seed + ", " + mode.words() + ". Ctrl-C ends the search.");
       List<Failure> failures = searchForFailures(explorer, interruption);
-      if (guide instanceof LifeGuide lives) {
-        Files.write(directory.path().resolve("pairs.txt"), lives.describeCoveredPairs());
+      if (guide instanceof FeatureGuide scenarios) {
+        Files.write(directory.path().resolve("pairs.txt"), scenarios.describeCoveredPairs());
       }
       if (keepGoing || failures.isEmpty()) {
         progress.close();
@@ -193,8 +193,8 @@ public final class ExploreCommand extends SearchCommand {
     }
   }
 
-  private LifeGuide.Clusters clusters() {
-    return Labeled.of(LifeGuide.Clusters.class, clusters.orElse("some"))
+  private FeatureGuide.Clusters clusters() {
+    return Labeled.of(FeatureGuide.Clusters.class, clusters.orElse("some"))
         .orElseThrow(() -> OperatorError.usage("--clusters must be all, some or none."));
   }
 
@@ -209,23 +209,24 @@ public final class ExploreCommand extends SearchCommand {
     }
     if (handovers) {
       return Explorer.Guide.ofSeeds(
-          seed, one -> LifeGenerator.drawAroundHandover(catalog.names(), one));
+          seed, one -> OperationsGenerator.drawAroundHandover(catalog.names(), one));
     }
     if (mode != Mode.ENGINE) {
-      LifeGuide lives =
-          new LifeGuide(
+      FeatureGuide scenarios =
+          new FeatureGuide(
               catalog.names(),
-              life -> (!powerCuts || cutsPower(life)) && runner.accepts(life),
+              scenario -> (!powerCuts || cutsPower(scenario)) && runner.accepts(scenario),
               seed,
               clusters());
-      if (Postgres.programs().isEmpty() && clusters() == LifeGuide.Clusters.SOME) {
+      if (Postgres.programs().isEmpty() && clusters() == FeatureGuide.Clusters.SOME) {
         progress.printNote(
-            "Lives with a cluster are skipped. To run them, install the Debian package postgresql.");
-        lives.skipClusteredLives(
-            life ->
-                progress.printNote("Seed " + life.seed() + ": skipped, because it has a cluster."));
+            "Scenarios with a cluster are skipped. To run them, install the Debian package postgresql.");
+        scenarios.skipClusteredScenarios(
+            scenario ->
+                progress.printNote(
+                    "Seed " + scenario.seed() + ": skipped, because it has a cluster."));
       }
-      return lives;
+      return scenarios;
     }
     ScenarioGenerator generator = new ScenarioGenerator(catalog.behaviors().entries());
     return storms
@@ -233,8 +234,8 @@ public final class ExploreCommand extends SearchCommand {
         : new ConsensusGuide(generator, seed);
   }
 
-  private static boolean cutsPower(Scenario life) {
-    return life.rules().stream()
+  private static boolean cutsPower(Scenario scenario) {
+    return scenario.rules().stream()
         .flatMap(rule -> HostFault.of(rule).stream())
         .anyMatch(
             Set.of(HostFault.POWER_LOSS, HostFault.POWER_LOSS_AT_SYNC, HostFault.TOTAL_POWER_LOSS)
@@ -257,7 +258,10 @@ public final class ExploreCommand extends SearchCommand {
     return failures;
   }
 
-  /** Prints a line for each life and each other run that is not valid. Saves the latter at once. */
+  /**
+   * Prints a line for each run of whole nodes. Other runs get one if they are not valid, and are
+   * saved at once.
+   */
   private void reportRunAndSaveFailure(
       Explorer.Run run,
       Explorer explorer,
@@ -265,7 +269,7 @@ public final class ExploreCommand extends SearchCommand {
       RunDirectory directory,
       RunProgress progress) {
     Scenario scenario = run.trial().scenario();
-    operations += scenario.life().size();
+    operations += scenario.operations().size();
     succeeded +=
         run.result().operations().stream().filter(one -> one.outcome().equals("done")).count();
     String line =
@@ -276,7 +280,7 @@ public final class ExploreCommand extends SearchCommand {
       progress.printNote(
           line
               + property
-              + (scenario.isLife() ? ", which ends the streak. " : ". ")
+              + (scenario.hasOperations() ? ", which ends the streak. " : ". ")
               + run.result().summary());
       run.result().violatedProperties().stream()
           .limit(1)
@@ -287,7 +291,7 @@ public final class ExploreCommand extends SearchCommand {
       if (keepGoing || run.failure().isEmpty()) {
         save(scenario, directory, run.verdict().label() + "-" + explorer.runCount());
       }
-    } else if (scenario.isLife()) {
+    } else if (scenario.hasOperations()) {
       progress.printNote(line + ", " + explorer.validInARow() + " in a row.");
     } else if (noteDue.getAsBoolean()) {
       progress.printNote(describeProgress(explorer, guide) + " so far");

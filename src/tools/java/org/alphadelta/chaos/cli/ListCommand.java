@@ -44,7 +44,7 @@ public final class ListCommand extends ChaosCommand {
           new Section("behaviours", "Behaviours, for 'byzantine.NODE'", Category.BEHAVIOUR),
           new Section("faults", "Network faults, for 'faults'", Category.NETWORK_FAULT),
           new Section("faults", "Host faults, for 'faults'", Category.HOST_FAULT),
-          new Section("operations", "Operations, for 'life'", Category.OPERATION),
+          new Section("operations", "Operations, for 'operations'", Category.OPERATION),
           new Section("workloads", "Workloads, for 'load.workload'", Category.WORKLOAD),
           new Section("properties", "Properties that every run checks", Category.ALWAYS),
           new Section("properties", "Situations, for 'expect.sometimes'", Category.SOMETIMES),

@@ -85,7 +85,7 @@ final class RunProgress implements AutoCloseable {
         case Event.RunStarted e -> stage = STARTING;
         case Event.BlockStored e -> updateHeight(e.chain(), e.block().block().height());
         case Event.OperationStarted e ->
-            stage = "operation " + e.number() + " of " + scenario.life().size();
+            stage = "operation " + e.number() + " of " + scenario.operations().size();
         case Event.CalmStarted e -> {
           isCalm = true;
           stage = "calm period";

@@ -134,8 +134,8 @@ abstract class SearchCommand extends ChaosCommand {
         + ", "
         + Quantities.formatCount(scenario.network().members().size(), "validator")
         + " and "
-        + (scenario.isLife()
-            ? Quantities.formatCount(scenario.life().size(), "operation")
+        + (scenario.hasOperations()
+            ? Quantities.formatCount(scenario.operations().size(), "operation")
             : Quantities.formatCount(scenario.end().height(), "height"));
   }
 

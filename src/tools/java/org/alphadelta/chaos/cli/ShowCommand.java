@@ -126,7 +126,7 @@ public final class ShowCommand extends ChaosCommand {
 
   private static List<String> describeParts(Scenario scenario, Catalog names) {
     Table table = new Table();
-    scenario.life().forEach(one -> table.row(one.describe(), one.type().description()));
+    scenario.operations().forEach(one -> table.row(one.describe(), one.type().description()));
     for (Rule rule : scenario.rules()) {
       table.row(rule.id(), names.find(rule.does()).orElseThrow().description());
     }

@@ -58,7 +58,7 @@ public final class Clients implements AutoCloseable {
 
   /**
    * A chain that is hurried gets a transfer this often. It is the shortest block interval of a
-   * life.
+   * scenario.
    */
   private static final long HURRY_MILLIS = 100;
 
@@ -172,9 +172,12 @@ public final class Clients implements AutoCloseable {
     }
   }
 
-  /** In a life, Alpha gets only as many transfers as Delta while a starting node needs the CPU. */
+  /**
+   * With operations, Alpha gets only as many transfers as Delta while a starting node needs the
+   * CPU.
+   */
   private boolean shouldSkipTurn(long turn) {
-    return run.scenario().isLife()
+    return run.scenario().hasOperations()
         && turn % DELTA_EVERY != 1
         && nodes.all().stream().anyMatch(SupervisedNode::isStartingWithinTimeLimit);
   }

@@ -98,7 +98,7 @@ public final class Payroll implements AutoCloseable {
     long last =
         first
             + 1
-            + run.scenario().life().stream()
+            + run.scenario().operations().stream()
                 .skip(first)
                 .takeWhile(Payroll::continuesDuring)
                 .count();

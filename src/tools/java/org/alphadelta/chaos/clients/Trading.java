@@ -129,7 +129,7 @@ public final class Trading implements AutoCloseable {
       commands.put(
           startJob(() -> cashier.pay(bill, node, isPatient ? PATIENT : BRIEF, err), isOwed), err);
     }
-    if (driver.stage().stayers().contains(node)
+    if (driver.stage().remaining().contains(node)
         && run.homes().roster().isHonest(node)
         && driver.hasQuorumWithout(pair, "")) {
       Stream.of(ChainKind.values()).forEach(kind -> cashier.payAfterSplit(node, kind));

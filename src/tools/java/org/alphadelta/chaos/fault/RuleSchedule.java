@@ -132,7 +132,7 @@ public final class RuleSchedule {
     }
   }
 
-  /** Reports that an operation of the life has begun. */
+  /** Reports that an operation of the scenario has begun. */
   public void onOperationStarted(int number) {
     operation = number;
     rules.stream()

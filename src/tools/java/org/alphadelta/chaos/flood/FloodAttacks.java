@@ -129,7 +129,7 @@ final class FloodAttacks {
       case MISSING_RESPONSES -> new FloodCompact(target, working).unsolicitedTransactionsFlood();
       case FULL_BLOCKS -> new FloodBlocks(fullBlocks.get());
       case EVERY_FRAME -> everyFrameFlood(working);
-      case SIZE_LIAR -> FloodDeadlines.oversizedFrames();
+      case FALSE_SIZE -> FloodDeadlines.oversizedFrames();
       case SLOW_LORIS -> FloodDeadlines.endlessFrames();
       case HALF_OPEN -> FloodDeadlines.unfinishedHandshakes(accounts.getFirst());
       case IDLE_PLACES -> FloodConnections.idleConnections();

@@ -19,7 +19,7 @@ public enum FloodKind {
   /**
    * A flood of frames that claim a length of 1 GiB. The test counts the frames that were refused.
    */
-  SIZE_LIAR(Network.WHOLE, 2, 0, 1),
+  FALSE_SIZE(Network.WHOLE, 2, 0, 1),
   /**
    * A Slowloris attack on the peer port: the attackers send one frame that never ends, a byte at a
    * time. The test counts the connections that the nodes accepted.

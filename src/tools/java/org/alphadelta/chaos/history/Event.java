@@ -77,7 +77,7 @@ public sealed interface Event {
   /** A simulated node has logged this line about an exception that ended one of its threads. */
   record ThreadFailed(String node, String line) implements Event {}
 
-  /** The process that served a node's old chains after a handover has ended during the life. */
+  /** The process that served a node's old chains after a handover has ended during the scenario. */
   record ArchiveExited(String node, int exitCode) implements Event {}
 
   /**
@@ -177,7 +177,7 @@ public sealed interface Event {
 
   record UpgradeStepReached(String node, UpgradeStep step) implements Event {}
 
-  /** The operators have begun an operation of the life. {@code number} counts from 1. */
+  /** The operators have begun an operation of the scenario. {@code number} counts from 1. */
   record OperationStarted(int number) implements Event {}
 
   /**
@@ -203,7 +203,7 @@ public sealed interface Event {
           Optional.empty());
     }
 
-    /** Returns the reason if the life cannot go on. */
+    /** Returns the reason if the scenario cannot go on. */
     public Optional<String> failure() {
       return outcome == OperationOutcome.FAILED || outcome == OperationOutcome.MISTAKEN
           ? Optional.of(reason)

@@ -13,7 +13,7 @@ import org.alphadelta.chaos.scenario.OperationOutcome;
  *
  * @param summary the verdict and its main reason, in one sentence
  * @param rules one element for each rule of the scenario, in its order
- * @param operations one element for each operation of the life
+ * @param operations one element for each operation of the scenario
  * @param diagnosis added by the runner, if a run of whole nodes is not valid
  */
 public record Result(
@@ -136,7 +136,7 @@ public record Result(
   public record RuleCount(@JsonProperty("name") String id, String does, long fired) {}
 
   /**
-   * One operation of a life.
+   * One operation of a scenario.
    *
    * @param outcome the label of an {@link OperationOutcome}, or "unfinished" or "not begun"
    * @param reason why it was not done, or ""

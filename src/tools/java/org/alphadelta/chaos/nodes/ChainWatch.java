@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.history.Event;
-import org.alphadelta.chaos.history.ObservedLife;
+import org.alphadelta.chaos.history.ObservedStage;
 import org.alphadelta.chaos.history.Roster;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.PairName;
@@ -33,7 +33,7 @@ import org.alphadelta.protocol.ledger.transaction.Payload;
 import org.alphadelta.protocol.ledger.transaction.SignedTransaction;
 import org.alphadelta.protocol.ledger.transaction.Transaction;
 
-/** What the blocks of the honest nodes tell the operators of a life. Thread-safe. */
+/** What the blocks of the honest nodes tell the operators of a scenario. Thread-safe. */
 public final class ChainWatch {
 
   private record Signer(ChainName chain, String node) {}
@@ -49,16 +49,16 @@ public final class ChainWatch {
   private final List<Transaction> ofValidators = new ArrayList<>();
 
   private final ListMultimap<PairName, Hash> changes = ArrayListMultimap.create();
-  private final ObservedLife life;
+  private final ObservedStage observed;
 
   ChainWatch(RunContext run) {
     this.run = run;
-    this.life = new ObservedLife(run.scenario());
+    this.observed = new ObservedStage(run.scenario());
     run.subscribe(this::onEvent);
   }
 
   private synchronized void onEvent(Event event) {
-    life.onEvent(event);
+    observed.onEvent(event);
     Roster roster = run.homes().roster();
     if (event instanceof Event.OperationStarted) {
       clearValidatorTransactions();
@@ -84,7 +84,7 @@ public final class ChainWatch {
                   firsts.putIfAbsent(chain, certified);
                 });
         onNewBlock(chain, stored.block(), roster);
-        life.onBlock(chain, stored.block());
+        observed.onBlock(chain, stored.block());
         recordNextProposedGenesis();
       }
     }
@@ -132,12 +132,12 @@ public final class ChainWatch {
   }
 
   synchronized Stage stage() {
-    return life.stage();
+    return observed.stage();
   }
 
   /** Returns the committee of the newest chains. */
   synchronized Committee committee() {
-    return life.committee();
+    return observed.committee();
   }
 
   /** Returns the ids of all changes that were proposed on a pair. */

@@ -103,7 +103,7 @@ public final class Cluster implements AutoCloseable {
 
   private boolean needsRelays(Predicate<HostFault> kind) {
     return hasFaultRule(kind)
-        || run.scenario().life().stream()
+        || run.scenario().operations().stream()
             .anyMatch(one -> one.fault().filter(kind).isPresent() && one.node().equals(name()));
   }
 

@@ -72,10 +72,10 @@ public final class ClusterFaults implements Machines {
     return Optional.empty();
   }
 
-  /** Starts the standbys, unless a life's operators do that. */
+  /** Starts the standbys, unless a scenario's operators do that. */
   public void startStandbysAndSeatPolling() {
     for (String node : run.scenario().network().clustered()) {
-      if (!run.scenario().isLife()) {
+      if (!run.scenario().hasOperations()) {
         machines(node).forEach(one -> one.releaseStartHold(Nodes.UNBORN));
       }
       if (Simulation.isActive()) {

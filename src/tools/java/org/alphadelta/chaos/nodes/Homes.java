@@ -120,7 +120,7 @@ public final class Homes {
                 .flatMap(rule -> rule.actor().stream())
                 .map(actor -> actor + Adversary.TWIN_SUFFIX),
             scenario.joiners().stream().map(Scenario.Joiner::name),
-            scenario.life().stream()
+            scenario.operations().stream()
                 .filter(one -> one.hasRequest(Request.Join.class))
                 .map(Operation::node))
         .flatMap(Function.identity())
@@ -148,9 +148,9 @@ public final class Homes {
     return scenario.byzantine().contains(node) ? Roster.Part.OUTSIDER : Roster.Part.JOINER;
   }
 
-  /** Returns the operation of the life that first starts a node. */
+  /** Returns the operation of the scenario that first starts a node. */
   private Optional<Operation> findArrivalOperation(String name) {
-    return scenario.life().stream()
+    return scenario.operations().stream()
         .filter(one -> one.newlyStartedNodes().contains(name))
         .findFirst();
   }
@@ -191,7 +191,7 @@ public final class Homes {
     HomeLayout home = new HomeLayout(directory.resolve(name));
     KeyPair derived = Roster.deriveKeys(withoutTwinSuffix(name));
     if (roleInScenario(name) != Roster.Part.JOINER
-        && (!scenario.isLife() || scenario.byzantine().contains(withoutTwinSuffix(name)))) {
+        && (!scenario.hasOperations() || scenario.byzantine().contains(withoutTwinSuffix(name)))) {
       replaceValidatorKey(home, derived);
     }
     registerNode(name, KeyFile.readPublicKey(home.validatorKey()).orElse(derived.publicKey()));
@@ -308,7 +308,7 @@ public final class Homes {
 
   /** Returns whether a node arrives in a restart or after one. */
   private boolean arrivesWithRelaunch(String name) {
-    return scenario.life().stream()
+    return scenario.operations().stream()
         .dropWhile(one -> !one.hasRequest(Request.Restart.class))
         .anyMatch(one -> one.newlyStartedNodes().contains(name));
   }
@@ -316,8 +316,9 @@ public final class Homes {
   private List<String> settings(String name) {
     List<String> settings = new ArrayList<>();
     if (scenario.rules().stream().anyMatch(rule -> rule.does().equals(Attacks.FORGED_SNAPSHOT))) {
-      // In a life, a snapshot of every second block is gone before a joiner has chosen it.
-      String often = scenario.isLife() ? SNAPSHOTS.getFirst() : "adn.state.snapshot-heights=2";
+      // With operations, a snapshot of every second block is gone before a joiner has chosen it.
+      String often =
+          scenario.hasOperations() ? SNAPSHOTS.getFirst() : "adn.state.snapshot-heights=2";
       settings.add(
           roleInScenario(name) == Roster.Part.JOINER && !isPruned(name)
               ? "adn.ledger.keep-blocks=1000000"
@@ -353,8 +354,8 @@ public final class Homes {
 
   /**
    * Returns whether a node that keeps all blocks may still begin with a snapshot. A validator with
-   * a new home does so if the peers that it trusts have pruned the first blocks. No life has the
-   * 10,000 blocks after which it would do so by choice.
+   * a new home does so if the peers that it trusts have pruned the first blocks. No scenario has
+   * the 10,000 blocks after which it would do so by choice.
    */
   boolean mayBeginWithSnapshot(String name) {
     return roleInScenario(name) == Roster.Part.JOINER

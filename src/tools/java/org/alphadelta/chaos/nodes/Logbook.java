@@ -88,7 +88,7 @@ public final class Logbook implements Terminal.Echo {
     } else if (event instanceof Event.OperationStarted e) {
       beginPhase(
           e.number(),
-          "Operation " + e.number() + ": " + scenario.life().get(e.number() - 1).describe());
+          "Operation " + e.number() + ": " + scenario.operations().get(e.number() - 1).describe());
     } else if (event instanceof Event.OperationEnded) {
       afterOperations.put(entry.index(), diagnosis(entry.millis()));
     } else if (event instanceof Event.CalmStarted) {

@@ -6,7 +6,7 @@ import org.alphadelta.harness.MissionFailed;
 
 /**
  * Accompanies the operators of a real run. Each method does nothing by default. Those that follow
- * the life may block, and fail the present operation by throwing {@link MissionFailed}.
+ * the scenario may block, and fail the present operation by throwing {@link MissionFailed}.
  */
 public interface Narrator {
   Narrator SILENT = new Narrator() {};
@@ -30,7 +30,9 @@ public interface Narrator {
   /** Is called on the history's thread when its clock starts. It must not block. */
   default void onRunStarted(Scene scene) {}
 
-  /** Is called before an operation of a life. Before the first, all founders run both chains. */
+  /**
+   * Is called before an operation of a scenario. Before the first, all founders run both chains.
+   */
   default void beforeOperation(Operation operation, Scene scene) {}
 
   /** Is called when a block holds the proposal of an upgrade, and nobody has voted. */

@@ -123,7 +123,7 @@ final class NodeWatcher implements AutoCloseable {
     run.logbook().onStatus(node.name(), status);
     if (!status.chains().isEmpty()
         || node.node().part() == Roster.Part.JOINER
-        || (run.scenario().isLife() && fetched.isEmpty())) {
+        || (run.scenario().hasOperations() && fetched.isEmpty())) {
       runOnLoopUnlessClosed(responds);
     }
     if (reportsHealth) {

@@ -436,7 +436,7 @@ public final class Nodes implements Machines {
    */
   private StopCause onUnexpectedExit(SupervisedNode node, int exitCode) {
     if (exitCode == ExitCode.OTHER_BUILD
-        && run.scenario().isLife()
+        && run.scenario().hasOperations()
         && node.home().requiredBuildNetwork() == NetworkId.MAINNET) {
       return StopCause.PLANNED;
     }

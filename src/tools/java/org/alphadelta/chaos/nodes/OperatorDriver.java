@@ -45,7 +45,7 @@ import org.alphadelta.protocol.ledger.transaction.Payload;
 import org.alphadelta.protocol.ledger.transaction.Transaction;
 
 /**
- * Acts for a life's operators: it starts and stops machines, types commands until a node takes
+ * Acts for a scenario's operators: it starts and stops machines, types commands until a node takes
  * them, and waits for the result. All methods block, and throw {@link MissionFailed} when the
  * patience is used up.
  */
@@ -137,7 +137,7 @@ public final class OperatorDriver {
         .orElseThrow(
             () ->
                 NotDone.mistake(
-                    "A life has at most three upgrades and restarts that succeed. Remove this one."));
+                    "A scenario has at most three upgrades and restarts that succeed. Remove this one."));
   }
 
   /** Returns the address that a node has in the newest committee, or else that of its first key. */
@@ -541,7 +541,7 @@ public final class OperatorDriver {
     signalAndAwaitExit(machine, SupervisedNode::stop);
   }
 
-  /** Restarts a machine, unless the life has stopped it. */
+  /** Restarts a machine, unless the scenario has stopped it. */
   public void restart(NodeHome machine) {
     if (!stage().stopped().contains(machine.name())) {
       stop(machine);
@@ -641,8 +641,8 @@ public final class OperatorDriver {
   }
 
   /**
-   * Returns whether the running validators of some chains are a quorum without one node. Liars
-   * count only on the newest chains.
+   * Returns whether the running validators of some chains are a quorum without one node. Byzantine
+   * nodes count only on the newest chains.
    */
   public boolean hasQuorumWithout(PairName pair, String without) {
     Stage now = stage();

@@ -35,8 +35,8 @@ public record ScenarioGenesisFiles(
   /** A Delta gate that no run reaches. */
   private static final long NEVER = 900_000;
 
-  /** In a life, about as many seconds in which the operators must vote. */
-  private static final long LIFE_VOTING_PERIOD = 40;
+  /** In blocks, and so about the seconds in which the operators must vote. */
+  private static final long DEFAULT_VOTING_PERIOD = 40;
 
   public static final long CREDITS = 1_000_000_000_000L;
   private static final int MAX_CLIENTS = 2_000;
@@ -64,14 +64,14 @@ public record ScenarioGenesisFiles(
         + scenario.validators().size();
   }
 
-  /** Returns a sentence if a life's genesis or its proposals cannot have the given periods. */
-  public static Optional<String> findTooShortPeriod(Scenario life) {
-    Map<String, Long> given = life.deployment().parameters();
+  /** Returns a sentence if a scenario's genesis or its proposals cannot have the given periods. */
+  public static Optional<String> findTooShortPeriod(Scenario scenario) {
+    Map<String, Long> given = scenario.deployment().parameters();
     long leastNotice =
-        given.getOrDefault("freeze", Defaults.FREEZE) + life.network().members().size();
-    long notice = given.getOrDefault("notice", noticeBlocks(life));
+        given.getOrDefault("freeze", Defaults.FREEZE) + scenario.network().members().size();
+    long notice = given.getOrDefault("notice", noticeBlocks(scenario));
     long leastHorizon =
-        given.getOrDefault("voting-period", LIFE_VOTING_PERIOD) + notice + MARGIN_BLOCKS;
+        given.getOrDefault("voting-period", DEFAULT_VOTING_PERIOD) + notice + MARGIN_BLOCKS;
     if (notice < leastNotice) {
       return Optional.of(
           "Raise 'network.parameters.notice' to at least "
@@ -145,7 +145,7 @@ public record ScenarioGenesisFiles(
     numbers.put("block-interval-ms", network.blockInterval().toMillis());
     numbers.put("min-block-interval-ms", network.minBlockInterval().toMillis());
     numbers.put("delta-min-alpha-blocks", gate);
-    numbers.put("voting-period", LIFE_VOTING_PERIOD);
+    numbers.put("voting-period", DEFAULT_VOTING_PERIOD);
     numbers.put("notice", noticeBlocks(scenario));
     numbers.put("freeze", Defaults.FREEZE);
     numbers.put("horizon", NEVER);

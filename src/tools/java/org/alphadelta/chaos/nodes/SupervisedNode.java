@@ -23,7 +23,7 @@ import org.alphadelta.protocol.consensus.message.Position;
 import org.alphadelta.protocol.consensus.message.SigningStep;
 
 /**
- * The life of one node across its processes. It runs whenever nothing holds it down.
+ * Follows one node across its processes. It runs whenever nothing holds it down.
  *
  * <pre>
  * DOWN      -> PREPARING  nothing holds the node down; its disk is changed, if due, and read

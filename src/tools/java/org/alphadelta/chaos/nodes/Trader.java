@@ -11,7 +11,7 @@ import org.alphadelta.core.Sha256;
 import org.alphadelta.core.crypto.KeyFile;
 import org.alphadelta.core.crypto.KeyPair;
 
-/** The accounts that pay with a key file in a life. The genesis funds them. */
+/** The accounts that pay with a key file in a scenario. The genesis funds them. */
 public enum Trader implements Labeled {
   EXCHANGE,
   /** Makes equal payments without idempotency keys. */

@@ -70,7 +70,7 @@ final class FollowOperation implements LifeOperation {
   public boolean applies(Arguments given, Stage now) {
     String node = given.node();
     return now.runs(node)
-        && (now.isStayer(node)
+        && (now.remains(node)
             || (now.isMember(node)
                 && (now.forecast().hasNoPendingProposal() || now.pairOf(node) != now.pair())));
   }
@@ -99,7 +99,7 @@ final class FollowOperation implements LifeOperation {
               driver.typeOrThrowIfFinallyRefused(
                   node, any -> true, () -> maintenance.typeFollow(driver.stage())));
     } else {
-      maintenance.recoverSigningIfTargetBarred(now.pairOf(node), now.pair(), false);
+      maintenance.recoverSigningIfDisabledOnTarget(now.pairOf(node), now.pair(), false);
       maintenance.followUpgrade();
     }
   }

@@ -216,7 +216,7 @@ final class GovernanceOperations {
     return Stream.concat(Stream.<Object>of("set-parameters"), options.stream()).toList();
   }
 
-  /** Asks the first validator that knows the answer, and a liar only if no other runs. */
+  /** Asks the first validator that knows the answer, and a Byzantine node only if no other runs. */
   private <T> Optional<T> queryFirstAnsweringValidator(String path, Class<T> type) {
     List<String> all = driver.stage().signing();
     List<String> honest = all.stream().filter(run.homes().roster()::isHonest).toList();
@@ -313,8 +313,8 @@ final class GovernanceOperations {
   }
 
   /**
-   * Returns the running governors. The subject of a change comes late, and liars last, because they
-   * may be silent.
+   * Returns the running governors. The subject of a change comes late, and Byzantine nodes last,
+   * because they may be silent.
    */
   private List<String> runningGovernorsByPreference(String subject) {
     return driver.stage().signing().stream()
@@ -573,7 +573,8 @@ final class GovernanceOperations {
                     "proposal vote %s %s --yes",
                     proposal,
                     agrees ? List.of("yes", "--force") : "no");
-    // Peers may disconnect a liar before its No reaches them. It stays behind all the same.
+    // Peers may disconnect a Byzantine node before its No reaches them. It stays behind all the
+    // same.
     boolean matters = agrees || run.homes().roster().isHonest(node);
     long retryHeight = height() + RETRY_BLOCKS;
     AtomicBoolean taken = new AtomicBoolean();

@@ -106,7 +106,8 @@ record HostileRequests(
   }
 
   /**
-   * Returns a split that would give the signer a terminal mark, with the signatures of the head.
+   * Returns a split that would give the signer a last signable height, with the signatures of the
+   * head.
    */
   CommitteeChange forgeChainEndingChange() {
     Header last = head.header();

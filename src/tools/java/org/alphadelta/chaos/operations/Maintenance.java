@@ -417,7 +417,7 @@ record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
   private Terminal.Outcome requireValidatorNotReplaced(Terminal.Outcome recovery) {
     boolean isReplaced =
         !driver.isMember(node.name())
-            && run.scenario().life().stream()
+            && run.scenario().operations().stream()
                 .flatMap(one -> one.change().stream())
                 .anyMatch(change -> change.replaces(node.name()));
     if (isReplaced && recovery.err().contains("has replaced you")) {
@@ -427,10 +427,10 @@ record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
   }
 
   /**
-   * Follows "If the new chains are barred" in docs/runbooks/lost-disk.md, if the validator's last
-   * recovery did not come before the upgrade of {@code source}.
+   * Follows "If signing is disabled on the new chains" in docs/runbooks/lost-disk.md, if the
+   * validator's last recovery did not come before the upgrade of {@code source}.
    */
-  void recoverSigningIfTargetBarred(PairName source, PairName target, boolean wasAlone) {
+  void recoverSigningIfDisabledOnTarget(PairName source, PairName target, boolean wasAlone) {
     GenesisPairId id = requireNonNull(run.homes().pairs().get(target)).id();
     if (signer()
         .map(SignerHost::origin)

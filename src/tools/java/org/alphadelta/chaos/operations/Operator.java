@@ -43,7 +43,7 @@ public final class Operator {
     this.trading = new Trading(run, driver);
   }
 
-  /** Carries out an operation of the life, which counts from 1. */
+  /** Carries out an operation of the scenario, which counts from 1. */
   void perform(int next) {
     number = next;
     Operation operation = operation();
@@ -77,7 +77,7 @@ public final class Operator {
   }
 
   Operation operation() {
-    return run.scenario().life().get(number - 1);
+    return run.scenario().operations().get(number - 1);
   }
 
   /** Returns the random choices of the present operation. */
@@ -158,7 +158,7 @@ public final class Operator {
 
   /**
    * Stops all machines of a node in good order, does some work, and starts them again. A node that
-   * the life has stopped stays down.
+   * the scenario has stopped stays down.
    */
   public void whileStopped(String node, Runnable work) {
     List<NodeHome> machines =

@@ -71,7 +71,7 @@ final class ProposeOperation extends ProposingOperation {
   @Override
   public void perform(Operator operator, Arguments given) {
     long between =
-        operator.run().scenario().life().stream()
+        operator.run().scenario().operations().stream()
             .skip(operator.number())
             .takeWhile(later -> !isCompletedBy(given, later))
             .count();

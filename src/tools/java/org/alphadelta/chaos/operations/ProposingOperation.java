@@ -133,7 +133,7 @@ abstract class ProposingOperation implements LifeOperation {
     List<String> members = now.committee().members();
     List<String> against =
         now.signing().stream()
-            .filter(node -> dice.oneIn(drawing.liars().contains(node) ? 2 : 4))
+            .filter(node -> dice.oneIn(drawing.byzantine().contains(node) ? 2 : 4))
             .toList();
     List<String> yes = now.signing().stream().filter(node -> !against.contains(node)).toList();
 

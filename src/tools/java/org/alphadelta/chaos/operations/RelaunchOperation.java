@@ -22,7 +22,7 @@ final class RelaunchOperation implements LifeOperation {
 
   @Override
   public String description() {
-    return "Kills validators under load, and lets the others found a new network from the last certified blocks. Payments are repeated there. The life goes on without the old nodes.";
+    return "Kills validators under load, and lets the others found a new network from the last certified blocks. Payments are repeated there. The scenario goes on without the old nodes.";
   }
 
   @Override

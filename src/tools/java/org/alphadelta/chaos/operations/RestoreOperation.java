@@ -21,7 +21,7 @@ import org.alphadelta.core.condition.ConditionCode;
 
 /** The operation {@code restore}. It follows docs/runbooks/restore.md. */
 final class RestoreOperation extends DiskLossOperation {
-  /** A node leaves barred chains after 15 s without a block. */
+  /** With signing disabled, a node leaves its chains after 15 s without a block. */
   private static final long WATCH_MILLIS = 20_000;
 
   @Override

@@ -61,7 +61,7 @@ public record Sentries(RunContext run) {
   }
 
   private static boolean staysOnOldChains(String validator, Stage stage) {
-    return stage.stayers().contains(validator)
+    return stage.remaining().contains(validator)
         || (stage.committee().members().contains(validator)
             && stage.proposed().filter(one -> !one.yes().contains(validator)).isPresent());
   }

@@ -25,7 +25,9 @@ import org.alphadelta.core.chain.ChainParameters;
 
 /** The operation {@code set-parameters}. */
 final class SetParametersOperation implements LifeOperation {
-  /** The notice of a genesis covers all validators of its life, of which three may never start. */
+  /**
+   * The notice of a genesis covers all validators of its scenario, of which three may never start.
+   */
   private static final long LONGEST_NOTICE = Defaults.FREEZE + Drawing.MAX_NODES + 3;
 
   @Override
@@ -130,10 +132,10 @@ final class SetParametersOperation implements LifeOperation {
         .toList();
   }
 
-  /** No vote may shorten the periods of a test network, so these grow with the life. */
+  /** No vote may shorten the periods of a test network, so these grow with the scenario. */
   private static Arguments drawValues(Drawing drawing) {
     Dice dice = drawing.dice();
-    long step = drawing.life().size();
+    long step = drawing.operations().size();
     Map<String, Long> values =
         new TreeMap<>(Map.of("new-account-fee", 20L * dice.between(0, 14) + 1 + step));
     List.of(
@@ -145,7 +147,7 @@ final class SetParametersOperation implements LifeOperation {
         .filter(any -> dice.oneIn(2))
         .forEach(values::putAll);
     if (dice.oneIn(3)
-        && drawing.life().stream()
+        && drawing.operations().stream()
             .allMatch(one -> one.arguments().number("block-interval-ms").isEmpty())) {
       long interval = dice.among(List.of(2_000L, 4_000L, 10_000L));
       values.putAll(Map.of("block-interval-ms", interval, "min-block-interval-ms", interval / 10));

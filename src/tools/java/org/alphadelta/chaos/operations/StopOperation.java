@@ -52,7 +52,7 @@ final class StopOperation implements LifeOperation {
 
   @Override
   public boolean isSafe(Arguments given, SafetyMargin margin) {
-    return margin.isHonest(given.node()) || margin.stage().isStayer(given.node());
+    return margin.isHonest(given.node()) || margin.stage().remains(given.node());
   }
 
   @Override

@@ -244,7 +244,7 @@ final class Page {
 
   private void addOperationAndRuleTables() {
     main.add("h2").addText("What was done");
-    if (scenario.isLife()) {
+    if (scenario.hasOperations()) {
       addOperations();
     }
     if (scenario.rules().isEmpty()) {
@@ -273,7 +273,7 @@ final class Page {
   private void addOperations() {
     Element rows = addTable("Operation", "What it does", "Outcome", "Took");
     for (Result.OperationResult one : result.operations()) {
-      Operation operation = scenario.life().get(one.number() - 1);
+      Operation operation = scenario.operations().get(one.number() - 1);
       Element row = rows.add("tr");
       row.add("th").addText(one.number() + ". " + one.name());
       Element what = row.add("td").addText(operation.type().description());

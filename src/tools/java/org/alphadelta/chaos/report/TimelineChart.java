@@ -47,7 +47,7 @@ final class TimelineChart {
 
   /** Draws the chart, and marks the time of the first violation if there is one. */
   void draw(OptionalLong violationMillis, LogListing log) {
-    if (scenario.isLife()) {
+    if (scenario.hasOperations()) {
       drawHeading("Operations", "a bar from the first command until the nodes work again");
       IntStream.range(0, timeline.operations.size()).forEach(this::drawOperation);
     }
@@ -104,7 +104,7 @@ final class TimelineChart {
 
   private void drawOperation(int index) {
     RunTimeline.Period on = timeline.operations.get(index);
-    drawLaneLabel("c0", (index + 1) + ". " + scenario.life().get(index).describe());
+    drawLaneLabel("c0", (index + 1) + ". " + scenario.operations().get(index).describe());
     svg.addBox("c0", axis.x(on.fromMillis()), axis.x(on.untilMillis()), y + 2, LANE - 4);
     y += LANE;
   }

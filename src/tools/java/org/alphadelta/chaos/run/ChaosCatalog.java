@@ -209,7 +209,7 @@ public record ChaosCatalog(
                           scenario.deployment().releases().keySet().stream()
                               .map(any -> "Another release"),
                           scenario.deployment().tokens().stream().map(any -> "A token"),
-                          scenario.life().stream()
+                          scenario.operations().stream()
                               .flatMap(one -> one.fault().stream())
                               .filter(HostFault::needsRealProcesses)
                               .map(fault -> "The fault " + fault.label()))
@@ -217,8 +217,9 @@ public record ChaosCatalog(
                       .map(part -> part + " needs real processes. Use --on real."))
               .toList();
       case ENGINE ->
-          scenario.isLife() || !scenario.deployment().equals(Deployment.DEFAULT)
-              ? List.of("A life, and the settings of a deployment, need whole nodes. Use --on sim.")
+          scenario.hasOperations() || !scenario.deployment().equals(Deployment.DEFAULT)
+              ? List.of(
+                  "Operations, and the settings of a deployment, need whole nodes. Use --on sim.")
               : Simulator.listUnsupportedFeatures(scenario);
       case REAL ->
           Streams.concat(
@@ -227,7 +228,7 @@ public record ChaosCatalog(
                       ? Stream.<String>empty()
                       : Stream.of(
                           "Only the simulator has 'network.link-delay'. Use --on sim, or the fault 'delay' in its place."),
-                  scenario.life().stream()
+                  scenario.operations().stream()
                       .flatMap(one -> one.fault().stream())
                       .filter(fault -> !fault.runsOn(Mode.REAL))
                       .distinct()

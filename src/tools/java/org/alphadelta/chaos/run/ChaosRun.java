@@ -89,7 +89,8 @@ public final class ChaosRun {
   }
 
   /**
-   * Adds an operation that a life can name. A simulated run creates its own instance of the class.
+   * Adds an operation that a scenario can name. A simulated run creates its own instance of the
+   * class.
    */
   public ChaosRun performing(Supplier<? extends LifeOperation> operation) {
     LifeOperation sample = operation.get();

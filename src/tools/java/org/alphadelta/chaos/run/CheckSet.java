@@ -24,12 +24,14 @@ import org.alphadelta.core.OperatorError;
 import org.alphadelta.node.config.NearestKey;
 
 /**
- * The lives of {@code adn chaos check}: every file in the folder {@code chaos/check} of the tools
- * jar. A file's line {@code # seconds: 12} gives its time in a warm JVM. The longest lives begin
- * first, so that all workers end at about the same time.
+ * The scenarios of {@code adn chaos check}: every file in the folder {@code chaos/check} of the
+ * tools jar. A file's line {@code # seconds: 12} gives its time in a warm JVM. The longest
+ * scenarios begin first, so that all workers end at about the same time.
  */
 public final class CheckSet {
-  /** {@code adn chaos run} and {@code show} find a life of the set by this prefix and its name. */
+  /**
+   * {@code adn chaos run} and {@code show} find a scenario of the set by this prefix and its name.
+   */
   public static final String PREFIX = "check/";
 
   private static final String FOLDER = "chaos/check/";
@@ -38,22 +40,22 @@ public final class CheckSet {
 
   private CheckSet() {}
 
-  /** Returns all lives, the longest first. Their names begin with {@link #PREFIX}. */
+  /** Returns all scenarios, the longest first. Their names begin with {@link #PREFIX}. */
   public static List<ScenarioSource> all() {
     try {
-      List<ScenarioSource> lives = new ArrayList<>();
+      List<ScenarioSource> scenarios = new ArrayList<>();
       for (String file : listFiles()) {
         String text =
             Resources.toString(
                 Resources.getResource(CheckSet.class, "/" + FOLDER + file), StandardCharsets.UTF_8);
-        lives.add(
+        scenarios.add(
             new ScenarioSource(PREFIX + file.substring(0, file.length() - SUFFIX.length()), text));
       }
-      lives.sort(
+      scenarios.sort(
           Comparator.comparingInt(CheckSet::statedDurationSeconds)
               .reversed()
               .thenComparing(ScenarioSource::name));
-      return lives;
+      return scenarios;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -76,42 +78,42 @@ public final class CheckSet {
     }
   }
 
-  /** Returns the time that a life's file states, or 0. */
-  public static int statedDurationSeconds(ScenarioSource life) {
-    Matcher stated = SECONDS.matcher(life.text());
+  /** Returns the time that a scenario's file states, or 0. */
+  public static int statedDurationSeconds(ScenarioSource scenario) {
+    Matcher stated = SECONDS.matcher(scenario.text());
     return stated.find() ? Integer.parseInt(stated.group(1)) : 0;
   }
 
   /**
-   * Returns the life with this name, which may lack the prefix.
+   * Returns the scenario with this name, which may lack the prefix.
    *
    * @throws OperatorError if the set has none
    */
   public static ScenarioSource find(String name) {
-    List<ScenarioSource> lives = all();
+    List<ScenarioSource> scenarios = all();
     String wanted = name.startsWith(PREFIX) ? name.substring(PREFIX.length()) : name;
     List<String> names =
-        lives.stream().map(life -> life.name().substring(PREFIX.length())).toList();
+        scenarios.stream().map(scenario -> scenario.name().substring(PREFIX.length())).toList();
     if (!names.contains(wanted)) {
       throw OperatorError.usage(
-          "The set has no life '%s'. Did you mean '%s'? 'adn chaos check --list' shows all of them."
+          "The set has no scenario '%s'. Did you mean '%s'? 'adn chaos check --list' shows all of them."
               .formatted(wanted, NearestKey.of(wanted, names).orElseThrow()));
     }
-    return lives.get(names.indexOf(wanted));
+    return scenarios.get(names.indexOf(wanted));
   }
 
   /**
-   * Returns a job for each life, the longest first.
+   * Returns a job for each scenario, the longest first.
    *
-   * @throws OperatorError if a life has errors
+   * @throws OperatorError if a scenario has errors
    */
-  public static List<Batch.Job> jobs(ChaosCatalog catalog, List<ScenarioSource> lives) {
-    return lives.stream()
+  public static List<Batch.Job> jobs(ChaosCatalog catalog, List<ScenarioSource> scenarios) {
+    return scenarios.stream()
         .sorted(Comparator.comparingInt(CheckSet::statedDurationSeconds).reversed())
         .map(
-            life -> {
-              Mode mode = catalog.chooseMode(life, Optional.empty());
-              return new Batch.Job(life.name(), catalog.read(life, Set.of(mode)), mode);
+            scenario -> {
+              Mode mode = catalog.chooseMode(scenario, Optional.empty());
+              return new Batch.Job(scenario.name(), catalog.read(scenario, Set.of(mode)), mode);
             })
         .toList();
   }
@@ -121,11 +123,11 @@ public final class CheckSet {
    * own. This is how seeded bugs grade the set.
    *
    * @param classes jars or class directories that the simulator puts in front of its class path
-   * @param directory new or empty. It receives the files of the lives that are not valid.
-   * @return the lives that have run, up to the first that is not valid
+   * @param directory new or empty. It receives the files of the scenarios that are not valid.
+   * @return the scenarios that have run, up to the first that is not valid
    */
   public static List<Outcome> runWithPatchedClasses(
-      List<Path> classes, List<ScenarioSource> lives, int workers, Path directory)
+      List<Path> classes, List<ScenarioSource> scenarios, int workers, Path directory)
       throws IOException {
     ChaosCatalog catalog =
         ChaosCatalog.builtIn().and(new ChaosCatalog(Behaviors.NONE, List.of(), classes));
@@ -133,7 +135,11 @@ public final class CheckSet {
         new Batch.Options(workers, /* failFast= */ true, /* keepsValidRuns= */ false);
     Batch batch =
         new Batch(
-            catalog, RunDirectory.create(directory), jobs(catalog, lives), options, () -> false);
+            catalog,
+            RunDirectory.create(directory),
+            jobs(catalog, scenarios),
+            options,
+            () -> false);
     batch.run(Batch.Observer.SILENT);
     return batch.outcomes();
   }

@@ -35,7 +35,7 @@ import org.alphadelta.harness.Directories;
 record NodeRunner(
     ChaosCatalog catalog, Mode mode, Path series, Consumer<String> notes, Simulators simulators)
     implements Runner {
-  /** LevelDB syncs for real when it opens, which takes a tenth of a life's time on a disk. */
+  /** LevelDB syncs for real when it opens, which takes a tenth of a scenario's time on a disk. */
   private static final Path MEMORY = Path.of("/dev/shm");
 
   private static final long SCRATCH_BYTES = 2L << 30;
@@ -48,7 +48,9 @@ record NodeRunner(
       }
       RunDirectory directory = RunDirectory.create(RunDirectory.nextUnused(series).path());
       notes.accept(
-          directory.path() + ": " + scenario.life().stream().map(Operation::describe).toList());
+          directory.path()
+              + ": "
+              + scenario.operations().stream().map(Operation::describe).toList());
       // The scenario's own limit does not count the time in which nodes start.
       BooleanSupplier stop =
           Shrinker.deadlineAfter(scenario.end().atMost().plusMinutes(5), cancelled);
@@ -118,7 +120,7 @@ record NodeRunner(
   @Override
   public boolean accepts(Scenario scenario) {
     try {
-      catalog.read(new ScenarioSource("life", ScenarioWriter.write(scenario)), Set.of(mode));
+      catalog.read(new ScenarioSource("scenario", ScenarioWriter.write(scenario)), Set.of(mode));
       return mode == Mode.SIM || NetworkRun.missingPrerequisites(scenario).isEmpty();
     } catch (OperatorError refused) {
       return false;

@@ -45,7 +45,7 @@ public record ScenarioSource(String name, String text) {
           "kills-around-changes",
           "rejected-upgrade",
           "crash-during-an-upgrade",
-          "liar-during-an-upgrade",
+          "byzantine-during-an-upgrade",
           "retired-quorum",
           "sentries",
           "failover",
@@ -54,13 +54,13 @@ public record ScenarioSource(String name, String text) {
           "to-mainnet",
           "mission",
           "changing-validators",
-          "whole-life",
+          "founding-to-mainnet",
           "forty");
 
   private static final int MAX_BYTES_PER_CHARACTER = 4;
 
   /**
-   * Returns the file with this path, or else the shipped scenario or the life of the {@link
+   * Returns the file with this path, or else the scenario that is shipped or in the {@link
    * CheckSet} with this name.
    *
    * @throws OperatorError if there is neither

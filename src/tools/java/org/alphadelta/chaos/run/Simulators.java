@@ -29,7 +29,7 @@ import org.alphadelta.node.api.json.Json;
  * <p>A worker speaks in lines of JSON on its standard streams, and exits when its input ends.
  */
 public final class Simulators implements AutoCloseable {
-  /** A worker has grown to 2.5 GB in 50 lives. */
+  /** A worker has grown to 2.5 GB in 50 scenarios. */
   private static final long BYTES_PER_WORKER = 4L << 30;
 
   private static final String ENDED = "ENDED";

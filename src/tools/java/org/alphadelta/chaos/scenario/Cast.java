@@ -16,17 +16,17 @@ record Cast(
     List<String> nodes,
     boolean joins,
     Deployment deployment,
-    List<Operation> life) {
+    List<Operation> operations) {
 
-  static final String UPGRADE_ADVICE = "Add { does = upgrade } to 'life'.";
+  static final String UPGRADE_ADVICE = "Add { does = upgrade } to 'operations'.";
 
   List<Change> changes() {
-    return life.stream().flatMap(one -> one.change().stream()).toList();
+    return operations.stream().flatMap(one -> one.change().stream()).toList();
   }
 
   /** Returns the number of upgrades that are proposed. */
   long countUpgrades() {
-    return life.stream().filter(one -> one.upgrade().isPresent()).count();
+    return operations.stream().filter(one -> one.upgrade().isPresent()).count();
   }
 
   /** Reads the name of a chain that exists in this scenario. */
@@ -63,7 +63,7 @@ record Cast(
               : entry.runsOn().contains(Mode.ENGINE)
                   ? name
                       + "runs only in the engine simulator. "
-                      + (modes.equals(Set.of(Mode.SIM)) || !life.isEmpty()
+                      + (modes.equals(Set.of(Mode.SIM)) || !operations.isEmpty()
                           ? "The rest of this scenario needs whole nodes, so remove it."
                           : "Use --on engine.")
                   : name + "runs only on real processes. Use --on real.");
@@ -84,11 +84,13 @@ record Cast(
       case JOINER ->
           joins
               ? Optional.empty()
-              : Optional.of("needs a joiner. Add { does = join, node = j1 } to 'life'.");
-      case LIFE ->
-          life.isEmpty() ? Optional.of("needs operations. Add a 'life'.") : Optional.empty();
+              : Optional.of("needs a joiner. Add { does = join, node = j1 } to 'operations'.");
+      case OPERATIONS ->
+          operations.isEmpty()
+              ? Optional.of("needs operations. Add the list 'operations'.")
+              : Optional.empty();
       case CLUSTER ->
-          life.isEmpty()
+          operations.isEmpty()
               ? describeIfNotIn(node, "validator", network.members())
               : node.filter(
                       name ->
@@ -106,7 +108,7 @@ record Cast(
                   name ->
                       "needs a key that leaves. Add { does = rotate, node = "
                           + name
-                          + " } to 'life'.");
+                          + " } to 'operations'.");
     };
   }
 
@@ -121,7 +123,7 @@ record Cast(
 
   private boolean alwaysVotesNo(String node) {
     return countUpgrades() > 0
-        && life.stream()
+        && operations.stream()
             .flatMap(one -> one.upgrade().stream())
             .allMatch(one -> one.no().contains(node));
   }

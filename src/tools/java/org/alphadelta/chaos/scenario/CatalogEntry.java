@@ -36,7 +36,7 @@ public record CatalogEntry(
     NETWORK_FAULT,
     /** Under {@code faults}. It affects one node's process, clock or disk. */
     HOST_FAULT,
-    /** Under {@code life}. */
+    /** Under {@code operations}. */
     OPERATION,
     /** As {@code load.workload}. */
     WORKLOAD,
@@ -56,8 +56,8 @@ public record CatalogEntry(
     /** The acting node votes Yes on the upgrade, and so leaves the source chains. */
     YES_VOTE,
     JOINER,
-    LIFE,
-    /** The node runs on several machines. Without a life, the rule implies that. */
+    OPERATIONS,
+    /** The node runs on several machines. Without operations, the rule implies that. */
     CLUSTER,
     /** A validator stands behind sentries, so the run has tunnels. */
     SENTRIES,

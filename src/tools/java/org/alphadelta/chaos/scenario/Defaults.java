@@ -31,21 +31,21 @@ public record Defaults(Scenario.Network network, List<Rule> rules, List<Scenario
   private static final Duration SPARE_TIME = Duration.ofSeconds(30);
 
   /**
-   * Returns the longest time between two blocks. In a life, transfers drive Alpha, so that it slows
-   * down when the clients pause for a vote.
+   * Returns the longest time between two blocks. With operations, transfers drive Alpha, so that it
+   * slows down when the clients pause for a vote.
    */
-  public static Duration blockInterval(boolean life) {
-    return life ? Duration.ofSeconds(1) : BLOCK_INTERVAL;
+  public static Duration blockInterval(boolean operations) {
+    return operations ? Duration.ofSeconds(1) : BLOCK_INTERVAL;
   }
 
-  public static Duration minBlockInterval(Duration interval, boolean life) {
-    return life ? Duration.ofMillis(interval.toMillis() / 10) : interval;
+  public static Duration minBlockInterval(Duration interval, boolean operations) {
+    return operations ? Duration.ofMillis(interval.toMillis() / 10) : interval;
   }
 
-  /** Returns the end of a life, which has no last height. */
-  public static Scenario.End endOfLife(List<Operation> life) {
+  /** Returns the end of a scenario with operations, which has no last height. */
+  public static Scenario.End endOfLife(List<Operation> operations) {
     return new Scenario.End(
-        ScenarioLimits.HEIGHT, Duration.ofMinutes(3).multipliedBy(life.size() + 1L));
+        ScenarioLimits.HEIGHT, Duration.ofMinutes(3).multipliedBy(operations.size() + 1L));
   }
 
   public static Defaults of(Scenario scenario) {

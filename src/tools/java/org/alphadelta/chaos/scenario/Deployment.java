@@ -41,7 +41,7 @@ public record Deployment(
   /** The blocks that a pruned node keeps of each chain. */
   public static final int KEPT_BLOCKS = 60;
 
-  /** With this setting, a node drops old states and certificates within a life. */
+  /** With this setting, a node drops old states and certificates within a scenario. */
   public static final String FEW_STATES = "adn.state.keep-heights=100";
 
   public static final Deployment DEFAULT =

@@ -5,11 +5,11 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * What an {@link OperationType} needs to draw its settings for the next place in a life. The
+ * What an {@link OperationType} needs to draw its settings for the next place in a scenario. The
  * explorer draws again if they do not fit.
  *
  * @param now the probable stage at that place
- * @param life the operations that have been drawn so far
+ * @param operations the operations that have been drawn so far
  * @param founders the validators of the first genesis
  * @param votingPeriod the voting period of that genesis, in blocks
  * @param fails whether the explorer looks for a use that cannot succeed
@@ -17,12 +17,12 @@ import java.util.stream.Stream;
 public record Drawing(
     Dice dice,
     Stage now,
-    List<Operation> life,
+    List<Operation> operations,
     List<String> founders,
-    List<String> liars,
+    List<String> byzantine,
     long votingPeriod,
     boolean fails) {
-  /** The most nodes that a drawn life may start. */
+  /** The most nodes that a drawn scenario may start. */
   public static final int MAX_NODES = 9;
 
   /**
@@ -35,8 +35,8 @@ public record Drawing(
                 now.places().keySet().stream(),
                 Stream.concat(
                         now.places().keySet().stream()
-                            .filter(node -> now.isStayer(node) || now.isClustered(node)),
-                        life.stream().map(Operation::node))
+                            .filter(node -> now.remains(node) || now.isClustered(node)),
+                        operations.stream().map(Operation::node))
                     .flatMap(node -> Stream.of(node, node)))
             .filter(
                 node -> {
@@ -66,13 +66,13 @@ public record Drawing(
   }
 
   public List<String> honest(List<String> nodes) {
-    return nodes.stream().filter(node -> !liars.contains(node)).toList();
+    return nodes.stream().filter(node -> !byzantine.contains(node)).toList();
   }
 
-  /** Returns names that no node of the life has yet. */
+  /** Returns names that no node of the scenario has yet. */
   public List<String> newNames(int count) {
     long taken =
-        life.stream()
+        operations.stream()
             .flatMap(one -> Stream.concat(Stream.of(one.node()), one.newcomers().stream()))
             .filter(name -> name.startsWith("n"))
             .distinct()

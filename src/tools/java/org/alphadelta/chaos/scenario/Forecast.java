@@ -8,8 +8,8 @@ import java.util.stream.Stream;
 import org.alphadelta.core.chain.NetworkId;
 
 /**
- * The part of a {@link Stage} that only the explorer keeps, to choose the next operation of a life.
- * No verdict depends on it.
+ * The part of a {@link Stage} that only the explorer keeps, to choose the next operation of a
+ * scenario. No verdict depends on it.
  *
  * @param past the operations that have succeeded
  * @param upgrade the upgrade that awaits its activation height

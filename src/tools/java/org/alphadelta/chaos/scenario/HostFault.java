@@ -260,7 +260,7 @@ public enum HostFault implements Labeled {
       Set.of(Mode.SIM),
       Set.of(Trait.CLUSTER, Trait.STANDBY, Trait.CUTS_POWER)),
   LOST_DISK(
-      "Kills a node that has a remote signer, and starts it with an empty disk when the fault ends. A life has the operation 'lose-disk' instead.",
+      "Kills a node that has a remote signer, and starts it with an empty disk when the fault ends. A scenario with operations has 'lose-disk' instead.",
       "The node recalls its lock and its messages from the signer, and votes again.",
       Set.of(Mode.ENGINE),
       Set.of(Trait.SIGNER)),
@@ -371,7 +371,7 @@ public enum HostFault implements Labeled {
     parameters.addAll(List.of(own));
     Set<CatalogEntry.Need> needs =
         traits.contains(Trait.AT_COMMAND)
-            ? Set.of(CatalogEntry.Need.LIFE)
+            ? Set.of(CatalogEntry.Need.OPERATIONS)
             : needsCluster() ? Set.of(CatalogEntry.Need.CLUSTER) : Set.of();
     entry =
         new CatalogEntry(

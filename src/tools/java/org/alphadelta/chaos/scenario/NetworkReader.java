@@ -43,11 +43,11 @@ final class NetworkReader {
   private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9-]{0,23}");
 
   private final List<String> nodes = new ArrayList<>();
-  private final boolean life;
+  private final boolean hasOperations;
 
-  /** Creates a reader. A life has other default block intervals. */
-  NetworkReader(boolean life) {
-    this.life = life;
+  /** Creates a reader. A scenario with operations has other default block intervals. */
+  NetworkReader(boolean hasOperations) {
+    this.hasOperations = hasOperations;
   }
 
   /** Returns the names of all nodes that have been read. */
@@ -67,7 +67,7 @@ final class NetworkReader {
         network
             .get("block-interval")
             .duration(Duration.ofMillis(1), ScenarioLimits.BLOCK_INTERVAL)
-            .orElse(Defaults.blockInterval(life));
+            .orElse(Defaults.blockInterval(hasOperations));
     ScenarioKey gate = network.get("delta-starts-at");
     return new Scenario.Network(
         governors,
@@ -77,7 +77,7 @@ final class NetworkReader {
         network
             .get("min-block-interval")
             .duration(Duration.ZERO, interval)
-            .orElse(Defaults.minBlockInterval(interval, life)),
+            .orElse(Defaults.minBlockInterval(interval, hasOperations)),
         gate.is("never") ? OptionalLong.empty() : OptionalLong.of(parseDeltaGate(gate)),
         new Scenario.Signers(
             network.get("remote-signers").someOf("validator", nodes),
@@ -130,7 +130,7 @@ final class NetworkReader {
                 field
                     .get("settings")
                     .reportProblem("Write the setting '" + setting + "' as KEY=VALUE."));
-    if (life) {
+    if (hasOperations) {
       network.clustered().stream()
           .flatMap(node -> deployment.machinesOf(node, network).stream().skip(1))
           .forEach(machine -> addNode(machine, field.get("clustered")));

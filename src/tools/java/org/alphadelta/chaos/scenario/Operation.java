@@ -7,10 +7,11 @@ import java.util.Set;
 import org.alphadelta.core.chain.NetworkId;
 
 /**
- * One thing that the operators do in a network's life. It begins when the one before it is over.
+ * One thing that the operators do in a scenario. It begins when the one before it is over.
  *
  * @param arguments the settings that the scenario gives, which only the type interprets
- * @param expected the outcomes with which the life may pass, or empty if the scenario does not say
+ * @param expected the outcomes with which the scenario may pass, or empty if the scenario does not
+ *     say
  */
 public record Operation(OperationType type, Arguments arguments, Set<OperationOutcome> expected) {
   public Operation {

@@ -4,7 +4,7 @@ import java.util.EnumSet;
 import java.util.Set;
 import org.alphadelta.core.Labeled;
 
-/** How an operation of a life has ended. The life goes on after all but the last two. */
+/** How an operation of a scenario has ended. The scenario goes on after all but the last two. */
 public enum OperationOutcome implements Labeled {
   DONE,
   /** A node has refused a command for good. */
@@ -24,7 +24,9 @@ public enum OperationOutcome implements Labeled {
   /** The scenario file or the runner is wrong. */
   MISTAKEN;
 
-  /** Returns the outcomes after which a life goes on, and which a scenario may therefore expect. */
+  /**
+   * Returns the outcomes after which a scenario goes on, and which a scenario may therefore expect.
+   */
   public static Set<OperationOutcome> expectable() {
     return EnumSet.complementOf(EnumSet.of(FAILED, MISTAKEN));
   }

@@ -12,7 +12,7 @@ import java.util.Set;
  *
  * <p>One instance serves all uses, so it keeps no state, and each method gets the settings of one
  * use. The methods from {@link #expectedOutcome} on only help the explorer and the shrinker to
- * choose lives. No verdict depends on them.
+ * choose scenarios. No verdict depends on them.
  */
 public interface OperationType {
   /** How the runner, the checker and the explorer treat an operation. */

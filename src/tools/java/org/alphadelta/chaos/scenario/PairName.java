@@ -5,8 +5,8 @@ import java.util.stream.Stream;
 import org.alphadelta.core.Labeled;
 
 /**
- * One of the chain pairs of a run, in the order of their upgrades and restarts. Only a life has
- * more than one.
+ * One of the chain pairs of a run, in the order of their upgrades and restarts. Only a scenario
+ * with operations has more than one.
  */
 public enum PairName implements Labeled {
   /** The pair that the network starts with. */

@@ -37,7 +37,10 @@ public record Rule(
   /** The name of the flag that {@link #outlastsCalm} reads. Every rule accepts it. */
   public static final String THROUGH_CALM = "through-calm";
 
-  /** The name of the range that {@link #during} reads. Every rule of a life accepts it. */
+  /**
+   * The name of the range that {@link #during} reads. Every rule accepts it if there are
+   * operations.
+   */
   public static final String DURING = "during";
 
   public Rule {
@@ -82,7 +85,7 @@ public record Rule(
   }
 
   /**
-   * Returns the operations of a life, counted from 1, outside which the rule does not start.
+   * Returns the operations of a scenario, counted from 1, outside which the rule does not start.
    * Without a duration, it also ends with them.
    */
   public Optional<Span> during() {

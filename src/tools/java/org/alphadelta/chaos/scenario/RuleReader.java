@@ -172,7 +172,7 @@ final class RuleReader {
     }
 
     if (cast.changes().isEmpty()) {
-      change.reportProblem("'at.change' names a change of the committee. Add one to 'life'.");
+      change.reportProblem("'at.change' names a change of the committee. Add one to 'operations'.");
       return Optional.empty();
     }
     if (at.get("height").isGiven()
@@ -195,11 +195,13 @@ final class RuleReader {
       arguments = arguments.with(Rule.THROUGH_CALM, new Arguments.Flag(true));
     }
     Optional<Span> during = rule.get(Rule.DURING).span();
-    if (during.filter(span -> span.first() < 1 || span.first() > cast.life().size()).isPresent()) {
+    if (during
+        .filter(span -> span.first() < 1 || span.first() > cast.operations().size())
+        .isPresent()) {
       rule.get(Rule.DURING)
           .reportProblem(
-              "'during' counts the operations of 'life' from 1, and this scenario has "
-                  + cast.life().size()
+              "'during' counts the operations from 1, and this scenario has "
+                  + cast.operations().size()
                   + ".");
     }
     return during.isEmpty()

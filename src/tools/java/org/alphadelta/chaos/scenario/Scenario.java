@@ -16,8 +16,8 @@ import java.util.stream.Stream;
  * @param workload the name of the workload that draws these transfers
  * @param rules the behaviours and faults. A node is Byzantine if it is the actor of a rule. An
  *     actor that is not a validator is an attacker from outside the committee.
- * @param life what the operators do, in order. A scenario with a life has no joiners or calm of its
- *     own: its calm period begins after the last operation.
+ * @param operations what the operators do, in order. A scenario with operations has no joiners or
+ *     calm of its own: its calm period begins after the last operation.
  */
 public record Scenario(
     String name,
@@ -32,7 +32,7 @@ public record Scenario(
     End end,
     Expectations expect,
     Deployment deployment,
-    List<Operation> life) {
+    List<Operation> operations) {
   /**
    * The validators and the chain parameters.
    *
@@ -94,11 +94,12 @@ public record Scenario(
       return signers.nodes().contains(node);
     }
 
-    /** Returns the network with the newcomers of a life among its other validators. */
-    Network withNewcomersOf(List<Operation> life) {
+    /** Returns the network with the newcomers of a scenario among its other validators. */
+    Network withNewcomersOf(List<Operation> operations) {
       return withCommittee(
           governors,
-          Stream.concat(validators.stream(), life.stream().flatMap(one -> one.newcomers().stream()))
+          Stream.concat(
+                  validators.stream(), operations.stream().flatMap(one -> one.newcomers().stream()))
               .toList());
     }
   }
@@ -176,22 +177,22 @@ public record Scenario(
   public Scenario {
     rules = List.copyOf(rules);
     joiners = List.copyOf(joiners);
-    life = List.copyOf(life);
+    operations = List.copyOf(operations);
   }
 
-  public boolean isLife() {
-    return !life.isEmpty();
+  public boolean hasOperations() {
+    return !operations.isEmpty();
   }
 
-  /** Returns whether the life has payers or an exchange. */
+  /** Returns whether the scenario has payers or an exchange. */
   public boolean hasPayments() {
-    return life.stream().anyMatch(one -> one.has(OperationType.Trait.PAYS));
+    return operations.stream().anyMatch(one -> one.has(OperationType.Trait.PAYS));
   }
 
   /** Returns the probable stage after the first so many operations. No verdict may depend on it. */
-  public Stage expectedStageAfter(int operations) {
+  public Stage expectedStageAfter(int count) {
     Stage stage = firstStage();
-    for (Operation operation : life.subList(0, operations)) {
+    for (Operation operation : operations.subList(0, count)) {
       stage = operation.expectedAfter(stage);
     }
     return stage;
@@ -218,8 +219,8 @@ public record Scenario(
   }
 
   /**
-   * Returns "holder" or "standby" if a fault chooses its machine by that role. Without a life, the
-   * machines have no names, and the holder is the default.
+   * Returns "holder" or "standby" if a fault chooses its machine by that role. Without operations,
+   * the machines have no names, and the holder is the default.
    */
   public Optional<String> targetMachineRole(Rule fault) {
     return fault
@@ -230,14 +231,14 @@ public record Scenario(
                 HostFault.of(fault)
                     .flatMap(HostFault::fixedVictimRole)
                     .or(() -> fault.arguments().text("machine"))
-                    .or(() -> isLife() ? Optional.empty() : Optional.of("holder")));
+                    .or(() -> hasOperations() ? Optional.empty() : Optional.of("holder")));
   }
 
   /** Returns the host faults of all rules and operations. */
   public Stream<HostFault> hostFaults() {
     return Stream.concat(
         rules.stream().flatMap(rule -> HostFault.of(rule).stream()),
-        life.stream().flatMap(one -> one.fault().stream()));
+        operations.stream().flatMap(one -> one.fault().stream()));
   }
 
   /** Returns the machines that a fault may strike. */
@@ -254,7 +255,7 @@ public record Scenario(
 
   /** Returns the founders, followed by the nodes that a change may bring into the committee. */
   public List<String> validators() {
-    return network.withNewcomersOf(life).members();
+    return network.withNewcomersOf(operations).members();
   }
 
   /** Returns the nodes that run a behaviour, in the order of their first rule. */

@@ -19,7 +19,7 @@ public final class ScenarioDraft {
   public Scenario.End end;
   public Scenario.Expectations expect;
   public Deployment deployment;
-  public List<Operation> life;
+  public List<Operation> operations;
 
   private ScenarioDraft(Scenario original) {
     name = original.name();
@@ -34,7 +34,7 @@ public final class ScenarioDraft {
     end = original.end();
     expect = original.expect();
     deployment = original.deployment();
-    life = original.life();
+    operations = original.operations();
   }
 
   /** Returns a changed copy of a scenario. */
@@ -54,7 +54,7 @@ public final class ScenarioDraft {
         d.end,
         d.expect,
         d.deployment,
-        d.life);
+        d.operations);
   }
 
   /** Gives the new place of a height on a chain. */

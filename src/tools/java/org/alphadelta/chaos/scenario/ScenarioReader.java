@@ -25,7 +25,7 @@ public final class ScenarioReader {
           "byzantine",
           "faults",
           "joiners",
-          "life",
+          "operations",
           "calm",
           "end",
           "expect");
@@ -107,7 +107,7 @@ public final class ScenarioReader {
     Scenario scenario =
         reader.parseScenario(
             name, (nodes, network) -> nodes.parseRunningNetwork(network, actors, blockInterval));
-    for (String key : List.of("faults", "joiners", "life")) {
+    for (String key : List.of("faults", "joiners", "operations")) {
       ScenarioKey field = root.get(key);
       if (field.isGiven() && !(field.isList() && field.elements().isEmpty())) {
         field.reportProblem(
@@ -151,16 +151,16 @@ public final class ScenarioReader {
       String file, BiFunction<NetworkReader, ScenarioKey, Scenario.Network> networks) {
     String name = file.substring(file.lastIndexOf('/') + 1).replaceFirst("(?<=.)\\.[^.]*$", "");
     reportUnknownTopLevelKeys();
-    NetworkReader nodes = new NetworkReader(!root.get("life").elements().isEmpty());
+    NetworkReader nodes = new NetworkReader(!root.get("operations").elements().isEmpty());
     Scenario.Network network = networks.apply(nodes, root.get("network"));
 
     Deployment deployment = nodes.parseDeployment(root.get("network"), network);
-    List<Operation> life =
-        new LifeReader(nodes, Stage.first(network, deployment), catalog).readAll(root);
-    Scenario.Network everyone = network.withNewcomersOf(life);
+    List<Operation> operations =
+        new OperationsReader(nodes, Stage.first(network, deployment), catalog).readAll(root);
+    Scenario.Network everyone = network.withNewcomersOf(operations);
 
     Map<Scenario.Joiner, ScenarioKey> joiners =
-        parseJoiners(nodes, new Cast(everyone, List.of(), true, deployment, life));
+        parseJoiners(nodes, new Cast(everyone, List.of(), true, deployment, operations));
     nodes.addAttackers(root.get("byzantine"), everyone, deployment);
     root.get("network").get("pruned").someOf("node", nodes.nodes());
     nodes.checkReleases(root.get("network").get("releases"), Stage.first(network, deployment));
@@ -168,20 +168,22 @@ public final class ScenarioReader {
         new Cast(
             everyone,
             nodes.nodes(),
-            !joiners.isEmpty() || life.stream().anyMatch(one -> one.hasRequest(Request.Join.class)),
+            !joiners.isEmpty()
+                || operations.stream().anyMatch(one -> one.hasRequest(Request.Join.class)),
             deployment,
-            life);
+            operations);
     rules.putAll(parseRules(cast));
     Defaults defaults =
         new Defaults(network, List.copyOf(rules.keySet()), List.copyOf(joiners.keySet()));
-    Scenario.End end = life.isEmpty() ? parseEnd(defaults) : parseEnd(Defaults.endOfLife(life));
+    Scenario.End end =
+        operations.isEmpty() ? parseEnd(defaults) : parseEnd(Defaults.endOfLife(operations));
     joiners.forEach((joiner, field) -> reportIfStartAfterEnd(joiner.height(), field, end));
 
     return new Scenario(
         name,
         root.get("about").text().orElse(""),
         root.get("seed").number(Long.MIN_VALUE, Long.MAX_VALUE).orElse(Defaults.SEED),
-        life.isEmpty() ? withImpliedClusters(network) : network,
+        operations.isEmpty() ? withImpliedClusters(network) : network,
         parseTransferRate(root.get("load")),
         root.get("load")
             .get("workload")
@@ -189,11 +191,11 @@ public final class ScenarioReader {
             .orElse(Defaults.WORKLOAD),
         defaults.rules(),
         defaults.joiners(),
-        life.isEmpty() ? parseCalm(root.get("calm"), defaults.calm(end)) : Optional.empty(),
+        operations.isEmpty() ? parseCalm(root.get("calm"), defaults.calm(end)) : Optional.empty(),
         end,
         parseExpectations(root.get("expect"), cast),
         deployment,
-        life);
+        operations);
   }
 
   private Scenario.Network withImpliedClusters(Scenario.Network network) {
@@ -272,11 +274,11 @@ public final class ScenarioReader {
     return new Scenario.End(height, atMost);
   }
 
-  private Scenario.End parseEnd(Scenario.End ofLife) {
+  private Scenario.End parseEnd(Scenario.End withOperations) {
     ScenarioKey atMost = root.get("end").reportUnknownKeys(END_KEYS).get("at-most");
     return new Scenario.End(
-        ofLife.height(),
-        atMost.duration(MILLISECOND, ScenarioLimits.RUN_DURATION).orElse(ofLife.atMost()));
+        withOperations.height(),
+        atMost.duration(MILLISECOND, ScenarioLimits.RUN_DURATION).orElse(withOperations.atMost()));
   }
 
   private static Optional<Long> parseCalmHeight(ScenarioKey calm) {

@@ -76,7 +76,8 @@ public final class ScenarioWriter {
             .addBlock(
                 "network",
                 addDeploymentKeys(
-                    scenario.deployment(), networkKeys(scenario.network(), scenario.isLife())))
+                    scenario.deployment(),
+                    networkKeys(scenario.network(), scenario.hasOperations())))
             .addUnlessDefault(
                 Defaults.TRANSFERS_PER_SECOND,
                 "load.transfers-per-second",
@@ -90,10 +91,11 @@ public final class ScenarioWriter {
     file.addUnlessEmpty(
         "joiners", scenario.joiners(), all -> formatList(all, ScenarioWriter::formatJoiner));
     boolean expectsAll =
-        scenario.isLife() && scenario.life().stream().noneMatch(one -> one.expected().isEmpty());
-    List<String> life =
-        scenario.life().stream().map(one -> formatOperation(one, expectsAll)).toList();
-    file.addUnlessEmpty("life", life, ScenarioWriter::formatMultilineList);
+        scenario.hasOperations()
+            && scenario.operations().stream().noneMatch(one -> one.expected().isEmpty());
+    List<String> operations =
+        scenario.operations().stream().map(one -> formatOperation(one, expectsAll)).toList();
+    file.addUnlessEmpty("operations", operations, ScenarioWriter::formatMultilineList);
     file.addUnlessDefault(
         false, "expect.operations", expectsAll, any -> OperationOutcome.DONE.label());
     for (String node : scenario.byzantine()) {
@@ -179,7 +181,7 @@ public final class ScenarioWriter {
     return keys;
   }
 
-  private static Keys networkKeys(Scenario.Network network, boolean life) {
+  private static Keys networkKeys(Scenario.Network network, boolean operations) {
     List<String> governors = network.governors();
     return new Keys()
         .addUnlessDefault(
@@ -193,9 +195,10 @@ public final class ScenarioWriter {
         .addUnlessEmpty("remote-signers", network.signers().nodes(), ScenarioWriter::formatWords)
         .addUnlessDefault(
             Scenario.Signers.NONE.distance(), "signer-distance", network.signers().distance())
-        .addUnlessDefault(Defaults.blockInterval(life), "block-interval", network.blockInterval())
         .addUnlessDefault(
-            Defaults.minBlockInterval(network.blockInterval(), life),
+            Defaults.blockInterval(operations), "block-interval", network.blockInterval())
+        .addUnlessDefault(
+            Defaults.minBlockInterval(network.blockInterval(), operations),
             "min-block-interval",
             network.minBlockInterval())
         .addUnlessDefault(
@@ -265,9 +268,11 @@ public final class ScenarioWriter {
   }
 
   private static void addCalmAndEnd(Scenario scenario, Keys file) {
-    if (scenario.isLife()) {
+    if (scenario.hasOperations()) {
       file.addUnlessDefault(
-          Defaults.endOfLife(scenario.life()).atMost(), "end.at-most", scenario.end().atMost());
+          Defaults.endOfLife(scenario.operations()).atMost(),
+          "end.at-most",
+          scenario.end().atMost());
       return;
     }
     Defaults defaults = Defaults.of(scenario);

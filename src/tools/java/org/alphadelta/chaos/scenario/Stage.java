@@ -20,13 +20,13 @@ import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.protocol.governance.ProposalTerms;
 
 /**
- * What a network looks like at one moment of its life. It is immutable, and each method {@code
+ * What a network looks like at one moment of a scenario. It is immutable, and each method {@code
  * after...} returns the next stage.
  *
- * <p>Two drivers share these transitions. {@code chaos/history/ObservedLife} applies what the
+ * <p>Two drivers share these transitions. {@code chaos/history/ObservedStage} applies what the
  * blocks and the operators have really done, for the runner and the checker. The explorer applies
- * what each {@link OperationType} expects, to choose lives. Only the former knows {@code open} and
- * {@code proposed}, and only the latter keeps the {@code forecast}.
+ * what each {@link OperationType} expects, to choose scenarios. Only the former knows {@code open}
+ * and {@code proposed}, and only the latter keeps the {@code forecast}.
  *
  * @param pair the newest chains
  * @param committee the validators of the newest chains
@@ -119,11 +119,11 @@ public record Stage(
   }
 
   /** Returns the validators that belong on older chains. */
-  public List<String> stayers() {
-    return places.keySet().stream().filter(this::isStayer).toList();
+  public List<String> remaining() {
+    return places.keySet().stream().filter(this::remains).toList();
   }
 
-  public boolean isStayer(String node) {
+  public boolean remains(String node) {
     return pairOf(node) != pair && members(pairOf(node)).contains(node);
   }
 
@@ -146,7 +146,7 @@ public record Stage(
   }
 
   public boolean isObserver(String node) {
-    return following.contains(node) && !isMember(node) && !isStayer(node);
+    return following.contains(node) && !isMember(node) && !remains(node);
   }
 
   /** Returns whether enough validators of the newest chains run to decide blocks. */

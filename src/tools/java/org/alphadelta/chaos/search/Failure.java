@@ -18,7 +18,7 @@ import org.alphadelta.chaos.scenario.Scenario;
  *
  * @param property the name of that property. The result may list other violations too.
  * @param reachedCalm whether the calm period had begun when the run ended
- * @param operations how many operations of a life had begun by then
+ * @param operations how many operations of a scenario had begun by then
  */
 public record Failure(
     Scenario scenario, Result result, String property, boolean reachedCalm, int operations) {
@@ -48,7 +48,7 @@ public record Failure(
               .noneMatch(
                   one ->
                       one.verdict() == Verdict.UNKNOWN && !one.name().equals("every-rule-fired"));
-      return finished && (isChecked || !scenario.isLife()) ? Verdict.VALID : Verdict.UNKNOWN;
+      return finished && (isChecked || !scenario.hasOperations()) ? Verdict.VALID : Verdict.UNKNOWN;
     }
 
     /** Returns the run's violation of the first property that {@code counts}. */

@@ -26,7 +26,7 @@ import org.alphadelta.chaos.scenario.Stage;
 import org.alphadelta.core.chain.NetworkId;
 
 /**
- * Tells which features have met which operations in a life. A pair reads "token + rotate".
+ * Tells which features have met which operations in a scenario. A pair reads "token + rotate".
  *
  * <p>A feature of a node meets only the operations that concern this node. A behaviour or fault
  * meets an operation if it was meant for it, and has fired during it. The features come from the
@@ -60,7 +60,7 @@ public final class Features implements Consumer<Entry> {
       boolean isDone = end.outcome() == OperationOutcome.DONE;
       isAsExpected &=
           end.failure().isEmpty()
-              && isDone == scenario.life().get(end.number() - 1).willSucceed(model);
+              && isDone == scenario.operations().get(end.number() - 1).willSucceed(model);
       if (isAsExpected) {
         recordFeatureOperationPairs(end.number(), rule -> fired.contains(rule.id()));
       }
@@ -75,13 +75,13 @@ public final class Features implements Consumer<Entry> {
   /** Returns the pairs that meet if all operations complete and all rules fire. */
   public static Set<String> plannedPairs(Scenario scenario) {
     Features all = new Features(scenario);
-    IntStream.rangeClosed(1, scenario.life().size())
+    IntStream.rangeClosed(1, scenario.operations().size())
         .forEach(n -> all.recordFeatureOperationPairs(n, rule -> true));
     return all.met;
   }
 
   private void recordFeatureOperationPairs(int number, Predicate<Rule> acted) {
-    Operation operation = scenario.life().get(number - 1);
+    Operation operation = scenario.operations().get(number - 1);
     for (Part part : listNodeRolesInOperation(model, operation)) {
       Stream<String> rules =
           scenario.rules().stream()
@@ -104,7 +104,7 @@ public final class Features implements Consumer<Entry> {
    */
   public static List<Part> listNodeRolesInOperation(Scenario scenario, int number) {
     return listNodeRolesInOperation(
-        scenario.expectedStageAfter(number - 1), scenario.life().get(number - 1));
+        scenario.expectedStageAfter(number - 1), scenario.operations().get(number - 1));
   }
 
   private static List<Part> listNodeRolesInOperation(Stage before, Operation operation) {
@@ -149,7 +149,7 @@ public final class Features implements Consumer<Entry> {
     has.put("admin", operation.arguments().flag("admin"));
     has.put("at-activation", operation.arguments().flag("at-activation"));
     has.put("old-pins", operation.arguments().flag("old-pins"));
-    has.put("stayer", model.isStayer(node));
+    has.put("remaining", model.remains(node));
     has.put("observer", model.isObserver(node));
     has.put("sentry", model.deployment().allSentries().contains(node));
     has.put("private", model.deployment().sentries().containsKey(node));

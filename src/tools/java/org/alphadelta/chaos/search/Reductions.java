@@ -117,7 +117,7 @@ final class Reductions {
     }
     n.clustered().forEach(node -> changes.add(d -> uncluster(d, node)));
     changes.add(d -> d.network = n.with(n.clustered(), Scenario.Signers.NONE));
-    if (scenario.isLife()) {
+    if (scenario.hasOperations()) {
       Deployment p = scenario.deployment();
       changes.add(d -> d.deployment = p.with(p.startsAs(), p.relays(), List.of(), p.pruned()));
       changes.add(d -> d.deployment = p.with(p.startsAs(), p.relays(), p.tokens(), List.of()));
@@ -125,7 +125,7 @@ final class Reductions {
       changes.add(d -> d.deployment = p.withoutSentries());
       changes.add(d -> d.deployment = p.withMachines(Deployment.DEFAULT.machines()));
     } else {
-      // The operators of a life need transfers and both chains.
+      // The operators of a scenario need transfers and both chains.
       changes.add(d -> d.transfersPerSecond = 0);
       changes.add(d -> d.network = n.withDeltaGate(OptionalLong.empty()));
     }
@@ -143,7 +143,7 @@ final class Reductions {
     Scenario scenario = failure.scenario();
     List<String> members = scenario.network().members();
     return members.reversed().stream()
-        .filter(node -> members.size() > (scenario.isLife() ? 1 : FEWEST_VALIDATORS))
+        .filter(node -> members.size() > (scenario.hasOperations() ? 1 : FEWEST_VALIDATORS))
         .filter(node -> !scenario.expect().evidenceAgainst().contains(node))
         .map(node -> ScenarioDraft.of(scenario, d -> removeValidator(d, node)))
         .toList();
@@ -242,7 +242,7 @@ final class Reductions {
   /** Removes the heights before the failure, by moving every rule towards height 1. */
   static List<Scenario> candidatesWithLoweredHeights(Failure failure) {
     Scenario scenario = failure.scenario();
-    if (scenario.isLife()
+    if (scenario.hasOperations()
         || !scenario.joiners().isEmpty()
         || !scenario.expect().evidenceAgainst().isEmpty()) {
       return List.of();

@@ -107,7 +107,8 @@ public final class ScenarioGenerator {
       return withFaultsAfterLoneLocks(quiet, dice);
     }
     Scenario faulty = withFaultyValidators(quiet, dice);
-    Scenario hurried = shape.minBlockInterval().isZero() ? faulty : withHurryingLiars(faulty);
+    Scenario hurried =
+        shape.minBlockInterval().isZero() ? faulty : withHurryingByzantineNodes(faulty);
     return FaultBursts.addTo(hurried, dice);
   }
 
@@ -128,7 +129,7 @@ public final class ScenarioGenerator {
   }
 
   /** Lets every Byzantine validator ignore the minimum block interval. */
-  private Scenario withHurryingLiars(Scenario scenario) {
+  private Scenario withHurryingByzantineNodes(Scenario scenario) {
     List<Rule> more =
         findBehaviour("hurry").stream()
             .flatMap(kind -> scenario.byzantine().stream().map(node -> behaviourRule(kind, node)))

@@ -27,7 +27,7 @@ import org.alphadelta.chaos.scenario.ScenarioDraft;
  * <p>Candidates run on all cores, and the first in their order wins. The result therefore depends
  * only on the scenario and the budget, which counts the runs that a single core would make.
  *
- * <p>A life takes seconds or minutes, so its candidates run one at a time, with one seed.
+ * <p>A scenario takes seconds or minutes, so its candidates run one at a time, with one seed.
  */
 public final class Shrinker {
   /** The budget of runs in the engine simulator, unless the user gives another. */
@@ -102,8 +102,8 @@ public final class Shrinker {
   }
 
   private Shrunk shrink() {
-    if (best.scenario().isLife()) {
-      shrinkLife();
+    if (best.scenario().hasOperations()) {
+      shrinkScenario();
     } else {
       shrinkEngineScenario();
     }
@@ -112,18 +112,18 @@ public final class Shrinker {
     return new Shrunk(best.withScenario(smallest), runs, !isCutShort && !cancelled.getAsBoolean());
   }
 
-  private void shrinkLife() {
+  private void shrinkScenario() {
 
     reduceToFixpoint(
         List.of(
             Reductions::withoutIdleRules,
-            failure -> List.of(LifeReductions.withoutUnstartedOperations(failure)),
+            failure -> List.of(OperationReductions.withoutUnstartedOperations(failure)),
             Reductions::withoutRules,
             Reductions::withoutRuleGroups,
-            LifeReductions::candidatesWithoutOneOperation,
+            OperationReductions::candidatesWithoutOneOperation,
             Reductions::withoutOneRule,
             Reductions::candidatesWithoutOptionalPart,
-            LifeReductions::candidatesWithoutOneArgument,
+            OperationReductions::candidatesWithoutOneArgument,
             Reductions::withoutValidator));
   }
 

@@ -30,8 +30,8 @@ final class Tolerance {
             scenario.rules().stream()
                 .filter(rule -> !isDiskRestoreWithRemoteSigner(rule, scenario))
                 .toList());
-    if (scenario.isLife()) {
-      return LifeTolerance.isTolerable(scenario, faulty);
+    if (scenario.hasOperations()) {
+      return OperationTolerance.isTolerable(scenario, faulty);
     }
     List<String> members = scenario.network().members();
     return members.stream().filter(faulty::contains).count() <= maxFaulty(members.size());

@@ -126,12 +126,12 @@ public final class NetworkRun {
     List<String> refusals = new ArrayList<>();
     Stage first = scenario.firstStage();
 
-    if (!scenario.isLife()
+    if (!scenario.hasOperations()
         && scenario.network().clustered().isEmpty()
         && (scenario.validators().stream().anyMatch(first::hasSigner)
             || !scenario.deployment().equals(Deployment.DEFAULT))) {
       refusals.add(
-          "A signer or another deployment needs operators. Add 'life = [{ does = wait }]'.");
+          "A signer or another deployment needs operators. Add 'operations = [{ does = wait }]'.");
     }
     scenario.byzantine().stream()
         .filter(first::isClustered)
@@ -185,7 +185,7 @@ public final class NetworkRun {
   private static Stream<NetworkId> networks(Scenario scenario) {
     return Stream.concat(
         Stream.of(scenario.deployment().startsAs()),
-        scenario.life().stream().flatMap(one -> one.target().stream()));
+        scenario.operations().stream().flatMap(one -> one.target().stream()));
   }
 
   /**
@@ -311,7 +311,7 @@ public final class NetworkRun {
   /** Returns a sentence for each machine that would need an agent inside another release. */
   private static List<String> agentRefusals(Scenario scenario) {
     Stream<String> updated =
-        scenario.life().stream()
+        scenario.operations().stream()
             .filter(
                 one ->
                     one.type() instanceof UpdateOperation

@@ -21,7 +21,8 @@ import org.alphadelta.storage.disk.HomeLayout;
 record NodeFiles(RunContext run, OperatorDriver driver) {
 
   /**
-   * Verifies the backups that a power cut has put at risk, since the life may have restored none.
+   * Verifies the backups that a power cut has put at risk, since the scenario may have restored
+   * none.
    */
   void verifyBackups() {
     for (Computers.Place place : run.computers().places()) {

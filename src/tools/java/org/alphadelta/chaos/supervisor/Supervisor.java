@@ -24,7 +24,7 @@ import org.alphadelta.chaos.nodes.RunContext;
 import org.alphadelta.chaos.nodes.Scene;
 import org.alphadelta.chaos.nodes.Services;
 import org.alphadelta.chaos.nodes.SupervisedNode;
-import org.alphadelta.chaos.operations.Life;
+import org.alphadelta.chaos.operations.OperationRunner;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Rule;
@@ -57,7 +57,7 @@ final class Supervisor implements AutoCloseable {
   private final Overload overload;
   private final Clients clients;
   private final OperatorDriver driver;
-  private final Life life;
+  private final OperationRunner runner;
   private final Narrator narrator;
   private final Scene scene;
 
@@ -73,7 +73,7 @@ final class Supervisor implements AutoCloseable {
   /** Whether the scenario is over, and only the last transfers of the clients are left. */
   private boolean isFinishing;
 
-  /** Whether a life cannot go on, because an operation or its calm period has failed. */
+  /** Whether a scenario cannot go on, because an operation or its calm period has failed. */
   private boolean hasGivenUp;
 
   private Optional<EndCause> end = Optional.empty();
@@ -91,7 +91,7 @@ final class Supervisor implements AutoCloseable {
 
     this.narrator = options.narrator();
     this.scene = new Scene(run, driver);
-    this.life = new Life(run, driver, clients, narrator);
+    this.runner = new OperationRunner(run, driver, clients, narrator);
 
     this.finishLine = new FinishLine(run, nodes);
     if (Simulation.isActive()) {
@@ -140,7 +140,7 @@ final class Supervisor implements AutoCloseable {
       recordHonestNodesStoredData();
       files.verifyBackups();
     }
-    if (cause == EndCause.FINISHED && run.scenario().isLife()) {
+    if (cause == EndCause.FINISHED && run.scenario().hasOperations()) {
       files.verifyHomes();
       runNarratorHookAndWait(narrator::onRunFinished);
     }
@@ -179,28 +179,28 @@ final class Supervisor implements AutoCloseable {
       clients.sendPeriodically();
       nodes.clusters().startStandbysAndSeatPolling();
       pollProgressAndEndConditions();
-      Thread operators = loop.runInBackground(Logbook.OPERATORS, this::runLife);
+      Thread operators = loop.runInBackground(Logbook.OPERATORS, this::runScenario);
       try {
         loop.runUntil(() -> end.isPresent() || stop.getAsBoolean());
         recordScenarioEnd();
       } finally {
-        life.markCancelled();
+        runner.markCancelled();
         operators.interrupt();
       }
       loop.runUntil(STOP_PATIENCE, () -> !operators.isAlive());
     }
   }
 
-  private void runLife() {
+  private void runScenario() {
     try {
-      if (run.scenario().isLife()) {
+      if (run.scenario().hasOperations()) {
         loop.execute(
-            life.runOperations(plan::beginCalm)
+            runner.runOperations(plan::beginCalm)
                 ? () -> isFinishing = true
                 : () -> hasGivenUp = true);
       }
     } catch (CancellationException runIsOver) {
-      // A violation, the time limit or the user has ended the life.
+      // A violation, the time limit or the user has ended the scenario.
     }
   }
 
@@ -274,7 +274,7 @@ final class Supervisor implements AutoCloseable {
           .filter(node -> node.isUp() && !node.home().node().byzantine())
           .forEach(node -> driver.services().startArchiveIfNeeded(node.home()));
     }
-    isFinishing = isFinishing || (!run.scenario().isLife() && finishLine.isReached());
+    isFinishing = isFinishing || (!run.scenario().hasOperations() && finishLine.isReached());
     boolean hasTime = now - waitedMillis < run.scenario().end().atMost().toMillis();
     if (isFinishing) {
       if (clients.tryFinishLastTransfers()

@@ -23,8 +23,8 @@ public final class ReplayedOrders {
     }
   }
 
-  public void alphaMarked(GenesisPairId source) {
-    deferred.onTerminalMarkStored(source);
+  public void alphaLastHeightStored(GenesisPairId source) {
+    deferred.onLastSignableHeightStored(source);
   }
 
   /** Returns the specification's names of the orders so far. */

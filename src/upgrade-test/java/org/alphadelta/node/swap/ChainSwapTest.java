@@ -82,16 +82,16 @@ class ChainSwapTest {
   @TempDir private Path home;
   private BuildInfo.Kind build = BuildInfo.Kind.NETWORK_UPGRADES;
   private NodeEnvironment environment;
-  private Life life;
+  private Incarnation incarnation;
   private final AtomicInteger writes = new AtomicInteger();
 
   /** One run of the node, from start to stop. */
-  private final class Life implements AutoCloseable {
+  private final class Incarnation implements AutoCloseable {
     final ActorTestKit kit;
     final TestProbe<Notification> node;
     final ActorRef<Command> swap;
 
-    Life() {
+    Incarnation() {
       Config config =
           ConfigFactory.parseMap(
               Map.of(
@@ -149,62 +149,62 @@ class ChainSwapTest {
   void settle() {
     environment = WORLD.machine(new FileDisk(), home, 1);
     WORLD.settle(environment);
-    life = new Life();
+    incarnation = new Incarnation();
   }
 
   @AfterEach
   void end() {
-    life.close();
+    incarnation.close();
   }
 
   private void restart() {
-    life.close();
-    life = new Life();
+    incarnation.close();
+    incarnation = new Incarnation();
   }
 
   private void advance(ChainKind kind, long height) {
-    life.swap.tell(
+    incarnation.swap.tell(
         new ChainAdvanced(WORLD.targetId(), kind, height, SwapWorld.hash(kind + " " + height)));
   }
 
   @Test
   void carriesOutAnUpgradeOverRestartsAtEveryStep() {
-    assertThat(life.order()).isEqualTo(new Recovered(Optional.empty()));
-    life.swap.tell(new Prepare(WORLD.sourceId(), WORLD.proposal));
-    life.progress("preflighted");
+    assertThat(incarnation.order()).isEqualTo(new Recovered(Optional.empty()));
+    incarnation.swap.tell(new Prepare(WORLD.sourceId(), WORLD.proposal));
+    incarnation.progress("preflighted");
 
     restart();
-    assertThat(life.order()).isEqualTo(new Recovered(Optional.empty()));
-    life.progress("preflighted");
-    life.swap.tell(new Activate(WORLD.sourceId(), WORLD.certificate));
-    assertThat(life.order()).isEqualTo(new RetireSource(WORLD.sourceId(), SwapWorld.HEIGHT));
-    assertThat(life.order()).isEqualTo(START);
+    assertThat(incarnation.order()).isEqualTo(new Recovered(Optional.empty()));
+    incarnation.progress("preflighted");
+    incarnation.swap.tell(new Activate(WORLD.sourceId(), WORLD.certificate));
+    assertThat(incarnation.order()).isEqualTo(new RetireSource(WORLD.sourceId(), SwapWorld.HEIGHT));
+    assertThat(incarnation.order()).isEqualTo(START);
     assertThat(new ChainPointer(environment.disk(), environment.home()).read())
         .contains(WORLD.targetId());
 
     restart();
-    assertThat(life.order()).isEqualTo(new Recovered(Optional.of(WORLD.targetId())));
-    assertThat(life.order()).isEqualTo(new RetireSource(WORLD.sourceId(), SwapWorld.HEIGHT));
-    assertThat(life.order()).isEqualTo(START);
+    assertThat(incarnation.order()).isEqualTo(new Recovered(Optional.of(WORLD.targetId())));
+    assertThat(incarnation.order()).isEqualTo(new RetireSource(WORLD.sourceId(), SwapWorld.HEIGHT));
+    assertThat(incarnation.order()).isEqualTo(START);
     advance(ChainKind.ALPHA, 2);
     advance(ChainKind.ALPHA, 3);
     // The retry timer may have resent the unanswered orders.
     List<Notification> repeated =
         List.of(new RetireSource(WORLD.sourceId(), SwapWorld.HEIGHT), START);
-    assertThat(Stream.generate(life::order).dropWhile(repeated::contains).findFirst())
+    assertThat(Stream.generate(incarnation::order).dropWhile(repeated::contains).findFirst())
         .contains(new StartDelta(WORLD.targetId()));
-    life.progress("delta-started");
+    incarnation.progress("delta-started");
     int before = writes.get();
-    life.swap.tell(new DeltaClosed(WORLD.sourceId(), 41, SwapWorld.hash("D")));
+    incarnation.swap.tell(new DeltaClosed(WORLD.sourceId(), 41, SwapWorld.hash("D")));
     await().atMost(PATIENCE).until(() -> writes.get() > before);
 
     restart();
-    assertThat(life.order()).isEqualTo(new Recovered(Optional.of(WORLD.targetId())));
-    life.progress("delta-started");
+    assertThat(incarnation.order()).isEqualTo(new Recovered(Optional.of(WORLD.targetId())));
+    incarnation.progress("delta-started");
     advance(ChainKind.DELTA, 1);
-    assertThat(life.progress("completed").sentence()).contains("closed");
+    assertThat(incarnation.progress("completed").sentence()).contains("closed");
 
-    life.close();
+    incarnation.close();
     assertThat(told(0, "journal", "show", "succession"))
         .containsSubsequence(
             "were rebuilt",
@@ -226,18 +226,18 @@ class ChainSwapTest {
     Path params = environment.home().parameters(WORLD.proposal.terms().alphaParams());
     byte[] content = Files.readAllBytes(params);
     Files.delete(params);
-    life.swap.tell(new Prepare(WORLD.sourceId(), WORLD.proposal));
-    Progress blocked = life.progress("blocked");
+    incarnation.swap.tell(new Prepare(WORLD.sourceId(), WORLD.proposal));
+    Progress blocked = incarnation.progress("blocked");
     assertThat(blocked.blocked().orElseThrow())
         .startsWith("parameters-missing at alpha parameters");
-    life.swap.tell(new Activate(WORLD.sourceId(), WORLD.certificate));
-    life.progress("activated");
-    life.progress("blocked");
+    incarnation.swap.tell(new Activate(WORLD.sourceId(), WORLD.certificate));
+    incarnation.progress("activated");
+    incarnation.progress("blocked");
 
     Files.write(params, content);
-    life.swap.tell(new Retry(Occasion.OPERATOR));
+    incarnation.swap.tell(new Retry(Occasion.OPERATOR));
 
-    life.progress("alpha-started");
+    incarnation.progress("alpha-started");
   }
 
   @Test
@@ -245,16 +245,17 @@ class ChainSwapTest {
     Path params = environment.home().parameters(WORLD.proposal.terms().deltaParams());
     byte[] content = Files.readAllBytes(params);
     Files.delete(params);
-    assertThat(life.order()).isInstanceOf(Recovered.class);
-    life.swap.tell(new Activate(WORLD.sourceId(), WORLD.certificate));
-    assertThat(life.order()).isInstanceOf(RetireSource.class);
-    assertThat(life.order()).isEqualTo(new FetchParameters(WORLD.proposal.terms().deltaParams()));
-    life.progress("blocked");
+    assertThat(incarnation.order()).isInstanceOf(Recovered.class);
+    incarnation.swap.tell(new Activate(WORLD.sourceId(), WORLD.certificate));
+    assertThat(incarnation.order()).isInstanceOf(RetireSource.class);
+    assertThat(incarnation.order())
+        .isEqualTo(new FetchParameters(WORLD.proposal.terms().deltaParams()));
+    incarnation.progress("blocked");
 
     Files.write(params, content);
 
-    life.progress("alpha-started");
-    life.close();
+    incarnation.progress("alpha-started");
+    incarnation.close();
     assertThat(told(0, "journal", "show", "succession"))
         .containsSubsequence("is blocked: parameters-missing", "resumed after an automatic retry");
   }
@@ -263,23 +264,23 @@ class ChainSwapTest {
   void aBuildThatCannotRunTheTargetIsBlockedUntilAnotherOneIsStarted() {
     build = BuildInfo.Kind.DEV;
     restart();
-    life.swap.tell(new Prepare(WORLD.sourceId(), WORLD.proposal));
-    assertThat(life.progress("blocked").blocked().orElseThrow()).startsWith("other-build");
-    life.swap.tell(new Activate(WORLD.sourceId(), WORLD.certificate));
-    life.progress("activated");
-    life.progress("blocked");
+    incarnation.swap.tell(new Prepare(WORLD.sourceId(), WORLD.proposal));
+    assertThat(incarnation.progress("blocked").blocked().orElseThrow()).startsWith("other-build");
+    incarnation.swap.tell(new Activate(WORLD.sourceId(), WORLD.certificate));
+    incarnation.progress("activated");
+    incarnation.progress("blocked");
 
     build = BuildInfo.Kind.NETWORK_UPGRADES;
     restart();
 
-    life.progress("alpha-started");
+    incarnation.progress("alpha-started");
   }
 
   @Test
   @Tag("slow")
   void aParameterFileThatIsLostAfterAGoodPreflightIsNoticed() throws Exception {
-    life.swap.tell(new Prepare(WORLD.sourceId(), WORLD.proposal));
-    life.progress("preflighted");
+    incarnation.swap.tell(new Prepare(WORLD.sourceId(), WORLD.proposal));
+    incarnation.progress("preflighted");
     Path params = environment.home().parameters(WORLD.proposal.terms().alphaParams());
     byte[] content = Files.readAllBytes(params);
 
@@ -287,11 +288,11 @@ class ChainSwapTest {
 
     // The backoff is a multiple of the last preflight's duration, including any stall.
     Duration patience = PATIENCE.plus(RetryBackoff.minimumDelay(Duration.ofSeconds(10)));
-    life.progress("blocked", patience);
+    incarnation.progress("blocked", patience);
     Files.write(params, content);
-    life.progress("preflighted", patience);
-    life.swap.tell(new Supported(WORLD.sourceId(), List.of(), List.of()));
-    life.node.fishForMessage(
+    incarnation.progress("preflighted", patience);
+    incarnation.swap.tell(new Supported(WORLD.sourceId(), List.of(), List.of()));
+    incarnation.node.fishForMessage(
         PATIENCE,
         told ->
             told instanceof NoUpgrade
@@ -302,18 +303,20 @@ class ChainSwapTest {
   @Test
   @Tag("slow")
   void anOrderWhoseEffectIsNotSeenIsRepeated() {
-    assertThat(life.order()).isInstanceOf(Recovered.class);
-    life.swap.tell(new Activate(WORLD.sourceId(), WORLD.certificate));
+    assertThat(incarnation.order()).isInstanceOf(Recovered.class);
+    incarnation.swap.tell(new Activate(WORLD.sourceId(), WORLD.certificate));
     RetireSource retire = new RetireSource(WORLD.sourceId(), SwapWorld.HEIGHT);
-    assertThat(List.of(life.order(), life.order(), life.order(), life.order()))
+    assertThat(
+            List.of(
+                incarnation.order(), incarnation.order(), incarnation.order(), incarnation.order()))
         .containsExactly(retire, START, retire, START);
     advance(ChainKind.ALPHA, 3);
     StartDelta delta = new StartDelta(WORLD.targetId());
-    life.node.fishForMessage(
+    incarnation.node.fishForMessage(
         PATIENCE,
         told ->
             told.equals(delta) ? FishingOutcomes.complete() : FishingOutcomes.continueAndIgnore());
-    assertThat(List.of(life.order(), life.order())).containsExactly(retire, delta);
+    assertThat(List.of(incarnation.order(), incarnation.order())).containsExactly(retire, delta);
   }
 
   @Test
@@ -321,49 +324,49 @@ class ChainSwapTest {
     Path params = environment.home().parameters(WORLD.proposal.terms().alphaParams());
     byte[] content = Files.readAllBytes(params);
     Files.delete(params);
-    life.swap.tell(new Prepare(WORLD.sourceId(), WORLD.proposal));
-    life.progress("blocked");
+    incarnation.swap.tell(new Prepare(WORLD.sourceId(), WORLD.proposal));
+    incarnation.progress("blocked");
 
     Files.write(params, content);
-    life.swap.tell(new Retry(Occasion.OPERATOR));
+    incarnation.swap.tell(new Retry(Occasion.OPERATOR));
 
-    life.progress("preflighted");
+    incarnation.progress("preflighted");
   }
 
   @Test
   void aWrongClockBlocksThePreflightUntilItIsCorrected() {
     clock(Duration.ofHours(1));
-    life.swap.tell(new Prepare(WORLD.sourceId(), WORLD.proposal));
-    assertThat(life.progress("blocked").blocked().orElseThrow()).startsWith("clock-wrong");
+    incarnation.swap.tell(new Prepare(WORLD.sourceId(), WORLD.proposal));
+    assertThat(incarnation.progress("blocked").blocked().orElseThrow()).startsWith("clock-wrong");
 
     clock(Duration.ZERO);
-    life.swap.tell(new Retry(Occasion.OPERATOR));
+    incarnation.swap.tell(new Retry(Occasion.OPERATOR));
 
-    life.progress("preflighted");
+    incarnation.progress("preflighted");
   }
 
   private void clock(Duration ahead) {
-    life.swap.tell(new ClockCompared(WORLD.sourceId(), ahead.toMillis()));
+    incarnation.swap.tell(new ClockCompared(WORLD.sourceId(), ahead.toMillis()));
   }
 
   @Test
   void twoCertificatesOfOneChainStopTheActorAndAreBothKept() {
-    life.swap.tell(new Activate(WORLD.sourceId(), WORLD.certificate));
-    life.progress("alpha-started");
+    incarnation.swap.tell(new Activate(WORLD.sourceId(), WORLD.certificate));
+    incarnation.progress("alpha-started");
     SwapWorld other = new SwapWorld(NetworkId.TESTNET, List.of(1, 2, 3, 4, 5));
 
-    life.swap.tell(new Activate(WORLD.sourceId(), other.certificate));
+    incarnation.swap.tell(new Activate(WORLD.sourceId(), other.certificate));
 
-    life.node.expectTerminated(life.swap, PATIENCE);
+    incarnation.node.expectTerminated(incarnation.swap, PATIENCE);
     Path certificates = new HomeLayout(home).certificates();
     assertThat(environment.disk().list(certificates)).hasSize(2);
   }
 
   @Test
   void aLostSigningStateStopsTheActorBeforeItNotifiesTheNode() throws Exception {
-    life.swap.tell(new Activate(WORLD.sourceId(), WORLD.certificate));
-    life.progress("alpha-started");
-    life.close();
+    incarnation.swap.tell(new Activate(WORLD.sourceId(), WORLD.certificate));
+    incarnation.progress("alpha-started");
+    incarnation.close();
     Files.delete(
         environment
             .home()
@@ -371,10 +374,10 @@ class ChainSwapTest {
                 WORLD.targetId().chain(ChainKind.ALPHA),
                 new ValidatorId(WORLD.key(1).publicKey())));
 
-    life = new Life();
+    incarnation = new Incarnation();
 
-    life.node.expectTerminated(life.swap, PATIENCE);
-    life.node.expectNoMessage(Duration.ZERO);
+    incarnation.node.expectTerminated(incarnation.swap, PATIENCE);
+    incarnation.node.expectNoMessage(Duration.ZERO);
   }
 
   private String told(int exitCode, String... verb) {

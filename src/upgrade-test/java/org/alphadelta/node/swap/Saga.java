@@ -163,7 +163,7 @@ final class Saga {
       if (notification instanceof RetireSource) {
         state
             .activatedUpgrades()
-            .forEach(files::writeAlphaTerminalMark); // as the old chain's signer does
+            .forEach(files::writeAlphaLastSignableHeight); // as the old chain's signer does
       }
       if (notification instanceof StartAlpha) {
         for (long height = 1; height <= SwapWorld.MIN_ALPHA_BLOCKS; height++) {

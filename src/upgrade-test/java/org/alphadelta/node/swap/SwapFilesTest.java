@@ -340,7 +340,7 @@ class SwapFilesTest {
     NodeEnvironment environment = settled(WORLD, 1);
     assertThatThrownBy(() -> new Saga(WORLD, environment, journal, 2).run())
         .hasMessageContaining("Activated");
-    SignRecord marked = oldAlpha().withTerminalMark(SwapWorld.HEIGHT);
+    SignRecord marked = oldAlpha().withLastSignableHeight(SwapWorld.HEIGHT);
     assertThat(oldAlpha()).isNotEqualTo(marked);
 
     new Saga(WORLD, environment, journal).alone();

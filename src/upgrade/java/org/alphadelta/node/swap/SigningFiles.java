@@ -66,7 +66,10 @@ record SigningFiles(NodeEnvironment environment) {
     return environment.keys().map(ValidatorKeys::identity);
   }
 
-  /** Returns a reason to block the upgrade if the last recovery has barred the new chains. */
+  /**
+   * Returns a reason to block the upgrade if the last recovery has disabled signing on the new
+   * chains.
+   */
   Optional<Obstacle> createSignStates(Upgrade upgrade, ValidatorId validator) {
     var origin = new SigningOrigin(environment.disk(), environment.home(), validator);
     if (origin.mustHaveStates(upgrade.target())) {

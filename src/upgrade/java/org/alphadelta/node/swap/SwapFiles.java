@@ -251,7 +251,7 @@ public final class SwapFiles {
    * the height at which the upgrade was approved. Call this only while no chain is running. On a
    * running chain, the chain's signer makes this change itself.
    */
-  void writeAlphaTerminalMark(Upgrade upgrade) {
+  void writeAlphaLastSignableHeight(Upgrade upgrade) {
     signing
         .identity()
         .ifPresent(
@@ -261,7 +261,8 @@ public final class SwapFiles {
                     key,
                     state -> {
                       if (state.exists()) {
-                        state.update(record -> record.withTerminalMark(upgrade.activationHeight()));
+                        state.update(
+                            record -> record.withLastSignableHeight(upgrade.activationHeight()));
                       }
                     }));
   }
@@ -331,10 +332,10 @@ public final class SwapFiles {
     }
     // Keys outside the target committee need signing states too, or the next start would mistake
     // the disk for an older copy.
-    Optional<Obstacle> barred =
+    Optional<Obstacle> disabled =
         signing.identity().flatMap(key -> signing.createSignStates(upgrade, key));
-    if (barred.isPresent()) {
-      return barred;
+    if (disabled.isPresent()) {
+      return disabled;
     }
     directory(upgrade.target()).createIfAbsent(pair);
     environment.disk().syncDirectory(environment.home().pair(upgrade.target()));

@@ -105,7 +105,7 @@ final class SwapWork {
     Optional<Upgrade> running =
         state.findLatestStarted().filter(last -> !files.hasJoinedAfter(last));
     files.deleteProbeFiles();
-    state.activatedUpgrades().forEach(files::writeAlphaTerminalMark);
+    state.activatedUpgrades().forEach(files::writeAlphaLastSignableHeight);
     if (!state.isHandedOverToMainnet()) {
       running.ifPresent(files::restoreMissingFiles);
     }

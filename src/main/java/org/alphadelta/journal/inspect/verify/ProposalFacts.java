@@ -109,15 +109,15 @@ final class ProposalFacts {
    * {@link #hasSubmissionAndApproval}.
    */
   void checkVotesJustifyApproval(RecordedEvent<ProposalApproved> approval, Findings findings) {
-    Committee stayers = approval.event().stayers();
-    List<Member> members = new ArrayList<>(stayers.members());
+    Committee remaining = approval.event().stayers();
+    List<Member> members = new ArrayList<>(remaining.members());
     SortedSet<PublicKey> yes = new TreeSet<>();
     boolean isConsistent = true;
     for (RecordedEvent<VoteRecorded> vote : votes.values()) {
       VoteRecorded cast = vote.event();
       if (cast.cast().ballot() != Ballot.YES) {
-        isConsistent &= checkVoterRole(vote, stayers, findings);
-      } else if (stayers.contains(cast.voter())) {
+        isConsistent &= checkVoterRole(vote, remaining, findings);
+      } else if (remaining.contains(cast.voter())) {
         isConsistent = false;
         findings.addWrong(
             vote.at(),

@@ -160,8 +160,8 @@ final class SigningEvents {
     SignRecord record = state.record();
     if (record.watermark().height() < known.raised()) {
       return Optional.of(
-          (known.raised() == Position.BARRED.height()
-                  ? "the chain was barred"
+          (known.raised() == Position.SIGNING_DISABLED.height()
+                  ? "signing was disabled on the chain"
                   : "the signing state was raised to height " + known.raised())
               + ", but its file in signing/ is at "
               + record.watermark());
@@ -171,7 +171,7 @@ final class SigningEvents {
         .filter(mark -> record.lastHeight().filter(last -> last <= mark).isEmpty())
         .map(
             mark ->
-                "the key was barred from signing above height "
+                "signing was disabled above height "
                     + mark
                     + ", but its file in signing/ does not enforce that");
   }

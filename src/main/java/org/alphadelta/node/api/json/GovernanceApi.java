@@ -277,8 +277,8 @@ public interface GovernanceApi {
   /**
    * The two committees that an upgrade would leave: the one that stays on the old chains, and the
    * one of the new chains. For each, gives its size and how many members may fail. That counts only
-   * stayers that have signed recently, and new members that are committed. Only the new chains have
-   * a governors' bound, because the old chains accept no more changes.
+   * remaining validators that have signed recently, and new members that are committed. Only the
+   * new chains have a governors' bound, because the old chains accept no more changes.
    */
   record ToleranceJson(
       String staying,

@@ -18,7 +18,7 @@ import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.node.api.json.ChainApi.KeyJson;
 import org.alphadelta.node.api.json.GenesisApi.PairJson;
 import org.alphadelta.node.api.json.Json.Numeric;
-import org.alphadelta.protocol.consensus.signing.Bar;
+import org.alphadelta.protocol.consensus.signing.DisabledReason;
 
 /**
  * The JSON records for a node's identity, status, peers, upgrades and health. A field named {@code
@@ -111,7 +111,7 @@ public interface NodeApi {
       Hash headHash,
       String role,
       String activity,
-      Optional<Bar> barred,
+      Optional<DisabledReason> barred,
       @Numeric long round,
       long signedHeight,
       int committeeSize,

@@ -37,7 +37,7 @@ import org.alphadelta.node.root.NodeStatus;
 import org.alphadelta.node.root.NodeStatus.ChainProgress;
 import org.alphadelta.node.root.SeatStatus;
 import org.alphadelta.node.runtime.UpgradeStep;
-import org.alphadelta.protocol.consensus.signing.Bar;
+import org.alphadelta.protocol.consensus.signing.DisabledReason;
 import org.alphadelta.protocol.ledger.BlockAge;
 
 /**
@@ -246,10 +246,13 @@ final class Metrics {
             "adn_chain_barred",
             "1 if this validator never signs on the chain again for this reason",
             status.chains().stream()
-                .flatMap(chain -> Stream.of(Bar.values()).map(bar -> Map.entry(chain, bar)))
+                .flatMap(
+                    chain ->
+                        Stream.of(DisabledReason.values())
+                            .map(disabled -> Map.entry(chain, disabled)))
                 .toList(),
             one -> labels(one.getKey()).add("reason", one.getValue().label()),
-            one -> one.getKey().bar().equals(Optional.of(one.getValue())) ? 1 : 0));
+            one -> one.getKey().disabled().equals(Optional.of(one.getValue())) ? 1 : 0));
     status.seat().map(Metrics::seatMetrics).ifPresent(all::addAll);
     return new MetricSnapshots(all);
   }

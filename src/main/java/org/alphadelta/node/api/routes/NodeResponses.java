@@ -157,7 +157,7 @@ public final class NodeResponses {
         c.headHash(),
         c.role().map(Role::label).orElse("observer"),
         c.activity().label(),
-        c.bar(),
+        c.disabled(),
         c.round(),
         c.signedHeight(),
         c.committeeSize(),

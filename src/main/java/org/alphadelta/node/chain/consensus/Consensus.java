@@ -129,7 +129,7 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
    * Confirms {@link StopAfter}: the last height at which this validator may sign on the chain is
    * now stored on disk.
    */
-  public record Marked(ChainKind kind) implements Notification {}
+  public record LastHeightStored(ChainKind kind) implements Notification {}
 
   public record Unvoted(ChainKind kind, VoteGaps.Gap gap) implements Notification {}
 

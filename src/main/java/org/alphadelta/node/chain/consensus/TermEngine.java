@@ -21,7 +21,7 @@ import org.alphadelta.node.chain.consensus.Consensus.Command;
 import org.alphadelta.node.chain.consensus.Consensus.Elapsed;
 import org.alphadelta.node.chain.consensus.Consensus.EvidenceFound;
 import org.alphadelta.node.chain.consensus.Consensus.Gathered;
-import org.alphadelta.node.chain.consensus.Consensus.Marked;
+import org.alphadelta.node.chain.consensus.Consensus.LastHeightStored;
 import org.alphadelta.node.chain.consensus.Consensus.Matched;
 import org.alphadelta.node.chain.consensus.Consensus.Membership;
 import org.alphadelta.node.chain.consensus.Consensus.Notification;
@@ -351,7 +351,7 @@ final class TermEngine {
         signatures.onDecided(decided.certificate());
         engine.voteGaps().ifPresent(gaps -> gaps.onDecided(working));
       }
-      case Effect.Marked marked -> pair.tell(new Marked(kind));
+      case Effect.Marked marked -> pair.tell(new LastHeightStored(kind));
       case Effect.EvidenceFound found -> pair.tell(new EvidenceFound(kind, found.evidence()));
       case Effect.PeerRefused refused ->
           peers

@@ -42,7 +42,7 @@ import org.alphadelta.node.runtime.Term;
 import org.alphadelta.node.runtime.Watchdog;
 import org.alphadelta.node.runtime.WithTimers;
 import org.alphadelta.protocol.consensus.message.Offence;
-import org.alphadelta.protocol.consensus.signing.Bar;
+import org.alphadelta.protocol.consensus.signing.DisabledReason;
 import org.alphadelta.protocol.consensus.signing.VoteGaps;
 import org.alphadelta.protocol.genesis.FollowPolicy;
 import org.alphadelta.protocol.genesis.GenesisPair;
@@ -89,7 +89,8 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
   /**
    * Makes this validator leave Alpha because of an upgrade. {@code height} is stored on disk as the
    * last Alpha height at which the validator may sign, even if this node has not reached that
-   * height yet. {@link AlphaMarked} confirms the write, in this term and in each later one.
+   * height yet. {@link AlphaLastHeightStored} confirms the write, in this term and in each later
+   * one.
    */
   public record LeaveAlpha(long height) implements Command {}
 
@@ -167,7 +168,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
    *
    * @param votedHeight the newest height at which this term has sent a vote, or 0
    * @param withheldHeight the last height at which a raised watermark forbids signing, or 0
-   * @param bar why the validator never signs on this chain again, if so
+   * @param disabled why the validator never signs on this chain again, if so
    * @param clockAheadMillis this machine's clock minus the members' clocks; 0 if unknown
    * @param isAttached whether a term works on the chain, and has caught up
    */
@@ -179,7 +180,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
       Activity activity,
       long votedHeight,
       long withheldHeight,
-      Optional<Bar> bar,
+      Optional<DisabledReason> disabled,
       Liveness liveness,
       Freshness freshness,
       long clockAheadMillis,
@@ -191,7 +192,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
    * Confirms that this validator's signing limit on Alpha is stored on disk. The validator is
    * leaving the chain because of an upgrade, and will never sign above that height.
    */
-  public record AlphaMarked(GenesisPairId pair) implements Notification {}
+  public record AlphaLastHeightStored(GenesisPairId pair) implements Notification {}
 
   /**
    * This node has ended both chains at their splits. If it is a validator, the files that guard its
@@ -282,7 +283,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
     this.id = pair.id();
     this.environment = setup.environment();
     this.links = setup.links();
-    this.advancedMillis = environment.monotonicClock().millis() - PairState.REST_AFTER.toMillis();
+    this.advancedMillis = environment.monotonicClock().millis() - PairState.IDLE_AFTER.toMillis();
     this.monitor = new PairMonitor(environment, links);
     OpenChain.Opener opener =
         new OpenChain.Opener(
@@ -333,7 +334,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
         sendEndAtSplitToFetchers();
         closeIfBothChainsEnded();
       }
-      case Submit submit -> chains.submitDraft(submit, state.isResting());
+      case Submit submit -> chains.submitDraft(submit, state.isIdle());
       case Broadcast broadcast -> chains.submitSigned(broadcast);
       case AskView poll -> views.replyWithView(poll, chains.isStarted(poll.kind()));
       case Certify certify -> views.replyWithCertificate(certify);
@@ -379,12 +380,12 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
 
   private void resumeTerm() {
     term.orElseThrow().prepareChainsForSigning(state);
-    requestTerminalMarks();
+    requestLastSignableHeights();
     chains.runningChains().keySet().forEach(this::driveConsensusAndReport);
   }
 
   private void detachTerm(ActorRef<Done> replyTo) {
-    if (state.isAttached() && !state.isResting()) {
+    if (state.isAttached() && !state.isIdle()) {
       ActorRef<Command> self = getContext().getSelf();
       for (OpenChain chain : chains.runningChains().values()) {
         release.expectReleaseBy(chain);
@@ -430,15 +431,15 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
   private void startChain(ChainKind kind) {
     chains.startActors(kind);
     attachedTerm().ifPresent(now -> now.prepareChainsForSigning(state));
-    requestTerminalMarks();
+    requestLastSignableHeights();
     links.registerChains(pair, chains.runningChains(), state.isClosed());
   }
 
   private void leaveAlpha(long height) {
     state = state.withLastAlphaHeight(height);
-    requestTerminalMarks();
+    requestLastSignableHeights();
     sendEndAtSplitToFetchers();
-    if (state.isResting() || rules().hasSplit(ChainKind.DELTA)) { // no further block may come
+    if (state.isIdle() || rules().hasSplit(ChainKind.DELTA)) { // no further block may come
       driveConsensusAndReport(ChainKind.DELTA);
     }
   }
@@ -450,15 +451,13 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
     }
   }
 
-  private void requestTerminalMarks() {
-    if (!chains
-        .runningChains()
-        .isEmpty()) { // a resting pair's engines must have closed their files
+  private void requestLastSignableHeights() {
+    if (!chains.runningChains().isEmpty()) { // an idle pair's engines must have closed their files
       release.runWhenReleased(
-          () -> attachedTerm().ifPresent(now -> now.requestTerminalMarks(rules())));
-    } else if (state.isAttached() && state.alphaTerminalMark().isPresent()) {
+          () -> attachedTerm().ifPresent(now -> now.requestLastSignableHeights(rules())));
+    } else if (state.isAttached() && state.alphaLastSignableHeight().isPresent()) {
       // Alpha may never get its accounts. If it does, it gets the limit before any height.
-      links.node().tell(new AlphaMarked(id));
+      links.node().tell(new AlphaLastHeightStored(id));
     }
   }
 
@@ -509,7 +508,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
         flushPendingEvidence();
       }
       case Consensus.Unvoted(var kind, var gap) -> links.node().tell(new Unvoted(id, kind, gap));
-      case Consensus.Marked mark -> onTerminalMarkWritten(mark.kind());
+      case Consensus.LastHeightStored mark -> onLastSignableHeightWritten(mark.kind());
       case Consensus.Failed(Stop why) -> term.ifPresent(now -> now.fail(why));
       case Consensus.SafetyStop stop -> term.ifPresent(now -> now.onSafetyStop(stop, rules()));
     }
@@ -523,12 +522,12 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
     }
   }
 
-  /** Only an upgrade waits for terminal marks. A removed validator goes on as a follower. */
-  private void onTerminalMarkWritten(ChainKind kind) {
+  /** Only an upgrade waits for last signable heights. A removed validator goes on as a follower. */
+  private void onLastSignableHeightWritten(ChainKind kind) {
     if (state.hasLeft() || state.isLeaving(rules().facts())) {
-      state = state.withTerminalMarkWritten(kind);
+      state = state.withLastSignableHeightWritten(kind);
       if (kind == ChainKind.ALPHA) {
-        links.node().tell(new AlphaMarked(id));
+        links.node().tell(new AlphaLastHeightStored(id));
       }
       closeIfBothChainsEnded();
     }
@@ -585,7 +584,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
     } else {
       unproven.remove(kind);
     }
-    if (!state.isResting()) {
+    if (!state.isIdle()) {
       termIfReady(kind)
           .ifPresent(now -> now.driveConsensus(kind, rules(), !unproven.contains(kind)));
     }
@@ -602,7 +601,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
             views.head(ChainKind.ALPHA),
             views.head(ChainKind.DELTA),
             state.hasLeft(),
-            state.alphaTerminalMark().isPresent());
+            state.alphaLastSignableHeight().isPresent());
     return new PairRules(id, state, followPolicy, lifecycle);
   }
 
@@ -618,7 +617,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
     PairState before = state;
     state = next;
     if (!next.equals(before)) {
-      if (!before.isResting()) {
+      if (!before.isIdle()) {
         links.registerChains(pair, chains.runningChains(), true);
       }
       links.node().tell(new Closed(id));
@@ -644,8 +643,8 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
 
   private void onPollDue() {
     Duration quiet = Duration.ofMillis(environment.monotonicClock().millis() - advancedMillis);
-    setStateAndReportClosed(state.restingIfReplacedAndIdle(rules().facts(), quiet));
-    if (state.isResting()) {
+    setStateAndReportClosed(state.idleIfReplacedAndUnused(rules().facts(), quiet));
+    if (state.isIdle()) {
       stopAllButBlockServers();
       return;
     }

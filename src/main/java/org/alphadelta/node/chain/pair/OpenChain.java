@@ -291,8 +291,11 @@ record OpenChain(
           });
     }
 
-    /** Writes the terminal mark of a chain on which no engine runs, if it has a signing state. */
-    void writeTerminalMark(OpenChain open, Term term, long height)
+    /**
+     * Writes the last signable height of a chain on which no engine runs, if it has a signing
+     * state.
+     */
+    void writeLastSignableHeight(OpenChain open, Term term, long height)
         throws IOException, SafetyViolation {
       ChainId chain = open.origin().chain();
       FileSignState state = signState(chain, term.environment());

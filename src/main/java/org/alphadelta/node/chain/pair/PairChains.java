@@ -60,9 +60,9 @@ final class PairChains {
     return open.containsKey(kind) || (kind == ChainKind.ALPHA && loading.containsKey(kind));
   }
 
-  void submitDraft(ChainPair.Submit submit, boolean isResting) {
+  void submitDraft(ChainPair.Submit submit, boolean isIdle) {
     find(submit.kind())
-        .filter(chain -> !isResting)
+        .filter(chain -> !isIdle)
         .ifPresentOrElse(
             chain ->
                 chain

@@ -68,9 +68,9 @@ record PairLifecycle(
   }
 
   /**
-   * Returns the last height of a validator that a validator change has removed. A terminal mark
-   * binds all keys for ever, so there is none while the validator holds a key that can still join,
-   * or if it has rotated to a key that this node has not been given yet.
+   * Returns the last height of a validator that a validator change has removed. A last signable
+   * height binds all keys for ever, so there is none while the validator holds a key that can still
+   * join, or if it has rotated to a key that this node has not been given yet.
    */
   private Optional<Long> lastHeightIfRemoved(ChainHead head, ValidatorKeys held) {
     List<PublicKey> all = held.all().stream().map(Signer::publicKey).toList();

@@ -98,7 +98,7 @@ final class PairMonitor {
             activity,
             votedHeights.getOrDefault(kind, 0L),
             watermarks.lastHeightWithheldFromVoting(head.chain()),
-            watermarks.findSigningBar(head.chain()),
+            watermarks.findDisabledReason(head.chain()),
             rules.state().isClosed() ? Liveness.IDLE : liveness.getOrDefault(kind, Liveness.IDLE),
             freshness(view, awaited, rules.hasEnded(kind)),
             clockAheadMillis(),

@@ -47,7 +47,7 @@ record PairRules(
   }
 
   boolean endsAtSplit() {
-    return state.alphaTerminalMark().isPresent()
+    return state.alphaLastSignableHeight().isPresent()
         || lifecycle
             .alpha()
             .filter(alpha -> followPolicy.stopsChainsAtUpgrade(pair, alpha))
@@ -77,19 +77,21 @@ record PairRules(
         .filter(next -> !(next instanceof Consensus.Start && hasEnded(kind)));
   }
 
-  /** Returns the terminal mark that an upgrade demands, even if the chain has not reached it. */
-  Optional<Consensus.StopAfter> terminalMarkKnownInAdvance(ChainKind kind) {
+  /**
+   * Returns the last signable height that an upgrade demands, even if the chain has not reached it.
+   */
+  Optional<Consensus.StopAfter> lastSignableHeightKnownInAdvance(ChainKind kind) {
     return kind == ChainKind.ALPHA
-        ? state.alphaTerminalMark()
-        : lifecycle.delta().flatMap(state::deltaTerminalMarkIfClosedElsewhere);
+        ? state.alphaLastSignableHeight()
+        : lifecycle.delta().flatMap(state::deltaLastSignableHeightIfClosedElsewhere);
   }
 
-  /** Returns the terminal mark that a chain's signing state must have by now. */
-  Optional<Consensus.StopAfter> requiredTerminalMark(ChainKind kind) {
+  /** Returns the last signable height that a chain's signing state must have by now. */
+  Optional<Consensus.StopAfter> requiredLastSignableHeight(ChainKind kind) {
     return nextConsensusCommand(kind)
         .filter(Consensus.StopAfter.class::isInstance)
         .map(Consensus.StopAfter.class::cast)
-        .or(() -> terminalMarkKnownInAdvance(kind));
+        .or(() -> lastSignableHeightKnownInAdvance(kind));
   }
 
   /** Chains that a certificate proves to be further on are not stalled, even if this node is. */

@@ -9,17 +9,17 @@ import org.alphadelta.node.chain.consensus.Consensus;
 import org.alphadelta.protocol.ledger.ChainHead;
 
 /**
- * The state of a {@link ChainPair}. Its life lasts as long as the node, and its duty for one term.
+ * The state of a {@link ChainPair}. Its phase lasts as long as the node, and its duty for one term.
  * A term without keys confirms marks that it has not written, so each term asks for them again,
  * even after the pair has closed.
  *
  * <pre>
  * RUNNING  -> CLOSED   the validator has Left; or nobody is leaving, and Delta has ended
- * CLOSED   -> RESTING  the node runs later chains, nobody is leaving, and REST_AFTER has passed
- * RUNNING  -> RESTING  the node runs later chains, and Alpha is stuck below its split
+ * CLOSED   -> IDLE  the node runs later chains, nobody is leaving, and IDLE_AFTER has passed
+ * RUNNING  -> IDLE  the node runs later chains, and Alpha is stuck below its split
  *
  * Detached -> Attached a term begins to work on the pair
- * Attached -> Leaving  an upgrade's first terminal mark is on disk
+ * Attached -> Leaving  one chain's last signable height is on disk
  * Leaving  -> Left     both marks are on disk, and Delta needs no further vote
  * any      -> Detached the term ends
  * </pre>
@@ -27,12 +27,13 @@ import org.alphadelta.protocol.ledger.ChainHead;
  * @param lastAlphaHeight the activation height of the upgrade that this node carries out
  * @param isClosedElsewhere whether Delta's closing block exists, even if this node lacks it
  */
-record PairState(Life life, Duty duty, Optional<Long> lastAlphaHeight, boolean isClosedElsewhere) {
+record PairState(
+    Phase phase, Duty duty, Optional<Long> lastAlphaHeight, boolean isClosedElsewhere) {
   static final PairState OPENED =
-      new PairState(Life.RUNNING, new Detached(), Optional.empty(), false);
+      new PairState(Phase.RUNNING, new Detached(), Optional.empty(), false);
 
   /** How long an ended pair still says what became of its pending transactions. */
-  static final Duration REST_AFTER = Duration.ofMinutes(1);
+  static final Duration IDLE_AFTER = Duration.ofMinutes(1);
 
   /**
    * A left pair rests before its splits if no peer supplies a block for this long. The next start
@@ -40,12 +41,12 @@ record PairState(Life life, Duty duty, Optional<Long> lastAlphaHeight, boolean i
    */
   static final Duration GIVE_UP_AFTER = Duration.ofMinutes(10);
 
-  enum Life {
+  enum Phase {
     RUNNING,
     /** Peers and clients can only read the chains. */
     CLOSED,
     /** Only the block servers run. */
-    RESTING
+    IDLE
   }
 
   sealed interface Duty {}
@@ -73,67 +74,67 @@ record PairState(Life life, Duty duty, Optional<Long> lastAlphaHeight, boolean i
   }
 
   PairState withTermAttached() {
-    return duty instanceof Detached ? with(life, new Attached()) : this;
+    return duty instanceof Detached ? with(phase, new Attached()) : this;
   }
 
   PairState withTermDetached() {
-    return with(life, new Detached());
+    return with(phase, new Detached());
   }
 
   PairState withLastAlphaHeight(long height) {
-    return new PairState(life, duty, Optional.of(height), isClosedElsewhere);
+    return new PairState(phase, duty, Optional.of(height), isClosedElsewhere);
   }
 
   PairState withClosedElsewhere() {
-    return new PairState(life, duty, lastAlphaHeight, true);
+    return new PairState(phase, duty, lastAlphaHeight, true);
   }
 
-  /** Records that an upgrade's terminal mark is in a chain's signing state. */
-  PairState withTerminalMarkWritten(ChainKind kind) {
+  /** Records that an upgrade's last signable height is in a chain's signing state. */
+  PairState withLastSignableHeightWritten(ChainKind kind) {
     return switch (duty) {
       case Detached detached -> this;
-      case Attached attached -> with(life, new Leaving(Set.of(kind)));
+      case Attached attached -> with(phase, new Leaving(Set.of(kind)));
       case Leaving(var marked) ->
-          with(life, new Leaving(Set.copyOf(Sets.union(marked, Set.of(kind)))));
+          with(phase, new Leaving(Set.copyOf(Sets.union(marked, Set.of(kind)))));
       case Left left -> this;
     };
   }
 
   PairState closedIfBothChainsEnded(Set<Fact> facts) {
-    Life closed = isResting() ? life : Life.CLOSED;
+    Phase closed = isIdle() ? phase : Phase.CLOSED;
     if (duty instanceof Leaving(var marked)
         && marked.size() == ChainKind.values().length
-        && (facts.contains(Fact.BOTH_DEPARTED) || isClosedElsewhere || isResting())) {
+        && (facts.contains(Fact.BOTH_DEPARTED) || isClosedElsewhere || isIdle())) {
       return with(closed, new Left());
     }
     return facts.contains(Fact.DELTA_ENDED) && !isLeaving(facts) ? with(closed, duty) : this;
   }
 
   /** Rests if that is due. {@code quiet} is the time since the last block. */
-  PairState restingIfReplacedAndIdle(Set<Fact> facts, Duration quiet) {
+  PairState idleIfReplacedAndUnused(Set<Fact> facts, Duration quiet) {
     boolean isDue =
-        switch (life) {
+        switch (phase) {
           // A standby that gave up could not sign the closing block after a takeover.
           case RUNNING ->
               !facts.contains(Fact.ALPHA_SPLIT)
                   && (isClosedElsewhere || !facts.contains(Fact.STANDS_BY))
                   && quiet.compareTo(GIVE_UP_AFTER) >= 0;
-          case CLOSED -> !isLeaving(facts) && quiet.compareTo(REST_AFTER) >= 0;
-          case RESTING -> false;
+          case CLOSED -> !isLeaving(facts) && quiet.compareTo(IDLE_AFTER) >= 0;
+          case IDLE -> false;
         };
-    return isDue && facts.contains(Fact.REPLACED) ? with(Life.RESTING, duty) : this;
+    return isDue && facts.contains(Fact.REPLACED) ? with(Phase.IDLE, duty) : this;
   }
 
-  private PairState with(Life nextLife, Duty nextDuty) {
-    return new PairState(nextLife, nextDuty, lastAlphaHeight, isClosedElsewhere);
+  private PairState with(Phase nextScenario, Duty nextDuty) {
+    return new PairState(nextScenario, nextDuty, lastAlphaHeight, isClosedElsewhere);
   }
 
   boolean isClosed() {
-    return life != Life.RUNNING;
+    return phase != Phase.RUNNING;
   }
 
-  boolean isResting() {
-    return life == Life.RESTING;
+  boolean isIdle() {
+    return phase == Phase.IDLE;
   }
 
   boolean isAttached() {
@@ -154,12 +155,12 @@ record PairState(Life life, Duty duty, Optional<Long> lastAlphaHeight, boolean i
     };
   }
 
-  Optional<Consensus.StopAfter> alphaTerminalMark() {
+  Optional<Consensus.StopAfter> alphaLastSignableHeight() {
     return lastAlphaHeight.map(Consensus.StopAfter::new);
   }
 
   /** Returns the limit for a validator that need not wait for the closing block, if it is one. */
-  Optional<Consensus.StopAfter> deltaTerminalMarkIfClosedElsewhere(ChainHead delta) {
+  Optional<Consensus.StopAfter> deltaLastSignableHeightIfClosedElsewhere(ChainHead delta) {
     return isClosedElsewhere && !hasLeft() && lastAlphaHeight.isPresent()
         ? Optional.of(new Consensus.StopAfter(delta.split().orElse(delta.nextHeight())))
         : Optional.empty();

@@ -22,8 +22,9 @@ import org.alphadelta.protocol.genesis.UpgradeCertificate;
 import org.alphadelta.protocol.genesis.UpgradeCertificates;
 
 /**
- * The work of one {@link Term} on a {@link ChainPair}: its engines, terminal marks and reports. It
- * runs inside that actor. Each chain that the term is granted goes through these phases:
+ * The work of one {@link Term} on a {@link ChainPair}: its engines, last signable heights and
+ * reports. It runs inside that actor. Each chain that the term is granted goes through these
+ * phases:
  *
  * <pre>
  * none        -> BEGUN        the chain is open; its engine can write marks
@@ -36,8 +37,8 @@ import org.alphadelta.protocol.genesis.UpgradeCertificates;
  * find its log ahead, and the governor would journal old votes again.
  */
 final class PairTerm {
-  /** A node leaves barred chains without their last blocks if none arrives in this many polls. */
-  private static final int BARRED_PATIENCE_POLLS = 15;
+  /** With signing disabled, a node leaves its chains after this many polls without a block. */
+  private static final int DISABLED_PATIENCE_POLLS = 15;
 
   private enum Phase {
     BEGUN,
@@ -125,7 +126,7 @@ final class PairTerm {
   }
 
   private void prepareChainForSigning(ChainKind kind, OpenChain chain, PairState state) {
-    if (state.isResting()) {
+    if (state.isIdle()) {
       phases.put(kind, Phase.READY);
     } else if (phases.putIfAbsent(kind, Phase.BEGUN) == null) {
       chain.consensus().tell(new Consensus.Begin(() -> chains.opener().openEngine(chain, term)));
@@ -173,16 +174,22 @@ final class PairTerm {
     }
   }
 
-  /** Asks for the terminal marks that are due. {@link Consensus.Marked} confirms each. */
-  void requestTerminalMarks(PairRules rules) {
+  /**
+   * Asks for the last signable heights that are due. {@link Consensus.LastHeightStored} confirms
+   * each.
+   */
+  void requestLastSignableHeights(PairRules rules) {
     for (ChainKind kind : granted) {
-      if (rules.state().isResting() || halted.contains(kind)) {
-        writeTerminalMarkWithoutEngine(kind, rules);
+      if (rules.state().isIdle() || halted.contains(kind)) {
+        writeLastSignableHeightWithoutEngine(kind, rules);
       } else if (kind == ChainKind.ALPHA || isReady(kind)) {
         chains
             .find(kind)
             .ifPresent(
-                chain -> rules.terminalMarkKnownInAdvance(kind).ifPresent(chain.consensus()::tell));
+                chain ->
+                    rules
+                        .lastSignableHeightKnownInAdvance(kind)
+                        .ifPresent(chain.consensus()::tell));
       }
     }
   }
@@ -190,14 +197,14 @@ final class PairTerm {
   /**
    * A pair that has given up below Delta's split writes no mark there: the next start tries again.
    */
-  private void writeTerminalMarkWithoutEngine(ChainKind kind, PairRules rules) {
-    Optional<Consensus.StopAfter> limit = rules.requiredTerminalMark(kind);
+  private void writeLastSignableHeightWithoutEngine(ChainKind kind, PairRules rules) {
+    Optional<Consensus.StopAfter> limit = rules.requiredLastSignableHeight(kind);
     try {
       if (limit.isPresent()) {
-        chains.opener().writeTerminalMark(chains.get(kind), term, limit.get().height());
+        chains.opener().writeLastSignableHeight(chains.get(kind), term, limit.get().height());
       }
-      if (limit.isPresent() || rules.state().isResting()) {
-        chains.opener().consensusListener().tell(new Consensus.Marked(kind));
+      if (limit.isPresent() || rules.state().isIdle()) {
+        chains.opener().consensusListener().tell(new Consensus.LastHeightStored(kind));
       }
     } catch (IOException | SafetyViolation failure) {
       fail(
@@ -223,7 +230,7 @@ final class PairTerm {
 
     if (isReady(ChainKind.DELTA)) {
       rules
-          .terminalMarkKnownInAdvance(ChainKind.DELTA)
+          .lastSignableHeightKnownInAdvance(ChainKind.DELTA)
           .ifPresent(chains.get(ChainKind.DELTA).consensus()::tell);
     }
     quietPolls++;
@@ -245,11 +252,11 @@ final class PairTerm {
     FollowPolicy policy = rules.followPolicy();
     var source =
         new FollowPolicy.OpenSource(
-            watermarks.findSigningBar(rules.pair().chain(ChainKind.DELTA)),
-            watermarks.findTerminalMark(rules.pair().chain(ChainKind.ALPHA)),
-            rules.state().alphaTerminalMark().isPresent(),
+            watermarks.findDisabledReason(rules.pair().chain(ChainKind.DELTA)),
+            watermarks.findLastSignableHeight(rules.pair().chain(ChainKind.ALPHA)),
+            rules.state().alphaLastSignableHeight().isPresent(),
             rules.hasSplit(ChainKind.ALPHA) && !rules.endsAtSplit(),
-            quietPolls >= BARRED_PATIENCE_POLLS);
+            quietPolls >= DISABLED_PATIENCE_POLLS);
     boolean skipsClosingBlock = policy.skipsClosingBlock(upgrade, source);
     if (policy.followsAfterRecovery(upgrade, source)) {
       reports.requestUpgradeWithoutYesVote(upgrade);

@@ -9,16 +9,16 @@ import org.alphadelta.node.chain.monitor.Activity;
 import org.alphadelta.node.runtime.NodeEnvironment;
 import org.alphadelta.protocol.consensus.message.Position;
 import org.alphadelta.protocol.consensus.message.SigningStep;
-import org.alphadelta.protocol.consensus.signing.Bar;
+import org.alphadelta.protocol.consensus.signing.DisabledReason;
 import org.alphadelta.protocol.consensus.signing.SignRecord;
 import org.alphadelta.protocol.ledger.ChainHead;
 import org.alphadelta.signer.SignerChannels;
 import org.alphadelta.storage.signing.SigningFolder;
 
 /**
- * The raised watermarks and the barred chains of this validator, for its status. A home's states
- * are read once, because no command changes them while the node runs. A remote signer reports its
- * own.
+ * The raised watermarks of this validator, and the chains on which signing is disabled, for its
+ * status. A home's states are read once, because no command changes them while the node runs. A
+ * remote signer reports its own.
  */
 public record RaisedWatermarks(List<SignRecord> stored, Optional<SignerChannels> signer) {
   static final RaisedWatermarks NONE = new RaisedWatermarks(List.of(), Optional.empty());
@@ -40,8 +40,8 @@ public record RaisedWatermarks(List<SignRecord> stored, Optional<SignerChannels>
     return signer.map(SignerChannels::states).orElse(stored);
   }
 
-  /** Returns the terminal mark that the home had for a chain when it was opened. */
-  Optional<Long> findTerminalMark(ChainId chain) {
+  /** Returns the last signable height that the home had for a chain when it was opened. */
+  Optional<Long> findLastSignableHeight(ChainId chain) {
     return stored.stream()
         .filter(one -> one.chain().equals(chain))
         .flatMap(one -> one.lastHeight().stream())
@@ -49,25 +49,24 @@ public record RaisedWatermarks(List<SignRecord> stored, Optional<SignerChannels>
   }
 
   /** Returns why the validator never signs on a chain again. A home with a signer can stop too. */
-  public Optional<Bar> findSigningBar(ChainId chain) {
+  public Optional<DisabledReason> findDisabledReason(ChainId chain) {
     return signer
         .flatMap(remote -> remote.permanentRefusalReason(chain))
         .or(
             () ->
                 stored.stream()
                     .filter(one -> one.chain().equals(chain))
-                    .flatMap(one -> one.permanentBarReason().stream())
+                    .flatMap(one -> one.disabledReason().stream())
                     .findFirst());
   }
 
   /**
    * Returns the last height at which the validator may not vote in the first round. It is 0 if
-   * there is none, as on a chain with a {@link #findSigningBar}.
+   * there is none, as on a chain with a {@link #findDisabledReason}.
    */
   public long lastHeightWithheldFromVoting(ChainId chain) {
     return signingStates().stream()
-        .filter(
-            record -> record.isWatermarkRaisedByOperator() && record.permanentBarReason().isEmpty())
+        .filter(record -> record.isWatermarkRaisedByOperator() && record.disabledReason().isEmpty())
         .filter(record -> record.chain().equals(chain))
         .map(SignRecord::watermark)
         .mapToLong(
@@ -84,7 +83,7 @@ public record RaisedWatermarks(List<SignRecord> stored, Optional<SignerChannels>
    */
   Activity overrideActivityIfCannotSign(Activity otherwise, ChainHead head) {
     boolean signs = otherwise == Activity.VALIDATING || otherwise == Activity.WAITING;
-    if ((signs || otherwise == Activity.CLOSING) && findSigningBar(head.chain()).isPresent()) {
+    if ((signs || otherwise == Activity.CLOSING) && findDisabledReason(head.chain()).isPresent()) {
       return Activity.BARRED;
     }
     return signs && head.nextHeight() <= lastHeightWithheldFromVoting(head.chain())

@@ -94,7 +94,7 @@ public final class ConsensusRejections {
             + ".");
   }
 
-  public static Rejection signingBarred(ChainId chain, String reason) {
+  public static Rejection signingDisabled(ChainId chain, String reason) {
     return Rejection.of(
         "sign-barred",
         "This validator never signs on " + chain + " again, because " + reason + ".");

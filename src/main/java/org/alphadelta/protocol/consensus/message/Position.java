@@ -15,14 +15,14 @@ public record Position(
   public static final Position NONE = new Position(0, 0, SigningStep.NONE);
 
   /**
-   * How a signing state stores that a recovery has barred its chain. It is above all positions that
-   * a chain reaches, so every release refuses to sign. Its height is no number to show or count
-   * with.
+   * How a signing state stores that a recovery has disabled signing on its chain. It is above all
+   * positions that a chain reaches, so every release refuses to sign. Its height is no number to
+   * show or count with.
    */
-  public static final Position BARRED =
+  public static final Position SIGNING_DISABLED =
       new Position(Long.MAX_VALUE - 1, Integer.MAX_VALUE, SigningStep.PRECOMMIT);
 
-  /** Like {@link #BARRED}, for a node's file while a remote signer owns the state. */
+  /** Like {@link #SIGNING_DISABLED}, for a node's file while a remote signer owns the state. */
   public static final Position AT_SIGNER = new Position(Long.MAX_VALUE, 0, SigningStep.NONE);
 
   private static final Comparator<Position> ORDER =
@@ -48,8 +48,10 @@ public record Position(
   /** Returns height, round and step for display, such as "12/0/prevote". */
   @Override
   public String toString() {
-    if (equals(BARRED) || equals(AT_SIGNER)) {
-      return equals(BARRED) ? "every height (barred)" : "every height (left to a remote signer)";
+    if (equals(SIGNING_DISABLED) || equals(AT_SIGNER)) {
+      return equals(SIGNING_DISABLED)
+          ? "every height (signing disabled)"
+          : "every height (left to a remote signer)";
     }
     return height
         + "/"

@@ -84,7 +84,7 @@ public final class MessageSigner implements SigningOwner {
 
   @Override
   public void forbidSigningAbove(long height) throws IOException, SafetyViolation {
-    updateAndStoreRecord(before -> before.withTerminalMark(height));
+    updateAndStoreRecord(before -> before.withLastSignableHeight(height));
     gaps.ignoreHeightsAbove(height);
   }
 

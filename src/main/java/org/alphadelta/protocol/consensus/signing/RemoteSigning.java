@@ -136,7 +136,7 @@ final class RemoteSigning implements SigningOwner {
 
   @Override
   public void forbidSigningAbove(long last) throws IOException, SafetyViolation {
-    stub.updateAndStoreRecord(record -> record.toRemoteSignerStub().withTerminalMark(last));
+    stub.updateAndStoreRecord(record -> record.toRemoteSignerStub().withLastSignableHeight(last));
     due.keySet().removeIf(position -> position.height() > last);
     channel.reportChainLeft();
     gaps.ignoreHeightsAbove(last);

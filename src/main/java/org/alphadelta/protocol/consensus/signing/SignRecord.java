@@ -17,26 +17,27 @@ import org.alphadelta.protocol.consensus.message.SigningStep;
 /**
  * The signing state of one validator on one chain, which prevents double signing (consensus rules
  * 21, 24). All keys of the validator share it. The watermark is the position (height, round, step)
- * of the last signature. The terminal mark is the last height at which the validator may ever sign
- * on this chain.
+ * of the last signature. Above the last signable height, the validator may never sign on this
+ * chain.
  *
  * <p>These are the legal transitions. The watermark never falls.
  *
  * <ul>
  *   <li>Signing above the watermark moves the watermark to that position.
  *   <li>Signing the same content at the watermark returns the stored signature and changes nothing.
- *   <li>Signing other content at the watermark, below it, or above the terminal mark is refused.
+ *   <li>Signing other content at the watermark, below it, or above the last signable height is
+ *       refused.
  *   <li>Signing at the watermark's height with another key than the last one is refused.
  *   <li>{@link #withRaisedWatermark} raises the watermark without a signature.
- *   <li>{@link #withTerminalMark} sets or lowers the terminal mark.
- *   <li>A record with a {@link #permanentBarReason} refuses everything, and keeps a bar for ever.
+ *   <li>{@link #withLastSignableHeight} sets or lowers the last signable height.
+ *   <li>A record with a {@link #disabledReason} refuses everything, and keeps that reason for ever.
  * </ul>
  *
  * @param last the last signed message; absent before the first signature and after the operator
  *     raised the watermark.
  * @param ordinal the number of messages signed at the watermark's height, used to detect that the
  *     write-ahead log lacks exactly the last message
- * @param lastHeight the terminal mark, if the validator has left the chain
+ * @param lastHeight the last signable height, if the validator has left the chain
  * @param memory empty unless this is the record of a remote signer
  */
 @Encoded(maxBytes = SignRecord.MAX_BYTES)
@@ -102,12 +103,13 @@ public record SignRecord(
 
   /**
    * Returns why the validator never signs on this chain again, if so. Ask this before you show the
-   * watermark or the terminal mark, or count with them, because they also store the bar.
+   * watermark or the last signable height, or count with them, because they also store that signing
+   * is disabled.
    */
-  public Optional<Bar> permanentBarReason() {
-    return watermark.equals(Position.BARRED)
-        ? Optional.of(Bar.RECOVERED_LATER)
-        : lastHeight.filter(mark -> mark == 0).map(mark -> Bar.STOPPED);
+  public Optional<DisabledReason> disabledReason() {
+    return watermark.equals(Position.SIGNING_DISABLED)
+        ? Optional.of(DisabledReason.RECOVERED_LATER)
+        : lastHeight.filter(mark -> mark == 0).map(mark -> DisabledReason.STOPPED);
   }
 
   /** Returns whether the operator has put the watermark before the first message of a height. */
@@ -120,9 +122,9 @@ public record SignRecord(
    * validator's keys. The signature inside {@code wanted} is ignored.
    */
   public SigningVerdict checkSigning(OwnMessage wanted) {
-    if (permanentBarReason().isPresent()) {
+    if (disabledReason().isPresent()) {
       return new SigningVerdict.Refused(
-          ConsensusRejections.signingBarred(chain, permanentBarReason().get().reason()));
+          ConsensusRejections.signingDisabled(chain, disabledReason().get().reason()));
     }
     Position position = wanted.position();
     if (position.height() == watermark.height()
@@ -213,7 +215,7 @@ public record SignRecord(
    * Returns a record that permanently forbids signing above {@code height}. An existing limit can
    * only be lowered.
    */
-  public SignRecord withTerminalMark(long height) {
+  public SignRecord withLastSignableHeight(long height) {
     long mark = Math.min(height, lastHeight.orElse(height));
     return new SignRecord(chain, validator, watermark, last, ordinal, Optional.of(mark), memory);
   }

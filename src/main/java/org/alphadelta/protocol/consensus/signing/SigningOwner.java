@@ -44,7 +44,8 @@ public sealed interface SigningOwner permits MessageSigner, RemoteSigning {
 
   /**
    * Returns the key that signs a height. Returns empty if the committee names none of this
-   * validator's keys, if that key's file is missing, or if the height is above the terminal mark.
+   * validator's keys, if that key's file is missing, or if the height is above the last signable
+   * height.
    */
   Optional<PublicKey> keyFor(long height, Committee committee) throws IOException, SafetyViolation;
 

@@ -42,7 +42,7 @@ public final class VoteGaps {
   /** Takes the owner's signing state, which answers all requests so far. */
   void onStateLoaded(SignRecord state) {
     Position at = state.watermark();
-    if (state.isRemoteSignerStub() || state.permanentBarReason().isPresent()) {
+    if (state.isRemoteSignerStub() || state.disabledReason().isPresent()) {
       stopReportingGaps();
     } else if (!state.isWatermarkRaisedByOperator()) {
       boolean hasVote = at.compareTo(new Position(at.height(), 0, SigningStep.PREVOTE)) >= 0;

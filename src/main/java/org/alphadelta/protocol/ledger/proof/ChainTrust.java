@@ -200,17 +200,17 @@ public final class ChainTrust {
         && added.stream().allMatch(one -> committees.lastHeightOf(one.key()).isEmpty());
   }
 
-  /** Verifies that the newest committee passed the chain to {@code stayers} in this block. */
+  /** Verifies that the newest committee passed the chain to {@code remaining} in this block. */
   public Optional<Rejection> checkSplit(
-      Header header, CommitCertificate certificate, Committee stayers) {
-    return checkSplit(header, certificate, stayers, changes.size());
+      Header header, CommitCertificate certificate, Committee remaining) {
+    return checkSplit(header, certificate, remaining, changes.size());
   }
 
   private Optional<Rejection> checkSplit(
-      Header header, CommitCertificate certificate, Committee stayers, int epoch) {
+      Header header, CommitCertificate certificate, Committee remaining, int epoch) {
     boolean splits =
-        header.nextCommittee().equals(stayers.hash())
-            && !stayers.equals(committees.current())
+        header.nextCommittee().equals(remaining.hash())
+            && !remaining.equals(committees.current())
             && header.upgrade().isPresent()
             && header.height() > committees.lastChangeHeight();
     return checkChain(header)

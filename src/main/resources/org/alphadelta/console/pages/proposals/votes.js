@@ -109,9 +109,9 @@ function readiness({ proposal }, { vote }) {
 }
 
 function destination({ proposal, tally }, { key }) {
-  const stayer = tally.stayers.find((one) => one.key === key);
-  if (stayer) {
-    const isSilent = tally.status === 'open' && !stayer.last_seen;
+  const remaining = tally.stayers.find((one) => one.key === key);
+  if (remaining) {
+    const isSilent = tally.status === 'open' && !remaining.last_seen;
     return `Stays on the old chains${isSilent ? ', has not signed recently' : ''}`;
   }
   const isMember = proposal.successor.members.some((member) => member.key === key);
@@ -122,15 +122,15 @@ function destination({ proposal, tally }, { key }) {
 export function splitCard({ tally }) {
   const { tolerates, committed, status } = tally;
   const members = (size) => format.count(size, 'member');
-  const stayers = tolerates.staying_members;
+  const staying = tolerates.staying_members;
   const title = { open: 'After the split, with the votes so far', approved: 'After the split' };
   return card(title[status] ?? 'Had it been approved', html`<div class="columns">
     ${side('The new chains', tolerance(tolerates.new),
       `${members(tolerates.new_members)}, ${committed.length} of them committed. `
         + format.governors(tolerates.new_governor_bound, tolerates.new_members))}
-    ${stayers
+    ${staying
       ? side('The old chains', tolerance(tolerates.staying),
-        `${members(stayers)}: everybody who has not voted Yes.`)
+        `${members(staying)}: everybody who has not voted Yes.`)
       : side('The old chains', ['neutral', 'Stop'], 'Everybody voted Yes, so nobody stays.')}
   </div>`);
 }

@@ -26,7 +26,7 @@ class RelaunchRulesTest {
 
   RelaunchRulesTest() {
     run.withRelays(false);
-    run.living(
+    run.withOperations(
         Operation.of(
             "restart",
             Arguments.NONE

@@ -248,7 +248,7 @@ class TrueJournalTest {
   @CsvSource({"v4, VALID", "v4b, INVALID"})
   void theLastHolderHasJournaledItsTakeover(String machine, Verdict verdict) {
     run.clustered = List.of("v4");
-    run.living(Operation.of("backup", "v1"));
+    run.withOperations(Operation.of("backup", "v1"));
     run.add(new Event.CalmStarted());
     run.add(new Event.SeatRead("v4", Optional.of("v4"), false, 0, 0, List.of()));
     run.add(new Event.ShutdownStarted(Event.EndCause.FINISHED));

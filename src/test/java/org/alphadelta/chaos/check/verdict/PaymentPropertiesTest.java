@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.alphadelta.chaos.check.HandMadeRun;
-import org.alphadelta.chaos.check.LifePropertiesTest;
+import org.alphadelta.chaos.check.OperationPropertiesTest;
 import org.alphadelta.chaos.check.Property;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.PaymentOrder;
@@ -40,7 +40,7 @@ class PaymentPropertiesTest {
 
   PaymentPropertiesTest() {
     run.withRelays(false);
-    run.living(Operation.of("pay", "v1"));
+    run.withOperations(Operation.of("pay", "v1"));
     run.add(new Event.OperationStarted(1));
   }
 
@@ -148,7 +148,7 @@ class PaymentPropertiesTest {
 
   @Test
   void aTransferAfterTheSplitIsNeitherPaidNorADeposit() {
-    run = LifePropertiesTest.upgraded();
+    run = OperationPropertiesTest.upgraded();
     Payload pay = new Payload.TransferPublic(key("v4"), 10);
     reconcile(NEW_ALPHA, 1, 1_010);
     assertThat(run.violatedAt(CREDITED)).containsExactly(18L);

@@ -157,10 +157,10 @@ class MissedStoryTest {
 
   @Test
   void aFaultOnOtherChainsDoesNotExplainAStall() {
-    BadNight stayer = ofValidator(1).condition("chain-stalled", 100, 158);
+    BadNight remaining = ofValidator(1).condition("chain-stalled", 100, 158);
     BadNight mover = ofValidator(2).upgrades(50).condition("node-paused", 100, 157);
 
-    assertThat(outline(joined(stayer, mover)))
+    assertThat(outline(joined(remaining, mover)))
         .containsExactly(
             "stalled [chain-stalled v1, node-paused v2] ?58", "interrupted [node-paused v2]");
   }

@@ -39,7 +39,7 @@ class ProposalStoryTest {
   @Test
   void aProposalThatLapsedInTheBlockOfAnotherApprovalCitesThatApproval() {
     RatifierEvent rival =
-        Histories.approved(Histories.hash("rival"), 40, Histories.GOVERNORS, Histories.STAYERS);
+        Histories.approved(Histories.hash("rival"), 40, Histories.GOVERNORS, Histories.REMAINING);
     RatifierEvent closed = Histories.closed(Histories.PROPOSAL, 40, ProposalStatus.LAPSED);
     assertThat(last(story(Histories.governor().subList(0, 13), List.of(closed, rival))))
         .contains("a chain can approve only one upgrade.", "[ratifier ");

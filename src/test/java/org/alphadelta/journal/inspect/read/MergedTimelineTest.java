@@ -69,7 +69,7 @@ class MergedTimelineTest {
   void aFalseTimeHidesNothingFromAFilter() {
     EventFilter recent = new EventFilter(Set.of(), Set.of(), "", 500, 1_000, "", Severity.INFO);
 
-    assertThat(merge(copy("liar", YES, 1, 2), copy("old", YES, 900, 900)))
+    assertThat(merge(copy("byzantine", YES, 1, 2), copy("old", YES, 900, 900)))
         .singleElement()
         .matches(line -> line.matches(recent, List::of));
   }

@@ -4,7 +4,7 @@ import static org.alphadelta.journal.inspect.Histories.CHAIN;
 import static org.alphadelta.journal.inspect.Histories.GOVERNORS;
 import static org.alphadelta.journal.inspect.Histories.PAIR;
 import static org.alphadelta.journal.inspect.Histories.PROPOSAL;
-import static org.alphadelta.journal.inspect.Histories.STAYERS;
+import static org.alphadelta.journal.inspect.Histories.REMAINING;
 import static org.alphadelta.journal.inspect.Histories.approved;
 import static org.alphadelta.journal.inspect.Histories.attestation;
 import static org.alphadelta.journal.inspect.Histories.closed;
@@ -93,12 +93,12 @@ class JournalVerifierTest {
         appended(
             "a second upgrade is approved",
             "ratifier",
-            approved(hash("another"), 60, GOVERNORS, STAYERS)),
+            approved(hash("another"), 60, GOVERNORS, REMAINING)),
         replaced(
             "the last tally in stream governor",
             "ratifier",
             0,
-            approved(PROPOSAL, 50, new BallotCount(4, 0, 0), STAYERS)),
+            approved(PROPOSAL, 50, new BallotCount(4, 0, 0), REMAINING)),
         replaced(
             "but stream governor records",
             "ratifier",
@@ -131,7 +131,7 @@ class JournalVerifierTest {
             "approved at height 49, expected 50",
             "ratifier",
             0,
-            approved(PROPOSAL, 49, GOVERNORS, STAYERS)),
+            approved(PROPOSAL, 49, GOVERNORS, REMAINING)),
         appended("follows a Yes", "governor", vote(1, Role.GOVERNOR, Ballot.NO, 20)),
         appended(
             "a vote at height 36, expected 10 to 35",

@@ -65,8 +65,8 @@ class BlockFetcherTest extends ActorSystemTest {
 
   @BeforeEach
   void follow() {
-    life = new ActorSystemRun(home);
-    pair = life.probe();
+    actors = new ActorSystemRun(home);
+    pair = actors.probe();
     environment =
         new ChainEnvironment(
             Pairs.observer(home, PAIR),
@@ -78,11 +78,11 @@ class BlockFetcherTest extends ActorSystemTest {
     StoredChain chain =
         new StoredChain(PAIR.alpha(), head, store, new StoredAlphaView(origin, store));
     ActorRef<ChainLedger.Command> ledger =
-        life.kit.spawn(
+        actors.kit.spawn(
             ChainLedger.create(
-                environment, chain, TroubleProbe.withoutReports(life, pair.getRef())));
-    TestProbe<Consensus.EvidenceFound> evidence = life.probe();
-    fetcher = life.kit.spawn(BlockFetcher.create(environment, head, ledger, evidence.getRef()));
+                environment, chain, TroubleProbe.withoutReports(actors, pair.getRef())));
+    TestProbe<Consensus.EvidenceFound> evidence = actors.probe();
+    fetcher = actors.kit.spawn(BlockFetcher.create(environment, head, ledger, evidence.getRef()));
   }
 
   /** Connects, and claims a height. */
@@ -91,7 +91,8 @@ class BlockFetcherTest extends ActorSystemTest {
   }
 
   private FakePeer peer(String name, PeerClass peerClass, long height) {
-    return new FakePeer(life, name, peerClass, event -> fetcher.tell(new BlockFetcher.Event(event)))
+    return new FakePeer(
+            actors, name, peerClass, event -> fetcher.tell(new BlockFetcher.Event(event)))
         .connects()
         .says(new ChainStatus(ChainKind.ALPHA, height, chains.alpha.hash(), 0));
   }
@@ -122,29 +123,29 @@ class BlockFetcherTest extends ActorSystemTest {
 
   @Test
   void chargesForBlocksThatItDidNotRequest() {
-    FakePeer liar = peer("liar", 4);
-    liar.hears(BlocksRequest.class);
-    liar.says(answer(block(3)));
+    FakePeer byzantine = peer("byzantine", 4);
+    byzantine.hears(BlocksRequest.class);
+    byzantine.says(answer(block(3)));
     pair.awaitAssert(
-        ActorSystemRun.PATIENCE, () -> assertThat(liar.chargedNanos).hasPositiveValue());
+        ActorSystemRun.PATIENCE, () -> assertThat(byzantine.chargedNanos).hasPositiveValue());
   }
 
   @Test
   void chargesForABlockThatNobodySigned() {
-    FakePeer liar = peer("liar", 4);
-    liar.hears(BlocksRequest.class);
-    liar.says(answer(TestChains.certify(chains.alpha.chain(), block(1).block(), List.of())));
-    assertThat(liar.isClosed(GoodbyeReason.MISBEHAVED)).isNotEmpty();
-    assertThat(liar.chargedNanos).hasPositiveValue();
+    FakePeer byzantine = peer("byzantine", 4);
+    byzantine.hears(BlocksRequest.class);
+    byzantine.says(answer(TestChains.certify(chains.alpha.chain(), block(1).block(), List.of())));
+    assertThat(byzantine.isClosed(GoodbyeReason.MISBEHAVED)).isNotEmpty();
+    assertThat(byzantine.chargedNanos).hasPositiveValue();
   }
 
   @Test
   void passesOnTheNextBlockAtOnceIfTheNewHeadOvertakesTheLedgersReply() {
-    TestProbe<ChainLedger.Command> ledger = life.probe();
-    TestProbe<Consensus.EvidenceFound> evidence = life.probe();
+    TestProbe<ChainLedger.Command> ledger = actors.probe();
+    TestProbe<Consensus.EvidenceFound> evidence = actors.probe();
     ChainHead genesis = chains.alphaHeads.getFirst();
     fetcher =
-        life.kit.spawn(
+        actors.kit.spawn(
             BlockFetcher.create(environment, genesis, ledger.getRef(), evidence.getRef()));
     FakePeer peer = peer("peer", 4);
     peer.hears(BlocksRequest.class);
@@ -167,7 +168,7 @@ class BlockFetcherTest extends ActorSystemTest {
 
     for (int i = 0; i < 2; i++) {
       nanos.addAndGet(Duration.ofSeconds(1).toNanos());
-      life.time.timePasses(Duration.ofSeconds(1));
+      actors.time.timePasses(Duration.ofSeconds(1));
       assertThat(peer.hears(ChainStatus.class).head()).isEqualTo(first.head());
     }
   }
@@ -178,7 +179,7 @@ class BlockFetcherTest extends ActorSystemTest {
     long before = System.currentTimeMillis();
     assertThat(peer("peer", 0).hears(ChainStatus.class).clockMillis())
         .isGreaterThanOrEqualTo(before);
-    TestProbe<Peer.Command> members = life.probe();
+    TestProbe<Peer.Command> members = actors.probe();
     for (int member = 1; member <= 2; member++) {
       fetcher.tell(
           new BlockFetcher.Event(
@@ -191,7 +192,7 @@ class BlockFetcherTest extends ActorSystemTest {
     pair.expectMessageClass(ChainLedger.Advanced.class);
 
     nanos.addAndGet(Duration.ofSeconds(1).toNanos());
-    life.time.timePasses(Duration.ofSeconds(1));
+    actors.time.timePasses(Duration.ofSeconds(1));
 
     assertThat(pair.expectMessageClass(ChainLedger.ClockCompared.class).aheadMillis())
         .isBetween(hour, hour + ActorSystemRun.PATIENCE.toMillis());
@@ -225,7 +226,7 @@ class BlockFetcherTest extends ActorSystemTest {
 
     assertThat(follower.hears(ChainStatus.class).height()).isEqualTo(1);
     assertThat(follower.hears(ChainStatus.class).height()).isEqualTo(2);
-    life.time.timePasses(Duration.ofMillis(200));
+    actors.time.timePasses(Duration.ofMillis(200));
     assertThat(member.hears(ChainStatus.class).height()).isEqualTo(2);
   }
 
@@ -256,16 +257,16 @@ class BlockFetcherTest extends ActorSystemTest {
   void dropsAPeerThatSendsNoOrUncertifiedBlocksAndAsksAnother() {
     FakePeer malformed = peer("malformed", Long.MAX_VALUE);
     malformed.hears(BlocksRequest.class);
-    FakePeer liar = peer("liar", Long.MAX_VALUE);
+    FakePeer byzantine = peer("byzantine", Long.MAX_VALUE);
     malformed.says(new BlocksResponse(ChainKind.ALPHA, List.of(Bytes.utf8("no block"))));
     malformed.isClosed(GoodbyeReason.MALFORMED);
-    liar.hears(BlocksRequest.class);
+    byzantine.hears(BlocksRequest.class);
     FakePeer honest = peer("honest", 4);
     CommitCertificate forged =
         Records.with(block(1).certificate(), "signatures", block(2).certificate().signatures());
-    liar.says(answer(new CertifiedBlock(block(1).block(), forged), block(2)));
-    assertThat(liar.isClosed(GoodbyeReason.MISBEHAVED)).contains("signature");
-    life.time.timePasses(Duration.ofSeconds(1));
+    byzantine.says(answer(new CertifiedBlock(block(1).block(), forged), block(2)));
+    assertThat(byzantine.isClosed(GoodbyeReason.MISBEHAVED)).contains("signature");
+    actors.time.timePasses(Duration.ofSeconds(1));
     honest.hears(BlocksRequest.class);
     honest.says(answer(block(1), block(2), block(3), block(4)));
     reaches(4);
@@ -277,7 +278,7 @@ class BlockFetcherTest extends ActorSystemTest {
     silent.hears(BlocksRequest.class);
     FakePeer honest = peer("honest", 4);
     nanos.addAndGet(Duration.ofSeconds(3).toNanos());
-    life.time.timePasses(Duration.ofSeconds(1));
+    actors.time.timePasses(Duration.ofSeconds(1));
     honest.hears(BlocksRequest.class);
     honest.says(answer(block(1), block(2), block(3), block(4)));
     reaches(4);
@@ -304,7 +305,7 @@ class BlockFetcherTest extends ActorSystemTest {
     peer.hears(BlocksRequest.class);
 
     LoggingTestKit.warn("does not keep block 1 of")
-        .expect(life.kit.system(), () -> peer.says(answer()));
+        .expect(actors.kit.system(), () -> peer.says(answer()));
   }
 
   @Test
@@ -324,7 +325,7 @@ class BlockFetcherTest extends ActorSystemTest {
 
   private FakePeer validator(int number, String node) {
     return new FakePeer(
-            life,
+            actors,
             peer -> FakePeer.ofMember(peer, number, node),
             event -> fetcher.tell(new BlockFetcher.Event(event)))
         .connects()
@@ -347,18 +348,18 @@ class BlockFetcherTest extends ActorSystemTest {
   @Test
   void dropsAPeerWithAJunkCertificateInTheMiddleAndReportsABatchOnce() {
     pair.expectMessageClass(ChainLedger.Advanced.class);
-    FakePeer liar = peer("liar", 4);
-    liar.hears(BlocksRequest.class);
+    FakePeer byzantine = peer("byzantine", 4);
+    byzantine.hears(BlocksRequest.class);
     CommitCertificate junk =
         Records.with(block(3).certificate(), "signatures", block(2).certificate().signatures());
-    liar.says(
+    byzantine.says(
         answer(
             CommittedBlock.of(block(1)),
             CommittedBlock.withoutCertificate(block(2).block()),
             new CommittedBlock(block(3).block(), Optional.of(junk)),
             CommittedBlock.of(block(4))));
-    assertThat(liar.isClosed(GoodbyeReason.MISBEHAVED)).contains("signature");
-    liar.hangsUp();
+    assertThat(byzantine.isClosed(GoodbyeReason.MISBEHAVED)).contains("signature");
+    byzantine.hangsUp();
     assertThat(pair.expectMessageClass(ChainLedger.Advanced.class).view().height()).isEqualTo(1);
 
     FakePeer honest = peer("honest", 4);

@@ -37,14 +37,15 @@ class BlockServerTest extends ActorSystemTest {
 
   @BeforeEach
   void serve() {
-    life = new ActorSystemRun(home);
+    actors = new ActorSystemRun(home);
     store = openBlockStore();
     chains.storeAlpha(store);
-    server = life.kit.spawn(BlockServer.create(ChainKind.ALPHA, store, nanos::get));
+    server = actors.kit.spawn(BlockServer.create(ChainKind.ALPHA, store, nanos::get));
   }
 
   private FakePeer peer(String name) {
-    return new FakePeer(life, name, event -> server.tell(new BlockServer.Event(event))).connects();
+    return new FakePeer(actors, name, event -> server.tell(new BlockServer.Event(event)))
+        .connects();
   }
 
   /** Advances time until the server's CPU budget is refilled. */
@@ -77,7 +78,7 @@ class BlockServerTest extends ActorSystemTest {
     peer.says(request(1));
     peer.hears(BlocksResponse.class); // so the timer is set
 
-    life.time.timePasses(Duration.ofSeconds(1));
+    actors.time.timePasses(Duration.ofSeconds(1));
 
     assertThat(peer.hears(ChainStatus.class)).isEqualTo(last);
   }
@@ -114,12 +115,12 @@ class BlockServerTest extends ActorSystemTest {
     first.hears(BlocksResponse.class);
     FakePeer second = peer("second");
     second.says(request(1));
-    new FakePeer(life, "unknown", event -> server.tell(new BlockServer.Event(event)))
+    new FakePeer(actors, "unknown", event -> server.tell(new BlockServer.Event(event)))
         .says(request(1))
         .isHandled(1); // so the one before waits for its timer
     second.hearsNothing();
     rest();
-    life.time.timePasses(Duration.ofSeconds(1));
+    actors.time.timePasses(Duration.ofSeconds(1));
     second.hears(BlocksResponse.class);
   }
 

@@ -86,14 +86,14 @@ class ConsensusTest extends ActorSystemTest {
 
   @BeforeEach
   void begin() throws Exception {
-    life = new ActorSystemRun(home);
+    actors = new ActorSystemRun(home);
     spawn(home, Timeouts.STANDARD, new MemberHeights(() -> 0));
   }
 
   private void spawn(Path folder, Timeouts timeouts, MemberHeights heights) throws Exception {
-    ledger = life.probe();
-    mempool = life.probe();
-    pair = life.probe();
+    ledger = actors.probe();
+    mempool = actors.probe();
+    pair = actors.probe();
     FileDisk disk = new FileDisk();
     HomeLayout layout = new HomeLayout(folder);
     KeyPair self = Actors.pair(1);
@@ -120,18 +120,18 @@ class ConsensusTest extends ActorSystemTest {
             new RoundTimer(metrics.chains(), ChainKind.ALPHA, MonotonicClock.system()),
             false,
             signState::close);
-    consensus = life.kit.spawn(Consensus.create(ChainKind.ALPHA, demand, pair.getRef()));
+    consensus = actors.kit.spawn(Consensus.create(ChainKind.ALPHA, demand, pair.getRef()));
     consensus.tell(new Consensus.Begin(() -> setup));
   }
 
   @Test
   void aForgedVoteClosesTheConnectionAndNothingElse() {
     member(2).connects();
-    FakePeer liar = member(3).connects();
+    FakePeer byzantine = member(3).connects();
     consensus.tell(new Consensus.Start(1, FOUR));
     SignedVote vote = vote(2, Optional.empty());
-    liar.says(frame(new SignedVote(vote(3, Optional.empty()).vote(), vote.signature())));
-    assertThat(liar.isClosed(GoodbyeReason.MISBEHAVED)).contains("signature");
+    byzantine.says(frame(new SignedVote(vote(3, Optional.empty()).vote(), vote.signature())));
+    assertThat(byzantine.isClosed(GoodbyeReason.MISBEHAVED)).contains("signature");
     assertThat(standing().heard()).contains(Actors.v(3));
     pair.expectNoMessage(ActorSystemRun.SILENCE);
   }
@@ -254,7 +254,7 @@ class ConsensusTest extends ActorSystemTest {
         IntStream.rangeClosed(0, ConsensusPeers.MAX_OBSERVERS)
             .mapToObj(
                 i ->
-                    new FakePeer(life, "s" + i, e -> consensus.tell(new Consensus.Event(e)))
+                    new FakePeer(actors, "s" + i, e -> consensus.tell(new Consensus.Event(e)))
                         .connects())
             .toList();
     propose();
@@ -385,7 +385,7 @@ class ConsensusTest extends ActorSystemTest {
   }
 
   private Consensus.Progress standing() {
-    TestProbe<Consensus.Progress> probe = life.probe();
+    TestProbe<Consensus.Progress> probe = actors.probe();
     consensus.tell(new Consensus.AskProgress(probe.getRef()));
     return probe.receiveMessage();
   }
@@ -393,7 +393,7 @@ class ConsensusTest extends ActorSystemTest {
   /** Returns another validator, which is not connected yet. */
   private FakePeer member(int validator) {
     return new FakePeer(
-        life,
+        actors,
         peer -> FakePeer.ofMember(peer, validator, PAIR),
         event -> consensus.tell(new Consensus.Event(event)));
   }

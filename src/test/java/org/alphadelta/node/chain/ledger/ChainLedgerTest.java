@@ -78,10 +78,10 @@ class ChainLedgerTest extends ActorSystemTest {
 
   @BeforeEach
   void open() {
-    life = new ActorSystemRun(home);
-    pair = life.probe();
-    agreement = life.probe();
-    gathered = life.probe();
+    actors = new ActorSystemRun(home);
+    pair = actors.probe();
+    agreement = actors.probe();
+    gathered = actors.probe();
     SignatureVerifier counting =
         (key, message, signature) -> {
           checked.merge(new Question(key, message, signature), 1, Integer::sum);
@@ -102,12 +102,12 @@ class ChainLedgerTest extends ActorSystemTest {
     store.initialize(origin);
     head = ChainHead.genesis(origin);
     mempool =
-        life.kit.spawn(
-            Mempool.create(environment, Duration.ofMillis(400), life.kit.system().ignoreRef()));
+        actors.kit.spawn(
+            Mempool.create(environment, Duration.ofMillis(400), actors.kit.system().ignoreRef()));
 
-    relay = life.kit.spawn(TransactionRelay.create(head.chain(), mempool, node, life::after));
+    relay = actors.kit.spawn(TransactionRelay.create(head.chain(), mempool, node, actors::after));
     ledger =
-        life.kit.spawn(
+        actors.kit.spawn(
             ChainLedger.create(
                 environment,
                 new StoredChain(PAIR.alpha(), head, store, new StoredAlphaView(origin, store)),
@@ -180,7 +180,7 @@ class ChainLedgerTest extends ActorSystemTest {
   }
 
   private FakePeer peer(String name) {
-    return new FakePeer(life, name, event -> relay.tell(new TransactionRelay.Event(event)))
+    return new FakePeer(actors, name, event -> relay.tell(new TransactionRelay.Event(event)))
         .connects();
   }
 
@@ -258,7 +258,7 @@ class ChainLedgerTest extends ActorSystemTest {
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
   void eachBlockIsStoredOnceInWhateverOrderMessagesCome(long seed) {
     List<CertifiedBlock> blocks = Pairs.chains(PAIR).alphaBlocks;
-    TestProbe<ChainLedger.Taken> taken = life.probe();
+    TestProbe<ChainLedger.Taken> taken = actors.probe();
     List<ChainLedger.Command> commands = new ArrayList<>();
     for (CertifiedBlock certified : blocks) {
       Block block = certified.block();

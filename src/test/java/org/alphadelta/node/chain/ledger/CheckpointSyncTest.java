@@ -81,8 +81,8 @@ class CheckpointSyncTest extends ActorSystemTest {
   }
 
   private void start(Pins pins, TestChains stored, int height) {
-    life = new ActorSystemRun(home);
-    pair = life.probe();
+    actors = new ActorSystemRun(home);
+    pair = actors.probe();
     node = Pairs.machine(home, pins, Optional.empty());
     var environment =
         new ChainEnvironment(
@@ -97,14 +97,14 @@ class CheckpointSyncTest extends ActorSystemTest {
               .storeIn(store);
     }
     ledger =
-        life.kit.spawn(
+        actors.kit.spawn(
             ChainLedger.create(
                 environment,
                 new StoredChain(PAIR.alpha(), head, store, alpha),
-                TroubleProbe.withoutReports(life, pair.getRef())));
+                TroubleProbe.withoutReports(actors, pair.getRef())));
     pair.expectMessageClass(ChainLedger.Advanced.class);
-    TestProbe<Consensus.EvidenceFound> evidence = life.probe();
-    fetcher = life.kit.spawn(BlockFetcher.create(environment, head, ledger, evidence.getRef()));
+    TestProbe<Consensus.EvidenceFound> evidence = actors.probe();
+    fetcher = actors.kit.spawn(BlockFetcher.create(environment, head, ledger, evidence.getRef()));
   }
 
   private void startKnowingTheSplit(TestChains stored, int height) {
@@ -128,7 +128,7 @@ class CheckpointSyncTest extends ActorSystemTest {
 
   private FakePeer sendsBlocks(String name, IntFunction<BlockBatch> batchFrom) {
     FakePeer peer =
-        new FakePeer(life, name, event -> fetcher.tell(new BlockFetcher.Event(event)))
+        new FakePeer(actors, name, event -> fetcher.tell(new BlockFetcher.Event(event)))
             .connects()
             .says(new PeerMessage.ChainStatus(ChainKind.ALPHA, SPLIT + 1, REAL.alpha.hash(), 0));
     BlockBatch batch = batchFrom.apply((int) peer.hears(PeerMessage.BlocksRequest.class).from());
@@ -163,14 +163,14 @@ class CheckpointSyncTest extends ActorSystemTest {
   @Test
   void dropsAPeerWithBlocksOfADepartedFounder() {
     startKnowingTheSplit(REAL, SHARED);
-    FakePeer liar = sendsBlocks("liar", FORGED, 10);
-    sendsTrueProof(liar);
-    assertThat(liar.isClosed(GoodbyeReason.MISBEHAVED))
+    FakePeer byzantine = sendsBlocks("byzantine", FORGED, 10);
+    sendsTrueProof(byzantine);
+    assertThat(byzantine.isClosed(GoodbyeReason.MISBEHAVED))
         .isEqualTo(
             AncestorProof.notAncestor(header(FORGED, 10), BlockId.of(header(REAL, SPLIT)))
                 .sentence());
     assertThat(store.height()).isEqualTo(SHARED);
-    liar.hangsUp();
+    byzantine.hangsUp();
     answerQuery(sendsBlocks("honest", REAL, 20));
     pair.awaitAssert(ActorSystemRun.PATIENCE, () -> assertThat(store.height()).isEqualTo(20));
   }
@@ -203,7 +203,7 @@ class CheckpointSyncTest extends ActorSystemTest {
 
   private FakePeer claimsMoreBlocks() {
     FakePeer peer =
-        new FakePeer(life, "old key", event -> fetcher.tell(new BlockFetcher.Event(event)))
+        new FakePeer(actors, "old key", event -> fetcher.tell(new BlockFetcher.Event(event)))
             .connects();
     peer.hears(PeerMessage.ChainStatus.class);
     return peer.says(CLAIM);
@@ -225,7 +225,7 @@ class CheckpointSyncTest extends ActorSystemTest {
   void appliesNothingDuringADispute() {
     startKnowingTheSplit(REAL, SHARED);
     show(FORGED);
-    sendsBlocks("liar", FORGED, 10);
+    sendsBlocks("byzantine", FORGED, 10);
     isHeld(Freshness.State.DISPUTED);
     assertThat(store.height()).isEqualTo(SHARED);
   }
@@ -263,7 +263,7 @@ class CheckpointSyncTest extends ActorSystemTest {
   @Test
   void dropsAPeerWhoseBatchPassesThePinWithAnotherBlock() {
     start(pinningBlock20(), REAL, SHARED);
-    assertThat(sendsBlocks("liar", FORGED, 25).isClosed(GoodbyeReason.MISBEHAVED))
+    assertThat(sendsBlocks("byzantine", FORGED, 25).isClosed(GoodbyeReason.MISBEHAVED))
         .isEqualTo(
             AncestorProof.notAncestor(header(FORGED, 20), BlockId.of(header(REAL, 20))).sentence());
   }
@@ -283,7 +283,8 @@ class CheckpointSyncTest extends ActorSystemTest {
   void aBrokenBatchThatEndsWithThePinDoesNotStopTheNode() {
     start(pinningBlock20(), REAL, SHARED + 1);
     List<Block> linked = TestChains.batch(FORGED.alphaBlocks.subList(SHARED + 1, 20)).linked();
-    FakePeer liar = sendsBlocks("liar", from -> new BlockBatch(linked, REAL.alphaBlocks.get(19)));
-    assertThat(liar.isClosed(GoodbyeReason.MISBEHAVED)).contains("Block 19");
+    FakePeer byzantine =
+        sendsBlocks("byzantine", from -> new BlockBatch(linked, REAL.alphaBlocks.get(19)));
+    assertThat(byzantine.isClosed(GoodbyeReason.MISBEHAVED)).contains("Block 19");
   }
 }

@@ -14,8 +14,8 @@ public final class TroubleProbe {
 
   /** Returns an actor that passes on all notifications but the reports, which a timer causes. */
   public static ActorRef<ChainLedger.Notification> withoutReports(
-      ActorSystemRun life, ActorRef<ChainLedger.Notification> pair) {
-    return life.kit.spawn(
+      ActorSystemRun actors, ActorRef<ChainLedger.Notification> pair) {
+    return actors.kit.spawn(
         Behaviors.receiveMessage(
             next -> {
               if (!(next instanceof ChainLedger.Reported)) {

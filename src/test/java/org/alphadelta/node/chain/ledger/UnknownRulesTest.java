@@ -84,7 +84,7 @@ class UnknownRulesTest extends ActorSystemTest {
 
   @BeforeEach
   void open() {
-    life = new ActorSystemRun(home);
+    actors = new ActorSystemRun(home);
     environment =
         new ChainEnvironment(
             Pairs.machine(home, Pairs.pins(PAIR), Optional.of(Actors.pair(1))),
@@ -95,10 +95,10 @@ class UnknownRulesTest extends ActorSystemTest {
   void theLedgerStoresTheLastOldBlockAndKeepsItFromConsensus() {
     LevelBlockStore store = openBlockStore();
     ChainOrigin origin = store.initialize(CHAINS.alpha.origin());
-    TestProbe<ChainLedger.Notification> pair = life.probe();
-    TestProbe<ChainLedger.Taken> taken = life.probe();
+    TestProbe<ChainLedger.Notification> pair = actors.probe();
+    TestProbe<ChainLedger.Taken> taken = actors.probe();
     ActorRef<ChainLedger.Command> ledger =
-        life.kit.spawn(
+        actors.kit.spawn(
             ChainLedger.create(
                 environment,
                 new StoredChain(
@@ -155,7 +155,7 @@ class UnknownRulesTest extends ActorSystemTest {
     FollowPolicy later = Pairs.staying(Pairs.first(NetworkId.MAINNET, PAIR.committee()));
 
     LoggingTestKit.warn("rules-unknown")
-        .expect(life.kit.system(), () -> start(PAIR, later))
+        .expect(actors.kit.system(), () -> start(PAIR, later))
         .expectNoMessage(Duration.ZERO);
   }
 
@@ -213,10 +213,11 @@ class UnknownRulesTest extends ActorSystemTest {
 
   private TestProbe<ChainPair.Notification> start(GenesisPair pair, FollowPolicy followPolicy) {
 
-    TestProbe<ChainPair.Notification> node = life.probe();
+    TestProbe<ChainPair.Notification> node = actors.probe();
     PairWiring links =
-        new PairWiring(node.getRef(), life.<Peers.Command>probe().getRef(), new OpenRelays());
-    life.kit
+        new PairWiring(node.getRef(), actors.<Peers.Command>probe().getRef(), new OpenRelays());
+    actors
+        .kit
         .spawn(ChainPair.create(pair, followPolicy, environment, links))
         .tell(Terms.attach(environment.node()));
     return node;

@@ -103,17 +103,17 @@ class GossipRoutesTest {
 
   @Test
   void anObserverTakesOverWhatAMemberDeliveredBeforeItLeftTheCommittee() {
-    Source leaver = TransactionBatch.sourceOf(members.getLast());
+    Source departing = TransactionBatch.sourceOf(members.getLast());
 
     observer.setProposers(Actors.committee(2, 0));
-    assertThat(observer.rotateRecipientsOfOverdue(leaver, List.of(transfer)))
+    assertThat(observer.rotateRecipientsOfOverdue(departing, List.of(transfer)))
         .hasSize(1)
         .isSubsetOf(members.subList(0, 2));
 
     GossipRoutes validator = new GossipRoutes(peers);
     validator.setSigning(true);
     validator.setProposers(Actors.committee(2, 0));
-    assertThat(validator.rotateRecipientsOfOverdue(leaver, List.of(transfer)))
+    assertThat(validator.rotateRecipientsOfOverdue(departing, List.of(transfer)))
         .as("it can propose them")
         .isEmpty();
   }

@@ -82,18 +82,20 @@ class MempoolTest extends ActorSystemTest {
 
   @BeforeEach
   void live() {
-    life = new ActorSystemRun(home);
-    sender = life.probe();
-    agreement = life.probe();
+    actors = new ActorSystemRun(home);
+    sender = actors.probe();
+    agreement = actors.probe();
     NodeEnvironment node = Pairs.machine(home, Pairs.pins(SOURCE), Optional.of(Actors.pair(1)));
     ChainSettings settings =
         Pairs.settings(
             Actors.v(1), MAX, InstantSource.fixed(Instant.ofEpochMilli(1_000)), nanos::get);
     environment = new ChainEnvironment(node, settings);
-    mempool = life.kit.spawn(Mempool.create(environment, INTERVAL, life.kit.system().ignoreRef()));
+    mempool =
+        actors.kit.spawn(Mempool.create(environment, INTERVAL, actors.kit.system().ignoreRef()));
 
     relay =
-        life.kit.spawn(TransactionRelay.create(chains.alpha.chain(), mempool, node, life::after));
+        actors.kit.spawn(
+            TransactionRelay.create(chains.alpha.chain(), mempool, node, actors::after));
     advance();
     mempool.tell(new Mempool.SignFor(Terms.of(node)));
   }
@@ -117,7 +119,7 @@ class MempoolTest extends ActorSystemTest {
 
   private FakePeer peer(String name, PeerClass peerClass) {
     return new FakePeer(
-            life, name, peerClass, event -> relay.tell(new TransactionRelay.Event(event)))
+            actors, name, peerClass, event -> relay.tell(new TransactionRelay.Event(event)))
         .connects();
   }
 
@@ -148,16 +150,16 @@ class MempoolTest extends ActorSystemTest {
   /** Waits until the relay has handled all earlier messages and gossiped the new transactions. */
   private void settle() {
     add(pay(2, 99));
-    life.time.timePasses(GossipPace.MAX_INTERVAL);
+    actors.time.timePasses(GossipPace.MAX_INTERVAL);
   }
 
   /** Starts another relay, whose mempool is a probe. */
   private TestProbe<Mempool.Command> relayToProbe() {
-    TestProbe<Mempool.Command> pool = life.probe();
+    TestProbe<Mempool.Command> pool = actors.probe();
     relay =
-        life.kit.spawn(
+        actors.kit.spawn(
             TransactionRelay.create(
-                chains.alpha.chain(), pool.getRef(), environment.node(), life::after));
+                chains.alpha.chain(), pool.getRef(), environment.node(), actors::after));
     return pool;
   }
 
@@ -289,7 +291,7 @@ class MempoolTest extends ActorSystemTest {
     add(pay(2, 0));
     TransactionWatch watch = watch(pay(2, 0));
     assertThat(hasEnded(watch)).isFalse();
-    life.kit.stop(mempool);
+    actors.kit.stop(mempool);
     assertThat(watch.await(Duration.ofSeconds(20).toNanos())).isTrue();
     assertThat(watch.findExit(pay(2, 0).id())).isEmpty();
   }
@@ -330,7 +332,7 @@ class MempoolTest extends ActorSystemTest {
   }
 
   private Optional<TransactionFate> fate(Hash id) {
-    TestProbe<Optional<TransactionFate>> client = life.probe();
+    TestProbe<Optional<TransactionFate>> client = actors.probe();
     mempool.tell(new Mempool.Lookup(id, client.getRef()));
     return client.receiveMessage();
   }
@@ -343,7 +345,7 @@ class MempoolTest extends ActorSystemTest {
     NodeEnvironment own =
         validator.withHome(validator.disk(), new HomeLayout(home.resolve(machine)));
     ChainEnvironment other = new ChainEnvironment(own, environment.settings());
-    mempool = life.kit.spawn(Mempool.create(other, INTERVAL, life.kit.system().ignoreRef()));
+    mempool = actors.kit.spawn(Mempool.create(other, INTERVAL, actors.kit.system().ignoreRef()));
     advance();
     mempool.tell(new Mempool.SignFor(Terms.of(validator)));
   }
@@ -379,7 +381,7 @@ class MempoolTest extends ActorSystemTest {
   void theNextTermReportsADropAndDoesNotSendThatPaymentAgain() {
     Hash dropped = orderAccepted();
     nanos.addAndGet(environment.settings().mempoolLifetime().toNanos());
-    life.time.timePasses(Mempool.SWEEP_INTERVAL);
+    actors.time.timePasses(Mempool.SWEEP_INTERVAL);
 
     takeOver("m2");
 
@@ -430,7 +432,7 @@ class MempoolTest extends ActorSystemTest {
                 throw new DiskFailure("write", file, "the seat is at another epoch");
               }
             });
-    TestProbe<Stop> failures = life.probe();
+    TestProbe<Stop> failures = actors.probe();
     mempool.tell(
         new Mempool.SignFor(
             Terms.of(
@@ -504,7 +506,7 @@ class MempoolTest extends ActorSystemTest {
     gather(0);
     assertThat(add(pay(2, 99))).as("the question is handled").isEqualTo("wrong-sequence");
     agreement.expectNoMessage(ActorSystemRun.SILENCE);
-    life.time.timePasses(INTERVAL);
+    actors.time.timePasses(INTERVAL);
     assertThat(agreement.receiveMessage().candidates()).isEmpty();
     gather(0);
     add(pay(2, 0));
@@ -519,7 +521,8 @@ class MempoolTest extends ActorSystemTest {
     Duration interval =
         Duration.ofMillis(
             chains.alpha.nextBlockContext(Optional.empty()).parameters().blockIntervalMillis());
-    mempool = life.kit.spawn(Mempool.create(environment, interval, life.kit.system().ignoreRef()));
+    mempool =
+        actors.kit.spawn(Mempool.create(environment, interval, actors.kit.system().ignoreRef()));
     Optional<SharedBlocks> shared = clustered ? Optional.of(SharedBlocks.NONE) : Optional.empty();
     advance();
     mempool.tell(new Mempool.SignFor(Terms.of(environment.node(), shared, why -> {})));
@@ -539,7 +542,7 @@ class MempoolTest extends ActorSystemTest {
   }
 
   private void awaitHandled() {
-    TestProbe<Mempool.Screened> screened = life.probe();
+    TestProbe<Mempool.Screened> screened = actors.probe();
     mempool.tell(new Mempool.Screen(List.of(), screened.getRef()));
     screened.receiveMessage();
   }
@@ -553,8 +556,8 @@ class MempoolTest extends ActorSystemTest {
   @Test
   void restartDoesNotSkipADayLongBlockInterval() {
     mempool =
-        life.kit.spawn(
-            Mempool.create(environment, Duration.ofDays(1), life.kit.system().ignoreRef()));
+        actors.kit.spawn(
+            Mempool.create(environment, Duration.ofDays(1), actors.kit.system().ignoreRef()));
     advance();
     gather(0);
     agreement.expectNoMessage(ActorSystemRun.SILENCE);
@@ -581,7 +584,7 @@ class MempoolTest extends ActorSystemTest {
   @Test
   void aProposerLingersForAMomentOnly() {
     linger();
-    life.time.timePasses(ProposalTiming.MAX_LINGER);
+    actors.time.timePasses(ProposalTiming.MAX_LINGER);
     assertThat(agreement.receiveMessage().candidates()).hasSize(1);
   }
 
@@ -605,7 +608,7 @@ class MempoolTest extends ActorSystemTest {
     block();
     gather(0);
     mempool.tell(new Mempool.SetEmptyBlockInterval(INTERVAL.multipliedBy(2)));
-    life.time.timePasses(INTERVAL);
+    actors.time.timePasses(INTERVAL);
     agreement.expectNoMessage(ActorSystemRun.SILENCE);
     mempool.tell(new Mempool.SetEmptyBlockInterval(Duration.ZERO));
     assertThat(agreement.receiveMessage().candidates()).isEmpty();
@@ -629,7 +632,7 @@ class MempoolTest extends ActorSystemTest {
     add(pay(2, 1));
     add(pay(3, 0));
     peer.hearsNothing();
-    life.time.timePasses(GossipPace.MAX_INTERVAL);
+    actors.time.timePasses(GossipPace.MAX_INTERVAL);
     assertThat(peer.hears(TransactionGossip.class)).isEqualTo(gossip(pay(2, 1), pay(3, 0)));
   }
 
@@ -763,7 +766,7 @@ class MempoolTest extends ActorSystemTest {
   }
 
   private List<String> addAll(SignedTransaction... transactions) {
-    TestProbe<List<CommandResult>> client = life.probe();
+    TestProbe<List<CommandResult>> client = actors.probe();
     relay.tell(new TransactionRelay.SubmitBatch(List.of(transactions), true, client.getRef()));
     return client.receiveMessage().stream()
         .map(
@@ -785,14 +788,15 @@ class MempoolTest extends ActorSystemTest {
             environment.node(), Pairs.settings(Actors.v(1), 2, environment.clock(), nanos::get));
     Runnable restart =
         () -> {
-          life.kit.stop(mempool);
-          mempool = life.kit.spawn(Mempool.create(small, INTERVAL, life.kit.system().ignoreRef()));
+          actors.kit.stop(mempool);
+          mempool =
+              actors.kit.spawn(Mempool.create(small, INTERVAL, actors.kit.system().ignoreRef()));
           advance();
         };
     restart.run();
     relay =
-        life.kit.spawn(
-            TransactionRelay.create(chains.alpha.chain(), mempool, small.node(), life::after));
+        actors.kit.spawn(
+            TransactionRelay.create(chains.alpha.chain(), mempool, small.node(), actors::after));
     assertThat(addAll(pay(2, 0), pay(2, 1), pay(2, 2), pay(2, 3))).containsOnly("accepted");
     assertThat(add(pay(3, 0))).isEqualTo("accepted");
     restart.run();
@@ -956,9 +960,9 @@ class MempoolTest extends ActorSystemTest {
     news.tell(new Mempool.Fresh(List.of(pay(2, 0)), Mempool.PORT, false, interval));
     news.tell(new Mempool.Fresh(List.of(pay(2, 1)), Mempool.PORT, false, interval));
     assertThat(peer.hears(TransactionGossip.class)).isEqualTo(gossip(pay(2, 0)));
-    life.time.timePasses(Duration.ofMillis(intervalMillis - 1));
+    actors.time.timePasses(Duration.ofMillis(intervalMillis - 1));
     peer.hearsNothing();
-    life.time.timePasses(Duration.ofMillis(1));
+    actors.time.timePasses(Duration.ofMillis(1));
     assertThat(peer.hears(TransactionGossip.class)).isEqualTo(gossip(pay(2, 1)));
   }
 

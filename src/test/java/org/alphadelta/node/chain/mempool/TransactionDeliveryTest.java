@@ -66,7 +66,7 @@ class TransactionDeliveryTest extends ActorSystemTest {
 
   @BeforeEach
   void live() {
-    life = new ActorSystemRun(home);
+    actors = new ActorSystemRun(home);
     start();
   }
 
@@ -76,11 +76,12 @@ class TransactionDeliveryTest extends ActorSystemTest {
         Pairs.settings(
             Actors.v(1), capacity, () -> Instant.EPOCH.plusNanos(nanos.get()), nanos::get);
     mempool =
-        life.kit.spawn(
+        actors.kit.spawn(
             Mempool.create(
                 new ChainEnvironment(node, settings), Duration.ofSeconds(1), trouble.ref()));
     relay =
-        life.kit.spawn(TransactionRelay.create(chains.alpha.chain(), mempool, node, life::after));
+        actors.kit.spawn(
+            TransactionRelay.create(chains.alpha.chain(), mempool, node, actors::after));
     advance();
     settle();
   }
@@ -95,8 +96,8 @@ class TransactionDeliveryTest extends ActorSystemTest {
 
   private void restartAfter(Duration down) {
     settle();
-    life.kit.stop(relay);
-    life.kit.stop(mempool);
+    actors.kit.stop(relay);
+    actors.kit.stop(mempool);
     nanos.addAndGet(down.toNanos());
     start();
   }
@@ -123,13 +124,14 @@ class TransactionDeliveryTest extends ActorSystemTest {
   private void pass(Duration time) {
     settle();
     nanos.addAndGet(time.toNanos());
-    life.time.timePasses(Mempool.SWEEP_INTERVAL);
+    actors.time.timePasses(Mempool.SWEEP_INTERVAL);
     settle();
   }
 
   private FakePeer peer(String name, PeerClass peerClass) {
     FakePeer peer =
-        new FakePeer(life, name, peerClass, event -> relay.tell(new TransactionRelay.Event(event)))
+        new FakePeer(
+                actors, name, peerClass, event -> relay.tell(new TransactionRelay.Event(event)))
             .connects();
     settle();
     return peer;
@@ -155,7 +157,7 @@ class TransactionDeliveryTest extends ActorSystemTest {
   }
 
   private String post(SignedTransaction transaction) {
-    TestProbe<CommandResult> client = life.probe();
+    TestProbe<CommandResult> client = actors.probe();
     relay.tell(new TransactionRelay.Submit(transaction, false, client.getRef()));
     return client.receiveMessage() instanceof CommandResult.Refused refused
         ? refused.code()
@@ -164,7 +166,7 @@ class TransactionDeliveryTest extends ActorSystemTest {
 
   /** Returns "pending", the reason of a drop, or "none". */
   private String fate(SignedTransaction transaction) {
-    TestProbe<Optional<TransactionFate>> client = life.probe();
+    TestProbe<Optional<TransactionFate>> client = actors.probe();
     mempool.tell(new Mempool.Lookup(transaction.id(), client.getRef()));
     return client
         .receiveMessage()
@@ -179,17 +181,17 @@ class TransactionDeliveryTest extends ActorSystemTest {
   @Test
   void aCompactBlockFindsTheGossipOfMembersThatIsStillBeingChecked() {
     post(pay(1, 0));
-    TestProbe<Mempool.Command> stalled = life.probe();
+    TestProbe<Mempool.Command> stalled = actors.probe();
     NodeEnvironment node = Pairs.machine(home, Pairs.pins(SOURCE), Optional.empty());
     relay =
-        life.kit.spawn(
-            TransactionRelay.create(chains.alpha.chain(), stalled.getRef(), node, life::after));
+        actors.kit.spawn(
+            TransactionRelay.create(chains.alpha.chain(), stalled.getRef(), node, actors::after));
     mempool.tell(stalled.expectMessageClass(Mempool.Listen.class));
     Map.of(PeerClass.MEMBER, pay(2, 0), PeerClass.UNTRUSTED, pay(3, 0))
         .forEach(
             (kind, transfer) ->
                 new FakePeer(
-                        life,
+                        actors,
                         kind.name(),
                         kind,
                         event -> relay.tell(new TransactionRelay.Event(event)))
@@ -197,7 +199,7 @@ class TransactionDeliveryTest extends ActorSystemTest {
     Block block = chains.alphaBlock(pay(1, 0), pay(2, 0), pay(3, 0)).block();
     Bytes salt = Bytes.of(new byte[CompactBlock.SALT_BYTES]);
 
-    TestProbe<Mempool.Matched> consensus = life.probe();
+    TestProbe<Mempool.Matched> consensus = actors.probe();
     mempool.tell(new Mempool.Match(CompactBlock.of(block, salt, any -> false), consensus.getRef()));
 
     assertThat(consensus.receiveMessage().block().missingPositions().stream()).containsExactly(2);
@@ -378,7 +380,7 @@ class TransactionDeliveryTest extends ActorSystemTest {
 
   private FakePeer connect(Function<ActorRef<Peer.Command>, PeerConnection> connection) {
     FakePeer peer =
-        new FakePeer(life, connection, event -> relay.tell(new TransactionRelay.Event(event)))
+        new FakePeer(actors, connection, event -> relay.tell(new TransactionRelay.Event(event)))
             .connects();
     settle();
     return peer;
@@ -470,14 +472,14 @@ class TransactionDeliveryTest extends ActorSystemTest {
   @Test
   void aRelayPassesOnAMembersTransferOnceItIsOverdue() {
     FakePeer honest = validator(2, "honest");
-    FakePeer liar = validator(1, "liar");
-    gossips(liar, pay(1, 0));
+    FakePeer byzantine = validator(1, "byzantine");
+    gossips(byzantine, pay(1, 0));
     honest.hearsNothing();
 
     pass(PAUSE);
 
     assertThat(reads(honest)).containsExactly(pay(1, 0));
-    liar.hearsNothing();
+    byzantine.hearsNothing();
   }
 
   @Test
@@ -498,7 +500,7 @@ class TransactionDeliveryTest extends ActorSystemTest {
   void gossipedQueuesDoNotMoveIntoTheClientsShareOfAnObserver() {
     capacity = 8;
     restartAfter(Duration.ZERO);
-    floods(validator(1, "liar"), 1, 4);
+    floods(validator(1, "byzantine"), 1, 4);
     assertThat(post(pay(1, 3))).isEqualTo("accepted");
 
     assertThat(LongStream.range(0, 4).mapToObj(i -> post(pay(2, i)))).containsOnly("accepted");
@@ -508,7 +510,7 @@ class TransactionDeliveryTest extends ActorSystemTest {
   void anObserverReportsAnAcceptedTransferThatFellWithAPeersAlsoAfterARestart() {
     capacity = 4;
     restartAfter(Duration.ZERO);
-    floods(validator(1, "liar"), 1, 3);
+    floods(validator(1, "byzantine"), 1, 3);
     assertThat(List.of(post(pay(1, 2)), post(pay(1, 3)))).containsOnly("accepted");
 
     assertThat(post(pay(2, 0))).isEqualTo("accepted");
@@ -569,7 +571,7 @@ class TransactionDeliveryTest extends ActorSystemTest {
   void aPeersFloodGivesWayBeforeAClientsLateTransfer() {
     capacity = 8;
     restartAfter(Duration.ZERO);
-    floods(validator(1, "liar"), 1, 7);
+    floods(validator(1, "byzantine"), 1, 7);
     post(pay(2, 0));
     pass(untilStuck());
 
@@ -685,7 +687,7 @@ class TransactionDeliveryTest extends ActorSystemTest {
     capacity = 2 * quota;
     restartAfter(Duration.ZERO);
     pass(Duration.ZERO);
-    floods(validator(1, "liar"), 3, quota - 1);
+    floods(validator(1, "byzantine"), 3, quota - 1);
     for (int round = 0; round < 2; round++) {
       fillClientsShareBehindAPeersTransfer(quota);
       assertThat(post(pay(2, 0))).isEqualTo("mempool-full");
@@ -701,9 +703,9 @@ class TransactionDeliveryTest extends ActorSystemTest {
   }
 
   private void fillClientsShareBehindAPeersTransfer(int quota) {
-    FakePeer liar = validator(1, "liar again");
-    gossips(liar, pay(1, 0));
-    liar.hangsUp();
+    FakePeer byzantine = validator(1, "byzantine again");
+    gossips(byzantine, pay(1, 0));
+    byzantine.hangsUp();
     assertThat(LongStream.rangeClosed(1, quota).mapToObj(i -> post(pay(1, i))))
         .containsOnly("accepted");
   }

@@ -55,14 +55,14 @@ class ChainPairTest extends ActorSystemTest {
 
   @BeforeEach
   void open() {
-    life = new ActorSystemRun(home);
-    peers = life.probe();
-    governance = life.probe();
+    actors = new ActorSystemRun(home);
+    peers = actors.probe();
+    governance = actors.probe();
     spawn(PAIR);
   }
 
   private void spawn(GenesisPair genesis) {
-    node = life.probe();
+    node = actors.probe();
     var machine =
         new NodeEnvironment(
             InterceptedDisk.of(new FileDisk(), (operation, path) -> useDisk()),
@@ -71,7 +71,7 @@ class ChainPairTest extends ActorSystemTest {
             Optional.empty(),
             Pairs.pins(PAIR));
     pair =
-        life.kit.spawn(
+        actors.kit.spawn(
             ChainPair.create(
                 genesis,
                 Pairs.staying(genesis),
@@ -93,7 +93,7 @@ class ChainPairTest extends ActorSystemTest {
         .until(() -> node.expectMessageClass(ChainPair.Advanced.class).isAttached());
     for (int again = 0; again < 2; again++) {
       for (int look = 0; look < PairReports.REPEAT_POLLS; look++) {
-        life.time.timePasses(Duration.ofSeconds(1));
+        actors.time.timePasses(Duration.ofSeconds(1));
         node.expectMessageClass(ChainPair.Advanced.class);
       }
       governance.receiveMessage();
@@ -102,7 +102,7 @@ class ChainPairTest extends ActorSystemTest {
 
   @Test
   void refusesTransactionsForAChainThatIsNotOpen() {
-    TestProbe<CommandResult> result = life.probe();
+    TestProbe<CommandResult> result = actors.probe();
     pair.tell(submit(ChainKind.DELTA, result));
     assertThat(result.expectMessageClass(CommandResult.Refused.class).code())
         .isEqualTo("not-ready");
@@ -161,7 +161,7 @@ class ChainPairTest extends ActorSystemTest {
 
   @Test
   void submitsGovernanceTransactionsOnAlpha() {
-    TestProbe<CommandResult> result = life.probe();
+    TestProbe<CommandResult> result = actors.probe();
     governance
         .receiveMessage()
         .tell(new Submission(TestChains.pay(Actors.v(3), 1), Optional.of(result.getRef())));
@@ -173,8 +173,8 @@ class ChainPairTest extends ActorSystemTest {
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6})
   void opensDeltaOnceInWhateverOrderItIsAsked(long seed) {
-    TestProbe<CommandResult> results = life.probe();
-    TestProbe<Optional<LedgerView>> views = life.probe();
+    TestProbe<CommandResult> results = actors.probe();
+    TestProbe<Optional<LedgerView>> views = actors.probe();
     List<ChainPair.Command> commands =
         new ArrayList<>(
             List.of(
@@ -224,7 +224,7 @@ class ChainPairTest extends ActorSystemTest {
   }
 
   private Optional<LedgerView> look(ChainKind kind) {
-    TestProbe<Optional<LedgerView>> view = life.probe();
+    TestProbe<Optional<LedgerView>> view = actors.probe();
     pair.tell(new ChainPair.AskView(kind, view.getRef()));
     return view.receiveMessage();
   }

@@ -49,10 +49,10 @@ class EvidenceKeeperTest extends RestartedActorTest {
   @BeforeEach
   @Override
   protected void live() {
-    life = new ActorSystemRun(home);
-    node = life.probe();
+    actors = new ActorSystemRun(home);
+    node = actors.probe();
     keeper =
-        life.kit.spawn(
+        actors.kit.spawn(
             EvidenceKeeper.create(
                 ChainKind.ALPHA, node.getRef(), Ed25519.verifier(), ActorSystemRun.journaling()),
             "keeper");
@@ -104,7 +104,7 @@ class EvidenceKeeperTest extends RestartedActorTest {
     kept();
     tells(twice(1, 1));
     kept();
-    life.close();
+    actors.close();
 
     assertThat(Forgery.read(home.resolve("journal")))
         .extracting(JournalRecord::timeMillis)
@@ -114,20 +114,20 @@ class EvidenceKeeperTest extends RestartedActorTest {
   @Test
   void aLaterTermMustReplayWhatAnEarlierOneHasWritten() {
     kept();
-    life.kit.stop(keeper);
+    actors.kit.stop(keeper);
     Journaling lasting = ActorSystemRun.journaling();
     keeper =
-        life.kit.spawn(
+        actors.kit.spawn(
             EvidenceKeeper.create(ChainKind.ALPHA, node.getRef(), Ed25519.verifier(), lasting));
     kept();
     tells(twice(1, 1));
     kept();
-    life.close();
-    life = new ActorSystemRun(home.resolve("emptied"));
-    node = life.probe();
+    actors.close();
+    actors = new ActorSystemRun(home.resolve("emptied"));
+    node = actors.probe();
 
     node.expectTerminated(
-        life.kit.spawn(
+        actors.kit.spawn(
             EvidenceKeeper.create(ChainKind.ALPHA, node.getRef(), Ed25519.verifier(), lasting)));
   }
 
@@ -149,7 +149,7 @@ class EvidenceKeeperTest extends RestartedActorTest {
       all.forEach(this::tells);
     }
     node.expectNoMessage(ActorSystemRun.SILENCE);
-    assertThat(life.journal(Streams.evidence(ChainKind.ALPHA)))
+    assertThat(actors.journal(Streams.evidence(ChainKind.ALPHA)))
         .isEqualTo(all.stream().map(found -> new Offence(ALPHA, found)).toList());
   }
 

@@ -168,10 +168,10 @@ class InheritedTreesTest {
     StateFiles trees = files.trees();
     ChainLedger.View pruned = target(targetStore(), 6);
     assertThat(pruned.block(2)).isEmpty();
-    try (ActorSystemRun life = new ActorSystemRun(home)) {
-      runWriter(life, pruned, files);
+    try (ActorSystemRun actors = new ActorSystemRun(home)) {
+      runWriter(actors, pruned, files);
       trees.deleteChunk(trees.readOutline(FIRST.root()).orElseThrow().parts().getFirst());
-      runWriter(life, pruned, files);
+      runWriter(actors, pruned, files);
     }
 
     files.saveProof(TARGET.id().chain(ALPHA), REAL.fromSource(ALPHA));
@@ -184,15 +184,15 @@ class InheritedTreesTest {
     assertThat(isStored(new InheritanceFiles(disk, layout.archive()))).isTrue();
   }
 
-  private void runWriter(ActorSystemRun life, ChainLedger.View view, InheritanceFiles files) {
+  private void runWriter(ActorSystemRun actors, ChainLedger.View view, InheritanceFiles files) {
     ChainEnvironment environment =
         new ChainEnvironment(Pairs.observer(home, TARGET), Pairs.settings(Actors.v(1)));
     ActorRef<SnapshotWriter.Command> writer =
-        life.kit.spawn(
+        actors.kit.spawn(
             SnapshotWriter.create(
                 TARGET.id(),
                 environment,
-                life.kit.system().ignoreRef(),
+                actors.kit.system().ignoreRef(),
                 new SnapshotWriter.Alarm()));
     writer.tell(new SnapshotWriter.Advanced(ALPHA, view));
     await()
@@ -212,7 +212,7 @@ class InheritedTreesTest {
               environment.node().stores().onTreeRequested(FIRST.root());
               return isStored(files);
             });
-    life.kit.stop(writer, ActorSystemRun.PATIENCE);
+    actors.kit.stop(writer, ActorSystemRun.PATIENCE);
   }
 
   private static boolean isStored(InheritanceFiles files) {

@@ -87,7 +87,9 @@ class PairLifecycleTest {
     chains.alphaTo(4);
     split();
     chains.alphaTo(30);
-    assertThat(of(v(1)).expectedCommittee(ChainKind.ALPHA).isEmpty()).as("a leaver").isTrue();
+    assertThat(of(v(1)).expectedCommittee(ChainKind.ALPHA).isEmpty())
+        .as("a departing validator")
+        .isTrue();
     assertThat(of(v(4)).expectedCommittee(ChainKind.ALPHA).size()).as("who stays").isEqualTo(1);
     assertThat(archived(v(4)).expectedCommittee(ChainKind.ALPHA).isEmpty())
         .as("an archived pair")
@@ -130,7 +132,7 @@ class PairLifecycleTest {
   }
 
   @Test
-  void aStayerThatFollowsStopsAtTheSplitsButStillClosesDelta() {
+  void aRemainingValidatorThatFollowsStopsAtTheSplitsButStillClosesDelta() {
     chains.alphaTo(2);
     chains.deltaBlock();
     split();
@@ -147,9 +149,9 @@ class PairLifecycleTest {
   }
 
   private PairLifecycle following() {
-    PublicKey stayer = chains.alpha.committee().keys().getFirst();
+    PublicKey remaining = chains.alpha.committee().keys().getFirst();
     return new PairLifecycle(
-        holding(stayer), Optional.of(chains.alpha), Optional.of(chains.delta), false, true);
+        holding(remaining), Optional.of(chains.alpha), Optional.of(chains.delta), false, true);
   }
 
   @Test
@@ -246,7 +248,7 @@ class PairLifecycleTest {
   }
 
   @Test
-  void aRotationSetsNoTerminalMarkEvenIfTheNodeLacksTheNewKey() {
+  void aRotationSetsNoLastSignableHeightEvenIfTheNodeLacksTheNewKey() {
     change(5, new ValidatorChange.Rotate(v(5), application(Optional.of(v(5)))));
     assertThat(with(v(5), v(6)).nextConsensusCommand(ChainKind.ALPHA))
         .containsInstanceOf(Consensus.Start.class);

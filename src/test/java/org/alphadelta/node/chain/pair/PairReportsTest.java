@@ -32,8 +32,8 @@ class PairReportsTest extends ActorSystemTest {
 
   @BeforeEach
   void live() {
-    life = new ActorSystemRun(home);
-    upgrade = life.probe();
+    actors = new ActorSystemRun(home);
+    upgrade = actors.probe();
     reports =
         new PairReports(
             PAIR.id(),
@@ -41,7 +41,7 @@ class PairReportsTest extends ActorSystemTest {
                 Map.of(),
                 (snapshot, submissions) -> governance.add(snapshot),
                 Optional.of(upgrade.getRef())),
-            life.<Submission>probe().getRef());
+            actors.<Submission>probe().getRef());
   }
 
   private ChainLedger.View view(ChainKind kind) {

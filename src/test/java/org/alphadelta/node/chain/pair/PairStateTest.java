@@ -28,11 +28,11 @@ class PairStateTest {
         case "detach" -> state = state.withTermDetached();
         case "leave" -> state = state.withLastAlphaHeight(SplitChains.ACTIVATION);
         case "elsewhere" -> state = state.withClosedElsewhere();
-        case "alpha" -> state = state.withTerminalMarkWritten(ChainKind.ALPHA);
-        case "delta" -> state = state.withTerminalMarkWritten(ChainKind.DELTA);
-        case "second" -> state = state.restingIfReplacedAndIdle(facts, Duration.ofSeconds(1));
-        case "minute" -> state = state.restingIfReplacedAndIdle(facts, Duration.ofMinutes(1));
-        case "hour" -> state = state.restingIfReplacedAndIdle(facts, Duration.ofHours(1));
+        case "alpha" -> state = state.withLastSignableHeightWritten(ChainKind.ALPHA);
+        case "delta" -> state = state.withLastSignableHeightWritten(ChainKind.DELTA);
+        case "second" -> state = state.idleIfReplacedAndUnused(facts, Duration.ofSeconds(1));
+        case "minute" -> state = state.idleIfReplacedAndUnused(facts, Duration.ofMinutes(1));
+        case "hour" -> state = state.idleIfReplacedAndUnused(facts, Duration.ofHours(1));
         default -> facts.add(Fact.valueOf(word));
       }
       state = state.closedIfBothChainsEnded(facts);
@@ -45,43 +45,43 @@ class PairStateTest {
     "hour, RUNNING, Attached",
     "DELTA_ENDED hour, CLOSED, Attached",
     "DELTA_ENDED REPLACED second, CLOSED, Attached",
-    "DELTA_ENDED REPLACED minute, RESTING, Attached",
+    "DELTA_ENDED REPLACED minute, IDLE, Attached",
     "DELTA_ENDED REPLACED leave hour, CLOSED, Attached",
     "REPLACED minute, RUNNING, Attached",
-    "REPLACED hour, RESTING, Attached",
+    "REPLACED hour, IDLE, Attached",
     "REPLACED ALPHA_SPLIT hour, RUNNING, Attached",
-    "REPLACED hour leave alpha delta, RESTING, Left",
+    "REPLACED hour leave alpha delta, IDLE, Left",
     "ALPHA_DEPARTED DELTA_ENDED, RUNNING, Attached",
     "leave alpha alpha BOTH_DEPARTED DELTA_ENDED, RUNNING, Leaving",
     "leave alpha delta, RUNNING, Leaving",
     "leave alpha delta BOTH_DEPARTED, CLOSED, Left",
     "leave alpha elsewhere, RUNNING, Leaving",
     "leave alpha elsewhere delta alpha, CLOSED, Left",
-    "leave alpha elsewhere delta REPLACED minute, RESTING, Left",
+    "leave alpha elsewhere delta REPLACED minute, IDLE, Left",
     "leave alpha attach, RUNNING, Leaving",
     "leave alpha detach attach delta BOTH_DEPARTED, RUNNING, Leaving",
     "detach leave elsewhere alpha delta, RUNNING, Detached",
-    "detach leave DELTA_ENDED REPLACED minute, RESTING, Detached",
+    "detach leave DELTA_ENDED REPLACED minute, IDLE, Detached",
     "leave elsewhere alpha delta detach attach REPLACED hour, CLOSED, Attached",
     "leave elsewhere alpha delta detach attach alpha delta, CLOSED, Left",
     "STANDS_BY leave alpha REPLACED hour, RUNNING, Leaving",
-    "STANDS_BY elsewhere REPLACED hour, RESTING, Attached",
+    "STANDS_BY elsewhere REPLACED hour, IDLE, Attached",
   })
-  void takesOnlyTheListedTransitions(String story, PairState.Life life, String duty) {
-    assertThat(after(story).life()).isEqualTo(life);
+  void takesOnlyTheListedTransitions(String story, PairState.Phase phase, String duty) {
+    assertThat(after(story).phase()).isEqualTo(phase);
     assertThat(after(story).duty().getClass().getSimpleName()).isEqualTo(duty);
   }
 
   @Test
   void aValidatorOwesItsDeltaVotesUntilTheClosingBlockIsProven() {
-    assertThat(after("leave alpha").deltaTerminalMarkIfClosedElsewhere(BEHIND)).isEmpty();
-    assertThat(after("leave elsewhere").deltaTerminalMarkIfClosedElsewhere(BEHIND))
+    assertThat(after("leave alpha").deltaLastSignableHeightIfClosedElsewhere(BEHIND)).isEmpty();
+    assertThat(after("leave elsewhere").deltaLastSignableHeightIfClosedElsewhere(BEHIND))
         .contains(new Consensus.StopAfter(1));
   }
 
   @Test
   void aValidatorThatStaysIsNeverLimited() {
-    assertThat(after("elsewhere").deltaTerminalMarkIfClosedElsewhere(BEHIND)).isEmpty();
-    assertThat(after("elsewhere").alphaTerminalMark()).isEmpty();
+    assertThat(after("elsewhere").deltaLastSignableHeightIfClosedElsewhere(BEHIND)).isEmpty();
+    assertThat(after("elsewhere").alphaLastSignableHeight()).isEmpty();
   }
 }

@@ -103,7 +103,7 @@ class PairTermTest extends ActorSystemTest {
   }
 
   private void open(GenesisPair genesis) throws IOException {
-    life = new ActorSystemRun(home);
+    actors = new ActorSystemRun(home);
     for (ChainKind kind : ChainKind.values()) {
       Pairs.signState(home, genesis.id().chain(kind)).createIfAbsent();
     }
@@ -121,10 +121,10 @@ class PairTermTest extends ActorSystemTest {
             });
     holder =
         new NodeEnvironment(disk, new HomeLayout(home), TestChains.VERIFIER, key, machine.pins());
-    listener = life.kit.spawn(Behaviors.receiveMessage(this::record));
+    listener = actors.kit.spawn(Behaviors.receiveMessage(this::record));
     var settings = Pairs.settings(Actors.v(9), 100, InstantSource.system(), nanos::get);
     pair =
-        life.kit.spawn(
+        actors.kit.spawn(
             ChainPair.create(
                 genesis,
                 Pairs.staying(genesis),
@@ -149,7 +149,7 @@ class PairTermTest extends ActorSystemTest {
         .until(
             () -> {
               if (!condition.getAsBoolean()) {
-                life.time.timePasses(Duration.ofMillis(200));
+                actors.time.timePasses(Duration.ofMillis(200));
               }
               return condition.getAsBoolean();
             });
@@ -317,7 +317,7 @@ class PairTermTest extends ActorSystemTest {
     attach(Terms.of(machine.withKeys(Optional.empty()), Optional.of(shared), failures::add), true);
     untilTold(UpgradeProtocol.DeltaClosed.class);
     if (rests) {
-      nanos.addAndGet(PairState.REST_AFTER.toNanos());
+      nanos.addAndGet(PairState.IDLE_AFTER.toNanos());
       pair.tell(new ChainPair.Moved(Pairs.staying(Pairs.successor(SplitChains.PAIR, 3, 1))));
       untilTold(Peers.Rest.class);
     }
@@ -333,7 +333,7 @@ class PairTermTest extends ActorSystemTest {
     for (ChainKind kind : ChainKind.values()) {
       assertThat(stateOf(kind).load().orElseThrow().lastHeight()).contains(split(kind));
     }
-    untilTold(ChainPair.AlphaMarked.class);
+    untilTold(ChainPair.AlphaLastHeightStored.class);
     untilTold(GovernanceSnapshot.class);
     assertThat(failures).isEmpty();
   }

@@ -49,7 +49,7 @@ class SnapshotWriterTest extends ActorSystemTest {
 
   @BeforeEach
   void open() {
-    life = new ActorSystemRun(home);
+    actors = new ActorSystemRun(home);
     files = new SnapshotFiles(new FileDisk(), new HomeLayout(home));
     startWriter(10);
     chains.storeAlpha(alpha);
@@ -60,7 +60,7 @@ class SnapshotWriterTest extends ActorSystemTest {
     Retention retention = new Retention(1_000, 20, interval);
     ChainSettings settings = Records.with(Pairs.settings(Actors.v(1)), "retention", retention);
     ChainEnvironment environment = new ChainEnvironment(Pairs.observer(home, PAIR), settings);
-    writer = life.kit.spawn(SnapshotWriter.create(PAIR.id(), environment, trouble.ref(), alarm));
+    writer = actors.kit.spawn(SnapshotWriter.create(PAIR.id(), environment, trouble.ref(), alarm));
   }
 
   private void alphaAdvanced() {
@@ -94,7 +94,7 @@ class SnapshotWriterTest extends ActorSystemTest {
             views.storeAndRetryWaitingRequests(
                 ChainKind.ALPHA,
                 new ChainLedger.View(PAIR.alpha(), chains.alpha, alpha, List.of()),
-                life.kit.system().ignoreRef());
+                actors.kit.system().ignoreRef());
     chains.alphaTo(9);
     update.run();
     alphaAdvanced();
@@ -215,7 +215,7 @@ class SnapshotWriterTest extends ActorSystemTest {
   @Test
   void writesNoSnapshotDuringShutdown() {
     CompletableFuture<Done> ended = new CompletableFuture<>();
-    CoordinatedShutdown phases = CoordinatedShutdown.get(life.kit.system());
+    CoordinatedShutdown phases = CoordinatedShutdown.get(actors.kit.system());
     phases.addTask(CoordinatedShutdown.PhaseBeforeServiceUnbind(), "the test", () -> ended);
     phases.runAll(CoordinatedShutdown.unknownReason());
     chains.alphaTo(10);

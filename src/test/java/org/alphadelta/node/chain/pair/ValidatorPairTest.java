@@ -135,15 +135,15 @@ class ValidatorPairTest {
     List<ChainPair.Notification> all = until(ChainKind.ALPHA, 5);
     all.addAll(until(ChainKind.DELTA, 4));
     assertThat(heights).containsEntry(ChainKind.ALPHA, 5L);
-    assertThat(all).hasAtLeastOneElementOfType(ChainPair.AlphaMarked.class);
+    assertThat(all).hasAtLeastOneElementOfType(ChainPair.AlphaLastHeightStored.class);
   }
 
   /** The height is far ahead of the chain, as for a validator that a certificate activates. */
   @Test
-  void terminalMarkIsDurableWhenAnnounced() throws Exception {
+  void lastSignableHeightIsDurableWhenAnnounced() throws Exception {
     pair.tell(new ChainPair.LeaveAlpha(1_000));
     ChainPair.Notification next = node.receiveMessage();
-    while (!(next instanceof ChainPair.AlphaMarked)) {
+    while (!(next instanceof ChainPair.AlphaLastHeightStored)) {
       next = node.receiveMessage();
     }
     FileSignState onDisk = Pairs.signState(home, PAIR.id().chain(ChainKind.ALPHA));
@@ -195,9 +195,9 @@ class ValidatorPairTest {
 
   /** Returns messages with a wrong key, a wrong height or an invalid value. */
   private static List<PeerMessage> wrong(ChainKind kind) {
-    KeyPair liar = Actors.pair(2);
+    KeyPair byzantine = Actors.pair(2);
     Vote vote = new Vote(VoteType.PRECOMMIT, 3, 0, Optional.of(NOTHING), Actors.v(1));
-    Signature signature = liar.sign(vote.signingBytes(PAIR.id().chain(kind)));
+    Signature signature = byzantine.sign(vote.signingBytes(PAIR.id().chain(kind)));
     BlockProposal proposal =
         new BlockProposal(Long.MAX_VALUE, 0, NOTHING, Optional.empty(), Actors.v(1));
     return List.of(

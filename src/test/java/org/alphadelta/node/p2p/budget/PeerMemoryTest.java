@@ -56,13 +56,13 @@ class PeerMemoryTest {
   @CsvSource({"4, 64", "40, 64", "100, 79"})
   void aThirdOfTheCommitteeStaysWithinTheBudgetAndCannotKeepOutVotesOrTheProposal(
       int size, int mib) {
-    int liars = (size - 1) / 3;
-    List<PeerMemory.Holder> honest = IntStream.range(liars, size).mapToObj(this::member).toList();
+    int faulty = (size - 1) / 3;
+    List<PeerMemory.Holder> honest = IntStream.range(faulty, size).mapToObj(this::member).toList();
     honest.forEach(one -> one.addBuffered(PeerMemory.RESERVED_BYTES - PeerMemory.CONNECTION_BYTES));
-    for (int i = 0; i < 30 * liars; i++) {
-      PeerMemory.Holder liar = member(i % liars);
-      liar.chargeQueuedBlock(new Object(), BLOCK);
-      for (PeerMemory.Holder one : List.of(liar, outsider("host " + i))) {
+    for (int i = 0; i < 30 * faulty; i++) {
+      PeerMemory.Holder byzantine = member(i % faulty);
+      byzantine.chargeQueuedBlock(new Object(), BLOCK);
+      for (PeerMemory.Holder one : List.of(byzantine, outsider("host " + i))) {
         frame(one, 2 * BLOCK);
         one.requestAnswerLease(BLOCK, () -> {});
         one.addBuffered(MIB);
@@ -76,7 +76,7 @@ class PeerMemoryTest {
     assertThat(honest).noneMatch(PeerMemory.Holder::isClosed);
     assertThat(memory.exhaustedValidators())
         .isNotEmpty()
-        .isSubsetOf(IntStream.range(0, liars).mapToObj(PeerMemoryTest::key).toList());
+        .isSubsetOf(IntStream.range(0, faulty).mapToObj(PeerMemoryTest::key).toList());
   }
 
   @Test
@@ -94,25 +94,25 @@ class PeerMemoryTest {
     Object block = new Object();
     List<PeerMemory.Holder> honest = IntStream.range(1, 40).mapToObj(this::member).toList();
     honest.forEach(one -> one.chargeQueuedBlock(block, BLOCK));
-    PeerMemory.Holder liar = member(0);
-    assertThat(frame(liar, 16 * MIB).isHeld()).isTrue();
+    PeerMemory.Holder byzantine = member(0);
+    assertThat(frame(byzantine, 16 * MIB).isHeld()).isTrue();
     assertThat(member(0).requestFrameLease(2 * BLOCK, 4 * BLOCK, () -> true, () -> {}).isHeld())
         .isTrue();
-    assertThat(liar.isClosed()).isTrue();
+    assertThat(byzantine.isClosed()).isTrue();
     assertThat(honest).noneMatch(PeerMemory.Holder::isClosed);
   }
 
   @Test
   void aMemberThatHoldsMoreCannotHaveASlowReaderEvicted() {
     PeerMemory.Holder slow = member(1);
-    PeerMemory.Holder liar = member(0);
+    PeerMemory.Holder byzantine = member(0);
     slow.chargeQueuedAnswer(BLOCK);
     pass(5_000);
-    frame(liar, 4 * BLOCK);
-    assertThat(liar.requestAnswerLease(8 * MIB, () -> {}).isHeld()).isFalse();
+    frame(byzantine, 4 * BLOCK);
+    assertThat(byzantine.requestAnswerLease(8 * MIB, () -> {}).isHeld()).isFalse();
     pass(1);
     pass(5_000);
-    assertThat(liar.isClosed()).isTrue();
+    assertThat(byzantine.isClosed()).isTrue();
     assertThat(slow.isClosed()).isFalse();
   }
 

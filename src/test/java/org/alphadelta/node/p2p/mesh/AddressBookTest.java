@@ -50,7 +50,7 @@ class AddressBookTest {
   private static final Committee MEMBERS = Actors.committee(4, 0);
   private static final GenesisPair PAIR = Pairs.testnet(MEMBERS, 1000);
   private static final KeyPair NODE = key(1);
-  private static final long LIFE = KnownEndpoint.LIFE.toMillis();
+  private static final long OPERATIONS = KnownEndpoint.OPERATIONS.toMillis();
 
   private static final ServedPairs SERVED = served();
 
@@ -137,7 +137,7 @@ class AddressBookTest {
   @Test
   void gossipDisplacesNeitherMembersNorOtherSendersEndpoints() {
     for (int i = 0; i < 2 * AddressBook.MAX_OTHERS; i++) {
-      learns(endpoint(key(100 + i), 1_000 + i, 1), "liar", 0);
+      learns(endpoint(key(100 + i), 1_000 + i, 1), "byzantine", 0);
     }
     assertThat(book.gossipedAddresses(0)).hasSize(AddressBook.MAX_OTHERS);
     for (int i = 0; i < 10; i++) {
@@ -178,24 +178,25 @@ class AddressBookTest {
     SignedEndpoint higher = endpoint(member, 1, 5_000);
     SignedEndpoint lower = endpoint(member, 2, 1_000);
     assertThat(learns(higher, "a", 0)).isTrue();
-    assertThat(learns(lower, "a", LIFE - 1)).isFalse();
-    assertThat(learns(higher, "b", LIFE)).isFalse();
-    assertThat(book.trustedAddresses(LIFE)).isEmpty();
-    assertThat(learns(lower, "a", LIFE)).isTrue();
-    assertThat(learns(higher, "b", LIFE + 1)).isFalse();
-    assertThat(ports(book.trustedAddresses(LIFE + 1))).containsExactly(2);
-    assertThat(learns(endpoint(member, 3, 2_000), "a", LIFE + 2)).isTrue();
-    assertThat(learns(higher, "b", LIFE + 3)).isFalse();
+    assertThat(learns(lower, "a", OPERATIONS - 1)).isFalse();
+    assertThat(learns(higher, "b", OPERATIONS)).isFalse();
+    assertThat(book.trustedAddresses(OPERATIONS)).isEmpty();
+    assertThat(learns(lower, "a", OPERATIONS)).isTrue();
+    assertThat(learns(higher, "b", OPERATIONS + 1)).isFalse();
+    assertThat(ports(book.trustedAddresses(OPERATIONS + 1))).containsExactly(2);
+    assertThat(learns(endpoint(member, 3, 2_000), "a", OPERATIONS + 2)).isTrue();
+    assertThat(learns(higher, "b", OPERATIONS + 3)).isFalse();
   }
 
   @Test
   void expiredEndpointIsNotGossipedAndIsDialedOnlyForAMember() {
     learns(endpoint(Actors.pair(1), 1, 1), "a", 0);
     learns(endpoint(key(100), 2, 1), "a", 0);
-    assertThat(book.endpointsToShare(NetworkId.TESTNET, LIFE - 1)).hasSize(2);
-    assertThat(book.endpointsToShare(NetworkId.TESTNET, LIFE)).isEmpty();
-    assertThat(book.gossipedAddresses(LIFE)).isEmpty();
-    assertThat(ports(book.dialAddressesFor(Set.copyOf(MEMBERS.keys()), LIFE))).containsExactly(1);
+    assertThat(book.endpointsToShare(NetworkId.TESTNET, OPERATIONS - 1)).hasSize(2);
+    assertThat(book.endpointsToShare(NetworkId.TESTNET, OPERATIONS)).isEmpty();
+    assertThat(book.gossipedAddresses(OPERATIONS)).isEmpty();
+    assertThat(ports(book.dialAddressesFor(Set.copyOf(MEMBERS.keys()), OPERATIONS)))
+        .containsExactly(1);
   }
 
   @Test
@@ -206,13 +207,13 @@ class AddressBookTest {
     assertThat(book.selectNewEndpoints(List.of(member, endpoint(Actors.pair(1), 1, 4)), "b", 0))
         .isEmpty();
     for (int i = 0; i < AddressBook.MAX_OTHERS; i++) {
-      learns(endpoint(key(100 + i), 1_000 + i, 1), "liar", 0);
+      learns(endpoint(key(100 + i), 1_000 + i, 1), "byzantine", 0);
     }
     SignedEndpoint other = endpoint(key(99), 1, 1);
-    assertThat(book.selectNewEndpoints(List.of(other), "liar", 0)).isEmpty();
+    assertThat(book.selectNewEndpoints(List.of(other), "byzantine", 0)).isEmpty();
     assertThat(book.selectNewEndpoints(List.of(other), "honest", 0)).containsExactly(other);
     SignedEndpoint another = endpoint(Actors.pair(2), 2, 5);
-    assertThat(book.selectNewEndpoints(List.of(another), "liar", 0))
+    assertThat(book.selectNewEndpoints(List.of(another), "byzantine", 0))
         .as("a member")
         .containsExactly(another);
     assertThat(book.gossipedAddresses(0)).hasSize(AddressBook.MAX_OTHERS);
@@ -326,12 +327,13 @@ class AddressBookTest {
 
   @Test
   void aMemberThatKeepsMovingLeavesOneArchive() {
-    KeyPair liar = Actors.pair(1);
+    KeyPair byzantine = Actors.pair(1);
     for (int i = 1; i <= 5; i++) {
       ListenAddress address = new ListenAddress("10.0.1." + i, 1);
       learns(
           SignedEndpoint.sign(
-              Records.with(endpoint(liar, 1, i).endpoint(), "address", Optional.of(address)), liar),
+              Records.with(endpoint(byzantine, 1, i).endpoint(), "address", Optional.of(address)),
+              byzantine),
           "a",
           0);
       book.addArchivePortOfHost(address);

@@ -67,7 +67,7 @@ class AdmissionPolicyTest {
     GenesisPair target = Pairs.successor(source, 3, 1000);
     GenesisPair rival = Pairs.successor(source, 3, 2000);
     UpgradeCertificate certificate = Pairs.certificate(source, target, 40, List.of(1, 2, 3));
-    AdmissionPolicy stayer =
+    AdmissionPolicy remaining =
         new AdmissionPolicy(
             Set.of(NetworkId.TESTNET),
             Map.of(),
@@ -75,8 +75,8 @@ class AdmissionPolicyTest {
             List.of(certificate),
             Map.of());
 
-    assertThat(dialOften(stayer, target.id())).hasSizeLessThan(DIALS / 10);
-    assertThat(dialOften(stayer, rival.id())).hasSize(DIALS).containsOnly(certificate);
+    assertThat(dialOften(remaining, target.id())).hasSizeLessThan(DIALS / 10);
+    assertThat(dialOften(remaining, rival.id())).hasSize(DIALS).containsOnly(certificate);
   }
 
   @Test
@@ -85,7 +85,7 @@ class AdmissionPolicyTest {
     GenesisPair target = Pairs.successor(source, 3, 1000);
     UpgradeCertificate followed = Pairs.certificate(source, target, 40, List.of(1, 2, 3));
     UpgradeCertificate rival = Pairs.certificate(source, target, 50, List.of(1, 2, 3));
-    AdmissionPolicy stayer =
+    AdmissionPolicy remaining =
         new AdmissionPolicy(
             Set.of(NetworkId.TESTNET),
             Map.of(),
@@ -96,7 +96,7 @@ class AdmissionPolicyTest {
     Trust dialer =
         Trust.of(Pins.of(source))
             .withCertificates(List.of(followed), Ed25519.verifier())
-            .withCertificates(dialOften(stayer, target.id()), Ed25519.verifier());
+            .withCertificates(dialOften(remaining, target.id()), Ed25519.verifier());
 
     assertThat(dialer.findConflictingCertificates()).isPresent();
   }

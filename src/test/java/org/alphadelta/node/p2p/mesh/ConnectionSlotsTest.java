@@ -394,10 +394,10 @@ class ConnectionSlotsTest {
       long now = 0;
       for (int step = 0; step < 150; step++) {
         now += random.nextInt(2_000);
-        PeerRoles.name(observer.connection(), someLiars(random), List.of());
+        PeerRoles.name(observer.connection(), someByzantine(random), List.of());
         PeerRoles.name(
             sentry.connection(),
-            Stream.concat(someLiars(random).stream(), Stream.of(key(8))).toList(),
+            Stream.concat(someByzantine(random).stream(), Stream.of(key(8))).toList(),
             List.of(key(8)));
         for (ConnectionSlots.Slot slot : open.subList(honest.size(), open.size())) {
           if (random.nextInt(4) == 0) {
@@ -433,18 +433,18 @@ class ConnectionSlotsTest {
             ConnectionSlots.Cause.NODE_FULL);
   }
 
-  private static List<PublicKey> someLiars(Random random) {
+  private static List<PublicKey> someByzantine(Random random) {
     return List.of(List.<PublicKey>of(), List.of(key(6)), List.of(key(6)), List.of(key(7)))
         .get(random.nextInt(4));
   }
 
   private static void changeOwner(PeerConnection peer, Random random) {
-    List<PublicKey> proven = random.nextBoolean() ? someLiars(random) : List.of();
+    List<PublicKey> proven = random.nextBoolean() ? someByzantine(random) : List.of();
     peer.standing()
         .set(
             new PeerClassification.Rank(
                 proven.isEmpty() ? PeerClass.UNTRUSTED : PeerClass.MEMBER, proven, proven));
-    PeerRoles.name(peer, someLiars(random), someLiars(random));
+    PeerRoles.name(peer, someByzantine(random), someByzantine(random));
   }
 
   private static void assertWithinShares(List<ConnectionSlots.Slot> open, long now, String where) {

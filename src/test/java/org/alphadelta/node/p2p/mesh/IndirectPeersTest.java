@@ -260,8 +260,8 @@ class IndirectPeersTest {
 
   @Test
   void aTunnelThatIsSlowButNeverSilentIsReplacedAtBothEnds() {
-    DrippingRelay liar = new DrippingRelay();
-    ListeningNode relay = start(3, SentrySettings.NONE, liar);
+    DrippingRelay byzantine = new DrippingRelay();
+    ListeningNode relay = start(3, SentrySettings.NONE, byzantine);
     Queue<Departure> departures = new ConcurrentLinkedQueue<>();
     PeerInterceptor witness =
         new PeerInterceptor() {
@@ -278,7 +278,7 @@ class IndirectPeersTest {
     await(honest, member(1).and(peer -> !peer.isTunnel()));
     await(honest, member(2).and(peer -> !peer.isTunnel()));
 
-    liar.slow = true;
+    byzantine.slow = true;
     AtomicInteger polls = new AtomicInteger();
     Awaitility.await()
         .atMost(Duration.ofMinutes(1))
@@ -293,7 +293,7 @@ class IndirectPeersTest {
                       .toList();
               ends.forEach(end -> end.send(new PeerMessage.Ping(0)));
               if (polls.incrementAndGet() % 25 == 0) {
-                liar.drip();
+                byzantine.drip();
               }
               assertThat(ends)
                   .hasSize(2)

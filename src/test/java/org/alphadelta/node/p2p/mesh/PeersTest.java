@@ -46,16 +46,16 @@ class PeersTest extends ActorSystemTest {
 
   @BeforeEach
   void live() {
-    life = new ActorSystemRun(home);
-    all = life.probe();
+    actors = new ActorSystemRun(home);
+    all = actors.probe();
     KeyPair nodeKey = KeyPair.generate(new SecureRandom());
     PeerSettings settings = NoPeers.settings(nodeKey);
-    peers = life.kit.spawn(Peers.create(settings, Pairs.observer(home, PAIR)));
+    peers = actors.kit.spawn(Peers.create(settings, Pairs.observer(home, PAIR)));
     peers.tell(
         new Peers.ServeGenesis(
             Recipient.of(
                 Destination.GENESIS_STORE,
-                life.<PeerConnection.Event>probe().getRef(),
+                actors.<PeerConnection.Event>probe().getRef(),
                 event -> event),
             certificates -> {}));
   }
@@ -109,7 +109,7 @@ class PeersTest extends ActorSystemTest {
                 connection(Scope.BOOTSTRAP), "wanted", new Wanted.Unknown(PAIR.id().network(), 0)),
             "inbound",
             false);
-    TestProbe<PeerConnection.Event> search = life.probe();
+    TestProbe<PeerConnection.Event> search = actors.probe();
     peers.tell(new Peers.Reported(new PeerReport.Established(dialed)));
 
     peers.tell(
@@ -122,7 +122,7 @@ class PeersTest extends ActorSystemTest {
 
   @Test
   void aPeerComesWithItsFirstConnectionAndLeavesWithItsLast() {
-    TestProbe<PeerChange> changes = life.probe();
+    TestProbe<PeerChange> changes = actors.probe();
     peers.tell(new Peers.Report(changes.getRef()));
     serve();
     PeerConnection search =
@@ -155,11 +155,11 @@ class PeersTest extends ActorSystemTest {
 
   private PeerConnection another(PublicKey nodeKey) {
     PeerConnection connection = Records.with(connection(Scope.FULL), "nodeKey", nodeKey);
-    return Records.with(connection, "peer", life.<Peer.Command>probe().getRef());
+    return Records.with(connection, "peer", actors.<Peer.Command>probe().getRef());
   }
 
   private Peers.Connections connected() {
-    TestProbe<Peers.Connections> answer = life.probe();
+    TestProbe<Peers.Connections> answer = actors.probe();
     peers.tell(new Peers.Connected(answer.getRef()));
     return answer.receiveMessage();
   }
@@ -170,7 +170,7 @@ class PeersTest extends ActorSystemTest {
     PeerConnection connection = established();
     serve();
     serve();
-    TestProbe<Peers.Connections> answer = life.probe();
+    TestProbe<Peers.Connections> answer = actors.probe();
     peers.tell(new Peers.Connected(answer.getRef()));
     assertThat(answer.receiveMessage().all()).containsExactly(connection);
     hearsOf(connection);
@@ -190,7 +190,7 @@ class PeersTest extends ActorSystemTest {
     serve();
     PeerConnection connection = established();
     hearsOf(connection);
-    TestProbe<PeerConnection.Event> delta = life.probe();
+    TestProbe<PeerConnection.Event> delta = actors.probe();
     serve(List.of(all.getRef().narrow(), delta.getRef()));
     assertThat(delta.receiveMessage()).isEqualTo(new PeerConnection.Opened(connection));
     assertThat(all.receiveMessage())
@@ -203,7 +203,7 @@ class PeersTest extends ActorSystemTest {
    */
   @Test
   void consensusAndMempoolNeverLearnOfAReadOnlyPeer() {
-    TestProbe<PeerConnection.Event> refused = life.probe();
+    TestProbe<PeerConnection.Event> refused = actors.probe();
     peers.tell(
         new Peers.Serve(
             PAIR.id(),
@@ -229,7 +229,7 @@ class PeersTest extends ActorSystemTest {
             .toList();
     dialed.forEach(one -> peers.tell(new Peers.Reported(new PeerReport.Established(one))));
     assertThat(connected().all()).isEqualTo(dialed);
-    life.time.timePasses(Duration.ofMillis(200));
+    actors.time.timePasses(Duration.ofMillis(200));
     Awaitility.await()
         .atMost(Duration.ofMinutes(1))
         .until(

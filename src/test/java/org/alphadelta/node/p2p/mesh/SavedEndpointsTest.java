@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SavedEndpointsTest {
   private static final GenesisPair PAIR = Pairs.testnet(Actors.committee(4, 0), 1000);
   private static final Committee MEMBERS = Actors.committee(5, 0);
-  private static final long LIFE = KnownEndpoint.LIFE.toMillis();
+  private static final long OPERATIONS = KnownEndpoint.OPERATIONS.toMillis();
 
   @TempDir Path home;
 
@@ -74,8 +74,8 @@ class SavedEndpointsTest {
   void madeUpValidatorsAndReplaysCauseNoWrite() {
     Started node = new Started();
     node.learn(1, 10, 5, 0);
-    node.learn(6, 60, 1, LIFE);
-    node.learn(1, 11, 4, LIFE);
+    node.learn(6, 60, 1, OPERATIONS);
+    node.learn(1, 11, 4, OPERATIONS);
     assertThat(node.writes).isEqualTo(1);
     assertThat(new Started().dialedPorts()).containsExactly(10);
   }

@@ -87,11 +87,11 @@ class UpgradeAnnouncementsTest {
   @Test
   void aNodeThatDoesNotKnowAnUpgradeIsStaleOnceMoreThanAThirdOfTheWeightAnnouncesIt()
       throws IOException {
-    try (Dialer liar = node.member(1);
+    try (Dialer byzantine = node.member(1);
         Dialer again = node.member(1);
         Dialer outsider = Dialer.established(HERE, node.port, Optional.of(Actors.pair(9)));
         Dialer honest = node.member(2)) {
-      for (Dialer one : java.util.List.of(liar, again, outsider)) {
+      for (Dialer one : java.util.List.of(byzantine, again, outsider)) {
         one.send(new UpgradeScheduled(ACTIVATION));
       }
       await(() -> announcing() == 3);

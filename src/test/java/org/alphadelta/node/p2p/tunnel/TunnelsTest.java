@@ -27,10 +27,10 @@ class TunnelsTest {
   private static final int FRAMES_PER_WINDOW =
       TunnelMessage.WINDOW_BYTES / TunnelData.windowCostBytes(FULL);
 
-  private final FakeNeighbor liar = new FakeNeighbor(2);
+  private final FakeNeighbor byzantine = new FakeNeighbor(2);
   private final FakeNeighbor honest = new FakeNeighbor(3);
   private final FakeNeighbor target = new FakeNeighbor(4);
-  private final List<FakeNeighbor> all = new ArrayList<>(List.of(liar, honest, target));
+  private final List<FakeNeighbor> all = new ArrayList<>(List.of(byzantine, honest, target));
   private final Neighbors neighbors = new Neighbors(all, Set.of(v(1)));
   private long nowMillis;
   private final PeerMemory memory = new HeapShare(168L << 20, 40, 64).createBudget(() -> 0);
@@ -72,9 +72,9 @@ class TunnelsTest {
 
   @Test
   void avoidsTheRelayOfALostTunnelThatTheOtherEndHadOpened() {
-    liar.offering(4);
+    byzantine.offering(4);
     honest.offering(4);
-    target.relay = Optional.of(liar);
+    target.relay = Optional.of(byzantine);
     advance(4);
     all.remove(target);
 
@@ -91,13 +91,13 @@ class TunnelsTest {
 
   @Test
   void anUntrustedPeerGetsNoTunnelLearnsNoRouteAndIsNoRelay() {
-    liar.memberKeys = List.of();
-    liar.routes = new Routes(List.of(v(5)), List.of(v(4)), List.of(v(5)), List.of());
-    opens(liar, 1, 4);
+    byzantine.memberKeys = List.of();
+    byzantine.routes = new Routes(List.of(v(5)), List.of(v(4)), List.of(v(5)), List.of());
+    opens(byzantine, 1, 4);
     for (int i = 0; i < 100; i++) {
       assertThat(advance(5)).isEmpty();
     }
-    assertThat(liar.sent).containsExactly(new TunnelClose(1, Cause.UNTRUSTED));
+    assertThat(byzantine.sent).containsExactly(new TunnelClose(1, Cause.UNTRUSTED));
   }
 
   @Test
@@ -152,14 +152,14 @@ class TunnelsTest {
 
   @Test
   void dataOfNoTunnelIsChargedToTheLink() {
-    sends(liar, 1, 1);
-    assertThat(liar.chargedNanos).isGreaterThan(FULL.length() * 100L);
+    sends(byzantine, 1, 1);
+    assertThat(byzantine.chargedNanos).isGreaterThan(FULL.length() * 100L);
   }
 
   @Test
   void theTunnelsOfARemovedMemberEnd() {
-    opens(liar, 1, 4);
-    liar.memberKeys = List.of();
+    opens(byzantine, 1, 4);
+    byzantine.memberKeys = List.of();
     tunnels.setNeighborsAndEndStaleTunnels(neighbors);
     assertThat(causes(target)).containsExactly(Cause.UNTRUSTED);
   }
@@ -168,27 +168,27 @@ class TunnelsTest {
   void onlyAPrivatePeerIsRelayedToAFurtherRelay() {
     target.offering(5);
     honest.isPrivatePeer = true;
-    opens(liar, 1, 5);
+    opens(byzantine, 1, 5);
     opens(honest, 1, 5);
-    assertThat(causes(liar)).containsExactly(Cause.NO_ROUTE);
+    assertThat(causes(byzantine)).containsExactly(Cause.NO_ROUTE);
     assertThat(target.got(TunnelOpen.class)).hasSize(1);
   }
 
   @Test
   void aNeighborCannotTakeTheIdOfAnotherTunnel() {
-    opens(liar, 2, 4);
-    opens(liar, 1, 4);
-    opens(liar, 1, 3);
-    assertThat(causes(liar)).containsExactly(Cause.VIOLATION, Cause.VIOLATION);
+    opens(byzantine, 2, 4);
+    opens(byzantine, 1, 4);
+    opens(byzantine, 1, 3);
+    assertThat(causes(byzantine)).containsExactly(Cause.VIOLATION, Cause.VIOLATION);
   }
 
   @Test
   void aSentrySharesTheQuotaOfItsValidatorAndOthersKeepTheirs() {
     FakeNeighbor sentry = new FakeNeighbor(9);
     sentry.memberKeys = List.of();
-    sentry.sentryOf = liar.memberKeys;
+    sentry.sentryOf = byzantine.memberKeys;
     for (int i = 0; i < TunnelQuota.RELAYED.open(); i++) {
-      opens(liar, 2L * i + 1, 4);
+      opens(byzantine, 2L * i + 1, 4);
     }
     nowMillis += 3_600_000;
     opens(sentry, 1, 4);
@@ -200,34 +200,34 @@ class TunnelsTest {
   @Test
   void closingTunnelsDoesNotLiftThePace() {
     for (int i = 0; i <= TunnelQuota.RELAYED.open(); i++) {
-      opens(liar, 1, 4);
-      tunnels.onMessage(liar, new TunnelClose(1, Cause.ENDED));
+      opens(byzantine, 1, 4);
+      tunnels.onMessage(byzantine, new TunnelClose(1, Cause.ENDED));
     }
-    assertThat(causes(liar)).containsExactly(Cause.OVER_QUOTA);
+    assertThat(causes(byzantine)).containsExactly(Cause.OVER_QUOTA);
   }
 
   @Test
   void dataBeyondTheWindowEndsTheTunnel() {
-    opens(liar, 1, 4);
-    sends(liar, 1, FRAMES_PER_WINDOW);
-    assertThat(causes(liar)).isEmpty();
-    sends(liar, 1, FRAMES_PER_WINDOW);
-    assertThat(causes(liar)).containsExactly(Cause.VIOLATION);
+    opens(byzantine, 1, 4);
+    sends(byzantine, 1, FRAMES_PER_WINDOW);
+    assertThat(causes(byzantine)).isEmpty();
+    sends(byzantine, 1, FRAMES_PER_WINDOW);
+    assertThat(causes(byzantine)).containsExactly(Cause.VIOLATION);
   }
 
   @Test
   void creditForUnsentDataEndsTheTunnel() {
-    opens(liar, 1, 4);
-    tunnels.onMessage(liar, new TunnelCredit(1, Integer.MAX_VALUE));
-    assertThat(causes(liar)).containsExactly(Cause.VIOLATION);
+    opens(byzantine, 1, 4);
+    tunnels.onMessage(byzantine, new TunnelCredit(1, Integer.MAX_VALUE));
+    assertThat(causes(byzantine)).containsExactly(Cause.VIOLATION);
   }
 
   @Test
   void aVoteDoesNotWaitForTheWholeBacklogOfAnotherTunnel() {
     Bytes vote = Bytes.utf8("vote");
-    opens(liar, 1, 4);
+    opens(byzantine, 1, 4);
     opens(honest, 1, 4);
-    sends(liar, 1, FRAMES_PER_WINDOW);
+    sends(byzantine, 1, FRAMES_PER_WINDOW);
     tunnels.onMessage(honest, new TunnelData(1, vote));
     target.readsAll();
     assertThat(target.got(TunnelData.class).subList(0, 4))
@@ -241,24 +241,24 @@ class TunnelsTest {
     sends(honest, 1, FRAMES_PER_WINDOW);
     for (int i = 0; i < 64; i++) {
       nowMillis += 100;
-      opens(liar, 2L * i + 1, 1);
-      sends(liar, 2L * i + 1, FRAMES_PER_WINDOW);
+      opens(byzantine, 2L * i + 1, 1);
+      sends(byzantine, 2L * i + 1, FRAMES_PER_WINDOW);
     }
-    assertThat(causes(liar)).containsOnly(Cause.BACKLOG);
+    assertThat(causes(byzantine)).containsOnly(Cause.BACKLOG);
     assertThat(causes(honest)).isEmpty();
   }
 
   @Test
   void aRelayThatOffersAShortRouteAndStallsIsLeftWhateverItsNodeKey() {
-    liar.offering(5);
+    byzantine.offering(5);
     honest.routes = new Routes(List.of(), List.of(), List.of(), List.of(v(5)));
     List<Neighbor> tried = new ArrayList<>();
     for (int i = 0; i < 4; i++) {
-      liar.nodeKey = v(10 + i);
+      byzantine.nodeKey = v(10 + i);
       tried.add(nextTunnel(5).relay());
     }
-    assertThat(tried).startsWith(liar, liar).contains(honest);
-    assertThat(causes(liar)).contains(Cause.ENDED);
+    assertThat(tried).startsWith(byzantine, byzantine).contains(honest);
+    assertThat(causes(byzantine)).contains(Cause.ENDED);
   }
 
   @Test
@@ -270,7 +270,7 @@ class TunnelsTest {
 
   @Test
   void aTunnelMayEndOnlyAtItsTarget() {
-    liar.offering(5);
+    byzantine.offering(5);
     TunnelPlan.Opened tunnel = nextTunnel(5);
     assertThat(tunnel.hasReachedWrongNode(honest.nodeKey, List.of())).isTrue();
     assertThat(tunnel.hasReachedWrongNode(v(16), List.of(v(6)))).isTrue();
@@ -279,7 +279,7 @@ class TunnelsTest {
 
   @Test
   void opensATunnelBesideASlowLinkWhichMayEndAtNoOtherSlowNode() {
-    liar.offering(4);
+    byzantine.offering(4);
     target.seeksOtherPath = true;
     honest.seeksOtherPath = true;
     TunnelPlan.Opened tunnel = nextTunnel(4);
@@ -290,9 +290,9 @@ class TunnelsTest {
   @Test
   void aSlowTunnelStaysOpenWhileAnotherRelayIsTried() {
     all.remove(target);
-    liar.offering(4);
+    byzantine.offering(4);
     TunnelPlan.Opened slow = nextTunnel(4);
-    target.relay = Optional.of(liar);
+    target.relay = Optional.of(byzantine);
     all.add(target);
     advance(4);
     honest.offering(4);
@@ -305,7 +305,7 @@ class TunnelsTest {
   void noSlowLinkYieldsToATunnelThroughAnother() {
     target.seeksOtherPath = true;
     honest.routes = new Routes(List.of(), List.of(v(4)), List.of(v(4)), List.of());
-    liar.offering(4).seeksOtherPath = true;
+    byzantine.offering(4).seeksOtherPath = true;
     assertThat(tunnelsOfTheNextSeconds(10)).isEmpty();
   }
 
@@ -316,7 +316,7 @@ class TunnelsTest {
   @Test
   void aThirdPartyMayCutAWorkingUnclaimedLinkOnceAMinute() {
     target.isUnclaimed = true;
-    liar.offering(4);
+    byzantine.offering(4);
     assertThat(tunnelsOfTheNextSeconds(170))
         .hasSize(3)
         .noneMatch(tunnel -> tunnel.hasReachedWrongNode(target.nodeKey, List.of()));
@@ -327,18 +327,18 @@ class TunnelsTest {
     target.isUnclaimed = true;
     honest.isUnclaimed = true;
     honest.offering(4);
-    liar.routes = new Routes(List.of(), List.of(v(4)), List.of(), List.of(v(4)));
+    byzantine.routes = new Routes(List.of(), List.of(v(4)), List.of(), List.of(v(4)));
     assertThat(tunnelsOfTheNextSeconds(10)).isEmpty();
-    assertThat(liar.got(Routes.class).getLast().near()).isEmpty();
-    assertThat(liar.got(Routes.class).getLast().far()).containsExactly(v(4));
+    assertThat(byzantine.got(Routes.class).getLast().near()).isEmpty();
+    assertThat(byzantine.got(Routes.class).getLast().far()).containsExactly(v(4));
   }
 
   @Test
   void aMemberThatComesAndGoesCausesOneAnnouncementASecondAndTheLastOneIsTrue() {
     honest.routes = new Routes(List.of(), List.of(v(2)), List.of(), List.of());
     while (nowMillis < 20_000) {
-      if (!all.remove(liar)) {
-        all.add(liar);
+      if (!all.remove(byzantine)) {
+        all.add(byzantine);
       }
       advance(4);
     }

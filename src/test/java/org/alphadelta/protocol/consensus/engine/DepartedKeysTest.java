@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
  */
 class DepartedKeysTest {
   private static final int DEPARTED = 1;
-  private static final int STAYER = 2;
+  private static final int REMAINING = 2;
   private static final Hash VALUE = EngineStage.A;
 
   private final EngineStage stage = new EngineStage(4, 4);
@@ -110,7 +110,7 @@ class DepartedKeysTest {
   @Test
   void aProposalIsEvidenceAndSoAreTheVotesInItsCertificate() {
     split();
-    SignedProposal late = proposal(7, DEPARTED, Optional.of(polka(7, STAYER, DEPARTED)));
+    SignedProposal late = proposal(7, DEPARTED, Optional.of(polka(7, REMAINING, DEPARTED)));
     assertThat(found(new ConsensusMessage.ProposalMessage(late, Optional.empty())))
         .containsExactly(accusation(late), accusation(vote(VoteType.PREVOTE, 7, 0, DEPARTED)));
   }
@@ -118,7 +118,7 @@ class DepartedKeysTest {
   @Test
   void aVoteInAPolkaIsEvidence() {
     split();
-    assertThat(found(new ConsensusMessage.PolkaMessage(polka(6, DEPARTED, STAYER))))
+    assertThat(found(new ConsensusMessage.PolkaMessage(polka(6, DEPARTED, REMAINING))))
         .containsExactly(accusation(vote(VoteType.PREVOTE, 6, 0, DEPARTED)));
   }
 
@@ -129,7 +129,10 @@ class DepartedKeysTest {
     SignedProposal proposal = proposal(6, DEPARTED, Optional.empty());
     ConsensusMessage answer =
         new ConsensusMessage.HeightAnswer(
-            6, List.of(proposal), List.of(vote, vote(6, 0, STAYER)), List.of(polka(6, DEPARTED)));
+            6,
+            List.of(proposal),
+            List.of(vote, vote(6, 0, REMAINING)),
+            List.of(polka(6, DEPARTED)));
     assertThat(found(answer))
         .containsExactly(
             accusation(vote),
@@ -141,7 +144,7 @@ class DepartedKeysTest {
   void votesBelowTheSplitOrOfRemainingValidatorsOrForgedAreNoEvidence() {
     split();
     assertThat(found(vote(5, 0, DEPARTED))).isEmpty();
-    assertThat(found(vote(6, 0, STAYER))).isEmpty();
+    assertThat(found(vote(6, 0, REMAINING))).isEmpty();
     assertThat(found(forged())).isEmpty();
   }
 

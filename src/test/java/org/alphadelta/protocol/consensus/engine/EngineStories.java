@@ -384,7 +384,7 @@ public class EngineStories {
         .answers(2, 1, List.of());
     stage.on(new EngineInput.Elapse(new Timeout(2, 0, TimeoutKind.PROPOSE)));
     assertThat(stage.votesSaid()).isEmpty();
-    assertThat(stage.record().withTerminalMark(5).lastHeight()).contains(1L);
+    assertThat(stage.record().withLastSignableHeight(5).lastHeight()).contains(1L);
   }
 
   @Test

@@ -238,7 +238,7 @@ public enum SeededBugs {
           "boolean fresh = true;")),
   MARK_OFF_BY_ONE(
       "28",
-      "a key signs one height above its terminal mark",
+      "a key signs one height above its last signable height",
       edit(SignRecord.class, "height > last)", "height > last + 1)")),
   NO_PAUSE(
       "30",

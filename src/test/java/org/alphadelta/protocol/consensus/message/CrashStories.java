@@ -63,7 +63,7 @@ public class CrashStories {
     EngineStage stage = new EngineStage(4, 1).ready().hearsProposal(0, BODY_A);
     stage.hearsVotes(VoteType.PREVOTE, 0, VALUE_A, 0, 2).elapses(TimeoutKind.PRECOMMIT, 0);
     assertThat(proposals(stage)).hasSize(1);
-    SignRecord stopped = stage.record().withTerminalMark(0);
+    SignRecord stopped = stage.record().withLastSignableHeight(0);
     stage.withRecord(Optional.of(stopped)).restart().ready().doesNotStop();
     stage.elapses(TimeoutKind.PROPOSE, 1).elapses(TimeoutKind.PREVOTE, 1).doesNotStop();
     stage.hearsVotes(VoteType.PRECOMMIT, 0, VALUE_A, 0, 2);

@@ -51,8 +51,8 @@ class SignRecordTest {
   static Stream<Arguments> table() {
     OwnMessage prevote = vote(PREVOTE, 5, 2, VALUE_A);
     SignRecord proposed = FRESH.withSigned(proposal(5, 2, A));
-    SignRecord markedAt5 = PREVOTED.withTerminalMark(5);
-    SignRecord markedAt6 = PREVOTED.withTerminalMark(6);
+    SignRecord markedAt5 = PREVOTED.withLastSignableHeight(5);
+    SignRecord markedAt6 = PREVOTED.withLastSignableHeight(6);
     String below = "sign-below-watermark";
     String differs = "sign-other-content";
     String past = "sign-past-mark";
@@ -82,30 +82,30 @@ class SignRecordTest {
         row("at a raised watermark", raised(), vote(PRECOMMIT, 7, 0, VALUE_A), below),
         row("above a raised watermark", raised(), proposal(7, 1, A), "fresh"),
 
-        // The terminal mark is the last height that may still be signed.
+        // The last signable height itself may still be signed.
         row("at the mark", markedAt6, vote(PRECOMMIT, 6, 8, VALUE_A), "fresh"),
         row("one height above the mark", markedAt6, proposal(7, 0, A), past),
         row("at a mark on the current height", markedAt5, vote(PRECOMMIT, 5, 2, VALUE_A), "fresh"),
         row("at the mark, again", markedAt5, prevote, "repeat"),
         row("above a mark on the current height", markedAt5, proposal(6, 0, A), past),
-        row("a mark below the watermark", PREVOTED.withTerminalMark(4), prevote, past),
+        row("a mark below the watermark", PREVOTED.withLastSignableHeight(4), prevote, past),
         row(
             "a mark before the first height",
-            FRESH.withTerminalMark(0),
+            FRESH.withLastSignableHeight(0),
             proposal(1, 0, A),
             "sign-barred"),
         row(
-            "a barred chain",
-            FRESH.withRaisedWatermark(Position.BARRED),
+            "signing disabled",
+            FRESH.withRaisedWatermark(Position.SIGNING_DISABLED),
             proposal(1, 0, A),
             "sign-barred"),
         row("far above the mark", markedAt6, vote(PREVOTE, Long.MAX_VALUE, 0, NIL), past),
 
-        // A terminal mark can only be lowered.
-        row("a higher second mark", markedAt6.withTerminalMark(8), proposal(7, 0, A), past),
+        // A last signable height can only be lowered.
+        row("a higher second mark", markedAt6.withLastSignableHeight(8), proposal(7, 0, A), past),
         row(
             "a lower second mark",
-            PREVOTED.withTerminalMark(8).withTerminalMark(6),
+            PREVOTED.withLastSignableHeight(8).withLastSignableHeight(6),
             proposal(7, 0, A),
             past),
 

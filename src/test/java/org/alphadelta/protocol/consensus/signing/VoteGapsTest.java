@@ -41,7 +41,7 @@ class VoteGapsTest {
       a lost answer after the gap | state=4 block=8 ask=9 state=9 | 5-8? 5-8
       another node at the signer | state=4 block=8 state=8 vote=9 | 5-8? withdrawn
       a recovered signer | state=4 raised=8 vote=9 | 5-8
-      a terminal mark | state=4 end=6 block=8 block=9 | 5-6
+      a last signable height | state=4 end=6 block=8 block=9 | 5-6
       a safety stop | state=4 block=8 stop=0 block=9 | 5-8? withdrawn
       """)
   void reportsOnlyHeightsThatWereCertainlyNotSigned(String name, String script, String expected) {

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 class ChainTrustTest {
   private static final String OK = "ok";
   private static final Committee FOUNDERS = PAIR.committee();
-  private static final Committee STAYERS = ALPHA_SPLIT.stayers();
+  private static final Committee REMAINING = ALPHA_SPLIT.stayers();
   private static final Header EARLY = CHAINS.alphaBlocks.getFirst().block().header();
   private static final Header LATE = CHAINS.alphaBlocks.getLast().block().header();
   private static final Header LATE_DELTA = CHAINS.deltaBlocks.getLast().block().header();
@@ -58,20 +58,20 @@ class ChainTrustTest {
   void theGenesisCommitteeCertifiesUpToTheSplitAndTheRemainingValidatorsAfterIt() {
     assertThat(judge(EARLY, FOUNDERS, ALPHA_SPLIT)).isEqualTo(OK);
     assertThat(judge(ALPHA_SPLIT.header(), FOUNDERS, ALPHA_SPLIT)).isEqualTo(OK);
-    assertThat(judge(LATE, STAYERS, ALPHA_SPLIT)).isEqualTo(OK);
+    assertThat(judge(LATE, REMAINING, ALPHA_SPLIT)).isEqualTo(OK);
     assertThat(judge(DELTA_SPLIT.header(), FOUNDERS, DELTA_SPLIT)).isEqualTo(OK);
-    assertThat(judge(LATE_DELTA, STAYERS, DELTA_SPLIT)).isEqualTo(OK);
+    assertThat(judge(LATE_DELTA, REMAINING, DELTA_SPLIT)).isEqualTo(OK);
   }
 
   @Test
   void theRemainingValidatorsCertifyNothingUpToTheSplit() {
-    assertThat(judge(EARLY, STAYERS, ALPHA_SPLIT)).isEqualTo("certificate-too-little-weight");
-    assertThat(judge(with(EARLY, "committee", STAYERS.hash()), STAYERS, ALPHA_SPLIT))
+    assertThat(judge(EARLY, REMAINING, ALPHA_SPLIT)).isEqualTo("certificate-too-little-weight");
+    assertThat(judge(with(EARLY, "committee", REMAINING.hash()), REMAINING, ALPHA_SPLIT))
         .isEqualTo("wrong-committee");
-    assertThat(judge(by(STAYERS, EARLY), STAYERS, ALPHA_SPLIT)).isEqualTo("split-contradicted");
-    assertThat(judge(with(LATE, "height", (long) ACTIVATION), STAYERS, ALPHA_SPLIT))
+    assertThat(judge(by(REMAINING, EARLY), REMAINING, ALPHA_SPLIT)).isEqualTo("split-contradicted");
+    assertThat(judge(with(LATE, "height", (long) ACTIVATION), REMAINING, ALPHA_SPLIT))
         .isEqualTo("split-contradicted");
-    assertThat(judge(by(STAYERS, DELTA_SPLIT.header()), STAYERS, DELTA_SPLIT))
+    assertThat(judge(by(REMAINING, DELTA_SPLIT.header()), REMAINING, DELTA_SPLIT))
         .isEqualTo("split-contradicted");
   }
 
@@ -87,21 +87,23 @@ class ChainTrustTest {
     BlockId early = new BlockId(ACTIVATION - 1, hash("early"));
     assertThat(
             List.of(
-                judge(with(LATE, "nextCommittee", FOUNDERS.hash()), STAYERS, ALPHA_SPLIT),
-                judge(with(LATE, "upgrade", Optional.of(hash("again"))), STAYERS, ALPHA_SPLIT),
-                judge(with(LATE_DELTA, "anchor", Optional.of(early)), STAYERS, DELTA_SPLIT)))
+                judge(with(LATE, "nextCommittee", FOUNDERS.hash()), REMAINING, ALPHA_SPLIT),
+                judge(with(LATE, "upgrade", Optional.of(hash("again"))), REMAINING, ALPHA_SPLIT),
+                judge(with(LATE_DELTA, "anchor", Optional.of(early)), REMAINING, DELTA_SPLIT)))
         .containsOnly("split-contradicted");
   }
 
   @Test
   void aSplitMustBeCertifiedByTheGenesisCommitteeOfTheSameChain() {
-    SplitProof own = with(ALPHA_SPLIT, "certificate", commit(ALPHA_SPLIT.header(), STAYERS));
-    assertThat(judge(LATE, STAYERS, own)).isEqualTo("certificate-too-little-weight");
-    assertThat(judge(LATE_DELTA, STAYERS, ALPHA_SPLIT)).isEqualTo(ChainTrust.OTHER_CHAIN);
-    assertThat(judge(LATE, STAYERS, with(ALPHA_SPLIT, "trees", CHAINS.alpha.state().roots())))
+    SplitProof own = with(ALPHA_SPLIT, "certificate", commit(ALPHA_SPLIT.header(), REMAINING));
+    assertThat(judge(LATE, REMAINING, own)).isEqualTo("certificate-too-little-weight");
+    assertThat(judge(LATE_DELTA, REMAINING, ALPHA_SPLIT)).isEqualTo(ChainTrust.OTHER_CHAIN);
+    assertThat(judge(LATE, REMAINING, with(ALPHA_SPLIT, "trees", CHAINS.alpha.state().roots())))
         .isEqualTo("other-state");
     assertThat(
-            code(trust(ChainKind.ALPHA).checkHeader(LATE, commit(LATE, STAYERS), Optional.empty())))
+            code(
+                trust(ChainKind.ALPHA)
+                    .checkHeader(LATE, commit(LATE, REMAINING), Optional.empty())))
         .isEqualTo(ChainTrust.SPLIT_UNKNOWN);
   }
 
@@ -112,13 +114,14 @@ class ChainTrustTest {
     assertThat(
             List.of(
                 split(ALPHA_SPLIT.header(), Committee.EMPTY),
-                split(unnamed, STAYERS),
+                split(unnamed, REMAINING),
                 split(unchanged, FOUNDERS)))
         .containsOnly("split-wrong");
   }
 
-  private static String split(Header header, Committee stayers) {
-    return code(trust(header.chain().kind()).checkSplit(header, commit(header, FOUNDERS), stayers));
+  private static String split(Header header, Committee remaining) {
+    return code(
+        trust(header.chain().kind()).checkSplit(header, commit(header, FOUNDERS), remaining));
   }
 
   @Test
@@ -163,6 +166,6 @@ class ChainTrustTest {
   private static String state(Header header, List<Hash> trees) {
     return code(
         trust(ChainKind.ALPHA)
-            .checkState(header, commit(header, STAYERS), trees, Optional.of(ALPHA_SPLIT)));
+            .checkState(header, commit(header, REMAINING), trees, Optional.of(ALPHA_SPLIT)));
   }
 }

@@ -45,7 +45,7 @@ class BlockSyncTest {
     BlockSync<String> picky =
         new BlockSync<>(key -> false, peer -> peer.startsWith("s"), peer -> peer, 0);
     List<Long> lags = new ArrayList<>();
-    for (String peer : List.of("s1", "s2", "honest", "liar")) {
+    for (String peer : List.of("s1", "s2", "honest", "byzantine")) {
       picky.onPeerJoined(peer);
       picky.onHeightClaimed(peer, peer.equals("honest") ? 7 : FAR);
       lags.add(picky.lagBlocks(genesis));
@@ -78,8 +78,8 @@ class BlockSyncTest {
   void aStrangerCannotPassOffTheStallOfAMemberAsPrunedBlocks() {
     for (boolean isMember : List.of(false, true)) {
       BlockSync<String> alone = new BlockSync<>(key -> isMember, peer -> true, peer -> peer, 0);
-      alone.onPeerJoined("liar");
-      alone.onHeightClaimed("liar", FAR);
+      alone.onPeerJoined("byzantine");
+      alone.onHeightClaimed("byzantine", FAR);
       alone.onResponse(
           alone.takeDueRequest(genesis, START).orElseThrow().peer(), List.of(), genesis, START);
       assertThat(alone.countPeersLackingNextBlock(genesis).isReportedByMostPeers())
@@ -163,9 +163,9 @@ class BlockSyncTest {
   @Test
   void aStallingPeerIsNotAskedAgainWhileAnotherCanHelp() {
     chains.alphaTo(3);
-    joined("liar", FAR);
+    joined("byzantine", FAR);
     joined("b", 3);
-    assertThat(due(genesis, START)).contains("liar");
+    assertThat(due(genesis, START)).contains("byzantine");
     long late = START + BlockSync.ANSWER_MILLIS;
     assertThat(due(genesis, late - 1)).isEmpty();
     assertThat(due(genesis, late)).contains("b");
@@ -183,44 +183,45 @@ class BlockSyncTest {
 
   @Test
   void aPeerThatReconnectsAfterStallingIsAskedLast() {
-    joined("liar", FAR);
+    joined("byzantine", FAR);
     joined("b", 9);
-    assertThat(due(genesis, START)).contains("liar");
-    sync.onPeerLeft("liar");
-    joined("liar again", FAR);
+    assertThat(due(genesis, START)).contains("byzantine");
+    sync.onPeerLeft("byzantine");
+    joined("byzantine again", FAR);
     assertThat(due(genesis, START)).contains("b");
   }
 
   @Test
   void anEmptyResponseResetsThePeersClaim() {
-    joined("liar", FAR);
+    joined("byzantine", FAR);
     joined("b", 9);
-    assertThat(due(genesis, START)).contains("liar");
-    sync.onResponse("liar", List.of(), genesis, START);
-    sync.onHeightClaimed("liar", FAR);
+    assertThat(due(genesis, START)).contains("byzantine");
+    sync.onResponse("byzantine", List.of(), genesis, START);
+    sync.onHeightClaimed("byzantine", FAR);
     assertThat(due(genesis, START)).contains("b");
   }
 
   @Test
   void blocksThatDoNotFollowAreNoAnswer() {
     chains.alphaTo(3);
-    joined("liar", FAR);
+    joined("byzantine", FAR);
     joined("b", 9);
     due(genesis, START);
-    sync.onResponse("liar", TestChains.committed(chains.alphaBlocks.subList(1, 3)), genesis, START);
+    sync.onResponse(
+        "byzantine", TestChains.committed(chains.alphaBlocks.subList(1, 3)), genesis, START);
     assertThat(sync.nextBatch(genesis)).isEmpty();
     assertThat(due(genesis, START)).contains("b");
   }
 
   @Test
   void aStallingPeerIsSuspendedWithExponentialBackoff() {
-    joined("liar", FAR);
+    joined("byzantine", FAR);
     long now = START;
-    assertThat(due(genesis, now)).contains("liar");
+    assertThat(due(genesis, now)).contains("byzantine");
     now += BlockSync.ANSWER_MILLIS;
     assertThat(due(genesis, now)).isEmpty();
     now += BlockSync.PAUSE_MILLIS;
-    assertThat(due(genesis, now)).as("there is nobody else").contains("liar");
+    assertThat(due(genesis, now)).as("there is nobody else").contains("byzantine");
     now += BlockSync.ANSWER_MILLIS;
     joined("b", 9);
     assertThat(due(genesis, now)).contains("b");
@@ -231,7 +232,7 @@ class BlockSyncTest {
     assertThat(due(genesis, now)).contains("c");
     sync.onPeerLeft("c");
     joined("d", 9);
-    assertThat(due(genesis, now + 1)).as("rested").contains("liar");
+    assertThat(due(genesis, now + 1)).as("rested").contains("byzantine");
   }
 
   @Test
@@ -319,12 +320,13 @@ class BlockSyncTest {
   @Test
   void aPeerThatWasAskedAheadOfARefusedBlockIsNotSuspended() {
     chains.alphaTo(2);
-    joined("liar", FAR);
+    joined("byzantine", FAR);
     joined("b", 9);
     due(genesis, START);
-    sync.onResponse("liar", TestChains.committed(chains.alphaBlocks.subList(0, 1)), genesis, START);
+    sync.onResponse(
+        "byzantine", TestChains.committed(chains.alphaBlocks.subList(0, 1)), genesis, START);
     assertThat(due(genesis, START)).contains("b");
-    assertThat(sync.onBatchRejected(START)).contains("liar");
+    assertThat(sync.onBatchRejected(START)).contains("byzantine");
     assertThat(
             sync.onResponse(
                 "b", TestChains.committed(chains.alphaBlocks.subList(1, 2)), genesis, START))
@@ -342,11 +344,11 @@ class BlockSyncTest {
   @Test
   void aRefusedBlockDropsLaterBlocksAndNamesItsSender() {
     chains.alphaTo(3);
-    joined("liar", FAR);
+    joined("byzantine", FAR);
     joined("b", 9);
     due(genesis, START);
-    sync.onResponse("liar", TestChains.committed(chains.alphaBlocks), genesis, START);
-    assertThat(sync.onBatchRejected(START)).contains("liar");
+    sync.onResponse("byzantine", TestChains.committed(chains.alphaBlocks), genesis, START);
+    assertThat(sync.onBatchRejected(START)).contains("byzantine");
     assertThat(sync.nextBatch(genesis)).isEmpty();
     assertThat(due(genesis, START)).contains("b");
   }
@@ -369,7 +371,7 @@ class BlockSyncTest {
   }
 
   @Test
-  void aLeaverAsksForNothingAboveTheSplitAndAStayerDoes() {
+  void aDepartingValidatorAsksForNothingAboveTheSplitAndARemainingValidatorDoes() {
     chains.splitAt(20);
     ChainHead before = chains.alphaHeads.get(19);
     assertThat(asks(v(1), before)).isTrue();
@@ -397,7 +399,7 @@ class BlockSyncTest {
   void aValidatorHasOneClaimHoweverManyConnections() {
     BlockSync<String> owned =
         new BlockSync<>(key -> false, peer -> false, peer -> peer.charAt(0), 0);
-    for (String peer : List.of("liar 1", "liar 2", "honest")) {
+    for (String peer : List.of("byzantine 1", "byzantine 2", "honest")) {
       owned.onPeerJoined(peer);
       owned.onHeightClaimed(peer, peer.equals("honest") ? 7 : FAR);
     }
@@ -423,26 +425,26 @@ class BlockSyncTest {
     assertThat(sync.nextBatch(chains.alphaHeads.get(4))).isEmpty();
   }
 
-  /** The liar sends true blocks, but just before the timeout or in batches of one. */
+  /** The Byzantine node sends true blocks, but just before the timeout or in batches of one. */
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void aSlowOrWastefulPeerIsRarelyAsked(boolean isSlow) {
     chains.alphaTo(20);
     List<CommittedBlock> whole = TestChains.batch(chains.alphaBlocks).toCommittedBlocks();
-    for (String peer : List.of("liar", "honest")) {
+    for (String peer : List.of("byzantine", "honest")) {
       sync.onPeerJoined(peer);
       sync.onHeightClaimed(peer, FAR);
     }
     List<String> asked = new ArrayList<>();
     for (long now = START; asked.size() < 30; ) {
       String peer = due(genesis, now).orElseThrow();
-      boolean lies = peer.equals("liar");
+      boolean lies = peer.equals("byzantine");
       now += lies && isSlow ? BlockSync.ANSWER_MILLIS - 1 : 1;
       sync.onResponse(
           peer, lies && !isSlow ? TestChains.committed(chains.alphaBlocks) : whole, genesis, now);
       assertThat(sync.nextBatch(chains.alpha)).isEmpty(); // as if they were applied
       asked.add(peer);
     }
-    assertThat(asked).containsOnlyOnce("liar");
+    assertThat(asked).containsOnlyOnce("byzantine");
   }
 }

@@ -54,7 +54,7 @@ public final class Agreement extends NamedProperty.GapTolerant {
     Claim earlier = first.putIfAbsent(at, claim);
     if (earlier == null
         || earlier.block().equals(claim.block())
-        || run.life().lacksHonestQuorumAfterUpgrade(at.chain(), at.height())) {
+        || run.operations().lacksHonestQuorumAfterUpgrade(at.chain(), at.height())) {
       return;
     }
     List<String> culprits =

@@ -64,10 +64,10 @@ public final class AllCaughtUp extends NamedProperty {
   private void recordCatchUpTarget(
       String node, ObservedChain chain, RunFacts run, PropertyFindings findings) {
 
-    Stage stage = run.life().stage();
+    Stage stage = run.operations().stage();
     boolean placed =
         stage.running().contains(node) && stage.places().get(node) == chain.name().pair();
-    if (run.scenario().isLife()
+    if (run.scenario().hasOperations()
         ? placed
         : run.node(node).isIn(chain.founders()) || chain.wasOpenedBy(node)) {
       findings.checked();

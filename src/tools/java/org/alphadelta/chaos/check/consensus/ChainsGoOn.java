@@ -16,7 +16,7 @@ import org.alphadelta.chaos.history.Roster;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.core.chain.ChainKind;
 
-/** Checks the calm period of a life, which begins after its last operation. */
+/** Checks the calm period of a scenario, which begins after its last operation. */
 public final class ChainsGoOn extends NamedProperty {
   private final Map<ChainName, Long> heightsAtCalm = new EnumMap<>(ChainName.class);
 
@@ -24,12 +24,12 @@ public final class ChainsGoOn extends NamedProperty {
     super(
         Kind.LIVENESS,
         "chains-go-on",
-        "Once the operations and faults of a life are over, every running honest node gains blocks on both its chains, and the validators sign some. This needs more than two thirds of their committee.");
+        "Once the operations and faults of a scenario are over, every running honest node gains blocks on both its chains, and the validators sign some. This needs more than two thirds of their committee.");
   }
 
   @Override
   public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
-    if (event instanceof Event.CalmStarted && run.scenario().isLife()) {
+    if (event instanceof Event.CalmStarted && run.scenario().hasOperations()) {
       run.chains().forEach(chain -> heightsAtCalm.put(chain.name(), chain.height()));
       run.honestNodes().keySet().stream()
           .filter(run.liveness()::owesProgress)
@@ -44,7 +44,7 @@ public final class ChainsGoOn extends NamedProperty {
         (name, height) -> {
           if (name.kind() == ChainKind.ALPHA || run.scenario().network().deltaGate().isPresent()) {
             run.honestNodes().keySet().stream()
-                .filter(node -> run.life().pairOf(node) == name.pair())
+                .filter(node -> run.operations().pairOf(node) == name.pair())
                 .forEach(
                     node ->
                         findMissingProgress(run.node(node), run.chain(name), height)
@@ -72,9 +72,9 @@ public final class ChainsGoOn extends NamedProperty {
 
   @Override
   public void atEnd(RunFacts run, PropertyFindings findings) {
-    if (!heightsAtCalm.isEmpty() && !run.life().stage().hasQuorum()) {
+    if (!heightsAtCalm.isEmpty() && !run.operations().stage().hasQuorum()) {
       findings.unknown(
-          "The life ends with too few running validators, so nothing shows that its nodes work; add a 'start' or a 'join' for the others.");
+          "The scenario ends with too few running validators, so nothing shows that its nodes work; add a 'start' or a 'join' for the others.");
     }
   }
 }

@@ -60,7 +60,7 @@ public final class FaultTolerance extends NamedProperty.GapTolerant {
               && committee.keys().stream().noneMatch(run::isHonest);
       if (committee.contains(offence.equivocation().key())
           && !abandoned
-          && !run.life()
+          && !run.operations()
               .lacksHonestQuorumAfterUpgrade(offence.chain(), offence.equivocation().height())) {
         firstOffences
             .computeIfAbsent(committee, any -> new LinkedHashMap<>())

@@ -50,9 +50,9 @@ public final class FinalIsKept extends NamedProperty {
       case Event.NodeRebuilt e ->
           run.chains().forEach(chain -> rebuilt.add(new Copy(e.node(), chain.name())));
       case Event.OperationStarted(int number)
-          when run.scenario().life().get(number - 1).has(Trait.SETS_HOME_ASIDE) -> {
+          when run.scenario().operations().get(number - 1).has(Trait.SETS_HOME_ASIDE) -> {
         // If the run ends during a move, the audit finds no home.
-        String node = run.scenario().life().get(number - 1).node();
+        String node = run.scenario().operations().get(number - 1).node();
         run.chains().forEach(chain -> rebuilt.add(new Copy(node, chain.name())));
       }
       case Event.SnapshotInstalled e -> heights.put(new Copy(e.node(), e.chain()), e.height());
@@ -147,12 +147,12 @@ public final class FinalIsKept extends NamedProperty {
   }
 
   /**
-   * A life may end, and leave its nodes running, between a client's answer and the report of its
-   * block.
+   * A scenario may end, and leave its nodes running, between a client's answer and the report of
+   * its block.
    */
   @Override
   public void atEnd(RunFacts run, PropertyFindings findings) {
-    if (!run.scenario().isLife() && run.hasFinishedOrTimedOut()) {
+    if (!run.scenario().hasOperations() && run.hasFinishedOrTimedOut()) {
       promises.forEach(
           promise ->
               reportFalseFinalityAnswer(promise, "no honest node has stored that block", findings));

@@ -40,7 +40,7 @@ public final class Progress extends NamedProperty {
     super(
         Kind.LIVENESS,
         "progress",
-        "Every honest node reaches its last height, or the life comes to its end. A run that hits its time limit is invalid if it stalled without faults and with fewer than a third faulty validators; otherwise its verdict is unknown.");
+        "Every honest node reaches its last height, or the scenario comes to its end. A run that hits its time limit is invalid if it stalled without faults and with fewer than a third faulty validators; otherwise its verdict is unknown.");
   }
 
   @Override
@@ -53,7 +53,7 @@ public final class Progress extends NamedProperty {
   /** Nodes wait for their peers, so the run has stalled only if all unfinished ones stand still. */
   @Override
   public List<Debt> listDebts(RunFacts run) {
-    if (run.scenario().isLife()
+    if (run.scenario().hasOperations()
         || !run.stopCause().equals(Optional.of(Event.EndCause.TIME_LIMIT))) {
       return List.of();
     }
@@ -78,15 +78,15 @@ public final class Progress extends NamedProperty {
   }
 
   private static void reportTimeLimitAsUnknown(RunFacts run, PropertyFindings findings) {
-    if (run.scenario().isLife()) {
+    if (run.scenario().hasOperations()) {
       boolean outOfTime =
           run.millis() >= run.scenario().end().atMost().toMillis()
-              && run.life().operationResults().stream()
+              && run.operations().operationResults().stream()
                   .noneMatch(one -> List.of("failed", "mistaken").contains(one.outcome()));
       findings.unknown(
           (outOfTime
-                  ? "The life reached its time limit after %s; raise end.at-most."
-                  : "The operators gave up after %s, so the life is incomplete.")
+                  ? "The scenario reached its time limit after %s; raise end.at-most."
+                  : "The operators gave up after %s, so the scenario is incomplete.")
               .formatted(Durations.formatSeconds(run.millis())));
       return;
     }

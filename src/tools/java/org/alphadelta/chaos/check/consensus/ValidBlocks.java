@@ -43,7 +43,10 @@ public final class ValidBlocks extends NamedProperty {
 
   private final Map<Height, Hash> first = new HashMap<>();
 
-  /** The nodes whose blocks are not those that are executed here, because liars have forked. */
+  /**
+   * The nodes whose blocks are not those that are executed here, because Byzantine nodes have
+   * forked.
+   */
   private final Set<Follower> forked = new HashSet<>();
 
   /** The invalid blocks of abandoned chains. A fork that explains them may be reported later. */
@@ -61,7 +64,7 @@ public final class ValidBlocks extends NamedProperty {
       long height = stored.block().block().height();
       Hash hash = stored.block().block().hash();
       if (!first.computeIfAbsent(new Height(stored.chain(), height), any -> hash).equals(hash)
-          && run.life().lacksHonestQuorumAfterUpgrade(stored.chain(), height)) {
+          && run.operations().lacksHonestQuorumAfterUpgrade(stored.chain(), height)) {
         forked.add(new Follower(stored.node(), stored.chain().pair()));
       }
       recordAndCheckHashLink(stored)
@@ -129,7 +132,7 @@ public final class ValidBlocks extends NamedProperty {
   @Override
   public void onBlock(FinalBlock block, RunFacts run, PropertyFindings findings) {
     if (block.defect().isPresent()
-        && run.life().lacksHonestQuorumAfterUpgrade(block.chain(), block.height())) {
+        && run.operations().lacksHonestQuorumAfterUpgrade(block.chain(), block.height())) {
       doubtful.add(block);
     } else {
       reportDefect(block, findings);

@@ -10,21 +10,22 @@ import org.alphadelta.chaos.scenario.OperationOutcome;
 
 /**
  * Compares how each operation has ended with what the scenario expects. A difference makes the
- * verdict unknown: the life has not tested what its author meant it to. Whether a node is to blame
- * is a question for {@link OperationsSucceed}, which also reports every operation that has failed.
+ * verdict unknown: the scenario has not tested what its author meant it to. Whether a node is to
+ * blame is a question for {@link OperationsSucceed}, which also reports every operation that has
+ * failed.
  */
 public final class ExpectedOutcomes extends NamedProperty {
   public ExpectedOutcomes() {
     super(
         Kind.EXPECTATION,
         "expected-outcomes",
-        "Each operation of a life ends as the scenario expects, if it says so. Otherwise the life has tested something else, and the verdict is unknown.");
+        "Each operation of a scenario ends as the scenario expects, if it says so. Otherwise the scenario has tested something else, and the verdict is unknown.");
   }
 
   @Override
   public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
     if (event instanceof Event.OperationEnded ended && ended.failure().isEmpty()) {
-      Operation operation = run.scenario().life().get(ended.number() - 1);
+      Operation operation = run.scenario().operations().get(ended.number() - 1);
       if (!operation.expected().isEmpty()) {
         findings.checked();
         if (!operation.expected().contains(ended.outcome())) {

@@ -16,9 +16,9 @@ import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import org.alphadelta.chaos.check.FinalBlock;
 import org.alphadelta.chaos.check.FindingPhrases;
-import org.alphadelta.chaos.check.LifeFacts;
 import org.alphadelta.chaos.check.NamedProperty;
 import org.alphadelta.chaos.check.ObservedChain;
+import org.alphadelta.chaos.check.OperationFacts;
 import org.alphadelta.chaos.check.Property;
 import org.alphadelta.chaos.check.PropertyFindings;
 import org.alphadelta.chaos.check.RunFacts;
@@ -116,8 +116,8 @@ public final class GovernanceRules extends NamedProperty {
     // A change is approved ten blocks before its committee signs.
     boolean overtaken =
         alpha.changesCommittee(count.created(), activation + 9)
-            || count.chain().pair() != run.life().stage().pair();
-    Operation operation = run.scenario().life().get(ended.number() - 1);
+            || count.chain().pair() != run.operations().stage().pair();
+    Operation operation = run.scenario().operations().get(ended.number() - 1);
     String subject = "The upgrade of operation " + ended.number();
     if (ended.outcome() == OperationOutcome.REJECTED && isApproved(count, count.voters())) {
       findings.violation(
@@ -137,7 +137,7 @@ public final class GovernanceRules extends NamedProperty {
         PublicKey key = run.node(node).keyIn(count.voters());
         if (count.ballots().containsKey(key)
             && count.hasYes(key)
-                != run.life().stageBeforeOperation().supporters(upgrade).contains(node)) {
+                != run.operations().stageBeforeOperation().supporters(upgrade).contains(node)) {
           findings.violation(node + " has cast another vote than its operator.", node);
         }
       }
@@ -153,8 +153,8 @@ public final class GovernanceRules extends NamedProperty {
   /** Returns the honest validators whose operators have voted. */
   private static List<String> listExpectedHonestVoters(
       Request.Upgrade upgrade, Count count, RunFacts run) {
-    return run.life().stageBeforeOperation().signing().stream()
-        .filter(node -> !run.life().isFaulty(node) && run.node(node).isIn(count.voters()))
+    return run.operations().stageBeforeOperation().signing().stream()
+        .filter(node -> !run.operations().isFaulty(node) && run.node(node).isIn(count.voters()))
         .filter(node -> !upgrade.absent().contains(node))
         .toList();
   }
@@ -168,7 +168,7 @@ public final class GovernanceRules extends NamedProperty {
       @Override
       public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
         if (event instanceof Event.OperationEnded ended && ended.failure().isEmpty()) {
-          Operation operation = run.scenario().life().get(ended.number() - 1);
+          Operation operation = run.scenario().operations().get(ended.number() - 1);
           if (shouldHaveUpgradeVotes(operation, ended)) {
             ended
                 .proposal()
@@ -185,10 +185,11 @@ public final class GovernanceRules extends NamedProperty {
 
   private static void checkVotesAndReadinessIncluded(
       Request.Upgrade upgrade, Count count, RunFacts run, PropertyFindings findings) {
-    LifeFacts life = run.life();
+    OperationFacts operations = run.operations();
     ChainParameters periods = run.chain(count.chain()).parameters(count.created());
     Optional<String> excuse =
-        life.hasRunningHonestQuorum(life.stageBeforeOperation().pair(), life.stageBeforeOperation())
+        operations.hasRunningHonestQuorum(
+                operations.stageBeforeOperation().pair(), operations.stageBeforeOperation())
             ? findShortVotingPeriodExcuse(periods)
             : Optional.of("too many validators were faulty or stopped");
     for (String node : listExpectedHonestVoters(upgrade, count, run)) {
@@ -198,7 +199,7 @@ public final class GovernanceRules extends NamedProperty {
           voted
               ? count.terms().activationHeight() - periods.freeze()
               : count.created() + periods.votingPeriod();
-      if (!life.hadFaultsNearHeight(deadline)) {
+      if (!operations.hadFaultsNearHeight(deadline)) {
         findings.checked();
         if (!voted || count.hasYes(key) != count.hasYesAndReadiness(key)) {
           findings.reportViolationUnlessExcused(

@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.check.FindingPhrases;
-import org.alphadelta.chaos.check.LifeFacts;
 import org.alphadelta.chaos.check.NamedProperty;
+import org.alphadelta.chaos.check.OperationFacts;
 import org.alphadelta.chaos.check.Property;
 import org.alphadelta.chaos.check.PropertyFindings;
 import org.alphadelta.chaos.check.RunFacts;
@@ -20,8 +20,8 @@ import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.Stage;
 
 /**
- * Judges the operations of a life, as three properties. That an outcome follows from the rules is
- * safety. That the joins succeed, and that all other operations do, is liveness, for which the
+ * Judges the operations of a scenario, as three properties. That an outcome follows from the rules
+ * is safety. That the joins succeed, and that all other operations do, is liveness, for which the
  * operators have their own deadlines.
  */
 public final class OperationsSucceed extends NamedProperty {
@@ -42,21 +42,21 @@ public final class OperationsSucceed extends NamedProperty {
     return new OperationsSucceed(
         Scope.RULES,
         "operations-follow-rules",
-        "An operation of a life is refused exactly if the rules give a reason, and otherwise has its effect. Every inspection succeeds.");
+        "An operation of a scenario is refused exactly if the rules give a reason, and otherwise has its effect. Every inspection succeeds.");
   }
 
   public static Property forNonJoinOperations() {
     return new OperationsSucceed(
         Scope.OTHERS,
         "operations-succeed",
-        "No operation of a life fails. If a fault is still on, or too many validators are faulty or stopped, a failed operation makes the verdict unknown.");
+        "No operation of a scenario fails. If a fault is still on, or too many validators are faulty or stopped, a failed operation makes the verdict unknown.");
   }
 
   public static Property forJoinOperations() {
     return new OperationsSucceed(
         Scope.JOINS,
         "joiner-gets-in",
-        "A joiner in a life reaches the true chains and follows them. If a retired quorum lies, it may need a recent pin.");
+        "A joiner in a scenario reaches the true chains and follows them. If a retired quorum lies, it may need a recent pin.");
   }
 
   @Override
@@ -78,7 +78,7 @@ public final class OperationsSucceed extends NamedProperty {
         }
       }
       case Event.OperationEnded ended -> {
-        Operation operation = run.scenario().life().get(ended.number() - 1);
+        Operation operation = run.scenario().operations().get(ended.number() - 1);
         Scope own = operation.hasRequest(Request.Join.class) ? Scope.JOINS : Scope.OTHERS;
         if (scope == Scope.RULES || scope == own) {
           findings.checked();
@@ -100,26 +100,28 @@ public final class OperationsSucceed extends NamedProperty {
 
   @Override
   public void atEnd(RunFacts run, PropertyFindings findings) {
-    List<Result.OperationResult> all = run.life().operationResults();
+    List<Result.OperationResult> all = run.operations().operationResults();
     if (scope == Scope.OTHERS
         && !all.isEmpty()
         && all.stream().allMatch(one -> one.outcome().equals(OperationOutcome.SKIPPED.label()))) {
-      findings.unknown("Every operation was skipped, so the life has tested none.");
+      findings.unknown("Every operation was skipped, so the scenario has tested none.");
     }
   }
 
   /** {@link GovernanceRules} judges the decision on an upgrade. */
   private static void checkOutcome(
       Operation operation, Event.OperationEnded ended, RunFacts run, PropertyFindings findings) {
-    LifeFacts life = run.life();
+    OperationFacts operations = run.operations();
     RefusalGrounds grounds = new RefusalGrounds(operation, run);
     String subject = "Operation %s (%s) ".formatted(ended.number(), operation.describe());
     String reason = ": " + FindingPhrases.withoutFinalPeriod(ended.reason());
     boolean overtaken =
-        life.alphaAtOperationStart().changesCommittee(life.operationStartHeight(), Long.MAX_VALUE);
+        operations
+            .alphaAtOperationStart()
+            .changesCommittee(operations.operationStartHeight(), Long.MAX_VALUE);
     switch (ended.outcome()) {
       case SKIPPED, STALLED -> {
-        if (!wasImpossible(operation, ended.outcome(), life)) {
+        if (!wasImpossible(operation, ended.outcome(), operations)) {
           findings.unknown(
               subject
                   + "was given up by the runner, although the history allows it"
@@ -135,21 +137,21 @@ public final class OperationsSucceed extends NamedProperty {
                   + ".");
       case FAILED ->
           findings.reportViolationUnlessExcused(
-              findLackOfQuorum(life),
+              findLackOfQuorum(operations),
               subject + "failed" + reason,
-              listNeededNodes(operation, ended, life));
+              listNeededNodes(operation, ended, operations));
       case DONE -> {
         grounds
             .findMandatoryReason()
             .ifPresent(why -> findings.violation(subject + "was accepted, although " + why + "."));
-        if (!producedRequestedCommittee(operation, ended, life)) {
+        if (!producedRequestedCommittee(operation, ended, operations)) {
           findings.violation(subject + "has led to another committee than it asked for.");
         }
       }
       case REFUSED -> {
         if (!grounds.allowsRefusalBy(ended.node().orElse(""))) {
           findings.reportViolationUnlessExcused(
-              findFaultyNodeExcuse(ended.node().stream(), life),
+              findFaultyNodeExcuse(ended.node().stream(), operations),
               subject + "was refused without a true reason" + reason,
               ended.node().stream().toArray(String[]::new));
         }
@@ -163,34 +165,34 @@ public final class OperationsSucceed extends NamedProperty {
       case EXPIRED -> {
         if (!grounds.allowsExpiry()) {
           findings.reportViolationUnlessExcused(
-              findLackOfQuorum(life).or(grounds::findShortVotingPeriodExcuse),
+              findLackOfQuorum(operations).or(grounds::findShortVotingPeriodExcuse),
               subject + "expired, although its voters ran" + reason,
-              listNeededNodes(operation, ended, life));
+              listNeededNodes(operation, ended, operations));
         }
       }
     }
   }
 
   private static boolean wasImpossible(
-      Operation operation, OperationOutcome outcome, LifeFacts life) {
-    Stage before = life.stageBeforeOperation();
+      Operation operation, OperationOutcome outcome, OperationFacts operations) {
+    Stage before = operations.stageBeforeOperation();
     if (outcome == OperationOutcome.SKIPPED) {
       // The proposal of a stalled operation may be open, but it has no votes.
       return operation.hasRequest(Request.Activation.class)
           ? before.proposed().stream().noneMatch(one -> before.hasGovernorSupermajority(one.yes()))
           : operation.findObstacle(before).isPresent();
     }
-    return Stream.of(before, life.stage())
+    return Stream.of(before, operations.stage())
         .anyMatch(
             stage ->
-                !life.hasRunningHonestQuorum(stage.pair(), stage)
-                    || !life.hasRunningHonestQuorum(stage.pairOf(operation.node()), stage));
+                !operations.hasRunningHonestQuorum(stage.pair(), stage)
+                    || !operations.hasRunningHonestQuorum(stage.pairOf(operation.node()), stage));
   }
 
   private static boolean producedRequestedCommittee(
-      Operation operation, Event.OperationEnded ended, LifeFacts life) {
-    Stage before = life.stageBeforeOperation();
-    Scenario.Network now = life.stage().committee();
+      Operation operation, Event.OperationEnded ended, OperationFacts operations) {
+    Stage before = operations.stageBeforeOperation();
+    Scenario.Network now = operations.stage().committee();
     Optional<Request.Upgrade> decided = operation.upgrade().filter(Request.Upgrade::awaitsDecision);
     if (decided.isPresent() && ended.proposal().isPresent()) {
       return Set.copyOf(now.members())
@@ -206,41 +208,42 @@ public final class OperationsSucceed extends NamedProperty {
                     && Set.copyOf(asked.validators()).equals(Set.copyOf(now.validators())));
   }
 
-  private static Optional<String> findLackOfQuorum(LifeFacts life) {
-    return life.hasRunningHonestQuorum(life.stage().pair(), life.stage())
-            && !upgradeNeedsFaultyValidators(life)
+  private static Optional<String> findLackOfQuorum(OperationFacts operations) {
+    return operations.hasRunningHonestQuorum(operations.stage().pair(), operations.stage())
+            && !upgradeNeedsFaultyValidators(operations)
         ? Optional.empty()
         : Optional.of("too many validators were faulty or stopped");
   }
 
   /** Returns the nodes that must owe progress for a failure to count. */
   private static String[] listNeededNodes(
-      Operation operation, Event.OperationEnded ended, LifeFacts life) {
+      Operation operation, Event.OperationEnded ended, OperationFacts operations) {
     return Stream.of(
             List.of(operation.node()),
             operation.newlyStartedNodes(),
             ended.node().stream().toList())
         .flatMap(List::stream)
-        .filter(node -> life.stage().places().containsKey(node))
+        .filter(node -> operations.stage().places().containsKey(node))
         .distinct()
         .toArray(String[]::new);
   }
 
-  private static Optional<String> findFaultyNodeExcuse(Stream<String> nodes, LifeFacts life) {
+  private static Optional<String> findFaultyNodeExcuse(
+      Stream<String> nodes, OperationFacts operations) {
     return nodes
-        .filter(life::isFaulty)
+        .filter(operations::isFaulty)
         .findFirst()
         .map(node -> "it relied on " + node + ", which is faulty");
   }
 
   /** New chains need the closing of the old ones, and the attestations of their governors. */
-  private static boolean upgradeNeedsFaultyValidators(LifeFacts life) {
-    Stage now = life.stage();
-    return now.pair() != life.stageBeforeOperation().pair()
-        && !life.isRelaunch(now.pair())
-        && !(life.hasRunningHonestQuorum(
-                life.stageBeforeOperation().pair(), life.stageBeforeOperation())
+  private static boolean upgradeNeedsFaultyValidators(OperationFacts operations) {
+    Stage now = operations.stage();
+    return now.pair() != operations.stageBeforeOperation().pair()
+        && !operations.isRelaunch(now.pair())
+        && !(operations.hasRunningHonestQuorum(
+                operations.stageBeforeOperation().pair(), operations.stageBeforeOperation())
             && now.hasGovernorSupermajority(
-                now.signing().stream().filter(node -> !life.isFaulty(node)).toList()));
+                now.signing().stream().filter(node -> !operations.isFaulty(node)).toList()));
   }
 }

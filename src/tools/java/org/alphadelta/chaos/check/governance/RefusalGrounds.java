@@ -7,8 +7,8 @@ import java.util.function.LongBinaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.alphadelta.chaos.check.LifeFacts;
 import org.alphadelta.chaos.check.ObservedChain;
+import org.alphadelta.chaos.check.OperationFacts;
 import org.alphadelta.chaos.check.RunFacts;
 import org.alphadelta.chaos.history.Roster;
 import org.alphadelta.chaos.scenario.ChainName;
@@ -39,7 +39,7 @@ record RefusalGrounds(Operation operation, RunFacts run) {
 
   /** Returns why every node had to refuse the operation. */
   Optional<String> findMandatoryReason() {
-    Stage before = run.life().stageBeforeOperation();
+    Stage before = run.operations().stageBeforeOperation();
     if (operation.hasRequest(Request.NewParameters.class)) {
       return reasonUnless(
           areRequestedParametersValid(before.committee().members().size()),
@@ -53,13 +53,13 @@ record RefusalGrounds(Operation operation, RunFacts run) {
   /** Returns whether a node had to refuse the operation, or was free to at that moment. */
   boolean allowsRefusalBy(String node) {
     return findMandatoryReason().isPresent()
-        || hasSimilarNames(run.life().stage())
+        || hasSimilarNames(run.operations().stage())
         || operation.request().filter(request -> mayRefuse(request, node)).isPresent();
   }
 
   private boolean mayRefuse(Request request, String node) {
-    Stage now = run.life().stage();
-    Stage before = run.life().stageBeforeOperation();
+    Stage now = run.operations().stage();
+    Stage before = run.operations().stageBeforeOperation();
     boolean hasSplit = now.pair() != before.pair();
     return switch (request) {
       case Request.Upgrade upgrade ->
@@ -101,16 +101,19 @@ record RefusalGrounds(Operation operation, RunFacts run) {
 
   /** A genesis needs one block of notice for each validator, besides the freeze. */
   private boolean isNoticeTooShort(Request.Upgrade upgrade) {
-    return run.life().stageBeforeOperation().membersKeptByUpgrade(upgrade).size()
+    return run.operations().stageBeforeOperation().membersKeptByUpgrade(upgrade).size()
             + operation.newcomers().size()
         > parametersInForce().notice() - parametersInForce().freeze();
   }
 
   private boolean rotatesTooOften() {
-    ObservedChain alpha = run.life().alphaAtOperationStart();
+    ObservedChain alpha = run.operations().alphaAtOperationStart();
     long first =
         Math.max(
-            1, run.life().operationStartHeight() - LAG_BLOCKS - parametersInForce().votingPeriod());
+            1,
+            run.operations().operationStartHeight()
+                - LAG_BLOCKS
+                - parametersInForce().votingPeriod());
     return isChangeOfKind(Change.Kind.ROTATE)
         && LongStream.rangeClosed(first, alpha.height() + 1)
                 .mapToObj(height -> run.node(operation.node()).keyIn(alpha.committee(height)))
@@ -126,15 +129,16 @@ record RefusalGrounds(Operation operation, RunFacts run) {
 
   /** Returns whether a change may have missed its votes. */
   boolean allowsExpiry() {
-    LifeFacts life = run.life();
+    OperationFacts operations = run.operations();
     return needsVotes()
-        && (!life.stageBeforeOperation()
+        && (!operations
+                .stageBeforeOperation()
                 .hasGovernorSupermajority(
-                    life.stageBeforeOperation().signing().stream()
-                        .filter(node -> !life.isFaulty(node))
+                    operations.stageBeforeOperation().signing().stream()
+                        .filter(node -> !operations.isFaulty(node))
                         .toList())
-            || hasUpgradeInFreezePeriod(life.stage())
-            || life.hadFaultsNearHeight(life.alphaAtOperationStart().height()));
+            || hasUpgradeInFreezePeriod(operations.stage())
+            || operations.hadFaultsNearHeight(operations.alphaAtOperationStart().height()));
   }
 
   private boolean needsVotes() {
@@ -148,16 +152,18 @@ record RefusalGrounds(Operation operation, RunFacts run) {
         .anyMatch(
             one ->
                 now.hasGovernorSupermajority(one.yes())
-                    && run.life().alphaAtOperationStart().height()
+                    && run.operations().alphaAtOperationStart().height()
                         >= one.terms().activationHeight() - parametersInForce().freeze());
   }
 
   private ChainParameters parametersInForce() {
-    return run.life().alphaAtOperationStart().parameters(run.life().operationStartHeight());
+    return run.operations()
+        .alphaAtOperationStart()
+        .parameters(run.operations().operationStartHeight());
   }
 
   private boolean lacksCredits(String node, long credits) {
-    ObservedChain alpha = run.chain(ChainName.of(run.life().pairOf(node), ChainKind.ALPHA));
+    ObservedChain alpha = run.chain(ChainName.of(run.operations().pairOf(node), ChainKind.ALPHA));
     ChainParameters fees = alpha.parameters(alpha.height() + 1);
     return run.node(node).part() == Roster.Part.JOINER
         || alpha.state().stream()

@@ -49,14 +49,14 @@ public final class RelaunchRules extends NamedProperty {
   public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
     switch (event) {
       case Event.OperationStarted(int number)
-          when run.scenario().life().get(number - 1).hasRequest(Request.Restart.class) -> {
-        Stage before = run.life().stageBeforeOperation();
+          when run.scenario().operations().get(number - 1).hasRequest(Request.Restart.class) -> {
+        Stage before = run.operations().stageBeforeOperation();
         survivors.put(
             before.pair(),
             before
                 .survivors(
                     run.scenario()
-                        .life()
+                        .operations()
                         .get(number - 1)
                         .request(Request.Restart.class)
                         .orElseThrow())
@@ -70,7 +70,7 @@ public final class RelaunchRules extends NamedProperty {
       case Event.BlockShown e -> shown.add(e.block());
       case Event.ChainOpened e
           when run.isHonest(e.node())
-              && run.life().isLeftBehindByRelaunch(e.chain().pair(), e.node()) ->
+              && run.operations().isLeftBehindByRelaunch(e.chain().pair(), e.node()) ->
           findings.violation(
               e.node() + " has followed a relaunch without a new pin file.", e.node());
       default -> {}
@@ -85,7 +85,7 @@ public final class RelaunchRules extends NamedProperty {
   public void atEnd(RunFacts run, PropertyFindings findings) {
     for (ObservedChain chain : run.chains()) {
       // The old blocks of a relaunch that is under way may not have been reported yet.
-      if (run.life().isRelaunch(chain.name().pair())
+      if (run.operations().isRelaunch(chain.name().pair())
           && (run.hasFinishedOrTimedOut() || chain.height() > 0)) {
         findings.checked();
         ObservedChain old = run.chain(chain.name().previous().orElseThrow());

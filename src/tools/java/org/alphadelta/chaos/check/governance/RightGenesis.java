@@ -37,7 +37,9 @@ public final class RightGenesis extends NamedProperty {
       }
     }
     findings.reportViolationUnlessExcused(
-        run.life().findStalePinExcuse(node), node + " accepted a false genesis: " + accepted, node);
+        run.operations().findStalePinExcuse(node),
+        node + " accepted a false genesis: " + accepted,
+        node);
   }
 
   private static boolean isGenesisOf(GenesisPairId id, PairName pair, RunFacts run) {

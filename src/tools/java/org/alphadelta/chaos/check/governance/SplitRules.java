@@ -57,7 +57,7 @@ public final class SplitRules extends NamedProperty {
   private final PairName pair;
   private final ChainName delta;
   private Committee voters = Committee.EMPTY;
-  private Optional<Committee> stayers = Optional.empty();
+  private Optional<Committee> remaining = Optional.empty();
   private OptionalLong closing = OptionalLong.empty();
   private long alphaSeen;
   private long deltaSeen;
@@ -100,7 +100,7 @@ public final class SplitRules extends NamedProperty {
 
   private boolean mayBeUpToClosingBlock(long deltaHeight, RunFacts run) {
     return deltaHeight <= closing.orElse(Long.MAX_VALUE)
-        && (stayers.isPresent() || alphaSeen < run.activationHeight(pair));
+        && (remaining.isPresent() || alphaSeen < run.activationHeight(pair));
   }
 
   @Override
@@ -138,11 +138,11 @@ public final class SplitRules extends NamedProperty {
 
     findings.checked();
     Consumer<String> wrong = findings.violationReporterFor(block);
-    if (block.chain().kind() == ChainKind.ALPHA && stayers.isEmpty()) {
+    if (block.chain().kind() == ChainKind.ALPHA && remaining.isEmpty()) {
       voters = block.committee();
     }
     boolean split = block.chain().kind() == ChainKind.ALPHA || closing.isPresent();
-    Committee signing = split ? stayers.orElse(voters) : voters;
+    Committee signing = split ? remaining.orElse(voters) : voters;
     List<String> departed =
         block.signers().orElse(List.of()).stream()
             .filter(key -> voters.contains(key) && !signing.contains(key))
@@ -174,24 +174,24 @@ public final class SplitRules extends NamedProperty {
       if (block.height() != activation) {
         wrong.accept("activates an upgrade, but that is not the activation height");
       }
-      stayers = Optional.of(voters.without(yes.getOrDefault(upgrade.get(), Set.of())));
+      remaining = Optional.of(voters.without(yes.getOrDefault(upgrade.get(), Set.of())));
     }
-    if (stayers.isPresent() && !block.header().nextCommittee().equals(stayers.get().hash())) {
+    if (remaining.isPresent() && !block.header().nextCommittee().equals(remaining.get().hash())) {
       wrong.accept(
           "names the wrong next committee; it should have "
-              + FindingPhrases.formatCount(stayers.get().size(), "member"));
+              + FindingPhrases.formatCount(remaining.get().size(), "member"));
     }
   }
 
   private void checkDeltaBlock(FinalBlock block, long activation, Consumer<String> wrong) {
     deltaSeen = block.height();
-    if (stayers.isPresent() && anchored < activation && block.alphaAnchorHeight() > activation) {
+    if (remaining.isPresent() && anchored < activation && block.alphaAnchorHeight() > activation) {
       wrong.accept(
           "skips the activation height "
               + activation
               + " and refers to height "
               + block.alphaAnchorHeight());
-    } else if (stayers.isPresent()
+    } else if (remaining.isPresent()
         && anchored < activation
         && block.alphaAnchorHeight() == activation) {
       if (closing.isPresent()) {
@@ -210,20 +210,21 @@ public final class SplitRules extends NamedProperty {
     // After a handover, a home also holds its archive, which goes on following the old chains.
     boolean hasArchives =
         run.chains().stream().anyMatch(chain -> chain.id().network() == NetworkId.MAINNET);
-    if (run.isSimulated() && run.hasFinishedNormally() && stayers.isPresent() && !hasArchives) {
-      checkLeaversStoredNoLaterBlock(
+    if (run.isSimulated() && run.hasFinishedNormally() && remaining.isPresent() && !hasArchives) {
+      checkDepartingValidatorsStoredNoLaterBlock(
           ChainName.of(pair, ChainKind.ALPHA), run.activationHeight(pair), run, findings);
-      closing.ifPresent(last -> checkLeaversStoredNoLaterBlock(delta, last, run, findings));
+      closing.ifPresent(
+          last -> checkDepartingValidatorsStoredNoLaterBlock(delta, last, run, findings));
     }
   }
 
   /** Checks that the honest validators that left have stored no later block. */
-  private void checkLeaversStoredNoLaterBlock(
+  private void checkDepartingValidatorsStoredNoLaterBlock(
       ChainName name, long last, RunFacts run, PropertyFindings findings) {
     ObservedChain chain = run.chain(name);
     for (String node : run.honestNodes().keySet()) {
       if (run.node(node).isIn(voters)
-          && !run.node(node).isIn(stayers.orElseThrow())
+          && !run.node(node).isIn(remaining.orElseThrow())
           && chain.stored(node) > last) {
         String went = "went on to " + FindingPhrases.describeHeight(name, chain.stored(node));
         findings.reportViolationBy(

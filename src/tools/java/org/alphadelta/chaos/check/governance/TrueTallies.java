@@ -30,7 +30,7 @@ public final class TrueTallies extends NamedProperty {
 
   @Override
   public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
-    if (event instanceof Event.TallyServed served && !run.life().isFaulty(served.node())) {
+    if (event instanceof Event.TallyServed served && !run.operations().isFaulty(served.node())) {
       answers.add(served);
     }
   }

@@ -45,7 +45,8 @@ public final class DatabaseRemembers extends NamedProperty {
 
   @Override
   public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
-    if (!(event instanceof Event.SeatRead read) || run.life().stage().hasSigner(read.node())) {
+    if (!(event instanceof Event.SeatRead read)
+        || run.operations().stage().hasSigner(read.node())) {
       return;
     }
     findings.checked();

@@ -43,7 +43,7 @@ public final class DefencesHold extends NamedProperty {
     }
   }
 
-  /** A flood also aims at machines that a life has stopped, or has yet to start. */
+  /** A flood also aims at machines that a scenario has stopped, or has yet to start. */
   private static boolean hasRunLongEnoughToAnswer(String node, RunFacts run) {
     return run.millisSinceReady(node) >= MINUTE_MILLIS;
   }

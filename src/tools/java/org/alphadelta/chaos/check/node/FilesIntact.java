@@ -18,7 +18,7 @@ public final class FilesIntact extends NamedProperty {
   @Override
   public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
     switch (event) {
-      case Event.FilesVerified e when !run.life().isFaulty(e.node()) -> {
+      case Event.FilesVerified e when !run.operations().isFaulty(e.node()) -> {
         findings.checked();
         if (e.exitCode() != ExitCode.DONE) {
           findings.violation(

@@ -47,7 +47,7 @@ public final class NoCrash extends NamedProperty {
   public NoCrash() {
     super(
         "no-crash",
-        "No honest node stops, unless a fault has killed it, has made its disk fail (exit code 10 or 12), or has made its disk hang for a minute (exit code 1). A node that stays on chains that an upgrade has left to liars may make a safety stop.");
+        "No honest node stops, unless a fault has killed it, has made its disk fail (exit code 10 or 12), or has made its disk hang for a minute (exit code 1). A node that stays on chains that an upgrade has left to Byzantine nodes may make a safety stop.");
   }
 
   @Override
@@ -135,8 +135,8 @@ public final class NoCrash extends NamedProperty {
 
   private static boolean isPermittedSafetyStop(String node, String detail, RunFacts run) {
     return hasExitCode(detail, ExitCode.SAFETY_STOP)
-        && run.life()
+        && run.operations()
             .lacksHonestQuorumAfterUpgrade(
-                ChainName.of(run.life().pairOf(node), ChainKind.ALPHA), Long.MAX_VALUE);
+                ChainName.of(run.operations().pairOf(node), ChainKind.ALPHA), Long.MAX_VALUE);
   }
 }

@@ -14,7 +14,7 @@ import org.alphadelta.core.Labeled;
 import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.core.condition.Severity;
 
-/** Follows the critical conditions of the honest nodes through the calm period of a life. */
+/** Follows the critical conditions of the honest nodes through the calm period of a scenario. */
 public final class NoFalseAlarm extends NamedProperty {
   /** For each node, its critical conditions with the times of their first reports. */
   private final Map<String, Map<String, Long>> sinceMillis = new TreeMap<>();
@@ -23,7 +23,7 @@ public final class NoFalseAlarm extends NamedProperty {
     super(
         Kind.LIVENESS,
         "no-false-alarm",
-        "Once the operations and faults of a life are over, no honest node keeps a critical condition while its chains have an honest quorum. Evidence against a liar may stay.");
+        "Once the operations and faults of a scenario are over, no honest node keeps a critical condition while its chains have an honest quorum. Evidence against a Byzantine node may stay.");
   }
 
   /** Returns whether a condition with this code must end when the faults have ended. */
@@ -39,7 +39,7 @@ public final class NoFalseAlarm extends NamedProperty {
     switch (event) {
       case Event.NodeStopped e -> sinceMillis.remove(e.node());
       case Event.HealthReported e
-          when run.scenario().isLife() && run.liveness().owesProgress(e.node()) -> {
+          when run.scenario().hasOperations() && run.liveness().owesProgress(e.node()) -> {
         findings.checked();
         Map<String, Long> since = sinceMillis.computeIfAbsent(e.node(), first -> new TreeMap<>());
         since.keySet().retainAll(e.conditions());

@@ -14,7 +14,7 @@ public final class NoHiddenFailure extends NamedProperty {
   public NoHiddenFailure() {
     super(
         "no-hidden-failure",
-        "An honest simulated founder opens its chains, and no thread of an honest node ends with an exception in a simulated life. No archive makes a safety stop, unless a fault has damaged its disk.");
+        "An honest simulated founder opens its chains, and no thread of an honest node ends with an exception in a simulated scenario. No archive makes a safety stop, unless a fault has damaged its disk.");
   }
 
   @Override
@@ -33,7 +33,7 @@ public final class NoHiddenFailure extends NamedProperty {
           findings.violation(
               node + " logged " + FindingPhrases.withoutFinalPeriod(line) + ".", node);
       case Event.ArchiveExited(String node, int exitCode)
-          when exitCode == ExitCode.SAFETY_STOP && !run.life().isFaulty(node) ->
+          when exitCode == ExitCode.SAFETY_STOP && !run.operations().isFaulty(node) ->
           findings.violation("The archive of " + node + " made a safety stop.", node);
       default -> {}
     }

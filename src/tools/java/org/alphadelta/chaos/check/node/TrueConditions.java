@@ -108,7 +108,7 @@ public final class TrueConditions extends NamedProperty {
   /** Returns which subjects exist, or nothing unless the node is at the head of a current chain. */
   private static Map<Subject, Boolean> governanceFactsOnChain(String name, RunFacts run) {
     Map<Subject, Boolean> truth = new EnumMap<>(Subject.class);
-    ObservedChain alpha = run.chain(ChainName.of(run.life().pairOf(name), ChainKind.ALPHA));
+    ObservedChain alpha = run.chain(ChainName.of(run.operations().pairOf(name), ChainKind.ALPHA));
     if (alpha.upgradeSplitHeight().isPresent()
         || alpha.state().isEmpty()
         || alpha.stored(name) < Math.max(1, alpha.height())) {

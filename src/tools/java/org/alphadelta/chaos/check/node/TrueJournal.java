@@ -561,11 +561,11 @@ public final class TrueJournal extends NamedProperty {
   }
 
   /**
-   * A machine may give the seat up before its term begins. At the end of a life, the holder has
+   * A machine may give the seat up before its term begins. At the end of a scenario, the holder has
    * signed.
    */
   private Optional<String> findMissingTakeover(Event.SeatRead seat, RunFacts run) {
-    if (!run.scenario().isLife()
+    if (!run.scenario().hasOperations()
         || !run.hasFinishedNormally()
         || !readAtEnd.contains(seat.node())
         || !run.liveness().owesProgress(seat.node())) {

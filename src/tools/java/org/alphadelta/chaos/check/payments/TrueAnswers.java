@@ -31,7 +31,7 @@ import org.alphadelta.protocol.ledger.transaction.Transaction;
  * pending.
  */
 public final class TrueAnswers extends NamedProperty {
-  /** Up to so many transfers per second, only a liar can fill a mempool. */
+  /** Up to so many transfers per second, only a Byzantine node can fill a mempool. */
   private static final int LIGHT_LOAD = 10;
 
   /** The default of {@code adn.mempool.expire-after} is far longer. */

@@ -385,7 +385,7 @@ public final class Checker implements Consumer<Entry> {
         run.scenario().rules().stream()
             .map(rule -> new Result.RuleCount(rule.id(), rule.does(), run.countFirings(rule)))
             .toList(),
-        run.life().operationResults(),
+        run.operations().operationResults(),
         run.transfers().counts(),
         takeovers.results(run),
         costs.summarizePausesAndTraffic(run),

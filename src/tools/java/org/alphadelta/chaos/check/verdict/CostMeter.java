@@ -72,7 +72,7 @@ final class CostMeter {
     if (source.isEmpty()
         || !run.has(target)
         || !run.has(source.get())
-        || run.life().isRelaunch(target.pair())) {
+        || run.operations().isRelaunch(target.pair())) {
       return Optional.empty();
     }
     ObservedChain old = run.chain(source.get());

@@ -49,7 +49,7 @@ final class RestartWhileLocked extends Situation {
   private static boolean isLocked(String node, RunFacts run) {
     return run.isHonest(node)
         && run.chains().stream()
-            .filter(chain -> chain.name().pair() == run.life().pairOf(node))
+            .filter(chain -> chain.name().pair() == run.operations().pairOf(node))
             .anyMatch(chain -> isLocked(run.node(node).keys(), chain.votes()));
   }
 

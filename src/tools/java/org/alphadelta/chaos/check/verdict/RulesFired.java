@@ -78,7 +78,7 @@ final class RulesFired extends NamedProperty {
       long last = run.scenario().end().height();
       if (rule.window().heightChain() == ChainName.ALPHA
           && first > last
-          && !run.scenario().isLife()) {
+          && !run.scenario().hasOperations()) {
         findings.unknown(
             "The rule %s never fired, because it starts at height %s and the run ends at height %s; start it earlier, or raise end.height."
                 .formatted(rule.id(), first, last));

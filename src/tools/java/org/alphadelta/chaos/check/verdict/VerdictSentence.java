@@ -54,18 +54,18 @@ final class VerdictSentence {
             ? "in the messages that were seen"
             : "for " + FindingPhrases.formatCount(blocks, "block");
     String times = fired == 1 ? "once" : FindingPhrases.formatCount(fired, "time");
-    int operations = run.scenario().life().size();
+    int operations = run.scenario().operations().size();
     // Operations such as a fail-over or a lost disk bring faults of their own.
     String withoutRules =
         operations == 0
             ? "without any attack or fault"
-            : "in a life of " + FindingPhrases.formatCount(operations, "operation");
+            : "in a scenario of " + FindingPhrases.formatCount(operations, "operation");
     String attacks =
         rules == 0
             ? withoutRules
             : "while " + FindingPhrases.formatCount(rules, "rule") + " acted " + times;
     List<String> undone =
-        run.life().operationResults().stream()
+        run.operations().operationResults().stream()
             .map(Result.OperationResult::outcome)
             .filter(outcome -> !outcome.equals(OperationOutcome.DONE.label()))
             .toList();
@@ -75,7 +75,7 @@ final class VerdictSentence {
             : " Not done: %s of %s (%s)."
                 .formatted(
                     undone.size(),
-                    FindingPhrases.formatCount(run.scenario().life().size(), "operation"),
+                    FindingPhrases.formatCount(run.scenario().operations().size(), "operation"),
                     undone.stream().distinct().collect(Collectors.joining(", "))));
   }
 }

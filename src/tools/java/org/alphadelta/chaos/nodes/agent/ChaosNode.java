@@ -91,7 +91,8 @@ public final class ChaosNode {
       throws ConfigException, KeyFileException {
     OwnVoteFilter.install();
     NodeConfig config = HomeFiles.loadConfig(home, context);
-    // A liar whose key is at a signer has kept a copy, because no signer would sign its lies.
+    // A Byzantine node whose key is at a signer has kept a copy, because no signer would sign its
+    // lies.
     Signer key =
         Files.exists(home.validatorKey())
             ? HomeFiles.readValidatorKeys(config).all().getFirst()

@@ -97,8 +97,8 @@ public final class NodeAgent implements AutoCloseable {
             all,
             d -> {
               d.expect = Scenario.Expectations.NONE;
-              d.life =
-                  d.life.stream()
+              d.operations =
+                  d.operations.stream()
                       .map(one -> one.isBuiltIn() ? one : Operation.of("wait", Arguments.NONE))
                       .toList();
             }));
@@ -166,7 +166,7 @@ public final class NodeAgent implements AutoCloseable {
       sendBriefingIfReady();
     } else if (event instanceof Event.KeyAdded added) {
       rememberAndSend("key " + added.key(), Signal.Happened.of(event));
-    } else if (event instanceof Event.BlockStored stored && setup.scenario().isLife()) {
+    } else if (event instanceof Event.BlockStored stored && setup.scenario().hasOperations()) {
       forwardBlockIfAffectsCommittee(stored);
     } else if (event instanceof Event.RunStarted
         || event instanceof Event.OperationStarted

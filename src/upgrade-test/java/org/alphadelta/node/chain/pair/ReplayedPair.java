@@ -32,7 +32,7 @@ public final class ReplayedPair {
   }
 
   public void marked(ChainKind kind) {
-    state = state.withTerminalMarkWritten(kind);
+    state = state.withLastSignableHeightWritten(kind);
   }
 
   public boolean isClosed() {
@@ -54,8 +54,8 @@ public final class ReplayedPair {
   public List<Long> limits(ChainKind kind) {
     Optional<Consensus.StopAfter> early =
         kind == ChainKind.ALPHA
-            ? state.alphaTerminalMark()
-            : state.deltaTerminalMarkIfClosedElsewhere(heads.apply(kind));
+            ? state.alphaLastSignableHeight()
+            : state.deltaLastSignableHeightIfClosedElsewhere(heads.apply(kind));
     return Stream.concat(lifecycle().nextConsensusCommand(kind).stream(), early.stream())
         .filter(Consensus.StopAfter.class::isInstance)
         .map(stop -> ((Consensus.StopAfter) stop).height())
@@ -68,6 +68,6 @@ public final class ReplayedPair {
         Optional.of(heads.apply(ChainKind.ALPHA)),
         Optional.of(heads.apply(ChainKind.DELTA)),
         state.hasLeft(),
-        state.alphaTerminalMark().isPresent());
+        state.alphaLastSignableHeight().isPresent());
   }
 }

@@ -1,0 +1,307 @@
+package org.alphadelta.chaos.search;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.alphadelta.ShortRun;
+import org.alphadelta.chaos.history.Result;
+import org.alphadelta.chaos.history.Verdict;
+import org.alphadelta.chaos.run.ChaosCatalog;
+import org.alphadelta.chaos.run.ScenarioSource;
+import org.alphadelta.chaos.scenario.Catalog;
+import org.alphadelta.chaos.scenario.HostFault;
+import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.OperationList;
+import org.alphadelta.chaos.scenario.Rule;
+import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.chaos.scenario.ScenarioWriter;
+import org.alphadelta.chaos.scenario.Stage;
+import org.alphadelta.chaos.scenario.Trigger;
+import org.alphadelta.chaos.supervisor.NetworkRun;
+import org.alphadelta.node.runtime.UpgradeStep;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class OperationsGeneratorTest {
+  private static final ChaosCatalog CATALOG = ChaosCatalog.builtIn();
+
+  @Test
+  void drawsScenariosThatReadBackEqualAndMustSucceed() {
+    check(10);
+  }
+
+  @Test
+  @Tag("full")
+  void soDoThousandsOfSeeds() {
+    check(ShortRun.size(4_000, 50));
+  }
+
+  private static void check(int seeds) {
+    Catalog names = CATALOG.names();
+    for (int seed = 0; seed < seeds; seed++) {
+      Scenario scenario = OperationsGenerator.draw(names, seed, seed % 3 == 2);
+      String text = ScenarioWriter.write(scenario);
+      assertThat(read(text))
+          .as(text)
+          .isEqualTo(scenario)
+          .isEqualTo(OperationsGenerator.draw(names, seed, seed % 3 == 2));
+      assertThat(NetworkRun.refusals(scenario.withRules(List.of()))).as(text).isEmpty();
+      assertThat(
+              4
+                  * scenario
+                      .expectedStageAfter(scenario.operations().size())
+                      .forecast()
+                      .past()
+                      .size())
+          .isGreaterThanOrEqualTo(3 * scenario.operations().size());
+      assertThat(Tolerance.isTolerable(scenario)).as(text).isTrue();
+      assertThat(scenario.expectedStageAfter(scenario.operations().size()).hasQuorum()).isTrue();
+      assertThat(scenario.faults())
+          .allMatch(
+              fault -> fault.duration().isPresent() || fault.does().equals("command-power-loss"));
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      true  | {does=stop, node=v1}      | seed=1
+      false | {does=stop, node=v1}      | byzantine.v4=[{does=mute}]
+      false | {does=leave, node=v1}     | byzantine.v4=[{does=mute}]
+      true  | {does=remove, node=v4}    | byzantine.v4=[{does=mute}]
+      true  | {does=upgrade, no=v1}     | seed=1
+      false | {does=upgrade, no=v1}     | byzantine.v4=[{does=mute}]
+      true  | {does=upgrade, no=v4}     | byzantine.v4=[{does=mute}]
+      true  | {does=lose-disk, node=v1} | seed=1
+      false | {does=lose-disk, node=v1} | network.governors=1
+      true  | {does=lose-disk, node=v1} | network {governors=3, remote-signers=v1}
+      false | {does=lose-disk, node=v1} | byzantine.v4=[{does=mute}]
+          false | {does=lose-disk, node=v1} | network {governors=2, pruned=[v2]}
+          true  | {does=propose, no=v1}, {does=stop, node=v2}, {does=activate}, {does=start, node=v2} | seed=1
+      """)
+  void countsStoppedAndLyingValidatorsAgainstEveryQuorum(
+      boolean holds, String scenario, String rest) {
+    assertThat(Tolerance.isTolerable(read("operations=[" + scenario + "], " + rest)))
+        .isEqualTo(holds);
+  }
+
+  @Test
+  void drawsScenariosWithRivalTransfersThatReadBackEqual() {
+    for (int seed = 0; seed < 5; seed++) {
+      Scenario scenario = RivalScenario.draw(CATALOG.names(), seed);
+      assertThat(read(ScenarioWriter.write(scenario))).isEqualTo(scenario);
+      assertThat(Features.plannedPairs(scenario)).contains("rival-transfers + wait");
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  void drawsLostDisksAndRestoresAtEachMomentOfAHandover() {
+    Set<String> drawn = new TreeSet<>();
+    for (int seed = 1; seed <= 50; seed++) {
+      Scenario scenario = OperationsGenerator.drawAroundHandover(CATALOG.names(), seed);
+      assertThat(read(ScenarioWriter.write(scenario))).isEqualTo(scenario);
+      assertThat(Tolerance.isTolerable(scenario)).isTrue();
+      drawn.addAll(Features.plannedPairs(scenario));
+    }
+
+    assertThat(drawn).contains("old-pins + lose-disk");
+    for (String moment : List.of("proposed", "at-activation", "mainnet")) {
+      assertThat(drawn).contains(moment + " + lose-disk", moment + " + restore");
+    }
+  }
+
+  private static Scenario read(String text) {
+    return CATALOG.read(new ScenarioSource("scenario", text), Set.of());
+  }
+
+  @Test
+  @Tag("campaign")
+  void drawsEveryOperationCommitteeSizeAndKindOfTrouble() {
+    Catalog names = CATALOG.names();
+    List<Scenario> scenarios =
+        LongStream.range(0, 600)
+            .mapToObj(seed -> OperationsGenerator.draw(names, seed, seed % 3 == 2))
+            .toList();
+    assertThat(scenarios)
+        .map(scenario -> scenario.network().members().size())
+        .containsOnly(1, 2, 3, 4, 5, 6, 7);
+    assertThat(scenarios)
+        .flatMap(Scenario::operations)
+        .map(Operation::name)
+        .contains("drill")
+        .containsAll(
+            OperationList.builtIn().stream()
+                .filter(one -> one.weight() > 0)
+                .map(one -> one.type().name())
+                .toList());
+    Set<String> drawn = new TreeSet<>();
+    scenarios.forEach(scenario -> drawn.addAll(traits(scenario)));
+    assertThat(drawn)
+        .contains(
+            "proposed + set-parameters",
+            "proposed + remove",
+            "proposed + add",
+            "proposed + propose",
+            "proposed + lapse",
+            "trading + upgrade",
+            "lagging + pay",
+            "halted + refusal",
+            "upgrade after a rejection",
+            "follow among 3",
+            "byzantine with a signer",
+            "sentries with partition",
+            "sentries with drop",
+            "refused set-parameters",
+            "refused role",
+            "refused upgrade",
+            "refused follow",
+            "power-loss + upgrade",
+            "total-power-loss + upgrade",
+            "command-power-loss + backup",
+            "command-power-loss + restore",
+            "power-loss-at-sync",
+            "flood-slot-grab",
+            "admin pay",
+            "admin pay on a cluster",
+            "frozen disk",
+            "frozen disk of holder",
+            "frozen disk of standby",
+            "signer-power-loss",
+            "signer-power-loss-at-sync");
+    EnumSet.complementOf(EnumSet.of(UpgradeStep.ANNOUNCED))
+        .forEach(step -> assertThat(drawn).contains("outage at " + step));
+    HostFault.usableInRules()
+        .filter(
+            fault ->
+                fault.needsCluster() || fault == HostFault.HUNG_DISK || fault == HostFault.SUSPEND)
+        .filter(fault -> !OperationFaults.LEFT_TO_FAIL_OVER.contains(fault))
+        .forEach(fault -> assertThat(drawn).contains(fault.label()));
+  }
+
+  private static Set<String> traits(Scenario scenario) {
+    Set<String> traits = new TreeSet<>(Features.plannedPairs(scenario));
+    Stage model = scenario.expectedStageAfter(0);
+    boolean rejected = false;
+    for (Operation operation : scenario.operations()) {
+      String kind = operation.name();
+      traits.add(kind + " among " + model.committee().members().size());
+      if (operation.arguments().flag("admin")) {
+        traits.add("admin pay" + (scenario.isInCluster(operation.node()) ? " on a cluster" : ""));
+      }
+      if (operation.willBeRefusedOrStall(model)) {
+        traits.add("refused " + kind);
+      } else if (!operation.willSucceed(model)) {
+        rejected |= kind.equals("upgrade");
+      } else if (rejected) {
+        traits.add(kind + " after a rejection");
+      }
+      model = operation.expectedAfter(model);
+    }
+    if (scenario.byzantine().stream().anyMatch(scenario.network()::hasSigner)) {
+      traits.add("byzantine with a signer");
+    }
+    scenario.rules().stream()
+        .filter(rule -> rule.actor().isPresent())
+        .forEach(lie -> traits.add(lie.does()));
+    for (Rule fault : scenario.faults()) {
+      if (fault.arguments().flag("every-access")) {
+        traits.add(
+            "frozen disk"
+                + scenario.targetMachineRole(fault).map(role -> " of " + role).orElse(""));
+      }
+      traits.add(
+          (scenario.deployment().sentries().isEmpty() ? "" : "sentries with ") + fault.does());
+      long together =
+          scenario.faults().stream().filter(one -> one.during().equals(fault.during())).count();
+      fault
+          .at()
+          .flatMap(Trigger::step)
+          .filter(any -> together > 1 || fault.does().equals("total-power-loss"))
+          .ifPresent(step -> traits.add("outage at " + step));
+    }
+    return traits;
+  }
+
+  @Test
+  @Tag("full")
+  void anyFiveScenariosOfASearchHaveTheEssentialOperations() {
+    FeatureGuide guide =
+        new FeatureGuide(CATALOG.names(), any -> true, 1, FeatureGuide.Clusters.NONE);
+    List<Scenario> scenarios =
+        Stream.generate(() -> guide.plan().getFirst().scenario()).limit(12).toList();
+    for (int first = 0; first + 5 <= scenarios.size(); first++) {
+      assertThat(scenarios.subList(first, first + 5))
+          .flatMap(Features::plannedPairs)
+          .map(pair -> pair.substring(pair.lastIndexOf(' ') + 1))
+          .contains("upgrade", "join", "restart", "pay", "set-parameters")
+          .contains("add", "replace", "handover", "staying");
+    }
+  }
+
+  @Test
+  void shrinkingRemovesPairedOperationsArgumentsFoundersAndSentries() {
+    Scenario scenario =
+        read(
+            "network {relays=false, sentries.v1=[s1]}, operations=[{does=stop, node=v2}, {does=upgrade, kept=v2}, {does=start, node=v2}]");
+    Failure failure =
+        new Failure(
+            scenario,
+            new Result(Verdict.INVALID, "", List.of(), List.of(), List.of()),
+            "no-crash",
+            false,
+            3);
+    assertThat(OperationReductions.candidatesWithoutOneOperation(failure))
+        .map(Scenario::operations)
+        .contains(scenario.operations().subList(1, 2));
+    assertThat(OperationReductions.candidatesWithoutOneArgument(failure))
+        .singleElement()
+        .matches(one -> one.operations().get(1).arguments().values().isEmpty());
+    assertThat(Reductions.withoutValidator(failure))
+        .anyMatch(one -> one.network().members().equals(List.of("v1", "v2", "v3")));
+    assertThat(Reductions.candidatesWithoutOptionalPart(failure))
+        .anyMatch(one -> one.deployment().sentries().isEmpty());
+  }
+
+  @Test
+  @Tag("full")
+  void skippingTheClusteredScenariosChangesNoOther() {
+    FeatureGuide whole =
+        new FeatureGuide(CATALOG.names(), any -> true, 1, FeatureGuide.Clusters.SOME);
+    FeatureGuide part =
+        new FeatureGuide(CATALOG.names(), any -> true, 1, FeatureGuide.Clusters.SOME);
+    List<Scenario> seen = new ArrayList<>();
+    part.skipClusteredScenarios(seen::add);
+    for (int i = 0; i < 3; i++) {
+      seen.add(part.plan().getFirst().scenario());
+    }
+    assertThat(seen)
+        .isEqualTo(Stream.generate(() -> whole.plan().getFirst().scenario()).limit(4).toList())
+        .map(scenario -> scenario.network().clustered().isEmpty())
+        .containsExactly(true, true, false, true);
+  }
+
+  @Test
+  void shrinkingPutsAClusterOnFewerMachines() {
+    Scenario scenario =
+        read(
+            "network {clustered=v1, machines=3}, operations=[{does=wait}], faults=[{does=kill, node=v1, machine=holder}, {does=database-cut, node=v1b}]");
+    Failure failure =
+        new Failure(
+            scenario, new Result(Verdict.INVALID, "", List.of(), List.of()), "no-crash", false, 1);
+    assertThat(Reductions.candidatesWithoutOptionalPart(failure))
+        .contains(
+            read("network.machines=3, operations=[{does=wait}], faults=[{does=kill, node=v1}]"))
+        .anyMatch(one -> one.deployment().machines() == 2);
+  }
+}

@@ -1,0 +1,411 @@
+package org.alphadelta.chaos.search;
+
+import com.google.common.collect.Streams;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.alphadelta.chaos.fault.NetworkFault;
+import org.alphadelta.chaos.scenario.Arguments;
+import org.alphadelta.chaos.scenario.Arguments.Text;
+import org.alphadelta.chaos.scenario.Catalog;
+import org.alphadelta.chaos.scenario.CatalogEntry;
+import org.alphadelta.chaos.scenario.CatalogEntry.Category;
+import org.alphadelta.chaos.scenario.CatalogEntry.Need;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.Change;
+import org.alphadelta.chaos.scenario.Dice;
+import org.alphadelta.chaos.scenario.Forecast;
+import org.alphadelta.chaos.scenario.HostFault;
+import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.OperationType.Trait;
+import org.alphadelta.chaos.scenario.PairName;
+import org.alphadelta.chaos.scenario.Request;
+import org.alphadelta.chaos.scenario.Rule;
+import org.alphadelta.chaos.scenario.Span;
+import org.alphadelta.chaos.scenario.Stage;
+import org.alphadelta.chaos.scenario.Trigger;
+import org.alphadelta.chaos.scenario.Window;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.node.runtime.UpgradeStep;
+import org.alphadelta.protocol.consensus.message.SigningStep;
+
+/**
+ * Draws the lies and faults that meet the last operation of a scenario.
+ *
+ * @param model the network before that operation
+ */
+record OperationFaults(
+    Catalog catalog, Dice dice, List<String> byzantine, List<Operation> operations, Stage model) {
+  /** These need a process or a schedule of their own, or would change an operation's outcome. */
+  private static final Set<String> UNFIT =
+      Set.of("twin", "costly-proposal", "false-readiness", "rival-transfers", Rule.ROTATE_AGAIN);
+
+  private static final String SLOT_GRAB = Rule.FLOOD_PREFIX + "slot-grab";
+
+  private static final List<UpgradeStep> SWAP =
+      List.copyOf(EnumSet.range(UpgradeStep.PREFLIGHTED, UpgradeStep.COMPLETED));
+  private static final List<UpgradeStep> HANDOVER =
+      List.of(
+          UpgradeStep.PREFLIGHTED,
+          UpgradeStep.ACTIVATED,
+          UpgradeStep.ALPHA_GENESIS_VERIFIED,
+          UpgradeStep.HANDED_OVER);
+
+  /** The first two would make a node faulty, and the others are drawn in other ways. */
+  private static final Set<HostFault> APART =
+      Set.of(
+          HostFault.FLIPPED_BIT,
+          HostFault.RESTORED_DISK,
+          HostFault.SHUTDOWN,
+          HostFault.COMMAND_POWER_LOSS,
+          HostFault.TOTAL_POWER_LOSS);
+
+  private static final List<HostFault> LASTING =
+      List.of(
+          HostFault.KILL,
+          HostFault.PAUSE,
+          HostFault.SUSPEND,
+          HostFault.POWER_LOSS,
+          HostFault.HUNG_DISK,
+          HostFault.DATABASE_CUT,
+          HostFault.PEERS_CUT);
+
+  /** These are drawn only for {@code fail-over}, which checks how the cluster responds. */
+  static final Set<HostFault> LEFT_TO_FAIL_OVER =
+      Set.of(
+          HostFault.DATABASE_FAILOVER,
+          HostFault.DISK_SNAPSHOT,
+          HostFault.HOLDER_AND_PRIMARY,
+          HostFault.STANDBY_LOST,
+          HostFault.TWO_PRIMARIES,
+          HostFault.POOLER,
+          HostFault.SECOND_START);
+
+  /** A fault that is listed twice is drawn twice as often. */
+  private static final List<HostFault> OF_CLUSTERS =
+      Streams.concat(
+              LASTING.stream(),
+              HostFault.usableInRules()
+                  .filter(kind -> kind.needsCluster() && !LEFT_TO_FAIL_OVER.contains(kind)),
+              Stream.of(
+                  HostFault.KILL,
+                  HostFault.SUSPEND,
+                  HostFault.HUNG_DISK,
+                  HostFault.HUNG_DISK,
+                  HostFault.DATABASE_WRITE_ERROR,
+                  HostFault.DATABASE_ROLLBACK,
+                  HostFault.KILL_AT_SYNC,
+                  HostFault.POWER_LOSS_AT_SYNC))
+          .toList();
+
+  /** This is longer than the checker waits for a takeover. */
+  private static final Duration OUTAGE = Duration.ofSeconds(23);
+
+  List<Rule> draw(boolean hasFaults) {
+    Operation operation = operations.getLast();
+    List<RuleDraft> rules = new ArrayList<>();
+    if (operation.willBeRefusedOrStall(model)) {
+      return List.of();
+    }
+    if (hasFaults
+        && !operation.type().writingCommands().isEmpty()
+        && !byzantine.contains(operation.node())
+        && isSupportedByRunMode(HostFault.COMMAND_POWER_LOSS)
+        && dice.oneIn(2)) {
+      rules.add(
+          new RuleDraft(HostFault.COMMAND_POWER_LOSS)
+              .onNode(operation.node())
+              .with("command", new Text(dice.among(operation.type().writingCommands())))
+              .with("sync", new Arguments.Amount(dice.between(1, dice.oneIn(2) ? 8 : 60))));
+    }
+    if (!operation.has(Trait.BRIEF)) {
+      for (String actor : byzantine.stream().filter(one -> !model.isDead(one)).toList()) {
+        drawLies(actor, operation)
+            .forEach(lie -> rules.add(new RuleDraft(lie.name()).byActor(actor)));
+        drawConnectionSlotFlood(actor, operation).ifPresent(rules::add);
+      }
+      if (hasFaults) {
+        drawFaults(operation).forEach(fault -> rules.add(fault.lasting(dice.millis(1000, 4000))));
+        for (String node : model.running().stream().filter(model::isClustered).toList()) {
+          rules.addAll(drawClusterFaults(node, operation));
+        }
+      }
+    }
+    return rules.stream()
+        .map(one -> one.during(new Span(operations.size(), operations.size())).build())
+        .toList();
+  }
+
+  private List<CatalogEntry> drawLies(String actor, Operation operation) {
+    boolean mustSend = operation.upgrade().isPresent() || operation.node().equals(actor);
+    // A retired quorum may deceive an observer that has no recent pin.
+    boolean steals =
+        operations.stream().anyMatch(one -> one.change().isPresent() || one.upgrade().isPresent())
+            && model.deployment().sentries().isEmpty()
+            && operations.stream()
+                .noneMatch(
+                    one ->
+                        one.request(Request.Join.class)
+                            .filter(
+                                join -> !(one.equals(operation) && join.pins().equals("recent")))
+                            .isPresent());
+    List<CatalogEntry> lies =
+        catalog.of(Category.BEHAVIOUR).stream()
+            .filter(lie -> lie.runsOn().containsAll(CatalogEntry.ON_NODES))
+            .filter(
+                lie ->
+                    !(mustSend && lie.name().equals("mute"))
+                        && (steals || !lie.name().equals(Rule.RETIRED_KEYS)))
+            .filter(lie -> !UNFIT.contains(lie.name()) && !lie.name().startsWith(Rule.FLOOD_PREFIX))
+            .filter(lie -> lie.needs().stream().allMatch(need -> meetsNeed(actor, need, operation)))
+            .toList();
+    List<CatalogEntry> aimed =
+        lies.stream()
+            .filter(lie -> !Set.of(Need.MEMBER, Need.GOVERNOR).containsAll(lie.needs()))
+            .toList();
+    return Stream.concat(
+            dice.sample(dice.between(0, 1), aimed).stream(),
+            dice.sample(dice.between(0, 3), lies).stream())
+        .distinct()
+        .toList();
+  }
+
+  /** It has one victim, because each of its 64 connections costs two TLS handshakes. */
+  private Optional<RuleDraft> drawConnectionSlotFlood(String actor, Operation operation) {
+    List<String> victims =
+        model.running().stream()
+            .filter(
+                node ->
+                    !byzantine.contains(node) && !model.deployment().sentries().containsKey(node))
+            .filter(node -> model.pairOf(node) == model.pairOf(actor))
+            .toList();
+    if (victims.isEmpty() || !meetsNeed(actor, Need.MEMBER, operation) || !dice.oneIn(12)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new RuleDraft(SLOT_GRAB).byActor(actor).with("to", List.of(dice.among(victims))));
+  }
+
+  private boolean meetsNeed(String actor, Need need, Operation operation) {
+    return switch (need) {
+      case MEMBER -> model.signing(model.pairOf(actor)).contains(actor);
+      case GOVERNOR -> model.committee().governors().contains(actor);
+      case UPGRADE ->
+          operation.upgrade().isPresent() || operation.hasRequest(Request.Activation.class);
+      case YES_VOTE -> operation.expectedAfter(model).pairOf(actor) != model.pairOf(actor);
+      case JOINER -> operation.hasRequest(Request.Join.class);
+      case OPERATIONS -> true;
+      case CLUSTER -> false;
+      case SENTRIES -> !model.deployment().sentries().isEmpty();
+      case OLD_KEY, ROTATION ->
+          operation.expectedAfter(model).forecast().hasChanged(Change.Kind.ROTATE, actor);
+    };
+  }
+
+  private List<RuleDraft> drawFaults(Operation operation) {
+    Stage after = operation.expectedAfter(model);
+    boolean upgrades = after.older().size() > model.older().size();
+    List<String> nodes =
+        model.running().stream()
+            .filter(node -> !byzantine.contains(node))
+            .filter(
+                node ->
+                    operation
+                            .change()
+                            .filter(change -> change.kind() == Change.Kind.ROTATE)
+                            .isPresent()
+                        || !node.equals(operation.node()))
+            .toList();
+    if (nodes.isEmpty() || (!upgrades && dice.oneIn(2))) {
+      return List.of();
+    }
+    List<String> signed = nodes.stream().filter(after.committee()::hasSigner).toList();
+    String node = dice.among(signed.isEmpty() || dice.oneIn(2) ? nodes : signed);
+    List<RuleDraft> faults =
+        operation.upgrade().filter(one -> !one.awaitsDecision()).isPresent()
+                || dice.oneIn(upgrades ? 2 : 8)
+            ? drawQuorumOutage(nodes.stream().filter(after.signing()::contains).toList())
+            : List.of(
+                model.deployment().relays() && !dice.oneIn(3)
+                    ? drawNetworkFault(node)
+                    : drawHostFault(node, after));
+    if (upgrades && after.signing().contains(node)) {
+      UpgradeStep step = drawUpgradeStep(operation, after);
+      faults.forEach(fault -> fault.at(Trigger.atStep(step).by(Optional.of(node))));
+    }
+    return faults;
+  }
+
+  private UpgradeStep drawUpgradeStep(Operation operation, Stage after) {
+    List<UpgradeStep> steps = after.network() == NetworkId.MAINNET ? HANDOVER : SWAP;
+    // The preflight comes with the vote.
+    return dice.among(steps.subList(operation.upgrade().isPresent() ? 0 : 1, steps.size()));
+  }
+
+  private RuleDraft drawTargetedFault(HostFault fault, String node) {
+    RuleDraft rule = new RuleDraft(fault).onNode(node);
+    return model.isClustered(node) && fault.acceptsMachineParameter()
+        ? rule.with(
+            "machine",
+            new Text(
+                fault != HostFault.DATABASE_WRITE_ERROR && dice.oneIn(4) ? "standby" : "holder"))
+        : rule;
+  }
+
+  /**
+   * Draws up to two faults of a cluster. A new database server may need the report of every
+   * machine, so none comes while operators stop machines for good or replace homes. A rollback
+   * comes alone, because the guide promises its detection only if a machine has seen the lost
+   * writes.
+   */
+  private List<RuleDraft> drawClusterFaults(String node, Operation operation) {
+    Stage after = operation.expectedAfter(model);
+    boolean moves = after.older().size() > model.older().size() && after.signing().contains(node);
+    if (operation.hasRequest(Request.Restart.class)
+        || (operation.node().equals(node) && operation.has(Trait.TAKES_MACHINE))
+        || (!moves && dice.oneIn(3))) {
+      return List.of();
+    }
+    boolean mayEnd =
+        !after.isClustered(node)
+            || operation
+                .target()
+                .or(() -> model.forecast().upgrade().map(Forecast.Vote::target))
+                .equals(Optional.of(NetworkId.MAINNET));
+    List<HostFault> kinds =
+        OF_CLUSTERS.stream()
+            .filter(
+                kind ->
+                    isSupportedByRunMode(kind)
+                        && (kind != HostFault.PEERS_CUT || model.deployment().relays())
+                        && !(mayEnd && kind.strikesDatabaseServer()))
+            .toList();
+    HostFault first = dice.among(kinds);
+    List<RuleDraft> faults = new ArrayList<>(List.of(drawClusterFault(first, node, after)));
+    if (first == HostFault.DATABASE_CLOCK_JUMP) {
+      faults.add(drawTargetedFault(HostFault.PAUSE, node));
+      faults.forEach(one -> one.lasting(OUTAGE));
+    } else if (!first.losesCommits() && dice.oneIn(4)) {
+      faults.add(
+          drawClusterFault(
+              dice.among(kinds.stream().filter(kind -> !kind.losesCommits()).toList()),
+              node,
+              after));
+    }
+    if (moves) {
+      Trigger at = Trigger.atStep(drawUpgradeStep(operation, after));
+      faults.forEach(fault -> fault.at(at));
+    } else if (model.deployment().relays() && dice.oneIn(2)) {
+      Trigger at =
+          Trigger.atHeight(1)
+              .signing(
+                  Optional.of(
+                      dice.among(
+                          List.of(
+                              SigningStep.PROPOSAL, SigningStep.PREVOTE, SigningStep.PRECOMMIT))));
+      Window alpha =
+          new Window(
+              Optional.of(ChainName.of(model.pairOf(node), ChainKind.ALPHA)), Span.ALL, Span.ALL);
+      faults.stream()
+          .filter(any -> model.foundingPair() == PairName.SOURCE)
+          .forEach(fault -> fault.inWindow(alpha).at(at));
+    }
+    return faults;
+  }
+
+  /**
+   * Some faults last until a takeover is overdue, unless an open upgrade would activate meanwhile.
+   */
+  private RuleDraft drawClusterFault(HostFault kind, String node, Stage after) {
+    RuleDraft fault = drawTargetedFault(kind, node).lasting(dice.millis(1000, 9000));
+    if (LASTING.contains(kind) && after.forecast().proposals() == 0 && dice.oneIn(4)) {
+      fault.lasting(
+          kind == HostFault.HUNG_DISK ? Duration.ofSeconds(dice.oneIn(4) ? 75 : 35) : OUTAGE);
+    }
+    Function<String, RuleDraft> choosing =
+        name -> fault.with(name, new Text(dice.among(kind.choices(name))));
+    return switch (kind) {
+      case HUNG_DISK ->
+          switch (dice.between(0, 5)) {
+            case 0 -> fault;
+            case 1, 2 -> fault.withFlag("every-access");
+            case 3 ->
+                fault.with(
+                    "directory",
+                    new Text(dice.among(List.of("chains", "chains", "signing", "follower"))));
+            default -> choosing.apply("directory").lasting(dice.millis(1000, 14_000));
+          };
+      case DATABASE_ROLLBACK, DATABASE_RESTORE -> choosing.apply("by");
+      case DATABASE_WRITE_ERROR -> choosing.apply("outcome");
+      case DATABASE_CLOCK_JUMP -> fault.with("by", Duration.ofHours(dice.oneIn(2) ? 1 : -1));
+      case KILL_AT_SYNC, POWER_LOSS_AT_SYNC ->
+          fault.with("sync", new Arguments.Amount(dice.between(1, 60)));
+      default -> fault;
+    };
+  }
+
+  /** Takes a third of the committee or more away, so that the chains lose their quorum. */
+  private List<RuleDraft> drawQuorumOutage(List<String> validators) {
+    List<String> lost =
+        dice.sample(Tolerance.maxFaulty(model.committee().members().size()) + 1, validators);
+    if (model.deployment().relays() && !lost.isEmpty() && dice.oneIn(2)) {
+      return List.of(partition(lost));
+    }
+    HostFault kind =
+        dice.among(
+            Stream.of(
+                    HostFault.KILL,
+                    HostFault.PAUSE,
+                    HostFault.SUSPEND,
+                    HostFault.POWER_LOSS,
+                    HostFault.TOTAL_POWER_LOSS)
+                .filter(this::isSupportedByRunMode)
+                .toList());
+    return kind == HostFault.TOTAL_POWER_LOSS
+        ? List.of(new RuleDraft(kind))
+        : lost.stream().map(node -> drawTargetedFault(kind, node)).toList();
+  }
+
+  private RuleDraft drawNetworkFault(String node) {
+    NetworkFault kind = dice.among(List.of(NetworkFault.values()));
+    return kind == NetworkFault.PARTITION
+        ? partition(List.of(node))
+        : new RuleDraft(kind).withChancePercent(30);
+  }
+
+  private static RuleDraft partition(List<String> side) {
+    return new RuleDraft(NetworkFault.PARTITION).with("sides", new Arguments.Sides(List.of(side)));
+  }
+
+  private RuleDraft drawHostFault(String node, Stage after) {
+    boolean cutsPower = isSupportedByRunMode(HostFault.POWER_LOSS) && dice.oneIn(3);
+    HostFault drawn =
+        dice.among(
+            HostFault.usableInRules()
+                .filter(
+                    kind ->
+                        isSupportedByRunMode(kind)
+                            && !APART.contains(kind)
+                            && kind.cutsPower() == cutsPower)
+                .filter(kind -> !kind.needsSigner() || after.committee().hasSigner(node))
+                .filter(kind -> !kind.needsCluster())
+                .toList());
+    RuleDraft fault = drawTargetedFault(drawn, node);
+    if (drawn == HostFault.HUNG_DISK) {
+      return fault.withFlag("every-access");
+    }
+    return drawn.strikesAtSync()
+        ? fault.with("sync", new Arguments.Amount(dice.between(1, 30)))
+        : fault;
+  }
+
+  private boolean isSupportedByRunMode(HostFault fault) {
+    return fault.runsOn(model.deployment().chooseMode());
+  }
+}
