@@ -1,11 +1,11 @@
 import java.util.List;
-import org.alphadelta.chaos.operations.LifeOperation;
+import org.alphadelta.chaos.operations.Operation;
 import org.alphadelta.chaos.operations.Operator;
 import org.alphadelta.chaos.scenario.Arguments;
 import org.alphadelta.chaos.scenario.Parameter;
 
 /** Restarts a node with another setting. reconfigure.conf uses it. */
-public final class Reconfigure implements LifeOperation {
+public final class Reconfigure implements Operation {
   @Override
   public List<Parameter> parameters() {
     return List.of(

@@ -37,9 +37,9 @@
  *
  * <p>A scenario may have <em>operations</em>, such as a rotation, a restore or an upgrade, which
  * {@code chaos/operations/OperationRunner} carries out in order. Each operation is one class that
- * implements {@code chaos/operations/LifeOperation} and types the commands of a runbook. It may
- * check its own work through {@code Operator.check}, and nothing else in a runner gives a verdict.
- * {@code adn testnet run} narrates such a scenario.
+ * implements {@code chaos/operations/Operation} and types the commands of a runbook. It may check
+ * its own work through {@code Operator.check}, and nothing else in a runner gives a verdict. {@code
+ * adn testnet run} narrates such a scenario.
  *
  * <p>{@code chaos/scenario/Stage} is the one model of the network. {@code
  * chaos/history/ObservedStage} advances it by the blocks, and the explorer by what operations

@@ -15,7 +15,7 @@ import org.alphadelta.chaos.nodes.Scene;
 import org.alphadelta.chaos.run.ChaosCatalog;
 import org.alphadelta.chaos.run.RunDirectory;
 import org.alphadelta.chaos.run.ScenarioRunner;
-import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.OperationCall;
 import org.alphadelta.chaos.scenario.Request;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.cli.Shell;
@@ -126,7 +126,7 @@ final class Mission implements Narrator {
   }
 
   @Override
-  public void beforeOperation(Operation operation, Scene scene) {
+  public void beforeOperation(OperationCall operation, Scene scene) {
     if (operations == 0) {
       inspector(scene).checkSameGenesisAndBlocks("agreement");
     }
@@ -155,7 +155,8 @@ final class Mission implements Narrator {
   }
 
   @Override
-  public void onUpgradeSubmitted(Operation operation, Hash proposal, long activation, Scene scene) {
+  public void onUpgradeSubmitted(
+      OperationCall operation, Hash proposal, long activation, Scene scene) {
     if (operation.name().equals("propose")) {
       upgrade =
           Optional.of(
@@ -166,7 +167,7 @@ final class Mission implements Narrator {
   }
 
   @Override
-  public void afterOperation(Operation operation, Scene scene) {
+  public void afterOperation(OperationCall operation, Scene scene) {
     Inspector check = inspector(scene);
     try {
       switch (operation.name()) {

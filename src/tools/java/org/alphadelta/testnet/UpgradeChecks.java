@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.nodes.Scene;
 import org.alphadelta.chaos.scenario.ChainName;
-import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.OperationCall;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Stage;
 import org.alphadelta.core.ExitCode;
@@ -44,7 +44,12 @@ import org.alphadelta.storage.disk.HomeLayout;
  * @param voted the stage in which the votes are cast
  */
 record UpgradeChecks(
-    Inspector check, Scene scene, Stage voted, Operation upgrade, Hash proposal, long activation) {
+    Inspector check,
+    Scene scene,
+    Stage voted,
+    OperationCall upgrade,
+    Hash proposal,
+    long activation) {
   /** The first validator proposes, and may have a cluster or a remote signer. */
   private static final String FIRST = "v1";
 

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.history.Verdict;
-import org.alphadelta.chaos.operations.LifeOperation;
+import org.alphadelta.chaos.operations.Operation;
 import org.alphadelta.chaos.operations.Operator;
 import org.alphadelta.chaos.run.ChaosRun;
 import org.alphadelta.chaos.scenario.Arguments;
@@ -129,7 +129,7 @@ class UsersJarTest {
   }
 
   /** It is not public, so that no other test finds it among the test classes. */
-  private record Named(String name) implements LifeOperation {
+  private record Named(String name) implements Operation {
     @Override
     public void perform(Operator operator, Arguments arguments) {}
   }

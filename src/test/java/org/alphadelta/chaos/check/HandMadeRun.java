@@ -26,7 +26,7 @@ import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Defaults;
 import org.alphadelta.chaos.scenario.Deployment;
 import org.alphadelta.chaos.scenario.Mode;
-import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.OperationCall;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
@@ -99,7 +99,7 @@ public final class HandMadeRun {
   private final Map<ChainName, ChainReplay> chains = new EnumMap<>(ChainName.class);
   private Scenario.Expectations expect = Scenario.Expectations.NONE;
   private GenesisPair target = TARGET;
-  private List<Operation> operations = List.of();
+  private List<OperationCall> operations = List.of();
   Deployment deployment = Deployment.DEFAULT;
   public List<String> clustered = List.of();
   private boolean relays = true;
@@ -160,7 +160,7 @@ public final class HandMadeRun {
     millis += moreMillis;
   }
 
-  public void withOperations(Operation... operations) {
+  public void withOperations(OperationCall... operations) {
     this.operations = List.of(operations);
   }
 

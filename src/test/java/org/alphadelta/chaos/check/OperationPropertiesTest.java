@@ -22,7 +22,7 @@ import org.alphadelta.chaos.run.ScenarioSource;
 import org.alphadelta.chaos.scenario.Arguments;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Mode;
-import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.OperationCall;
 import org.alphadelta.chaos.scenario.OperationList;
 import org.alphadelta.chaos.scenario.OperationOutcome;
 import org.alphadelta.chaos.scenario.Span;
@@ -42,9 +42,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 public class OperationPropertiesTest {
   private static final String OPERATIONS = "operations-succeed";
   private static final String RULES = "operations-follow-rules";
-  private final HandMadeRun run = runOf(Operation.of("backup", "v1"));
+  private final HandMadeRun run = runOf(OperationCall.of("backup", "v1"));
 
-  private static HandMadeRun runOf(Operation operation, String... byzantine) {
+  private static HandMadeRun runOf(OperationCall operation, String... byzantine) {
     HandMadeRun operated = new HandMadeRun(Mode.REAL, byzantine);
     operated.withRelays(false);
     operated.withOperations(operation);
@@ -60,7 +60,7 @@ public class OperationPropertiesTest {
   @ParameterizedTest
   @CsvSource({"v4, v4, INVALID", "v3, v4, UNKNOWN", "v1, v1, UNKNOWN"})
   void byzantineNodesExcuseAnOperationOnlyIfItNeedsThem(String one, String other, Verdict verdict) {
-    HandMadeRun operated = runOf(Operation.of("rotate", "v1"), one, other);
+    HandMadeRun operated = runOf(OperationCall.of("rotate", "v1"), one, other);
     giveUp(operated);
     assertThat(operated.verdict(OPERATIONS)).isEqualTo(verdict);
     assertThat(operated.result().operations())
@@ -146,8 +146,8 @@ public class OperationPropertiesTest {
   @CsvSource({"v4, UNKNOWN", "v3, INVALID"})
   void aJoinerNeedsAnHonestPeer(String peer, Verdict verdict) {
     Arguments given =
-        Operation.of("join", "j").arguments().with("peers", new Arguments.Words(List.of(peer)));
-    HandMadeRun operated = runOf(Operation.of("join", given), "v4");
+        OperationCall.of("join", "j").arguments().with("peers", new Arguments.Words(List.of(peer)));
+    HandMadeRun operated = runOf(OperationCall.of("join", given), "v4");
     giveUp(operated);
     assertThat(operated.verdict("joiner-gets-in")).isEqualTo(verdict);
   }
@@ -155,7 +155,7 @@ public class OperationPropertiesTest {
   @ParameterizedTest
   @CsvSource({"start, VALID", "rotate, UNKNOWN"})
   void onlyAnImpossibleOperationMayBeSkipped(String kind, Verdict verdict) {
-    run.withOperations(Operation.of("backup", "v1"), Operation.of(kind, "v1"));
+    run.withOperations(OperationCall.of("backup", "v1"), OperationCall.of(kind, "v1"));
     run.add(new Event.OperationEnded(1, Optional.empty()));
     run.add(new Event.OperationStarted(2));
     run.add(
@@ -175,7 +175,8 @@ public class OperationPropertiesTest {
       OperationOutcome expected, OperationOutcome outcome, Verdict verdict) {
     HandMadeRun operated =
         runOf(
-            new Operation(OperationList.named("rotate"), Arguments.ofNode("v1"), Set.of(expected)));
+            new OperationCall(
+                OperationList.named("rotate"), Arguments.ofNode("v1"), Set.of(expected)));
     operated.add(new Event.OperationEnded(1, outcome, "", Optional.empty(), Optional.empty()));
     assertThat(operated.verdict("expected-outcomes")).isEqualTo(verdict);
   }
@@ -185,7 +186,7 @@ public class OperationPropertiesTest {
   void aPrivateValidatorNeedsARunningSentry(String stopped, Verdict verdict) {
     run.deployment =
         Records.with(run.deployment, "sentries", new TreeMap<>(Map.of("v1", List.of("j"))));
-    run.withOperations(Operation.of("stop", stopped));
+    run.withOperations(OperationCall.of("stop", stopped));
     giveUp(run);
     assertThat(run.verdict(OPERATIONS)).isEqualTo(verdict);
   }
@@ -205,7 +206,7 @@ public class OperationPropertiesTest {
 
   @Test
   void aJoinerMustGetIn() {
-    HandMadeRun operated = runOf(Operation.of("join", "j"), "v4");
+    HandMadeRun operated = runOf(OperationCall.of("join", "j"), "v4");
     giveUp(operated);
     assertThat(operated.violated()).containsExactly("joiner-gets-in");
     assertThat(run.verdict("joiner-gets-in")).isEqualTo(Verdict.NOT_CHECKED);
@@ -226,7 +227,7 @@ public class OperationPropertiesTest {
   @Test
   void aScenarioThatEndsWithoutAQuorumIsNotValid() {
     HandMadeRun operated = new HandMadeRun(Mode.REAL);
-    operated.withOperations(Operation.of("stop", "v1"), Operation.of("stop", "v2"));
+    operated.withOperations(OperationCall.of("stop", "v1"), OperationCall.of("stop", "v2"));
     operated.add(new Event.OperationStarted(1));
     operated.add(new Event.OperationStarted(2));
     operated.add(new Event.CalmStarted());
@@ -273,7 +274,7 @@ public class OperationPropertiesTest {
 
   /** Gives v4 ten credits before the split and ten after it. The split is reported last. */
   public static HandMadeRun upgraded(String... byzantine) {
-    HandMadeRun operated = runOf(Operation.of("upgrade", Arguments.NONE), byzantine);
+    HandMadeRun operated = runOf(OperationCall.of("upgrade", Arguments.NONE), byzantine);
     propose(operated, 3);
     Payload pay = new Payload.TransferPublic(key("v4"), 10);
     operated.grow(ALPHA, 12);
@@ -318,8 +319,9 @@ public class OperationPropertiesTest {
     HandMadeRun operated = left ? upgraded() : run;
     operated.withBehaviour("retired-keys", "thief");
     operated.withOperations(
-        Operation.of(
-            "join", Operation.of("join", "j").arguments().with("pins", new Arguments.Text(pins))));
+        OperationCall.of(
+            "join",
+            OperationCall.of("join", "j").arguments().with("pins", new Arguments.Text(pins))));
     giveUp(operated);
     assertThat(operated.verdict("joiner-gets-in")).isEqualTo(verdict);
   }
@@ -336,10 +338,10 @@ public class OperationPropertiesTest {
   }
 
   /** v4 lies, and is the whole committee of the old chains. j has stayed there. */
-  private static HandMadeRun leftToAByzantineNode(Operation next) {
+  private static HandMadeRun leftToAByzantineNode(OperationCall next) {
     HandMadeRun operated = upgraded("v4");
     operated.withOperations(
-        Operation.of("upgrade", Arguments.NONE.with("no", new Arguments.Words(List.of("v4")))),
+        OperationCall.of("upgrade", Arguments.NONE.with("no", new Arguments.Words(List.of("v4")))),
         next);
     operated.add(new Event.OperationEnded(1, Optional.empty()));
     operated.add(new Event.OperationStarted(2));
@@ -350,7 +352,7 @@ public class OperationPropertiesTest {
   @CsvSource({"j, 10, false", "j, 1, true", "v1, 10, true"})
   void byzantineNodesOnOldChainsExcuseOnlyASafetyStopThere(
       String node, int exitCode, boolean blamed) {
-    HandMadeRun operated = leftToAByzantineNode(Operation.of("backup", "v1"));
+    HandMadeRun operated = leftToAByzantineNode(OperationCall.of("backup", "v1"));
     operated.add(
         new Event.NodeStopped(
             node, Event.StopCause.CRASHED, "exit code " + exitCode + ": invalid block"));
@@ -359,7 +361,7 @@ public class OperationPropertiesTest {
 
   @Test
   void byzantineNodesOnOldChainsExcuseNoRunbookOnTheNewOnes() {
-    HandMadeRun operated = leftToAByzantineNode(Operation.of("lose-disk", "v1"));
+    HandMadeRun operated = leftToAByzantineNode(OperationCall.of("lose-disk", "v1"));
     operated.add(new Event.OperationEnded(2, Optional.of("refused")));
     assertThat(operated.verdict(OPERATIONS)).isEqualTo(Verdict.INVALID);
   }
@@ -405,7 +407,7 @@ public class OperationPropertiesTest {
   @ParameterizedTest
   @CsvSource({"v4, UNKNOWN", "v2, INVALID"})
   void onlyTheAwaitedNodeExcusesAFailureWhateverItsWords(String awaited, Verdict verdict) {
-    HandMadeRun operated = runOf(Operation.of("rotate", "v1"), "v4");
+    HandMadeRun operated = runOf(OperationCall.of("rotate", "v1"), "v4");
     operated.add(
         new Event.OperationEnded(
             1, OperationOutcome.FAILED, "see v4", Optional.of(awaited), Optional.empty()));
@@ -423,7 +425,7 @@ public class OperationPropertiesTest {
       int votes, String absent, OperationOutcome outcome, Verdict verdict) {
     HandMadeRun operated =
         runOf(
-            Operation.of(
+            OperationCall.of(
                 "upgrade",
                 Arguments.NONE.with(
                     "absent", new Arguments.Words(List.of(absent.split(" ", -1))))));
@@ -444,7 +446,7 @@ public class OperationPropertiesTest {
   })
   void criticalConditionsMustEndOnChainsWithAnHonestQuorum(
       String node, String code, int seconds, Verdict verdict) {
-    HandMadeRun operated = leftToAByzantineNode(Operation.of("stop", "v4"));
+    HandMadeRun operated = leftToAByzantineNode(OperationCall.of("stop", "v4"));
     operated.add(new Event.CalmStarted());
     for (int i = 0; i < 2 * seconds; i++) {
       operated.pass(1_000);

@@ -16,7 +16,7 @@ import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Verdict;
 import org.alphadelta.chaos.scenario.Arguments;
 import org.alphadelta.chaos.scenario.Mode;
-import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.OperationCall;
 import org.alphadelta.core.Hash;
 import org.alphadelta.node.runtime.Pairs;
 import org.alphadelta.protocol.consensus.message.ConsensusMessage;
@@ -45,7 +45,7 @@ class UpgradePropertiesTest {
   private long anchored;
 
   UpgradePropertiesTest() {
-    run.withOperations(Operation.of("upgrade", Arguments.NONE));
+    run.withOperations(OperationCall.of("upgrade", Arguments.NONE));
     Payload proposal =
         new Payload.SubmitProposal(Pairs.terms(HandMadeRun.SOURCE, HandMadeRun.TARGET, ACTIVATION));
     Payload yes = new Payload.CastVote(A, Ballot.YES);

@@ -28,7 +28,7 @@ class ExplainedFailureIT {
       import java.util.List;
       import org.alphadelta.chaos.nodes.*;
       import org.alphadelta.chaos.scenario.*;
-      public final class Doubt implements CustomOperation {
+      public final class Doubt implements Operation {
         public List<Parameter> parameters() {
           return List.of(Parameter.required("newcomers", Parameter.Type.NODES, ""));
         }

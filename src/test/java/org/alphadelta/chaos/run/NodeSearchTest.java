@@ -19,7 +19,7 @@ import org.alphadelta.chaos.history.Entry;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.history.Verdict;
-import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.OperationCall;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.ScenarioWriter;
@@ -127,7 +127,7 @@ class NodeSearchTest {
             .scenario();
 
     assertThat(smallest.operations())
-        .map(Operation::describe)
+        .map(OperationCall::describe)
         .containsExactly("rotate v1", "move v1");
     assertThat(smallest.rules())
         .map(rule -> rule.id() + " " + rule.during().orElseThrow())

@@ -25,7 +25,7 @@ class ExpectedOutcomeTest {
   private static final Catalog CATALOG = new Catalog(List.of(), List.of(new Probe()));
 
   /** Also checks that the scenario is written as it was read. */
-  private static List<Operation> read(String text) {
+  private static List<OperationCall> read(String text) {
     Scenario scenario = ScenarioReader.read("scenario", text, CATALOG);
     assertThat(ScenarioReader.read("scenario", ScenarioWriter.write(scenario), CATALOG))
         .isEqualTo(scenario);
@@ -37,16 +37,16 @@ class ExpectedOutcomeTest {
     String operations =
         "operations = [{does=wait}, {does=leave, node=v1, expect=refused}, {does=upgrade, expect=[done, lapsed]}]";
     assertThat(read(operations))
-        .map(Operation::expected)
+        .map(OperationCall::expected)
         .containsExactly(Set.of(), Set.of(REFUSED), Set.of(DONE, LAPSED));
     assertThat(read(operations + ", expect.operations = done"))
-        .map(Operation::expected)
+        .map(OperationCall::expected)
         .containsExactly(Set.of(DONE), Set.of(REFUSED), Set.of(DONE, LAPSED));
   }
 
   @Test
   void aUsersParameterKeepsItsName() {
-    Operation probe =
+    OperationCall probe =
         read("operations = [{does=probe, expect=pong}], expect.operations = done").getFirst();
     assertThat(probe.arguments().text("expect")).contains("pong");
     assertThat(probe.expected()).containsExactly(DONE);

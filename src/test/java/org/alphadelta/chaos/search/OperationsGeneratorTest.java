@@ -16,7 +16,7 @@ import org.alphadelta.chaos.run.ChaosCatalog;
 import org.alphadelta.chaos.run.ScenarioSource;
 import org.alphadelta.chaos.scenario.Catalog;
 import org.alphadelta.chaos.scenario.HostFault;
-import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.OperationCall;
 import org.alphadelta.chaos.scenario.OperationList;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
@@ -138,7 +138,7 @@ class OperationsGeneratorTest {
         .containsOnly(1, 2, 3, 4, 5, 6, 7);
     assertThat(scenarios)
         .flatMap(Scenario::operations)
-        .map(Operation::name)
+        .map(OperationCall::name)
         .contains("drill")
         .containsAll(
             OperationList.builtIn().stream()
@@ -193,7 +193,7 @@ class OperationsGeneratorTest {
     Set<String> traits = new TreeSet<>(Features.plannedPairs(scenario));
     Stage model = scenario.expectedStageAfter(0);
     boolean rejected = false;
-    for (Operation operation : scenario.operations()) {
+    for (OperationCall operation : scenario.operations()) {
       String kind = operation.name();
       traits.add(kind + " among " + model.committee().members().size());
       if (operation.arguments().flag("admin")) {

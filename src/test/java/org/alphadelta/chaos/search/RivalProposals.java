@@ -12,7 +12,7 @@ import org.alphadelta.chaos.nodes.Narrator;
 import org.alphadelta.chaos.nodes.Scene;
 import org.alphadelta.chaos.run.ChaosCatalog;
 import org.alphadelta.chaos.scenario.ChainName;
-import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.OperationCall;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.ScenarioReader;
 import org.alphadelta.chaos.supervisor.NetworkRun;
@@ -77,7 +77,7 @@ final class RivalProposals implements Narrator, Function<Path, String> {
   }
 
   @Override
-  public void beforeOperation(Operation operation, Scene scene) {
+  public void beforeOperation(OperationCall operation, Scene scene) {
     switch (++number) {
       case 1, 2 -> rival = propose(scene, "set-role", scene.node("v3").address(), "public");
       case 4 -> approveUpgrade(scene);
@@ -88,7 +88,7 @@ final class RivalProposals implements Narrator, Function<Path, String> {
 
   /** Votes on the rival that the first change has lapsed. A correct node refuses that. */
   @Override
-  public void afterOperation(Operation operation, Scene scene) {
+  public void afterOperation(OperationCall operation, Scene scene) {
     if (number == 1) {
       vote(scene, "v3", rival);
     }

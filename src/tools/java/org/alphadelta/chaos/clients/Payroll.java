@@ -17,7 +17,7 @@ import org.alphadelta.chaos.nodes.OperatorDriver;
 import org.alphadelta.chaos.nodes.RunContext;
 import org.alphadelta.chaos.nodes.Trader;
 import org.alphadelta.chaos.scenario.HostFault;
-import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.OperationCall;
 import org.alphadelta.chaos.scenario.OperationType.Trait;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Span;
@@ -118,13 +118,13 @@ public final class Payroll implements AutoCloseable {
     return fault.losesCommits() || FORGETTING.contains(fault);
   }
 
-  private static boolean continuesDuring(Operation operation) {
+  private static boolean continuesDuring(OperationCall operation) {
     return operation.has(Trait.KEEPS_ORDERS)
         && operation.fault().filter(Payroll::mayLosePayments).isEmpty();
   }
 
   /** Ends the orders unless they go on during this operation, and waits for their blocks. */
-  public void finishOrdersUnlessContinuing(Operation operation) {
+  public void finishOrdersUnlessContinuing(OperationCall operation) {
     if (continuesDuring(operation)) {
       return;
     }

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.scenario.ChainName;
-import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.OperationCall;
 import org.alphadelta.chaos.scenario.OperationOutcome;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Request;
@@ -40,7 +40,7 @@ public final class ObservedStage {
   private final List<ValidatorChange> asked = new ArrayList<>();
   private Roster roster = new Roster(List.of());
   private Committee keys = Committee.EMPTY;
-  private Optional<Operation> current = Optional.empty();
+  private Optional<OperationCall> current = Optional.empty();
   private Stage stage;
 
   public ObservedStage(Scenario scenario) {

@@ -21,7 +21,7 @@ import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Roster;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Deployment;
-import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.OperationCall;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Request;
 import org.alphadelta.chaos.scenario.Scenario;
@@ -122,7 +122,7 @@ public final class Homes {
             scenario.joiners().stream().map(Scenario.Joiner::name),
             scenario.operations().stream()
                 .filter(one -> one.hasRequest(Request.Join.class))
-                .map(Operation::node))
+                .map(OperationCall::node))
         .flatMap(Function.identity())
         .distinct()
         .toList();
@@ -149,7 +149,7 @@ public final class Homes {
   }
 
   /** Returns the operation of the scenario that first starts a node. */
-  private Optional<Operation> findArrivalOperation(String name) {
+  private Optional<OperationCall> findArrivalOperation(String name) {
     return scenario.operations().stream()
         .filter(one -> one.newlyStartedNodes().contains(name))
         .findFirst();

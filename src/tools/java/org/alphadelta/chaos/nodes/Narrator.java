@@ -1,6 +1,6 @@
 package org.alphadelta.chaos.nodes;
 
-import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.OperationCall;
 import org.alphadelta.core.Hash;
 import org.alphadelta.harness.MissionFailed;
 
@@ -33,13 +33,14 @@ public interface Narrator {
   /**
    * Is called before an operation of a scenario. Before the first, all founders run both chains.
    */
-  default void beforeOperation(Operation operation, Scene scene) {}
+  default void beforeOperation(OperationCall operation, Scene scene) {}
 
   /** Is called when a block holds the proposal of an upgrade, and nobody has voted. */
-  default void onUpgradeSubmitted(Operation upgrade, Hash proposal, long activation, Scene scene) {}
+  default void onUpgradeSubmitted(
+      OperationCall upgrade, Hash proposal, long activation, Scene scene) {}
 
   /** Is called after an operation has succeeded. */
-  default void afterOperation(Operation operation, Scene scene) {}
+  default void afterOperation(OperationCall operation, Scene scene) {}
 
   /** Is called when the run is over for any reason, while the nodes still run. */
   default void onRunEnding(Scene scene) {}

@@ -8,14 +8,14 @@ import java.util.Set;
 import org.alphadelta.chaos.scenario.Arguments;
 import org.alphadelta.chaos.scenario.Drawing;
 import org.alphadelta.chaos.scenario.Forecast;
-import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.OperationCall;
 import org.alphadelta.chaos.scenario.OperationOutcome;
 import org.alphadelta.chaos.scenario.Parameter;
 import org.alphadelta.chaos.scenario.Request;
 import org.alphadelta.chaos.scenario.Stage;
 
 /** The operation {@code activate}. */
-final class ActivateOperation implements LifeOperation {
+final class ActivateOperation implements Operation {
 
   @Override
   public String name() {
@@ -47,7 +47,7 @@ final class ActivateOperation implements LifeOperation {
   }
 
   @Override
-  public Optional<String> findMistake(Arguments given, Stage first, List<Operation> earlier) {
+  public Optional<String> findMistake(Arguments given, Stage first, List<OperationCall> earlier) {
     return unless(
         given.text("fails-over").stream()
             .allMatch(one -> first.isClustered(one) && first.deployment().machines() >= 3),

@@ -7,13 +7,13 @@ import java.util.Optional;
 import java.util.Set;
 import org.alphadelta.chaos.nodes.NodeHome;
 import org.alphadelta.chaos.scenario.Arguments;
-import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.OperationCall;
 import org.alphadelta.chaos.scenario.Parameter;
 import org.alphadelta.chaos.scenario.SafetyMargin;
 import org.alphadelta.chaos.scenario.Stage;
 
 /** The operation {@code backup}. */
-final class BackupOperation implements LifeOperation {
+final class BackupOperation implements Operation {
 
   @Override
   public String name() {
@@ -41,7 +41,7 @@ final class BackupOperation implements LifeOperation {
   }
 
   @Override
-  public Optional<String> findMistake(Arguments given, Stage first, List<Operation> earlier) {
+  public Optional<String> findMistake(Arguments given, Stage first, List<OperationCall> earlier) {
     String node = given.node();
     return unless(
         !given.flag("copy") || !(first.hasSigner(node) || first.isClustered(node)),

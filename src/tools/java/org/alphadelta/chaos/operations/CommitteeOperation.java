@@ -26,7 +26,7 @@ import org.alphadelta.core.chain.Role;
 /**
  * What the operations that change the committee have in common (docs/tasks/change-validators.md).
  */
-abstract class CommitteeOperation implements LifeOperation {
+abstract class CommitteeOperation implements Operation {
   static final Parameter ROLE =
       Parameter.optional("role", Parameter.Type.WORD, "Its role. The default is governor.")
           .oneOf(Stream.of(Role.values()).map(Role::label).toList());

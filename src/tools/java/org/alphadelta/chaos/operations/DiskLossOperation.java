@@ -8,7 +8,7 @@ import org.alphadelta.chaos.scenario.SafetyMargin;
 import org.alphadelta.chaos.scenario.Stage;
 
 /** What {@code lose-disk} and {@code restore} have in common: a node loses its home. */
-abstract class DiskLossOperation implements LifeOperation {
+abstract class DiskLossOperation implements Operation {
   static final Parameter AT_ACTIVATION =
       Parameter.optional(
           "at-activation",

@@ -7,7 +7,7 @@ import org.alphadelta.chaos.scenario.Arguments;
 import org.alphadelta.chaos.scenario.Stage;
 
 /** The operation {@code drill}. {@link Drill} has its steps. */
-final class DrillOperation implements LifeOperation {
+final class DrillOperation implements Operation {
 
   @Override
   public String name() {

@@ -14,7 +14,7 @@ import org.alphadelta.core.ExitCode;
 import org.alphadelta.harness.Terminal;
 
 /** The operation {@code drop-chains}. It follows docs/runbooks/full-disk.md. */
-final class DropChainsOperation implements LifeOperation {
+final class DropChainsOperation implements Operation {
   private static final int ATTEMPTS = 5;
 
   @Override

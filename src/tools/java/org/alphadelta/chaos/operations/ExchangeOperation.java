@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.alphadelta.chaos.clients.Trading;
 import org.alphadelta.chaos.scenario.Arguments;
-import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.OperationCall;
 import org.alphadelta.chaos.scenario.Parameter;
 import org.alphadelta.chaos.scenario.SafetyMargin;
 import org.alphadelta.chaos.scenario.Stage;
@@ -13,7 +13,7 @@ import org.alphadelta.chaos.scenario.Stage;
 /**
  * The operation {@code exchange}. {@link Trading} has the steps of all operations with payments.
  */
-final class ExchangeOperation implements LifeOperation {
+final class ExchangeOperation implements Operation {
 
   @Override
   public String name() {
@@ -61,7 +61,7 @@ final class ExchangeOperation implements LifeOperation {
   }
 
   @Override
-  public boolean isCompletedBy(Arguments given, Operation later) {
+  public boolean isCompletedBy(Arguments given, OperationCall later) {
     return later.type() instanceof SettleOperation;
   }
 

@@ -14,7 +14,7 @@ import org.alphadelta.chaos.nodes.RunContext;
 import org.alphadelta.chaos.scenario.Arguments;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.HostFault;
-import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.OperationCall;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Window;
 import org.alphadelta.core.ExitCode;
@@ -57,7 +57,7 @@ final class FailOver {
   }
 
   /** A kill may come at any time. All other faults begin and end with a complete Akka cluster. */
-  void perform(Operation operation) {
+  void perform(OperationCall operation) {
     HostFault fault = operation.fault().orElseThrow();
     NodeHome standby = standbys.getFirst();
     Runnable settle = fault == HostFault.KILL ? () -> {} : this::awaitAllMachinesJoined;

@@ -10,14 +10,14 @@ import org.alphadelta.chaos.scenario.Deployment;
 import org.alphadelta.chaos.scenario.Drawing;
 import org.alphadelta.chaos.scenario.HostFault;
 import org.alphadelta.chaos.scenario.Mode;
-import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.OperationCall;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Parameter;
 import org.alphadelta.chaos.scenario.SafetyMargin;
 import org.alphadelta.chaos.scenario.Stage;
 
 /** The operation {@code fail-over}. {@link FailOver} has its steps. */
-final class FailOverOperation implements LifeOperation {
+final class FailOverOperation implements Operation {
 
   @Override
   public String name() {
@@ -60,7 +60,7 @@ final class FailOverOperation implements LifeOperation {
   }
 
   @Override
-  public Optional<String> findMistake(Arguments given, Stage first, List<Operation> earlier) {
+  public Optional<String> findMistake(Arguments given, Stage first, List<OperationCall> earlier) {
     return unless(
             first.isClustered(given.node()),
             given.node() + " is not clustered. Add it to 'network.clustered'.")

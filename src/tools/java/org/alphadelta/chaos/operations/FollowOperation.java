@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.alphadelta.chaos.nodes.OperatorDriver;
 import org.alphadelta.chaos.scenario.Arguments;
-import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.OperationCall;
 import org.alphadelta.chaos.scenario.OperationOutcome;
 import org.alphadelta.chaos.scenario.Parameter;
 import org.alphadelta.chaos.scenario.Request;
@@ -15,7 +15,7 @@ import org.alphadelta.chaos.scenario.SafetyMargin;
 import org.alphadelta.chaos.scenario.Stage;
 
 /** The operation {@code follow}. It follows docs/runbooks/left-behind.md. */
-final class FollowOperation implements LifeOperation {
+final class FollowOperation implements Operation {
 
   @Override
   public String name() {
@@ -43,7 +43,7 @@ final class FollowOperation implements LifeOperation {
   }
 
   @Override
-  public Optional<String> findMistake(Arguments given, Stage first, List<Operation> earlier) {
+  public Optional<String> findMistake(Arguments given, Stage first, List<OperationCall> earlier) {
     return unless(
         !first.deployment().allSentries().contains(given.node()),
         "A sentry goes with its validator. Let that one follow.");

@@ -31,7 +31,7 @@ import org.alphadelta.chaos.nodes.Scene;
 import org.alphadelta.chaos.nodes.SignerHost;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Change;
-import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.OperationCall;
 import org.alphadelta.chaos.scenario.OperationOutcome;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Request;
@@ -437,7 +437,7 @@ final class GovernanceOperations {
    *
    * @param spareBlocks the Alpha blocks by which the activation is put off
    */
-  void proposeUpgradeAndVote(Operation upgrade, long spareBlocks) {
+  void proposeUpgradeAndVote(OperationCall upgrade, long spareBlocks) {
     selectChainsOrThrowStalled();
     Stage before = driver.stage();
     List<String> yes = before.supporters(terms(upgrade));
@@ -496,7 +496,7 @@ final class GovernanceOperations {
     }
   }
 
-  private static Request.Upgrade terms(Operation upgrade) {
+  private static Request.Upgrade terms(OperationCall upgrade) {
     return upgrade.upgrade().orElseThrow();
   }
 
@@ -519,7 +519,7 @@ final class GovernanceOperations {
   }
 
   /** All vote at the same time, so that no silent node uses up the voting period of the others. */
-  private void castVotesAndAwaitReadiness(Operation upgrade, Submitted proposal, Stage before) {
+  private void castVotesAndAwaitReadiness(OperationCall upgrade, Submitted proposal, Stage before) {
     String id = proposal.id().hex();
     List<String> yes = before.supporters(terms(upgrade));
     Predicate<String> isHonest = run.homes().roster()::isHonest;
@@ -655,7 +655,7 @@ final class GovernanceOperations {
   }
 
   private Terminal.Outcome submitUpgrade(
-      String proposer, Operation upgrade, Path folder, long spareBlocks) {
+      String proposer, OperationCall upgrade, Path folder, long spareBlocks) {
     ChainParameters periods = driver.parametersInForce();
     // Proposals are decided in the order in which they were made.
     long earliest =
@@ -702,7 +702,7 @@ final class GovernanceOperations {
   }
 
   /** Proposes an upgrade, and returns if the chain has approved it. */
-  void proposeAndAwaitUpgrade(Operation upgrade) {
+  void proposeAndAwaitUpgrade(OperationCall upgrade) {
     proposeUpgradeAndVote(upgrade, 0);
     Submitted own = pending.getLast();
     pending.forEach(one -> runChainUntilDecided(one, () -> false));

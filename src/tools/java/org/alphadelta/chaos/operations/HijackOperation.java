@@ -6,13 +6,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.alphadelta.chaos.scenario.Arguments;
-import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.OperationCall;
 import org.alphadelta.chaos.scenario.Parameter;
 import org.alphadelta.chaos.scenario.SafetyMargin;
 import org.alphadelta.chaos.scenario.Stage;
 
 /** The operation {@code hijack}. {@link HostileNode} is its attacker. */
-final class HijackOperation implements LifeOperation {
+final class HijackOperation implements Operation {
 
   @Override
   public String name() {
@@ -35,7 +35,7 @@ final class HijackOperation implements LifeOperation {
   }
 
   @Override
-  public Optional<String> findMistake(Arguments given, Stage first, List<Operation> earlier) {
+  public Optional<String> findMistake(Arguments given, Stage first, List<OperationCall> earlier) {
     return unless(
         first.committee().hasSigner(given.node()),
         given.node() + " has no remote signer. Add it to 'network.remote-signers'.");

@@ -11,7 +11,7 @@ import org.alphadelta.chaos.nodes.OperatorDriver;
 import org.alphadelta.chaos.nodes.RunContext;
 import org.alphadelta.chaos.scenario.Arguments;
 import org.alphadelta.chaos.scenario.Drawing;
-import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.OperationCall;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Parameter;
 import org.alphadelta.chaos.scenario.Request;
@@ -22,7 +22,7 @@ import org.alphadelta.storage.chain.snapshot.SnapshotFiles;
 import org.alphadelta.storage.disk.FileDisk;
 
 /** The operation {@code join}. */
-final class JoinOperation implements LifeOperation {
+final class JoinOperation implements Operation {
 
   @Override
   public String name() {
@@ -60,7 +60,7 @@ final class JoinOperation implements LifeOperation {
   }
 
   @Override
-  public Optional<String> findMistake(Arguments given, Stage first, List<Operation> earlier) {
+  public Optional<String> findMistake(Arguments given, Stage first, List<OperationCall> earlier) {
     boolean isListed = earlier.stream().anyMatch(one -> one.newcomers().contains(given.node()));
     return unless(
             !isListed || !given.flag("stays") || !terms(given).pins().equals("first"),

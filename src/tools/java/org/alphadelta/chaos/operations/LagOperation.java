@@ -8,13 +8,13 @@ import java.util.Optional;
 import java.util.Set;
 import org.alphadelta.chaos.clients.Trading;
 import org.alphadelta.chaos.scenario.Arguments;
-import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.OperationCall;
 import org.alphadelta.chaos.scenario.Parameter;
 import org.alphadelta.chaos.scenario.SafetyMargin;
 import org.alphadelta.chaos.scenario.Stage;
 
 /** The operation {@code lag}. {@link Trading} has the steps of all operations with payments. */
-final class LagOperation implements LifeOperation {
+final class LagOperation implements Operation {
 
   @Override
   public String name() {
@@ -37,7 +37,7 @@ final class LagOperation implements LifeOperation {
   }
 
   @Override
-  public Optional<String> findMistake(Arguments given, Stage first, List<Operation> earlier) {
+  public Optional<String> findMistake(Arguments given, Stage first, List<OperationCall> earlier) {
     return unless(
         first.deployment().relays(),
         "Only an observer behind relays can lag. Remove 'network.relays'.");
@@ -70,7 +70,7 @@ final class LagOperation implements LifeOperation {
   }
 
   @Override
-  public boolean isCompletedBy(Arguments given, Operation later) {
+  public boolean isCompletedBy(Arguments given, OperationCall later) {
     return later.type() instanceof SettleOperation;
   }
 

@@ -5,13 +5,13 @@ import static org.alphadelta.chaos.scenario.OperationType.unless;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.chaos.scenario.Arguments;
-import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.OperationCall;
 import org.alphadelta.chaos.scenario.Parameter;
 import org.alphadelta.chaos.scenario.SafetyMargin;
 import org.alphadelta.chaos.scenario.Stage;
 
 /** The operation {@code lose-signer}. */
-final class LoseSignerOperation implements LifeOperation {
+final class LoseSignerOperation implements Operation {
 
   @Override
   public String name() {
@@ -29,7 +29,7 @@ final class LoseSignerOperation implements LifeOperation {
   }
 
   @Override
-  public Optional<String> findMistake(Arguments given, Stage first, List<Operation> earlier) {
+  public Optional<String> findMistake(Arguments given, Stage first, List<OperationCall> earlier) {
     return unless(
         first.hasSigner(given.node()),
         given.node() + " has no signer. Add it to 'network.remote-signers'.");

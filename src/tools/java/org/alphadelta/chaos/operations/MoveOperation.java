@@ -14,7 +14,7 @@ import org.alphadelta.chaos.scenario.Stage;
 import org.alphadelta.harness.Terminal;
 
 /** The operation {@code move}. It follows docs/runbooks/move.md. */
-final class MoveOperation implements LifeOperation {
+final class MoveOperation implements Operation {
 
   @Override
   public String name() {

@@ -13,7 +13,7 @@ import org.alphadelta.chaos.nodes.NotDone;
 import org.alphadelta.chaos.nodes.OperatorDriver;
 import org.alphadelta.chaos.nodes.RunContext;
 import org.alphadelta.chaos.nodes.Scene;
-import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.OperationCall;
 import org.alphadelta.chaos.scenario.OperationOutcome;
 import org.alphadelta.chaos.scenario.OperationType.Trait;
 import org.alphadelta.chaos.scenario.Stage;
@@ -121,7 +121,7 @@ public final class OperationRunner {
 
   /** Whatever the chains have decided, the nodes must work afterwards. */
   private Event.OperationEnded runOperation(int number) {
-    Operation operation = run.scenario().operations().get(number - 1);
+    OperationCall operation = run.scenario().operations().get(number - 1);
     Event.OperationEnded ended =
         runCatchingOutcome(number, () -> announceAndPerform(operation, number));
     if (ended.failure().isPresent()) {
@@ -131,7 +131,7 @@ public final class OperationRunner {
     return checked.failure().isPresent() ? checked : ended;
   }
 
-  private void announceAndPerform(Operation operation, int number) {
+  private void announceAndPerform(OperationCall operation, int number) {
     if (number == 1) {
       driver.stage().running().forEach(node -> operator.maintenance(node).saveKeysAndStart());
       driver.awaitNewBlocksOn(driver.stage().running());
@@ -153,7 +153,7 @@ public final class OperationRunner {
   }
 
   /** An upgrade may activate or fail during any operation. */
-  private void repairAndAwaitNodes(Operation operation) {
+  private void repairAndAwaitNodes(OperationCall operation) {
     driver.awaitClustersRecovered();
     governance.awaitLeftoversAndSaveKeys();
     Stage before = attended;

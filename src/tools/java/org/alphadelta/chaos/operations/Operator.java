@@ -15,7 +15,7 @@ import org.alphadelta.chaos.nodes.OperatorDriver;
 import org.alphadelta.chaos.nodes.RunContext;
 import org.alphadelta.chaos.scenario.Draws;
 import org.alphadelta.chaos.scenario.Extensions;
-import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.OperationCall;
 import org.alphadelta.chaos.scenario.OperationType.Trait;
 import org.alphadelta.chaos.scenario.Stage;
 import org.alphadelta.core.ExitCode;
@@ -24,8 +24,8 @@ import org.alphadelta.harness.MissionFailed;
 import org.alphadelta.harness.Terminal;
 
 /**
- * The means of a {@link LifeOperation}. Every method blocks. A wait that runs out of patience fails
- * the operation, which violates {@code operations-succeed} unless a fault is on.
+ * The means of a {@link Operation}. Every method blocks. A wait that runs out of patience fails the
+ * operation, which violates {@code operations-succeed} unless a fault is on.
  */
 public final class Operator {
   private final RunContext run;
@@ -46,18 +46,14 @@ public final class Operator {
   /** Carries out an operation of the scenario, which counts from 1. */
   void perform(int next) {
     number = next;
-    Operation operation = operation();
+    OperationCall operation = operation();
     trading.payroll().finishOrdersUnlessContinuing(operation);
     if (!operation.has(Trait.KEEPS_LAG)) {
       trading.reconnectIfLagging(operation.node());
       operation.newcomers().forEach(trading::reconnectIfLagging);
     }
     try {
-      LifeOperation performer =
-          operation.type() instanceof CustomOperation old
-              ? old.getClass().getConstructor().newInstance()
-              : (LifeOperation) operation.type();
-      performer.perform(this, operation.arguments());
+      ((Operation) operation.type()).perform(this, operation.arguments());
     } catch (MissionFailed | NotDone | CancellationException known) {
       throw known;
     } catch (Exception | AssertionError | LinkageError | StackOverflowError e) {
@@ -76,7 +72,7 @@ public final class Operator {
     return number;
   }
 
-  Operation operation() {
+  OperationCall operation() {
     return run.scenario().operations().get(number - 1);
   }
 

@@ -6,13 +6,13 @@ import java.util.Set;
 import org.alphadelta.chaos.clients.Trading;
 import org.alphadelta.chaos.scenario.Arguments;
 import org.alphadelta.chaos.scenario.Drawing;
-import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.OperationCall;
 import org.alphadelta.chaos.scenario.Parameter;
 import org.alphadelta.chaos.scenario.SafetyMargin;
 import org.alphadelta.chaos.scenario.Stage;
 
 /** The operation {@code pay}. {@link Trading} has the steps of all operations with payments. */
-final class PayOperation implements LifeOperation {
+final class PayOperation implements Operation {
 
   @Override
   public String name() {
@@ -65,7 +65,7 @@ final class PayOperation implements LifeOperation {
   }
 
   @Override
-  public boolean isCompletedBy(Arguments given, Operation later) {
+  public boolean isCompletedBy(Arguments given, OperationCall later) {
     return later.type() instanceof SettleOperation;
   }
 

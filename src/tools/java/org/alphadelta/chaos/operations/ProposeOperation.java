@@ -3,7 +3,7 @@ package org.alphadelta.chaos.operations;
 import java.util.Optional;
 import org.alphadelta.chaos.scenario.Arguments;
 import org.alphadelta.chaos.scenario.Forecast;
-import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.OperationCall;
 import org.alphadelta.chaos.scenario.Request;
 import org.alphadelta.chaos.scenario.SafetyMargin;
 import org.alphadelta.chaos.scenario.Stage;
@@ -64,7 +64,7 @@ final class ProposeOperation extends ProposingOperation {
   }
 
   @Override
-  public boolean isCompletedBy(Arguments given, Operation later) {
+  public boolean isCompletedBy(Arguments given, OperationCall later) {
     return later.hasRequest(Request.Activation.class);
   }
 

@@ -26,7 +26,7 @@ import org.alphadelta.protocol.governance.Progression;
  * What {@code upgrade} and {@code propose} have in common: the terms of an upgrade, and the vote on
  * it.
  */
-abstract class ProposingOperation implements LifeOperation {
+abstract class ProposingOperation implements Operation {
   private final boolean awaitsDecision;
 
   ProposingOperation(boolean awaitsDecision) {

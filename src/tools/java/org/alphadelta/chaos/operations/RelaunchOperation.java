@@ -13,7 +13,7 @@ import org.alphadelta.chaos.scenario.Stage;
 import org.alphadelta.core.Quorum;
 
 /** The operation {@code restart}. {@link RelaunchSteps} has its steps. */
-final class RelaunchOperation implements LifeOperation {
+final class RelaunchOperation implements Operation {
 
   @Override
   public String name() {

@@ -5,7 +5,7 @@ import static org.alphadelta.chaos.scenario.OperationType.unless;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.chaos.scenario.Arguments;
-import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.OperationCall;
 import org.alphadelta.chaos.scenario.Parameter;
 import org.alphadelta.chaos.scenario.Stage;
 
@@ -13,7 +13,7 @@ import org.alphadelta.chaos.scenario.Stage;
  * The operation {@code roll-back}. {@link NewBinary} has the steps that it shares with {@code
  * update}.
  */
-final class RollBackOperation implements LifeOperation {
+final class RollBackOperation implements Operation {
 
   @Override
   public String name() {
@@ -38,7 +38,7 @@ final class RollBackOperation implements LifeOperation {
   }
 
   @Override
-  public Optional<String> findMistake(Arguments given, Stage first, List<Operation> earlier) {
+  public Optional<String> findMistake(Arguments given, Stage first, List<OperationCall> earlier) {
     return NewBinary.findUnknownHost(given, first)
         .or(
             () ->

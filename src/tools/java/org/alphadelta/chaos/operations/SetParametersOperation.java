@@ -15,7 +15,7 @@ import org.alphadelta.chaos.scenario.Defaults;
 import org.alphadelta.chaos.scenario.Deployment;
 import org.alphadelta.chaos.scenario.Dice;
 import org.alphadelta.chaos.scenario.Drawing;
-import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.OperationCall;
 import org.alphadelta.chaos.scenario.OperationOutcome;
 import org.alphadelta.chaos.scenario.Parameter;
 import org.alphadelta.chaos.scenario.Request;
@@ -24,7 +24,7 @@ import org.alphadelta.chaos.scenario.Stage;
 import org.alphadelta.core.chain.ChainParameters;
 
 /** The operation {@code set-parameters}. */
-final class SetParametersOperation implements LifeOperation {
+final class SetParametersOperation implements Operation {
   /**
    * The notice of a genesis covers all validators of its scenario, of which three may never start.
    */
@@ -75,7 +75,7 @@ final class SetParametersOperation implements LifeOperation {
   }
 
   @Override
-  public Optional<String> findMistake(Arguments given, Stage first, List<Operation> earlier) {
+  public Optional<String> findMistake(Arguments given, Stage first, List<OperationCall> earlier) {
     return unless(!given.values().isEmpty(), "Name a new value, as in 'transfer-fee = 5'.");
   }
 

@@ -7,7 +7,7 @@ import org.alphadelta.chaos.scenario.Drawing;
 import org.alphadelta.chaos.scenario.Stage;
 
 /** The operation {@code settle}. {@link Trading} has the steps of all operations with payments. */
-final class SettleOperation implements LifeOperation {
+final class SettleOperation implements Operation {
 
   @Override
   public String name() {

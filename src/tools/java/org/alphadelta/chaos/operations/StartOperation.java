@@ -11,7 +11,7 @@ import org.alphadelta.chaos.scenario.SafetyMargin;
 import org.alphadelta.chaos.scenario.Stage;
 
 /** The operation {@code start}. */
-final class StartOperation implements LifeOperation {
+final class StartOperation implements Operation {
 
   @Override
   public String name() {

@@ -6,13 +6,13 @@ import java.util.Set;
 import org.alphadelta.chaos.nodes.OperatorDriver;
 import org.alphadelta.chaos.scenario.Arguments;
 import org.alphadelta.chaos.scenario.Drawing;
-import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.OperationCall;
 import org.alphadelta.chaos.scenario.Parameter;
 import org.alphadelta.chaos.scenario.SafetyMargin;
 import org.alphadelta.chaos.scenario.Stage;
 
 /** The operation {@code stop}. */
-final class StopOperation implements LifeOperation {
+final class StopOperation implements Operation {
 
   @Override
   public String name() {
@@ -61,7 +61,7 @@ final class StopOperation implements LifeOperation {
   }
 
   @Override
-  public boolean isCompletedBy(Arguments given, Operation later) {
+  public boolean isCompletedBy(Arguments given, OperationCall later) {
     return later.type() instanceof StartOperation && later.node().equals(given.node());
   }
 

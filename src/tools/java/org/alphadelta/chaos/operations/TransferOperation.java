@@ -17,7 +17,7 @@ import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.protocol.ledger.transaction.Payload;
 
 /** The operation {@code transfer}. */
-final class TransferOperation implements LifeOperation {
+final class TransferOperation implements Operation {
   private static final long CREDITS = 500;
 
   @Override

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.alphadelta.chaos.scenario.Arguments;
-import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.OperationCall;
 import org.alphadelta.chaos.scenario.Parameter;
 import org.alphadelta.chaos.scenario.Release;
 import org.alphadelta.chaos.scenario.Stage;
@@ -15,7 +15,7 @@ import org.alphadelta.chaos.scenario.Stage;
  * The operation {@code update}. {@link NewBinary} has the steps that it shares with {@code
  * roll-back}.
  */
-public final class UpdateOperation implements LifeOperation {
+public final class UpdateOperation implements Operation {
 
   @Override
   public String name() {
@@ -44,7 +44,7 @@ public final class UpdateOperation implements LifeOperation {
   }
 
   @Override
-  public Optional<String> findMistake(Arguments given, Stage first, List<Operation> earlier) {
+  public Optional<String> findMistake(Arguments given, Stage first, List<OperationCall> earlier) {
     return NewBinary.findUnknownHost(given, first).or(() -> findReleaseMistake(given, first));
   }
 

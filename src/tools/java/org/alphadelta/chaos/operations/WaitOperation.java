@@ -14,7 +14,7 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.harness.Waiting;
 
 /** The operation {@code wait}. */
-final class WaitOperation implements LifeOperation {
+final class WaitOperation implements Operation {
   private static final long BLOCKS = 10;
   private static final Duration POLL = Duration.ofSeconds(1);
 

@@ -15,7 +15,7 @@ import org.alphadelta.chaos.scenario.Arguments;
 import org.alphadelta.chaos.scenario.CatalogEntry;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Mode;
-import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.OperationCall;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.ScenarioWriter;
@@ -273,7 +273,7 @@ final class Page {
   private void addOperations() {
     Element rows = addTable("Operation", "What it does", "Outcome", "Took");
     for (Result.OperationResult one : result.operations()) {
-      Operation operation = scenario.operations().get(one.number() - 1);
+      OperationCall operation = scenario.operations().get(one.number() - 1);
       Element row = rows.add("tr");
       row.add("th").addText(one.number() + ". " + one.name());
       Element what = row.add("td").addText(operation.type().description());

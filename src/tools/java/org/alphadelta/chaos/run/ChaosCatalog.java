@@ -16,7 +16,7 @@ import org.alphadelta.chaos.behavior.Behaviors;
 import org.alphadelta.chaos.check.Property;
 import org.alphadelta.chaos.check.verdict.Checker;
 import org.alphadelta.chaos.engine.Simulator;
-import org.alphadelta.chaos.operations.LifeOperation;
+import org.alphadelta.chaos.operations.Operation;
 import org.alphadelta.chaos.scenario.Catalog;
 import org.alphadelta.chaos.scenario.CatalogEntry;
 import org.alphadelta.chaos.scenario.Deployment;
@@ -86,7 +86,7 @@ public record ChaosCatalog(
               .formatted(
                   String.join(" or ", more.stream().map(Path::toString).toList()),
                   Behavior.class.getName(),
-                  LifeOperation.class.getName(),
+                  Operation.class.getName(),
                   Workload.class.getName(),
                   Property.class.getName()));
     }
@@ -100,7 +100,7 @@ public record ChaosCatalog(
         Behaviors.load(extensions),
         List.copyOf(extensions.find(Property.class)),
         extensions.find(Workload.class),
-        extensions.find(LifeOperation.class).stream().<OperationType>map(Supplier::get).toList(),
+        extensions.find(Operation.class).stream().<OperationType>map(Supplier::get).toList(),
         jars);
   }
 

@@ -15,7 +15,7 @@ import org.alphadelta.chaos.behavior.Behaviors;
 import org.alphadelta.chaos.check.Property;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.history.Verdict;
-import org.alphadelta.chaos.operations.LifeOperation;
+import org.alphadelta.chaos.operations.Operation;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.supervisor.NetworkRun;
@@ -92,8 +92,8 @@ public final class ChaosRun {
    * Adds an operation that a scenario can name. A simulated run creates its own instance of the
    * class.
    */
-  public ChaosRun performing(Supplier<? extends LifeOperation> operation) {
-    LifeOperation sample = operation.get();
+  public ChaosRun performing(Supplier<? extends Operation> operation) {
+    Operation sample = operation.get();
     return and(
         new ChaosCatalog(
             Behaviors.NONE, List.of(), List.of(), List.of(sample), codeLocation(sample)));

@@ -16,7 +16,7 @@ import org.alphadelta.chaos.history.MergedLog;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.history.Verdict;
 import org.alphadelta.chaos.scenario.Mode;
-import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.OperationCall;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.ScenarioWriter;
 import org.alphadelta.chaos.search.Failure;
@@ -50,7 +50,7 @@ record NodeRunner(
       notes.accept(
           directory.path()
               + ": "
-              + scenario.operations().stream().map(Operation::describe).toList());
+              + scenario.operations().stream().map(OperationCall::describe).toList());
       // The scenario's own limit does not count the time in which nodes start.
       BooleanSupplier stop =
           Shrinker.deadlineAfter(scenario.end().atMost().plusMinutes(5), cancelled);

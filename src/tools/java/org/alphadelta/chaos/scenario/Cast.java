@@ -16,7 +16,7 @@ record Cast(
     List<String> nodes,
     boolean joins,
     Deployment deployment,
-    List<Operation> operations) {
+    List<OperationCall> operations) {
 
   static final String UPGRADE_ADVICE = "Add { does = upgrade } to 'operations'.";
 

@@ -43,7 +43,7 @@ public record Defaults(Scenario.Network network, List<Rule> rules, List<Scenario
   }
 
   /** Returns the end of a scenario with operations, which has no last height. */
-  public static Scenario.End endOfLife(List<Operation> operations) {
+  public static Scenario.End endWithOperations(List<OperationCall> operations) {
     return new Scenario.End(
         ScenarioLimits.HEIGHT, Duration.ofMinutes(3).multipliedBy(operations.size() + 1L));
   }

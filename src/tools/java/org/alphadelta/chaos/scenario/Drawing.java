@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 public record Drawing(
     Dice dice,
     Stage now,
-    List<Operation> operations,
+    List<OperationCall> operations,
     List<String> founders,
     List<String> byzantine,
     long votingPeriod,
@@ -36,11 +36,11 @@ public record Drawing(
                 Stream.concat(
                         now.places().keySet().stream()
                             .filter(node -> now.remains(node) || now.isClustered(node)),
-                        operations.stream().map(Operation::node))
+                        operations.stream().map(OperationCall::node))
                     .flatMap(node -> Stream.of(node, node)))
             .filter(
                 node -> {
-                  Operation use = new Operation(type, Arguments.ofNode(node));
+                  OperationCall use = new OperationCall(type, Arguments.ofNode(node));
                   return use.applies(now) && (fails || !use.willBeRefusedOrStall(now));
                 })
             .toList();

@@ -20,7 +20,7 @@ import org.alphadelta.core.chain.NetworkId;
  * @param keepers the founders that have every block since the first genesis of the present network
  */
 public record Forecast(
-    List<Operation> past,
+    List<OperationCall> past,
     Optional<Vote> upgrade,
     int proposals,
     boolean trades,
@@ -98,7 +98,7 @@ public record Forecast(
     return new Forecast(past, upgrade, proposals, trades, lagging, Set.copyOf(nodes));
   }
 
-  Forecast withPast(Operation operation) {
+  Forecast withPast(OperationCall operation) {
     return new Forecast(
         Stream.concat(past.stream(), Stream.of(operation)).toList(),
         upgrade,

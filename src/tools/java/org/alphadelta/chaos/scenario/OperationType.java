@@ -7,8 +7,8 @@ import java.util.Set;
 
 /**
  * All that can be said about an operation without running it. The reader of scenarios, the checker
- * and the explorer ask these questions; {@code chaos/operations/LifeOperation} adds the steps.
- * Every method has a default.
+ * and the explorer ask these questions; {@code chaos/operations/Operation} adds the steps. Every
+ * method has a default.
  *
  * <p>One instance serves all uses, so it keeps no state, and each method gets the settings of one
  * use. The methods from {@link #expectedOutcome} on only help the explorer and the shrinker to
@@ -93,7 +93,7 @@ public interface OperationType {
    * @param first the network as it starts
    * @param earlier the operations before this one
    */
-  default Optional<String> findMistake(Arguments given, Stage first, List<Operation> earlier) {
+  default Optional<String> findMistake(Arguments given, Stage first, List<OperationCall> earlier) {
     return Optional.empty();
   }
 
@@ -157,7 +157,7 @@ public interface OperationType {
    * Returns whether a later operation ends what this one begins. The shrinker tries to remove both
    * at once.
    */
-  default boolean isCompletedBy(Arguments given, Operation later) {
+  default boolean isCompletedBy(Arguments given, OperationCall later) {
     return false;
   }
 

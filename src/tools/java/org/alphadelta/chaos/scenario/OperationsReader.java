@@ -24,7 +24,7 @@ final class OperationsReader {
 
   private final NetworkReader nodes;
   private final Map<String, OperationType> known = new LinkedHashMap<>();
-  private final List<Operation> operations = new ArrayList<>();
+  private final List<OperationCall> operations = new ArrayList<>();
   private final Stage first;
 
   /** The nodes that have been started since the last restart. */
@@ -38,7 +38,7 @@ final class OperationsReader {
     this.present = new LinkedHashSet<>(first.running());
   }
 
-  List<Operation> readAll(ScenarioKey root) {
+  List<OperationCall> readAll(ScenarioKey root) {
     ScenarioKey list = root.get("operations");
     ScenarioKey usual = root.get(EXPECT).get("operations");
     if (list.elements().isEmpty()) {
@@ -85,7 +85,7 @@ final class OperationsReader {
   }
 
   private boolean isLeftInBackground(int index) {
-    Operation operation = operations.get(index);
+    OperationCall operation = operations.get(index);
     return operation.has(OperationType.Trait.IN_BACKGROUND)
         && operations.stream().skip(index + 1L).noneMatch(operation::isCompletedBy);
   }
@@ -100,8 +100,8 @@ final class OperationsReader {
         .anyMatch(one -> one.required() && !arguments.values().containsKey(one.name()))) {
       return;
     }
-    Operation operation =
-        new Operation(
+    OperationCall operation =
+        new OperationCall(
             type,
             arguments,
             ownsKey || !field.get(EXPECT).isGiven() ? standard : readOutcomes(field.get(EXPECT)));
@@ -136,11 +136,11 @@ final class OperationsReader {
         && !hasEarlierOperation(one -> one.newlyStartedNodes().contains(node));
   }
 
-  private boolean hasEarlierOperation(Predicate<Operation> wanted) {
+  private boolean hasEarlierOperation(Predicate<OperationCall> wanted) {
     return operations.stream().anyMatch(wanted);
   }
 
-  private Optional<String> describeIfNodeAbsent(Operation operation) {
+  private Optional<String> describeIfNodeAbsent(OperationCall operation) {
     String node = operation.node();
     boolean isVotedOn = operation.change().filter(one -> !one.kind().isRequest()).isPresent();
     return OperationType.unless(
@@ -152,7 +152,7 @@ final class OperationsReader {
             .formatted(node, String.join(", ", present)));
   }
 
-  private Optional<String> findMistake(Operation operation) {
+  private Optional<String> findMistake(OperationCall operation) {
     try {
       return operation.type().findMistake(operation.arguments(), first, List.copyOf(operations));
     } catch (RuntimeException | LinkageError e) {

@@ -5,7 +5,7 @@ import java.util.Set;
 
 /** Tells what an operation can rely on in a stage, whatever the faulty nodes do. */
 public record SafetyMargin(Stage stage, Set<String> faulty) {
-  public SafetyMargin after(Operation operation) {
+  public SafetyMargin after(OperationCall operation) {
     return new SafetyMargin(operation.expectedAfter(stage), faulty);
   }
 

@@ -32,7 +32,7 @@ public record Scenario(
     End end,
     Expectations expect,
     Deployment deployment,
-    List<Operation> operations) {
+    List<OperationCall> operations) {
   /**
    * The validators and the chain parameters.
    *
@@ -95,7 +95,7 @@ public record Scenario(
     }
 
     /** Returns the network with the newcomers of a scenario among its other validators. */
-    Network withNewcomersOf(List<Operation> operations) {
+    Network withNewcomersOf(List<OperationCall> operations) {
       return withCommittee(
           governors,
           Stream.concat(
@@ -192,7 +192,7 @@ public record Scenario(
   /** Returns the probable stage after the first so many operations. No verdict may depend on it. */
   public Stage expectedStageAfter(int count) {
     Stage stage = firstStage();
-    for (Operation operation : operations.subList(0, count)) {
+    for (OperationCall operation : operations.subList(0, count)) {
       stage = operation.expectedAfter(stage);
     }
     return stage;

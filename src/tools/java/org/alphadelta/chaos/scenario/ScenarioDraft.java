@@ -19,7 +19,7 @@ public final class ScenarioDraft {
   public Scenario.End end;
   public Scenario.Expectations expect;
   public Deployment deployment;
-  public List<Operation> operations;
+  public List<OperationCall> operations;
 
   private ScenarioDraft(Scenario original) {
     name = original.name();

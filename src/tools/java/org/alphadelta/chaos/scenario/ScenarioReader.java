@@ -155,7 +155,7 @@ public final class ScenarioReader {
     Scenario.Network network = networks.apply(nodes, root.get("network"));
 
     Deployment deployment = nodes.parseDeployment(root.get("network"), network);
-    List<Operation> operations =
+    List<OperationCall> operations =
         new OperationsReader(nodes, Stage.first(network, deployment), catalog).readAll(root);
     Scenario.Network everyone = network.withNewcomersOf(operations);
 
@@ -176,7 +176,9 @@ public final class ScenarioReader {
     Defaults defaults =
         new Defaults(network, List.copyOf(rules.keySet()), List.copyOf(joiners.keySet()));
     Scenario.End end =
-        operations.isEmpty() ? parseEnd(defaults) : parseEnd(Defaults.endOfLife(operations));
+        operations.isEmpty()
+            ? parseEnd(defaults)
+            : parseEnd(Defaults.endWithOperations(operations));
     joiners.forEach((joiner, field) -> reportIfStartAfterEnd(joiner.height(), field, end));
 
     return new Scenario(

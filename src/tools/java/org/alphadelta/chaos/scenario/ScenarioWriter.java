@@ -163,7 +163,7 @@ public final class ScenarioWriter {
         .addBlock("parameters", parameters);
   }
 
-  private static String formatOperation(Operation operation, boolean expectsAll) {
+  private static String formatOperation(OperationCall operation, boolean expectsAll) {
     Set<OperationOutcome> standard = expectsAll ? Set.of(OperationOutcome.DONE) : Set.of();
     List<String> labels = operation.expected().stream().map(OperationOutcome::label).toList();
     return actionKeys(operation.name(), operation.arguments())
@@ -270,7 +270,7 @@ public final class ScenarioWriter {
   private static void addCalmAndEnd(Scenario scenario, Keys file) {
     if (scenario.hasOperations()) {
       file.addUnlessDefault(
-          Defaults.endOfLife(scenario.operations()).atMost(),
+          Defaults.endWithOperations(scenario.operations()).atMost(),
           "end.at-most",
           scenario.end().atMost());
       return;

@@ -354,7 +354,7 @@ public record Stage(
         .orElse(closed);
   }
 
-  Stage afterSuccessOf(Operation operation) {
+  Stage afterSuccessOf(OperationCall operation) {
     return withForecast(forecast.withPast(operation));
   }
 

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import org.alphadelta.chaos.history.Entry;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.scenario.Change;
-import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.OperationCall;
 import org.alphadelta.chaos.scenario.OperationOutcome;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Request;
@@ -81,7 +81,7 @@ public final class Features implements Consumer<Entry> {
   }
 
   private void recordFeatureOperationPairs(int number, Predicate<Rule> acted) {
-    Operation operation = scenario.operations().get(number - 1);
+    OperationCall operation = scenario.operations().get(number - 1);
     for (Part part : listNodeRolesInOperation(model, operation)) {
       Stream<String> rules =
           scenario.rules().stream()
@@ -107,7 +107,7 @@ public final class Features implements Consumer<Entry> {
         scenario.expectedStageAfter(number - 1), scenario.operations().get(number - 1));
   }
 
-  private static List<Part> listNodeRolesInOperation(Stage before, Operation operation) {
+  private static List<Part> listNodeRolesInOperation(Stage before, OperationCall operation) {
     Stage after = operation.expectedAfter(before);
     List<Part> parts = new ArrayList<>();
     for (String node :
@@ -133,7 +133,7 @@ public final class Features implements Consumer<Entry> {
     return parts;
   }
 
-  private static Set<String> featuresOf(String node, Stage model, Operation operation) {
+  private static Set<String> featuresOf(String node, Stage model, OperationCall operation) {
     Map<String, Boolean> has = new HashMap<>();
     boolean member = model.committee().members().contains(node);
     boolean remote = model.committee().hasSigner(node);
@@ -165,7 +165,7 @@ public final class Features implements Consumer<Entry> {
             && model.deployment().pruned().contains(node));
     has.put("trading", model.forecast().trades());
     has.put("lagging", model.forecast().lagging().contains(node));
-    List<Operation> past = model.forecast().past();
+    List<OperationCall> past = model.forecast().past();
     has.put(
         "new-parameters",
         past.stream().anyMatch(one -> one.hasRequest(Request.NewParameters.class)));

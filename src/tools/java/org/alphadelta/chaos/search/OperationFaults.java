@@ -21,7 +21,7 @@ import org.alphadelta.chaos.scenario.Change;
 import org.alphadelta.chaos.scenario.Dice;
 import org.alphadelta.chaos.scenario.Forecast;
 import org.alphadelta.chaos.scenario.HostFault;
-import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.OperationCall;
 import org.alphadelta.chaos.scenario.OperationType.Trait;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Request;
@@ -41,7 +41,11 @@ import org.alphadelta.protocol.consensus.message.SigningStep;
  * @param model the network before that operation
  */
 record OperationFaults(
-    Catalog catalog, Dice dice, List<String> byzantine, List<Operation> operations, Stage model) {
+    Catalog catalog,
+    Dice dice,
+    List<String> byzantine,
+    List<OperationCall> operations,
+    Stage model) {
   /** These need a process or a schedule of their own, or would change an operation's outcome. */
   private static final Set<String> UNFIT =
       Set.of("twin", "costly-proposal", "false-readiness", "rival-transfers", Rule.ROTATE_AGAIN);
@@ -108,7 +112,7 @@ record OperationFaults(
   private static final Duration OUTAGE = Duration.ofSeconds(23);
 
   List<Rule> draw(boolean hasFaults) {
-    Operation operation = operations.getLast();
+    OperationCall operation = operations.getLast();
     List<RuleDraft> rules = new ArrayList<>();
     if (operation.willBeRefusedOrStall(model)) {
       return List.of();
@@ -142,7 +146,7 @@ record OperationFaults(
         .toList();
   }
 
-  private List<CatalogEntry> drawLies(String actor, Operation operation) {
+  private List<CatalogEntry> drawLies(String actor, OperationCall operation) {
     boolean mustSend = operation.upgrade().isPresent() || operation.node().equals(actor);
     // A retired quorum may deceive an observer that has no recent pin.
     boolean steals =
@@ -177,7 +181,7 @@ record OperationFaults(
   }
 
   /** It has one victim, because each of its 64 connections costs two TLS handshakes. */
-  private Optional<RuleDraft> drawConnectionSlotFlood(String actor, Operation operation) {
+  private Optional<RuleDraft> drawConnectionSlotFlood(String actor, OperationCall operation) {
     List<String> victims =
         model.running().stream()
             .filter(
@@ -192,7 +196,7 @@ record OperationFaults(
         new RuleDraft(SLOT_GRAB).byActor(actor).with("to", List.of(dice.among(victims))));
   }
 
-  private boolean meetsNeed(String actor, Need need, Operation operation) {
+  private boolean meetsNeed(String actor, Need need, OperationCall operation) {
     return switch (need) {
       case MEMBER -> model.signing(model.pairOf(actor)).contains(actor);
       case GOVERNOR -> model.committee().governors().contains(actor);
@@ -208,7 +212,7 @@ record OperationFaults(
     };
   }
 
-  private List<RuleDraft> drawFaults(Operation operation) {
+  private List<RuleDraft> drawFaults(OperationCall operation) {
     Stage after = operation.expectedAfter(model);
     boolean upgrades = after.older().size() > model.older().size();
     List<String> nodes =
@@ -242,7 +246,7 @@ record OperationFaults(
     return faults;
   }
 
-  private UpgradeStep drawUpgradeStep(Operation operation, Stage after) {
+  private UpgradeStep drawUpgradeStep(OperationCall operation, Stage after) {
     List<UpgradeStep> steps = after.network() == NetworkId.MAINNET ? HANDOVER : SWAP;
     // The preflight comes with the vote.
     return dice.among(steps.subList(operation.upgrade().isPresent() ? 0 : 1, steps.size()));
@@ -264,7 +268,7 @@ record OperationFaults(
    * comes alone, because the guide promises its detection only if a machine has seen the lost
    * writes.
    */
-  private List<RuleDraft> drawClusterFaults(String node, Operation operation) {
+  private List<RuleDraft> drawClusterFaults(String node, OperationCall operation) {
     Stage after = operation.expectedAfter(model);
     boolean moves = after.older().size() > model.older().size() && after.signing().contains(node);
     if (operation.hasRequest(Request.Restart.class)

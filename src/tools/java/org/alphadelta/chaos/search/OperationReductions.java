@@ -10,7 +10,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.scenario.Arguments;
 import org.alphadelta.chaos.scenario.Deployment;
-import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.OperationCall;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.ScenarioDraft;
@@ -43,7 +43,7 @@ final class OperationReductions {
         scenario,
         d -> {
           d.operations = withoutExpectations(d.operations);
-          Operation gone = d.operations.remove(number - 1);
+          OperationCall gone = d.operations.remove(number - 1);
           d.rules =
               d.rules.stream()
                   .flatMap(rule -> renumberOperations(rule, number, d).stream())
@@ -61,9 +61,9 @@ final class OperationReductions {
   }
 
   /** A scenario that has been changed may rightly have other outcomes. */
-  private static List<Operation> withoutExpectations(List<Operation> operations) {
+  private static List<OperationCall> withoutExpectations(List<OperationCall> operations) {
     return new ArrayList<>(
-        operations.stream().map(one -> new Operation(one.type(), one.arguments())).toList());
+        operations.stream().map(one -> new OperationCall(one.type(), one.arguments())).toList());
   }
 
   private static Optional<Rule> renumberOperations(Rule rule, int gone, ScenarioDraft d) {
@@ -80,7 +80,7 @@ final class OperationReductions {
 
   /** Removes an operation alone, and then together with the later one that completes it. */
   private static Stream<Scenario> removalCandidates(Scenario scenario, int number) {
-    Operation first = scenario.operations().get(number - 1);
+    OperationCall first = scenario.operations().get(number - 1);
     return Stream.concat(
             Stream.of(scenario),
             IntStream.range(number, scenario.operations().size())
@@ -92,7 +92,7 @@ final class OperationReductions {
 
   /** Leaves one optional argument of one operation out. */
   static List<Scenario> candidatesWithoutOneArgument(Failure failure) {
-    List<Operation> operations = failure.scenario().operations();
+    List<OperationCall> operations = failure.scenario().operations();
     return IntStream.range(0, operations.size())
         .boxed()
         .flatMap(
@@ -109,13 +109,13 @@ final class OperationReductions {
         .toList();
   }
 
-  private static Stream<Operation> candidatesWithoutOneArgument(Operation operation) {
+  private static Stream<OperationCall> candidatesWithoutOneArgument(OperationCall operation) {
     var given = operation.arguments().values();
     return operation.type().parameters().stream()
         .filter(one -> !one.required() && given.containsKey(one.name()))
         .map(
             one ->
-                new Operation(
+                new OperationCall(
                     operation.type(),
                     new Arguments(Maps.filterKeys(given, key -> !key.equals(one.name())))));
   }

@@ -1,7 +1,7 @@
 package org.alphadelta.chaos.search;
 
 import java.util.Set;
-import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.OperationCall;
 import org.alphadelta.chaos.scenario.OperationOutcome;
 import org.alphadelta.chaos.scenario.OperationType.Trait;
 import org.alphadelta.chaos.scenario.SafetyMargin;
@@ -17,7 +17,7 @@ final class OperationTolerance {
 
   static boolean isTolerable(Scenario scenario, Set<String> faulty) {
     SafetyMargin now = new SafetyMargin(scenario.firstStage(), faulty);
-    for (Operation operation : scenario.operations()) {
+    for (OperationCall operation : scenario.operations()) {
       if (!canSurvive(now, operation)) {
         return false;
       }
@@ -29,7 +29,7 @@ final class OperationTolerance {
   /**
    * The newest chains may halt for lack of validators, but must never depend on a Byzantine node.
    */
-  static boolean canSurvive(SafetyMargin now, Operation operation) {
+  static boolean canSurvive(SafetyMargin now, OperationCall operation) {
     Stage before = now.stage();
     if (!operation.applies(before)) {
       return false;

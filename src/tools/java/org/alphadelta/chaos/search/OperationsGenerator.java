@@ -18,7 +18,7 @@ import org.alphadelta.chaos.scenario.Deployment;
 import org.alphadelta.chaos.scenario.Dice;
 import org.alphadelta.chaos.scenario.Drawing;
 import org.alphadelta.chaos.scenario.Mode;
-import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.OperationCall;
 import org.alphadelta.chaos.scenario.OperationList;
 import org.alphadelta.chaos.scenario.OperationType;
 import org.alphadelta.chaos.scenario.Request;
@@ -111,7 +111,7 @@ public final class OperationsGenerator {
   private final List<String> byzantine;
   private final boolean hasFaults;
   private final boolean hasCluster;
-  private final List<Operation> operations = new ArrayList<>();
+  private final List<OperationCall> operations = new ArrayList<>();
 
   private OperationsGenerator(Catalog catalog, Dice dice, Kind kind) {
     this.kind = kind;
@@ -152,7 +152,7 @@ public final class OperationsGenerator {
         .orElseThrow();
   }
 
-  private static boolean losesVoterOfMainnet(Operation operation, Stage before) {
+  private static boolean losesVoterOfMainnet(OperationCall operation, Stage before) {
     String node = operation.node();
     return List.of("lose-disk", "restore").contains(operation.name())
         && (before.forecast().awaitsHandoverOf(node)
@@ -172,7 +172,7 @@ public final class OperationsGenerator {
     int length = dice.between(kind.minLength, kind.maxLength);
     while (operations.size() < length || isUnfinished(now.stage())) {
       Stage model = now.stage();
-      Optional<Operation> next = drawNextOperation(now, operations.size() >= length);
+      Optional<OperationCall> next = drawNextOperation(now, operations.size() >= length);
       if (next.isEmpty() || operations.size() == MAX_OPERATIONS) {
         return Optional.empty();
       }
@@ -189,7 +189,7 @@ public final class OperationsGenerator {
                 .noneMatch(first::isClustered))) {
       return Optional.empty();
     }
-    Operation drill = Operation.of("drill", Arguments.NONE);
+    OperationCall drill = OperationCall.of("drill", Arguments.NONE);
     if (kind != Kind.HANDOVER
         && dice.oneIn(hasCluster ? 5 : 2)
         && OperationTolerance.canSurvive(now, drill)) {
@@ -220,9 +220,9 @@ public final class OperationsGenerator {
   }
 
   /** About one operation in ten is drawn because it cannot succeed. */
-  private Optional<Operation> drawNextOperation(SafetyMargin now, boolean closes) {
+  private Optional<OperationCall> drawNextOperation(SafetyMargin now, boolean closes) {
     Stage model = now.stage();
-    List<Operation> wishes =
+    List<OperationCall> wishes =
         closes
             ? drawOperations(CLOSING, model, false).limit(10).toList()
             : drawLikelySuccessors(model);
@@ -245,11 +245,11 @@ public final class OperationsGenerator {
   }
 
   /** Returns operations that build on the last one, and that chance would seldom put there. */
-  private List<Operation> drawLikelySuccessors(Stage model) {
+  private List<OperationCall> drawLikelySuccessors(Stage model) {
     if (operations.isEmpty() || dice.oneIn(3)) {
       return List.of();
     }
-    Operation last = operations.getLast();
+    OperationCall last = operations.getLast();
     if (kind == Kind.HANDOVER && isAroundHandover(model, last)) {
       return drawOperations(DISK_LOSSES, model, false).limit(6).toList();
     }
@@ -268,16 +268,16 @@ public final class OperationsGenerator {
         && model.forecast().proposals() == 0
         && !model.forecast().trades()
         && dice.oneIn(5)) {
-      Operation pay = Operation.of("pay", dice.among(clustered));
+      OperationCall pay = OperationCall.of("pay", dice.among(clustered));
       return List.of(
-          new Operation(
+          new OperationCall(
               pay.type(), pay.arguments().with("admin", new Arguments.Flag(true)), pay.expected()));
     }
     if (hasCluster && model.forecast().proposals() == 0 && dice.oneIn(4)) {
       return drawOperations(typesNamed("fail-over"), model, false).limit(2).toList();
     }
     if (last.name().equals("lag")) {
-      return List.of(Operation.of(dice.among(List.of("pay", "exchange")), last.node()));
+      return List.of(OperationCall.of(dice.among(List.of("pay", "exchange")), last.node()));
     }
     boolean wasRejected =
         (last.name().equals("upgrade") || last.hasRequest(Request.Activation.class))
@@ -285,23 +285,24 @@ public final class OperationsGenerator {
                 || !model.forecast().past().getLast().equals(last));
     return Stream.concat(
             chooseEach(2, last.arguments().list("kept")).stream()
-                .map(node -> Operation.of("follow", node)),
+                .map(node -> OperationCall.of("follow", node)),
             drawOperations(typesNamed("upgrade"), model, false)
                 .limit(wasRejected ? 10 : 0)
                 .filter(one -> one.willSucceed(model)))
         .toList();
   }
 
-  private static boolean isAroundHandover(Stage model, Operation last) {
+  private static boolean isAroundHandover(Stage model, OperationCall last) {
     return model.signing().stream().anyMatch(model.forecast()::awaitsHandoverOf)
         || (model.network() == NetworkId.MAINNET
             && (last.upgrade().isPresent() || last.hasRequest(Request.Activation.class)));
   }
 
-  private Stream<Operation> drawOperations(List<OperationType> kinds, Stage model, boolean fails) {
+  private Stream<OperationCall> drawOperations(
+      List<OperationType> kinds, Stage model, boolean fails) {
     Drawing drawing = drawing(model, fails);
     return Stream.generate(() -> dice.among(kinds))
-        .map(type -> new Operation(type, type.draw(drawing)))
+        .map(type -> new OperationCall(type, type.draw(drawing)))
         .limit(MAX_DRAWS);
   }
 

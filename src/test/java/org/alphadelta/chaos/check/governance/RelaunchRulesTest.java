@@ -12,7 +12,7 @@ import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Verdict;
 import org.alphadelta.chaos.scenario.Arguments;
 import org.alphadelta.chaos.scenario.Mode;
-import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.OperationCall;
 import org.alphadelta.protocol.ledger.block.Block;
 import org.alphadelta.protocol.ledger.transaction.Payload;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,7 +27,7 @@ class RelaunchRulesTest {
   RelaunchRulesTest() {
     run.withRelays(false);
     run.withOperations(
-        Operation.of(
+        OperationCall.of(
             "restart",
             Arguments.NONE
                 .with("lost", new Arguments.Words(List.of("v1", "v2")))

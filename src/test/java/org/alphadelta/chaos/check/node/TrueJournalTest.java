@@ -14,7 +14,7 @@ import org.alphadelta.chaos.history.Event.StopCause;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.history.Verdict;
 import org.alphadelta.chaos.scenario.Mode;
-import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.OperationCall;
 import org.alphadelta.core.chain.FromBlock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -248,7 +248,7 @@ class TrueJournalTest {
   @CsvSource({"v4, VALID", "v4b, INVALID"})
   void theLastHolderHasJournaledItsTakeover(String machine, Verdict verdict) {
     run.clustered = List.of("v4");
-    run.withOperations(Operation.of("backup", "v1"));
+    run.withOperations(OperationCall.of("backup", "v1"));
     run.add(new Event.CalmStarted());
     run.add(new Event.SeatRead("v4", Optional.of("v4"), false, 0, 0, List.of()));
     run.add(new Event.ShutdownStarted(Event.EndCause.FINISHED));

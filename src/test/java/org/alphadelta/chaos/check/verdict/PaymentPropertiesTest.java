@@ -17,7 +17,7 @@ import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.history.Verdict;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Mode;
-import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.OperationCall;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainKind;
@@ -40,7 +40,7 @@ class PaymentPropertiesTest {
 
   PaymentPropertiesTest() {
     run.withRelays(false);
-    run.withOperations(Operation.of("pay", "v1"));
+    run.withOperations(OperationCall.of("pay", "v1"));
     run.add(new Event.OperationStarted(1));
   }
 

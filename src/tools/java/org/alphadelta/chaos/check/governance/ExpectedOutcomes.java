@@ -5,7 +5,7 @@ import org.alphadelta.chaos.check.NamedProperty;
 import org.alphadelta.chaos.check.PropertyFindings;
 import org.alphadelta.chaos.check.RunFacts;
 import org.alphadelta.chaos.history.Event;
-import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.OperationCall;
 import org.alphadelta.chaos.scenario.OperationOutcome;
 
 /**
@@ -25,7 +25,7 @@ public final class ExpectedOutcomes extends NamedProperty {
   @Override
   public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
     if (event instanceof Event.OperationEnded ended && ended.failure().isEmpty()) {
-      Operation operation = run.scenario().operations().get(ended.number() - 1);
+      OperationCall operation = run.scenario().operations().get(ended.number() - 1);
       if (!operation.expected().isEmpty()) {
         findings.checked();
         if (!operation.expected().contains(ended.outcome())) {
@@ -35,7 +35,7 @@ public final class ExpectedOutcomes extends NamedProperty {
     }
   }
 
-  private static String describeDifference(Operation operation, Event.OperationEnded ended) {
+  private static String describeDifference(OperationCall operation, Event.OperationEnded ended) {
     return "Operation %s (%s) was expected to end as %s, but it ended as %s%s."
         .formatted(
             ended.number(),

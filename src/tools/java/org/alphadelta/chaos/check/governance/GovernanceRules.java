@@ -27,7 +27,7 @@ import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Event.TallyServed.Tally;
 import org.alphadelta.chaos.history.Event.TallyServed.Votes;
 import org.alphadelta.chaos.scenario.ChainName;
-import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.OperationCall;
 import org.alphadelta.chaos.scenario.OperationOutcome;
 import org.alphadelta.chaos.scenario.Request;
 import org.alphadelta.core.Hash;
@@ -117,7 +117,7 @@ public final class GovernanceRules extends NamedProperty {
     boolean overtaken =
         alpha.changesCommittee(count.created(), activation + 9)
             || count.chain().pair() != run.operations().stage().pair();
-    Operation operation = run.scenario().operations().get(ended.number() - 1);
+    OperationCall operation = run.scenario().operations().get(ended.number() - 1);
     String subject = "The upgrade of operation " + ended.number();
     if (ended.outcome() == OperationOutcome.REJECTED && isApproved(count, count.voters())) {
       findings.violation(
@@ -144,7 +144,8 @@ public final class GovernanceRules extends NamedProperty {
     }
   }
 
-  private static boolean shouldHaveUpgradeVotes(Operation operation, Event.OperationEnded ended) {
+  private static boolean shouldHaveUpgradeVotes(
+      OperationCall operation, Event.OperationEnded ended) {
     return operation.upgrade().isPresent()
         && ended.outcome() != OperationOutcome.STALLED
         && ended.outcome() != OperationOutcome.LAPSED;
@@ -168,7 +169,7 @@ public final class GovernanceRules extends NamedProperty {
       @Override
       public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
         if (event instanceof Event.OperationEnded ended && ended.failure().isEmpty()) {
-          Operation operation = run.scenario().operations().get(ended.number() - 1);
+          OperationCall operation = run.scenario().operations().get(ended.number() - 1);
           if (shouldHaveUpgradeVotes(operation, ended)) {
             ended
                 .proposal()

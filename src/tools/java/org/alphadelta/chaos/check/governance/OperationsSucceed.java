@@ -13,7 +13,7 @@ import org.alphadelta.chaos.check.PropertyFindings;
 import org.alphadelta.chaos.check.RunFacts;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Result;
-import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.OperationCall;
 import org.alphadelta.chaos.scenario.OperationOutcome;
 import org.alphadelta.chaos.scenario.Request;
 import org.alphadelta.chaos.scenario.Scenario;
@@ -78,7 +78,7 @@ public final class OperationsSucceed extends NamedProperty {
         }
       }
       case Event.OperationEnded ended -> {
-        Operation operation = run.scenario().operations().get(ended.number() - 1);
+        OperationCall operation = run.scenario().operations().get(ended.number() - 1);
         Scope own = operation.hasRequest(Request.Join.class) ? Scope.JOINS : Scope.OTHERS;
         if (scope == Scope.RULES || scope == own) {
           findings.checked();
@@ -110,7 +110,10 @@ public final class OperationsSucceed extends NamedProperty {
 
   /** {@link GovernanceRules} judges the decision on an upgrade. */
   private static void checkOutcome(
-      Operation operation, Event.OperationEnded ended, RunFacts run, PropertyFindings findings) {
+      OperationCall operation,
+      Event.OperationEnded ended,
+      RunFacts run,
+      PropertyFindings findings) {
     OperationFacts operations = run.operations();
     RefusalGrounds grounds = new RefusalGrounds(operation, run);
     String subject = "Operation %s (%s) ".formatted(ended.number(), operation.describe());
@@ -174,7 +177,7 @@ public final class OperationsSucceed extends NamedProperty {
   }
 
   private static boolean wasImpossible(
-      Operation operation, OperationOutcome outcome, OperationFacts operations) {
+      OperationCall operation, OperationOutcome outcome, OperationFacts operations) {
     Stage before = operations.stageBeforeOperation();
     if (outcome == OperationOutcome.SKIPPED) {
       // The proposal of a stalled operation may be open, but it has no votes.
@@ -190,7 +193,7 @@ public final class OperationsSucceed extends NamedProperty {
   }
 
   private static boolean producedRequestedCommittee(
-      Operation operation, Event.OperationEnded ended, OperationFacts operations) {
+      OperationCall operation, Event.OperationEnded ended, OperationFacts operations) {
     Stage before = operations.stageBeforeOperation();
     Scenario.Network now = operations.stage().committee();
     Optional<Request.Upgrade> decided = operation.upgrade().filter(Request.Upgrade::awaitsDecision);
@@ -217,7 +220,7 @@ public final class OperationsSucceed extends NamedProperty {
 
   /** Returns the nodes that must owe progress for a failure to count. */
   private static String[] listNeededNodes(
-      Operation operation, Event.OperationEnded ended, OperationFacts operations) {
+      OperationCall operation, Event.OperationEnded ended, OperationFacts operations) {
     return Stream.of(
             List.of(operation.node()),
             operation.newlyStartedNodes(),

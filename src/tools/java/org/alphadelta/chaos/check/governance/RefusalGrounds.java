@@ -13,7 +13,7 @@ import org.alphadelta.chaos.check.RunFacts;
 import org.alphadelta.chaos.history.Roster;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Change;
-import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.OperationCall;
 import org.alphadelta.chaos.scenario.Request;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.Stage;
@@ -27,7 +27,7 @@ import org.alphadelta.core.chain.Role;
  * Works out from the history whether the rules of docs/reference/governance.md let an operation
  * through. It shares no rule with the node, and does not read the node's reason.
  */
-record RefusalGrounds(Operation operation, RunFacts run) {
+record RefusalGrounds(OperationCall operation, RunFacts run) {
   private static final long DAY_SECONDS = 86_400;
   private static final int MAX_ROTATIONS = 3;
 

@@ -19,7 +19,7 @@ import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.HistoryJson;
 import org.alphadelta.chaos.scenario.Arguments;
 import org.alphadelta.chaos.scenario.HostFault;
-import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.OperationCall;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.ScenarioDraft;
@@ -99,7 +99,7 @@ public final class NodeAgent implements AutoCloseable {
               d.expect = Scenario.Expectations.NONE;
               d.operations =
                   d.operations.stream()
-                      .map(one -> one.isBuiltIn() ? one : Operation.of("wait", Arguments.NONE))
+                      .map(one -> one.isBuiltIn() ? one : OperationCall.of("wait", Arguments.NONE))
                       .toList();
             }));
   }

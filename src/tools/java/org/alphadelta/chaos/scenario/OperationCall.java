@@ -13,21 +13,22 @@ import org.alphadelta.core.chain.NetworkId;
  * @param expected the outcomes with which the scenario may pass, or empty if the scenario does not
  *     say
  */
-public record Operation(OperationType type, Arguments arguments, Set<OperationOutcome> expected) {
-  public Operation {
+public record OperationCall(
+    OperationType type, Arguments arguments, Set<OperationOutcome> expected) {
+  public OperationCall {
     expected = Sets.immutableEnumSet(expected);
   }
 
-  public Operation(OperationType type, Arguments arguments) {
+  public OperationCall(OperationType type, Arguments arguments) {
     this(type, arguments, Set.of());
   }
 
   /** Returns a use of a built-in operation. */
-  public static Operation of(String name, Arguments arguments) {
-    return new Operation(OperationList.named(name), arguments);
+  public static OperationCall of(String name, Arguments arguments) {
+    return new OperationCall(OperationList.named(name), arguments);
   }
 
-  public static Operation of(String name, String node) {
+  public static OperationCall of(String name, String node) {
     return of(name, Arguments.ofNode(node));
   }
 
@@ -116,7 +117,7 @@ public record Operation(OperationType type, Arguments arguments, Set<OperationOu
     return type.findObstacle(arguments, now);
   }
 
-  public boolean isCompletedBy(Operation later) {
+  public boolean isCompletedBy(OperationCall later) {
     return type.isCompletedBy(arguments, later);
   }
 

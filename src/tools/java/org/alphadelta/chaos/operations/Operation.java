@@ -9,7 +9,7 @@ import org.alphadelta.chaos.scenario.OperationType;
  * parameters. Only {@link #perform} is required: {@link OperationType} has defaults for all the
  * rest.
  */
-public interface LifeOperation extends OperationType {
+public interface Operation extends OperationType {
   /**
    * Carries the operation out, while faults and Byzantine nodes act. It may block, which takes only
    * virtual time in the simulator. Afterwards its node, or else every running node, must get new
