@@ -9,14 +9,14 @@ public final class Reconfigure implements Operation {
   @Override
   public List<Parameter> parameters() {
     return List.of(
-        Parameter.required("node", Parameter.Type.NODE, "The node to restart."),
+        Parameter.node(),
         Parameter.required("setting", Parameter.Type.WORD, "A line for its configuration."));
   }
 
   @Override
-  public void perform(Operator operator, Arguments arguments) {
-    String node = arguments.text("node").orElseThrow();
-    String setting = arguments.text("setting").orElseThrow();
+  public void perform(Operator operator, Arguments given) {
+    String node = given.node();
+    String setting = given.text("setting").orElseThrow();
     operator.whileStopped(
         node,
         () -> {

@@ -129,18 +129,38 @@ class UsersJarTest {
   }
 
   /** It is not public, so that no other test finds it among the test classes. */
-  private record Named(String name) implements Operation {
+  private record Rotate() implements Operation {
+    @Override
+    public void perform(Operator operator, Arguments arguments) {}
+  }
+
+  private record Undescribed() implements Operation {
+    @Override
+    public String description() {
+      throw new IllegalStateException("no words");
+    }
+
     @Override
     public void perform(Operator operator, Arguments arguments) {}
   }
 
   @Test
   void refusesAnOperationWhoseNameIsTakenOrMalformed() {
-    for (String name : List.of("rotate", "Two Words")) {
-      assertThatThrownBy(() -> ChaosRun.text("").performing(() -> new Named(name)).assertValid())
-          .isInstanceOf(OperatorError.class)
-          .hasMessageContaining(name);
-    }
+    Operation nameless = (operator, given) -> {};
+
+    assertThatThrownBy(() -> ChaosRun.text("").performing(Rotate::new).assertValid())
+        .isInstanceOf(OperatorError.class)
+        .hasMessageContaining("'rotate'");
+    assertThatThrownBy(() -> ChaosRun.text("").performing(() -> nameless).assertValid())
+        .isInstanceOf(OperatorError.class)
+        .hasMessageContaining("lambda");
+  }
+
+  @Test
+  void namesAnOperationThatFailsToDescribeItself() {
+    assertThatThrownBy(() -> ChaosRun.text("").performing(Undescribed::new))
+        .isInstanceOf(OperatorError.class)
+        .hasMessageContainingAll(Undescribed.class.getName(), "no words");
   }
 
   /** Users' jars find it through a services file. */

@@ -176,7 +176,9 @@ public class OperationPropertiesTest {
     HandMadeRun operated =
         runOf(
             new OperationCall(
-                OperationList.named("rotate"), Arguments.ofNode("v1"), Set.of(expected)));
+                OperationList.named("rotate").getFirst(),
+                Arguments.ofNode("v1"),
+                Set.of(expected)));
     operated.add(new Event.OperationEnded(1, outcome, "", Optional.empty(), Optional.empty()));
     assertThat(operated.verdict("expected-outcomes")).isEqualTo(verdict);
   }

@@ -26,7 +26,7 @@ class ExplainedFailureIT {
   private static final String OPERATION =
       """
       import java.util.List;
-      import org.alphadelta.chaos.nodes.*;
+      import org.alphadelta.chaos.operations.*;
       import org.alphadelta.chaos.scenario.*;
       public final class Doubt implements Operation {
         public List<Parameter> parameters() {

@@ -14,15 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ExpectedOutcomeTest {
-  /** A user's operation that had a parameter of this name before the key existed. */
-  private record Probe() implements OperationType {
-    @Override
-    public List<Parameter> parameters() {
-      return List.of(Parameter.required("expect", Parameter.Type.WORD, "The answer."));
-    }
-  }
-
-  private static final Catalog CATALOG = new Catalog(List.of(), List.of(new Probe()));
+  private static final Catalog CATALOG = new Catalog(List.of());
 
   /** Also checks that the scenario is written as it was read. */
   private static List<OperationCall> read(String text) {
@@ -42,14 +34,6 @@ class ExpectedOutcomeTest {
     assertThat(read(operations + ", expect.operations = done"))
         .map(OperationCall::expected)
         .containsExactly(Set.of(DONE), Set.of(REFUSED), Set.of(DONE, LAPSED));
-  }
-
-  @Test
-  void aUsersParameterKeepsItsName() {
-    OperationCall probe =
-        read("operations = [{does=probe, expect=pong}], expect.operations = done").getFirst();
-    assertThat(probe.arguments().text("expect")).contains("pong");
-    assertThat(probe.expected()).containsExactly(DONE);
   }
 
   @ParameterizedTest

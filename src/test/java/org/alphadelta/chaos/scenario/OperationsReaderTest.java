@@ -49,7 +49,7 @@ class OperationsReaderTest {
       operations = [{ does = upgrade }], network.parameters { notice = 20, horizon = 60 } | at least 70
       operations = [{ does = wait }], network.settings = [fast] | KEY=VALUE
       operations = [{ does = pay, node = v1 }] | Add { does = settle }
-      network.tokens = [v1] | Add 'scenario
+      network.tokens = [v1] | Add 'operations
       """)
   void anImpossibleScenarioIsRefusedInOneLine(String text, String advice) {
     assertThatThrownBy(() -> read(text))

@@ -143,7 +143,7 @@ class OperationsGeneratorTest {
         .containsAll(
             OperationList.builtIn().stream()
                 .filter(one -> one.weight() > 0)
-                .map(one -> one.type().name())
+                .map(one -> one.type().entry().name())
                 .toList());
     Set<String> drawn = new TreeSet<>();
     scenarios.forEach(scenario -> drawn.addAll(traits(scenario)));

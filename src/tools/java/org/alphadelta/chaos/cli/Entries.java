@@ -11,8 +11,7 @@ import org.alphadelta.chaos.scenario.CatalogEntry;
 import org.alphadelta.chaos.scenario.CatalogEntry.Need;
 import org.alphadelta.chaos.scenario.HostFault;
 import org.alphadelta.chaos.scenario.Mode;
-import org.alphadelta.chaos.scenario.OperationList;
-import org.alphadelta.chaos.scenario.OperationType.Trait;
+import org.alphadelta.chaos.scenario.OperationCall;
 import org.alphadelta.chaos.scenario.Parameter;
 import org.alphadelta.chaos.scenario.Scenario;
 
@@ -125,13 +124,7 @@ final class Entries {
           case "start" -> "{ does = stop, node = v3 }, ";
           default -> "";
         };
-    boolean settles =
-        OperationList.builtIn().stream()
-            .map(OperationList.Weighted::type)
-            .anyMatch(
-                type ->
-                    type.name().equals(entry.name())
-                        && type.traits().contains(Trait.IN_BACKGROUND));
+    boolean settles = OperationCall.UNTIL_SETTLE.contains(entry.name());
     String operations =
         "operations = [" + before + operation + (settles ? ", { does = settle }]" : "]");
     return switch (entry.name()) {

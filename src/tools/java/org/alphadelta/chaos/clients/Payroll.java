@@ -18,7 +18,6 @@ import org.alphadelta.chaos.nodes.RunContext;
 import org.alphadelta.chaos.nodes.Trader;
 import org.alphadelta.chaos.scenario.HostFault;
 import org.alphadelta.chaos.scenario.OperationCall;
-import org.alphadelta.chaos.scenario.OperationType.Trait;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Span;
 import org.alphadelta.chaos.scenario.Stage;
@@ -118,8 +117,9 @@ public final class Payroll implements AutoCloseable {
     return fault.losesCommits() || FORGETTING.contains(fault);
   }
 
+  /** The orders go on only during operations that change neither chains nor fees. */
   private static boolean continuesDuring(OperationCall operation) {
-    return operation.has(Trait.KEEPS_ORDERS)
+    return operation.is("wait", "fail-over")
         && operation.fault().filter(Payroll::mayLosePayments).isEmpty();
   }
 

@@ -1,49 +1,27 @@
 package org.alphadelta.chaos.operations;
 
-import static org.alphadelta.chaos.scenario.OperationType.unless;
-
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.alphadelta.chaos.scenario.Arguments;
+import org.alphadelta.chaos.scenario.Drawable;
 import org.alphadelta.chaos.scenario.Drawing;
 import org.alphadelta.chaos.scenario.Forecast;
 import org.alphadelta.chaos.scenario.OperationCall;
 import org.alphadelta.chaos.scenario.OperationOutcome;
+import org.alphadelta.chaos.scenario.OperationType;
 import org.alphadelta.chaos.scenario.Parameter;
-import org.alphadelta.chaos.scenario.Request;
 import org.alphadelta.chaos.scenario.Stage;
 
 /** The operation {@code activate}. */
-final class ActivateOperation implements Operation {
-
-  @Override
-  public String name() {
-    return "activate";
-  }
-
-  @Override
-  public String description() {
-    return "Runs until all proposed upgrades are decided, and every running Yes voter signs the new chains.";
-  }
-
-  @Override
-  public List<Parameter> parameters() {
-    return List.of(
+final class ActivateOperation extends OperationType implements Operation, Drawable {
+  ActivateOperation() {
+    super(
+        "activate",
+        "Runs until all proposed upgrades are decided, and every running Yes voter signs the new chains.",
         Parameter.optional(
             "fails-over",
             Parameter.Type.NODE,
             "A cluster of three machines. Its signing machine is killed and loses its disk, and the next one is killed during the swap."));
-  }
-
-  @Override
-  public Set<Trait> traits() {
-    return Set.of(Trait.NEEDS_BLOCKS);
-  }
-
-  @Override
-  public Optional<Request> request(Arguments given) {
-    return Optional.of(new Request.Activation());
   }
 
   @Override

@@ -1,7 +1,5 @@
 package org.alphadelta.chaos.operations;
 
-import static org.alphadelta.chaos.scenario.OperationType.unless;
-
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -19,20 +17,10 @@ import org.alphadelta.harness.HomeSetup;
 
 /** The operation {@code add}. */
 final class AddOperation extends CommitteeOperation {
-
-  @Override
-  public String name() {
-    return "add";
-  }
-
-  @Override
-  public String description() {
-    return "Starts a new node, which applies and is voted into the committee.";
-  }
-
-  @Override
-  public List<Parameter> parameters() {
-    return List.of(
+  AddOperation() {
+    super(
+        "add",
+        "Starts a new node, which applies and is voted into the committee.",
         Parameter.required("node", Parameter.Type.WORD, "The name of the new node."),
         ROLE,
         Parameter.optional(

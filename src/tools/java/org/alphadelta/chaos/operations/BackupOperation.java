@@ -1,43 +1,26 @@
 package org.alphadelta.chaos.operations;
 
-import static org.alphadelta.chaos.scenario.OperationType.unless;
-
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.alphadelta.chaos.nodes.NodeHome;
 import org.alphadelta.chaos.scenario.Arguments;
+import org.alphadelta.chaos.scenario.Drawable;
 import org.alphadelta.chaos.scenario.OperationCall;
+import org.alphadelta.chaos.scenario.OperationType;
 import org.alphadelta.chaos.scenario.Parameter;
-import org.alphadelta.chaos.scenario.SafetyMargin;
 import org.alphadelta.chaos.scenario.Stage;
 
 /** The operation {@code backup}. */
-final class BackupOperation implements Operation {
-
-  @Override
-  public String name() {
-    return "backup";
-  }
-
-  @Override
-  public String description() {
-    return "Makes and verifies a backup of a node.";
-  }
-
-  @Override
-  public List<Parameter> parameters() {
-    return List.of(
+final class BackupOperation extends OperationType implements Operation, Drawable {
+  BackupOperation() {
+    super(
+        "backup",
+        "Makes and verifies a backup of a node.",
         Parameter.node(),
         Parameter.optional(
             "copy",
             Parameter.Type.FLAG,
             "Stops the validator instead, and copies its whole home with the signing state."));
-  }
-
-  @Override
-  public Set<Trait> traits() {
-    return Set.of(Trait.LOCAL, Trait.BRIEF, Trait.AWAITS_NO_BLOCKS);
   }
 
   @Override
@@ -67,16 +50,6 @@ final class BackupOperation implements Operation {
   @Override
   public boolean applies(Arguments given, Stage now) {
     return Maintenance.canWorkOnHome(given.node(), now);
-  }
-
-  @Override
-  public boolean isSafe(Arguments given, SafetyMargin margin) {
-    return margin.isHonest(given.node());
-  }
-
-  @Override
-  public List<String> writingCommands() {
-    return List.of("backup create");
   }
 
   @Override

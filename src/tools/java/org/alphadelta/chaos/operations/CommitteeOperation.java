@@ -4,14 +4,15 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.scenario.Arguments;
 import org.alphadelta.chaos.scenario.Change;
+import org.alphadelta.chaos.scenario.Drawable;
 import org.alphadelta.chaos.scenario.Drawing;
 import org.alphadelta.chaos.scenario.Forecast;
 import org.alphadelta.chaos.scenario.OperationOutcome;
+import org.alphadelta.chaos.scenario.OperationType;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Parameter;
 import org.alphadelta.chaos.scenario.Request;
@@ -26,7 +27,7 @@ import org.alphadelta.core.chain.Role;
 /**
  * What the operations that change the committee have in common (docs/tasks/change-validators.md).
  */
-abstract class CommitteeOperation implements Operation {
+abstract class CommitteeOperation extends OperationType implements Operation, Drawable {
   static final Parameter ROLE =
       Parameter.optional("role", Parameter.Type.WORD, "Its role. The default is governor.")
           .oneOf(Stream.of(Role.values()).map(Role::label).toList());
@@ -40,6 +41,10 @@ abstract class CommitteeOperation implements Operation {
   /** The number of the operation is added, so that the fee differs from the one in force. */
   private static final long RIVAL_FEE = 20;
 
+  CommitteeOperation(String name, String description, Parameter... parameters) {
+    super(name, description, parameters);
+  }
+
   abstract Change change(Arguments given);
 
   /** Returns how to put the change on chain with all its votes. The result is the change's id. */
@@ -47,16 +52,11 @@ abstract class CommitteeOperation implements Operation {
 
   /** Draws all settings but {@code races}. */
   Arguments drawChange(Drawing drawing) {
-    return drawing.chooseSubject(this);
+    return drawing.chooseSubject();
   }
 
   static Role role(Arguments given) {
     return given.text("role").flatMap(word -> Labeled.of(Role.class, word)).orElse(Role.GOVERNOR);
-  }
-
-  @Override
-  public Set<Trait> traits() {
-    return Set.of(Trait.NEEDS_BLOCKS);
   }
 
   @Override
@@ -92,8 +92,7 @@ abstract class CommitteeOperation implements Operation {
       return now.afterActivationHeight();
     }
     Scenario.Network next = change(given).applyTo(now.committee());
-    return begin(given, now)
-        .afterChange(next.governors(), next.validators())
+    return now.afterChange(next.governors(), next.validators())
         .withForecast(now.forecast().withLapsedUpgrade());
   }
 

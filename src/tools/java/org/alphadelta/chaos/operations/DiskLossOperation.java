@@ -1,23 +1,23 @@
 package org.alphadelta.chaos.operations;
 
-import java.util.Set;
 import org.alphadelta.chaos.scenario.Arguments;
+import org.alphadelta.chaos.scenario.Drawable;
 import org.alphadelta.chaos.scenario.Drawing;
+import org.alphadelta.chaos.scenario.OperationType;
 import org.alphadelta.chaos.scenario.Parameter;
 import org.alphadelta.chaos.scenario.SafetyMargin;
 import org.alphadelta.chaos.scenario.Stage;
 
 /** What {@code lose-disk} and {@code restore} have in common: a node loses its home. */
-abstract class DiskLossOperation implements Operation {
+abstract class DiskLossOperation extends OperationType implements Operation, Drawable {
   static final Parameter AT_ACTIVATION =
       Parameter.optional(
           "at-activation",
           Parameter.Type.FLAG,
           "First runs Alpha until the proposed upgrade to mainnet activates. The node then dies at once, usually before it has voted on the old Delta's closing block.");
 
-  @Override
-  public Set<Trait> traits() {
-    return Set.of(Trait.TAKES_MACHINE);
+  DiskLossOperation(String name, String description, Parameter... parameters) {
+    super(name, description, parameters);
   }
 
   @Override
@@ -28,7 +28,7 @@ abstract class DiskLossOperation implements Operation {
   @Override
   public Stage expectedAfter(Arguments given, Stage now) {
     Stage atLoss = isAtActivation(given) ? now.afterActivationHeight() : now;
-    return begin(given, atLoss).afterLossOfOldBlocks(given.node());
+    return atLoss.afterLossOfOldBlocks(given.node());
   }
 
   @Override
@@ -48,7 +48,7 @@ abstract class DiskLossOperation implements Operation {
 
   @Override
   public Arguments draw(Drawing drawing) {
-    Arguments subject = drawing.chooseSubject(this);
+    Arguments subject = drawing.chooseSubject();
     return canDieAtHandover(subject.node(), drawing.now()) && !drawing.dice().oneIn(3)
         ? subject.with(AT_ACTIVATION.name(), new Arguments.Flag(true))
         : subject;

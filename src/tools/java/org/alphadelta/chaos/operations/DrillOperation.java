@@ -1,22 +1,17 @@
 package org.alphadelta.chaos.operations;
 
-import static org.alphadelta.chaos.scenario.OperationType.unless;
-
 import java.util.Optional;
 import org.alphadelta.chaos.scenario.Arguments;
+import org.alphadelta.chaos.scenario.Drawable;
+import org.alphadelta.chaos.scenario.OperationType;
 import org.alphadelta.chaos.scenario.Stage;
 
 /** The operation {@code drill}. {@link Drill} has its steps. */
-final class DrillOperation implements Operation {
-
-  @Override
-  public String name() {
-    return "drill";
-  }
-
-  @Override
-  public String description() {
-    return "Stops validators until the margin and then the quorum is lost, and starts them again. The others must raise the right alarms.";
+final class DrillOperation extends OperationType implements Operation, Drawable {
+  DrillOperation() {
+    super(
+        "drill",
+        "Stops validators until the margin and then the quorum is lost, and starts them again. The others must raise the right alarms.");
   }
 
   @Override

@@ -1,11 +1,11 @@
 package org.alphadelta.chaos.operations;
 
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
 import org.alphadelta.chaos.nodes.NodeHome;
 import org.alphadelta.chaos.nodes.OperatorDriver;
 import org.alphadelta.chaos.scenario.Arguments;
+import org.alphadelta.chaos.scenario.Drawable;
+import org.alphadelta.chaos.scenario.OperationType;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Parameter;
 import org.alphadelta.chaos.scenario.SafetyMargin;
@@ -14,32 +14,14 @@ import org.alphadelta.core.ExitCode;
 import org.alphadelta.harness.Terminal;
 
 /** The operation {@code drop-chains}. It follows docs/runbooks/full-disk.md. */
-final class DropChainsOperation implements Operation {
+final class DropChainsOperation extends OperationType implements Operation, Drawable {
   private static final int ATTEMPTS = 5;
 
-  @Override
-  public String name() {
-    return "drop-chains";
-  }
-
-  @Override
-  public String description() {
-    return "Stops a node, drops the chains that it has left, and starts it again.";
-  }
-
-  @Override
-  public List<Parameter> parameters() {
-    return List.of(Parameter.node());
-  }
-
-  @Override
-  public Set<Trait> traits() {
-    return Set.of(Trait.TAKES_MACHINE);
-  }
-
-  @Override
-  public Optional<String> findObstacle(Arguments given, Stage now) {
-    return now.describeIfStopped(given.node());
+  DropChainsOperation() {
+    super(
+        "drop-chains",
+        "Stops a node, drops the chains that it has left, and starts it again.",
+        Parameter.node());
   }
 
   @Override
@@ -59,11 +41,6 @@ final class DropChainsOperation implements Operation {
     return margin.isHonest(node)
         && margin.hasHonestQuorumWithout(margin.stage().pairOf(node), "")
         && margin.hasPeerServingAllBlocks(node, margin.stage().pair());
-  }
-
-  @Override
-  public List<String> writingCommands() {
-    return List.of("block drop");
   }
 
   /** A node that still needs its old chains runs on first. */

@@ -1,37 +1,26 @@
 package org.alphadelta.chaos.operations;
 
-import static org.alphadelta.chaos.scenario.OperationType.unless;
-
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.alphadelta.chaos.scenario.Arguments;
 import org.alphadelta.chaos.scenario.Deployment;
+import org.alphadelta.chaos.scenario.Drawable;
 import org.alphadelta.chaos.scenario.Drawing;
 import org.alphadelta.chaos.scenario.HostFault;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.OperationCall;
+import org.alphadelta.chaos.scenario.OperationType;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Parameter;
 import org.alphadelta.chaos.scenario.SafetyMargin;
 import org.alphadelta.chaos.scenario.Stage;
 
 /** The operation {@code fail-over}. {@link FailOver} has its steps. */
-final class FailOverOperation implements Operation {
-
-  @Override
-  public String name() {
-    return "fail-over";
-  }
-
-  @Override
-  public String description() {
-    return "Strikes the signing machine or the database of a clustered validator, and repairs it once the validator signs again.";
-  }
-
-  @Override
-  public List<Parameter> parameters() {
-    return List.of(
+final class FailOverOperation extends OperationType implements Operation, Drawable {
+  FailOverOperation() {
+    super(
+        "fail-over",
+        "Strikes the signing machine or the database of a clustered validator, and repairs it once the validator signs again.",
         Parameter.node(),
         Parameter.optional("fault", Parameter.Type.WORD, "What goes wrong. The default is kill.")
             .oneOf(HostFault.failOverNames()),
@@ -42,24 +31,6 @@ final class FailOverOperation implements Operation {
   }
 
   @Override
-  public Set<Trait> traits() {
-    return Set.of(Trait.TAKES_MACHINE, Trait.KEEPS_ORDERS);
-  }
-
-  @Override
-  public String describe(Arguments given) {
-    return name()
-        + " "
-        + given.node()
-        + given.text("fault").map(fault -> " with " + fault).orElse("");
-  }
-
-  @Override
-  public Optional<HostFault> fault(Arguments given) {
-    return Optional.of(HostFault.parseFailOverName(given.text("fault").orElse("kill")));
-  }
-
-  @Override
   public Optional<String> findMistake(Arguments given, Stage first, List<OperationCall> earlier) {
     return unless(
             first.isClustered(given.node()),
@@ -67,8 +38,7 @@ final class FailOverOperation implements Operation {
         .or(
             () ->
                 unless(
-                    first.deployment().relays()
-                        || !fault(given).equals(Optional.of(HostFault.PEERS_CUT)),
+                    first.deployment().relays() || fault(given) != HostFault.PEERS_CUT,
                     "Only relays can cut a machine off from its peers. Remove 'network.relays'."));
   }
 
@@ -99,7 +69,7 @@ final class FailOverOperation implements Operation {
     PairName place = margin.stage().pairOf(node);
     List<String> members = margin.stage().members(place);
     return margin.hasHonestQuorumWithout(place, "")
-        && switch (fault(given).orElseThrow()) {
+        && switch (fault(given)) {
           case PEERS_CUT -> members.contains(node) && members.size() > 1;
           case HOLDER_AND_PRIMARY ->
               members.contains(node) && margin.hasHonestQuorumWithout(place, node);
@@ -116,12 +86,16 @@ final class FailOverOperation implements Operation {
             .filter(fault -> fault != HostFault.PEERS_CUT || deployment.relays())
             .toList();
     return drawing
-        .chooseSubject(this)
+        .chooseSubject()
         .with("fault", new Arguments.Text(drawing.dice().among(faults).label()));
   }
 
   @Override
   public void perform(Operator operator, Arguments given) {
     new FailOver(operator, given.node()).perform(operator.operation());
+  }
+
+  private HostFault fault(Arguments given) {
+    return new OperationCall(this, given).fault().orElseThrow();
   }
 }

@@ -1,40 +1,25 @@
 package org.alphadelta.chaos.operations;
 
-import static org.alphadelta.chaos.scenario.OperationType.unless;
-
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.alphadelta.chaos.nodes.OperatorDriver;
 import org.alphadelta.chaos.scenario.Arguments;
+import org.alphadelta.chaos.scenario.Drawable;
 import org.alphadelta.chaos.scenario.OperationCall;
 import org.alphadelta.chaos.scenario.OperationOutcome;
+import org.alphadelta.chaos.scenario.OperationType;
 import org.alphadelta.chaos.scenario.Parameter;
 import org.alphadelta.chaos.scenario.Request;
 import org.alphadelta.chaos.scenario.SafetyMargin;
 import org.alphadelta.chaos.scenario.Stage;
 
 /** The operation {@code follow}. It follows docs/runbooks/left-behind.md. */
-final class FollowOperation implements Operation {
-
-  @Override
-  public String name() {
-    return "follow";
-  }
-
-  @Override
-  public String description() {
-    return "Takes a node that an upgrade has left behind to the newest chains, with 'adn upgrade follow'.";
-  }
-
-  @Override
-  public List<Parameter> parameters() {
-    return List.of(Parameter.node());
-  }
-
-  @Override
-  public Set<Trait> traits() {
-    return Set.of(Trait.LOCAL, Trait.RESUMES);
+final class FollowOperation extends OperationType implements Operation, Drawable {
+  FollowOperation() {
+    super(
+        "follow",
+        "Takes a node that an upgrade has left behind to the newest chains, with 'adn upgrade follow'.",
+        Parameter.node());
   }
 
   @Override
@@ -47,11 +32,6 @@ final class FollowOperation implements Operation {
     return unless(
         !first.deployment().allSentries().contains(given.node()),
         "A sentry goes with its validator. Let that one follow.");
-  }
-
-  @Override
-  public Optional<String> findObstacle(Arguments given, Stage now) {
-    return now.describeIfStopped(given.node());
   }
 
   @Override
@@ -79,11 +59,6 @@ final class FollowOperation implements Operation {
   public boolean isSafe(Arguments given, SafetyMargin margin) {
     return margin.isHonest(given.node())
         && margin.hasPeerServingAllBlocks(given.node(), margin.stage().pair());
-  }
-
-  @Override
-  public List<String> writingCommands() {
-    return List.of("upgrade follow");
   }
 
   @Override

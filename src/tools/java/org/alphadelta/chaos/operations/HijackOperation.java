@@ -1,37 +1,22 @@
 package org.alphadelta.chaos.operations;
 
-import static org.alphadelta.chaos.scenario.OperationType.unless;
-
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.alphadelta.chaos.scenario.Arguments;
+import org.alphadelta.chaos.scenario.Drawable;
 import org.alphadelta.chaos.scenario.OperationCall;
+import org.alphadelta.chaos.scenario.OperationType;
 import org.alphadelta.chaos.scenario.Parameter;
 import org.alphadelta.chaos.scenario.SafetyMargin;
 import org.alphadelta.chaos.scenario.Stage;
 
 /** The operation {@code hijack}. {@link HostileNode} is its attacker. */
-final class HijackOperation implements Operation {
-
-  @Override
-  public String name() {
-    return "hijack";
-  }
-
-  @Override
-  public String description() {
-    return "Lets a hostile node send a validator's remote signer harmful requests and false proofs, and then rebuilds the honest node.";
-  }
-
-  @Override
-  public List<Parameter> parameters() {
-    return List.of(Parameter.node());
-  }
-
-  @Override
-  public Set<Trait> traits() {
-    return Set.of(Trait.TAKES_MACHINE);
+final class HijackOperation extends OperationType implements Operation, Drawable {
+  HijackOperation() {
+    super(
+        "hijack",
+        "Lets a hostile node send a validator's remote signer harmful requests and false proofs, and then rebuilds the honest node.",
+        Parameter.node());
   }
 
   @Override
@@ -39,11 +24,6 @@ final class HijackOperation implements Operation {
     return unless(
         first.committee().hasSigner(given.node()),
         given.node() + " has no remote signer. Add it to 'network.remote-signers'.");
-  }
-
-  @Override
-  public Optional<String> findObstacle(Arguments given, Stage now) {
-    return now.describeIfStopped(given.node());
   }
 
   @Override

@@ -1,7 +1,5 @@
 package org.alphadelta.chaos.operations;
 
-import static org.alphadelta.chaos.scenario.OperationType.unless;
-
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -10,8 +8,10 @@ import org.alphadelta.chaos.nodes.NotDone;
 import org.alphadelta.chaos.nodes.OperatorDriver;
 import org.alphadelta.chaos.nodes.RunContext;
 import org.alphadelta.chaos.scenario.Arguments;
+import org.alphadelta.chaos.scenario.Drawable;
 import org.alphadelta.chaos.scenario.Drawing;
 import org.alphadelta.chaos.scenario.OperationCall;
+import org.alphadelta.chaos.scenario.OperationType;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Parameter;
 import org.alphadelta.chaos.scenario.Request;
@@ -22,21 +22,11 @@ import org.alphadelta.storage.chain.snapshot.SnapshotFiles;
 import org.alphadelta.storage.disk.FileDisk;
 
 /** The operation {@code join}. */
-final class JoinOperation implements Operation {
-
-  @Override
-  public String name() {
-    return "join";
-  }
-
-  @Override
-  public String description() {
-    return "Starts a node that has only a pin file. It is an observer, unless an upgrade has listed it under 'newcomers'.";
-  }
-
-  @Override
-  public List<Parameter> parameters() {
-    return List.of(
+final class JoinOperation extends OperationType implements Operation, Drawable {
+  JoinOperation() {
+    super(
+        "join",
+        "Starts a node that has only a pin file. It is an observer, unless an upgrade has listed it under 'newcomers'.",
         Parameter.required("node", Parameter.Type.WORD, "The name of the new node."),
         Parameter.optional(
                 "pins",

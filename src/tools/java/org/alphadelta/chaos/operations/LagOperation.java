@@ -1,39 +1,24 @@
 package org.alphadelta.chaos.operations;
 
-import static org.alphadelta.chaos.scenario.OperationType.unless;
-
 import com.google.common.collect.Sets;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.alphadelta.chaos.clients.Trading;
 import org.alphadelta.chaos.scenario.Arguments;
+import org.alphadelta.chaos.scenario.Drawable;
 import org.alphadelta.chaos.scenario.OperationCall;
+import org.alphadelta.chaos.scenario.OperationType;
 import org.alphadelta.chaos.scenario.Parameter;
-import org.alphadelta.chaos.scenario.SafetyMargin;
 import org.alphadelta.chaos.scenario.Stage;
 
 /** The operation {@code lag}. {@link Trading} has the steps of all operations with payments. */
-final class LagOperation implements Operation {
-
-  @Override
-  public String name() {
-    return "lag";
-  }
-
-  @Override
-  public String description() {
-    return "Cuts an observer off from its peers until 'settle'. Clients still reach it.";
-  }
-
-  @Override
-  public List<Parameter> parameters() {
-    return List.of(Parameter.node());
-  }
-
-  @Override
-  public Set<Trait> traits() {
-    return Set.of(Trait.IN_BACKGROUND, Trait.PAYS, Trait.KEEPS_LAG, Trait.AWAITS_NO_BLOCKS);
+final class LagOperation extends OperationType implements Operation, Drawable {
+  LagOperation() {
+    super(
+        "lag",
+        "Cuts an observer off from its peers until 'settle'. Clients still reach it.",
+        Parameter.node());
   }
 
   @Override
@@ -62,16 +47,6 @@ final class LagOperation implements Operation {
         && now.isObserver(given.node())
         && now.deployment().relays()
         && !now.forecast().lagging().contains(given.node());
-  }
-
-  @Override
-  public boolean isSafe(Arguments given, SafetyMargin margin) {
-    return margin.isHonest(given.node());
-  }
-
-  @Override
-  public boolean isCompletedBy(Arguments given, OperationCall later) {
-    return later.type() instanceof SettleOperation;
   }
 
   @Override

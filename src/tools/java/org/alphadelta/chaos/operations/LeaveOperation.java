@@ -1,6 +1,5 @@
 package org.alphadelta.chaos.operations;
 
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.alphadelta.chaos.scenario.Arguments;
@@ -11,20 +10,8 @@ import org.alphadelta.core.Hash;
 
 /** The operation {@code leave}. */
 final class LeaveOperation extends CommitteeOperation {
-
-  @Override
-  public String name() {
-    return "leave";
-  }
-
-  @Override
-  public String description() {
-    return "Lets a validator leave the committee by itself.";
-  }
-
-  @Override
-  public List<Parameter> parameters() {
-    return List.of(Parameter.node(), RACES);
+  LeaveOperation() {
+    super("leave", "Lets a validator leave the committee by itself.", Parameter.node(), RACES);
   }
 
   @Override

@@ -1,6 +1,5 @@
 package org.alphadelta.chaos.operations;
 
-import java.util.List;
 import java.util.Optional;
 import org.alphadelta.chaos.scenario.Arguments;
 import org.alphadelta.chaos.scenario.Drawing;
@@ -10,20 +9,10 @@ import org.alphadelta.core.chain.NetworkId;
 
 /** The operation {@code lose-disk}. It follows docs/runbooks/lost-disk.md. */
 final class LoseDiskOperation extends DiskLossOperation {
-
-  @Override
-  public String name() {
-    return "lose-disk";
-  }
-
-  @Override
-  public String description() {
-    return "Destroys a node's disk, with any signer on it, and rebuilds the node from its saved keys.";
-  }
-
-  @Override
-  public List<Parameter> parameters() {
-    return List.of(
+  LoseDiskOperation() {
+    super(
+        "lose-disk",
+        "Destroys a node's disk, with any signer on it, and rebuilds the node from its saved keys.",
         Parameter.node(),
         AT_ACTIVATION,
         Parameter.optional(
@@ -40,15 +29,10 @@ final class LoseDiskOperation extends DiskLossOperation {
   @Override
   public Arguments draw(Drawing drawing) {
     Arguments drawn = super.draw(drawing);
-    Stage after = expectedAfter(drawn, drawing.now());
+    Stage after = expectedAfter(drawn, begin(drawn, drawing.now()));
     boolean hasHandedOver =
         after.network() == NetworkId.MAINNET && after.signing().contains(drawn.node());
     return hasHandedOver ? drawing.maybeSet(2, "old-pins", drawn) : drawn;
-  }
-
-  @Override
-  public List<String> writingCommands() {
-    return List.of("init", "signer recover");
   }
 
   @Override

@@ -1,31 +1,22 @@
 package org.alphadelta.chaos.operations;
 
-import static org.alphadelta.chaos.scenario.OperationType.unless;
-
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.chaos.scenario.Arguments;
+import org.alphadelta.chaos.scenario.Drawable;
 import org.alphadelta.chaos.scenario.OperationCall;
+import org.alphadelta.chaos.scenario.OperationType;
 import org.alphadelta.chaos.scenario.Parameter;
 import org.alphadelta.chaos.scenario.SafetyMargin;
 import org.alphadelta.chaos.scenario.Stage;
 
 /** The operation {@code lose-signer}. */
-final class LoseSignerOperation implements Operation {
-
-  @Override
-  public String name() {
-    return "lose-signer";
-  }
-
-  @Override
-  public String description() {
-    return "Destroys the disk of a validator's signer, and recovers it from its saved keys.";
-  }
-
-  @Override
-  public List<Parameter> parameters() {
-    return List.of(Parameter.node());
+final class LoseSignerOperation extends OperationType implements Operation, Drawable {
+  LoseSignerOperation() {
+    super(
+        "lose-signer",
+        "Destroys the disk of a validator's signer, and recovers it from its saved keys.",
+        Parameter.node());
   }
 
   @Override
@@ -36,11 +27,6 @@ final class LoseSignerOperation implements Operation {
   }
 
   @Override
-  public Optional<String> findObstacle(Arguments given, Stage now) {
-    return now.describeIfStopped(given.node());
-  }
-
-  @Override
   public boolean applies(Arguments given, Stage now) {
     return now.runs(given.node()) && now.hasSigner(given.node());
   }
@@ -48,11 +34,6 @@ final class LoseSignerOperation implements Operation {
   @Override
   public boolean isSafe(Arguments given, SafetyMargin margin) {
     return margin.canRecoverFromDiskLoss(given.node()) && !margin.isReplaced(given.node());
-  }
-
-  @Override
-  public List<String> writingCommands() {
-    return List.of("signer recover");
   }
 
   @Override

@@ -1,39 +1,22 @@
 package org.alphadelta.chaos.operations;
 
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.alphadelta.chaos.nodes.NodeHome;
 import org.alphadelta.chaos.nodes.RunContext;
 import org.alphadelta.chaos.nodes.SignerHost;
 import org.alphadelta.chaos.scenario.Arguments;
+import org.alphadelta.chaos.scenario.Drawable;
+import org.alphadelta.chaos.scenario.OperationType;
 import org.alphadelta.chaos.scenario.Parameter;
 import org.alphadelta.chaos.scenario.SafetyMargin;
 import org.alphadelta.chaos.scenario.Stage;
 import org.alphadelta.harness.Terminal;
 
 /** The operation {@code move}. It follows docs/runbooks/move.md. */
-final class MoveOperation implements Operation {
-
-  @Override
-  public String name() {
-    return "move";
-  }
-
-  @Override
-  public String description() {
-    return "Moves a node that still works to a new machine.";
-  }
-
-  @Override
-  public List<Parameter> parameters() {
-    return List.of(Parameter.node());
-  }
-
-  @Override
-  public Set<Trait> traits() {
-    return Set.of(Trait.LOCAL, Trait.SETS_HOME_ASIDE, Trait.TAKES_MACHINE);
+final class MoveOperation extends OperationType implements Operation, Drawable {
+  MoveOperation() {
+    super("move", "Moves a node that still works to a new machine.", Parameter.node());
   }
 
   @Override
@@ -59,11 +42,6 @@ final class MoveOperation implements Operation {
         && now.runs(node)
         && (!now.deployment().tokens().contains(node)
             || margin.hasHonestQuorumWithout(now.pairOf(node), node));
-  }
-
-  @Override
-  public List<String> writingCommands() {
-    return List.of("backup ticket", "backup create", "backup restore");
   }
 
   @Override

@@ -15,7 +15,6 @@ import org.alphadelta.chaos.nodes.RunContext;
 import org.alphadelta.chaos.nodes.Scene;
 import org.alphadelta.chaos.scenario.OperationCall;
 import org.alphadelta.chaos.scenario.OperationOutcome;
-import org.alphadelta.chaos.scenario.OperationType.Trait;
 import org.alphadelta.chaos.scenario.Stage;
 import org.alphadelta.harness.MissionFailed;
 import org.alphadelta.harness.Waiting;
@@ -145,11 +144,18 @@ public final class OperationRunner {
     if (obstacle.isPresent()) {
       throw new NotDone(OperationOutcome.SKIPPED, obstacle.get());
     }
-    if (operation.has(Trait.NEEDS_BLOCKS)) {
+    if (needsNewBlocks(operation)) {
       driver.runOrStallWithoutQuorum(driver.stage().pair(), () -> operator.perform(number));
     } else {
       operator.perform(number);
     }
+  }
+
+  /** Without a running quorum, such an operation ends as stalled after a short try. */
+  private static boolean needsNewBlocks(OperationCall operation) {
+    return operation.change().isPresent()
+        || operation.upgrade().isPresent()
+        || operation.is("activate", "set-parameters", "wait", "pay", "exchange", "settle");
   }
 
   /** An upgrade may activate or fail during any operation. */
@@ -172,7 +178,7 @@ public final class OperationRunner {
     }
     new Sentries(run).replaceForMainnetHandover(driver);
     new Sentries(run).reconfigureToStayOrFollow(driver);
-    if (!operation.has(Trait.AWAITS_NO_BLOCKS)) {
+    if (!operation.runsUntilSettle() && !operation.is("backup", "propose", "settle")) {
       driver.awaitNewBlocksOn(
           driver.stage().running().stream()
               .filter(node -> !trading.isLagging(node))

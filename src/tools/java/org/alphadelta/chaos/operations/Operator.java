@@ -3,7 +3,6 @@ package org.alphadelta.chaos.operations;
 import com.google.common.base.Throwables;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
 import org.alphadelta.chaos.clients.Clients;
 import org.alphadelta.chaos.clients.Trading;
@@ -14,18 +13,15 @@ import org.alphadelta.chaos.nodes.NotDone;
 import org.alphadelta.chaos.nodes.OperatorDriver;
 import org.alphadelta.chaos.nodes.RunContext;
 import org.alphadelta.chaos.scenario.Draws;
-import org.alphadelta.chaos.scenario.Extensions;
 import org.alphadelta.chaos.scenario.OperationCall;
-import org.alphadelta.chaos.scenario.OperationType.Trait;
 import org.alphadelta.chaos.scenario.Stage;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.harness.LiveMember;
-import org.alphadelta.harness.MissionFailed;
 import org.alphadelta.harness.Terminal;
 
 /**
- * The means of a {@link Operation}. Every method blocks. A wait that runs out of patience fails the
- * operation, which violates {@code operations-succeed} unless a fault is on.
+ * The means of an {@link Operation}. Every method blocks. A wait that runs out of patience fails
+ * the operation, which violates {@code operations-succeed} unless a fault is on.
  */
 public final class Operator {
   private final RunContext run;
@@ -48,22 +44,16 @@ public final class Operator {
     number = next;
     OperationCall operation = operation();
     trading.payroll().finishOrdersUnlessContinuing(operation);
-    if (!operation.has(Trait.KEEPS_LAG)) {
+    // All other operations need the peers of their node.
+    if (!operation.runsUntilSettle() && !operation.is("stop", "start")) {
       trading.reconnectIfLagging(operation.node());
       operation.newcomers().forEach(trading::reconnectIfLagging);
     }
     try {
       ((Operation) operation.type()).perform(this, operation.arguments());
-    } catch (MissionFailed | NotDone | CancellationException known) {
-      throw known;
-    } catch (Exception | AssertionError | LinkageError | StackOverflowError e) {
-      if (operation.isBuiltIn()) {
-        Throwables.throwIfUnchecked(e); // A bug of the runner is reported with its stack trace.
-      }
-      throw NotDone.mistake(
-          Extensions.failure("operation", operation.type().getClass(), "in perform()", e)
-              .lines()
-              .getFirst());
+    } catch (Exception e) {
+      Throwables.throwIfUnchecked(e);
+      throw new IllegalStateException(e);
     }
   }
 

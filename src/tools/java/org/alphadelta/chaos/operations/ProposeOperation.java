@@ -3,8 +3,6 @@ package org.alphadelta.chaos.operations;
 import java.util.Optional;
 import org.alphadelta.chaos.scenario.Arguments;
 import org.alphadelta.chaos.scenario.Forecast;
-import org.alphadelta.chaos.scenario.OperationCall;
-import org.alphadelta.chaos.scenario.Request;
 import org.alphadelta.chaos.scenario.SafetyMargin;
 import org.alphadelta.chaos.scenario.Stage;
 
@@ -17,17 +15,10 @@ final class ProposeOperation extends ProposingOperation {
   private static final long BLOCKS_PER_OPERATION = 15;
 
   ProposeOperation() {
-    super(false);
-  }
-
-  @Override
-  public String name() {
-    return "propose";
-  }
-
-  @Override
-  public String description() {
-    return "Proposes an upgrade and votes on it. Alpha then slows down until 'activate'.";
+    super(
+        "propose",
+        "Proposes an upgrade and votes on it. Alpha then slows down until 'activate'.",
+        false);
   }
 
   @Override
@@ -64,16 +55,11 @@ final class ProposeOperation extends ProposingOperation {
   }
 
   @Override
-  public boolean isCompletedBy(Arguments given, OperationCall later) {
-    return later.hasRequest(Request.Activation.class);
-  }
-
-  @Override
   public void perform(Operator operator, Arguments given) {
     long between =
         operator.run().scenario().operations().stream()
             .skip(operator.number())
-            .takeWhile(later -> !isCompletedBy(given, later))
+            .takeWhile(later -> !later.is("activate"))
             .count();
     operator
         .governance()

@@ -5,14 +5,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.scenario.Arguments;
 import org.alphadelta.chaos.scenario.Dice;
+import org.alphadelta.chaos.scenario.Drawable;
 import org.alphadelta.chaos.scenario.Drawing;
 import org.alphadelta.chaos.scenario.Forecast;
 import org.alphadelta.chaos.scenario.OperationOutcome;
+import org.alphadelta.chaos.scenario.OperationType;
 import org.alphadelta.chaos.scenario.Parameter;
 import org.alphadelta.chaos.scenario.Request;
 import org.alphadelta.chaos.scenario.SafetyMargin;
@@ -26,16 +27,13 @@ import org.alphadelta.protocol.governance.Progression;
  * What {@code upgrade} and {@code propose} have in common: the terms of an upgrade, and the vote on
  * it.
  */
-abstract class ProposingOperation implements Operation {
+abstract class ProposingOperation extends OperationType implements Operation, Drawable {
   private final boolean awaitsDecision;
 
-  ProposingOperation(boolean awaitsDecision) {
-    this.awaitsDecision = awaitsDecision;
-  }
-
-  @Override
-  public List<Parameter> parameters() {
-    return List.of(
+  ProposingOperation(String name, String description, boolean awaitsDecision) {
+    super(
+        name,
+        description,
         Parameter.optional(
                 "target",
                 Parameter.Type.WORD,
@@ -75,18 +73,7 @@ abstract class ProposingOperation implements Operation {
             "min-public",
             Parameter.Type.NUMBER,
             "How many public validators must be ready. The default is 0."));
-  }
-
-  @Override
-  public Set<Trait> traits() {
-    return awaitsDecision
-        ? Set.of(Trait.NEEDS_BLOCKS)
-        : Set.of(Trait.NEEDS_BLOCKS, Trait.AWAITS_NO_BLOCKS);
-  }
-
-  @Override
-  public String describe(Arguments given) {
-    return name() + terms(given).target().map(network -> " to " + network).orElse("");
+    this.awaitsDecision = awaitsDecision;
   }
 
   @Override
@@ -152,9 +139,9 @@ abstract class ProposingOperation implements Operation {
                         (staying.contains(node) || !now.signing().contains(node)) && !dice.oneIn(3))
                 .toList(),
             "promoted",
-            drawing.chooseEach(4, drawing.honest(now.committee().validators())),
+            dice.chooseEach(4, drawing.honest(now.committee().validators())),
             "newcomers",
-            drawing.chooseEach(8, drawing.newNames(1)));
+            dice.chooseEach(8, drawing.newNames(1)));
     Arguments named =
         new Arguments(
             new TreeMap<>(

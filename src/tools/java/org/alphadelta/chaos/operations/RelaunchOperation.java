@@ -2,10 +2,11 @@ package org.alphadelta.chaos.operations;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.alphadelta.chaos.scenario.Arguments;
 import org.alphadelta.chaos.scenario.Dice;
+import org.alphadelta.chaos.scenario.Drawable;
 import org.alphadelta.chaos.scenario.Drawing;
+import org.alphadelta.chaos.scenario.OperationType;
 import org.alphadelta.chaos.scenario.Parameter;
 import org.alphadelta.chaos.scenario.Request;
 import org.alphadelta.chaos.scenario.SafetyMargin;
@@ -13,21 +14,11 @@ import org.alphadelta.chaos.scenario.Stage;
 import org.alphadelta.core.Quorum;
 
 /** The operation {@code restart}. {@link RelaunchSteps} has its steps. */
-final class RelaunchOperation implements Operation {
-
-  @Override
-  public String name() {
-    return "restart";
-  }
-
-  @Override
-  public String description() {
-    return "Kills validators under load, and lets the others found a new network from the last certified blocks. Payments are repeated there. The scenario goes on without the old nodes.";
-  }
-
-  @Override
-  public List<Parameter> parameters() {
-    return List.of(
+final class RelaunchOperation extends OperationType implements Operation, Drawable {
+  RelaunchOperation() {
+    super(
+        "restart",
+        "Kills validators under load, and lets the others found a new network from the last certified blocks. Payments are repeated there. The scenario goes on without the old nodes.",
         Parameter.required("lost", Parameter.Type.NODES, "The validators whose keys are lost."),
         Parameter.required(
             "founders",
@@ -35,11 +26,6 @@ final class RelaunchOperation implements Operation {
             "The new nodes of the first honest survivors. All of them govern."),
         Parameter.optional(
             "behind", Parameter.Type.NODE, "A survivor that is killed a little earlier."));
-  }
-
-  @Override
-  public Set<Trait> traits() {
-    return Set.of(Trait.PAYS);
   }
 
   @Override

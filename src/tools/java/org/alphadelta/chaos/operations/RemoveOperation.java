@@ -10,20 +10,12 @@ import org.alphadelta.core.Hash;
 
 /** The operation {@code remove}. */
 final class RemoveOperation extends CommitteeOperation {
-
-  @Override
-  public String name() {
-    return "remove";
-  }
-
-  @Override
-  public String description() {
-    return "Votes a validator out of the committee, without its own vote.";
-  }
-
-  @Override
-  public List<Parameter> parameters() {
-    return List.of(Parameter.node(), RACES);
+  RemoveOperation() {
+    super(
+        "remove",
+        "Votes a validator out of the committee, without its own vote.",
+        Parameter.node(),
+        RACES);
   }
 
   @Override

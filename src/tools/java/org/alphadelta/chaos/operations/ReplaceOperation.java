@@ -12,20 +12,10 @@ import org.alphadelta.core.Hash;
 
 /** The operation {@code replace}. */
 final class ReplaceOperation extends CommitteeOperation {
-
-  @Override
-  public String name() {
-    return "replace";
-  }
-
-  @Override
-  public String description() {
-    return "Gives a validator's place to a new node.";
-  }
-
-  @Override
-  public List<Parameter> parameters() {
-    return List.of(
+  ReplaceOperation() {
+    super(
+        "replace",
+        "Gives a validator's place to a new node.",
         Parameter.node(),
         Parameter.required("with", Parameter.Type.WORD, "The name of the new node."),
         RACES);

@@ -1,7 +1,5 @@
 package org.alphadelta.chaos.operations;
 
-import static org.alphadelta.chaos.scenario.OperationType.unless;
-
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -24,19 +22,10 @@ final class RestoreOperation extends DiskLossOperation {
   /** With signing disabled, a node leaves its chains after 15 s without a block. */
   private static final long WATCH_MILLIS = 20_000;
 
-  @Override
-  public String name() {
-    return "restore";
-  }
-
-  @Override
-  public String description() {
-    return "Kills a node, and restores its last backup into an empty home.";
-  }
-
-  @Override
-  public List<Parameter> parameters() {
-    return List.of(
+  RestoreOperation() {
+    super(
+        "restore",
+        "Kills a node, and restores its last backup into an empty home.",
         Parameter.node(),
         AT_ACTIVATION,
         Parameter.optional(
@@ -51,7 +40,7 @@ final class RestoreOperation extends DiskLossOperation {
         earlier.stream()
             .anyMatch(
                 one ->
-                    one.type() instanceof BackupOperation
+                    one.is("backup")
                         && BackupOperation.backupName(one.arguments())
                             .equals(BackupOperation.backupName(given))),
         given.node() + " has no backup. Put a 'backup' before this.");
@@ -92,11 +81,6 @@ final class RestoreOperation extends DiskLossOperation {
             && now.older().size() > 1
             && now.deployment().sentries().containsKey(given.node());
     return !isCutOff && super.isSafe(given, margin);
-  }
-
-  @Override
-  public List<String> writingCommands() {
-    return List.of("backup restore", "signer recover");
   }
 
   @Override

@@ -15,20 +15,8 @@ import org.alphadelta.core.chain.Role;
 
 /** The operation {@code role}. */
 final class RoleOperation extends CommitteeOperation {
-
-  @Override
-  public String name() {
-    return "role";
-  }
-
-  @Override
-  public String description() {
-    return "Gives a validator another role.";
-  }
-
-  @Override
-  public List<Parameter> parameters() {
-    return List.of(Parameter.node(), ROLE, RACES);
+  RoleOperation() {
+    super("role", "Gives a validator another role.", Parameter.node(), ROLE, RACES);
   }
 
   @Override

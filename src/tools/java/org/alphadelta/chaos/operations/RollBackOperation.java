@@ -1,11 +1,10 @@
 package org.alphadelta.chaos.operations;
 
-import static org.alphadelta.chaos.scenario.OperationType.unless;
-
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.chaos.scenario.Arguments;
 import org.alphadelta.chaos.scenario.OperationCall;
+import org.alphadelta.chaos.scenario.OperationType;
 import org.alphadelta.chaos.scenario.Parameter;
 import org.alphadelta.chaos.scenario.Stage;
 
@@ -13,21 +12,11 @@ import org.alphadelta.chaos.scenario.Stage;
  * The operation {@code roll-back}. {@link NewBinary} has the steps that it shares with {@code
  * update}.
  */
-final class RollBackOperation implements Operation {
-
-  @Override
-  public String name() {
-    return "roll-back";
-  }
-
-  @Override
-  public String description() {
-    return "Returns a node and its signer to the release that they ran before. It needs real processes.";
-  }
-
-  @Override
-  public List<Parameter> parameters() {
-    return List.of(
+final class RollBackOperation extends OperationType implements Operation {
+  RollBackOperation() {
+    super(
+        "roll-back",
+        "Returns a node and its signer to the release that they ran before. It needs real processes.",
         Parameter.node(),
         NewBinary.ONLY,
         NewBinary.KILL,
@@ -44,16 +33,8 @@ final class RollBackOperation implements Operation {
             () ->
                 unless(
                     earlier.stream()
-                        .anyMatch(
-                            one ->
-                                one.type() instanceof UpdateOperation
-                                    && one.node().equals(given.node())),
+                        .anyMatch(one -> one.is("update") && one.node().equals(given.node())),
                     given.node() + " has no earlier release. Put an 'update' before this."));
-  }
-
-  @Override
-  public Optional<String> findObstacle(Arguments given, Stage now) {
-    return now.describeIfStopped(given.node());
   }
 
   @Override

@@ -2,7 +2,6 @@ package org.alphadelta.chaos.operations;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
@@ -22,19 +21,8 @@ final class RotateOperation extends CommitteeOperation {
   private static final Pattern KEY_REQUEST =
       Pattern.compile("'adn keys generate (.+) --passphrase-file (.+)', copy");
 
-  @Override
-  public String name() {
-    return "rotate";
-  }
-
-  @Override
-  public String description() {
-    return "Rotates a validator's key, wherever the key lives.";
-  }
-
-  @Override
-  public List<Parameter> parameters() {
-    return List.of(Parameter.node(), RACES);
+  RotateOperation() {
+    super("rotate", "Rotates a validator's key, wherever the key lives.", Parameter.node(), RACES);
   }
 
   @Override
@@ -45,11 +33,6 @@ final class RotateOperation extends CommitteeOperation {
   @Override
   public boolean isSafe(Arguments given, SafetyMargin margin) {
     return super.isSafe(given, margin) && margin.canSignTransactions(given.node());
-  }
-
-  @Override
-  public List<String> writingCommands() {
-    return List.of("validator rotate", "signer add-key");
   }
 
   @Override

@@ -1,22 +1,21 @@
 package org.alphadelta.chaos.operations;
 
-import static org.alphadelta.chaos.scenario.OperationType.unless;
-
 import com.google.common.collect.Maps;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.scenario.Arguments;
 import org.alphadelta.chaos.scenario.Defaults;
 import org.alphadelta.chaos.scenario.Deployment;
 import org.alphadelta.chaos.scenario.Dice;
+import org.alphadelta.chaos.scenario.Drawable;
 import org.alphadelta.chaos.scenario.Drawing;
 import org.alphadelta.chaos.scenario.OperationCall;
 import org.alphadelta.chaos.scenario.OperationOutcome;
+import org.alphadelta.chaos.scenario.OperationType;
 import org.alphadelta.chaos.scenario.Parameter;
 import org.alphadelta.chaos.scenario.Request;
 import org.alphadelta.chaos.scenario.SafetyMargin;
@@ -24,24 +23,20 @@ import org.alphadelta.chaos.scenario.Stage;
 import org.alphadelta.core.chain.ChainParameters;
 
 /** The operation {@code set-parameters}. */
-final class SetParametersOperation implements Operation {
+final class SetParametersOperation extends OperationType implements Operation, Drawable {
   /**
    * The notice of a genesis covers all validators of its scenario, of which three may never start.
    */
   private static final long LONGEST_NOTICE = Defaults.FREEZE + Drawing.MAX_NODES + 3;
 
-  @Override
-  public String name() {
-    return "set-parameters";
+  SetParametersOperation() {
+    super(
+        "set-parameters",
+        "Votes in new chain parameters, and waits until both chains have them. All other values stay.",
+        listValues());
   }
 
-  @Override
-  public String description() {
-    return "Votes in new chain parameters, and waits until both chains have them. All other values stay.";
-  }
-
-  @Override
-  public List<Parameter> parameters() {
+  private static Parameter[] listValues() {
     return Stream.concat(
             Stream.of(
                     "transfer-fee",
@@ -61,17 +56,12 @@ final class SetParametersOperation implements Operation {
                     name ->
                         Parameter.optional(
                             name, Parameter.Type.NUMBER, "The new " + name + ", in blocks.")))
-        .toList();
-  }
-
-  @Override
-  public Set<Trait> traits() {
-    return Set.of(Trait.NEEDS_BLOCKS);
+        .toArray(Parameter[]::new);
   }
 
   @Override
   public Optional<Request> request(Arguments given) {
-    return Optional.of(new Request.NewParameters(given));
+    return Optional.of(new Request.NewParameters());
   }
 
   @Override

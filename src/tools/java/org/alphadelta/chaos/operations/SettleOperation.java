@@ -3,25 +3,17 @@ package org.alphadelta.chaos.operations;
 import java.util.Set;
 import org.alphadelta.chaos.clients.Trading;
 import org.alphadelta.chaos.scenario.Arguments;
+import org.alphadelta.chaos.scenario.Drawable;
 import org.alphadelta.chaos.scenario.Drawing;
+import org.alphadelta.chaos.scenario.OperationType;
 import org.alphadelta.chaos.scenario.Stage;
 
 /** The operation {@code settle}. {@link Trading} has the steps of all operations with payments. */
-final class SettleOperation implements Operation {
-
-  @Override
-  public String name() {
-    return "settle";
-  }
-
-  @Override
-  public String description() {
-    return "Ends all lags, waits for all payments, and lets the exchange reconcile its ledger.";
-  }
-
-  @Override
-  public Set<Trait> traits() {
-    return Set.of(Trait.NEEDS_BLOCKS, Trait.PAYS, Trait.AWAITS_NO_BLOCKS);
+final class SettleOperation extends OperationType implements Operation, Drawable {
+  SettleOperation() {
+    super(
+        "settle",
+        "Ends all lags, waits for all payments, and lets the exchange reconcile its ledger.");
   }
 
   @Override

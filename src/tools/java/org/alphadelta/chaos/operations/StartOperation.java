@@ -1,41 +1,24 @@
 package org.alphadelta.chaos.operations;
 
-import static org.alphadelta.chaos.scenario.OperationType.unless;
-
-import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.alphadelta.chaos.scenario.Arguments;
+import org.alphadelta.chaos.scenario.Drawable;
+import org.alphadelta.chaos.scenario.OperationType;
 import org.alphadelta.chaos.scenario.Parameter;
 import org.alphadelta.chaos.scenario.SafetyMargin;
 import org.alphadelta.chaos.scenario.Stage;
 
 /** The operation {@code start}. */
-final class StartOperation implements Operation {
-
-  @Override
-  public String name() {
-    return "start";
-  }
-
-  @Override
-  public String description() {
-    return "Starts a stopped node, which must catch up.";
-  }
-
-  @Override
-  public List<Parameter> parameters() {
-    return List.of(
+final class StartOperation extends OperationType implements Operation, Drawable {
+  StartOperation() {
+    super(
+        "start",
+        "Starts a stopped node, which must catch up.",
         Parameter.node(),
         Parameter.optional(
             "without-parameters",
             Parameter.Type.FLAG,
             "Deletes its parameter files of an upgrade first."));
-  }
-
-  @Override
-  public Set<Trait> traits() {
-    return Set.of(Trait.LOCAL, Trait.RESUMES, Trait.KEEPS_LAG);
   }
 
   @Override

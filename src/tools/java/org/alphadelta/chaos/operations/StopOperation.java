@@ -1,43 +1,22 @@
 package org.alphadelta.chaos.operations;
 
-import java.util.List;
-import java.util.Optional;
-import java.util.Set;
 import org.alphadelta.chaos.nodes.OperatorDriver;
 import org.alphadelta.chaos.scenario.Arguments;
+import org.alphadelta.chaos.scenario.Drawable;
 import org.alphadelta.chaos.scenario.Drawing;
-import org.alphadelta.chaos.scenario.OperationCall;
+import org.alphadelta.chaos.scenario.OperationType;
 import org.alphadelta.chaos.scenario.Parameter;
 import org.alphadelta.chaos.scenario.SafetyMargin;
 import org.alphadelta.chaos.scenario.Stage;
 
 /** The operation {@code stop}. */
-final class StopOperation implements Operation {
-
-  @Override
-  public String name() {
-    return "stop";
-  }
-
-  @Override
-  public String description() {
-    return "Stops all machines of a node in good order.";
-  }
-
-  @Override
-  public List<Parameter> parameters() {
-    return List.of(
-        Parameter.node(), Parameter.optional("kill", Parameter.Type.FLAG, "Kills them instead."));
-  }
-
-  @Override
-  public Set<Trait> traits() {
-    return Set.of(Trait.LOCAL, Trait.BRIEF, Trait.KEEPS_LAG);
-  }
-
-  @Override
-  public Optional<String> findObstacle(Arguments given, Stage now) {
-    return now.describeIfStopped(given.node());
+final class StopOperation extends OperationType implements Operation, Drawable {
+  StopOperation() {
+    super(
+        "stop",
+        "Stops all machines of a node in good order.",
+        Parameter.node(),
+        Parameter.optional("kill", Parameter.Type.FLAG, "Kills them instead."));
   }
 
   @Override
@@ -57,12 +36,7 @@ final class StopOperation implements Operation {
 
   @Override
   public Arguments draw(Drawing drawing) {
-    return drawing.maybeSet(2, "kill", drawing.chooseSubject(this));
-  }
-
-  @Override
-  public boolean isCompletedBy(Arguments given, OperationCall later) {
-    return later.type() instanceof StartOperation && later.node().equals(given.node());
+    return drawing.maybeSet(2, "kill", drawing.chooseSubject());
   }
 
   @Override

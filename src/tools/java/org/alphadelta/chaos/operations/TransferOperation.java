@@ -1,38 +1,28 @@
 package org.alphadelta.chaos.operations;
 
-import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.alphadelta.chaos.history.Roster;
 import org.alphadelta.chaos.nodes.OperatorDriver;
 import org.alphadelta.chaos.nodes.Scene;
 import org.alphadelta.chaos.scenario.Arguments;
+import org.alphadelta.chaos.scenario.Drawable;
 import org.alphadelta.chaos.scenario.Drawing;
+import org.alphadelta.chaos.scenario.OperationType;
 import org.alphadelta.chaos.scenario.Parameter;
 import org.alphadelta.chaos.scenario.Request;
-import org.alphadelta.chaos.scenario.SafetyMargin;
 import org.alphadelta.chaos.scenario.Stage;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.protocol.ledger.transaction.Payload;
 
 /** The operation {@code transfer}. */
-final class TransferOperation implements Operation {
+final class TransferOperation extends OperationType implements Operation, Drawable {
   private static final long CREDITS = 500;
 
-  @Override
-  public String name() {
-    return "transfer";
-  }
-
-  @Override
-  public String description() {
-    return "Sends credits from a validator's first account with 'adn tx transfer'.";
-  }
-
-  @Override
-  public List<Parameter> parameters() {
-    return List.of(
+  TransferOperation() {
+    super(
+        "transfer",
+        "Sends credits from a validator's first account with 'adn tx transfer'.",
         Parameter.node(),
         Parameter.optional(
             "to",
@@ -41,28 +31,13 @@ final class TransferOperation implements Operation {
   }
 
   @Override
-  public Set<Trait> traits() {
-    return Set.of(Trait.BRIEF);
-  }
-
-  @Override
   public Optional<Request> request(Arguments given) {
     return Optional.of(new Request.Transfer(CREDITS));
   }
 
   @Override
-  public Optional<String> findObstacle(Arguments given, Stage now) {
-    return now.describeIfStopped(given.node());
-  }
-
-  @Override
   public boolean applies(Arguments given, Stage now) {
     return now.signing().contains(given.node());
-  }
-
-  @Override
-  public boolean isSafe(Arguments given, SafetyMargin margin) {
-    return margin.isHonest(given.node());
   }
 
   /** Only the founders have credits. */

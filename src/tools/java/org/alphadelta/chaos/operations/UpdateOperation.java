@@ -1,12 +1,11 @@
 package org.alphadelta.chaos.operations;
 
-import static org.alphadelta.chaos.scenario.OperationType.unless;
-
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.alphadelta.chaos.scenario.Arguments;
 import org.alphadelta.chaos.scenario.OperationCall;
+import org.alphadelta.chaos.scenario.OperationType;
 import org.alphadelta.chaos.scenario.Parameter;
 import org.alphadelta.chaos.scenario.Release;
 import org.alphadelta.chaos.scenario.Stage;
@@ -15,21 +14,11 @@ import org.alphadelta.chaos.scenario.Stage;
  * The operation {@code update}. {@link NewBinary} has the steps that it shares with {@code
  * roll-back}.
  */
-public final class UpdateOperation implements Operation {
-
-  @Override
-  public String name() {
-    return "update";
-  }
-
-  @Override
-  public String description() {
-    return "Installs another release on a node, machine by machine, and then on its signer. It needs real processes.";
-  }
-
-  @Override
-  public List<Parameter> parameters() {
-    return List.of(
+public final class UpdateOperation extends OperationType implements Operation {
+  UpdateOperation() {
+    super(
+        "update",
+        "Installs another release on a node, machine by machine, and then on its signer. It needs real processes.",
         Parameter.node(),
         Parameter.optional(
             "to",
@@ -46,11 +35,6 @@ public final class UpdateOperation implements Operation {
   @Override
   public Optional<String> findMistake(Arguments given, Stage first, List<OperationCall> earlier) {
     return NewBinary.findUnknownHost(given, first).or(() -> findReleaseMistake(given, first));
-  }
-
-  @Override
-  public Optional<String> findObstacle(Arguments given, Stage now) {
-    return now.describeIfStopped(given.node());
   }
 
   @Override

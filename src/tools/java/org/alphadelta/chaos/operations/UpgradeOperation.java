@@ -6,17 +6,10 @@ import org.alphadelta.chaos.scenario.Stage;
 /** The operation {@code upgrade}. */
 final class UpgradeOperation extends ProposingOperation {
   UpgradeOperation() {
-    super(true);
-  }
-
-  @Override
-  public String name() {
-    return "upgrade";
-  }
-
-  @Override
-  public String description() {
-    return "Does 'propose' and then 'activate'. An upgrade to mainnet is a handover.";
+    super(
+        "upgrade",
+        "Does 'propose' and then 'activate'. An upgrade to mainnet is a handover.",
+        true);
   }
 
   @Override

@@ -1,36 +1,27 @@
 package org.alphadelta.chaos.operations;
 
 import java.time.Duration;
-import java.util.List;
-import java.util.Set;
 import org.alphadelta.chaos.nodes.OperatorDriver;
 import org.alphadelta.chaos.scenario.Arguments;
 import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.Drawable;
 import org.alphadelta.chaos.scenario.Drawing;
 import org.alphadelta.chaos.scenario.OperationOutcome;
+import org.alphadelta.chaos.scenario.OperationType;
 import org.alphadelta.chaos.scenario.Parameter;
 import org.alphadelta.chaos.scenario.Stage;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.harness.Waiting;
 
 /** The operation {@code wait}. */
-final class WaitOperation implements Operation {
+final class WaitOperation extends OperationType implements Operation, Drawable {
   private static final long BLOCKS = 10;
   private static final Duration POLL = Duration.ofSeconds(1);
 
-  @Override
-  public String name() {
-    return "wait";
-  }
-
-  @Override
-  public String description() {
-    return "Lets the chains run.";
-  }
-
-  @Override
-  public List<Parameter> parameters() {
-    return List.of(
+  WaitOperation() {
+    super(
+        "wait",
+        "Lets the chains run.",
         Parameter.optional(
             "blocks", Parameter.Type.NUMBER, "The number of Alpha blocks. The default is 10."),
         Parameter.optional(
@@ -39,11 +30,6 @@ final class WaitOperation implements Operation {
             "before-activation",
             Parameter.Type.NUMBER,
             "First runs at full speed until this many blocks before the activation height."));
-  }
-
-  @Override
-  public Set<Trait> traits() {
-    return Set.of(Trait.NEEDS_BLOCKS, Trait.KEEPS_ORDERS);
   }
 
   @Override

@@ -17,6 +17,7 @@ import org.alphadelta.chaos.check.Property;
 import org.alphadelta.chaos.check.verdict.Checker;
 import org.alphadelta.chaos.engine.Simulator;
 import org.alphadelta.chaos.operations.Operation;
+import org.alphadelta.chaos.operations.UserOperation;
 import org.alphadelta.chaos.scenario.Catalog;
 import org.alphadelta.chaos.scenario.CatalogEntry;
 import org.alphadelta.chaos.scenario.Deployment;
@@ -100,7 +101,10 @@ public record ChaosCatalog(
         Behaviors.load(extensions),
         List.copyOf(extensions.find(Property.class)),
         extensions.find(Workload.class),
-        extensions.find(Operation.class).stream().<OperationType>map(Supplier::get).toList(),
+        extensions.find(Operation.class).stream()
+            .map(Supplier::get)
+            .map(UserOperation::of)
+            .toList(),
         jars);
   }
 
@@ -135,11 +139,11 @@ public record ChaosCatalog(
               List.of(),
               Set.of()));
     }
-    for (CatalogEntry one : operations.stream().map(CatalogEntry::of).toList()) {
+    for (CatalogEntry one : operations.stream().map(OperationType::entry).toList()) {
       if (new Catalog(entries).find(one.name()).isPresent()
           || !Behaviors.NAME.matcher(one.name()).matches()) {
         throw OperatorError.usage(
-            "The name '%s' of your operation is taken or malformed. Rename the class, or let name() return lower-case words with hyphens."
+            "The name '%s' of your operation is taken or malformed. Rename the class: FooBar is called foo-bar."
                 .formatted(one.name()));
       }
       entries.add(one);

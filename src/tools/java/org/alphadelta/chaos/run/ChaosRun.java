@@ -16,6 +16,7 @@ import org.alphadelta.chaos.check.Property;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.history.Verdict;
 import org.alphadelta.chaos.operations.Operation;
+import org.alphadelta.chaos.operations.UserOperation;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.supervisor.NetworkRun;
@@ -96,7 +97,11 @@ public final class ChaosRun {
     Operation sample = operation.get();
     return and(
         new ChaosCatalog(
-            Behaviors.NONE, List.of(), List.of(), List.of(sample), codeLocation(sample)));
+            Behaviors.NONE,
+            List.of(),
+            List.of(),
+            List.of(UserOperation.of(sample)),
+            codeLocation(sample)));
   }
 
   /** Adds all behaviours and properties of a jar, as {@code --with} does. */

@@ -3,7 +3,6 @@ package org.alphadelta.chaos.scenario;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import org.alphadelta.core.Labeled;
 
@@ -72,25 +71,5 @@ public record CatalogEntry(
     runsOn = Collections.unmodifiableSet(EnumSet.copyOf(runsOn));
     parameters = List.copyOf(parameters);
     needs = Set.copyOf(needs);
-  }
-
-  /**
-   * Returns the entry of an operation.
-   *
-   * @throws org.alphadelta.core.OperatorError if its class fails to describe itself
-   */
-  public static CatalogEntry of(OperationType operation) {
-    try {
-      return new CatalogEntry(
-          Objects.requireNonNull(operation.name(), "name() returned null"),
-          Category.OPERATION,
-          Objects.requireNonNull(operation.description(), "description() returned null"),
-          "",
-          ON_NODES,
-          operation.parameters(),
-          Set.of());
-    } catch (RuntimeException | LinkageError e) {
-      throw Extensions.failure("operation", operation.getClass(), "while it described itself", e);
-    }
   }
 }

@@ -53,6 +53,11 @@ public final class Dice {
     return choices.stream().filter(chosen::contains).toList();
   }
 
+  /** Keeps each choice with a chance of one in so many. */
+  public <T> List<T> chooseEach(int cases, List<T> choices) {
+    return choices.stream().filter(any -> oneIn(cases)).toList();
+  }
+
   /** Returns at least one of the choices, and never all if there are several. */
   public <T> List<T> properSubset(List<T> choices) {
     return sample(between(1, Math.max(1, choices.size() - 1)), choices);

@@ -5,16 +5,18 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * What an {@link OperationType} needs to draw its settings for the next place in a scenario. The
+ * What a {@link Drawable} needs to draw its arguments for the next place in a scenario. The
  * explorer draws again if they do not fit.
  *
+ * @param type the operation that is drawn
  * @param now the probable stage at that place
  * @param operations the operations that have been drawn so far
  * @param founders the validators of the first genesis
  * @param votingPeriod the voting period of that genesis, in blocks
- * @param fails whether the explorer looks for a use that cannot succeed
+ * @param fails whether the explorer looks for a call that cannot succeed
  */
 public record Drawing(
+    OperationType type,
     Dice dice,
     Stage now,
     List<OperationCall> operations,
@@ -26,10 +28,10 @@ public record Drawing(
   public static final int MAX_NODES = 9;
 
   /**
-   * Chooses a node to which an operation applies. It prefers nodes that have been through
+   * Chooses a node to which the operation applies. It prefers nodes that have been through
    * something, so that operations pile up on one node.
    */
-  public Arguments chooseSubject(OperationType type) {
+  public Arguments chooseSubject() {
     List<String> nodes =
         Stream.concat(
                 now.places().keySet().stream(),
@@ -40,8 +42,8 @@ public record Drawing(
                     .flatMap(node -> Stream.of(node, node)))
             .filter(
                 node -> {
-                  OperationCall use = new OperationCall(type, Arguments.ofNode(node));
-                  return use.applies(now) && (fails || !use.willBeRefusedOrStall(now));
+                  OperationCall call = new OperationCall(type, Arguments.ofNode(node));
+                  return call.applies(now) && (fails || !call.willBeRefusedOrStall(now));
                 })
             .toList();
     return chooseNode(nodes.isEmpty() ? founders : nodes);
@@ -55,11 +57,6 @@ public record Drawing(
     return new Arguments.Text(dice.among(List.of(choices)));
   }
 
-  /** Keeps each node with a chance of one in so many. */
-  public List<String> chooseEach(int oneIn, List<String> nodes) {
-    return nodes.stream().filter(any -> dice.oneIn(oneIn)).toList();
-  }
-
   /** Sets a flag with a chance of one in so many. */
   public Arguments maybeSet(int oneIn, String flag, Arguments arguments) {
     return dice.oneIn(oneIn) ? arguments.with(flag, new Arguments.Flag(true)) : arguments;
@@ -71,6 +68,10 @@ public record Drawing(
 
   /** Returns names that no node of the scenario has yet. */
   public List<String> newNames(int count) {
+    return newNames(operations, count);
+  }
+
+  public static List<String> newNames(List<OperationCall> operations, int count) {
     long taken =
         operations.stream()
             .flatMap(one -> Stream.concat(Stream.of(one.node()), one.newcomers().stream()))

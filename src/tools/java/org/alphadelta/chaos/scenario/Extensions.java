@@ -96,7 +96,7 @@ public final class Extensions {
             "The class " + name + " is for a newer Java. Compile it with --release 21.");
       } catch (ClassNotFoundException | LinkageError e) {
         problems.add(
-            "Cannot load the class %s (%s). Its directory must match its package, and its libraries need --with too."
+            "Cannot load the class %s (%s). Compile it for this version of adn. Its directory must match its package, and its libraries need --with too."
                 .formatted(name, e));
       }
     }

@@ -15,6 +15,12 @@ import org.alphadelta.core.chain.NetworkId;
  */
 public record OperationCall(
     OperationType type, Arguments arguments, Set<OperationOutcome> expected) {
+  /** The operations that go on in the background until a later {@code settle}. */
+  public static final Set<String> UNTIL_SETTLE = Set.of("lag", "pay", "exchange");
+
+  /** The shrinker also meets operations that are never drawn. It expects them to succeed. */
+  private static final Drawable UNDRAWN = new Drawable() {};
+
   public OperationCall {
     expected = Sets.immutableEnumSet(expected);
   }
@@ -23,9 +29,9 @@ public record OperationCall(
     this(type, arguments, Set.of());
   }
 
-  /** Returns a use of a built-in operation. */
+  /** Returns a call of a built-in operation. */
   public static OperationCall of(String name, Arguments arguments) {
-    return new OperationCall(OperationList.named(name), arguments);
+    return new OperationCall(OperationList.named(name).getFirst(), arguments);
   }
 
   public static OperationCall of(String name, String node) {
@@ -34,7 +40,20 @@ public record OperationCall(
 
   /** Returns the name that scenarios use. */
   public String name() {
-    return type.name();
+    return type.entry().name();
+  }
+
+  /**
+   * Returns whether this is one of these built-in operations.
+   *
+   * @throws java.util.NoSuchElementException if a name is mistyped
+   */
+  public boolean is(String... names) {
+    return OperationList.named(names).contains(type);
+  }
+
+  public boolean runsUntilSettle() {
+    return UNTIL_SETTLE.contains(name());
   }
 
   public boolean isBuiltIn() {
@@ -48,11 +67,9 @@ public record OperationCall(
 
   /** Returns a phrase such as "rotate v1" or "upgrade to mainnet". */
   public String describe() {
-    return type.describe(arguments);
-  }
-
-  public boolean has(OperationType.Trait trait) {
-    return type.traits().contains(trait);
+    return (name() + " " + node()).strip()
+        + target().map(network -> " to " + network).orElse("")
+        + arguments.text("fault").map(fault -> " with " + fault).orElse("");
   }
 
   public Optional<Request> request() {
@@ -109,7 +126,9 @@ public record OperationCall(
 
   /** Returns the fault with which the operation itself strikes a cluster, if any. */
   public Optional<HostFault> fault() {
-    return type.fault(arguments);
+    return is("fail-over")
+        ? Optional.of(HostFault.parseFailOverName(arguments.text("fault").orElse("kill")))
+        : Optional.empty();
   }
 
   /** Returns why the operators have no command to type, if that is so. */
@@ -117,20 +136,20 @@ public record OperationCall(
     return type.findObstacle(arguments, now);
   }
 
-  public boolean isCompletedBy(OperationCall later) {
-    return type.isCompletedBy(arguments, later);
-  }
-
   /** Returns whether the nodes are in a state in which an operator would try this. */
   public boolean applies(Stage now) {
     return !now.isDead(node())
-        && (!now.forecast().lagging().contains(node()) || has(OperationType.Trait.IN_BACKGROUND))
-        && type.applies(arguments, now);
+        && (!now.forecast().lagging().contains(node()) || runsUntilSettle())
+        && drawable().applies(arguments, now);
+  }
+
+  public boolean isSafe(SafetyMargin margin) {
+    return !(type instanceof Drawable own) || own.isSafe(arguments, margin);
   }
 
   /** Returns how the operation will probably end. No verdict may depend on it. */
   public OperationOutcome expectedOutcome(Stage now) {
-    return type.expectedOutcome(arguments, now);
+    return drawable().expectedOutcome(arguments, now);
   }
 
   public boolean willSucceed(Stage now) {
@@ -148,7 +167,11 @@ public record OperationCall(
     if (willBeRefusedOrStall(now)) {
       return now;
     }
-    Stage next = type.expectedAfter(arguments, now);
-    return willSucceed(now) ? next.afterSuccessOf(this) : next;
+    Stage next = drawable().expectedAfter(arguments, type.begin(arguments, now));
+    return willSucceed(now) ? next.withForecast(next.forecast().withPast(this)) : next;
+  }
+
+  private Drawable drawable() {
+    return type instanceof Drawable own ? own : UNDRAWN;
   }
 }

@@ -1,8 +1,13 @@
 package org.alphadelta.chaos.scenario;
 
+import com.google.common.collect.Lists;
+import com.google.common.collect.Maps;
 import java.util.List;
+import java.util.Map;
 import java.util.NoSuchElementException;
+import java.util.Optional;
 import java.util.ServiceLoader;
+import java.util.stream.Stream;
 
 /**
  * The operations that adn itself has. Their classes belong to the runner, on which neither this
@@ -22,14 +27,12 @@ public interface OperationList {
   }
 
   /**
-   * @throws NoSuchElementException if adn has no operation of this name
+   * @throws NoSuchElementException if adn has no operation of one of these names
    */
-  static OperationType named(String name) {
-    return builtIn().stream()
-        .map(Weighted::type)
-        .filter(type -> type.name().equals(name))
-        .findFirst()
-        .orElseThrow();
+  static List<OperationType> named(String... names) {
+    return Stream.of(names)
+        .map(name -> Optional.ofNullable(Loaded.BY_NAME.get(name)).orElseThrow())
+        .toList();
   }
 
   /** Loads the list on its first use. */
@@ -39,6 +42,9 @@ public interface OperationList {
             .findFirst()
             .orElseThrow()
             .all();
+
+    private static final Map<String, OperationType> BY_NAME =
+        Maps.uniqueIndex(Lists.transform(ALL, Weighted::type), type -> type.entry().name());
 
     private Loaded() {}
   }

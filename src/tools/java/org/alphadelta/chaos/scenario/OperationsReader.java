@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -17,9 +16,6 @@ import java.util.stream.Stream;
  * decide.
  */
 final class OperationsReader {
-  /**
-   * The key of an operation's expected outcomes. A user's parameter of this name takes precedence.
-   */
   private static final String EXPECT = "expect";
 
   private final NetworkReader nodes;
@@ -31,8 +27,8 @@ final class OperationsReader {
   private final Set<String> present;
 
   OperationsReader(NetworkReader nodes, Stage first, Catalog catalog) {
-    OperationList.builtIn().forEach(one -> known.put(one.type().name(), one.type()));
-    catalog.operations().forEach(type -> known.put(type.name(), type));
+    OperationList.builtIn().forEach(one -> known.put(one.type().entry().name(), one.type()));
+    catalog.operations().forEach(type -> known.put(type.entry().name(), type));
     this.nodes = nodes;
     this.first = first;
     this.present = new LinkedHashSet<>(first.running());
@@ -77,23 +73,18 @@ final class OperationsReader {
           .map(known::get)
           .ifPresent(type -> readOperation(type, field, standard));
     }
-    if (IntStream.range(0, operations.size()).anyMatch(this::isLeftInBackground)) {
+    if (operations.reversed().stream()
+        .takeWhile(one -> !one.is("settle"))
+        .anyMatch(OperationCall::runsUntilSettle)) {
       list.reportProblem(
           "'lag', 'pay' and 'exchange' go on until 'settle'. Add { does = settle } after them.");
     }
     return List.copyOf(operations);
   }
 
-  private boolean isLeftInBackground(int index) {
-    OperationCall operation = operations.get(index);
-    return operation.has(OperationType.Trait.IN_BACKGROUND)
-        && operations.stream().skip(index + 1L).noneMatch(operation::isCompletedBy);
-  }
-
   private void readOperation(
       OperationType type, ScenarioKey field, Set<OperationOutcome> standard) {
-    CatalogEntry entry = CatalogEntry.of(type);
-    boolean ownsKey = entry.parameters().stream().anyMatch(one -> one.name().equals(EXPECT));
+    CatalogEntry entry = type.entry();
     Arguments arguments =
         new ArgumentReader(nodes.nodes()).read(field, entry, List.of("does", EXPECT));
     if (entry.parameters().stream()
@@ -104,13 +95,13 @@ final class OperationsReader {
         new OperationCall(
             type,
             arguments,
-            ownsKey || !field.get(EXPECT).isGiven() ? standard : readOutcomes(field.get(EXPECT)));
+            field.get(EXPECT).isGiven() ? readOutcomes(field.get(EXPECT)) : standard);
     operation.newcomers().forEach(name -> nodes.addNode(name, field));
     if (operation.hasRequest(Request.Join.class) && !isListedButNotJoined(operation.node())) {
       nodes.addNode(operation.node(), field);
     }
     describeIfNodeAbsent(operation)
-        .or(() -> findMistake(operation))
+        .or(() -> type.findMistake(arguments, first, List.copyOf(operations)))
         .ifPresent(field::reportProblem);
     operations.add(operation);
     if (operation.hasRequest(Request.Restart.class)) {
@@ -150,13 +141,5 @@ final class OperationsReader {
             || (isVotedOn && isListedButNotJoined(node)),
         "%s has not joined the present network, or is one machine of a cluster. Choose from %s."
             .formatted(node, String.join(", ", present)));
-  }
-
-  private Optional<String> findMistake(OperationCall operation) {
-    try {
-      return operation.type().findMistake(operation.arguments(), first, List.copyOf(operations));
-    } catch (RuntimeException | LinkageError e) {
-      throw Extensions.failure("operation", operation.type().getClass(), "in findMistake()", e);
-    }
   }
 }

@@ -15,10 +15,8 @@ public sealed interface Request {
    */
   record CommitteeChange(Change change, boolean races) implements Request {}
 
-  /**
-   * @param values the new values, by the names of their options
-   */
-  record NewParameters(Arguments values) implements Request {}
+  /** The operation's arguments are the new values, by the names of their options. */
+  record NewParameters() implements Request {}
 
   /**
    * The terms of an upgrade proposal, and how the operators vote on it.
@@ -41,9 +39,6 @@ public sealed interface Request {
       long minPublic,
       boolean awaitsDecision)
       implements Request {}
-
-  /** Asks for the decision on all upgrades that have been proposed. */
-  record Activation() implements Request {}
 
   /**
    * A new node asks for the chains.

@@ -186,7 +186,8 @@ public record Scenario(
 
   /** Returns whether the scenario has payers or an exchange. */
   public boolean hasPayments() {
-    return operations.stream().anyMatch(one -> one.has(OperationType.Trait.PAYS));
+    return operations.stream()
+        .anyMatch(one -> one.runsUntilSettle() || one.is("settle", "restart"));
   }
 
   /** Returns the probable stage after the first so many operations. No verdict may depend on it. */

@@ -25,8 +25,8 @@ import org.alphadelta.protocol.governance.ProposalTerms;
  *
  * <p>Two drivers share these transitions. {@code chaos/history/ObservedStage} applies what the
  * blocks and the operators have really done, for the runner and the checker. The explorer applies
- * what each {@link OperationType} expects, to choose scenarios. Only the former knows {@code open}
- * and {@code proposed}, and only the latter keeps the {@code forecast}.
+ * what each {@link Drawable} expects, to choose scenarios. Only the former knows {@code open} and
+ * {@code proposed}, and only the latter keeps the {@code forecast}.
  *
  * @param pair the newest chains
  * @param committee the validators of the newest chains
@@ -352,10 +352,6 @@ public record Stage(
                     .afterSplit(vote.target(), vote.yes())
                     .afterChange(vote.listed().governors(), vote.listed().validators()))
         .orElse(closed);
-  }
-
-  Stage afterSuccessOf(OperationCall operation) {
-    return withForecast(forecast.withPast(operation));
   }
 
   private Stage edit(Consumer<Draft> change) {

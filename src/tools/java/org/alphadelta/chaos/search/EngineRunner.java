@@ -66,7 +66,7 @@ public record EngineRunner(
     List<CatalogEntry> entries = new ArrayList<>(behaviors.entries());
     Stream.of(NetworkFault.values()).map(NetworkFault::entry).forEach(entries::add);
     HostFault.usableInRules().map(HostFault::entry).forEach(entries::add);
-    OperationList.builtIn().forEach(one -> entries.add(CatalogEntry.of(one.type())));
+    OperationList.builtIn().forEach(one -> entries.add(one.type().entry()));
     entries.addAll(Checker.catalog());
     properties
         .get()

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -22,7 +23,6 @@ import org.alphadelta.chaos.scenario.Dice;
 import org.alphadelta.chaos.scenario.Forecast;
 import org.alphadelta.chaos.scenario.HostFault;
 import org.alphadelta.chaos.scenario.OperationCall;
-import org.alphadelta.chaos.scenario.OperationType.Trait;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Request;
 import org.alphadelta.chaos.scenario.Rule;
@@ -108,6 +108,18 @@ record OperationFaults(
                   HostFault.POWER_LOSS_AT_SYNC))
           .toList();
 
+  /** The commands with which an operation writes to its node's disk, and can meet a power cut. */
+  private static final Map<String, List<String>> WRITING_COMMANDS =
+      Map.of(
+          "backup", List.of("backup create"),
+          "drop-chains", List.of("block drop"),
+          "follow", List.of("upgrade follow"),
+          "lose-disk", List.of("init", "signer recover"),
+          "lose-signer", List.of("signer recover"),
+          "move", List.of("backup ticket", "backup create", "backup restore"),
+          "restore", List.of("backup restore", "signer recover"),
+          "rotate", List.of("validator rotate", "signer add-key"));
+
   /** This is longer than the checker waits for a takeover. */
   private static final Duration OUTAGE = Duration.ofSeconds(23);
 
@@ -117,18 +129,20 @@ record OperationFaults(
     if (operation.willBeRefusedOrStall(model)) {
       return List.of();
     }
+    List<String> commands = WRITING_COMMANDS.getOrDefault(operation.name(), List.of());
     if (hasFaults
-        && !operation.type().writingCommands().isEmpty()
+        && !commands.isEmpty()
         && !byzantine.contains(operation.node())
         && isSupportedByRunMode(HostFault.COMMAND_POWER_LOSS)
         && dice.oneIn(2)) {
       rules.add(
           new RuleDraft(HostFault.COMMAND_POWER_LOSS)
               .onNode(operation.node())
-              .with("command", new Text(dice.among(operation.type().writingCommands())))
+              .with("command", new Text(dice.among(commands)))
               .with("sync", new Arguments.Amount(dice.between(1, dice.oneIn(2) ? 8 : 60))));
     }
-    if (!operation.has(Trait.BRIEF)) {
+    // These three are over before a rule could fire.
+    if (!operation.is("backup", "stop", "transfer")) {
       for (String actor : byzantine.stream().filter(one -> !model.isDead(one)).toList()) {
         drawLies(actor, operation)
             .forEach(lie -> rules.add(new RuleDraft(lie.name()).byActor(actor)));
@@ -200,8 +214,7 @@ record OperationFaults(
     return switch (need) {
       case MEMBER -> model.signing(model.pairOf(actor)).contains(actor);
       case GOVERNOR -> model.committee().governors().contains(actor);
-      case UPGRADE ->
-          operation.upgrade().isPresent() || operation.hasRequest(Request.Activation.class);
+      case UPGRADE -> operation.upgrade().isPresent() || operation.is("activate");
       case YES_VOTE -> operation.expectedAfter(model).pairOf(actor) != model.pairOf(actor);
       case JOINER -> operation.hasRequest(Request.Join.class);
       case OPERATIONS -> true;
@@ -271,8 +284,10 @@ record OperationFaults(
   private List<RuleDraft> drawClusterFaults(String node, OperationCall operation) {
     Stage after = operation.expectedAfter(model);
     boolean moves = after.older().size() > model.older().size() && after.signing().contains(node);
+    boolean takesMachineAway =
+        operation.is("drop-chains", "fail-over", "hijack", "lose-disk", "move", "restore");
     if (operation.hasRequest(Request.Restart.class)
-        || (operation.node().equals(node) && operation.has(Trait.TAKES_MACHINE))
+        || (operation.node().equals(node) && takesMachineAway)
         || (!moves && dice.oneIn(3))) {
       return List.of();
     }

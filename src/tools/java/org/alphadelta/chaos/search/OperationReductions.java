@@ -84,10 +84,16 @@ final class OperationReductions {
     return Stream.concat(
             Stream.of(scenario),
             IntStream.range(number, scenario.operations().size())
-                .filter(i -> first.isCompletedBy(scenario.operations().get(i)))
+                .filter(i -> completes(scenario.operations().get(i), first))
                 .limit(1)
                 .mapToObj(i -> withoutOperationAt(scenario, i + 1)))
         .map(rest -> withoutOperationAt(rest, number));
+  }
+
+  private static boolean completes(OperationCall later, OperationCall first) {
+    return (first.runsUntilSettle() && later.is("settle"))
+        || (first.is("propose") && later.is("activate"))
+        || (first.is("stop") && later.is("start") && later.node().equals(first.node()));
   }
 
   /** Leaves one optional argument of one operation out. */

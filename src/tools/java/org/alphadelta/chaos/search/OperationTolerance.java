@@ -1,16 +1,16 @@
 package org.alphadelta.chaos.search;
 
 import java.util.Set;
+import org.alphadelta.chaos.scenario.Drawable;
 import org.alphadelta.chaos.scenario.OperationCall;
 import org.alphadelta.chaos.scenario.OperationOutcome;
-import org.alphadelta.chaos.scenario.OperationType.Trait;
 import org.alphadelta.chaos.scenario.SafetyMargin;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.Stage;
 
 /**
  * Tells whether a scenario must go as expected, whatever the faulty nodes do. These conditions hold
- * for every operation, which adds its own in {@link OperationType#isSafe}.
+ * for every operation, which adds its own in {@link Drawable#isSafe}.
  */
 final class OperationTolerance {
   private OperationTolerance() {}
@@ -41,12 +41,13 @@ final class OperationTolerance {
     }
     SafetyMargin next = now.after(operation);
     Stage after = next.stage();
-    boolean resumes = operation.has(Trait.RESUMES);
+    // Only these may give halted chains their quorum back.
+    boolean resumes = operation.is("start", "follow");
     boolean hasNewChains = after.pair() != before.pair();
     boolean mayHalt = resumes || hasNewChains || after.stopped().size() > before.stopped().size();
     boolean mayBegin = hasNewChains || !before.hasQuorum();
     return (before.hasQuorum() || resumes)
-        && operation.type().isSafe(operation.arguments(), now)
+        && operation.isSafe(now)
         && after.forecast().lagging().stream()
             .allMatch(node -> next.hasPeerServingAllBlocks(node, after.pairOf(node)))
         && hasSourcesForPrunedClusters(now)

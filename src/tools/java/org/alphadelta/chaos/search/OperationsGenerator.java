@@ -1,5 +1,7 @@
 package org.alphadelta.chaos.search;
 
+import static org.alphadelta.chaos.scenario.OperationList.named;
+
 import com.google.common.collect.ImmutableList;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -16,12 +18,12 @@ import org.alphadelta.chaos.scenario.Catalog;
 import org.alphadelta.chaos.scenario.Defaults;
 import org.alphadelta.chaos.scenario.Deployment;
 import org.alphadelta.chaos.scenario.Dice;
+import org.alphadelta.chaos.scenario.Drawable;
 import org.alphadelta.chaos.scenario.Drawing;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.OperationCall;
 import org.alphadelta.chaos.scenario.OperationList;
 import org.alphadelta.chaos.scenario.OperationType;
-import org.alphadelta.chaos.scenario.Request;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.SafetyMargin;
 import org.alphadelta.chaos.scenario.Scenario;
@@ -56,7 +58,7 @@ public final class OperationsGenerator {
 
   /** The operations that meet an open upgrade on the chain. */
   private static final List<OperationType> RIVALS =
-      typesNamed(
+      named(
           "set-parameters",
           "set-parameters",
           "add",
@@ -69,10 +71,10 @@ public final class OperationsGenerator {
 
   /** A restore needs an earlier backup. */
   private static final List<OperationType> DISK_LOSSES =
-      typesNamed("backup", "lose-disk", "restore", "restore", "restore");
+      named("backup", "lose-disk", "restore", "restore", "restore");
 
   private static final List<OperationType> OF_HANDOVER =
-      typesNamed(
+      named(
           "backup",
           "backup",
           "propose",
@@ -85,7 +87,7 @@ public final class OperationsGenerator {
           "restore",
           "restore");
 
-  private static final List<OperationType> CLOSING = typesNamed("start", "activate", "settle");
+  private static final List<OperationType> CLOSING = named("start", "activate", "settle");
 
   private enum Kind {
     ANY(List.of(1, 2, 3, 4, 4, 4, 4, 4, 5, 5, 6, 7), 4, 9),
@@ -154,7 +156,7 @@ public final class OperationsGenerator {
 
   private static boolean losesVoterOfMainnet(OperationCall operation, Stage before) {
     String node = operation.node();
-    return List.of("lose-disk", "restore").contains(operation.name())
+    return operation.is("lose-disk", "restore")
         && (before.forecast().awaitsHandoverOf(node)
             || (before.network() == NetworkId.MAINNET && before.signing().contains(node)));
   }
@@ -230,15 +232,14 @@ public final class OperationsGenerator {
     List<OperationType> types = kind == Kind.HANDOVER ? OF_HANDOVER : TYPES;
     List<OperationType> kinds =
         fails
-            ? types.stream().filter(type -> !type.name().equals("follow") || dice.oneIn(8)).toList()
+            ? types.stream()
+                .filter(type -> !named("follow").contains(type) || dice.oneIn(8))
+                .toList()
             : types;
     return Stream.concat(
             wishes.stream(),
             drawOperations(kinds, model, fails)
-                .filter(
-                    one ->
-                        one.hasRequest(Request.Activation.class)
-                            || one.willSucceed(model) != fails))
+                .filter(one -> one.is("activate") || one.willSucceed(model) != fails))
         .filter(one -> OperationTolerance.canSurvive(now, one))
         .filter(one -> one.expectedAfter(model).places().size() <= Drawing.MAX_NODES)
         .findFirst();
@@ -253,40 +254,40 @@ public final class OperationsGenerator {
     if (kind == Kind.HANDOVER && isAroundHandover(model, last)) {
       return drawOperations(DISK_LOSSES, model, false).limit(6).toList();
     }
-    if (last.name().equals("propose") && model.forecast().isUpgrading()) {
+    if (last.is("propose") && model.forecast().isUpgrading()) {
       return drawOperations(RIVALS, model, false).limit(2).toList();
     }
     if (model.forecast().hasSnapshot()
-        && model.deployment().pruned().containsAll(drawing(model, false).newNames(1))) {
-      return drawOperations(typesNamed("join"), model, false).limit(2).toList();
+        && model.deployment().pruned().containsAll(Drawing.newNames(operations, 1))) {
+      return drawOperations(named("join"), model, false).limit(2).toList();
     }
     if (last.arguments().flag("admin")) {
-      return drawOperations(typesNamed("fail-over", "wait"), model, false).limit(4).toList();
+      return drawOperations(named("fail-over", "wait"), model, false).limit(4).toList();
     }
     List<String> clustered = model.committee().clustered();
     if (!clustered.isEmpty()
         && model.forecast().proposals() == 0
         && !model.forecast().trades()
         && dice.oneIn(5)) {
-      OperationCall pay = OperationCall.of("pay", dice.among(clustered));
       return List.of(
-          new OperationCall(
-              pay.type(), pay.arguments().with("admin", new Arguments.Flag(true)), pay.expected()));
+          OperationCall.of(
+              "pay",
+              Arguments.ofNode(dice.among(clustered)).with("admin", new Arguments.Flag(true))));
     }
     if (hasCluster && model.forecast().proposals() == 0 && dice.oneIn(4)) {
-      return drawOperations(typesNamed("fail-over"), model, false).limit(2).toList();
+      return drawOperations(named("fail-over"), model, false).limit(2).toList();
     }
-    if (last.name().equals("lag")) {
+    if (last.is("lag")) {
       return List.of(OperationCall.of(dice.among(List.of("pay", "exchange")), last.node()));
     }
     boolean wasRejected =
-        (last.name().equals("upgrade") || last.hasRequest(Request.Activation.class))
+        last.is("upgrade", "activate")
             && (model.forecast().past().isEmpty()
                 || !model.forecast().past().getLast().equals(last));
     return Stream.concat(
-            chooseEach(2, last.arguments().list("kept")).stream()
+            dice.chooseEach(2, last.arguments().list("kept")).stream()
                 .map(node -> OperationCall.of("follow", node)),
-            drawOperations(typesNamed("upgrade"), model, false)
+            drawOperations(named("upgrade"), model, false)
                 .limit(wasRejected ? 10 : 0)
                 .filter(one -> one.willSucceed(model)))
         .toList();
@@ -295,28 +296,27 @@ public final class OperationsGenerator {
   private static boolean isAroundHandover(Stage model, OperationCall last) {
     return model.signing().stream().anyMatch(model.forecast()::awaitsHandoverOf)
         || (model.network() == NetworkId.MAINNET
-            && (last.upgrade().isPresent() || last.hasRequest(Request.Activation.class)));
+            && (last.upgrade().isPresent() || last.is("activate")));
   }
 
   private Stream<OperationCall> drawOperations(
       List<OperationType> kinds, Stage model, boolean fails) {
-    Drawing drawing = drawing(model, fails);
+
     return Stream.generate(() -> dice.among(kinds))
-        .map(type -> new OperationCall(type, type.draw(drawing)))
+        .map(type -> drawCall(type, model, fails))
         .limit(MAX_DRAWS);
   }
 
-  private Drawing drawing(Stage model, boolean fails) {
-    return new Drawing(dice, model, operations, founders, byzantine, votingPeriod(), fails);
-  }
-
-  private static List<OperationType> typesNamed(String... names) {
-    return Stream.of(names).map(OperationList::named).toList();
+  private OperationCall drawCall(OperationType type, Stage model, boolean fails) {
+    Drawing drawing =
+        new Drawing(type, dice, model, operations, founders, byzantine, votingPeriod(), fails);
+    return new OperationCall(type, ((Drawable) type).draw(drawing));
   }
 
   /** Tokens are rare, because they need real processes. */
   private Stage drawFirstStage(List<String> settings) {
-    List<String> special = dice.sample(2, honest(founders));
+    List<String> special =
+        dice.sample(2, founders.stream().filter(node -> !byzantine.contains(node)).toList());
     boolean real = dice.oneIn(10);
     List<String> clustered =
         hasCluster ? dice.sample(founders.size() < 4 && dice.oneIn(6) ? 2 : 1, special) : List.of();
@@ -341,7 +341,7 @@ public final class OperationsGenerator {
       sentries.put(dice.among(special), List.of("s1", "s2").subList(0, dice.between(1, 2)));
     }
     List<String> pruned =
-        dice.oneIn(4) ? chooseEach(2, List.of(special.getFirst(), "n1", "n2")) : List.of();
+        dice.oneIn(4) ? dice.chooseEach(2, List.of(special.getFirst(), "n1", "n2")) : List.of();
     // One archive must have all blocks and a public address.
     int archives = 1 + pruned.size() + sentries.size();
     return Stage.first(
@@ -350,7 +350,7 @@ public final class OperationsGenerator {
             dice.among(List.of(NetworkId.DEVNET, NetworkId.TESTNET, NetworkId.TESTNET)),
             hasFaults && dice.oneIn(hasCluster ? 3 : 2),
             Deployment.DEFAULT.linkDelay(),
-            real ? chooseEach(2, special) : List.of(),
+            real ? dice.chooseEach(2, special) : List.of(),
             pruned,
             hasCluster && dice.oneIn(4) ? 3 : Deployment.DEFAULT.machines(),
             archives,
@@ -363,13 +363,5 @@ public final class OperationsGenerator {
   /** A fault may lose a vote, which its operator then sends again. */
   private long votingPeriod() {
     return (hasFaults ? 30 : 12) + 3L * founders.size();
-  }
-
-  private List<String> chooseEach(int oneIn, List<String> nodes) {
-    return nodes.stream().filter(any -> dice.oneIn(oneIn)).toList();
-  }
-
-  private List<String> honest(List<String> nodes) {
-    return nodes.stream().filter(node -> !byzantine.contains(node)).toList();
   }
 }

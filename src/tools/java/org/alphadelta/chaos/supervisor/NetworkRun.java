@@ -314,7 +314,7 @@ public final class NetworkRun {
         scenario.operations().stream()
             .filter(
                 one ->
-                    one.type() instanceof UpdateOperation
+                    one.is("update")
                         && !UpdateOperation.release(one.arguments()).equals(Release.THIS))
             .flatMap(
                 one ->

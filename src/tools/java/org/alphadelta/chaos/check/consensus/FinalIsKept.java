@@ -15,7 +15,6 @@ import org.alphadelta.chaos.check.PropertyFindings;
 import org.alphadelta.chaos.check.RunFacts;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.scenario.ChainName;
-import org.alphadelta.chaos.scenario.OperationType.Trait;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.protocol.consensus.message.Position;
 import org.alphadelta.protocol.ledger.transaction.Transaction;
@@ -50,7 +49,7 @@ public final class FinalIsKept extends NamedProperty {
       case Event.NodeRebuilt e ->
           run.chains().forEach(chain -> rebuilt.add(new Copy(e.node(), chain.name())));
       case Event.OperationStarted(int number)
-          when run.scenario().operations().get(number - 1).has(Trait.SETS_HOME_ASIDE) -> {
+          when run.scenario().operations().get(number - 1).is("move") -> {
         // If the run ends during a move, the audit finds no home.
         String node = run.scenario().operations().get(number - 1).node();
         run.chains().forEach(chain -> rebuilt.add(new Copy(node, chain.name())));

@@ -181,7 +181,7 @@ public final class OperationsSucceed extends NamedProperty {
     Stage before = operations.stageBeforeOperation();
     if (outcome == OperationOutcome.SKIPPED) {
       // The proposal of a stalled operation may be open, but it has no votes.
-      return operation.hasRequest(Request.Activation.class)
+      return operation.is("activate")
           ? before.proposed().stream().noneMatch(one -> before.hasGovernorSupermajority(one.yes()))
           : operation.findObstacle(before).isPresent();
     }

@@ -76,7 +76,7 @@ record RefusalGrounds(OperationCall operation, RunFacts run) {
           hasSplit || hasUpgradeInFreezePeriod(now) || !now.committee().governors().contains(node);
       case Request.Follow follow -> before.pairOf(node) == before.pair();
       case Request.Transfer(long credits) -> lacksCredits(node, credits);
-      case Request.Activation activation -> false;
+
       case Request.Join join -> false;
       case Request.Restart restart -> false;
     };
