@@ -19,7 +19,7 @@ import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.Stage;
 import org.alphadelta.core.chain.ChainKind;
 
-/** How far a scenario has come, and which of its nodes can work. */
+/** How far the operations have come, and which nodes can work. */
 public final class OperationFacts {
   private final RunFacts run;
   private final Scenario scenario;

@@ -39,7 +39,7 @@ public final class Operator {
     this.trading = new Trading(run, driver);
   }
 
-  /** Carries out an operation of the scenario, which counts from 1. */
+  /** Carries out the operation with this number, counted from 1. */
   void perform(int next) {
     number = next;
     OperationCall operation = operation();

@@ -18,7 +18,7 @@ import org.alphadelta.chaos.scenario.Scenario;
  *
  * @param property the name of that property. The result may list other violations too.
  * @param reachedCalm whether the calm period had begun when the run ended
- * @param operations how many operations of a scenario had begun by then
+ * @param operations how many operations had begun by then
  */
 public record Failure(
     Scenario scenario, Result result, String property, boolean reachedCalm, int operations) {

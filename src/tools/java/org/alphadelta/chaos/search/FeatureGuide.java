@@ -30,8 +30,8 @@ import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.core.Labeled;
 
 /**
- * Leads a search through whole scenarios, and prefers those in which {@link Features} meet for the
- * first time.
+ * Leads a search through scenarios with operations, and prefers those in which {@link Features}
+ * meet for the first time.
  */
 public final class FeatureGuide implements Explorer.Guide {
   /** Which scenarios have a clustered validator. */

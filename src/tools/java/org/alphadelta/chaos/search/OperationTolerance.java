@@ -9,8 +9,8 @@ import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.Stage;
 
 /**
- * Tells whether a scenario must go as expected, whatever the faulty nodes do. These conditions hold
- * for every operation, which adds its own in {@link Drawable#isSafe}.
+ * Tells whether a scenario's operations must go as expected, whatever the faulty nodes do. These
+ * conditions hold for every operation, which adds its own in {@link Drawable#isSafe}.
  */
 final class OperationTolerance {
   private OperationTolerance() {}

@@ -125,7 +125,7 @@ final class Reductions {
       changes.add(d -> d.deployment = p.withoutSentries());
       changes.add(d -> d.deployment = p.withMachines(Deployment.DEFAULT.machines()));
     } else {
-      // The operators of a scenario need transfers and both chains.
+      // Operations would need transfers and both chains.
       changes.add(d -> d.transfersPerSecond = 0);
       changes.add(d -> d.network = n.withDeltaGate(OptionalLong.empty()));
     }

@@ -27,7 +27,8 @@ import org.alphadelta.chaos.scenario.ScenarioDraft;
  * <p>Candidates run on all cores, and the first in their order wins. The result therefore depends
  * only on the scenario and the budget, which counts the runs that a single core would make.
  *
- * <p>A scenario takes seconds or minutes, so its candidates run one at a time, with one seed.
+ * <p>A scenario with operations takes seconds or minutes, so its candidates run one at a time, with
+ * one seed.
  */
 public final class Shrinker {
   /** The budget of runs in the engine simulator, unless the user gives another. */
@@ -103,16 +104,16 @@ public final class Shrinker {
 
   private Shrunk shrink() {
     if (best.scenario().hasOperations()) {
-      shrinkScenario();
+      shrinkWithOperations();
     } else {
-      shrinkEngineScenario();
+      shrinkWithoutOperations();
     }
     String about = "A small scenario that violates " + best.property() + ".";
     Scenario smallest = ScenarioDraft.of(best.scenario(), d -> d.about = about);
     return new Shrunk(best.withScenario(smallest), runs, !isCutShort && !cancelled.getAsBoolean());
   }
 
-  private void shrinkScenario() {
+  private void shrinkWithOperations() {
 
     reduceToFixpoint(
         List.of(
@@ -127,7 +128,7 @@ public final class Shrinker {
             Reductions::withoutValidator));
   }
 
-  private void shrinkEngineScenario() {
+  private void shrinkWithoutOperations() {
     do {
       reduceToFixpoint(REMOVALS);
     } while (tryRemovalsWithOtherSeeds());

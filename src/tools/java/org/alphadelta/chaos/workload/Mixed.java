@@ -21,7 +21,7 @@ import org.alphadelta.protocol.ledger.transaction.Transaction;
 
 /**
  * The default workload. Nearly every call has a valid transfer, because transfers drive Alpha in a
- * scenario.
+ * scenario with operations.
  */
 public final class Mixed implements Workload {
   /** So few that each client repeats some, also on later chains. */

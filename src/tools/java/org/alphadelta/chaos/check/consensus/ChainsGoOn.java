@@ -16,7 +16,7 @@ import org.alphadelta.chaos.history.Roster;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.core.chain.ChainKind;
 
-/** Checks the calm period of a scenario, which begins after its last operation. */
+/** Checks the calm period of a scenario with operations, which begins after the last of them. */
 public final class ChainsGoOn extends NamedProperty {
   private final Map<ChainName, Long> heightsAtCalm = new EnumMap<>(ChainName.class);
 

@@ -40,7 +40,7 @@ public final class Progress extends NamedProperty {
     super(
         Kind.LIVENESS,
         "progress",
-        "Every honest node reaches its last height, or the scenario comes to its end. A run that hits its time limit is invalid if it stalled without faults and with fewer than a third faulty validators; otherwise its verdict is unknown.");
+        "Every honest node reaches its last height, or the operations come to their end. A run that hits its time limit is invalid if it stalled without faults and with fewer than a third faulty validators; otherwise its verdict is unknown.");
   }
 
   @Override

@@ -56,7 +56,7 @@ public final class OperationsSucceed extends NamedProperty {
     return new OperationsSucceed(
         Scope.JOINS,
         "joiner-gets-in",
-        "A joiner in a scenario reaches the true chains and follows them. If a retired quorum lies, it may need a recent pin.");
+        "The node of a 'join' reaches the true chains and follows them. If a retired quorum lies, it may need a recent pin.");
   }
 
   @Override

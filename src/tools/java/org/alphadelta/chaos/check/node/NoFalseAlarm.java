@@ -14,7 +14,9 @@ import org.alphadelta.core.Labeled;
 import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.core.condition.Severity;
 
-/** Follows the critical conditions of the honest nodes through the calm period of a scenario. */
+/**
+ * Follows the critical conditions of the honest nodes through the calm period after the operations.
+ */
 public final class NoFalseAlarm extends NamedProperty {
   /** For each node, its critical conditions with the times of their first reports. */
   private final Map<String, Map<String, Long>> sinceMillis = new TreeMap<>();

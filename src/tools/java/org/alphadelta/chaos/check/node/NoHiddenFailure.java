@@ -14,7 +14,7 @@ public final class NoHiddenFailure extends NamedProperty {
   public NoHiddenFailure() {
     super(
         "no-hidden-failure",
-        "An honest simulated founder opens its chains, and no thread of an honest node ends with an exception in a simulated scenario. No archive makes a safety stop, unless a fault has damaged its disk.");
+        "An honest simulated founder opens its chains, and no thread of an honest node ends with an exception in a simulated scenario with operations. No archive makes a safety stop, unless a fault has damaged its disk.");
   }
 
   @Override
