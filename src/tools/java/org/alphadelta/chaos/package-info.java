@@ -39,7 +39,9 @@
  * {@code chaos/operations/OperationRunner} carries out in order. Each operation is one class that
  * implements {@code chaos/operations/Operation} and types the commands of a runbook. It may check
  * its own work through {@code Operator.check}, and nothing else in a runner gives a verdict. {@code
- * adn testnet run} narrates such a scenario.
+ * adn testnet run} narrates such a scenario. A built-in operation also answers the reader and the
+ * checker, as a {@code chaos/scenario/OperationType}, and most answer the explorer, as a {@code
+ * chaos/scenario/Drawable}.
  *
  * <p>{@code chaos/scenario/Stage} is the one model of the network. {@code
  * chaos/history/ObservedStage} advances it by the blocks, and the explorer by what operations

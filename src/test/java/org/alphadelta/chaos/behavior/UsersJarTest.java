@@ -18,10 +18,15 @@ import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.history.Verdict;
 import org.alphadelta.chaos.operations.Operation;
 import org.alphadelta.chaos.operations.Operator;
+import org.alphadelta.chaos.operations.UserOperation;
 import org.alphadelta.chaos.run.ChaosRun;
 import org.alphadelta.chaos.scenario.Arguments;
+import org.alphadelta.chaos.scenario.Catalog;
 import org.alphadelta.chaos.scenario.CatalogEntry;
 import org.alphadelta.chaos.scenario.Mode;
+import org.alphadelta.chaos.scenario.OperationCall;
+import org.alphadelta.chaos.scenario.ScenarioReader;
+import org.alphadelta.chaos.scenario.Stage;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.harness.Simulated;
 import org.junit.jupiter.api.Tag;
@@ -154,6 +159,16 @@ class UsersJarTest {
     assertThatThrownBy(() -> ChaosRun.text("").performing(() -> nameless).assertValid())
         .isInstanceOf(OperatorError.class)
         .hasMessageContaining("lambda");
+  }
+
+  @Test
+  void onlyABuiltInOperationIsSkippedForAStoppedNode() {
+    Stage stage =
+        ScenarioReader.read("scenario", "", new Catalog(List.of())).firstStage().afterStop("v1");
+    Arguments given = Arguments.ofNode("v1");
+
+    assertThat(OperationCall.of("transfer", given).findObstacle(stage)).isPresent();
+    assertThat(UserOperation.of(new Rotate()).findObstacle(given, stage)).isEmpty();
   }
 
   @Test

@@ -9,7 +9,7 @@ import org.alphadelta.core.chain.NetworkId;
 /**
  * One thing that the operators do in a scenario. It begins when the one before it is over.
  *
- * @param arguments the settings that the scenario gives, which only the type interprets
+ * @param arguments the values that the scenario gives to the type's parameters
  * @param expected the outcomes with which the scenario may pass, or empty if the scenario does not
  *     say
  */
@@ -143,6 +143,7 @@ public record OperationCall(
         && drawable().applies(arguments, now);
   }
 
+  /** Returns whether the operation must end as expected, whatever the faulty nodes do. */
   public boolean isSafe(SafetyMargin margin) {
     return !(type instanceof Drawable own) || own.isSafe(arguments, margin);
   }
