@@ -19,6 +19,7 @@ tests:
       - {series: 'adn_condition{code="swap-blocked", severity="critical"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="upgrade-stalled", severity="critical"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="not-signing", severity="critical"}', values: 0x11 1x5 0x5}
+      - {series: 'adn_condition{code="no-recent-vote", severity="critical"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="chain-barred", severity="critical"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="blocks-pruned", severity="critical"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="chain-stalled", severity="critical"}', values: 0x11 1x5 0x5}
@@ -79,6 +80,7 @@ tests:
           - {labels: '{alertname="AdnSwapBlocked", code="swap-blocked"}', value: 1}
           - {labels: '{alertname="AdnUpgradeStalled", code="upgrade-stalled"}', value: 1}
           - {labels: '{alertname="AdnNotSigning", code="not-signing"}', value: 1}
+          - {labels: '{alertname="AdnNoRecentVote", code="no-recent-vote"}', value: 1}
           - {labels: '{alertname="AdnChainBarred", code="chain-barred"}', value: 1}
           - {labels: '{alertname="AdnBlocksPruned", code="blocks-pruned"}', value: 1}
           - {labels: '{alertname="AdnChainStalled", code="chain-stalled"}', value: 1}

@@ -174,6 +174,14 @@ groups:
           next_step: "Run 'adn signer status', and check this machine's load, clock and peers."
           runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/not-signing.md"
 
+      - alert: AdnNoRecentVote
+        expr: adn_condition{code="no-recent-vote"} == 1
+        for: 15s
+        annotations:
+          summary: "{{ $labels.instance }} is in the committee but has not voted for 20 blocks."
+          next_step: "Run 'adn signer status', and check this machine's load, clock and peers."
+          runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/not-signing.md"
+
       - alert: AdnChainBarred
         expr: adn_condition{code="chain-barred"} == 1
         for: 15s

@@ -12,15 +12,21 @@ public final class OperatorError extends RuntimeException {
 
   private final int exitCode;
   private final transient List<String> lines;
+  private final transient Optional<String> code;
 
   public OperatorError(int exitCode, String line) {
     this(exitCode, List.of(line));
   }
 
   public OperatorError(int exitCode, List<String> lines) {
+    this(exitCode, lines, Optional.empty());
+  }
+
+  private OperatorError(int exitCode, List<String> lines, Optional<String> code) {
     super(String.join("\n", lines));
     this.exitCode = exitCode;
     this.lines = List.copyOf(lines);
+    this.code = code;
   }
 
   /** Returns a usage or configuration error (exit code 2) that says what to do next. */
@@ -66,7 +72,20 @@ public final class OperatorError extends RuntimeException {
    * Returns this error with exit code 4 in place of 3, for a command whose 3 is a proven verdict.
    */
   public OperatorError toInconclusive() {
-    return exitCode == ExitCode.NO ? new OperatorError(ExitCode.CANNOT_TELL, lines) : this;
+    return exitCode == ExitCode.NO ? new OperatorError(ExitCode.CANNOT_TELL, lines, code) : this;
+  }
+
+  /** Returns this error with the stable code of its problem, on which callers may branch. */
+  public OperatorError withCode(String problemCode) {
+    return new OperatorError(exitCode, lines, Optional.of(problemCode));
+  }
+
+  public boolean hasCode(String problemCode) {
+    return code.filter(problemCode::equals).isPresent();
+  }
+
+  public Optional<String> code() {
+    return code;
   }
 
   public int exitCode() {

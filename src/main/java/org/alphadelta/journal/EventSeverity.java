@@ -31,8 +31,7 @@ final class EventSeverity {
       case NodeEvent.NodeStarted e ->
           warningIf(
               !e.recovered().isEmpty()
-                  || e.lastEnd().startsWith("unknown")
-                  || e.lastEnd().startsWith("no end"));
+                  || e.describePreviousStop().startsWith(NodeEvent.NodeStarted.UNKNOWN));
       case NodeEvent.JournalBegan e -> warningIf(!e.before().isEmpty());
       case GovernorEvent.GenesisRebuilt e -> warningIf(!e.matches());
       case AdminEvent.AdminOutcome e -> warningIf(!e.isAccepted());

@@ -18,6 +18,7 @@ import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 import org.alphadelta.core.codec.Numbered;
+import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.protocol.consensus.message.Position;
 import org.alphadelta.protocol.genesis.Inheritance;
 
@@ -83,8 +84,11 @@ public sealed interface NodeEvent extends Canonical {
       @Field(value = 6, max = MAX_LINES) List<String> changedSettings)
       implements NodeEvent {
 
+    /** The first word of a {@code lastEnd} that is not known. It is part of the stored format. */
+    public static final String UNKNOWN = "unknown";
+
     /** A kill leaves no stop, but neither does a failed disk or a file system's snapshot. */
-    public static final String NO_END = "unknown, because no end is recorded";
+    public static final String NO_END = UNKNOWN + ", because no end is recorded";
 
     public NodeStarted {
       lastEnd = truncate(lastEnd);
@@ -267,6 +271,9 @@ public sealed interface NodeEvent extends Canonical {
       @Field(7) int skipped)
       implements OfCondition, Dated {
 
+    private static final String NO_RECENT_VOTE_IN_0_4 =
+        "this validator has voted on none of the last ";
+
     public ConditionStarted {
       height = height.filter(some -> some > 0); // the encoding omits a zero
       subject = truncate(subject);
@@ -277,6 +284,16 @@ public sealed interface NodeEvent extends Canonical {
     @Override
     public long occurredMillis() {
       return sinceMillis;
+    }
+
+    /**
+     * Returns the code that this release gives the condition. Release 0.4.0 has stored {@code
+     * no-recent-vote} as {@code not-signing}, with a fixed beginning.
+     */
+    public Optional<ConditionCode> currentCode() {
+      return sentence.startsWith(NO_RECENT_VOTE_IN_0_4)
+          ? Optional.of(ConditionCode.NO_RECENT_VOTE)
+          : Labeled.of(ConditionCode.class, code);
     }
   }
 

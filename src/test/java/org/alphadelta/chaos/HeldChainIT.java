@@ -143,8 +143,7 @@ class HeldChainIT {
             () -> node.post("/network/transaction/broadcast", "application/octet-stream", signed))
         .isInstanceOfSatisfying(
             OperatorError.class,
-            error ->
-                assertThat(NodeHttpClient.isRefusal(error, code)).as("%s", error.lines()).isTrue());
+            error -> assertThat(error.hasCode(code)).as("%s", error.lines()).isTrue());
   }
 
   private static List<String> listConditions(LiveMember member) {

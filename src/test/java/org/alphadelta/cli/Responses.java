@@ -73,7 +73,8 @@ public final class Responses {
         3,
         List.of(text),
         Optional.empty(),
-        Optional.of(new UpgradeJson(ID, text, Optional.empty(), Optional.of(text), text)),
+        Optional.of(
+            new UpgradeJson(ID, text, Optional.empty(), Optional.of(text), Optional.empty(), text)),
         1,
         List.of(address(2)),
         List.of(

@@ -98,7 +98,7 @@ public abstract class GovernanceCommand extends AdnCommand {
       try {
         return admin.post(ADMIN + path, "application/json", body, SubmittedChangeJson.class);
       } catch (OperatorError refused) {
-        if (!NodeHttpClient.isRefusal(refused, ChangeRejections.CHANGE_SCHEDULED)) {
+        if (!refused.hasCode(ChangeRejections.CHANGE_SCHEDULED)) {
           throw refused;
         }
       }

@@ -16,7 +16,6 @@ import org.alphadelta.node.api.json.Json;
 import org.alphadelta.node.api.json.ValidatorApi.DepartureRequestJson;
 import org.alphadelta.node.config.ConfigException;
 import org.alphadelta.operator.client.Deadline;
-import org.alphadelta.operator.client.NodeHttpClient;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -71,7 +70,7 @@ final class ValidatorRequests {
           return sendChangeRequest("/rotation", Bytes.EMPTY).changeId();
         } catch (OperatorError refused) {
           boolean isPatient = shouldWait() || shell().terminal().isPresent();
-          if (!isPatient || !NodeHttpClient.isRefusal(refused, SignerRefused.NEEDS_APPROVAL)) {
+          if (!isPatient || !refused.hasCode(SignerRefused.NEEDS_APPROVAL)) {
             throw refused;
           }
           APPROVE

@@ -187,7 +187,7 @@ final class AccountHistory extends AdnCommand {
   /** A node that has never answered is more likely a wrong address than a restart. */
   private boolean isTemporary(OperatorError failure) {
     return NodeHttpClient.isNotReady(failure)
-        || NodeHttpClient.isRefusal(failure, "overloaded")
+        || failure.hasCode("overloaded")
         || ((hasAnswered || !trouble.isEmpty())
             && Set.of(ExitCode.UNREACHABLE, ExitCode.CANNOT_TELL, ExitCode.FAILURE)
                 .contains(failure.exitCode()));

@@ -31,11 +31,6 @@ public record Condition(
   /** The subject of a condition that concerns the node as a whole. */
   public static final String NODE = "node";
 
-  /**
-   * Begins the one sentence of {@code not-signing} that gives no reason. Journals have stored it.
-   */
-  public static final String NO_RECENT_VOTE = "this validator has voted on none of the last ";
-
   /** The maximum number of validators, or other items, that a sentence lists. */
   public static final int MAX_NAMED = 5;
 

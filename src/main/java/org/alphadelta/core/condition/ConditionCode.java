@@ -108,8 +108,14 @@ public enum ConditionCode implements Labeled {
       5,
       3,
       "not-signing",
-      "This validator is in the committee but does not sign: it has voted on none of the last"
-          + " 20 blocks, its key file is missing, its watermark was raised, or none of its machines holds the seat.",
+      "This validator is in the committee but cannot sign: its key file is missing, its watermark was raised, it has signed above its node's height, or none of its machines holds the seat.",
+      "Run 'adn signer status', and check this machine's load, clock and peers."),
+  NO_RECENT_VOTE(
+      CRITICAL,
+      5,
+      3,
+      "not-signing",
+      "This validator is in the committee and knows of nothing that keeps it from signing, but has voted on none of the last 20 blocks.",
       "Run 'adn signer status', and check this machine's load, clock and peers."),
   NEW_QUORUM_MISSING(
       CRITICAL,

@@ -50,9 +50,8 @@ import org.alphadelta.storage.disk.HomeLayout;
  */
 public final class MachinePoller implements MachinePort, AutoCloseable {
   /** Precedes the reason in the heartbeat of a standby that is not ready. */
-  static final String NOT_READY = "not ready to take over: ";
-
   private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
+
   private static final Duration LEAVING = Duration.ofSeconds(2);
 
   /**
@@ -282,7 +281,7 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
                     lack.filter(last -> last.heights().equals(heights.storedHeights()))
                         .map(Lack::reason))
             .or(() -> heights.whyNotReadyToVote(identity.keys(), olderHolderHeights));
-    return whyKeysCannotSign().or(() -> why.map(reason -> NOT_READY + reason));
+    return whyKeysCannotSign().or(() -> why);
   }
 
   private Optional<String> whyCannotTakeSeat() {

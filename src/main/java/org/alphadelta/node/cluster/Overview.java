@@ -76,7 +76,7 @@ public record Overview(
     public List<String> whyNotReady() {
       List<String> reasons = new ArrayList<>();
       if (!trouble.isEmpty()) {
-        reasons.add(trouble.replaceFirst("^" + MachinePoller.NOT_READY, ""));
+        reasons.add(trouble);
       }
       if (!joined) {
         reasons.add("it has not found the other machines");

@@ -333,6 +333,7 @@ final class ChainRules {
             own ->
                 whyNotSigning(facts, chain, own)
                     .map(why -> Condition.of(NOT_SIGNING, chain.name(), facts.nowMillis(), why))
+                    .or(() -> detectMissingVotes(facts, chain, own))
                     .map(found -> found.with("height", chain.height()))
                     .map(found -> found.with("signed_height", own.signedHeight())));
   }
@@ -359,17 +360,24 @@ final class ChainRules {
               "this validator has already signed at height %s of %s, but this node has only %s blocks; connect a peer that has the rest, or see docs/runbooks/restore.md",
               own.votedHeight(), chain.name(), chain.height()));
     }
+    return Optional.empty();
+  }
+
+  private static Optional<Condition> detectMissingVotes(
+      HealthSnapshot facts, Chain chain, HealthSnapshot.Signing own) {
     long voted = Math.max(own.signedHeight(), own.votedHeight());
     long unsigned = chain.height() - Math.max(voted, own.withheldHeight());
     boolean following =
         !chain.liveness().stalled() && !chain.freshness().isBehind(chain.clockAheadMillis());
     return following && unsigned >= UNSIGNED_BLOCKS
         ? Optional.of(
-            lenientFormat(
-                Condition.NO_RECENT_VOTE + "%s blocks of %s; %s",
-                unsigned,
+            Condition.of(
+                ConditionCode.NO_RECENT_VOTE,
                 chain.name(),
-                whyNoVote(facts, chain)))
+                facts.nowMillis(),
+                lenientFormat(
+                    "this validator has voted on none of the last %s blocks of %s; %s",
+                    unsigned, chain.name(), whyNoVote(facts, chain))))
         : Optional.empty();
   }
 

@@ -207,7 +207,7 @@ public record HealthSnapshot(
       Optional<Long> activation,
       boolean stale,
       List<String> obstacles,
-      Optional<String> blocked,
+      Optional<Rejection> blocked,
       Optional<Unattested> unattested,
       Optional<Pending> pending,
       Optional<MissedUpgrade> missed) {}

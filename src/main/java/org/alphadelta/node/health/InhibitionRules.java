@@ -16,6 +16,7 @@ import static org.alphadelta.core.condition.ConditionCode.NODE_BEHIND;
 import static org.alphadelta.core.condition.ConditionCode.NODE_STUCK;
 import static org.alphadelta.core.condition.ConditionCode.NOT_SIGNING;
 import static org.alphadelta.core.condition.ConditionCode.NO_COMMITTEE_PEERS;
+import static org.alphadelta.core.condition.ConditionCode.NO_RECENT_VOTE;
 import static org.alphadelta.core.condition.ConditionCode.OTHER_NETWORK;
 import static org.alphadelta.core.condition.ConditionCode.SENTRY_DOWN;
 import static org.alphadelta.core.condition.ConditionCode.SIGNER_AWAY;
@@ -51,6 +52,7 @@ final class InhibitionRules {
           rule(
               NODE_STUCK,
               NOT_SIGNING,
+              NO_RECENT_VOTE,
               CHAIN_STALLED,
               MARGIN_LOST,
               NO_COMMITTEE_PEERS,
@@ -59,7 +61,7 @@ final class InhibitionRules {
               LINK_SLOW,
               NEW_QUORUM_MISSING,
               NODE_BEHIND),
-          rule(DATABASE_TROUBLE, NOT_SIGNING, NO_COMMITTEE_PEERS),
+          rule(DATABASE_TROUBLE, NOT_SIGNING, NO_RECENT_VOTE, NO_COMMITTEE_PEERS),
           ownMissingVoteExplainsStallRule(DATABASE_TROUBLE),
           rule(CHAIN_BARRED, SIGNER_REFUSES),
           ownMissingVoteExplainsStallRule(CHAIN_BARRED),
@@ -76,9 +78,9 @@ final class InhibitionRules {
               (facts, cause, effect) ->
                   isOnSupersededChains(facts) && facts.peers().connected() == 0,
               NODE_BEHIND),
-          rule(SIGNER_AWAY, NOT_SIGNING, NO_COMMITTEE_PEERS),
+          rule(SIGNER_AWAY, NOT_SIGNING, NO_RECENT_VOTE, NO_COMMITTEE_PEERS),
           ownMissingVoteExplainsStallRule(SIGNER_AWAY),
-          rule(SIGNER_REFUSES, NOT_SIGNING),
+          rule(SIGNER_REFUSES, NOT_SIGNING, NO_RECENT_VOTE),
           ownMissingVoteExplainsStallRule(SIGNER_REFUSES),
           rule(HISTORIES_DIFFER, NODE_BEHIND),
           rule(
@@ -101,13 +103,15 @@ final class InhibitionRules {
               NODE_BEHIND),
           rule(TOO_FEW_PEERS, CHAIN_STALLED, NO_COMMITTEE_PEERS, NODE_BEHIND),
           ownMissingVoteExplainsStallRule(NOT_SIGNING),
+          ownMissingVoteExplainsStallRule(NO_RECENT_VOTE),
           sameValidatorsRule(CHAIN_STALLED, NO_COMMITTEE_PEERS, MARGIN_LOST, LINKS_MISSING),
           rule(
               NO_COMMITTEE_PEERS,
               (facts, cause, effect) ->
                   facts.chains().stream()
                       .anyMatch(chain -> chain.name().equals(effect.subject()) && maySign(chain)),
-              NOT_SIGNING),
+              NOT_SIGNING,
+              NO_RECENT_VOTE),
           rule(
               INHERITANCE_AWAITED,
               (facts, cause, effect) -> cause.subject().startsWith(effect.subject()),

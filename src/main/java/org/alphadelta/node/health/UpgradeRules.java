@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.condition.Condition;
 import org.alphadelta.core.condition.ConditionCode;
@@ -69,15 +70,15 @@ final class UpgradeRules {
                     nodeCondition(
                         facts,
                         SWAP_BLOCKED,
-                        "the upgrade is blocked: " + why + describeRemedy(why))));
+                        "the upgrade is blocked: " + why.sentence() + describeRemedy(why))));
     now.missed().flatMap(missed -> detectLeftBehind(facts, missed)).ifPresent(found::add);
     facts.awaited().ifPresent(chain -> found.add(awaitingInheritedAccountsCondition(facts, chain)));
     return found.stream();
   }
 
   /** Peers that have dropped the old chains refuse this node, so a retry alone may never help. */
-  private static String describeRemedy(String obstacle) {
-    return obstacle.startsWith("parameters-missing")
+  private static String describeRemedy(Rejection obstacle) {
+    return obstacle.code().equals("parameters-missing")
         ? "; if the new chains already run, get the file with "
             + FOLLOW_NODE
             + " and one of their nodes"

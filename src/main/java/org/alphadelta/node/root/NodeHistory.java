@@ -62,9 +62,9 @@ record NodeHistory(
    */
   String describeLastStop(boolean isClustered, List<HomeEvent> since) {
     if (since.stream().anyMatch(HomeEvent.Restored.class::isInstance)) {
-      return "unknown, because the home was restored from a backup";
+      return NodeEvent.NodeStarted.UNKNOWN + ", because the home was restored from a backup";
     } else if (since.stream().anyMatch(HomeEvent::mayHaveLostEvents)) {
-      return "unknown, because the journal may have lost events";
+      return NodeEvent.NodeStarted.UNKNOWN + ", because the journal may have lost events";
     }
     if (last.isEmpty()) {
       return "nothing is recorded";

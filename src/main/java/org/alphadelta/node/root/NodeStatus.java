@@ -7,6 +7,7 @@ import java.util.Optional;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Quorum;
+import org.alphadelta.core.Rejection;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
@@ -187,7 +188,7 @@ public record NodeStatus(
       Hash proposal,
       UpgradeStep step,
       Optional<GenesisPairId> target,
-      Optional<String> blocked,
+      Optional<Rejection> blocked,
       String sentence) {}
 
   /**

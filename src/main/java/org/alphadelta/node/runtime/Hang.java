@@ -3,14 +3,14 @@ package org.alphadelta.node.runtime;
 import org.alphadelta.core.condition.Condition;
 import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.core.condition.PastCondition;
+import org.alphadelta.storage.disk.Underway;
 
 /**
  * A disk or an actor of this node that does not respond.
  *
  * @param part names it in public, so without the home's path
  */
-public record Hang(String part, int seconds, Level level) {
-  static final String DATABASE = "the database";
+public record Hang(Underway.Kind kind, String part, int seconds, Level level) {
 
   public enum Level {
     /** Long enough to explain a stall, but no fault yet. */
@@ -30,10 +30,11 @@ public record Hang(String part, int seconds, Level level) {
   }
 
   private ConditionCode classifySlowness() {
-    if (part.equals(DATABASE)) {
-      return ConditionCode.DATABASE_SLOW;
-    }
-    return part.startsWith("the disk") ? ConditionCode.DISK_SLOW : ConditionCode.ACTOR_SLOW;
+    return switch (kind) {
+      case DISK -> ConditionCode.DISK_SLOW;
+      case REMOTE -> ConditionCode.DATABASE_SLOW;
+      case ACTOR, LONG_WORK -> ConditionCode.ACTOR_SLOW;
+    };
   }
 
   public String sentence() {

@@ -9,6 +9,7 @@ import java.util.function.Supplier;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Labeled;
+import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.codec.FieldType;
@@ -172,7 +173,7 @@ public final class UpgradeProtocol {
       Hash proposal,
       UpgradeStep step,
       Optional<GenesisPairId> target,
-      Optional<String> blocked,
+      Optional<Rejection> blocked,
       String sentence,
       List<Progress> others)
       implements Notification {

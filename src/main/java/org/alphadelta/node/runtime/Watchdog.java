@@ -246,14 +246,18 @@ public final class Watchdog implements Vitals, AutoCloseable {
                         .findFirst());
     slowDiskSeconds = call.isPresent() ? slowDiskSeconds + 1 : 0;
     soundDiskSeconds = call.isPresent() ? 0 : IntMath.saturatedAdd(soundDiskSeconds, 1);
-    return call.map(one -> new Hang(describeComponent(one), slowDiskSeconds, Hang.Level.SLOW))
+    return call.map(
+            one -> new Hang(one.kind(), describeComponent(one), slowDiskSeconds, Hang.Level.SLOW))
         .or(() -> findLongestHang(Kind.REMOTE, PATIENT_SECONDS))
         .or(
             () ->
                 actor.map(
                     one ->
                         new Hang(
-                            one.part(), Math.min(one.seconds(), soundDiskSeconds), one.level())))
+                            one.kind(),
+                            one.part(),
+                            Math.min(one.seconds(), soundDiskSeconds),
+                            one.level())))
         .filter(one -> one.seconds() >= SLOW_SECONDS);
   }
 
@@ -264,6 +268,7 @@ public final class Watchdog implements Vitals, AutoCloseable {
         .map(
             one ->
                 new Hang(
+                    kind,
                     describeComponent(one.getKey()),
                     one.getValue(),
                     hangLevel(kind, one.getValue(), stuckSeconds)));
@@ -282,7 +287,7 @@ public final class Watchdog implements Vitals, AutoCloseable {
     } else if (operation.kind() == Kind.LONG_WORK) {
       return operation.subject();
     } else if (operation.kind() == Kind.REMOTE) {
-      return Hang.DATABASE;
+      return "the database";
     }
     Path path = Path.of(operation.subject());
     return path.startsWith(home) && !path.equals(home)

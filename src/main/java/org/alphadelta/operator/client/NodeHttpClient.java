@@ -24,19 +24,23 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.Rejection;
 import org.alphadelta.core.crypto.PemTls;
 import org.alphadelta.journal.JournalDamage;
 import org.alphadelta.node.api.json.AccessApi;
 import org.alphadelta.node.api.json.Json;
 import org.alphadelta.node.api.json.RequestApi.AcceptedJson;
 import org.alphadelta.node.api.json.RequestApi.ProblemJson;
+import org.alphadelta.node.runtime.CommandResult;
 
 /**
  * An HTTP client for the public port or the admin port of one node.
  *
  * <p>A failed request throws an {@link OperatorError}. The exit code is 3 if the node refuses the
  * request, 5 if the node is unreachable or not ready, and 1 if the node has an internal error. It
- * is 4 if an admin request may have been executed, but its answer is missing.
+ * is 4 if an admin request may have been executed, but its answer is missing. The error has the
+ * {@linkplain OperatorError#hasCode code} of the node's answer, or else the network's failure as
+ * its cause.
  */
 public final class NodeHttpClient {
   /** The largest accepted response, in bytes. A genesis with 200 validators is far smaller. */
@@ -54,7 +58,6 @@ public final class NodeHttpClient {
   private static final String AUTHORITIES = "SSL_CERT_FILE";
 
   private static final String REFUSED = "refused by the node: ";
-  private static final String NOT_READY = "node not ready: ";
 
   private record Response(int status, Bytes body) {}
 
@@ -244,7 +247,7 @@ public final class NodeHttpClient {
     Response response = readResponse(request, sendStreaming(request));
     if (isAdminPost(request)
         && response.status() == 503
-        && describeProblem(response).startsWith("node-silent:")) {
+        && readProblem(response).code().equals("node-silent")) {
       throw outcomeUnknownError();
     }
     return response;
@@ -279,64 +282,59 @@ public final class NodeHttpClient {
     if (status >= 200 && status < 300) {
       return response;
     }
-    String detail = describeProblem(response);
-    // Unlike other 503s, "not-ready" is the node's verdict that it has done nothing. Releases up to
-    // 0.3.0 send it with status 422.
-    if ((status == 403 && token.isPresent()) || detail.startsWith("not-ready:")) {
-      throw OperatorError.no(REFUSED + detail);
-    }
     if (status == 401 && token.filter(own -> own.startsWith(AccessApi.TOKEN_PREFIX)).isPresent()) {
       throw OperatorError.no(
           REFUSED
               + "no-token: The token is revoked, has expired, or is not of this machine. Get another with 'adn token create'.");
     }
-    throw switch (status) {
-      case 401, 403 ->
-          unreachableError(
-              token.isPresent()
-                  ? "the server rejected the admin token. Check that it is the one in run/admin.json, and that no other process uses this port."
-                  : "the server wants a token. Give the node's public port (adn.rest.port), not its admin port.");
+    if (status == 401 || (status == 403 && token.isEmpty())) {
+      throw unreachableError(
+          token.isPresent()
+              ? "the server rejected the admin token. Check that it is the one in run/admin.json, and that no other process uses this port."
+              : "the server wants a token. Give the node's public port (adn.rest.port), not its admin port.");
+    }
+    Rejection problem = readProblem(response);
+    throw toError(status, problem).withCode(problem.code());
+  }
+
+  private OperatorError toError(int status, Rejection problem) {
+    String detail = problem.sentence();
+    // Unlike other 503s, "not-ready" is the node's verdict that it has done nothing.
+    if (problem.code().equals(CommandResult.NOT_READY)) {
+      return OperatorError.no(REFUSED + detail);
+    }
+    return switch (status) {
       case 502, 503, 504 ->
           token.isPresent() && status == 504
               ? OperatorError.cannotTell(detail)
-              : new OperatorError(ExitCode.UNREACHABLE, NOT_READY + detail);
+              : new OperatorError(ExitCode.UNREACHABLE, "node not ready: " + detail);
       case 500 ->
-          detail.startsWith(JournalDamage.CODE + ":")
+          problem.code().equals(JournalDamage.CODE)
               ? OperatorError.no(detail)
               : new OperatorError(ExitCode.FAILURE, "internal error in the node: " + detail);
       default -> OperatorError.no(REFUSED + detail);
     };
   }
 
-  /** Returns whether a request failed because the node refused it with this code. */
-  public static boolean isRefusal(OperatorError failure, String code) {
-    return failure.lines().getFirst().startsWith(REFUSED + code + ":");
-  }
-
   /** Returns whether a request failed because the node runs but cannot answer it yet. */
   public static boolean isNotReady(OperatorError failure) {
-    return failure.lines().getFirst().startsWith(NOT_READY);
-  }
-
-  /** Returns whether a request failed because the node has not started the chain that it names. */
-  public static boolean isChainNotOpen(OperatorError failure) {
-    return failure.lines().getFirst().startsWith(NOT_READY + "chain-not-open:");
+    return failure.exitCode() == ExitCode.UNREACHABLE && failure.code().isPresent();
   }
 
   /** Returns whether a lookup failed because a part of the node's index is missing. */
   public static boolean isIndexUnavailable(OperatorError failure) {
-    return failure.lines().getFirst().startsWith(NOT_READY + "index-");
+    return failure.hasCode("index-building") || failure.hasCode("index-damaged");
   }
 
-  /** Formats an RFC 9457 problem document as one line. */
-  private static String describeProblem(Response response) {
+  /** Reads an RFC 9457 problem document. A proxy in front of the node may send none. */
+  private static Rejection readProblem(Response response) {
     try {
       ProblemJson problem = Json.read(response.body().utf8(), ProblemJson.class);
       String hint = problem.hint().map(text -> " (" + text + ")").orElse("");
-      return problem.code() + ": " + problem.detail().replace('\n', ' ') + hint;
+      return Rejection.of(problem.code(), problem.detail().replace('\n', ' ') + hint);
     } catch (Json.MalformedException e) {
-      // A proxy in front of the node may have a rate limit of its own.
-      return (response.status() == 429 ? "overloaded: status " : "status ") + response.status();
+      return Rejection.of(
+          response.status() == 429 ? "overloaded" : "http-error", "status " + response.status());
     }
   }
 
@@ -370,9 +368,12 @@ public final class NodeHttpClient {
   private OperatorError noResponseError(HttpRequest request, IOException failure) {
     boolean isUnsent =
         failure instanceof ConnectException || failure instanceof HttpConnectTimeoutException;
-    return isAdminPost(request) && !isUnsent
-        ? outcomeUnknownError()
-        : unreachableError(describeWithAdvice(failure));
+    OperatorError error =
+        isAdminPost(request) && !isUnsent
+            ? outcomeUnknownError()
+            : unreachableError(describeWithAdvice(failure));
+    error.initCause(failure);
+    return error;
   }
 
   private static OperatorError outcomeUnknownError() {

@@ -162,7 +162,7 @@ public final class HomeJournal {
       boolean isBroken =
           failure.exitCode() == ExitCode.UNREACHABLE
               || failure.exitCode() == ExitCode.FAILURE
-              || failure.lines().getFirst().startsWith(JournalDamage.CODE);
+              || failure.hasCode(JournalDamage.CODE);
       if (!isBroken || !hasFiles(home)) {
         throw failure;
       }

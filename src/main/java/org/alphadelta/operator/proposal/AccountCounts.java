@@ -47,7 +47,7 @@ public record AccountCounts(Optional<NodeHttpClient> node, List<Path> states, Du
         return node.flatMap(client -> client.getIfFound(path, SupplyJson.class))
             .filter(supply -> supply.chain().genesisHash().equals(chain.genesis()));
       } catch (OperatorError failure) {
-        if (!failure.lines().getFirst().contains(SupplyJson.COUNTING)) {
+        if (!failure.hasCode(SupplyJson.COUNTING)) {
           break;
         }
       }

@@ -432,7 +432,7 @@ final class CertifiedHeights {
       return asked.isInheritingChainWithoutBlocks(kind);
     } catch (OperatorError failure) {
       if (kind == ChainKind.DELTA
-          && NodeHttpClient.isChainNotOpen(failure)
+          && failure.hasCode("chain-not-open")
           && !upgrades().isEmpty()
           && UnclosedSource.fetch(asked, upgrades().getLast(), keys).isPresent()) {
         return true;

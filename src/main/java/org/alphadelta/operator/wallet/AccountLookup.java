@@ -39,8 +39,7 @@ public final class AccountLookup {
               ? Balance.fetchVerified(trusted.get(), kind, address)
               : Balance.fetchUnverified(client, kind, address));
     } catch (OperatorError failure) {
-      if (NodeHttpClient.isChainNotOpen(failure)
-          || isCausedByCommitteeLag(failure, trusted, kind)) {
+      if (failure.hasCode("chain-not-open") || isCausedByCommitteeLag(failure, trusted, kind)) {
         return Optional.empty();
       }
       throw failure;

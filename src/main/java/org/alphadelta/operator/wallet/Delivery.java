@@ -11,7 +11,6 @@ import org.alphadelta.node.api.json.ChainApi.TransactionJson;
 import org.alphadelta.node.api.json.ChainApi.TransactionStatus;
 import org.alphadelta.node.api.json.ChainApi.TransactionStatusJson;
 import org.alphadelta.operator.access.OperatorShell;
-import org.alphadelta.operator.client.NodeHttpClient;
 import org.alphadelta.protocol.ledger.LedgerRejections;
 import org.alphadelta.protocol.ledger.transaction.Payload.TransferPublic;
 import org.alphadelta.protocol.ledger.transaction.Transaction;
@@ -60,10 +59,8 @@ public record Delivery(OutcomeProver prover, Payer payer, boolean waits, Operato
       boolean isRefused = failure.exitCode() == ExitCode.NO;
       boolean isBelieved = isRefused && payer instanceof Payer.Validator;
       // From the own node, "not-ready" may mean a missing token, which its operator must hear of.
-      boolean isOpening = !isBelieved && NodeHttpClient.isRefusal(failure, "not-ready");
-      if (isRefused
-          && !isOpening
-          && PASSING.stream().noneMatch(code -> NodeHttpClient.isRefusal(failure, code))) {
+      boolean isOpening = !isBelieved && failure.hasCode("not-ready");
+      if (isRefused && !isOpening && PASSING.stream().noneMatch(code -> failure.hasCode(code))) {
         throw isBelieved
             ? failure
             : OperatorError.cannotTell(
@@ -117,8 +114,8 @@ public record Delivery(OutcomeProver prover, Payer payer, boolean waits, Operato
       } catch (OperatorError failure) {
         prover.deadline().recordFailure(failure);
         // Behind another transfer that is held up, the node objects to the sequence number first.
-        if (NodeHttpClient.isRefusal(failure, LedgerRejections.FEE_ABOVE_LIMIT)
-            || NodeHttpClient.isRefusal(failure, LedgerRejections.WRONG_SEQUENCE)) {
+        if (failure.hasCode(LedgerRejections.FEE_ABOVE_LIMIT)
+            || failure.hasCode(LedgerRejections.WRONG_SEQUENCE)) {
           requireFeeWithinLimit(sent);
         }
       }

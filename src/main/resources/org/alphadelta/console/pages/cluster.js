@@ -54,7 +54,7 @@ function machineTable(seat) {
     return ready ? badge('Ready', 'info') : badge('Not ready', 'warning');
   };
   const reason = ({ running, why_not_ready: why }) =>
-    (running && why ? foreign(why.replace(/^not ready to take over: /, '')) : nothing);
+    (running && why ? foreign(why) : nothing);
   return table('Machines', [
     { title: 'Machine', cell: title },
     { title: 'State', cell: (machine) => html`${state(machine)} ${reason(machine)}` },

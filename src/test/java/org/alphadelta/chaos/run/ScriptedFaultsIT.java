@@ -140,7 +140,7 @@ class ScriptedFaultsIT {
         "slow-fsync, node = v2, by = " + SLOW_SYNC_MILLIS + "ms",
         12,
         "v2: disk-slow missed",
-        "v2: node-behind not-signing; *: margin-lost"),
+        "v2: node-behind no-recent-vote; *: margin-lost"),
     /** No call hangs, but each is slow. */
     SLIGHTLY_SLOW_FSYNC(
         FOUR,
@@ -189,7 +189,7 @@ class ScriptedFaultsIT {
         "signer-kill, node = v1",
         6,
         "v1: signer-away missed",
-        "v1: not-signing; *: margin-lost"),
+        "v1: no-recent-vote; *: margin-lost"),
     ONLY_SIGNER_KILL(
         ALONE + SIGNER,
         "signer-kill, node = v1",
@@ -206,7 +206,7 @@ class ScriptedFaultsIT {
         "signer-cut, node = v1",
         12,
         "v1: signer-away missed",
-        "v1: not-signing; *: margin-lost"),
+        "v1: no-recent-vote; *: margin-lost"),
     LOST_DISK(
         FOUR + SIGNER, "lost-disk", 0, "v1: missed", "v1: recovered node-behind; *: margin-lost"),
 
@@ -243,7 +243,7 @@ class ScriptedFaultsIT {
         "slow-fsync, node = v1, machine = holder, by = 3s",
         15,
         "v1: disk-slow",
-        "v1: missed lost-seat no-seat node-behind not-signing; v1b: took-seat standby-unready; *: margin-lost"),
+        "v1: missed lost-seat no-seat node-behind not-signing no-recent-vote; v1b: took-seat standby-unready; *: margin-lost"),
     STANDBY_POWER_LOSS(
         ALONE + CLUSTER,
         "standby-power-loss, node = v1",

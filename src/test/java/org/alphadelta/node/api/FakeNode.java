@@ -198,7 +198,8 @@ public final class FakeNode implements NodePort {
 
   private NodeStatus running() {
     NodeStatus status = FakeStatus.running(world, seat);
-    NodeStatus.ChainProgress alpha = Records.with(status.chains().getFirst(), "bar", alphaDisabled);
+    NodeStatus.ChainProgress alpha =
+        Records.with(status.chains().getFirst(), "disabled", alphaDisabled);
     status = Records.with(status, "chains", List.of(alpha, status.chains().getLast()));
     if (!conditions.isEmpty()) {
       status = Records.with(status, "conditions", conditions);

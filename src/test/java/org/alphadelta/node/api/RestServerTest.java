@@ -44,6 +44,7 @@ import org.alphadelta.protocol.ledger.pool.TransactionFate;
 import org.alphadelta.protocol.ledger.state.StateProof;
 import org.alphadelta.protocol.ledger.transaction.SignedTransaction;
 import org.alphadelta.storage.disk.StoreClosed;
+import org.alphadelta.storage.disk.Underway;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -151,9 +152,11 @@ class RestServerTest {
   @Test
   void livezFailsOnlyAfterAMinuteOfAHang() {
     try {
-      servers.node.hang = Optional.of(new Hang("the disk of chains/", 59, Hang.Level.STUCK));
+      servers.node.hang =
+          Optional.of(new Hang(Underway.Kind.DISK, "the disk of chains/", 59, Hang.Level.STUCK));
       assertThat(servers.get("/livez").statusCode()).isEqualTo(200);
-      servers.node.hang = Optional.of(new Hang("the disk of chains/", 60, Hang.Level.DEAD));
+      servers.node.hang =
+          Optional.of(new Hang(Underway.Kind.DISK, "the disk of chains/", 60, Hang.Level.DEAD));
       HttpResponse<String> answer = servers.get("/livez");
       assertThat(answer.statusCode()).isEqualTo(503);
       assertThat(answer.body()).contains("chains/");

@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.alphadelta.Records;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Rejection;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainId;
@@ -223,7 +224,8 @@ class ConditionRulesTest {
   @Test
   void anUpgradeThatLacksItsParametersNamesTheCommandThatFetchesThem() {
     HealthSnapshot blocked =
-        SampleFacts.upgrades("blocked", Optional.of("parameters-missing at alpha"));
+        SampleFacts.upgrades(
+            "blocked", Optional.of(Rejection.of("parameters-missing", "at alpha")));
     assertThat(found(blocked).getFirst().sentence()).contains("'adn upgrade follow --node URL'");
   }
 
@@ -294,7 +296,7 @@ class ConditionRulesTest {
                     "signing",
                     Optional.of(
                         new HealthSnapshot.Signing(0, 80, 0, Optional.empty(), Optional.empty())))))
-        .containsExactly(NOT_SIGNING);
+        .containsExactly(ConditionCode.NO_RECENT_VOTE);
   }
 
   @Test

@@ -78,8 +78,8 @@ class InhibitionRulesTest {
   @Test
   void aWarningHidesNoCriticalEffect() {
     HealthSnapshot.Peers one = SampleFacts.causing(ConditionCode.NO_COMMITTEE_PEERS).peers();
-    assertThat(shown(with(SampleFacts.causing(ConditionCode.NOT_SIGNING), "peers", one)))
-        .containsExactly("not-signing from no-committee-peers", "no-committee-peers");
+    assertThat(shown(with(SampleFacts.causing(ConditionCode.NO_RECENT_VOTE), "peers", one)))
+        .containsExactly("no-recent-vote from no-committee-peers", "no-committee-peers");
     assertThat(
             shown(
                 with(

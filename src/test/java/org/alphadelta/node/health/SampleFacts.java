@@ -39,6 +39,7 @@ import org.alphadelta.protocol.ledger.pool.Share;
 import org.alphadelta.protocol.ledger.proof.History;
 import org.alphadelta.protocol.ledger.sync.BlockSync;
 import org.alphadelta.protocol.wire.Samples;
+import org.alphadelta.storage.disk.Underway;
 
 /** The facts of validator 1 of four: healthy, or with the cause of one condition. */
 public final class SampleFacts {
@@ -168,7 +169,10 @@ public final class SampleFacts {
     return with(
         facts,
         "machine",
-        with(facts.machine(), "hang", Optional.of(new Hang("the disk of chains/", 5, level))));
+        with(
+            facts.machine(),
+            "hang",
+            Optional.of(new Hang(Underway.Kind.DISK, "the disk of chains/", 5, level))));
   }
 
   private static HealthSnapshot signer(HealthSnapshot.Signer signer) {
@@ -219,9 +223,15 @@ public final class SampleFacts {
       case OTHER_NETWORK ->
           with(joiner(List.of()), "peers", with(NO_PEERS, "foreign", List.of("devnet")));
       case OTHER_GOVERNORS -> joiner(List.of(v(8), v(9)));
-      case SWAP_BLOCKED -> upgrades("blocked", Optional.of("disk-failed"));
+      case SWAP_BLOCKED -> upgrades("blocked", Optional.of(Rejection.of("disk-failed", "chains")));
       case UPGRADE_STALLED -> upgrades("pending", Optional.of(HealthSnapshot.Pending.CERTIFICATE));
       case NOT_SIGNING ->
+          chain(
+              "signing",
+              Optional.of(
+                  new HealthSnapshot.Signing(
+                      100, 0, 0, Optional.of(Actors.v(1)), Optional.empty())));
+      case NO_RECENT_VOTE ->
           chain(
               "signing",
               Optional.of(

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
+import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
@@ -93,7 +94,7 @@ class UpgradeOrdersTest {
             OLD.alpha().hash(),
             UpgradeStep.ACTIVATED,
             Optional.of(NEW.id()),
-            Optional.of("no file"),
+            Optional.of(Rejection.of("parameters-missing", "no file")),
             "Blocked.",
             List.of()));
     assertThat(node.status().phase()).isEqualTo(NodePhase.BLOCKED);

@@ -16,7 +16,6 @@ import org.alphadelta.harness.ChainProbe;
 import org.alphadelta.node.api.json.ChainApi.TransactionStatusJson;
 import org.alphadelta.node.api.json.StateApi.AccountJson;
 import org.alphadelta.node.api.json.StateApi.SupplyJson;
-import org.alphadelta.operator.client.NodeHttpClient;
 import org.alphadelta.protocol.ledger.transaction.SignedTransaction;
 import org.alphadelta.protocol.ledger.transaction.Transaction;
 
@@ -89,7 +88,7 @@ record ClientPort(RunContext run, NodeHome node, ChainName chain) {
                   .map(OptionalLong::of)
                   .orElseGet(() -> recordBalanceAndReadHeight(transfer.sender()))));
     } catch (OperatorError error) {
-      if (NodeHttpClient.isRefusal(error, "unknown-transaction")) {
+      if (error.hasCode("unknown-transaction")) {
         record(
             new Event.ClientInformed(
                 id, Reply.UNKNOWN, "", recordBalanceAndReadHeight(transfer.sender())));

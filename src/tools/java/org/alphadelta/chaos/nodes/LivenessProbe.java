@@ -1,6 +1,8 @@
 package org.alphadelta.chaos.nodes;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.net.ConnectException;
+import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 import java.util.Optional;
 import org.alphadelta.core.ExitCode;
@@ -29,13 +31,13 @@ final class LivenessProbe {
       hasClosed = false;
       return hasReopened ? Optional.of("its port was closed for a while") : Optional.empty();
     } catch (OperatorError e) {
-      String reason = e.lines().getFirst();
-      hasClosed |= hasOpened && reason.contains("the connection failed");
+
+      hasClosed |= hasOpened && e.getCause() instanceof ConnectException;
       boolean hasFailed =
           e.exitCode() != ExitCode.UNREACHABLE
               || NodeHttpClient.isNotReady(e)
-              || (hasOpened && reason.contains("the request timed out"));
-      return hasFailed ? Optional.of(reason) : Optional.empty();
+              || (hasOpened && e.getCause() instanceof HttpTimeoutException);
+      return hasFailed ? Optional.of(e.lines().getFirst()) : Optional.empty();
     }
   }
 }

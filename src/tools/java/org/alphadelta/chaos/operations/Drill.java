@@ -209,7 +209,7 @@ final class Drill {
 
   private void requireMarginLost(StatusJson status) {
     requireValidatorCounts(requireCondition(status, "margin-lost", ""), "signing");
-    requireNoCondition(status, "no-committee-peers|too-few-peers|not-signing");
+    requireNoCondition(status, "no-committee-peers|too-few-peers|not-signing|no-recent-vote");
     for (ChainKind kind : ChainKind.values()) {
       requireEqual(
           "the validators that do not sign " + kind,

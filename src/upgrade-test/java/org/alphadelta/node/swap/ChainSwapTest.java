@@ -228,7 +228,7 @@ class ChainSwapTest {
     Files.delete(params);
     incarnation.swap.tell(new Prepare(WORLD.sourceId(), WORLD.proposal));
     Progress blocked = incarnation.progress("blocked");
-    assertThat(blocked.blocked().orElseThrow())
+    assertThat(blocked.blocked().orElseThrow().sentence())
         .startsWith("parameters-missing at alpha parameters");
     incarnation.swap.tell(new Activate(WORLD.sourceId(), WORLD.certificate));
     incarnation.progress("activated");
@@ -265,7 +265,8 @@ class ChainSwapTest {
     build = BuildInfo.Kind.DEV;
     restart();
     incarnation.swap.tell(new Prepare(WORLD.sourceId(), WORLD.proposal));
-    assertThat(incarnation.progress("blocked").blocked().orElseThrow()).startsWith("other-build");
+    assertThat(incarnation.progress("blocked").blocked().orElseThrow().code())
+        .isEqualTo("other-build");
     incarnation.swap.tell(new Activate(WORLD.sourceId(), WORLD.certificate));
     incarnation.progress("activated");
     incarnation.progress("blocked");
@@ -337,7 +338,8 @@ class ChainSwapTest {
   void aWrongClockBlocksThePreflightUntilItIsCorrected() {
     clock(Duration.ofHours(1));
     incarnation.swap.tell(new Prepare(WORLD.sourceId(), WORLD.proposal));
-    assertThat(incarnation.progress("blocked").blocked().orElseThrow()).startsWith("clock-wrong");
+    assertThat(incarnation.progress("blocked").blocked().orElseThrow().code())
+        .isEqualTo("clock-wrong");
 
     clock(Duration.ZERO);
     incarnation.swap.tell(new Retry(Occasion.OPERATOR));

@@ -412,7 +412,8 @@ class SwapFilesTest {
     Saga saga = new Saga(world, world.machine(refusing, HOME, 1), journal).run();
 
     assertThat(saga.orders).noneMatch(HandOver.class::isInstance);
-    assertThat(((UpgradeProtocol.Progress) saga.orders.getLast()).blocked().orElseThrow())
+    assertThat(
+            ((UpgradeProtocol.Progress) saga.orders.getLast()).blocked().orElseThrow().sentence())
         .contains(refused);
     assertThat(saga.upgrade().obstacle().isPresent()).isEqualTo(journaled);
     repaired.set(true);

@@ -378,20 +378,14 @@ final class FollowCommand extends AdnCommand {
             begun.get().sentence()
                 + " The node goes on by itself; see docs/runbooks/left-behind.md.";
       }
-      if (begun
-          .flatMap(UpgradeJson::blocked)
-          .filter(why -> why.startsWith(Obstacle.Kind.RECOVERY_NEEDED.label()))
-          .isPresent()) {
+      String obstacle = begun.flatMap(UpgradeJson::blockedCode).orElse("");
+      if (obstacle.equals(Obstacle.Kind.RECOVERY_NEEDED.label())) {
         throw OperatorError.no(
             "The upgrade is blocked (recovery-needed), because this validator may have signed on "
                 + target
                 + " before its last recovery. Stop the node, run 'adn signer recover' with a node of those chains, and start it.");
       }
-      boolean awaitsSigner =
-          begun
-              .flatMap(UpgradeJson::blocked)
-              .filter(why -> why.startsWith(Obstacle.Kind.SIGNER_AWAITED.label()))
-              .isPresent();
+      boolean awaitsSigner = obstacle.equals(Obstacle.Kind.SIGNER_AWAITED.label());
       if (awaitsSigner && signerPolls == 0) {
         printNote(
             "Waiting for the signer. Its operator must approve the certificate that 'adn signer approvals' lists.");
@@ -420,7 +414,7 @@ final class FollowCommand extends AdnCommand {
         // The node verifies a certificate that is new to it only after its first answer.
         if (notNow.exitCode() != ExitCode.UNREACHABLE
             && notNow.exitCode() != ExitCode.CANNOT_TELL
-            && !NodeHttpClient.isRefusal(notNow, "not-ready")) {
+            && !notNow.hasCode("not-ready")) {
           throw notNow;
         }
         deadline.recordFailure(notNow);

@@ -39,9 +39,6 @@ final class NodeChecks {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
   private static final double MILLIS = 1000.0;
 
-  /** The code of a condition, and of the obstacle that blocks an upgrade for the same reason. */
-  private static final String CLOCK_WRONG = ConditionCode.CLOCK_WRONG.label();
-
   private final NodeHttpClient node;
   private final InstantSource clock;
   private final Duration patience;
@@ -147,7 +144,7 @@ final class NodeChecks {
   /** Returns the node's own verdict, which rests on the clocks that its peers announce. */
   Check fetchNodeClockVerdict() {
     return node.get("/v1/node/status", StatusJson.class).conditions().stream()
-        .filter(one -> one.code().equals(CLOCK_WRONG) || one.sentence().contains(CLOCK_WRONG))
+        .filter(one -> one.code().equals(ConditionCode.CLOCK_WRONG.label()))
         .findFirst()
         .map(one -> new Check("clock", Answer.FAILS, one.sentence()))
         .orElse(

@@ -162,6 +162,7 @@ final class UpgradeStatusCommand extends AdnCommand {
         upgrade.label(),
         Optional.of(PairJson.of(upgrade.target())),
         upgrade.obstacle().map(Obstacle::sentence),
+        upgrade.obstacle().map(Obstacle::code),
         UpgradeStatusText.describe(upgrade));
   }
 

@@ -11,6 +11,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.MonotonicClock;
+import org.alphadelta.core.Rejection;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.UnsafeState;
 import org.alphadelta.core.chain.GenesisPairId;
@@ -386,7 +387,7 @@ final class SwapWork {
         upgrade
             .obstacle()
             .or(() -> upgrade.step() == UpgradeStep.HANDED_OVER ? notHandedOver : Optional.empty())
-            .map(Obstacle::sentence),
+            .map(Rejection.class::cast),
         UpgradeStatusText.describe(upgrade),
         all.stream().filter(other -> !other.proposal().equals(upgrade.proposal())).toList());
   }

@@ -20,7 +20,6 @@ import org.alphadelta.core.Labeled;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.core.condition.Condition;
 import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.core.condition.Severity;
 import org.alphadelta.journal.AdminEvent;
@@ -285,8 +284,8 @@ public final class ObservedJournal {
     }
   }
 
-  private static Role classify(ConditionCode code, String sentence) {
-    if (OBSTACLES.contains(code) && !sentence.startsWith(Condition.NO_RECENT_VOTE)) {
+  private static Role classify(ConditionCode code) {
+    if (OBSTACLES.contains(code)) {
       return code == ConditionCode.ACTOR_SLOW ? Role.OBSTACLE : Role.FAULT;
     }
     return code == ConditionCode.CLOCK_JUMPED ? Role.NOTABLE : Role.CONTEXT;
@@ -547,7 +546,7 @@ public final class ObservedJournal {
         observations.add(
             newObservation(started.code(), Role.NOTABLE, entry, entry.millis(), entry.sentence()));
       } else if (code.filter(LONG_LASTING::contains).isEmpty()) {
-        Role role = code.map(known -> classify(known, started.sentence())).orElse(Role.CONTEXT);
+        Role role = started.currentCode().map(ObservedJournal::classify).orElse(Role.CONTEXT);
         conditions.put(
             started.key(),
             newObservation(started.code(), role, entry, TimeSpan.OPEN, entry.sentence()));

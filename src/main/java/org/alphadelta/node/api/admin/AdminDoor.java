@@ -1,6 +1,5 @@
 package org.alphadelta.node.api.admin;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.base.CaseFormat;
 import com.google.common.util.concurrent.Uninterruptibles;
 import java.time.Duration;
@@ -24,7 +23,10 @@ import org.alphadelta.node.api.http.ProblemException;
 import org.alphadelta.node.api.http.Refusals;
 import org.alphadelta.node.api.http.RouteTable;
 import org.alphadelta.node.api.http.Status;
-import org.alphadelta.node.api.json.Json;
+import org.alphadelta.node.api.json.RequestApi.AcceptedJson;
+import org.alphadelta.node.api.json.RequestApi.ProblemJson;
+import org.alphadelta.node.api.json.RequestApi.RecordedVoteJson;
+import org.alphadelta.node.api.json.ValidatorApi.SubmittedChangeJson;
 import org.alphadelta.node.runtime.CommandResult;
 import org.alphadelta.node.runtime.RequestDeadline;
 
@@ -187,24 +189,36 @@ final class AdminDoor {
     return new AdminRequested(caller.name(), caller.machine(), operation, detail, proposal);
   }
 
-  /** Reads the outcome from the answer, which is all that a standby gets from the holder. */
   private AdminOutcome buildOutcomeEvent(AdminRequested request, Answer answer) {
-    JsonNode body = Json.parse(answer.body().utf8());
-    String code = body.path("code").asText(AdminEvent.UNKNOWN);
-    String failure = UNDECIDED.contains(code) ? AdminEvent.UNKNOWN : code;
+    Object verdict = answer.verdict().orElse(null);
+    String failure =
+        verdict instanceof ProblemJson problem && !UNDECIDED.contains(problem.code())
+            ? problem.code()
+            : AdminEvent.UNKNOWN;
     return new AdminOutcome(
         request.caller(),
         request.machine(),
         request.operation(),
         request.detail(),
-        request.proposal().or(() -> findHash(body, "change_id")),
+        request
+            .proposal()
+            .or(
+                () ->
+                    verdict instanceof SubmittedChangeJson change
+                        ? Optional.of(change.changeId())
+                        : Optional.empty()),
         answer.status().code() < Status.BAD_REQUEST.code() ? AdminEvent.ACCEPTED : failure,
-        findHash(body, "id").or(() -> findHash(body, "transaction")),
+        answer.verdict().flatMap(AdminDoor::findAcceptedId),
         refusals.takeUnjournaled(request.caller()));
   }
 
-  private static Optional<Hash> findHash(JsonNode json, String key) {
-    return Optional.ofNullable(json.path(key).textValue()).map(Hash::ofHex);
+  private static Optional<Hash> findAcceptedId(Object verdict) {
+    return switch (verdict) {
+      case AcceptedJson accepted -> Optional.of(accepted.id());
+      case RecordedVoteJson vote -> vote.id();
+      case SubmittedChangeJson change -> change.transaction();
+      default -> Optional.empty();
+    };
   }
 
   /** Returns whether the events are durable within the timeout. They may still become so later. */

@@ -29,6 +29,7 @@ import org.alphadelta.node.api.json.Json;
 import org.alphadelta.node.api.json.NodeApi.PeersJson;
 import org.alphadelta.node.api.json.NodeApi.StatusJson;
 import org.alphadelta.node.api.json.RequestApi.AcceptedJson;
+import org.alphadelta.node.api.json.RequestApi.ProblemJson;
 import org.alphadelta.node.api.json.RequestApi.ProposalRequestJson;
 import org.alphadelta.node.api.json.RequestApi.RecordedVoteJson;
 import org.alphadelta.node.api.json.RequestApi.TransferRequestJson;
@@ -100,9 +101,19 @@ public record AdminRoutes(NodePort node, Optional<HolderPort> holder, AccessRout
               change.operation(),
               call -> {
                 AdminRoute.Parsed here = change.parser().apply(call);
-                return new AdminRoute.Parsed(here.command(), () -> forward(to, here, call));
+                return new AdminRoute.Parsed(
+                    here.command(), () -> withVerdict(change, forward(to, here, call)));
               });
     };
+  }
+
+  /** Decodes the holder's answer, so that this machine can journal the outcome too. */
+  private static Answer withVerdict(AdminRoute route, Answer ofHolder) {
+    Class<?> type =
+        ofHolder.status() == Status.ACCEPTED
+            ? route.operation().contract().responses().getFirst()
+            : ProblemJson.class;
+    return ofHolder.withVerdict(Json.read(ofHolder.body().utf8(), type));
   }
 
   /** A parameter file also stays here, so that its only copy is not lost with the holder. */

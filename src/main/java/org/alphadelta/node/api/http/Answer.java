@@ -17,6 +17,7 @@ import org.alphadelta.node.api.json.Json;
  * @param sequel present only if the response is one batch of a stream of server-sent events; holds
  *     the position at which the next batch starts
  * @param awaitable present if the client may wait for a response that tells the outcome
+ * @param verdict the record that the body encodes, if a request was accepted or has failed
  */
 public record Answer(
     Status status,
@@ -24,7 +25,8 @@ public record Answer(
     Bytes body,
     SequencedMap<String, String> headers,
     Optional<EventStream.Sequel> sequel,
-    Optional<Awaitable> awaitable) {
+    Optional<Awaitable> awaitable,
+    Optional<Object> verdict) {
   private static final String ETAG = "ETag";
   public static final String JSON = "application/json";
   public static final String PROBLEM_JSON = "application/problem+json";
@@ -35,7 +37,13 @@ public record Answer(
 
   public static Answer of(Status status, String contentType, Bytes body) {
     return new Answer(
-        status, contentType, body, new LinkedHashMap<>(), Optional.empty(), Optional.empty());
+        status,
+        contentType,
+        body,
+        new LinkedHashMap<>(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty());
   }
 
   public static Answer ok(Object json) {
@@ -43,7 +51,7 @@ public record Answer(
   }
 
   public static Answer accepted(Object json) {
-    return of(Status.ACCEPTED, JSON, Json.write(json));
+    return of(Status.ACCEPTED, JSON, Json.write(json)).withVerdict(json);
   }
 
   /**
@@ -62,15 +70,19 @@ public record Answer(
   public Answer withHeader(String header, String value) {
     SequencedMap<String, String> all = new LinkedHashMap<>(headers);
     all.put(header, value);
-    return new Answer(status, contentType, body, all, sequel, awaitable);
+    return new Answer(status, contentType, body, all, sequel, awaitable, verdict);
   }
 
   public Answer withSequel(EventStream.Sequel next) {
-    return new Answer(status, contentType, body, headers, Optional.of(next), awaitable);
+    return new Answer(status, contentType, body, headers, Optional.of(next), awaitable, verdict);
   }
 
   public Answer withAwaitable(Awaitable outcome) {
-    return new Answer(status, contentType, body, headers, sequel, Optional.of(outcome));
+    return new Answer(status, contentType, body, headers, sequel, Optional.of(outcome), verdict);
+  }
+
+  public Answer withVerdict(Object json) {
+    return new Answer(status, contentType, body, headers, sequel, awaitable, Optional.of(json));
   }
 
   /**
@@ -86,7 +98,8 @@ public record Answer(
                 .map(t -> t.startsWith("W/") ? t.substring(2) : t)
                 .anyMatch(t -> t.equals("*") || t.equals(headers.get(ETAG)));
     return known
-        ? new Answer(Status.NOT_MODIFIED, contentType, Bytes.EMPTY, headers, sequel, awaitable)
+        ? new Answer(
+            Status.NOT_MODIFIED, contentType, Bytes.EMPTY, headers, sequel, awaitable, verdict)
         : this;
   }
 

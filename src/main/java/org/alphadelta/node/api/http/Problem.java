@@ -72,7 +72,8 @@ public record Problem(
   }
 
   public Answer toAnswer() {
-    return Answer.of(status, Answer.PROBLEM_JSON, Json.write(toJson()));
+    ProblemJson json = toJson();
+    return Answer.of(status, Answer.PROBLEM_JSON, Json.write(json)).withVerdict(json);
   }
 
   public ProblemJson toJson() {

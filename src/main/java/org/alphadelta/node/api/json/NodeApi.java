@@ -230,13 +230,14 @@ public interface NodeApi {
 
   /**
    * The progress of an upgrade on this node. If the upgrade cannot continue without the operator,
-   * {@code blocked} gives the reason.
+   * {@code blocked} gives the reason, and {@code blockedCode} its stable code.
    */
   record UpgradeJson(
       Hash proposalId,
       String step,
       Optional<PairJson> target,
       Optional<String> blocked,
+      @JsonInclude(NON_ABSENT) Optional<String> blockedCode,
       String sentence) {}
 
   record LiveJson(boolean live, Optional<String> reason) {}

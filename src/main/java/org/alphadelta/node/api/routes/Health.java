@@ -3,6 +3,7 @@ package org.alphadelta.node.api.routes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.condition.Condition;
 import org.alphadelta.core.condition.ConditionCode;
@@ -119,8 +120,10 @@ final class Health {
    * failing health check alerts the operator before the activation height.
    */
   private static CheckJson checkUpgradeNotBlocked(NodeStatus status) {
-    Optional<String> blocked = status.upgrade().flatMap(NodeStatus.UpgradeProgress::blocked);
+    Optional<Rejection> blocked = status.upgrade().flatMap(NodeStatus.UpgradeProgress::blocked);
     return new CheckJson(
-        "upgrade", blocked.isEmpty(), blocked.map(why -> "blocked: " + why).orElse("ok"));
+        "upgrade",
+        blocked.isEmpty(),
+        blocked.map(why -> "blocked: " + why.sentence()).orElse("ok"));
   }
 }

@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.PublicText;
+import org.alphadelta.core.Rejection;
 import org.alphadelta.core.Secrets;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.Address;
@@ -218,7 +219,12 @@ public final class NodeResponses {
   static UpgradeJson upgrade(NodeStatus.UpgradeProgress u) {
     String step = u.blocked().isPresent() ? "blocked" : u.step().label();
     return new UpgradeJson(
-        u.proposal(), step, u.target().map(PairJson::of), u.blocked(), u.sentence());
+        u.proposal(),
+        step,
+        u.target().map(PairJson::of),
+        u.blocked().map(Rejection::sentence),
+        u.blocked().map(Rejection::code),
+        u.sentence());
   }
 
   static EvidenceJson evidence(NetworkId network, List<Offence> offences) {

@@ -12,7 +12,6 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.core.condition.Condition;
 import org.alphadelta.journal.DutyEvent;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.NodeEvent;
@@ -200,7 +199,8 @@ class MissedStoryTest {
             .condition("node-behind", 126, 160)
             .missed(ChainKind.ALPHA, 100, 160)
             .condition("node-behind", 300, 360)
-            .condition("not-signing", 320, 360, Condition.NO_RECENT_VOTE + "20 blocks")
+            .condition(
+                "not-signing", 320, 360, "this validator has voted on none of the last 20 blocks")
             .missed(ChainKind.ALPHA, 300, 360);
 
     assertThat(outline(told(night.records())))
