@@ -27,7 +27,6 @@ import org.alphadelta.chaos.nodes.SupervisedNode;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Draws;
 import org.alphadelta.chaos.scenario.Extensions;
-import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.workload.Client;
 import org.alphadelta.chaos.workload.Workload;
 import org.alphadelta.core.PublicKey;
@@ -55,12 +54,6 @@ public final class Clients implements AutoCloseable {
 
   private static final int MALFORMED_EVERY = 12;
   private static final int SURGE_TRANSFERS = 75;
-
-  /**
-   * A chain that is hurried gets a transfer this often. It is the shortest block interval of a
-   * scenario.
-   */
-  private static final long HURRY_MILLIS = 100;
 
   private static final int UNFUNDED_CLIENTS = 2;
   private static final long RESEND_MILLIS = 5_000;
@@ -107,7 +100,7 @@ public final class Clients implements AutoCloseable {
   private long requests;
   private long turns;
   private long extraTurns;
-  private long hurriedMillis;
+
   private int surgeLeft;
   private int inFlight;
   private volatile boolean alphaPaused;
@@ -138,38 +131,6 @@ public final class Clients implements AutoCloseable {
   /** Adds a transfer to each of the next ticks. Any thread may call this. */
   public void startSurge() {
     run.loop().execute(() -> surgeLeft = SURGE_TRANSFERS);
-  }
-
-  /**
-   * Sends a plain transfer to each chain of a pair that is below its goal, so that it need not wait
-   * for the block interval. Call this as often as you like. It leaves Alpha alone while its
-   * transfers are paused, and does nothing if the scenario has no load.
-   */
-  public void sendTransfersToHurryChains(PairName pair, Map<ChainName, Long> goals) {
-    long now = run.loop().nowMillis();
-    if (goals.isEmpty()
-        || now - hurriedMillis < HURRY_MILLIS
-        || run.scenario().transfersPerSecond() == 0) {
-      return;
-    }
-    hurriedMillis = now;
-    for (ChainKind kind : alphaPaused ? List.of(ChainKind.DELTA) : List.of(ChainKind.values())) {
-      ChainName chain = ChainName.of(pair, kind);
-      List<Server> serving =
-          findHonestServers(kind).stream().filter(one -> one.chain() == chain).toList();
-      // Each open transfer will bring about a block.
-      if (!serving.isEmpty()
-          && books(chain).height() + oldestOpenTransferPerAccount(chain).count()
-              < goals.getOrDefault(chain, 0L)) {
-        Draws draws = new Draws(run.scenario().seed()).of("hurry").of(now);
-        drawIdleClient(chain, draws)
-            .ifPresent(
-                client ->
-                    send(
-                        draws.of("node").among(serving),
-                        List.of(client.sign(plainTransfer(client)))));
-      }
-    }
   }
 
   /**

@@ -85,7 +85,7 @@ public final class OperatorDriver {
   private final ChainWatch chains;
 
   private volatile long excusedMillis;
-  private volatile Map<ChainName, Long> awaitedHeights = Map.of();
+
   private volatile int operation;
   private long stallMillis = Long.MAX_VALUE;
   private final ThreadLocal<Wait> waits = ThreadLocal.withInitial(Wait::new);
@@ -203,24 +203,6 @@ public final class OperatorDriver {
         Throwables.throwIfUnchecked(failure.cause());
       }
     }
-  }
-
-  /** Does work that waits for these heights, so that the clients may hurry the chains to them. */
-  public void runWhileHurryingChains(Map<ChainName, Long> heights, Runnable waiting) {
-    awaitedHeights = heights;
-    try {
-      waiting.run();
-    } finally {
-      awaitedHeights = Map.of();
-    }
-  }
-
-  /**
-   * Returns the heights of {@link #runWhileHurryingChains}, while that runs. Any thread may call
-   * this.
-   */
-  public Map<ChainName, Long> awaitedHeights() {
-    return awaitedHeights;
   }
 
   /** Lets the present wait begin anew. Any thread may call this. */
@@ -615,15 +597,12 @@ public final class OperatorDriver {
     // The next block may have been under way already.
     Map<ChainName, Long> goals =
         Maps.toMap(List.of(ChainName.values()), chain -> chains.height(chain) + 2);
-    runWhileHurryingChains(
-        goals,
-        () -> {
-          for (String node : some.stream().filter(run.homes().roster()::isHonest).toList()) {
-            for (ChainKind kind : ChainKind.values()) {
-              awaitNewBlocksOn(node, kind, goals);
-            }
-          }
-        });
+
+    for (String node : some.stream().filter(run.homes().roster()::isHonest).toList()) {
+      for (ChainKind kind : ChainKind.values()) {
+        awaitNewBlocksOn(node, kind, goals);
+      }
+    }
   }
 
   private void awaitNewBlocksOn(String node, ChainKind kind, Map<ChainName, Long> goals) {

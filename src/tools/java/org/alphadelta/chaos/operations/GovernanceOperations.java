@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -256,12 +255,10 @@ final class GovernanceOperations {
   private void awaitHeightOrCondition(ChainName chain, long height, BooleanSupplier enough) {
     while (driver.chains().height(chain) < height && !enough.getAsBoolean()) {
       long next = driver.chains().height(chain) + 1;
-      driver.runWhileHurryingChains(
-          Map.of(chain, height),
-          () ->
-              driver.await(
-                  chain.words() + " block " + next,
-                  () -> driver.chains().height(chain) >= next || enough.getAsBoolean()));
+
+      driver.await(
+          chain.words() + " block " + next,
+          () -> driver.chains().height(chain) >= next || enough.getAsBoolean());
     }
   }
 

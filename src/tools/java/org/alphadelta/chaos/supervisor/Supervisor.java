@@ -27,7 +27,6 @@ import org.alphadelta.chaos.nodes.SupervisedNode;
 import org.alphadelta.chaos.operations.OperationRunner;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Mode;
-import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.harness.Directories;
@@ -234,16 +233,6 @@ final class Supervisor implements AutoCloseable {
     return node.isUp() && node.record().heights().containsKey(ChainName.ALPHA);
   }
 
-  /**
-   * Idle nodes cost CPU time too, so the clients hurry a simulated chain for which the operators
-   * wait. They do not while a fault is on or a lie has yet to fire, because that would shorten its
-   * test.
-   */
-  private boolean forbidsHurryingChains(Rule rule) {
-    return plan.ruleSchedule().isOn(rule)
-        && (rule.actor().isEmpty() || run.facts().countFirings(rule) == 0);
-  }
-
   private void pollProgressAndEndConditions() {
     if (end.isPresent()) {
       return;
@@ -263,11 +252,6 @@ final class Supervisor implements AutoCloseable {
         || run.scenario().rules().stream()
             .anyMatch(rule -> rule.duration().isPresent() && plan.ruleSchedule().isOn(rule))) {
       driver.resetDeadline();
-    }
-    if (Simulation.isActive()
-        && !starting
-        && run.scenario().rules().stream().noneMatch(this::forbidsHurryingChains)) {
-      clients.sendTransfersToHurryChains(driver.stage().pair(), driver.awaitedHeights());
     }
     if (ticks++ % TICKS_PER_ARCHIVE_CHECK == 0) {
       nodes.all().stream()
