@@ -96,6 +96,9 @@ class SearchCommandsTest {
             "--out",
             directory.resolve("b"));
 
+    assertThat(found.at("/explored/seed"))
+        .as("each search draws a seed")
+        .isNotEqualTo(none.at("/explored/seed"));
     assertThat(Path.of(found.path("report").asText())).exists();
     assertThat(found.at("/explored/valid_in_a_row").asInt(-1)).isZero();
     assertThat(none.at("/explored/valid_in_a_row").asInt()).isOne();

@@ -57,6 +57,9 @@ import picocli.CommandLine.Parameters;
 public final class ExploreCommand extends SearchCommand {
   private static final Duration NOTE_EVERY = Duration.ofSeconds(10);
 
+  /** A drawn seed is short enough to type, and to be a number in any reader of JSON. */
+  private static final long SEED_LIMIT = 1_000_000_000;
+
   @Parameters(
       paramLabel = "FILE",
       arity = "0..1",
@@ -113,8 +116,9 @@ public final class ExploreCommand extends SearchCommand {
   @Option(
       names = "--seed",
       paramLabel = "S",
-      description = "The same seed tries the same scenarios in the same order (default: 1).")
-  private long seed = 1;
+      description =
+          "The same seed tries the same scenarios in the same order (default: a new seed, which is printed).")
+  private Optional<Long> givenSeed = Optional.empty();
 
   @Option(
       names = "--jobs",
@@ -124,6 +128,7 @@ public final class ExploreCommand extends SearchCommand {
   private Optional<Integer> jobs = Optional.empty();
 
   private BooleanSupplier noteDue = Shrinker.deadlineAfter(NOTE_EVERY);
+  private long seed;
   private long operations;
   private long succeeded;
 
@@ -133,6 +138,7 @@ public final class ExploreCommand extends SearchCommand {
     require(runs.orElse(1) > 0, "--runs must be at least 1.");
     require(shrinkRuns.orElse(0) >= 0, "--shrink-runs must be at least 0.");
     require(jobs.orElse(1) > 0, "--jobs must be at least 1.");
+    seed = givenSeed.orElseGet(() -> shell().random().nextLong(SEED_LIMIT));
     ChaosCatalog catalog = catalog();
     Optional<ScenarioSource> source = name.map(ScenarioSource::find);
 
@@ -335,7 +341,7 @@ public final class ExploreCommand extends SearchCommand {
         .forEach(json::putNull);
     String next =
         invalid + unknown == 0
-            ? "search longer, or with another --seed."
+            ? "search longer. To repeat this search, add --seed " + seed + "."
             : "give the files in "
                 + directory.path()
                 + " to 'adn chaos run' or 'adn chaos shrink', with --on "
