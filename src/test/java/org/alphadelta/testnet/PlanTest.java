@@ -9,17 +9,18 @@ import org.alphadelta.chaos.run.ScenarioSource;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.ScenarioWriter;
 import org.alphadelta.chaos.scenario.Stage;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 /** How the options edit the shipped scenarios. */
 class PlanTest {
-  @ParameterizedTest
-  @CsvSource({"--to testnet, mission", "--change-validators, changing-validators"})
-  void theDefaultsChangeNothing(String options, String name) {
-    assertThat(scenario(options))
-        .isEqualTo(ChaosCatalog.builtIn().read(ScenarioSource.shipped(name), Set.of()));
+  @Test
+  void theDefaultsChangeNothing() {
+    assertThat(scenario("--to testnet"))
+        .isEqualTo(ChaosCatalog.builtIn().read(ScenarioSource.shipped("mission"), Set.of()));
   }
 
   @ParameterizedTest
@@ -36,20 +37,14 @@ class PlanTest {
   }
 
   @ParameterizedTest
-  @CsvSource(
-      textBlock =
-"""
---remote-signer --to mainnet,       transfer propose activate join
---cluster --from devnet,            transfer propose activate join
---change-validators --from mainnet, add add add rotate remove stop stop start join
-""")
-  void eachFormHasItsOperationsAndCanBeReplayed(String options, String operations) {
+  @ValueSource(strings = {"--to mainnet", "--from devnet"})
+  void eachFormCanBeReplayed(String options) {
     Scenario scenario = scenario(options);
     ScenarioSource written = new ScenarioSource(scenario.name(), ScenarioWriter.write(scenario));
 
     assertThat(scenario.operations())
         .map(one -> one.name())
-        .containsExactly(operations.split(" ", -1));
+        .containsExactly("transfer", "propose", "activate", "join");
     assertThat(ChaosCatalog.builtIn().read(written, Set.of())).isEqualTo(scenario);
   }
 

@@ -35,8 +35,6 @@ class TestnetCommandTest {
           --to devnet                    | --to: found devnet, expected testnet or a network that follows it
           --stay=-1                      | --stay must not be negative
           --validators 4 --stay 2        | --stay: at least 3 of the 4 validators
-          --cluster --to mainnet         | cannot be combined
-          --change-validators --stay 0   | only with --from
           --validators 3                 | --validators: found 3, expected 4 to 16
           --validators 17                | --validators: found 17, expected 4 to 16
           --seed x                       | seed

@@ -131,7 +131,7 @@ final class Mission implements Narrator {
       inspector(scene).checkSameGenesisAndBlocks("agreement");
     }
     String node = operation.node();
-    List<String> members = scene.stage().committee().members();
+
     log.beginStep(
         operation.name(),
         switch (operation.name()) {
@@ -146,10 +146,6 @@ final class Mission implements Narrator {
                   + " joins with an empty home and the "
                   + operation.request(Request.Join.class).orElseThrow().pins()
                   + " pin file";
-          case "add" -> node + " applies, and the governors " + members + " admit it";
-          case "rotate" -> node + " rotates its key while it keeps running";
-          case "remove" -> "The others remove " + node + ", which does not vote";
-          case "upgrade" -> members + " upgrade without any founder";
           default -> operation.describe();
         });
   }
@@ -157,13 +153,11 @@ final class Mission implements Narrator {
   @Override
   public void onUpgradeSubmitted(
       OperationCall operation, Hash proposal, long activation, Scene scene) {
-    if (operation.name().equals("propose")) {
-      upgrade =
-          Optional.of(
-              new UpgradeChecks(
-                  inspector(scene), scene, scene.stage(), operation, proposal, activation));
-      upgrade.get().checkAfterSubmission();
-    }
+    upgrade =
+        Optional.of(
+            new UpgradeChecks(
+                inspector(scene), scene, scene.stage(), operation, proposal, activation));
+    upgrade.get().checkAfterSubmission();
   }
 
   @Override

@@ -2,8 +2,6 @@ package org.alphadelta.testnet;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import com.typesafe.config.ConfigObject;
-import com.typesafe.config.ConfigValueFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -19,16 +17,13 @@ import org.alphadelta.harness.standin.StandIns;
 import org.alphadelta.protocol.governance.Progression;
 import picocli.CommandLine.Option;
 
-/** The options of {@code adn testnet run} that choose a shipped scenario and edit it. */
+/** The options of {@code adn testnet run} that edit the shipped scenario {@code mission}. */
 final class Plan {
   private static final int VALIDATORS = 5;
   private static final int MIN_VALIDATORS = 4;
 
   /** The Yes voters must be a quorum of the new chains before the newcomer has joined. */
   private static final int MIN_DEPARTING = 3;
-
-  /** Delta waits for so many Alpha blocks, so that a machine can be killed during its swap. */
-  private static final int CLUSTER_GATE = 8;
 
   @Option(
       names = "--from",
@@ -56,46 +51,13 @@ final class Plan {
           "Number of validators that vote No and keep running the old chains. With 0, the old chains end (default: ${DEFAULT-VALUE}).")
   private int staying = 1;
 
-  @Option(
-      names = "--cluster",
-      description =
-          "Run the first validator on three machines with PostgreSQL. The signing machine is killed after the votes, and the machine that takes over is killed while it switches to the new chains.")
-  private boolean cluster;
-
-  @Option(
-      names = "--remote-signer",
-      description =
-          "Keep the first validator's key in SoftHSM, behind 'adn signer serve'. Its transfers and votes are approved at the signer.")
-  private boolean remoteSigner;
-
-  @Option(
-      names = "--change-validators",
-      description =
-          "Grow a network from one validator to four, rotate a key, remove the founder, upgrade, and add a node that trusts only the founder. With --from mainnet, the nodes run the mainnet build and do not upgrade.")
-  private boolean changeValidators;
-
   List<NetworkId> networks() {
     return List.of(from, to);
   }
 
   /** Returns one error line for each invalid or contradictory option. */
   List<String> listOptionErrors() {
-    if (changeValidators) {
-      boolean alone =
-          !cluster
-              && !remoteSigner
-              && validators == VALIDATORS
-              && staying == 1
-              && to == NetworkId.TESTNET;
-      return alone
-          ? List.of()
-          : List.of(
-              "--change-validators has its own validators and votes. Combine it only with --from.");
-    }
     List<String> lines = new ArrayList<>();
-    if (cluster && to == NetworkId.MAINNET) {
-      lines.add("--cluster cannot be combined with --to mainnet.");
-    }
     if (from == NetworkId.MAINNET) {
       lines.add("--from: " + from + " has no successor. Choose testnet or devnet.");
     } else if (!Progression.allowsUpgrade(from, 0, to, to == from ? 1 : 0)) {
@@ -114,30 +76,17 @@ final class Plan {
   }
 
   Scenario scenario() {
-    String name = changeValidators ? "changing-validators" : "mission";
-    Config shipped = ConfigFactory.parseString(ScenarioSource.shipped(name).text());
-    Config edited =
-        changeValidators
-            ? withoutUpgradeOfMainnet(shipped)
-            : scenarioOverridesFromOptions().withFallback(shipped);
-    String text = parseHocon("network.starts-as = " + from).withFallback(edited).root().render();
-    return ChaosCatalog.builtIn().read(new ScenarioSource(name, text), Set.of(Mode.REAL));
-  }
-
-  private Config withoutUpgradeOfMainnet(Config shipped) {
-    List<ConfigObject> operations =
-        shipped.getConfigList("operations").stream()
-            .filter(operation -> from != NetworkId.MAINNET || !operation.hasPath("target"))
-            .map(Config::root)
-            .toList();
-    return shipped.withValue("operations", ConfigValueFactory.fromIterable(operations));
+    ScenarioSource shipped = ScenarioSource.shipped("mission");
+    String text =
+        overrides().withFallback(ConfigFactory.parseString(shipped.text())).root().render();
+    return ChaosCatalog.builtIn().read(new ScenarioSource(shipped.name(), text), Set.of(Mode.REAL));
   }
 
   /**
    * One public validator votes Yes, and there are as many governors as the other Yes votes can
    * carry.
    */
-  private Config scenarioOverridesFromOptions() {
+  private Config overrides() {
     int yes = validators - staying - 1;
     int governors =
         IntStream.range(yes, validators)
@@ -151,21 +100,18 @@ final class Plan {
             .toList();
     String joiner = "v" + (validators + 1);
     return parseHocon(
+        "network.starts-as = " + from,
         "network { governors = %s, validators = %s }".formatted(governors, validators - governors),
         // Each validator needs a few blocks for its vote and its readiness report.
         "network.parameters.voting-period = " + (30 + 4 * validators),
         "network.parameters.notice = " + (7 + validators),
-        cluster
-            ? "network { clustered = [v1], machines = 3, delta-starts-at = " + CLUSTER_GATE + " }"
-            : "",
-        remoteSigner ? "network { remote-signers = [v1], tokens = [v1] }" : "",
         "operations = [",
         "{ does = transfer, node = v1 }",
         "{ does = propose, target = %s, promoted = %s, newcomers = [%s]"
             .formatted(to, promoted, joiner),
         "  min-governors = %s, min-public = 1 %s }"
             .formatted(yes, no.isEmpty() ? "" : ", no = " + no),
-        cluster ? "{ does = activate, fails-over = v1 }" : "{ does = activate }",
+        "{ does = activate }",
         "{ does = join, node = %s, pins = latest, peers = %s }".formatted(joiner, promoted),
         "]");
   }

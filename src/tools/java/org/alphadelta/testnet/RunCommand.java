@@ -16,14 +16,14 @@ import picocli.CommandLine.Option;
  */
 @Command(
     name = "run",
-    description = "Start a local network, take it through an upgrade, and check every step.",
+    description = {
+      "Start a local network, take it through an upgrade, and check every step.",
+      "For other networks, give one of the scenarios mission-with-a-cluster, mission-with-a-signer and changing-validators to 'adn chaos run --on real'."
+    },
     footer = {
       "  adn testnet run",
       "  adn testnet run --validators 7 --stay 2 --keep",
       "  adn testnet run --to mainnet",
-      "  adn testnet run --cluster",
-      "  adn testnet run --remote-signer",
-      "  adn testnet run --change-validators",
       "  adn testnet run --seed 7 -o json"
     })
 final class RunCommand extends AdnCommand {

@@ -20,8 +20,7 @@ final class RunLog {
   private final List<Summary.Check> checks = new CopyOnWriteArrayList<>();
   private final List<Event.NodeStopped> exits = new CopyOnWriteArrayList<>();
   private final Map<String, Boolean> journals = new ConcurrentSkipListMap<>();
-  private final List<String> approved = new CopyOnWriteArrayList<>();
-  private volatile String lastCommand = "";
+
   private volatile String step = "seed";
 
   RunLog(Shell shell) {
@@ -43,18 +42,6 @@ final class RunLog {
 
   void onCommand(String typed) {
     printNote("$ " + typed);
-    if (typed.startsWith("adn signer approve ")) {
-      approved.add(lastCommand);
-    } else {
-      lastCommand = typed;
-    }
-  }
-
-  /** Returns the commands that a signer's operator has had to approve since the last call. */
-  List<String> takeSignerApprovedCommands() {
-    List<String> taken = List.copyOf(approved);
-    approved.clear();
-    return taken;
   }
 
   void printNote(String line) {

@@ -50,7 +50,7 @@ record UpgradeChecks(
     OperationCall upgrade,
     Hash proposal,
     long activation) {
-  /** The first validator proposes, and may have a cluster or a remote signer. */
+  /** The first validator proposes. */
   private static final String FIRST = "v1";
 
   /** The blocks that the old chains must add after the split. */
@@ -122,21 +122,6 @@ record UpgradeChecks(
             yesVoters().size(),
             0);
     check.recordEqualityCheck("votes.tally", found, expected, found);
-    if (voted.isClustered(FIRST)) {
-      Path standby = scene.machines(FIRST).getLast().home();
-      scene.recordInspection(
-          "cluster.preflight",
-          check.tryCommand("upgrade preflight %s --home %s", proposal.hex(), standby),
-          "a standby machine checks that it can upgrade");
-    }
-    if (voted.hasSigner(FIRST)) {
-      List<String> approved = check.log().takeSignerApprovedCommands();
-      check.recordCheckOfAll(
-          "signer.approvals",
-          List.of("adn tx transfer", "adn upgrade propose", "adn proposal vote"),
-          command -> approved.stream().anyMatch(typed -> typed.startsWith(command)),
-          "were refused until the signer's operator approved them");
-    }
   }
 
   /**
@@ -170,24 +155,6 @@ record UpgradeChecks(
           "have completed the swap, and still store the old chains");
     }
     checkOldChainsServed();
-    if (voted.isClustered(FIRST)) {
-      Path home = scene.machines(FIRST).getFirst().home();
-      scene.await(
-          "exit code 0 of 'adn cluster status'",
-          () ->
-              check.tryCommand("cluster status --home %s", home)
-                  ? Optional.of(home)
-                  : Optional.empty());
-      scene.recordInspection(
-          "cluster.complete", true, "all machines of " + FIRST + " are back in their cluster");
-    }
-    if (voted.hasSigner(FIRST)) {
-      check.recordEqualityCheck(
-          "signer.upgraded",
-          check.log().takeSignerApprovedCommands(),
-          List.of(),
-          FIRST + " signs on the new chains without another approval");
-    }
   }
 
   private void checkOldChainsContinue(Path files) {

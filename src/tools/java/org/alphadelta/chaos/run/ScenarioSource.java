@@ -53,6 +53,8 @@ public record ScenarioSource(String name, String text) {
           "runbooks",
           "to-mainnet",
           "mission",
+          "mission-with-a-cluster",
+          "mission-with-a-signer",
           "changing-validators",
           "founding-to-mainnet",
           "forty");
