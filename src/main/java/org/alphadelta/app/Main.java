@@ -31,7 +31,7 @@ public final class Main {
       CapturedOutput.captureJdkLogging();
       Dial.disableNameCache();
     } else if (args.length > 1 && args[0].equals("signer") && args[1].equals("serve")) {
-      ProcessLog.installSignalHandlers(LogCode.SIGNER_STOPPING);
+      ProcessLog.install(LogCode.SIGNER_STOPPING);
       Dial.disableNameCache();
     }
     Shell shell = Shell.ofProcess();

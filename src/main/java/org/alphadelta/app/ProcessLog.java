@@ -26,12 +26,16 @@ final class ProcessLog {
   static int executeWithOutputLogged(CommandLine start, String... args) {
     start.setExecutionExceptionHandler((failure, failed, parsed) -> logFailure(failure));
     CapturedOutput.install();
-    installSignalHandlers(LogCode.NODE_STOPPING);
+    install(LogCode.NODE_STOPPING);
     return start.execute(args);
   }
 
-  /** Lets only a {@link StopSignal} stop this process, and logs that signal with this code. */
-  static void installSignalHandlers(LogCode stopping) {
+  /**
+   * Makes sure that this process has a log. Only a {@link StopSignal} stops it, and is logged with
+   * this code.
+   */
+  static void install(LogCode stopping) {
+    LogAppender.installIfNoneIsConfigured();
     StopSignal.installHandlers();
     Runnable hook = () -> StopSignal.received().ifPresent(signal -> logSignal(stopping, signal));
     Runtime.getRuntime().addShutdownHook(new Thread(hook, "log-signal"));
