@@ -7,13 +7,13 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.ShortRun;
 import org.alphadelta.chaos.flood.FloodKind;
+import org.alphadelta.chaos.flood.FloodKind.Trait;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.history.Verdict;
@@ -24,7 +24,6 @@ import org.alphadelta.chaos.run.ResultText;
 import org.alphadelta.chaos.run.RunDirectory;
 import org.alphadelta.chaos.scenario.Catalog;
 import org.alphadelta.chaos.scenario.CatalogEntry;
-import org.alphadelta.chaos.scenario.CatalogEntry.Need;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.ScenarioReader;
@@ -138,9 +137,9 @@ class AttacksIT {
       case "rival-transfers" -> run.assertServed("bystander");
       // A flood fires once its victims have handled it. Its connections are not in the history.
       default ->
-          assertThat(Stream.of(FloodKind.values()).flatMap(kind -> FloodEntry.of(kind).stream()))
+          assertThat(attack)
               .as("%s needs an expected refusal, unless it is a flood", attack)
-              .anyMatch(flood -> flood.name().equals(attack));
+              .isEqualTo(Rule.FLOOD);
     }
   }
 
@@ -180,7 +179,8 @@ class AttacksIT {
 
   static List<String> realFloods() {
     return ShortRun.size(
-        allFloods(), List.of("byzantine.x = [{ does = false-size, at.height = 4, for = 15s }]"));
+        allFloods(),
+        List.of("byzantine.x = [{ does = flood, kind = false-size, at.height = 4, for = 15s }]"));
   }
 
   private static String read(String name) throws IOException {
@@ -193,22 +193,15 @@ class AttacksIT {
     StringBuilder text = new StringBuilder("end.at-most = 15m\nbyzantine." + node + " = [\n");
     int height = 4;
     for (FloodKind kind : FloodKind.values()) {
-      Optional<FloodEntry> entry =
-          FloodEntry.of(kind).filter(flood -> flood.needs().contains(Need.MEMBER) == ofMembers);
-      if (entry.isPresent()) {
+      if (!kind.has(Trait.COMMAND_ONLY) && kind.has(Trait.NEEDS_VALIDATOR) == ofMembers) {
         int first = height;
         height +=
             kind == FloodKind.FULL_BLOCKS || kind == FloodKind.EVERY_FRAME
                 ? HEIGHTS_FOR_BLOCKS
                 : HEIGHTS_PER_FLOOD;
         text.append(
-            "{ does = "
-                + entry.get().name()
-                + ", heights = \""
-                + first
-                + "-"
-                + (height - 1)
-                + "\" }\n");
+            "{ does = flood, kind = %s, heights = \"%d-%d\" }\n"
+                .formatted(kind, first, height - 1));
       }
     }
     return text + "]\n";

@@ -80,7 +80,7 @@ class FloodTest {
   void aimsOnlyAtHonestNodesReportsTheirDefenceAndEndsWithItsRule() throws IOException {
     SocketHost host =
         new SocketHost(
-            "joiners = [j1], byzantine { v4 = [{ does = half-open, heights = \"1-2\" }], v3 = [{ does = garbage }] }");
+            "joiners = [j1], byzantine { v4 = [{ does = flood, kind = half-open, heights = \"1-2\" }], v3 = [{ does = flood, kind = garbage }] }");
     try (ServerSocket honest = host.listen("v1");
         ServerSocket accomplice = host.listen("v3");
         ServerSocket joiner = host.listen("j1")) {

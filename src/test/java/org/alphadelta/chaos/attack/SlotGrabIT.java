@@ -32,7 +32,7 @@ class SlotGrabIT {
   private static final String SCENARIO =
       """
       joiners = [{ name = j1, at.height = 1 }]
-      byzantine.v4 = [{ does = flood-slot-grab, heights = "25-150" }]
+      byzantine.v4 = [{ does = flood, kind = slot-grab, heights = "25-150" }]
       end { height = 155, at-most = 10m }
       """;
 

@@ -238,6 +238,10 @@ public final class HandMadeRun {
   }
 
   void withBehaviour(String does, String node) {
+    withBehaviour(does, node, Arguments.NONE);
+  }
+
+  void withBehaviour(String does, String node, Arguments arguments) {
     rules.add(
         new Rule(
             does,
@@ -247,7 +251,7 @@ public final class HandMadeRun {
             Optional.empty(),
             Optional.empty(),
             1,
-            Arguments.NONE));
+            arguments));
   }
 
   public SignedVote vote(String node, ChainName chain, Position at, @Nullable Hash value) {

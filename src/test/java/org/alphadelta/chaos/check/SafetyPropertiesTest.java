@@ -20,6 +20,7 @@ import org.alphadelta.chaos.check.verdict.Checker;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.history.Verdict;
+import org.alphadelta.chaos.scenario.Arguments;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.core.Bytes;
@@ -256,10 +257,16 @@ class SafetyPropertiesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"flood-future-round, NOT_CHECKED", "mute, INVALID"})
-  void onlyTheUnrecordedVotesOfAFloodMayExplainALaterRound(String does, Verdict verdict) {
+  @CsvSource({
+    "flood, future-round, NOT_CHECKED",
+    "flood, garbage, INVALID",
+    "flood, half-open, INVALID",
+    "mute, future-round, INVALID"
+  })
+  void onlyTheUnrecordedVotesOfAFloodMayExplainALaterRound(
+      String does, String kind, Verdict verdict) {
     HandMadeRun real = new HandMadeRun(Mode.REAL, "v4");
-    real.withBehaviour(does, "v4");
+    real.withBehaviour(does, "v4", Arguments.NONE.with("kind", new Arguments.Text(kind)));
     real.votes(ALPHA, HandMadeRun.prevote(1, 2), null, "v1");
     assertThat(real.verdict("honest-conduct")).isEqualTo(verdict);
   }

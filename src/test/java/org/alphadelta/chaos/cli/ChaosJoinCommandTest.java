@@ -86,7 +86,7 @@ class ChaosJoinCommandTest {
         "joiners = [j1]",
         "byzantine.v1 = [{ does = mute }]",
         "byzantine.me = [{ does = twin }]",
-        "byzantine.me = [{ does = flood-slow-rest }]",
+        "byzantine.me = [{ does = flood, kind = slow-rest }]",
         "byzantine.me = [{ does = equivocate-votes, sides = [[v1], [v2]] }]"
       })
   void refusesWhatOneValidatorOfThisNetworkCannotDo(String line) throws IOException {

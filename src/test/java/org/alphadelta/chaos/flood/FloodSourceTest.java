@@ -19,8 +19,7 @@ class FloodSourceTest {
     FloodTarget target =
         new FloodTarget(
             Pairs.testnet(Actors.committee(4, 0), 1000), Actors.pair(4), Actors.v(1), () -> 0, 1);
-    FloodBatch batch =
-        new FloodSource(target.pair(), target.key(), chain -> 7, 1).nextBatch(FloodKind.EVIDENCE);
+    FloodBatch batch = new FloodSource(target.pair(), target.key(), chain -> 7, 1).evidence();
     ByteBuffer frames = ByteBuffer.wrap(batch.bytes());
 
     for (int i = 0; i < batch.messages(); i++) {

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @NotInMainnetBuild
 class FloodVerdictTest {
   private static final FloodKind KIND = FloodKind.BLOCKS_REQUESTS;
-  private static final int HANDLED = 10 * KIND.minHandledPerSecond();
+  private static final int HANDLED = 10 * KIND.load().minHandledPerSecond();
 
   @ParameterizedTest
   @CsvSource({

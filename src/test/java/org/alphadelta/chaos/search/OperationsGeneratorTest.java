@@ -171,7 +171,7 @@ class OperationsGeneratorTest {
             "command-power-loss + backup",
             "command-power-loss + restore",
             "power-loss-at-sync",
-            "flood-slot-grab",
+            "flood",
             "admin pay",
             "admin pay on a cluster",
             "frozen disk",

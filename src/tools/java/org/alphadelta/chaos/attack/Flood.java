@@ -8,10 +8,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.alphadelta.chaos.behavior.Context;
 import org.alphadelta.chaos.behavior.ProcessHost;
 import org.alphadelta.chaos.flood.FloodBurst;
 import org.alphadelta.chaos.flood.FloodKind;
+import org.alphadelta.chaos.flood.FloodKind.Trait;
 import org.alphadelta.chaos.flood.FloodTarget;
 import org.alphadelta.chaos.flood.Victim;
 import org.alphadelta.chaos.history.Roster;
@@ -21,6 +23,7 @@ import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Parameter;
+import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.protocol.genesis.GenesisPair;
@@ -32,7 +35,6 @@ import org.alphadelta.protocol.genesis.GenesisPair;
 final class Flood extends Attack {
   private static final String TO = "to";
 
-  private final FloodKind kind;
   private final AttackerStatePoll state = new AttackerStatePoll();
   private final Map<ChainKind, Long> heights = new ConcurrentHashMap<>();
   private final Set<FloodBurst.Defence> recorded = new HashSet<>();
@@ -42,20 +44,42 @@ final class Flood extends Attack {
   /** A flood that has begun, or whose messages are still being signed. */
   private record Running(PairName pair, CompletableFuture<FloodBurst> burst) {}
 
-  Flood(FloodKind kind, FloodEntry entry) {
+  Flood() {
     super(
-        entry.name(),
-        entry.description(),
-        entry.mustHold(),
-        // The other floods attack with load, which costs a simulated node no time.
-        kind == FloodKind.SLOT_GRAB ? CatalogEntry.ON_NODES : Set.of(Mode.REAL),
-        entry.needs().toArray(Need[]::new));
-    this.kind = kind;
+        Rule.FLOOD,
+        "Floods the honest nodes with one kind of hostile traffic, on connections of its own.",
+        "The nodes stay within their budgets, close abusive connections, keep deciding, and keep answering.",
+        Set.of(Mode.REAL));
+  }
+
+  @Override
+  public List<CatalogEntry.Kind> kinds() {
+    return Stream.of(FloodKind.values())
+        .map(
+            kind ->
+                new CatalogEntry.Kind(
+                    kind.label(),
+                    kind.description(),
+                    modesOf(kind),
+                    kind.has(Trait.NEEDS_VALIDATOR) ? Set.of(Need.MEMBER) : Set.of()))
+        .toList();
+  }
+
+  private static Set<Mode> modesOf(FloodKind kind) {
+    if (kind.has(Trait.COMMAND_ONLY)) {
+      return Set.of();
+    }
+    return kind.has(Trait.SIMULATED) ? CatalogEntry.ON_NODES : Set.of(Mode.REAL);
   }
 
   @Override
   public List<Parameter> parameters() {
     return List.of(
+        Parameter.required(
+                Rule.KIND,
+                Parameter.Type.WORD,
+                "The kind of flood, as for 'adn chaos flood --kind'.")
+            .oneOf(Stream.of(FloodKind.values()).map(FloodKind::label).toList()),
         Parameter.optional(
             TO,
             Parameter.Type.NODES,
@@ -76,17 +100,18 @@ final class Flood extends Attack {
     if (running.filter(flood -> flood.pair() != pair).isPresent()) {
       end(context);
     }
-    if (needs().contains(Need.MEMBER)) {
+    FloodKind kind = FloodKind.of(context.rule()).orElseThrow();
+    if (kind.has(Trait.NEEDS_VALIDATOR)) {
       state.refreshInBackground(context);
     }
     if (running.isEmpty()) {
-      running = Optional.of(new Running(pair, startBurst(context, host, pair)));
+      running = Optional.of(new Running(pair, startBurst(kind, context, host, pair)));
     }
     recordProgressAndDefences(context);
   }
 
   private CompletableFuture<FloodBurst> startBurst(
-      Context context, ProcessHost host, PairName pair) {
+      FloodKind kind, Context context, ProcessHost host, PairName pair) {
     GenesisPair genesis = host.genesis(pair).orElseThrow();
     PublicKey self = host.signer().publicKey();
     PublicKey other =

@@ -141,7 +141,8 @@ public final class Behaviors {
           Objects.requireNonNull(behavior.mustHold(), "mustHold() returned null"),
           behavior.runsOn(),
           behavior.parameters(),
-          behavior.needs());
+          behavior.needs(),
+          behavior instanceof BuiltIn own ? own.kinds() : List.of());
     } catch (RuntimeException | LinkageError e) {
       throw Extensions.failure("behaviour", behavior.getClass(), "while it described itself", e);
     }

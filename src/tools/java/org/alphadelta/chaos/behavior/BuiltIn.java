@@ -42,6 +42,11 @@ public abstract class BuiltIn implements Behavior {
     return parameters;
   }
 
+  /** Returns the {@link CatalogEntry#kinds}, which most behaviours do not have. */
+  public List<CatalogEntry.Kind> kinds() {
+    return List.of();
+  }
+
   /** Most behaviours tamper with the node's own votes and proposals. */
   @Override
   public Set<CatalogEntry.Need> needs() {

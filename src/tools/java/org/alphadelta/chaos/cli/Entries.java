@@ -37,6 +37,8 @@ final class Entries {
               .put("description", parameter.description());
       parameter.choices().forEach(one.putArray("choices")::add);
     }
+    ObjectNode kinds = json.putObject("kinds");
+    entry.kinds().forEach(kind -> kinds.put(kind.name(), describe(kind)));
     return json.put("example", String.join("\n", exampleScenario(entry)));
   }
 
@@ -50,6 +52,7 @@ final class Entries {
     labels(modes).forEach(json.putArray("runs_on")::add);
     json.putNull("category").putNull("must_hold").putArray("needs");
     json.putArray("parameters");
+    json.putObject("kinds");
     return json.putNull("example");
   }
 
@@ -66,7 +69,7 @@ final class Entries {
       return (modes.contains(Mode.SIM) ? "in the simulator" : "in the engine simulator")
           + (modes.contains(Mode.REAL) ? " and on real processes" : " only");
     }
-    return modes.isEmpty() ? "in neither mode" : "on real processes only";
+    return modes.isEmpty() ? "in no scenario" : "on real processes only";
   }
 
   /** Returns the lines of the shortest scenario that uses an entry. */
@@ -153,6 +156,14 @@ final class Entries {
       case DURATION, OFFSET -> "1s";
       case FLAG -> "true";
     };
+  }
+
+  static String describe(CatalogEntry.Kind kind) {
+    return "%s It works %s%s."
+        .formatted(
+            kind.description(),
+            describeModes(kind.runsOn()),
+            kind.needs().contains(Need.MEMBER) ? ", and needs a validator" : "");
   }
 
   /** Returns a parameter's description with its type, its choices and whether it is required. */

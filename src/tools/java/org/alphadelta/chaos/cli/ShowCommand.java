@@ -96,6 +96,11 @@ public final class ShowCommand extends ChaosCommand {
             "  Every rule accepts at, for, during, heights, rounds, chain, chance, name and through-calm.");
       }
     }
+    if (!entry.kinds().isEmpty()) {
+      lines.addAll(List.of("", "Kinds"));
+      entry.kinds().forEach(kind -> lines.add("  " + kind.name() + ": " + Entries.describe(kind)));
+    }
+
     lines.addAll(List.of("", "In a scenario file"));
     Entries.exampleScenario(entry).forEach(line -> lines.add("  " + line));
     return lines;
@@ -128,7 +133,7 @@ public final class ShowCommand extends ChaosCommand {
     Table table = new Table();
     scenario.operations().forEach(one -> table.row(one.describe(), one.type().description()));
     for (Rule rule : scenario.rules()) {
-      table.row(rule.id(), names.find(rule.does()).orElseThrow().description());
+      table.row(rule.id(), names.entryOf(rule).description());
     }
     return table.lines();
   }

@@ -48,11 +48,11 @@ public final class FloodBurst implements AutoCloseable {
   FloodBurst(FloodTarget target, List<Victim> victims, FloodKind kind, FloodAttack attack) {
     Wanted pair = new Wanted.Pair(target.pair());
     for (Victim victim : victims.stream().filter(kind::isTargetPortKnown).toList()) {
-      for (int i = 0; i < kind.untrustedConnectionsPerVictim(); i++) {
+      for (int i = 0; i < kind.load().untrustedConnections(); i++) {
         String from = "127.0.1." + (1 + sessions.size() % UNTRUSTED_ADDRESSES);
         sessions.add(createSession(pair, victim, from, Optional.empty()));
       }
-      for (int i = 0; i < kind.validatorConnectionsPerVictim(); i++) {
+      for (int i = 0; i < kind.load().validatorConnections(); i++) {
         sessions.add(createSession(pair, victim, "127.0.2.4", Optional.of(target.key())));
       }
     }
@@ -70,7 +70,10 @@ public final class FloodBurst implements AutoCloseable {
       FloodKind kind, FloodTarget target, List<Victim> victims, ToLongFunction<ChainKind> working) {
     FloodBurst burst =
         new FloodBurst(
-            target, victims, kind, new FloodAttacks(target, Optional.empty()).of(kind, working));
+            target,
+            victims,
+            kind,
+            kind.createAttack(new FloodSupplies(target, Optional.empty(), working)));
     Wanted genesis = new Wanted.Unknown(target.pair().network(), target.pair().generation());
     // A validator that waits for its turn to propose has nothing to count yet.
     BooleanSupplier begun =

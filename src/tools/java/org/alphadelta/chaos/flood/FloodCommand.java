@@ -59,7 +59,7 @@ public final class FloodCommand extends ToolCommand {
       return new Choice(
           Arrays.stream(FloodKind.values())
               .filter(k -> asked.contains(EACH) || asked.contains(k.toString()))
-              .sorted(Comparator.comparing(FloodKind::networkSetup))
+              .sorted(Comparator.comparing((FloodKind k) -> k.load().network()))
               .toList());
     }
 
@@ -161,7 +161,7 @@ public final class FloodCommand extends ToolCommand {
     List<FloodVerdict> verdicts = new ArrayList<>();
     Deque<FloodKind> left = new ArrayDeque<>(kinds);
     for (int number = 1; !left.isEmpty(); number++) {
-      FloodKind.Network setup = left.getFirst().networkSetup();
+      FloodKind.Network setup = left.getFirst().load().network();
       try (var network =
           new FloodNetwork(
               directory.resolve("network" + number),
@@ -170,7 +170,7 @@ public final class FloodCommand extends ToolCommand {
               seed,
               FloodTrial.countBursts(seconds))) {
         FloodTrial trial = new FloodTrial(network, setup);
-        while (!left.isEmpty() && left.getFirst().networkSetup() == setup && trial.isHealthy()) {
+        while (!left.isEmpty() && left.getFirst().load().network() == setup && trial.isHealthy()) {
           verdicts.add(trial.runFlood(left.removeFirst(), seconds));
           printVerdict(verdicts.getLast());
         }

@@ -1,9 +1,12 @@
 package org.alphadelta.chaos.flood;
 
 import java.io.IOException;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.harness.WireClient;
 import org.alphadelta.protocol.wire.FrameKind;
 import org.alphadelta.protocol.wire.PeerMessage;
@@ -19,6 +22,8 @@ import org.alphadelta.protocol.wire.PeerMessage;
  */
 record FloodFrames(Supplier<FloodBatch> batches, FrameKind awaited, long readPauseMillis)
     implements FloodAttack {
+  private static final int REQUESTS = 64;
+  private static final int MAX_BLOCKS = 50;
 
   /** Returns an attack with messages that need no response. */
   static FloodFrames unsolicited(List<FloodBatch> batches) {
@@ -36,6 +41,22 @@ record FloodFrames(Supplier<FloodBatch> batches, FrameKind awaited, long readPau
   static FloodFrames requests(List<? extends PeerMessage> requests, FrameKind answer, long pause) {
     FloodBatch batch = FloodBatch.of(requests);
     return new FloodFrames(() -> batch, answer, pause);
+  }
+
+  static FloodFrames repeated(PeerMessage request, FrameKind answer) {
+    return requests(Collections.nCopies(REQUESTS, request), answer, 0);
+  }
+
+  /** Returns an attack that requests the first blocks of both chains. */
+  static FloodFrames blockRequests(long readPauseMillis) {
+    return requests(
+        IntStream.range(0, REQUESTS)
+            .mapToObj(
+                i ->
+                    new PeerMessage.BlocksRequest(ChainKind.values()[i % 2], 1 + i / 2, MAX_BLOCKS))
+            .toList(),
+        FrameKind.BLOCKS_RESPONSE,
+        readPauseMillis);
   }
 
   @Override

@@ -1,206 +1,261 @@
 package org.alphadelta.chaos.flood;
 
-import java.util.Locale;
+import com.google.common.collect.ImmutableSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.alphadelta.chaos.scenario.Rule;
+import org.alphadelta.core.Labeled;
+import org.alphadelta.protocol.ledger.LedgerRejections;
+import org.alphadelta.protocol.wire.FrameKind;
+import org.alphadelta.protocol.wire.GenesisMessage;
+import org.alphadelta.protocol.wire.PeerMessage;
 
 /**
- * The kinds of flood that {@code adn chaos flood} can run. Each kind defines its attackers. It also
- * defines how many messages per second the attacked nodes must handle, as proof that the flood
- * reached them.
- *
- * <p>An attacker is either an untrusted peer with a fresh key, or a Byzantine committee member (see
- * {@link FloodNetwork}).
+ * The kinds of flood, for {@code adn chaos flood --kind} and for the behaviour {@code flood}. An
+ * attacker is either an untrusted peer with a fresh key, or a Byzantine validator.
  */
-public enum FloodKind {
-  /**
-   * A flood of frames of several megabytes that each lack their last byte. The test counts the
-   * frames that the nodes buffered or refused.
-   */
-  UNFINISHED_FRAMES(Network.WHOLE, 16, 1, 1),
-  /**
-   * A flood of frames that claim a length of 1 GiB. The test counts the frames that were refused.
-   */
-  FALSE_SIZE(Network.WHOLE, 2, 0, 1),
-  /**
-   * A Slowloris attack on the peer port: the attackers send one frame that never ends, a byte at a
-   * time. The test counts the connections that the nodes accepted.
-   */
-  SLOW_LORIS(Network.WHOLE, 16, 0, 1),
-  /**
-   * A flood of connections that stop in the middle of the TLS ClientHello. The test counts them.
-   */
-  HALF_OPEN(Network.WHOLE, 32, 0, 1),
-  /** A flood of requests for blocks. The test counts the nodes' responses. */
-  BLOCKS_REQUESTS(Network.WHOLE, 2, 1, 20),
-  /**
-   * A flood of requests for the genesis attestations. The test counts the responses that the nodes
-   * send back.
-   */
-  GENESIS_REQUESTS(Network.WHOLE, 2, 1, 20),
-  /**
-   * A flood of requests for a genesis parameter file of 1 MiB. The test counts the nodes'
-   * responses.
-   */
-  PARAMETERS_REQUESTS(Network.WHOLE, 2, 1, 2),
-  /**
-   * A flood of transfers, each with a different forged signature. The test counts the transfers
-   * that the nodes have read.
-   */
-  BAD_TRANSACTIONS(Network.WHOLE, 2, 1, 100),
-  /**
-   * A flood of valid transfers from one account. The test counts the transfers that the nodes have
-   * read.
-   */
-  ONE_ACCOUNT_QUEUE(Network.WHOLE, 1, 0, 100),
-  /**
-   * A flood of valid transfers from many accounts. The test counts the transfers that the nodes
-   * have read.
-   */
-  MANY_ACCOUNTS(Network.WHOLE, 1, 0, 100),
-  /**
-   * A flood of correctly signed transfers with sequence numbers far in the future. The test counts
-   * the transfers that the nodes have read.
-   */
-  FUTURE_SEQUENCES(Network.WHOLE, 1, 0, 100),
-  /**
-   * A flood of upgrade proposals in a member's name, with a wrong signature. The test counts how
-   * often the nodes disconnect an attacker.
-   */
-  UNSIGNED_PROPOSALS(Network.WITHOUT_FOURTH, 4, 0, 1),
-  /**
-   * The proposals of {@link #UNSIGNED_PROPOSALS}, posted to the public HTTP port. The test counts
-   * the responses that refuse the signature.
-   */
-  UNSIGNED_PROPOSALS_REST(Network.WITHOUT_FOURTH, 2, 0, 5),
-  /**
-   * Full batches of forged transfers, posted to the public HTTP port. The test counts the refused
-   * signatures.
-   */
-  FORGED_BATCHES(Network.WHOLE, 2, 0, 20),
-  /**
-   * More clients than may wait post the same valid batch, and ask to wait for its block. The test
-   * counts the responses that have waited for it.
-   */
-  WAITING_POSTS(Network.WHOLE, 144, 0, 5),
-  /**
-   * Full batches of transfers from accounts that do not exist, posted to the public HTTP port. They
-   * occupy the mempool, and no signature check slows them down. The test counts the refusals.
-   */
-  UNFUNDED_BATCHES(Network.WHOLE, 8, 0, 100),
-  /**
-   * A flood of address announcements for nodes that do not exist, with both valid and forged
-   * signatures. The test counts the announcements that the attacked nodes have read.
-   */
-  ENDPOINTS(Network.WHOLE, 2, 1, 100),
-  /**
-   * A flood of changing routes, and of tunnels to every member that are opened, filled, overdrawn
-   * and closed. The test counts the messages that the nodes have read.
-   */
-  TUNNELS(Network.WHOLE, 2, 1, 20),
-  /** A flood of forged attestations. The test counts the attestations that the nodes have read. */
-  UNTRUSTED_ATTESTATIONS(Network.WHOLE, 2, 0, 100),
-  /**
-   * A flood of more idle connections than a node has connection slots. The test counts the
-   * connections that the nodes accepted.
-   */
-  IDLE_PLACES(Network.WHOLE, 80, 0, 1),
-  /** A flood of replayed TLS ClientHello messages. The test counts the nodes' responses. */
-  HANDSHAKE_STORM(Network.WHOLE, 4, 0, 20),
-  /**
-   * A flood of pings that are sent slowly, one byte at a time. The test counts the nodes' pongs.
-   */
-  BYTE_AT_A_TIME(Network.WHOLE, 32, 0, 1),
-  /**
-   * A flood of connections that complete the handshake and then disconnect at once. The test counts
-   * the completed handshakes.
-   */
-  RECONNECT_STORM(Network.WHOLE, 4, 0, 5),
-  /**
-   * A flood of requests for blocks, in which the attackers read the responses slowly. The test
-   * counts the responses.
-   */
-  SLOW_READER(Network.WHOLE, 8, 1, 5),
-  /**
-   * A Slowloris attack on the public HTTP port: the attackers send request headers that never end.
-   * The test counts the connections that the nodes served.
-   */
-  SLOW_REST(Network.WHOLE, 80, 0, 1),
-  /**
-   * A Slowloris attack on the admin HTTP port: the attackers have no access token and send request
-   * headers that never end. The test counts the connections that the nodes served.
-   */
-  SLOW_ADMIN(Network.WHOLE, 32, 0, 1),
-  /**
-   * A flood of complete requests to the public HTTP port, sent as fast as the nodes respond. The
-   * test counts the responses.
-   */
-  REST_REQUESTS(Network.WHOLE, 16, 0, 20),
-  /**
-   * A flood of pings that are split into TLS records of one byte each. The test counts the nodes'
-   * pongs.
-   */
-  TINY_RECORDS(Network.WHOLE, 4, 0, 20),
-  /**
-   * A flood of valid frames in which a few random bytes have been changed. The test counts the
-   * frames that the nodes have read.
-   */
-  MUTATED_FRAMES(Network.WHOLE, 8, 0, 50),
-  /**
-   * A flood of 1 MiB block proposals from untrusted peers and from a committee member. The test
-   * counts the proposals that the nodes have read.
-   */
-  PROPOSALS(Network.WITHOUT_FOURTH, 2, 1, 1),
-  /** A flood of compact blocks with 10,000 random ids. The test counts those that were read. */
-  COMPACT_BODIES(Network.WITHOUT_FOURTH, 1, 1, 1),
-  /** A flood of requests for a block's transactions. The test counts those that were read. */
-  MISSING_REQUESTS(Network.WITHOUT_FOURTH, 1, 1, 20),
-  /** A flood of a block's transactions that nobody requested. The test counts the frames read. */
-  MISSING_RESPONSES(Network.WITHOUT_FOURTH, 1, 1, 1),
-  /**
-   * A Byzantine validator proposes a valid block of maximum size whenever it is the proposer. The
-   * test counts the transfers in these blocks.
-   */
-  FULL_BLOCKS(Network.WITHOUT_FOURTH, 0, 1, 500),
-  /**
-   * A member submits and withdraws valid upgrade proposals, and signs proposals whose last key is
-   * invalid. Untrusted peers relay them too. The test counts how often the nodes disconnect an
-   * attacker.
-   */
-  MEMBER_PROPOSALS(Network.WITHOUT_FOURTH, 2, 1, 1),
-  /**
-   * A member changes its vote on an upgrade proposal between No and Abstain as often as it can.
-   * Untrusted peers relay the votes too. The test counts the transactions that the nodes have read.
-   */
-  VOTE_CHANGES(Network.WITHOUT_FOURTH, 1, 1, 100),
-  /**
-   * A member fills the connection slots as an untrusted peer, and then names that peer as its
-   * sentry. The test counts the connections that the nodes accepted, and their pongs.
-   */
-  SLOT_GRAB(Network.WITHOUT_FOURTH, 0, 1, 1),
+@SuppressWarnings("ImmutableEnumChecker") // The loads are records, and the lambdas have no state.
+public enum FloodKind implements Labeled {
+  UNFINISHED_FRAMES(
+      "Sends frames of several megabytes without their last byte.",
+      new Load(Network.WHOLE, 16, 1, 1),
+      with ->
+          FloodConnections.unfinishedFrames(
+              FrameKind.CERTIFICATES, FrameKind.ENDPOINTS, FrameKind.PROPOSAL)),
+  FALSE_SIZE(
+      "Announces frames of 1 GiB on new connections, and starts to send them.",
+      new Load(Network.WHOLE, 2, 0, 1),
+      with -> FloodDeadlines.oversizedFrames()),
+  SLOW_LORIS(
+      "Opens 16 connections to each node, and sends a frame that never ends, a byte at a time.",
+      new Load(Network.WHOLE, 16, 0, 1),
+      with -> FloodDeadlines.endlessFrames()),
+  HALF_OPEN(
+      "Opens 32 connections to each node, and stops in the middle of the TLS handshake.",
+      new Load(Network.WHOLE, 32, 0, 1),
+      with -> FloodDeadlines.unfinishedHandshakes(with.anyKey())),
+  BLOCKS_REQUESTS(
+      "Requests blocks without pause.",
+      new Load(Network.WHOLE, 2, 1, 20),
+      with -> FloodFrames.blockRequests(0)),
+  GENESIS_REQUESTS(
+      "Requests the attestations and headers of the genesis without pause.",
+      new Load(Network.WHOLE, 2, 1, 20),
+      with ->
+          FloodFrames.repeated(
+              new GenesisMessage.AttestationsRequest(
+                  with.target.pair().network(), with.target.pair().generation()),
+              FrameKind.ATTESTATIONS)),
+  PARAMETERS_REQUESTS(
+      "Requests a parameter file without pause.",
+      new Load(Network.WHOLE, 2, 1, 2),
+      with ->
+          FloodFrames.repeated(
+              new GenesisMessage.ParametersRequest(with.parameters),
+              FrameKind.PARAMETERS_RESPONSE)),
+  BAD_TRANSACTIONS(
+      "Funds an account, and gossips its transfers with forged signatures.",
+      new Load(Network.WHOLE, 2, 1, 100),
+      with -> FloodFrames.unsolicited(with.transactions.badSignatures()),
+      Trait.NEEDS_VALIDATOR),
+  ONE_ACCOUNT_QUEUE(
+      "Funds an account, and gossips 2,000 valid transfers from it.",
+      new Load(Network.WHOLE, 1, 0, 100),
+      with -> FloodFrames.unsolicited(with.transactions.oneAccountQueue()),
+      Trait.NEEDS_VALIDATOR),
+  MANY_ACCOUNTS(
+      "Funds 40 accounts, and gossips 2,000 valid transfers from them.",
+      new Load(Network.WHOLE, 1, 0, 100),
+      with -> FloodFrames.unsolicited(with.transactions.manyAccounts()),
+      Trait.NEEDS_VALIDATOR),
+  FUTURE_SEQUENCES(
+      "Funds an account, and gossips its transfers with sequence numbers far in the future.",
+      new Load(Network.WHOLE, 1, 0, 100),
+      with -> FloodFrames.unsolicited(with.transactions.futureSequences()),
+      Trait.NEEDS_VALIDATOR),
+  UNSIGNED_PROPOSALS(
+      "Gossips upgrade proposals in an honest validator's name.",
+      new Load(Network.WITHOUT_FOURTH, 4, 0, 1),
+      with ->
+          FloodFrames.requests(
+              List.of(
+                  new PeerMessage.TransactionGossip(List.of(with.governance().forgeProposal()))),
+              FrameKind.GOODBYE,
+              0)),
+  UNSIGNED_PROPOSALS_REST(
+      "Posts upgrade proposals in an honest validator's name to the public HTTP port.",
+      new Load(Network.WITHOUT_FOURTH, 2, 0, 5),
+      with ->
+          FloodConnections.forgedPosts("broadcast", with.governance().forgeProposal().canonical()),
+      Trait.PUBLIC_PORT),
+  FORGED_BATCHES(
+      "Posts full batches of forged transfers to the public HTTP port.",
+      new Load(Network.WHOLE, 2, 0, 20),
+      with -> FloodConnections.forgedPosts("batch", with.transactions.forgedBatch()),
+      Trait.NEEDS_VALIDATOR,
+      Trait.PUBLIC_PORT),
+  WAITING_POSTS(
+      "Posts one valid batch from more clients than may wait for its block.",
+      new Load(Network.WHOLE, 144, 0, 5),
+      with -> FloodConnections.postsAwaitingFinality(with.transactions.validBatches()),
+      Trait.PUBLIC_PORT,
+      Trait.COMMAND_ONLY),
+  /** They occupy the mempool, and no signature check slows them down. */
+  UNFUNDED_BATCHES(
+      "Posts full batches of unfunded transfers to the public HTTP port.",
+      new Load(Network.WHOLE, 8, 0, 100),
+      with ->
+          FloodConnections.refusedPosts(
+              "batch", with.transactions.unfundedBatch(), LedgerRejections.INSUFFICIENT_BALANCE),
+      Trait.PUBLIC_PORT),
+  ENDPOINTS(
+      "Announces the addresses of nodes that do not exist.",
+      new Load(Network.WHOLE, 2, 1, 100),
+      with -> FloodFrames.unsolicited(with.statements.fakeEndpointBatches())),
+  TUNNELS(
+      "Announces routes, and opens, fills and closes tunnels to every validator.",
+      new Load(Network.WHOLE, 2, 1, 20),
+      with ->
+          FloodFrames.unsolicited(FloodTunnels.batches(with.target.genesis().committee().keys()))),
+  UNTRUSTED_ATTESTATIONS(
+      "Gossips genesis attestations with forged signatures.",
+      new Load(Network.WHOLE, 2, 0, 100),
+      with ->
+          FloodFrames.unsolicited(
+              with.statements.forgedAttestationBatches(with.target.impersonated()))),
+  IDLE_PLACES(
+      "Opens 80 idle connections to each node, which is more than it has slots.",
+      new Load(Network.WHOLE, 80, 0, 1),
+      with -> FloodConnections.idleConnections()),
+  HANDSHAKE_STORM(
+      "Replays a TLS ClientHello without pause.",
+      new Load(Network.WHOLE, 4, 0, 20),
+      with -> FloodConnections.handshakeFlood(with.anyKey())),
+  BYTE_AT_A_TIME(
+      "Sends pings slowly, a byte at a time, on 32 connections to each node.",
+      new Load(Network.WHOLE, 32, 0, 1),
+      with -> FloodConnections.singleByteFlood(1)),
+  RECONNECT_STORM(
+      "Completes handshakes and disconnects at once.",
+      new Load(Network.WHOLE, 4, 0, 5),
+      with -> FloodConnections.reconnectFlood()),
+  SLOW_READER(
+      "Requests blocks, and reads the responses slowly.",
+      new Load(Network.WHOLE, 8, 1, 5),
+      with -> FloodFrames.blockRequests(100)),
+  SLOW_REST(
+      "Sends request headers that never end to the public HTTP port.",
+      new Load(Network.WHOLE, 80, 0, 1),
+      with -> FloodConnections.slowRequests(Victim::rest),
+      Trait.PUBLIC_PORT),
+  SLOW_ADMIN(
+      "Sends request headers that never end to the admin port, without a token.",
+      new Load(Network.WHOLE, 32, 0, 1),
+      with -> FloodConnections.slowRequests(Victim::admin),
+      Trait.ADMIN_PORT,
+      Trait.COMMAND_ONLY),
+  REST_REQUESTS(
+      "Sends requests to the public HTTP port without pause.",
+      new Load(Network.WHOLE, 16, 0, 20),
+      with -> FloodConnections.httpRequestFlood(),
+      Trait.PUBLIC_PORT),
+  /** 50 records between two pauses are several times the rate limit for untrusted peers. */
+  TINY_RECORDS(
+      "Sends pings in TLS records of one byte each.",
+      new Load(Network.WHOLE, 4, 0, 20),
+      with -> FloodConnections.singleByteFlood(50)),
+  MUTATED_FRAMES(
+      "Sends valid frames in which a few random bytes are changed.",
+      new Load(Network.WHOLE, 8, 0, 50),
+      with -> FloodFrames.unsolicited(FloodMutations.of(with.sampleFrames(), with.target.seed()))),
+  PROPOSALS(
+      "Sends block proposals with 1 MiB of random content.",
+      new Load(Network.WITHOUT_FOURTH, 2, 1, 1),
+      with ->
+          FloodFrames.unsolicited(
+              with.statements.largeJunkProposalBatches(with.target.key(), with.working))),
+  COMPACT_BODIES(
+      "Sends compact blocks with 10,000 random short ids.",
+      new Load(Network.WITHOUT_FOURTH, 1, 1, 1),
+      with -> with.compact().compactBlockFlood(),
+      Trait.NEEDS_VALIDATOR),
+  MISSING_REQUESTS(
+      "Requests the transactions of an unknown block without pause.",
+      new Load(Network.WITHOUT_FOURTH, 1, 1, 20),
+      with -> with.compact().missingTransactionsRequestFlood(),
+      Trait.NEEDS_VALIDATOR),
+  MISSING_RESPONSES(
+      "Supplies a block's transactions that nobody has requested.",
+      new Load(Network.WITHOUT_FOURTH, 1, 1, 1),
+      with -> with.compact().unsolicitedTransactionsFlood(),
+      Trait.NEEDS_VALIDATOR),
+  FULL_BLOCKS(
+      "Proposes a second, valid block of 10,000 transfers whenever it is its turn.",
+      new Load(Network.WITHOUT_FOURTH, 0, 1, 500),
+      with -> new FloodBlocks(with.fullBlocks()),
+      Trait.NEEDS_VALIDATOR),
+  MEMBER_PROPOSALS(
+      "Submits and withdraws upgrade proposals without pause, and signs some with an invalid key in them.",
+      new Load(Network.WITHOUT_FOURTH, 2, 1, 1),
+      with -> new FloodFrames(with.governance().submitAndWithdrawBatches(), FrameKind.GOODBYE, 0),
+      Trait.NEEDS_VALIDATOR),
+  VOTE_CHANGES(
+      "Submits an upgrade proposal, and changes its vote on it without pause.",
+      new Load(Network.WITHOUT_FOURTH, 1, 1, 100),
+      with ->
+          new FloodFrames(with.governance().voteChangeBatches(with.proposer()), FrameKind.PONG, 0),
+      Trait.NEEDS_VALIDATOR),
+  SLOT_GRAB(
+      "Opens 64 idle connections to each node as an untrusted peer, and then names that peer as its sentry.",
+      new Load(Network.WITHOUT_FOURTH, 0, 1, 1),
+      with -> new FloodSlots(with.target),
+      Trait.NEEDS_VALIDATOR,
+      Trait.SIMULATED),
+  FUTURE_HEIGHT(
+      "Sends correctly signed votes for future heights as fast as they are read.",
+      new Load(Network.WITHOUT_FOURTH, 0, 1, 100),
+      with -> with.votes(FloodSource::futureHeightVotes),
+      Trait.NEEDS_VALIDATOR),
+  FUTURE_ROUND(
+      "Sends correctly signed votes for future rounds as fast as they are read.",
+      new Load(Network.WITHOUT_FOURTH, 0, 1, 100),
+      with -> with.votes(FloodSource::futureRoundVotes),
+      Trait.NEEDS_VALIDATOR),
+  GARBAGE(
+      "Sends random bytes, and votes with random signatures.",
+      new Load(Network.WITHOUT_FOURTH, 0, 1, 1),
+      with -> with.votes(FloodSource::garbage)),
+  EVIDENCE(
+      "Sends conflicting, correctly signed votes as fast as they are read.",
+      new Load(Network.WITHOUT_FOURTH, 0, 1, 100),
+      with -> with.votes(FloodSource::evidence),
+      Trait.NEEDS_VALIDATOR),
+  EVERY_FRAME(
+      "Sends frames of every kind on 30 connections to each node, and reads on only some.",
+      new Load(Network.WITHOUT_FOURTH, 0, 30, 100),
+      with -> with.everyFrame(),
+      Trait.NEEDS_VALIDATOR),
+  /** It needs a new network, because nodes that already hold evidence would have less to do. */
+  ALL(
+      "Mixes future-height, future-round, garbage and evidence.",
+      new Load(Network.NEW_WITHOUT_FOURTH, 0, 1, 100),
+      with -> with.votes(FloodSource::mix),
+      Trait.NEEDS_VALIDATOR);
 
-  /** A flood of correctly signed votes for future heights, up to 2^63 - 1. */
-  FUTURE_HEIGHT(Network.WITHOUT_FOURTH, 0, 1, 100),
-  /**
-   * A flood of correctly signed votes for future rounds of the current height, up to round 10^9.
-   */
-  FUTURE_ROUND(Network.WITHOUT_FOURTH, 0, 1, 100),
-  /**
-   * A flood of votes with invalid signatures and of malformed frames. The attacked node disconnects
-   * the sender.
-   */
-  GARBAGE(Network.WITHOUT_FOURTH, 0, 1, 1),
-  /** A flood of conflicting, correctly signed votes for the current height. */
-  EVIDENCE(Network.WITHOUT_FOURTH, 0, 1, 100),
-  /**
-   * A member sends generated frames of every kind on 30 connections, and reads on only some. The
-   * test counts the frames and proposed transfers that were read.
-   */
-  EVERY_FRAME(Network.WITHOUT_FOURTH, 0, 30, 100),
-  /**
-   * A mix of the floods {@link #FUTURE_HEIGHT}, {@link #FUTURE_ROUND}, {@link #GARBAGE} and {@link
-   * #EVIDENCE}. It runs on a new network, because nodes that already hold evidence from an earlier
-   * flood would have less work to do.
-   */
-  ALL(Network.NEW_WITHOUT_FOURTH, 0, 1, 100);
+  /** What sets a kind apart from the usual flood of the peer port. */
+  public enum Trait {
+    /**
+     * In a scenario, the attacker must be a validator, because it needs that key or its credits.
+     */
+    NEEDS_VALIDATOR,
+    PUBLIC_PORT,
+    ADMIN_PORT,
+    /** A scenario's attacker lacks what it needs: the admin port, or an account in the genesis. */
+    COMMAND_ONLY,
+    /** It also works in the simulator. The others attack with load, which costs no time there. */
+    SIMULATED
+  }
 
   /**
    * The setup of the four-validator test network that a flood needs. Floods that need the same
@@ -216,65 +271,72 @@ public enum FloodKind {
     NEW_WITHOUT_FOURTH
   }
 
-  private final Network network;
-  private final int untrustedPeers;
-  private final int members;
-  private final int leastPerSecond;
-
   /**
-   * Defines a flood kind.
+   * The size of a flood.
    *
-   * @param untrustedPeers the number of connections that untrusted peers open to each attacked node
-   * @param members the number of connections that the Byzantine validator opens to each attacked
-   *     node
+   * @param untrustedConnections the connections that untrusted peers open to each attacked node
+   * @param validatorConnections those that the Byzantine validator opens to each attacked node
+   * @param minHandledPerSecond how many messages or connections three attacked nodes together must
+   *     read, answer or refuse. A lower rate fails the test, because the flood has not reached
+   *     them.
    */
-  FloodKind(Network network, int untrustedPeers, int members, int leastPerSecond) {
-    this.network = network;
-    this.untrustedPeers = untrustedPeers;
-    this.members = members;
-    this.leastPerSecond = leastPerSecond;
+  record Load(
+      Network network,
+      int untrustedConnections,
+      int validatorConnections,
+      int minHandledPerSecond) {}
+
+  private final String description;
+  private final Load load;
+  private final Function<FloodSupplies, FloodAttack> attack;
+  private final ImmutableSet<Trait> traits;
+
+  FloodKind(
+      String description, Load load, Function<FloodSupplies, FloodAttack> attack, Trait... traits) {
+    this.description = description;
+    this.load = load;
+    this.attack = attack;
+    this.traits = ImmutableSet.copyOf(traits);
   }
 
-  Network networkSetup() {
-    return network;
+  /** Returns the kind of a rule's flood, or empty if the rule does something else. */
+  public static Optional<FloodKind> of(Rule rule) {
+    return rule.does().equals(Rule.FLOOD)
+        ? rule.arguments().text(Rule.KIND).flatMap(kind -> Labeled.of(FloodKind.class, kind))
+        : Optional.empty();
+  }
+
+  public String description() {
+    return description;
+  }
+
+  public boolean has(Trait trait) {
+    return traits.contains(trait);
+  }
+
+  Load load() {
+    return load;
+  }
+
+  /** Creates the attack. Its messages are signed in advance where possible. */
+  FloodAttack createAttack(FloodSupplies supplies) {
+    return attack.apply(supplies);
+  }
+
+  /** Returns whether the attacker's key may sign consensus messages on the flood's connections. */
+  public boolean maySignAsValidator() {
+    return load.validatorConnections() > 0 && this != GARBAGE;
   }
 
   /** Returns whether the attacker knows the port that this flood attacks. */
   boolean isTargetPortKnown(Victim victim) {
-    return attacksPublicPort()
+    return has(Trait.PUBLIC_PORT)
         ? victim.rest().isPresent()
-        : this != SLOW_ADMIN || victim.admin().isPresent();
+        : !has(Trait.ADMIN_PORT) || victim.admin().isPresent();
   }
 
-  public boolean attacksPublicPort() {
-    return this == SLOW_REST
-        || this == REST_REQUESTS
-        || this == UNSIGNED_PROPOSALS_REST
-        || this == FORGED_BATCHES
-        || this == WAITING_POSTS
-        || this == UNFUNDED_BATCHES;
-  }
-
-  int untrustedConnectionsPerVictim() {
-    return untrustedPeers;
-  }
-
-  int validatorConnectionsPerVictim() {
-    return members;
-  }
-
-  /**
-   * Returns the minimum number of messages or connections per second that three attacked nodes
-   * together must handle. A lower rate fails the test, because the flood did not really reach the
-   * nodes.
-   */
-  int minHandledPerSecond() {
-    return leastPerSecond;
-  }
-
-  /** Returns the name used on the command line, such as "future-height". */
   @Override
   public String toString() {
-    return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    return label();
   }
 }

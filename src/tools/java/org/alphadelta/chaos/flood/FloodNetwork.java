@@ -39,7 +39,7 @@ final class FloodNetwork implements AutoCloseable {
   private final LiveNetwork nodes;
   private final Optional<PlayedCommittee> played;
   private final FloodTarget target;
-  private final FloodAttacks attacks;
+  private final FloodSupplies.Prepared prepared;
 
   /** Creates the homes, and stores a 1 MiB file in each for the attackers to request. */
   FloodNetwork(
@@ -75,10 +75,9 @@ final class FloodNetwork implements AutoCloseable {
             victims().getFirst().key(),
             () -> readNextSequence(attacker),
             seed);
-    var prepared =
-        new FloodAttacks.Prepared(
+    prepared =
+        new FloodSupplies.Prepared(
             accounts, Cid.ofContent(content), victims().getLast().validatorKeys());
-    attacks = new FloodAttacks(target, Optional.of(prepared));
   }
 
   /** Starts the validators, and returns the one whose heights show the block rate. */
@@ -112,9 +111,8 @@ final class FloodNetwork implements AutoCloseable {
     return new FloodBurst(target, victims().stream().map(Victim::of).toList(), kind, attack);
   }
 
-  /** See {@link FloodAttacks#of}. */
-  FloodAttack createAttack(FloodKind kind, ToLongFunction<ChainKind> working) {
-    return attacks.of(kind, working);
+  FloodSupplies createSupplies(ToLongFunction<ChainKind> working) {
+    return new FloodSupplies(target, Optional.of(prepared), working);
   }
 
   private long readNextSequence(KeyPair attacker) {

@@ -30,8 +30,6 @@ final class FloodSource {
   private static final int MAX_GARBAGE_BYTES = 4096;
   private static final int ROUNDS_WITH_DOUBLES = 3;
   private static final int GARBAGE_IN = 50;
-  private static final List<FloodKind> CORRECTLY_SIGNED =
-      List.of(FloodKind.FUTURE_HEIGHT, FloodKind.FUTURE_ROUND, FloodKind.EVIDENCE);
 
   private final GenesisPairId pair;
   private final Signer key;
@@ -51,36 +49,33 @@ final class FloodSource {
     this.random = new Random(seed);
   }
 
-  /** Returns the next batch of encoded frames for the attacker to send in this kind of flood. */
-  FloodBatch nextBatch(FloodKind kind) {
-    return switch (kind) {
-      case FUTURE_HEIGHT -> futureHeightVotes();
-      case FUTURE_ROUND -> batch(this::futureRoundVote);
-      case GARBAGE -> garbage();
-      case EVIDENCE -> batch(this::conflictingVotes);
-      case ALL -> nextBatch(randomKind());
-      default ->
-          throw new IllegalArgumentException(
-              "the flood kind " + kind + " does not consist of votes");
+  /**
+   * Returns a batch of any kind. Garbage is rare, because the node then disconnects the attacker.
+   */
+  FloodBatch mix() {
+    if (random.nextInt(GARBAGE_IN) == 0) {
+      return garbage();
+    }
+    return switch (random.nextInt(3)) {
+      case 0 -> futureHeightVotes();
+      case 1 -> futureRoundVotes();
+      default -> evidence();
     };
   }
 
-  /**
-   * Picks the kind of the next batch in a flood that mixes several kinds. {@link FloodKind#GARBAGE}
-   * is picked rarely, because it makes the node disconnect the attacker.
-   */
-  private FloodKind randomKind() {
-    if (random.nextInt(GARBAGE_IN) == 0) {
-      return FloodKind.GARBAGE;
-    }
-    return CORRECTLY_SIGNED.get(random.nextInt(CORRECTLY_SIGNED.size()));
+  FloodBatch futureRoundVotes() {
+    return batch(this::futureRoundVote);
+  }
+
+  FloodBatch evidence() {
+    return batch(this::conflictingVotes);
   }
 
   private static FloodBatch batch(Supplier<byte[]> maker) {
     return FloodBatch.of(Stream.generate(maker).limit(BATCH), BATCH);
   }
 
-  private FloodBatch futureHeightVotes() {
+  FloodBatch futureHeightVotes() {
     if (ready.isEmpty()) {
       for (int i = 0; i < READY_MADE; i++) {
         ChainKind kind = randomChain();
@@ -116,7 +111,7 @@ final class FloodSource {
     return Bytes.concat(signAndEncode(kind, first), signAndEncode(kind, second));
   }
 
-  private FloodBatch garbage() {
+  FloodBatch garbage() {
     if (random.nextBoolean()) {
       byte[] noise = new byte[1 + random.nextInt(MAX_GARBAGE_BYTES)];
       random.nextBytes(noise);

@@ -37,6 +37,7 @@ final class FloodTrial {
 
   private final FloodNetwork network;
   private final FloodMeter meter;
+  private final FloodSupplies supplies;
 
   private final double reference;
   private boolean healthy = true;
@@ -45,6 +46,7 @@ final class FloodTrial {
   FloodTrial(FloodNetwork network, FloodKind.Network kind) {
     this.network = network;
     this.meter = new FloodMeter(network, network.startAndPickMonitoredNode(kind));
+    this.supplies = network.createSupplies(meter);
     boolean begun =
         Waiting.until(
             TIMEOUT,
@@ -81,7 +83,7 @@ final class FloodTrial {
     long handled;
     double joiner;
     long status;
-    try (FloodBurst flood = network.startBurst(kind, network.createAttack(kind, meter));
+    try (FloodBurst flood = network.startBurst(kind, kind.createAttack(supplies));
         FloodEffort.Measured measured = effort.startMeasuring()) {
       joiner = meter.measureGenesisDownloadSeconds("joiner-" + kind);
       status = meter.measureSlowestStatusMillis(problems);
@@ -131,7 +133,7 @@ final class FloodTrial {
     double during = 0;
     long handled = 0;
     for (int i = 0; i < bursts; i++) {
-      FloodAttack attack = network.createAttack(kind, meter);
+      FloodAttack attack = kind.createAttack(supplies);
       try (FloodEffort.Measured idle = effort.startBurningCpu()) {
         before += meter.measureBlockRate(burst) / bursts;
       }

@@ -66,7 +66,7 @@ public record FloodVerdict(
   public FloodVerdict {
     List<String> all = new ArrayList<>(problems);
     double least =
-        kind.minHandledPerSecond() * floodedSeconds * victims / FloodNetwork.REAL_VICTIMS;
+        kind.load().minHandledPerSecond() * floodedSeconds * victims / FloodNetwork.REAL_VICTIMS;
     addProblemUnless(all, handled >= least, "handled", handled, "at least " + Math.round(least));
     addProblemUnless(all, pace.before() > 0, "before", pace.before(), "more than 0 blocks/s");
     addProblemUnless(all, pace.during() > 0, "during", pace.during(), "more than 0 blocks/s");

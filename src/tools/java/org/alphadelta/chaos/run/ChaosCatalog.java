@@ -176,9 +176,8 @@ public record ChaosCatalog(
     Catalog names = names();
     Set<Mode> modes = EnumSet.allOf(Mode.class);
     Stream.concat(
-            scenario.rules().stream().map(rule -> rule.does()),
-            scenario.expect().sometimes().stream())
-        .flatMap(name -> names.find(name).stream())
+            scenario.rules().stream().map(names::entryOf),
+            scenario.expect().sometimes().stream().flatMap(name -> names.find(name).stream()))
         .forEach(entry -> modes.retainAll(entry.runsOn()));
     modes.removeIf(mode -> !refusals(scenario, mode).isEmpty());
     return modes;

@@ -10,9 +10,9 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.alphadelta.chaos.attack.Attacks;
 import org.alphadelta.chaos.behavior.Adversary;
 import org.alphadelta.chaos.check.verdict.Checker;
+import org.alphadelta.chaos.flood.FloodKind;
 import org.alphadelta.chaos.history.HistoryFile;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.history.Roster;
@@ -71,7 +71,7 @@ public record JoinPlan(OwnValidator validator, Scenario scenario, ChaosCatalog c
     if (rule.does().equals(Adversary.TWIN)) {
       return Optional.of("A twin needs a second node. Use 'adn chaos run' for it.");
     }
-    if (Attacks.needsHttpPorts(rule.does())) {
+    if (FloodKind.of(rule).filter(kind -> kind.has(FloodKind.Trait.PUBLIC_PORT)).isPresent()) {
       return Optional.of("The peers' HTTP ports are not known. Use 'adn chaos run' for it.");
     }
     if (!entry.runsOn().contains(Mode.REAL)) {
@@ -94,7 +94,7 @@ public record JoinPlan(OwnValidator validator, Scenario scenario, ChaosCatalog c
   }
 
   private CatalogEntry entry(Rule rule) {
-    return catalog.names().find(rule.does()).orElseThrow();
+    return catalog.names().entryOf(rule);
   }
 
   private static Stream<String> namedNodes(Rule rule, CatalogEntry entry) {

@@ -52,7 +52,9 @@ record Cast(
         describeIfUnmet(need, node).ifPresent(reason -> where.reportProblem(name + reason));
       }
     }
-    if (!entry.runsOn().containsAll(modes)) {
+    if (entry.runsOn().isEmpty()) {
+      where.reportProblem(name + "runs in no scenario. Use 'adn chaos flood --kind'.");
+    } else if (!entry.runsOn().containsAll(modes)) {
       where.reportProblem(
           entry.runsOn().contains(Mode.SIM)
               ? name

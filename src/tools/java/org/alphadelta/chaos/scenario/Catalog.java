@@ -23,6 +23,11 @@ public record Catalog(List<CatalogEntry> entries, List<OperationType> operations
     return entries.stream().filter(entry -> entry.name().equals(name)).findFirst();
   }
 
+  /** Returns the entry of a rule that has been read with this catalogue. */
+  public CatalogEntry entryOf(Rule rule) {
+    return find(rule.does()).orElseThrow().narrowedBy(rule.arguments());
+  }
+
   /** Returns the entries of these categories, in the order of the catalogue. */
   public List<CatalogEntry> of(CatalogEntry.Category... categories) {
     return entries.stream()

@@ -1,8 +1,10 @@
 package org.alphadelta.chaos.scenario;
 
+import com.google.common.collect.Sets;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.alphadelta.core.Labeled;
 
@@ -12,6 +14,8 @@ import org.alphadelta.core.Labeled;
  * @param description one sentence on what it does or checks
  * @param mustHold one sentence on how honest nodes must respond. It is empty for a property.
  * @param needs what a scenario must contain, so that this entry can act
+ * @param kinds the choices of its parameter {@link Rule#KIND}, if each has modes and needs of its
+ *     own
  */
 public record CatalogEntry(
     String name,
@@ -20,7 +24,8 @@ public record CatalogEntry(
     String mustHold,
     Set<Mode> runsOn,
     List<Parameter> parameters,
-    Set<Need> needs) {
+    Set<Need> needs,
+    List<Kind> kinds) {
   public static final Set<Mode> EVERYWHERE = Collections.unmodifiableSet(EnumSet.allOf(Mode.class));
 
   /** The modes that run whole nodes. */
@@ -67,9 +72,39 @@ public record CatalogEntry(
     ROTATION
   }
 
+  /** One form of a behaviour. If it has no mode, only a command can run it. */
+  public record Kind(String name, String description, Set<Mode> runsOn, Set<Need> needs) {}
+
   public CatalogEntry {
-    runsOn = Collections.unmodifiableSet(EnumSet.copyOf(runsOn));
+    runsOn = Sets.immutableEnumSet(runsOn);
     parameters = List.copyOf(parameters);
     needs = Set.copyOf(needs);
+    kinds = List.copyOf(kinds);
+  }
+
+  public CatalogEntry(
+      String name,
+      Category category,
+      String description,
+      String mustHold,
+      Set<Mode> runsOn,
+      List<Parameter> parameters,
+      Set<Need> needs) {
+    this(name, category, description, mustHold, runsOn, parameters, needs, List.of());
+  }
+
+  /** Returns the entry of the kind that a rule's arguments choose, or else this entry. */
+  public CatalogEntry narrowedBy(Arguments given) {
+    return kinds.stream()
+        .filter(kind -> given.text(Rule.KIND).equals(Optional.of(kind.name())))
+        .findFirst()
+        .map(this::toEntry)
+        .orElse(this);
+  }
+
+  private CatalogEntry toEntry(Kind kind) {
+    String words = name + ", " + Rule.KIND + " = " + kind.name();
+    return new CatalogEntry(
+        words, category, kind.description(), mustHold, kind.runsOn(), parameters, kind.needs());
   }
 }

@@ -26,7 +26,13 @@ public record Rule(
     Optional<Duration> duration,
     double chance,
     Arguments arguments) {
-  public static final String FLOOD_PREFIX = "flood-";
+  /**
+   * The name of the behaviour whose messages take connections of their own, outside the history.
+   */
+  public static final String FLOOD = "flood";
+
+  /** The name of the parameter that chooses among the {@link CatalogEntry#kinds}. */
+  public static final String KIND = "kind";
 
   /** The name of the behaviour that changes the committee by itself. */
   public static final String ROTATE_AGAIN = "rotate-again";
@@ -69,14 +75,6 @@ public record Rule(
   /** Returns whether the rule has neither a duration nor a last height. */
   public boolean isOpenEnded() {
     return duration.isEmpty() && window.heights().last() == Long.MAX_VALUE;
-  }
-
-  /**
-   * Returns whether this is a flood. Its messages take connections of their own, so they are not in
-   * the history.
-   */
-  public boolean isFlood() {
-    return does.startsWith(FLOOD_PREFIX);
   }
 
   /** Returns the node that this rule is about: its actor, or the {@code node} of a host fault. */

@@ -85,6 +85,15 @@ final class RuleReader {
         return Optional.empty();
       }
     }
+    for (CatalogEntry entry : catalog.entries()) {
+      for (CatalogEntry.Kind kind : entry.kinds()) {
+        if (!own.contains(kind.name())
+            && (does.is(kind.name()) || does.is(entry.name() + "-" + kind.name()))) {
+          does.reportProblem("Write 'does = %s, kind = %s'.".formatted(entry.name(), kind.name()));
+          return Optional.empty();
+        }
+      }
+    }
     return does.oneOf(actor.isPresent() ? "behaviour" : "fault", own).flatMap(catalog::find);
   }
 
@@ -107,7 +116,8 @@ final class RuleReader {
     Rule rule =
         new Rule(
             id, entry.name(), actor, window, at, duration, chance, parseArguments(field, entry));
-    cast.checkNeedsAndModes(entry, rule.node(), modes, field.get("does"));
+    cast.checkNeedsAndModes(
+        entry.narrowedBy(rule.arguments()), rule.node(), modes, field.get("does"));
     read.put(rule, field);
   }
 

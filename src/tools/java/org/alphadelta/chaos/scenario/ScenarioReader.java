@@ -203,13 +203,7 @@ public final class ScenarioReader {
   private Scenario.Network withImpliedClusters(Scenario.Network network) {
     Stream<String> implied =
         rules.keySet().stream()
-            .filter(
-                rule ->
-                    catalog
-                        .find(rule.does())
-                        .orElseThrow()
-                        .needs()
-                        .contains(CatalogEntry.Need.CLUSTER))
+            .filter(rule -> catalog.entryOf(rule).needs().contains(CatalogEntry.Need.CLUSTER))
             .flatMap(rule -> rule.node().stream());
     return network.with(
         Stream.concat(network.clustered().stream(), implied).distinct().toList(),

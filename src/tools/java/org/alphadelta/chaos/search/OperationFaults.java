@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.fault.NetworkFault;
+import org.alphadelta.chaos.flood.FloodKind;
 import org.alphadelta.chaos.scenario.Arguments;
 import org.alphadelta.chaos.scenario.Arguments.Text;
 import org.alphadelta.chaos.scenario.Catalog;
@@ -49,8 +50,6 @@ record OperationFaults(
   /** These need a process or a schedule of their own, or would change an operation's outcome. */
   private static final Set<String> UNFIT =
       Set.of("twin", "costly-proposal", "false-readiness", "rival-transfers", Rule.ROTATE_AGAIN);
-
-  private static final String SLOT_GRAB = Rule.FLOOD_PREFIX + "slot-grab";
 
   private static final List<UpgradeStep> SWAP =
       List.copyOf(EnumSet.range(UpgradeStep.PREFLIGHTED, UpgradeStep.COMPLETED));
@@ -180,7 +179,7 @@ record OperationFaults(
                 lie ->
                     !(mustSend && lie.name().equals("mute"))
                         && (steals || !lie.name().equals(Rule.RETIRED_KEYS)))
-            .filter(lie -> !UNFIT.contains(lie.name()) && !lie.name().startsWith(Rule.FLOOD_PREFIX))
+            .filter(lie -> !UNFIT.contains(lie.name()))
             .filter(lie -> lie.needs().stream().allMatch(need -> meetsNeed(actor, need, operation)))
             .toList();
     List<CatalogEntry> aimed =
@@ -207,7 +206,10 @@ record OperationFaults(
       return Optional.empty();
     }
     return Optional.of(
-        new RuleDraft(SLOT_GRAB).byActor(actor).with("to", List.of(dice.among(victims))));
+        new RuleDraft(Rule.FLOOD)
+            .with(Rule.KIND, new Text(FloodKind.SLOT_GRAB.label()))
+            .byActor(actor)
+            .with("to", List.of(dice.among(victims))));
   }
 
   private boolean meetsNeed(String actor, Need need, OperationCall operation) {

@@ -12,10 +12,10 @@ import org.alphadelta.chaos.check.ObservedChain;
 import org.alphadelta.chaos.check.PropertyFindings;
 import org.alphadelta.chaos.check.RunFacts;
 import org.alphadelta.chaos.check.Sighting;
+import org.alphadelta.chaos.flood.FloodKind;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Transmission;
 import org.alphadelta.chaos.scenario.ChainName;
-import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.protocol.consensus.message.ConsensusMessage;
@@ -146,7 +146,7 @@ public final class HonestConduct extends NamedProperty {
   private static boolean hasFloodingValidator(RunFacts run) {
     return !run.isEngineOnly()
         && run.scenario().rules().stream()
-            .filter(Rule::isFlood)
+            .filter(rule -> FloodKind.of(rule).filter(FloodKind::maySignAsValidator).isPresent())
             .flatMap(rule -> rule.actor().stream())
             .anyMatch(run.scenario().validators()::contains);
   }
