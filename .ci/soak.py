@@ -38,7 +38,7 @@ SURVIVORS = ["v1", "v1b", "v2", "v3"]
 NODES = [*SURVIVORS, "v4"]
 PAUSE = "wait, blocks = 30"
 STEPS = [
-    ["fail-over, node = v1, fault = move", "backup, node = v2"],
+    ["fail-over, node = v1, fault = seat-move", "backup, node = v2"],
     ["stop, node = v4, kill = true", "start, node = v4"],
     ["fail-over, node = v1, fault = pause"],
     [PAUSE, "backup, node = v1"],

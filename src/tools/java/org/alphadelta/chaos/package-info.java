@@ -49,8 +49,8 @@
  * chaos/scenario/Request}, and {@code chaos/check/governance/RefusalGrounds} decides whether a
  * refusal was right.
  *
- * <p>{@code chaos/scenario/HostFault} lists the faults of machines, and {@code chaos/nodes/Nodes}
- * injects them. {@code chaos/clients/Clients} sends the transfers of a {@code
+ * <p>{@code chaos/fault/HostFault} defines the faults of machines, and {@code chaos/nodes/Nodes}
+ * carries out their effects. {@code chaos/clients/Clients} sends the transfers of a {@code
  * chaos/workload/Workload}, and {@code chaos/check/Books} repeats their arithmetic without the
  * node's rules. A scenario may also have payers and an exchange ({@code chaos/clients/Trading}).
  *

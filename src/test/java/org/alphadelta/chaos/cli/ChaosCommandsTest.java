@@ -189,7 +189,7 @@ class ChaosCommandsTest {
       String example = String.join("\n", Entries.exampleScenario(entry));
       ScenarioReader.read(entry.name(), example, catalog, Set.copyOf(entry.runsOn()));
     }
-    assertThat(terminal.type("list", "behaviors").exitsWith(0).out())
+    assertThat(terminal.type("list", "behaviours").exitsWith(0).out())
         .contains("amnesia")
         .doesNotContain("torn-write");
     terminal.type("list", "fault").isRefused(2, "'faults'");

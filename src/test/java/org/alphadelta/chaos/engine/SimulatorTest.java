@@ -9,11 +9,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.alphadelta.chaos.fault.HostFault;
+import org.alphadelta.chaos.fault.HostFault.Trait;
 import org.alphadelta.chaos.fault.NetworkFault;
 import org.alphadelta.chaos.history.Entry;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.HistoryFile;
-import org.alphadelta.chaos.scenario.HostFault;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.protocol.consensus.message.OwnMessage;
@@ -148,7 +149,7 @@ end { height = 12, at-most = 60m }
   void eachHostFaultFiresAndIsSurvived(HostFault fault) {
     Run run =
         withFault(
-                fault.needsSigner() ? "network.remote-signers = v2, " : "",
+                fault.has(Trait.NEEDS_SIGNER) ? "network.remote-signers = v2, " : "",
                 "node = v2, at.height = 2, for = 500ms, does = " + fault.label())
             .valid();
     assertThat(run.events(Event.RuleFired.class)).isNotEmpty();

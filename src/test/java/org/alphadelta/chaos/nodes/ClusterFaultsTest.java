@@ -7,9 +7,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
+import org.alphadelta.chaos.fault.HostFault;
+import org.alphadelta.chaos.fault.HostFault.Trait;
 import org.alphadelta.chaos.run.ChaosCatalog;
 import org.alphadelta.chaos.run.ScenarioSource;
-import org.alphadelta.chaos.scenario.HostFault;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.junit.jupiter.api.Test;
@@ -26,9 +27,9 @@ class ClusterFaultsTest {
             .read(new ScenarioSource("test", Files.readString(file)), Set.of(Mode.REAL));
 
     assertThat(campaign.operations())
-        .flatMap(one -> one.fault().stream().toList())
-        .containsExactlyInAnyOrderElementsOf(
-            HostFault.OF_FAIL_OVER.stream().filter(fault -> fault.runsOn(Mode.REAL)).toList());
+        .flatMap(one -> HostFault.of(one).stream().toList())
+        .hasSameElementsAs(
+            HostFault.with(Trait.FAIL_OVER).filter(fault -> fault.runsOn(Mode.REAL)).toList());
   }
 
   @ParameterizedTest
@@ -53,6 +54,21 @@ class ClusterFaultsTest {
         .hasMessageContaining(setting);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "operations = [{ does = fail-over, node = v1, fault = move }] | Did you mean 'seat-move'",
+        "faults = [{ does = database-failover, node = v1 }] | database-rollback, by = promotion",
+        "faults = [{ does = standby-power-loss, node = v1 }] | power-loss, machine = standby"
+      })
+  void aRemovedAliasLeadsToItsName(String line, String advice) {
+    var source = new ScenarioSource("test", "network.clustered = [v1]\n" + line);
+
+    assertThatThrownBy(() -> ChaosCatalog.builtIn().read(source, Set.of()))
+        .hasMessageContaining(advice);
+  }
+
   @Test
   void withoutOperationsAFaultImpliesItsClusterAndAimsAtTheHolder() {
     Scenario read =
@@ -61,6 +77,6 @@ class ClusterFaultsTest {
                 new ScenarioSource("test", "faults = [{ does = database-write-error, node = v2 }]"),
                 Set.of(Mode.SIM));
     assertThat(read.network().clustered()).containsExactly("v2");
-    assertThat(read.targetMachineRole(read.faults().getFirst())).contains("holder");
+    assertThat(HostFault.targetRole(read.faults().getFirst(), read)).contains("holder");
   }
 }

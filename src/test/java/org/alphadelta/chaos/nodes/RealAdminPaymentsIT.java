@@ -27,7 +27,7 @@ class RealAdminPaymentsIT {
   @Test
   void eachAcceptedPaymentIsMadeOnceThroughEightMoves() {
     assumeTrue(Postgres.programs().isPresent(), "PostgreSQL is installed");
-    String moves = "{ does = fail-over, node = v1, fault = move },".repeat(8);
+    String moves = "{ does = fail-over, node = v1, fault = seat-move },".repeat(8);
 
     ChaosRun.text(SCENARIO.formatted(moves)).on(Mode.REAL).assertValid();
   }

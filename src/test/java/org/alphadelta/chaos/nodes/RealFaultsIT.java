@@ -2,9 +2,10 @@ package org.alphadelta.chaos.nodes;
 
 import java.util.stream.Stream;
 import org.alphadelta.ShortRun;
+import org.alphadelta.chaos.fault.HostFault;
+import org.alphadelta.chaos.fault.HostFault.Trait;
 import org.alphadelta.chaos.fault.NetworkFault;
 import org.alphadelta.chaos.run.ChaosRun;
-import org.alphadelta.chaos.scenario.HostFault;
 import org.alphadelta.chaos.scenario.Mode;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,7 +23,7 @@ class RealFaultsIT {
                             + (fault == NetworkFault.PARTITION ? ", sides = [[v2]]" : "")),
             HostFault.usableInRules()
                 .filter(fault -> fault.entry().runsOn().contains(Mode.REAL))
-                .filter(fault -> !fault.needsCluster() && !fault.needsSigner())
+                .filter(fault -> !fault.has(Trait.CLUSTER) && !fault.has(Trait.NEEDS_SIGNER))
                 .map(fault -> fault.label() + ", node = v2"))
         .limit(ShortRun.size(Long.MAX_VALUE, 1L));
   }

@@ -40,7 +40,7 @@ class DeterminismIT {
           "cluster",
           """
           network { governors = 2, clustered = [v1], parameters.voting-period = 20 }
-          operations = [{ does = upgrade }, { does = fail-over, node = v1, fault = move }]
+          operations = [{ does = upgrade }, { does = fail-over, node = v1, fault = seat-move }]
           faults = [
             { does = database-write-error, node = v1, during = 1, for = 2s }
             { does = power-loss, node = v1, machine = holder, during = 1, at.step = activated, for = 2s }

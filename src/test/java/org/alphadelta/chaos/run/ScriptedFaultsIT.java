@@ -14,13 +14,13 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.alphadelta.NotInMainnetBuild;
+import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.fault.NetworkFault;
 import org.alphadelta.chaos.history.Claim;
 import org.alphadelta.chaos.history.Entry;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.HistoryFile;
 import org.alphadelta.chaos.history.Verdict;
-import org.alphadelta.chaos.scenario.HostFault;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.supervisor.NetworkRun;
 import org.alphadelta.core.Labeled;
@@ -246,7 +246,7 @@ class ScriptedFaultsIT {
         "v1: missed lost-seat no-seat node-behind not-signing no-recent-vote; v1b: took-seat standby-unready; *: margin-lost"),
     STANDBY_POWER_LOSS(
         ALONE + CLUSTER,
-        "standby-power-loss, node = v1",
+        "power-loss, node = v1, machine = standby",
         20,
         "v1b: killed no-seat; v1: standby-unready",
         ""),
@@ -304,7 +304,11 @@ class ScriptedFaultsIT {
         "v1 v1b: killed; v1b: database-trouble",
         NEW_TERM),
     DATABASE_FAILOVER(
-        ALONE + CLUSTER, "database-failover, node = v1", 3, "v1: lost-seat recovered", NEW_TERM),
+        ALONE + CLUSTER,
+        "database-rollback, node = v1, by = promotion",
+        3,
+        "v1: lost-seat recovered",
+        NEW_TERM),
     DISK_SNAPSHOT(
         ALONE + CLUSTER, "disk-snapshot, node = v1", 3, "v1: lost-seat recovered", NEW_TERM),
     HOLDER_AND_PRIMARY(

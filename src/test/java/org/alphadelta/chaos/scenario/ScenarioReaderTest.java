@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.fault.NetworkFault;
 import org.alphadelta.chaos.scenario.CatalogEntry.Category;
 import org.alphadelta.chaos.scenario.CatalogEntry.Need;
@@ -194,7 +195,7 @@ class ScenarioReaderTest {
           faults = [{ does = drop, at.step = activated }]               | upgrade
           faults = [{ does = drop, chain = new-alpha }]                 | upgrade
           faults = [{ does = drop }, { does = delay, name = drop }]     | name
-          faults = [{ does = kill, node = v1, at.change = 1 }]          | scenario
+          faults = [{ does = kill, node = v1, at.change = 1 }]          | operations
           expect.sometimes = [frok]                                     | fork
           include "other.conf"                                          | include
           include url("http://127.0.0.1:1/x")                           | include

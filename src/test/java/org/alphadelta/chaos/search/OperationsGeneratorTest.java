@@ -10,12 +10,13 @@ import java.util.TreeSet;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.alphadelta.ShortRun;
+import org.alphadelta.chaos.fault.HostFault;
+import org.alphadelta.chaos.fault.HostFault.Trait;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.history.Verdict;
 import org.alphadelta.chaos.run.ChaosCatalog;
 import org.alphadelta.chaos.run.ScenarioSource;
 import org.alphadelta.chaos.scenario.Catalog;
-import org.alphadelta.chaos.scenario.HostFault;
 import org.alphadelta.chaos.scenario.OperationCall;
 import org.alphadelta.chaos.scenario.OperationList;
 import org.alphadelta.chaos.scenario.Rule;
@@ -184,8 +185,10 @@ class OperationsGeneratorTest {
     HostFault.usableInRules()
         .filter(
             fault ->
-                fault.needsCluster() || fault == HostFault.HUNG_DISK || fault == HostFault.SUSPEND)
-        .filter(fault -> !OperationFaults.LEFT_TO_FAIL_OVER.contains(fault))
+                fault.has(Trait.CLUSTER)
+                    || fault == HostFault.HUNG_DISK
+                    || fault == HostFault.SUSPEND)
+        .filter(fault -> !fault.has(Trait.DRAWN_APART))
         .forEach(fault -> assertThat(drawn).contains(fault.label()));
   }
 
@@ -218,7 +221,7 @@ class OperationsGeneratorTest {
       if (fault.arguments().flag("every-access")) {
         traits.add(
             "frozen disk"
-                + scenario.targetMachineRole(fault).map(role -> " of " + role).orElse(""));
+                + HostFault.targetRole(fault, scenario).map(role -> " of " + role).orElse(""));
       }
       traits.add(
           (scenario.deployment().sentries().isEmpty() ? "" : "sentries with ") + fault.does());

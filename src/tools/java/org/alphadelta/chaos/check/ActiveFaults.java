@@ -9,8 +9,8 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.history.Event;
-import org.alphadelta.chaos.scenario.HostFault;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
 
@@ -128,6 +128,7 @@ public final class ActiveFaults {
     return scenario.faults().stream()
         .anyMatch(
             fault ->
-                struck.contains(fault.id()) && scenario.targetMachines(fault).contains(machine));
+                struck.contains(fault.id())
+                    && HostFault.targetMachines(fault, scenario).contains(machine));
   }
 }

@@ -78,14 +78,13 @@ public final class ListCommand extends ChaosCommand {
   }
 
   private static String parseKind(String typed) {
-    String kind = typed.equals("behaviors") ? "behaviours" : typed;
-    if (!KINDS.contains(kind)) {
+    if (!KINDS.contains(typed)) {
       throw OperatorError.usage(
           "'%s' is not one of %s. Did you mean '%s'?"
               .formatted(
                   typed, String.join(", ", KINDS), NearestKey.of(typed, KINDS).orElseThrow()));
     }
-    return kind;
+    return typed;
   }
 
   private static List<JsonNode> entries(Section section, ChaosCatalog catalog) {

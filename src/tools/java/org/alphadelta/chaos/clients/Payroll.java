@@ -10,13 +10,15 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+import org.alphadelta.chaos.fault.HostFault;
+import org.alphadelta.chaos.fault.HostFault.Trait;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.PaymentOrder;
 import org.alphadelta.chaos.nodes.NodeHome;
 import org.alphadelta.chaos.nodes.OperatorDriver;
 import org.alphadelta.chaos.nodes.RunContext;
 import org.alphadelta.chaos.nodes.Trader;
-import org.alphadelta.chaos.scenario.HostFault;
 import org.alphadelta.chaos.scenario.OperationCall;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Span;
@@ -42,10 +44,6 @@ import org.alphadelta.protocol.ledger.state.Receipt;
  */
 public final class Payroll implements AutoCloseable {
   private static final Duration PAUSE = Duration.ofMillis(500);
-
-  /** After these, a pending payment may be gone with its record, or be dropped for its age. */
-  private static final Set<HostFault> FORGETTING =
-      Set.of(HostFault.RESTORED_DISK, HostFault.FLIPPED_BIT, HostFault.CLOCK_JUMP, HostFault.CLOCK);
 
   private final RunContext run;
   private final OperatorDriver driver;
@@ -113,14 +111,16 @@ public final class Payroll implements AutoCloseable {
     return false;
   }
 
+  /** After these, a pending payment may be gone with its record, or be dropped for its age. */
   private static boolean mayLosePayments(HostFault fault) {
-    return fault.losesCommits() || FORGETTING.contains(fault);
+    return Stream.of(Trait.LOSES_COMMITS, Trait.DAMAGES_DISK, Trait.SHIFTS_CLOCK)
+        .anyMatch(fault::has);
   }
 
   /** The orders go on only during operations that change neither chains nor fees. */
   private static boolean continuesDuring(OperationCall operation) {
     return operation.is("wait", "fail-over")
-        && operation.fault().filter(Payroll::mayLosePayments).isEmpty();
+        && HostFault.of(operation).filter(Payroll::mayLosePayments).isEmpty();
   }
 
   /** Ends the orders unless they go on during this operation, and waits for their blocks. */

@@ -1,8 +1,9 @@
 package org.alphadelta.chaos.engine;
 
 import java.util.Optional;
+import org.alphadelta.chaos.fault.HostFault;
+import org.alphadelta.chaos.fault.HostFault.Trait;
 import org.alphadelta.chaos.scenario.ChainName;
-import org.alphadelta.chaos.scenario.HostFault;
 import org.alphadelta.chaos.scenario.Rule;
 
 /** Decides whether every honest node has reached its last height. */
@@ -37,7 +38,7 @@ record Finish(World world) {
         .anyMatch(
             rule ->
                 rule.node().equals(Optional.of(node.name()))
-                    && !rule.does().equals(HostFault.CLOCK_JUMP.label())
+                    && !HostFault.has(rule, Trait.SHIFTS_CLOCK)
                     && rule.isOpenEnded()
                     && world.plan.ruleSchedule().isOn(rule));
   }

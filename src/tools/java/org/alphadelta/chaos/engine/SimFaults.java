@@ -8,19 +8,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
+import org.alphadelta.chaos.fault.HostFault;
+import org.alphadelta.chaos.fault.HostFault.Trait;
+import org.alphadelta.chaos.fault.Machine;
 import org.alphadelta.chaos.fault.Machines;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.scenario.Draws;
-import org.alphadelta.chaos.scenario.HostFault;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Trigger;
 
 /** Injects host faults into simulated nodes. */
 final class SimFaults implements Machines {
-  private static final Duration STORM_EVERY = Duration.ofSeconds(2);
-  private static final Duration JUMP_BY = Duration.ofHours(1);
-  private static final Duration FSYNC_DELAY = Duration.ofMillis(300);
-
   /** A crash strikes at one of this many next disk operations, which make about one height. */
   private static final int SOON_OPERATIONS = 30;
 
@@ -53,7 +51,7 @@ final class SimFaults implements Machines {
   }
 
   /** One occurrence of a fault, from its injection to its end. */
-  private final class Occurrence {
+  private final class Occurrence implements Machine {
     private final HostFault fault;
     private final Rule rule;
     private final Draws draws;
@@ -68,11 +66,8 @@ final class SimFaults implements Machines {
       this.rule = rule;
       this.draws = draws;
       this.node = world.node(rule.node().orElseThrow());
-      this.home = targetsSigner() ? node.remoteSigner().orElseThrow().home() : node.home();
-    }
-
-    private boolean targetsSigner() {
-      return fault == HostFault.SIGNER_KILL || fault == HostFault.SIGNER_POWER_LOSS;
+      this.home =
+          fault.has(Trait.ON_SIGNER) ? node.remoteSigner().orElseThrow().home() : node.home();
     }
 
     /** Strikes as soon as the node runs. */
@@ -80,36 +75,13 @@ final class SimFaults implements Machines {
       if (over) {
         return;
       }
-      if (node.process().isRunning() || targetsSigner()) {
-        injectNow();
-      } else if (fault == HostFault.KILL || fault == HostFault.POWER_LOSS) {
+      if (node.process().isRunning() || fault.has(Trait.ON_SIGNER)) {
+        fault.strike(this, rule);
+      } else if (fault.has(Trait.KEEPS_DOWN)) {
         home.blockStart(rule.id());
         recordFired("keeps the node down");
       } else {
         world.time.schedule(RETRY_MILLIS, this::injectWhenRunning);
-      }
-    }
-
-    private void injectNow() {
-      switch (fault) {
-        case KILL, SIGNER_KILL -> scheduleCrash(Event.StopCause.KILLED);
-        case POWER_LOSS, SIGNER_POWER_LOSS -> scheduleCrash(Event.StopCause.POWER_LOSS);
-        case PAUSE -> pause();
-        case RESTART_STORM -> killRepeatedly();
-        case CLOCK_JUMP -> jumpClock(rule.arguments().duration("by").orElse(JUMP_BY).toMillis());
-        case FULL_DISK ->
-            failDiskOperations(
-                FaultyDisk.Fault.FULL, op -> op.equals("write") || op.equals("create"));
-        case IO_ERROR -> failDiskOperations(FaultyDisk.Fault.IO_ERROR, op -> true);
-        case FAILED_FSYNC ->
-            failDiskOperations(FaultyDisk.Fault.IO_ERROR, op -> op.startsWith("sync"));
-        case SLOW_FSYNC ->
-            delaySyncs(rule.arguments().duration("by").orElse(FSYNC_DELAY).toMillis());
-        case TORN_WRITE -> scheduleTornWrite();
-        case FLIPPED_BIT -> node.process().queueKillAction(this::killAndFlipBit);
-        case RESTORED_DISK -> copyDiskAndArmRestore();
-        case LOST_DISK -> node.process().queueKillAction(this::killAndEraseDisk);
-        default -> throw new IllegalStateException(fault.label() + " needs whole nodes");
       }
     }
 
@@ -125,6 +97,16 @@ final class SimFaults implements Machines {
       world.record(new Event.RuleFired(rule.id(), node.name(), action, Optional.empty()));
     }
 
+    @Override
+    public void kill() {
+      scheduleCrash(Event.StopCause.KILLED);
+    }
+
+    @Override
+    public void cutPower() {
+      scheduleCrash(Event.StopCause.POWER_LOSS);
+    }
+
     /**
      * Ends the process. A trigger that names a signature is obeyed exactly. Otherwise the crash
      * waits for a disk operation, because a crash between two writes is the dangerous one.
@@ -134,7 +116,7 @@ final class SimFaults implements Machines {
         armCrashAtDiskOperation(
             cause, FaultyDisk.Fault.CRASH_AFTER, this::armDataLossIfSignStateSync);
       } else if (rule.at().flatMap(Trigger::signs).isPresent()) {
-        kill(cause);
+        crash(cause);
         return;
       } else {
         int nth = 1 + draws.below(SOON_OPERATIONS);
@@ -159,14 +141,14 @@ final class SimFaults implements Machines {
 
     private void killIfCrashStillPending(Event.StopCause cause) {
       if (!over && home.removeDiskFaultHook(rule.id())) {
-        kill(cause);
+        crash(cause);
       }
     }
 
-    private void kill(Event.StopCause cause) {
+    private void crash(Event.StopCause cause) {
       home.blockStart(rule.id());
       recordFired(cause == Event.StopCause.KILLED ? "kills the process" : "cuts the power");
-      if (targetsSigner()) {
+      if (fault.has(Trait.ON_SIGNER)) {
         world.time.schedule(0, () -> node.remoteSigner().orElseThrow().crash(cause));
       } else {
         node.process().queueKillAction(() -> node.crashAndRestart(cause, rule.does()));
@@ -195,12 +177,28 @@ final class SimFaults implements Machines {
       return Optional.of(how);
     }
 
-    private void scheduleTornWrite() {
+    @Override
+    public void tearWrite() {
       int nth = 1 + draws.below(SOON_WRITES);
       armCrashAtDiskOperation(
           Event.StopCause.KILLED,
           FaultyDisk.Fault.CRASH_TORN,
           (operation, file) -> operation.equals("write") && ++operations == nth);
+    }
+
+    @Override
+    public void fillDisk() {
+      failDiskOperations(FaultyDisk.Fault.FULL, op -> op.equals("write") || op.equals("create"));
+    }
+
+    /** This disk can only fail changes, so a disk that cannot be written fails all of them. */
+    @Override
+    public void failDisk(List<DiskCall> calls) {
+      failDiskOperations(
+          FaultyDisk.Fault.IO_ERROR,
+          op ->
+              calls.contains(DiskCall.WRITE)
+                  || (calls.contains(DiskCall.SYNC) && op.startsWith("sync")));
     }
 
     private void failDiskOperations(FaultyDisk.Fault how, Predicate<String> affected) {
@@ -216,25 +214,28 @@ final class SimFaults implements Machines {
                   : Optional.empty());
     }
 
-    private void delaySyncs(long millis) {
+    @Override
+    public void delaySyncs(Duration by) {
       home.addDiskFaultHook(
           rule.id(),
           (operation, file) -> {
             if (operation.startsWith("sync") && node.process().isExecutingNodeCode()) {
               recordFired("delays a sync of " + file.getFileName());
-              node.process().stall(millis);
+              node.process().stall(by.toMillis());
             }
             return Optional.empty();
           });
     }
 
-    private void pause() {
+    @Override
+    public void freeze() {
       recordFired("freezes the process");
       node.process().pause(rule.id());
       undo = () -> node.process().resume(rule.id());
     }
 
-    private void killRepeatedly() {
+    @Override
+    public void killEvery(Duration interval) {
       if (over) {
         return;
       }
@@ -243,22 +244,47 @@ final class SimFaults implements Machines {
         node.process()
             .queueKillAction(() -> node.crashAndRestart(Event.StopCause.KILLED, rule.does()));
       }
-      long every = rule.arguments().duration("every").orElse(STORM_EVERY).toMillis();
-      world.time.schedule(SimNode.RESTART_MILLIS + Math.max(1, every), this::killRepeatedly);
+      world.time.schedule(
+          SimNode.RESTART_MILLIS + Math.max(1, interval.toMillis()), () -> killEvery(interval));
     }
 
-    private void jumpClock(long millis) {
+    @Override
+    public void shiftClock(Duration by) {
+      long millis = by.toMillis();
       recordFired("sets the clock by " + millis + " ms");
       node.clock().jump(millis);
       undo = () -> node.clock().jump(-millis);
     }
 
-    /** Kills the process, and flips a bit in a signing state or a consensus log. */
-    private void killAndFlipBit() {
-      if (!over) {
-        home.blockStart(rule.id());
-      }
-      node.crashAndRestart(Event.StopCause.KILLED, rule.does());
+    @Override
+    public void killAndFlipBit() {
+      killAndThen(this::flipBit);
+    }
+
+    @Override
+    public void killAndEraseDisk() {
+      killAndThen(
+          () -> {
+            home.erase();
+            recordFired("erases the disk");
+            node.recordDiskRollback();
+          });
+    }
+
+    private void killAndThen(Runnable damage) {
+      node.process()
+          .queueKillAction(
+              () -> {
+                if (!over) {
+                  home.blockStart(rule.id());
+                }
+                node.crashAndRestart(Event.StopCause.KILLED, rule.does());
+                damage.run();
+              });
+    }
+
+    /** Flips a bit in a signing state or a consensus log. */
+    private void flipBit() {
       FaultyDisk disk = home.disk();
       List<Path> files =
           disk.files().stream()
@@ -280,7 +306,8 @@ final class SimFaults implements Machines {
       node.recordDiskDamage();
     }
 
-    private void copyDiskAndArmRestore() {
+    @Override
+    public void copyDiskAndRestoreAtEnd() {
       FaultyDisk backup = home.disk().copy();
       undo = () -> node.process().queueKillAction(() -> killAndRestoreDisk(backup));
     }
@@ -289,16 +316,6 @@ final class SimFaults implements Machines {
       node.crashAndRestart(Event.StopCause.KILLED, rule.does());
       home.replaceDisk(backup);
       recordFired("restores the disk from its copy");
-      node.recordDiskRollback();
-    }
-
-    private void killAndEraseDisk() {
-      if (!over) {
-        home.blockStart(rule.id());
-      }
-      node.crashAndRestart(Event.StopCause.KILLED, rule.does());
-      home.erase();
-      recordFired("erases the disk");
       node.recordDiskRollback();
     }
   }

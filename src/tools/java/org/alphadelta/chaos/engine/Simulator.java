@@ -6,15 +6,15 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.alphadelta.chaos.behavior.Adversary;
 import org.alphadelta.chaos.behavior.Behaviors;
+import org.alphadelta.chaos.fault.HostFault;
+import org.alphadelta.chaos.fault.HostFault.Trait;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.RunHistory;
 import org.alphadelta.chaos.scenario.Defaults;
-import org.alphadelta.chaos.scenario.HostFault;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
-import org.alphadelta.core.Labeled;
 
 /**
  * Runs a scenario in virtual time, and records its history. The same scenario always gives the same
@@ -132,12 +132,11 @@ public final class Simulator {
 
   private static Optional<String> findUnsupportedReason(Scenario scenario, Rule rule) {
 
-    Optional<HostFault> fault = Labeled.of(HostFault.class, rule.does());
     String node = rule.node().orElse("");
-    if (fault.filter(kind -> !kind.entry().runsOn().contains(Mode.ENGINE)).isPresent()) {
+    if (HostFault.of(rule).filter(fault -> !fault.runsOn(Mode.ENGINE)).isPresent()) {
       return Optional.of("this fault needs whole nodes");
     }
-    if (fault.filter(HostFault::needsSigner).isPresent() && !scenario.network().hasSigner(node)) {
+    if (HostFault.has(rule, Trait.NEEDS_SIGNER) && !scenario.network().hasSigner(node)) {
       return Optional.of(
           "this fault needs a remote signer; add " + node + " to network.remote-signers");
     }

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
+import java.util.function.LongUnaryOperator;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.MessageKind;
@@ -19,7 +20,6 @@ import org.alphadelta.chaos.history.Transmission;
 import org.alphadelta.chaos.scenario.Arguments;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Draws;
-import org.alphadelta.chaos.scenario.HostFault;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.core.Labeled;
@@ -35,10 +35,7 @@ import org.alphadelta.protocol.wire.TunnelMessage;
  * when rules start and end, starts the calm period, and decides the route of each message.
  */
 public final class FaultPlan implements RuleSchedule.Listener {
-  private static final Duration REORDER_WITHIN = Duration.ofMillis(200);
-  private static final Duration DELAY_BY = Duration.ofMillis(500);
   private static final Duration RESTORE_AFTER = Duration.ofSeconds(2);
-  private static final long BYTES_PER_SECOND = 16 * 1024;
 
   private record MessageFault(NetworkFault fault, Rule rule, Draws draws) {}
 
@@ -238,9 +235,9 @@ public final class FaultPlan implements RuleSchedule.Listener {
         history.record(
             new Event.RuleFired(
                 rule.id(), transmission.from(), rule.does(), Optional.of(transmission)));
-        route =
-            applyFaultToRoute(
-                candidate, transmission, route, candidate.draws().of(key).of("effect"));
+        Draws draws = candidate.draws().of(key).of("effect");
+        LongUnaryOperator queue = rate -> reserveBandwidthDelayMillis(rule, transmission, rate);
+        route = candidate.fault().applyTo(new NetworkFault.Hit(rule, route, draws, queue));
         if (route.lostTo().isPresent()) {
           break;
         }
@@ -249,37 +246,8 @@ public final class FaultPlan implements RuleSchedule.Listener {
     return route;
   }
 
-  private Route applyFaultToRoute(
-      MessageFault fault, Transmission transmission, Route route, Draws draws) {
-    Rule rule = fault.rule();
-    Arguments arguments = rule.arguments();
-    return switch (fault.fault()) {
-      case DROP, PARTITION -> new Route(Optional.of(rule.id()), false, List.of());
-      case CORRUPT -> new Route(Optional.of(rule.id()), true, List.of());
-      case DUPLICATE -> {
-        List<Long> copies = new ArrayList<>(route.delaysMillis());
-        copies.add(copies.getLast());
-        yield new Route(Optional.empty(), false, copies);
-      }
-      case DELAY -> withDelay(route, arguments.duration("by").orElse(DELAY_BY).toMillis());
-      case REORDER -> {
-        long most = arguments.duration("within").orElse(REORDER_WITHIN).toMillis();
-        yield withDelay(route, draws.below(1 + Math.toIntExact(most)));
-      }
-      case LIMIT_BANDWIDTH -> withDelay(route, reserveBandwidthDelayMillis(rule, transmission));
-    };
-  }
-
-  private static Route withDelay(Route route, long millis) {
-    return new Route(
-        Optional.empty(),
-        false,
-        route.delaysMillis().stream().map(delay -> delay + millis).toList());
-  }
-
   /** Puts a message into its link's queue, and returns the time until its last byte has left. */
-  private long reserveBandwidthDelayMillis(Rule rule, Transmission transmission) {
-    long rate = Math.max(1, rule.arguments().number("per-second").orElse(BYTES_PER_SECOND));
+  private long reserveBandwidthDelayMillis(Rule rule, Transmission transmission, long rate) {
     long now = scheduler.nowMillis();
     List<String> link = List.of(rule.id(), transmission.from(), transmission.to());
     long until =

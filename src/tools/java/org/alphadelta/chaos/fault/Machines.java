@@ -2,7 +2,6 @@ package org.alphadelta.chaos.fault;
 
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.scenario.Draws;
-import org.alphadelta.chaos.scenario.HostFault;
 import org.alphadelta.chaos.scenario.Rule;
 
 /**

@@ -1,33 +1,52 @@
 package org.alphadelta.chaos.fault;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.LongUnaryOperator;
 import org.alphadelta.chaos.history.MessageKind;
 import org.alphadelta.chaos.scenario.CatalogEntry;
+import org.alphadelta.chaos.scenario.Draws;
 import org.alphadelta.chaos.scenario.Parameter;
+import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.core.Labeled;
 
-/** The faults that affect messages. {@link FaultPlan#applyNetworkFaults} applies them. */
+/**
+ * The faults that affect messages. {@link FaultPlan} chooses the messages, and each constant says
+ * what happens to one.
+ */
+@SuppressWarnings("ImmutableEnumChecker") // The entries are records, and the effects have no state.
 public enum NetworkFault implements Labeled {
-  DROP("Drops messages.", "Nodes recover what they missed."),
-  DUPLICATE("Delivers messages twice.", "A message counts once."),
+  DROP(
+      "Drops messages.",
+      "Nodes recover what they missed.",
+      hit -> Route.lost(hit.rule().id(), /* corrupted= */ false)),
+  DUPLICATE("Delivers messages twice.", "A message counts once.", hit -> hit.route().duplicated()),
   REORDER(
       "Holds each message back for a random time, so that later ones overtake it.",
       "The order of arrival does not matter.",
+      hit -> hit.route().delayed(hit.draws().below(1 + Math.toIntExact(hit.millis("within", 200)))),
       Parameter.optional(
           "within", Parameter.Type.DURATION, "The longest delay. The default is 200ms.")),
   DELAY(
       "Delays messages.",
       "Timeouts grow until the chain decides.",
+      hit -> hit.route().delayed(hit.millis("by", 500)),
       Parameter.optional("by", Parameter.Type.DURATION, "The delay. The default is 500ms.")),
   CORRUPT(
       "Flips a bit in messages on the wire.",
-      "The receiver closes the connection, and the nodes connect again."),
+      "The receiver closes the connection, and the nodes connect again.",
+      hit -> Route.lost(hit.rule().id(), /* corrupted= */ true)),
   LIMIT_BANDWIDTH(
       "Limits the speed of each link.",
       "The chain slows down, and queues stay bounded.",
+      hit -> {
+        long rate = hit.rule().arguments().number("per-second").orElse(16 * 1024);
+        return hit.route().delayed(hit.queue().applyAsLong(Math.max(1, rate)));
+      },
       Parameter.optional(
           "per-second",
           Parameter.Type.SIZE,
@@ -35,6 +54,7 @@ public enum NetworkFault implements Labeled {
   PARTITION(
       "Cuts the links between groups of nodes.",
       "At most one side decides, and all sides catch up afterwards.",
+      hit -> Route.lost(hit.rule().id(), /* corrupted= */ false),
       Parameter.required(
           "sides",
           Parameter.Type.SIDES,
@@ -46,10 +66,24 @@ public enum NetworkFault implements Labeled {
           Parameter.Type.DURATION,
           "Heals and cuts the links in turn, each for this long."));
 
-  @SuppressWarnings("ImmutableEnumChecker") // A record of unmodifiable collections.
-  private final CatalogEntry entry;
+  /**
+   * A message that a fault acts on.
+   *
+   * @param route what the earlier faults have done to it
+   * @param queue takes the link's bytes per second, and returns the milliseconds until the message
+   *     has left
+   */
+  record Hit(Rule rule, Route route, Draws draws, LongUnaryOperator queue) {
+    long millis(String parameter, long standard) {
+      return rule.arguments().duration(parameter).map(Duration::toMillis).orElse(standard);
+    }
+  }
 
-  NetworkFault(String description, String mustHold, Parameter... own) {
+  private final CatalogEntry entry;
+  private final Function<Hit, Route> effect;
+
+  NetworkFault(String description, String mustHold, Function<Hit, Route> effect, Parameter... own) {
+    this.effect = effect;
     List<Parameter> parameters = new ArrayList<>(List.of(own));
     parameters.add(
         Parameter.optional(
@@ -74,6 +108,10 @@ public enum NetworkFault implements Labeled {
             CatalogEntry.EVERYWHERE,
             parameters,
             Set.of());
+  }
+
+  Route applyTo(Hit hit) {
+    return effect.apply(hit);
   }
 
   public CatalogEntry entry() {

@@ -1,5 +1,6 @@
 package org.alphadelta.chaos.fault;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -12,4 +13,19 @@ import java.util.Optional;
  */
 public record Route(Optional<String> lostTo, boolean corrupted, List<Long> delaysMillis) {
   public static final Route UNDISTURBED = new Route(Optional.empty(), false, List.of(0L));
+
+  static Route lost(String rule, boolean corrupted) {
+    return new Route(Optional.of(rule), corrupted, List.of());
+  }
+
+  Route delayed(long millis) {
+    return new Route(
+        lostTo, corrupted, delaysMillis.stream().map(delay -> delay + millis).toList());
+  }
+
+  Route duplicated() {
+    List<Long> copies = new ArrayList<>(delaysMillis);
+    copies.add(copies.getLast());
+    return new Route(lostTo, corrupted, copies);
+  }
 }

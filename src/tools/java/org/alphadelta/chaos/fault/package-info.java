@@ -1,6 +1,8 @@
 /**
- * Decides when the rules of a scenario are on, and what its faults do to messages and machines. The
- * simulator and the real network both follow these decisions.
+ * The faults. {@link org.alphadelta.chaos.fault.HostFault} defines those of machines, and {@link
+ * org.alphadelta.chaos.fault.NetworkFault} those of messages. {@link
+ * org.alphadelta.chaos.fault.FaultPlan} decides when they are on, for simulated and real runs
+ * alike.
  */
 @NullMarked
 package org.alphadelta.chaos.fault;

@@ -18,8 +18,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.alphadelta.chaos.fault.HostFault;
+import org.alphadelta.chaos.fault.HostFault.Trait;
 import org.alphadelta.chaos.history.Event;
-import org.alphadelta.chaos.scenario.HostFault;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Labeled;
@@ -91,7 +92,7 @@ public final class Cluster implements AutoCloseable {
     this.database = ClusterDatabase.start();
     this.ports = Ports.free(machines.size(), database.port());
     for (int port : ports) {
-      if (needsRelays(HostFault::reroutesDatabase)) {
+      if (needsRelays(fault -> fault.has(Trait.REROUTES) || fault.has(Trait.LOSES_COMMITS))) {
         toDatabase.add(Relay.to(databasePort(machines.get(toDatabase.size()))));
       }
       if (needsRelays(HostFault.MACHINES_CUT::equals)) {
@@ -104,7 +105,8 @@ public final class Cluster implements AutoCloseable {
   private boolean needsRelays(Predicate<HostFault> kind) {
     return hasFaultRule(kind)
         || run.scenario().operations().stream()
-            .anyMatch(one -> one.fault().filter(kind).isPresent() && one.node().equals(name()));
+            .anyMatch(
+                one -> HostFault.of(one).filter(kind).isPresent() && one.node().equals(name()));
   }
 
   /** Returns whether a rule has such a fault for this cluster. */
@@ -296,7 +298,7 @@ public final class Cluster implements AutoCloseable {
 
   /** Returns whether a timed fault has left the database unchecked, or signing paused. */
   synchronized boolean isRecovering() {
-    return hasFaultRule(HostFault::strikesDatabaseServer)
+    return hasFaultRule(fault -> fault.has(Trait.SERVER))
         && !isDown
         && !database.query(RECOVERING).isBlank();
   }

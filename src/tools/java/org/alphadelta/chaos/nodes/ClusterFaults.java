@@ -15,10 +15,11 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.alphadelta.chaos.fault.HostFault;
+import org.alphadelta.chaos.fault.HostFault.Trait;
 import org.alphadelta.chaos.fault.Machines;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.scenario.Draws;
-import org.alphadelta.chaos.scenario.HostFault;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Labeled;
@@ -107,8 +108,8 @@ public final class ClusterFaults implements Machines {
 
   /** Returns a fault with the machine that it strikes now, or empty if no machine has its role. */
   Optional<Rule> chooseTargetMachine(HostFault fault, Rule rule, Draws draws) {
-    Optional<String> role = run.scenario().targetMachineRole(rule);
-    if (role.isEmpty() || fault.needsSigner()) {
+    Optional<String> role = HostFault.targetRole(rule, run.scenario());
+    if (role.isEmpty() || fault.has(Trait.NEEDS_SIGNER)) {
       return Optional.of(rule);
     }
     String node = run.scenario().nodeOf(rule.node().orElseThrow());
@@ -160,7 +161,7 @@ public final class ClusterFaults implements Machines {
     Supplier<Cluster.Copy> copy =
         () -> Labeled.of(Cluster.Copy.class, word.apply("by")).orElseThrow();
     String node = run.scenario().nodeOf(machine.name());
-    if (fault.strikesDatabaseServer() && !occupied.add(cluster)) {
+    if (fault.has(Trait.SERVER) && !occupied.add(cluster)) {
       return;
     }
     switch (fault) {
@@ -183,8 +184,6 @@ public final class ClusterFaults implements Machines {
           saveDatabaseForLaterRollback(rule, copy.get(), List.of(), List.of());
       case DATABASE_RESTORE ->
           saveDatabaseForLaterRollback(rule, copy.get(), standbys(node), machines(node));
-      case DATABASE_FAILOVER ->
-          saveDatabaseForLaterRollback(rule, Cluster.Copy.PROMOTION, List.of(), List.of());
       case DISK_SNAPSHOT ->
           saveDatabaseForLaterRollback(rule, Cluster.Copy.DISK, List.of(), List.of());
       case HOLDER_AND_PRIMARY ->

@@ -15,15 +15,15 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.alphadelta.chaos.fault.HostFault;
+import org.alphadelta.chaos.fault.HostFault.Trait;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.RunHistory;
 import org.alphadelta.chaos.scenario.Draws;
-import org.alphadelta.chaos.scenario.HostFault;
 import org.alphadelta.chaos.scenario.Release;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.core.ExitCode;
-import org.alphadelta.core.Labeled;
 import org.alphadelta.harness.SystemCommand;
 import org.alphadelta.harness.Terminal;
 import org.alphadelta.harness.simulator.Computer;
@@ -59,12 +59,12 @@ public final class Computers implements Terminal.Host {
     this.history = history;
     this.directory = directory.normalize();
     for (Rule rule : scenario.faults()) {
-      Labeled.of(HostFault.class, rule.does()).filter(HostFault::cutsPower).stream()
+      HostFault.of(rule).filter(fault -> fault.has(Trait.CUTS_POWER)).stream()
           .flatMap(
               fault ->
-                  fault == HostFault.TOTAL_POWER_LOSS
+                  fault.has(Trait.ALL_NODES)
                       ? Homes.names(scenario).stream()
-                      : scenario.targetMachines(rule).stream())
+                      : HostFault.targetMachines(rule, scenario).stream())
           .flatMap(node -> Stream.of(new Place(node, false), new Place(node, true)))
           .forEach(place -> computers.computeIfAbsent(place, this::create));
     }

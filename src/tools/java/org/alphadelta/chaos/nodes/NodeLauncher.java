@@ -5,13 +5,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.alphadelta.chaos.behavior.ProcessHost;
+import org.alphadelta.chaos.fault.HostFault;
+import org.alphadelta.chaos.fault.HostFault.Trait;
 import org.alphadelta.chaos.nodes.agent.ChaosNodeSetup;
 import org.alphadelta.chaos.nodes.agent.NodeAgent;
-import org.alphadelta.chaos.scenario.HostFault;
 import org.alphadelta.chaos.scenario.Scenario;
-import org.alphadelta.core.Labeled;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.harness.Launch;
 import org.alphadelta.harness.Processes;
@@ -23,10 +22,6 @@ import org.alphadelta.harness.simulator.Simulation;
  * with a fault that acts inside the process, start through a {@link NodeAgent}.
  */
 public final class NodeLauncher implements AutoCloseable {
-  /** These faults can end a start early, which would leave an archive of too few classes. */
-  private static final Set<HostFault> DAMAGING =
-      Set.of(HostFault.FLIPPED_BIT, HostFault.RESTORED_DISK);
-
   private final Launch launch = Launch.ofBuiltJar();
 
   private final Map<String, NodeAgent> agents = new HashMap<>();
@@ -40,7 +35,7 @@ public final class NodeLauncher implements AutoCloseable {
     List<NodeHome> nodes = run.homes().nodes();
     List<ProcessHost.Contact> contacts = nodes.stream().map(NodeHome::contact).toList();
     for (NodeHome node : nodes) {
-      if (node.node().byzantine() || hasFaultRule(run.scenario(), node.name(), NodeAgent.FAULTS)) {
+      if (node.node().byzantine() || hasFaultRule(run.scenario(), node.name(), Trait.IN_PROCESS)) {
         NodeAgent agent =
             NodeAgent.open(
                 new ChaosNodeSetup(
@@ -54,15 +49,15 @@ public final class NodeLauncher implements AutoCloseable {
         nodes.stream()
             .filter(node -> !agents.containsKey(node.name()))
             .filter(node -> run.installations().launcher(node.name()).isEmpty())
-            .filter(node -> !hasFaultRule(run.scenario(), node.name(), DAMAGING))
+            // A damaged disk can end a start early, which would leave too few classes.
+            .filter(node -> !hasFaultRule(run.scenario(), node.name(), Trait.DAMAGES_DISK))
             .findFirst();
   }
 
-  public static boolean hasFaultRule(Scenario scenario, String node, Set<HostFault> faults) {
+  public static boolean hasFaultRule(Scenario scenario, String node, Trait trait) {
     return scenario.faults().stream()
-        .filter(rule -> scenario.targetMachines(rule).contains(node))
-        .flatMap(rule -> Labeled.of(HostFault.class, rule.does()).stream())
-        .anyMatch(faults::contains);
+        .filter(rule -> HostFault.targetMachines(rule, scenario).contains(node))
+        .anyMatch(rule -> HostFault.has(rule, trait));
   }
 
   Optional<NodeAgent> agent(String node) {

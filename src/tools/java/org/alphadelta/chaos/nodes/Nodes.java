@@ -3,6 +3,7 @@ package org.alphadelta.chaos.nodes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -11,14 +12,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.alphadelta.chaos.fault.HostFault;
+import org.alphadelta.chaos.fault.HostFault.Trait;
+import org.alphadelta.chaos.fault.Machine;
 import org.alphadelta.chaos.fault.Machines;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Event.StopCause;
 import org.alphadelta.chaos.nodes.agent.NodeAgent;
+import org.alphadelta.chaos.nodes.agent.Signal;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Draws;
-import org.alphadelta.chaos.scenario.HostFault;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Span;
 import org.alphadelta.chaos.scenario.Trigger;
@@ -45,7 +50,7 @@ public final class Nodes implements Machines {
   private static final int SIGNALLED = 128;
 
   private static final String REPAIR = "(repair)";
-  private static final Duration STORM_EVERY = Duration.ofSeconds(2);
+  private static final String IO_ERROR = "Input/output error";
 
   /** A Byzantine node is started again after this many exits that nothing explains. */
   private static final int MAX_BYZANTINE_CRASHES = 3;
@@ -56,15 +61,10 @@ public final class Nodes implements Machines {
   private final PowerCuts power;
   private final ClusterFaults clusters;
 
-  /** Each fault that is on, and the same fault with the machine that it has chosen. */
-  private final Map<Rule, Rule> aimed = new LinkedHashMap<>();
-
-  /** The hung disks that have held a call back. */
-  private final Set<Rule> hanging = new HashSet<>();
+  /** The faults that are on, by their rule as the scenario has it. */
+  private final Map<Rule, Occurrence> faults = new LinkedHashMap<>();
 
   private final Map<String, SupervisedNode> nodes = new LinkedHashMap<>();
-  private final Map<Rule, HostFault> active = new LinkedHashMap<>();
-  private final Map<Rule, CompletableFuture<Path>> images = new HashMap<>();
   private final Map<String, Integer> crashes = new HashMap<>();
 
   /**
@@ -75,9 +75,6 @@ public final class Nodes implements Machines {
 
   /** The nodes whose disk is damaged or rolled back, and has not been repaired. */
   private final Set<String> damaged = new HashSet<>();
-
-  /** For each fault that waits for a sync, the number of syncs until it strikes. */
-  private final Map<Rule, Long> syncsLeft = new LinkedHashMap<>();
 
   private boolean over;
 
@@ -107,7 +104,7 @@ public final class Nodes implements Machines {
     SupervisedNode node = get(machine);
     return node.isUp()
         && !node.isFrozen()
-        && activeFaultsOf(node).stream().noneMatch(hanging::contains);
+        && occurrencesOn(node).stream().noneMatch(one -> one.isHanging);
   }
 
   /**
@@ -115,7 +112,7 @@ public final class Nodes implements Machines {
    */
   boolean hasActiveClusterFault(int operation) {
     return clusters.hasBackgroundWork()
-        || aimed.keySet().stream()
+        || faults.keySet().stream()
             .anyMatch(
                 rule ->
                     rule.duration().isPresent()
@@ -130,8 +127,14 @@ public final class Nodes implements Machines {
 
   /** Returns the host faults that are on for a node. */
   public List<Rule> activeFaultsOf(SupervisedNode node) {
-    return active.keySet().stream()
-        .filter(rule -> rule.node().equals(Optional.of(node.home().name())))
+    return occurrencesOn(node).stream().map(one -> one.rule).toList();
+  }
+
+  /** Leaves out the power cuts, and the faults that have struck their one sync. */
+  private List<Occurrence> occurrencesOn(SupervisedNode node) {
+    return faults.values().stream()
+        .filter(one -> !one.isOver && !one.fault.has(Trait.CUTS_POWER))
+        .filter(one -> one.rule.node().equals(Optional.of(node.home().name())))
         .toList();
   }
 
@@ -142,7 +145,7 @@ public final class Nodes implements Machines {
   /** Keeps all nodes from starting again, and ignores the faults that start or end from now on. */
   public void disableFaultsAndRestarts() {
     over = true;
-    syncsLeft.clear();
+
     power.cancelWaitingCuts();
     clusters.endAllFaults();
     all().forEach(node -> node.addStartHold(GONE));
@@ -154,21 +157,28 @@ public final class Nodes implements Machines {
           .simulatedProcess()
           .ifPresent(
               process -> {
-                process.setSyncListener(file -> injectSyncFaultIfDue(get(name), process, file));
-                process.setSyncsHanging(file -> tryHangSync(get(name), file));
+                process.setSyncListener(
+                    file -> {
+                      for (Occurrence one : occurrencesOn(get(name))) {
+                        one.onSync(process, file);
+                      }
+                    });
+                process.setSyncsHanging(
+                    file ->
+                        occurrencesOn(get(name)).stream().anyMatch(one -> one.tryHangSync(file)));
                 process.setAllFileAccessHanging(
-                    () -> !active.isEmpty() && tryHangAccess(get(name)));
+                    () ->
+                        !faults.isEmpty()
+                            && occurrencesOn(get(name)).stream()
+                                .anyMatch(Occurrence::tryHangAccess));
               });
     }
     if (event instanceof Event.RuleFired fired
         && run.scenario().faults().stream()
-            .anyMatch(rule -> rule.id().equals(fired.rule()) && breaksDisk(rule))) {
+            .anyMatch(
+                rule -> rule.id().equals(fired.rule()) && HostFault.has(rule, Trait.BREAKS_DISK))) {
       troubledStart.put(fired.node(), get(fired.node()).startCount());
     }
-  }
-
-  private static boolean breaksDisk(Rule rule) {
-    return HostFault.of(rule).filter(HostFault::breaksDisk).isPresent();
   }
 
   @Override
@@ -182,124 +192,16 @@ public final class Nodes implements Machines {
 
   /** Starts a fault on the machine that {@code rule} names. {@link #lift} takes {@code given}. */
   void injectOnChosenMachine(HostFault fault, Rule given, Rule rule, Draws draws) {
-    aimed.put(given, rule);
-    if (fault.cutsPower()) {
-      power.inject(fault, rule, draws);
-      return;
-    }
-    SupervisedNode node = get(rule.node().orElseThrow());
-    active.put(rule, fault);
-    switch (fault) {
-      case POWER_LOSS,
-          POWER_LOSS_AT_SYNC,
-          SIGNER_POWER_LOSS_AT_SYNC,
-          COMMAND_POWER_LOSS,
-          TOTAL_POWER_LOSS,
-          STANDBY_POWER_LOSS,
-          LOST_DISK,
-          SIGNER_POWER_LOSS ->
-          throw new IllegalStateException(fault.label() + " is no fault of a process");
-      case KILL -> {
-        node.addStartHold(rule.id());
-        node.kill();
-        recordFiredUnlessNodeOff(node, rule, "kills the process");
-      }
-      case SHUTDOWN -> {
-        node.addStartHold(rule.id());
-        node.stop();
-        recordFiredUnlessNodeOff(node, rule, "stops the process");
-      }
-      case SUSPEND -> {
-        node.suspend(rule.id());
-        recordFiredUnlessNodeOff(node, rule, "suspends the machine");
-      }
-      case PAUSE -> {
-        node.freeze(rule.id());
-        recordFiredUnlessNodeOff(node, rule, "freezes the process");
-      }
-      case SIGNER_KILL -> {
-        services.runInBackground(
-            () -> services.signer(node.home().name()).orElseThrow().killAndHoldDown(rule.id()));
-        recordRuleFired(rule, "kills the signer");
-      }
-      case SIGNER_CUT -> {
-        services.runInBackground(services.signer(node.home().name()).orElseThrow()::cutLinks);
-        recordRuleFired(rule, "cuts the link to the signer");
-      }
-      case DATABASE_RESTART,
-          DATABASE_KILL,
-          DATABASE_ROLLBACK,
-          DATABASE_RESTORE,
-          DATABASE_FAILOVER,
-          DISK_SNAPSHOT,
-          HOLDER_AND_PRIMARY,
-          STANDBY_LOST,
-          TWO_PRIMARIES,
-          POOLER,
-          SECOND_START,
-          CLOCK,
-          SMALL_DISK,
-          DATABASE_WRITE_ERROR,
-          DATABASE_CLOCK_JUMP,
-          DATABASE_CUT,
-          MACHINES_CUT,
-          PEERS_CUT,
-          SEAT_MOVE ->
-          clusters.inject(fault, rule, draws);
-      case HUNG_DISK -> {} // each access asks for the active faults
-
-      case KILL_AT_SYNC, FAIL_AT_SYNC ->
-          syncsLeft.put(rule, rule.arguments().number("sync").orElse(1));
-      case RESTART_STORM -> killRepeatedly(rule, node);
-      case FLIPPED_BIT -> killAndFlipSigningBit(rule, node, draws);
-      case RESTORED_DISK -> copyDisk(rule, node);
-      case CLOCK_JUMP, FULL_DISK, IO_ERROR, FAILED_FSYNC, SLOW_FSYNC, TORN_WRITE ->
-          launcher.agent(node.home().name()).orElseThrow().inject(fault, rule);
-    }
+    Occurrence occurrence = new Occurrence(fault, rule, draws);
+    faults.put(given, occurrence);
+    fault.strike(occurrence, rule);
   }
 
   @Override
   public void lift(HostFault fault, Rule given) {
-    Rule rule = aimed.remove(given);
-    if (over || rule == null) {
-      return;
+    if (!over) {
+      Optional.ofNullable(faults.remove(given)).ifPresent(Occurrence::end);
     }
-    if (fault.cutsPower()) {
-      power.lift(fault, rule);
-      return;
-    }
-    SupervisedNode node = get(rule.node().orElseThrow());
-    active.remove(rule);
-    syncsLeft.remove(rule);
-    if (hanging.remove(rule)) {
-      troubledStart.put(node.home().name(), node.startCount());
-    }
-    if (fault.needsCluster()) {
-      clusters.lift(fault, rule);
-    } else if (NodeAgent.FAULTS.contains(fault)) {
-      launcher.agent(node.home().name()).orElseThrow().lift(fault, rule);
-    } else if (fault == HostFault.RESTORED_DISK) {
-      restoreDisk(rule, node);
-    } else if (fault == HostFault.SIGNER_CUT) {
-      services.runInBackground(services.signer(node.home().name()).orElseThrow()::reconnect);
-    } else if (fault == HostFault.SIGNER_KILL) {
-      services.runInBackground(
-          () -> services.signer(node.home().name()).orElseThrow().release(rule.id()));
-    }
-    node.thaw(rule.id());
-    node.releaseStartHold(rule.id());
-  }
-
-  /** A fault misses its operation if the operators do not run its node at that time. */
-  private void recordFiredUnlessNodeOff(SupervisedNode node, Rule rule, String action) {
-    if (rule.during().isEmpty()
-        || Stream.of(UNBORN, OperatorDriver.OPERATOR).noneMatch(node::isHeldDownBy)) {
-      recordRuleFired(rule, action);
-    }
-  }
-
-  private void recordRuleFired(Rule rule, String action) {
-    recordFired(run, rule, action);
   }
 
   /**
@@ -310,123 +212,6 @@ public final class Nodes implements Machines {
       run.record(
           new Event.RuleFired(rule.id(), rule.node().orElseThrow(), action, Optional.empty()));
     }
-  }
-
-  /**
-   * Runs on a thread of the node. That is safe, because the simulator runs one thread at a time.
-   */
-  private void injectSyncFaultIfDue(SupervisedNode node, SimulatedProcess process, Path file)
-      throws IOException {
-    for (Rule rule : activeFaultsOf(node)) {
-      if (syncsLeft.containsKey(rule) && syncsLeft.merge(rule, -1L, Long::sum) <= 0) {
-        syncsLeft.remove(rule);
-        if (active.remove(rule) == HostFault.FAIL_AT_SYNC) {
-          run.loop().execute(() -> recordRuleFired(rule, "fails to sync " + file.getFileName()));
-          throw new IOException("Input/output error");
-        }
-        run.loop()
-            .execute(
-                () -> {
-                  node.kill();
-                  recordRuleFired(rule, "kills the process at a sync of " + file.getFileName());
-                });
-        process.pause(true);
-      }
-    }
-  }
-
-  /** Runs on a thread of the node, like {@link #injectSyncFaultIfDue}. */
-  private boolean tryHangSync(SupervisedNode node, Path file) {
-    for (Rule rule : activeFaultsOf(node)) {
-      if (!over
-          && active.get(rule) == HostFault.HUNG_DISK
-          && file.normalize()
-              .startsWith(
-                  node.home()
-                      .path()
-                      .resolve(rule.arguments().text("directory").orElse(""))
-                      .normalize())) {
-        if (hanging.add(rule)) {
-          run.loop()
-              .execute(
-                  () ->
-                      recordRuleFired(
-                          rule, "holds back a sync of " + run.computers().stableFileName(file)));
-        }
-        return true;
-      }
-    }
-    return false;
-  }
-
-  /** Runs on a thread of the node, like {@link #injectSyncFaultIfDue}. */
-  private boolean tryHangAccess(SupervisedNode node) {
-    for (Rule rule : activeFaultsOf(node)) {
-      if (!over && rule.arguments().flag("every-access")) {
-        if (hanging.add(rule)) {
-          run.loop().execute(() -> recordRuleFired(rule, "holds back every access to the disk"));
-        }
-        return true;
-      }
-    }
-    return false;
-  }
-
-  private void killRepeatedly(Rule rule, SupervisedNode node) {
-    if (active.containsKey(rule) && !isGone(node)) {
-      if (node.isRunning()) {
-        node.kill();
-        recordRuleFired(rule, "kills the process");
-      }
-      Duration every = rule.arguments().duration("every").orElse(STORM_EVERY);
-      run.loop().schedule(Math.max(1, every.toMillis()), () -> killRepeatedly(rule, node));
-    }
-  }
-
-  private void killAndFlipSigningBit(Rule rule, SupervisedNode node, Draws draws) {
-    ChainName chain = ChainName.of(node.record().newestPair(), ChainKind.ALPHA);
-    node.addStartHold(rule.id());
-    node.kill();
-    node.runWhenDown(
-        () -> {
-          if (disk(node).flipSigningStateBit(rule.window().chain().orElse(chain), draws)) {
-            run.loop().execute(() -> recordDamage(rule, "flips a bit in the signing state"));
-          }
-        });
-  }
-
-  private void copyDisk(Rule rule, SupervisedNode node) {
-    String copying = "copying for " + rule.id();
-    Path folder =
-        run.homes().scratchDirectory("image " + run.loop().nowMillis() + " " + images.size());
-    CompletableFuture<Path> image = new CompletableFuture<>();
-    images.put(rule, image);
-    node.freeze(copying);
-    run.loop()
-        .runInBackground(
-            "image of " + node.home().name(),
-            () -> {
-              disk(node).copyHomeTo(folder);
-              image.complete(folder);
-              run.loop().execute(() -> node.thaw(copying));
-            });
-  }
-
-  private void restoreDisk(Rule rule, SupervisedNode node) {
-    CompletableFuture<Path> image = Optional.ofNullable(images.remove(rule)).orElseThrow();
-    node.kill();
-    node.runWhenDown(
-        () -> {
-          disk(node).restoreHomeFrom(image.join());
-          run.loop().execute(() -> recordDamage(rule, "restores an old copy of the disk"));
-        });
-  }
-
-  private void recordDamage(Rule rule, String action) {
-    String name = rule.node().orElseThrow();
-    damaged.add(name);
-    recordRuleFired(rule, action);
-    run.record(new Event.DiskDamaged(name));
   }
 
   /**
@@ -444,13 +229,13 @@ public final class Nodes implements Machines {
       return StopCause.PLANNED;
     }
     String name = node.home().name();
-    List<Rule> faults =
-        activeFaultsOf(node).stream()
-            .filter(rule -> breaksDisk(rule) || hanging.contains(rule))
-            .filter(rule -> !syncsLeft.containsKey(rule))
+    List<Occurrence> causes =
+        occurrencesOn(node).stream()
+            .filter(
+                one -> one.isHanging || (one.fault.has(Trait.BREAKS_DISK) && one.syncsLeft == 0))
             .toList();
-    if (!faults.isEmpty() || troubledStart.getOrDefault(name, 0) == node.startCount()) {
-      faults.forEach(rule -> node.addStartHold(rule.id()));
+    if (!causes.isEmpty() || troubledStart.getOrDefault(name, 0) == node.startCount()) {
+      causes.forEach(one -> node.addStartHold(one.rule.id()));
       return StopCause.DISK_FAULT;
     }
     if (exitCode == ExitCode.SAFETY_STOP && damaged.contains(name)) {
@@ -492,5 +277,258 @@ public final class Nodes implements Machines {
 
   private DiskDamage disk(SupervisedNode node) {
     return new DiskDamage(run.homes(), node.home());
+  }
+
+  /**
+   * One occurrence of a fault, from its injection to its end. A simulated node asks it about syncs
+   * on a thread of its own. That is safe, because the simulator runs one thread at a time.
+   */
+  private final class Occurrence implements Machine.Whole {
+    private final HostFault fault;
+    private final Rule rule;
+    private final Draws draws;
+    private final List<Runnable> endings = new ArrayList<>();
+    private long syncsLeft;
+    private boolean failsSync;
+    private Optional<Path> hungFolder = Optional.empty();
+    private boolean hangsEveryAccess;
+
+    /** Whether the hung disk has held a call back. */
+    private boolean isHanging;
+
+    private boolean isOver;
+
+    Occurrence(HostFault fault, Rule rule, Draws draws) {
+      this.fault = fault;
+      this.rule = rule;
+      this.draws = draws;
+    }
+
+    private SupervisedNode node() {
+      return get(rule.node().orElseThrow());
+    }
+
+    private SignerHost signer() {
+      return services.signer(node().home().name()).orElseThrow();
+    }
+
+    void end() {
+      isOver = true;
+      if (isHanging) {
+        troubledStart.put(node().home().name(), node().startCount());
+      }
+      endings.forEach(Runnable::run);
+      if (!fault.has(Trait.CUTS_POWER)) {
+        node().thaw(rule.id());
+        node().releaseStartHold(rule.id());
+      }
+    }
+
+    private void record(String action) {
+      recordFired(run, rule, action);
+    }
+
+    /** A fault misses its operation if the operators do not run its node at that time. */
+    private void recordUnlessNodeOff(String action) {
+      if (rule.during().isEmpty()
+          || Stream.of(UNBORN, OperatorDriver.OPERATOR).noneMatch(node()::isHeldDownBy)) {
+        record(action);
+      }
+    }
+
+    private void recordDamage(String action) {
+      damaged.add(node().home().name());
+      record(action);
+      run.record(new Event.DiskDamaged(node().home().name()));
+    }
+
+    @Override
+    public void kill() {
+      if (fault.has(Trait.ON_SIGNER)) {
+        services.runInBackground(() -> signer().killAndHoldDown(rule.id()));
+        record("kills the signer");
+        endings.add(() -> services.runInBackground(() -> signer().release(rule.id())));
+      } else {
+        node().addStartHold(rule.id());
+        node().kill();
+        recordUnlessNodeOff("kills the process");
+      }
+    }
+
+    @Override
+    public void shutDown() {
+      node().addStartHold(rule.id());
+      node().stop();
+      recordUnlessNodeOff("stops the process");
+    }
+
+    @Override
+    public void freeze() {
+      node().freeze(rule.id());
+      recordUnlessNodeOff("freezes the process");
+    }
+
+    @Override
+    public void suspend() {
+      node().suspend(rule.id());
+      recordUnlessNodeOff("suspends the machine");
+    }
+
+    @Override
+    public void killEvery(Duration interval) {
+      if (!isOver && !isGone(node())) {
+        if (node().isRunning()) {
+          node().kill();
+          record("kills the process");
+        }
+        run.loop().schedule(Math.max(1, interval.toMillis()), () -> killEvery(interval));
+      }
+    }
+
+    @Override
+    public void cutPower() {
+      power.inject(fault, rule, draws);
+      endings.add(() -> power.lift(fault, rule));
+    }
+
+    @Override
+    public void strikeCluster() {
+      clusters.inject(fault, rule, draws);
+      endings.add(() -> clusters.lift(fault, rule));
+    }
+
+    @Override
+    public void cutLinkToSigner() {
+      services.runInBackground(signer()::cutLinks);
+      record("cuts the link to the signer");
+      endings.add(() -> services.runInBackground(signer()::reconnect));
+    }
+
+    @Override
+    public void shiftClock(Duration by) {
+      injectInProcess(new Signal.ShiftClock(rule.id(), by.toMillis()));
+    }
+
+    @Override
+    public void fillDisk() {
+      injectInProcess(
+          new Signal.FailDisk(rule.id(), List.of(DiskCall.WRITE), "No space left on device"));
+    }
+
+    @Override
+    public void failDisk(List<DiskCall> calls) {
+      injectInProcess(new Signal.FailDisk(rule.id(), calls, IO_ERROR));
+    }
+
+    @Override
+    public void delaySyncs(Duration by) {
+      injectInProcess(new Signal.DelaySyncs(rule.id(), by.toMillis()));
+    }
+
+    @Override
+    public void tearWrite() {
+      injectInProcess(new Signal.TearWrite(rule.id()));
+    }
+
+    private void injectInProcess(Signal effect) {
+      NodeAgent agent = launcher.agent(node().home().name()).orElseThrow();
+      agent.inject(rule.id(), effect);
+      endings.add(() -> agent.lift(rule.id()));
+    }
+
+    @Override
+    public void killAtSync(long nth) {
+      syncsLeft = Math.max(1, nth);
+    }
+
+    @Override
+    public void failSync(long nth) {
+      syncsLeft = Math.max(1, nth);
+      failsSync = true;
+    }
+
+    void onSync(SimulatedProcess process, Path file) throws IOException {
+      if (over || syncsLeft == 0 || --syncsLeft > 0) {
+        return;
+      }
+      isOver = true;
+      if (failsSync) {
+        run.loop().execute(() -> record("fails to sync " + file.getFileName()));
+        throw new IOException(IO_ERROR);
+      }
+      run.loop()
+          .execute(
+              () -> {
+                node().kill();
+                record("kills the process at a sync of " + file.getFileName());
+              });
+      process.pause(true);
+    }
+
+    @Override
+    public void hangDisk(String directory, boolean everyAccess) {
+      hungFolder = Optional.of(node().home().path().resolve(directory).normalize());
+      hangsEveryAccess = everyAccess;
+    }
+
+    boolean tryHangSync(Path file) {
+      return hungFolder.filter(file.normalize()::startsWith).isPresent()
+          && tryHang(() -> "a sync of " + run.computers().stableFileName(file));
+    }
+
+    boolean tryHangAccess() {
+      return hangsEveryAccess && tryHang(() -> "every access to the disk");
+    }
+
+    private boolean tryHang(Supplier<String> call) {
+      if (!over && !isHanging) {
+        isHanging = true;
+        run.loop().execute(() -> record("holds back " + call.get()));
+      }
+      return !over;
+    }
+
+    @Override
+    public void killAndFlipBit() {
+      SupervisedNode node = node();
+      ChainName chain = ChainName.of(node.record().newestPair(), ChainKind.ALPHA);
+      node.addStartHold(rule.id());
+      node.kill();
+      node.runWhenDown(
+          () -> {
+            if (disk(node).flipSigningStateBit(rule.window().chain().orElse(chain), draws)) {
+              run.loop().execute(() -> recordDamage("flips a bit in the signing state"));
+            }
+          });
+    }
+
+    @Override
+    public void copyDiskAndRestoreAtEnd() {
+      SupervisedNode node = node();
+      String copying = "copying for " + rule.id();
+      Path folder =
+          run.homes().scratchDirectory("image " + run.loop().nowMillis() + " " + faults.size());
+      CompletableFuture<Path> image = new CompletableFuture<>();
+      node.freeze(copying);
+      run.loop()
+          .runInBackground(
+              "image of " + node.home().name(),
+              () -> {
+                disk(node).copyHomeTo(folder);
+                image.complete(folder);
+                run.loop().execute(() -> node.thaw(copying));
+              });
+      endings.add(() -> restoreDisk(image));
+    }
+
+    private void restoreDisk(CompletableFuture<Path> image) {
+      SupervisedNode node = node();
+      node.kill();
+      node.runWhenDown(
+          () -> {
+            disk(node).restoreHomeFrom(image.join());
+            run.loop().execute(() -> recordDamage("restores an old copy of the disk"));
+          });
+    }
   }
 }

@@ -22,10 +22,10 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.check.node.NoFalseAlarm;
+import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Draws;
-import org.alphadelta.chaos.scenario.HostFault;
 import org.alphadelta.chaos.scenario.OperationOutcome;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Rule;
@@ -457,7 +457,8 @@ public final class OperatorDriver {
             .anyMatch(
                 rule ->
                     rule.does().matches("full-disk|io-error|failed-fsync|fail-at-sync|torn-write")
-                        && run.scenario().targetMachines(rule).contains(machine.name()))) {
+                        && HostFault.targetMachines(rule, run.scenario())
+                            .contains(machine.name()))) {
       actOnProcess(machine, SupervisedNode::stop);
     }
     return outcome;

@@ -10,12 +10,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.alphadelta.chaos.fault.HostFault;
+import org.alphadelta.chaos.fault.HostFault.Trait;
 import org.alphadelta.chaos.fault.Machines;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.nodes.Computers.Place;
 import org.alphadelta.chaos.scenario.Arguments;
 import org.alphadelta.chaos.scenario.Draws;
-import org.alphadelta.chaos.scenario.HostFault;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.harness.simulator.Computer;
 
@@ -26,7 +27,11 @@ import org.alphadelta.harness.simulator.Computer;
 final class PowerCuts implements Machines, Computers.Listener {
   private static final int NAMED_FILES = 6;
 
-  private record Cut(HostFault fault, Rule rule, Draws draws) {}
+  private record Cut(HostFault fault, Rule rule, Draws draws) {
+    boolean followsSignature() {
+      return rule.arguments().flag("after-next-signature");
+    }
+  }
 
   private final RunContext run;
   private final Computers computers;
@@ -55,7 +60,7 @@ final class PowerCuts implements Machines, Computers.Listener {
       return;
     }
     lasting.add(rule);
-    if (rule.arguments().flag("after-next-signature")) {
+    if (cut.followsSignature()) {
       waiting.put(cut, 0L);
     } else {
       targets(fault, rule).forEach(place -> cutPower(cut, place, ""));
@@ -75,11 +80,11 @@ final class PowerCuts implements Machines, Computers.Listener {
   }
 
   private List<Place> targets(HostFault fault, Rule rule) {
-    return fault == HostFault.TOTAL_POWER_LOSS
+    return fault.has(Trait.ALL_NODES)
         ? computers.places().stream()
             .filter(place -> !place.isSigner() || services.signer(place.node()).isPresent())
             .toList()
-        : List.of(new Place(rule.node().orElseThrow(), fault.needsSigner()));
+        : List.of(new Place(rule.node().orElseThrow(), fault.has(Trait.ON_SIGNER)));
   }
 
   private List<Cut> waitingAt(Place place) {
@@ -94,7 +99,7 @@ final class PowerCuts implements Machines, Computers.Listener {
       if (isMatchingSync(cut, place, sync)
           && waiting.merge(cut, 1L, Long::sum) >= cut.rule().arguments().number("sync").orElse(1)) {
         waiting.remove(cut);
-        Place target = cut.fault() == HostFault.POWER_LOSS ? new Place(place.node(), false) : place;
+        Place target = cut.followsSignature() ? new Place(place.node(), false) : place;
         String moment =
             (sync.command().isEmpty() ? "" : " during " + describeCommand(sync.command()))
                 + (sync.isDone() ? " after" : " at")
@@ -111,19 +116,19 @@ final class PowerCuts implements Machines, Computers.Listener {
 
   private boolean isMatchingSync(Cut cut, Place place, Computer.Sync sync) {
     String file = computers.stableFileName(sync.file());
-    if (cut.fault() == HostFault.POWER_LOSS) {
+    if (cut.followsSignature()) {
       return sync.isDone() && file.endsWith(".state");
     }
     Arguments arguments = cut.rule().arguments();
     return !sync.isDone()
         && file.contains(arguments.text("file").orElse(""))
-        && (cut.fault().strikesAtSync()
-            ? place.isSigner() == cut.fault().needsSigner()
+        && (cut.fault().has(Trait.AT_SYNC)
+            ? place.isSigner() == cut.fault().has(Trait.ON_SIGNER)
             : arguments.number("sync").isPresent() && matchesCommand(cut, sync.command()));
   }
 
   private static boolean matchesCommand(Cut cut, List<String> command) {
-    return cut.fault() == HostFault.COMMAND_POWER_LOSS
+    return cut.fault().has(Trait.AT_COMMAND)
         && !command.isEmpty()
         && String.join(" ", command).startsWith(cut.rule().arguments().text("command").orElse(""));
   }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.nodes.Cluster;
 import org.alphadelta.chaos.nodes.NodeHome;
 import org.alphadelta.chaos.nodes.Nodes;
@@ -13,7 +14,6 @@ import org.alphadelta.chaos.nodes.OperatorDriver;
 import org.alphadelta.chaos.nodes.RunContext;
 import org.alphadelta.chaos.scenario.Arguments;
 import org.alphadelta.chaos.scenario.ChainName;
-import org.alphadelta.chaos.scenario.HostFault;
 import org.alphadelta.chaos.scenario.OperationCall;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Window;
@@ -58,7 +58,7 @@ final class FailOver {
 
   /** A kill may come at any time. All other faults begin and end with a complete Akka cluster. */
   void perform(OperationCall operation) {
-    HostFault fault = operation.fault().orElseThrow();
+    HostFault fault = HostFault.of(operation).orElseThrow();
     NodeHome standby = standbys.getFirst();
     Runnable settle = fault == HostFault.KILL ? () -> {} : this::awaitAllMachinesJoined;
     settle.run();
@@ -75,12 +75,13 @@ final class FailOver {
       }
       case MACHINES_CUT -> isolateHolderUntilDropOut();
       case DATABASE_RESTART -> runWithFault(fault, holder, this::awaitSignatures);
-      case DATABASE_ROLLBACK, DISK_SNAPSHOT, DATABASE_FAILOVER -> {
+      case DATABASE_ROLLBACK, DISK_SNAPSHOT -> {
         // The copy must lack signatures.
         runWithFault(
             fault,
             holder,
-            Arguments.NONE.with("by", new Arguments.Text("snapshot")),
+            Arguments.NONE.with(
+                "by", new Arguments.Text(operation.arguments().text("by").orElse("snapshot"))),
             this::awaitSignatures);
         awaitSignatures();
       }

@@ -2,11 +2,12 @@ package org.alphadelta.chaos.operations;
 
 import java.util.List;
 import java.util.Optional;
+import org.alphadelta.chaos.fault.HostFault;
+import org.alphadelta.chaos.fault.HostFault.Trait;
 import org.alphadelta.chaos.scenario.Arguments;
 import org.alphadelta.chaos.scenario.Deployment;
 import org.alphadelta.chaos.scenario.Drawable;
 import org.alphadelta.chaos.scenario.Drawing;
-import org.alphadelta.chaos.scenario.HostFault;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.OperationCall;
 import org.alphadelta.chaos.scenario.OperationType;
@@ -17,13 +18,20 @@ import org.alphadelta.chaos.scenario.Stage;
 
 /** The operation {@code fail-over}. {@link FailOver} has its steps. */
 final class FailOverOperation extends OperationType implements Operation, Drawable {
+  private static final List<String> COPIES = List.of("snapshot", "promotion");
+
   FailOverOperation() {
     super(
         "fail-over",
         "Strikes the signing machine or the database of a clustered validator, and repairs it once the validator signs again.",
         Parameter.node(),
         Parameter.optional("fault", Parameter.Type.WORD, "What goes wrong. The default is kill.")
-            .oneOf(HostFault.failOverNames()),
+            .oneOf(HostFault.with(Trait.FAIL_OVER).map(HostFault::label).toList()),
+        Parameter.optional(
+                "by",
+                Parameter.Type.WORD,
+                "What 'database-rollback' returns to. The default is snapshot.")
+            .oneOf(COPIES),
         Parameter.optional(
             "pause",
             Parameter.Type.DURATION,
@@ -38,7 +46,8 @@ final class FailOverOperation extends OperationType implements Operation, Drawab
         .or(
             () ->
                 unless(
-                    first.deployment().relays() || fault(given) != HostFault.PEERS_CUT,
+                    first.deployment().relays()
+                        || HostFault.ofFailOver(given) != HostFault.PEERS_CUT,
                     "Only relays can cut a machine off from its peers. Remove 'network.relays'."));
   }
 
@@ -69,7 +78,7 @@ final class FailOverOperation extends OperationType implements Operation, Drawab
     PairName place = margin.stage().pairOf(node);
     List<String> members = margin.stage().members(place);
     return margin.hasHonestQuorumWithout(place, "")
-        && switch (fault(given)) {
+        && switch (HostFault.ofFailOver(given)) {
           case PEERS_CUT -> members.contains(node) && members.size() > 1;
           case HOLDER_AND_PRIMARY ->
               members.contains(node) && margin.hasHonestQuorumWithout(place, node);
@@ -81,21 +90,20 @@ final class FailOverOperation extends OperationType implements Operation, Drawab
   public Arguments draw(Drawing drawing) {
     Deployment deployment = drawing.now().deployment();
     List<HostFault> faults =
-        HostFault.OF_FAIL_OVER.stream()
+        HostFault.with(Trait.FAIL_OVER)
             .filter(fault -> fault.runsOn(Mode.SIM) && fault.runsOn(deployment.chooseMode()))
             .filter(fault -> fault != HostFault.PEERS_CUT || deployment.relays())
             .toList();
-    return drawing
-        .chooseSubject()
-        .with("fault", new Arguments.Text(drawing.dice().among(faults).label()));
+    Arguments subject = drawing.chooseSubject();
+    HostFault fault = drawing.dice().among(faults);
+    Arguments drawn = subject.with("fault", new Arguments.Text(fault.label()));
+    return fault == HostFault.DATABASE_ROLLBACK
+        ? drawn.with("by", new Arguments.Text(drawing.dice().among(COPIES)))
+        : drawn;
   }
 
   @Override
   public void perform(Operator operator, Arguments given) {
     new FailOver(operator, given.node()).perform(operator.operation());
-  }
-
-  private HostFault fault(Arguments given) {
-    return new OperationCall(this, given).fault().orElseThrow();
   }
 }

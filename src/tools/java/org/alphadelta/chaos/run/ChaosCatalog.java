@@ -16,13 +16,13 @@ import org.alphadelta.chaos.behavior.Behaviors;
 import org.alphadelta.chaos.check.Property;
 import org.alphadelta.chaos.check.verdict.Checker;
 import org.alphadelta.chaos.engine.Simulator;
+import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.operations.Operation;
 import org.alphadelta.chaos.operations.UserOperation;
 import org.alphadelta.chaos.scenario.Catalog;
 import org.alphadelta.chaos.scenario.CatalogEntry;
 import org.alphadelta.chaos.scenario.Deployment;
 import org.alphadelta.chaos.scenario.Extensions;
-import org.alphadelta.chaos.scenario.HostFault;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.OperationType;
 import org.alphadelta.chaos.scenario.Scenario;
@@ -213,7 +213,7 @@ public record ChaosCatalog(
                               .map(any -> "Another release"),
                           scenario.deployment().tokens().stream().map(any -> "A token"),
                           scenario.operations().stream()
-                              .flatMap(one -> one.fault().stream())
+                              .flatMap(one -> HostFault.of(one).stream())
                               .filter(HostFault::needsRealProcesses)
                               .map(fault -> "The fault " + fault.label()))
                       .distinct()
@@ -232,7 +232,7 @@ public record ChaosCatalog(
                       : Stream.of(
                           "Only the simulator has 'network.link-delay'. Use --on sim, or the fault 'delay' in its place."),
                   scenario.operations().stream()
-                      .flatMap(one -> one.fault().stream())
+                      .flatMap(one -> HostFault.of(one).stream())
                       .filter(fault -> !fault.runsOn(Mode.REAL))
                       .distinct()
                       .map(

@@ -124,13 +124,6 @@ public record OperationCall(
     return upgrade().isPresent() ? List.of() : newcomers();
   }
 
-  /** Returns the fault with which the operation itself strikes a cluster, if any. */
-  public Optional<HostFault> fault() {
-    return is("fail-over")
-        ? Optional.of(HostFault.parseFailOverName(arguments.text("fault").orElse("kill")))
-        : Optional.empty();
-  }
-
   /** Returns why the operators have no command to type, if that is so. */
   public Optional<String> findObstacle(Stage now) {
     return type.findObstacle(arguments, now);

@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.node.config.NearestKey;
@@ -12,6 +14,17 @@ import org.alphadelta.node.config.NearestKey;
 final class Problems {
   private static final int MAX_LISTED_NAMES = 12;
   private static final int MAX_COMPARED_CHARACTERS = 60;
+
+  /** What to write in place of the names that 0.4.0 had for the same thing. */
+  private static final Map<String, String> REMOVED_FAULTS =
+      Map.ofEntries(
+          Map.entry("restart", "shutdown"),
+          Map.entry("move", "seat-move"),
+          Map.entry("full-disk", "small-disk"),
+          Map.entry("database-restore", "database-rollback"),
+          Map.entry("failover", "database-rollback, by = promotion"),
+          Map.entry("database-failover", "database-rollback, by = promotion"),
+          Map.entry("standby-power-loss", "power-loss, machine = standby"));
 
   private record Problem(int line, String sentence) {}
 
@@ -30,7 +43,10 @@ final class Problems {
   void addUnknownName(int line, String noun, String typed, Collection<String> known) {
     String shown = typed.substring(0, Math.min(typed.length(), MAX_COMPARED_CHARACTERS));
     String nearest =
-        NearestKey.of(shown, known).map(name -> " Did you mean '" + name + "'?").orElse("");
+        Optional.ofNullable(noun.equals("fault") ? REMOVED_FAULTS.get(typed) : null)
+            .or(() -> NearestKey.of(shown, known))
+            .map(name -> " Did you mean '" + name + "'?")
+            .orElse("");
     String all =
         known.size() > 1 && known.size() <= MAX_LISTED_NAMES
             ? " Known here: " + String.join(", ", known) + "."

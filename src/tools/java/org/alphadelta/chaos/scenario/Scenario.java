@@ -219,41 +219,6 @@ public record Scenario(
     return network.clustered().contains(nodeOf(machine));
   }
 
-  /**
-   * Returns "holder" or "standby" if a fault chooses its machine by that role. Without operations,
-   * the machines have no names, and the holder is the default.
-   */
-  public Optional<String> targetMachineRole(Rule fault) {
-    return fault
-        .node()
-        .filter(this::isInCluster)
-        .flatMap(
-            any ->
-                HostFault.of(fault)
-                    .flatMap(HostFault::fixedVictimRole)
-                    .or(() -> fault.arguments().text("machine"))
-                    .or(() -> hasOperations() ? Optional.empty() : Optional.of("holder")));
-  }
-
-  /** Returns the host faults of all rules and operations. */
-  public Stream<HostFault> hostFaults() {
-    return Stream.concat(
-        rules.stream().flatMap(rule -> HostFault.of(rule).stream()),
-        operations.stream().flatMap(one -> one.fault().stream()));
-  }
-
-  /** Returns the machines that a fault may strike. */
-  public List<String> targetMachines(Rule fault) {
-    return fault
-        .node()
-        .map(
-            node ->
-                targetMachineRole(fault).isPresent()
-                    ? deployment.machinesOf(nodeOf(node), network)
-                    : List.of(node))
-        .orElse(List.of());
-  }
-
   /** Returns the founders, followed by the nodes that a change may bring into the committee. */
   public List<String> validators() {
     return network.withNewcomersOf(operations).members();

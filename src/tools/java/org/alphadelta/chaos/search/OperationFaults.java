@@ -10,6 +10,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.alphadelta.chaos.fault.HostFault;
+import org.alphadelta.chaos.fault.HostFault.Trait;
 import org.alphadelta.chaos.fault.NetworkFault;
 import org.alphadelta.chaos.flood.FloodKind;
 import org.alphadelta.chaos.scenario.Arguments;
@@ -22,7 +24,6 @@ import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Change;
 import org.alphadelta.chaos.scenario.Dice;
 import org.alphadelta.chaos.scenario.Forecast;
-import org.alphadelta.chaos.scenario.HostFault;
 import org.alphadelta.chaos.scenario.OperationCall;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Request;
@@ -60,15 +61,6 @@ record OperationFaults(
           UpgradeStep.ALPHA_GENESIS_VERIFIED,
           UpgradeStep.HANDED_OVER);
 
-  /** The first two would make a node faulty, and the others are drawn in other ways. */
-  private static final Set<HostFault> APART =
-      Set.of(
-          HostFault.FLIPPED_BIT,
-          HostFault.RESTORED_DISK,
-          HostFault.SHUTDOWN,
-          HostFault.COMMAND_POWER_LOSS,
-          HostFault.TOTAL_POWER_LOSS);
-
   private static final List<HostFault> LASTING =
       List.of(
           HostFault.KILL,
@@ -79,24 +71,14 @@ record OperationFaults(
           HostFault.DATABASE_CUT,
           HostFault.PEERS_CUT);
 
-  /** These are drawn only for {@code fail-over}, which checks how the cluster responds. */
-  static final Set<HostFault> LEFT_TO_FAIL_OVER =
-      Set.of(
-          HostFault.DATABASE_FAILOVER,
-          HostFault.DISK_SNAPSHOT,
-          HostFault.HOLDER_AND_PRIMARY,
-          HostFault.STANDBY_LOST,
-          HostFault.TWO_PRIMARIES,
-          HostFault.POOLER,
-          HostFault.SECOND_START);
-
   /** A fault that is listed twice is drawn twice as often. */
   private static final List<HostFault> OF_CLUSTERS =
       Streams.concat(
               LASTING.stream(),
               HostFault.usableInRules()
-                  .filter(kind -> kind.needsCluster() && !LEFT_TO_FAIL_OVER.contains(kind)),
+                  .filter(kind -> kind.has(Trait.CLUSTER) && !kind.has(Trait.DRAWN_APART)),
               Stream.of(
+                  HostFault.POWER_LOSS,
                   HostFault.KILL,
                   HostFault.SUSPEND,
                   HostFault.HUNG_DISK,
@@ -269,7 +251,7 @@ record OperationFaults(
 
   private RuleDraft drawTargetedFault(HostFault fault, String node) {
     RuleDraft rule = new RuleDraft(fault).onNode(node);
-    return model.isClustered(node) && fault.acceptsMachineParameter()
+    return model.isClustered(node) && fault.has(Trait.ANY_MACHINE)
         ? rule.with(
             "machine",
             new Text(
@@ -305,17 +287,17 @@ record OperationFaults(
                 kind ->
                     isSupportedByRunMode(kind)
                         && (kind != HostFault.PEERS_CUT || model.deployment().relays())
-                        && !(mayEnd && kind.strikesDatabaseServer()))
+                        && !(mayEnd && kind.has(Trait.SERVER)))
             .toList();
     HostFault first = dice.among(kinds);
     List<RuleDraft> faults = new ArrayList<>(List.of(drawClusterFault(first, node, after)));
     if (first == HostFault.DATABASE_CLOCK_JUMP) {
       faults.add(drawTargetedFault(HostFault.PAUSE, node));
       faults.forEach(one -> one.lasting(OUTAGE));
-    } else if (!first.losesCommits() && dice.oneIn(4)) {
+    } else if (!first.has(Trait.LOSES_COMMITS) && dice.oneIn(4)) {
       faults.add(
           drawClusterFault(
-              dice.among(kinds.stream().filter(kind -> !kind.losesCommits()).toList()),
+              dice.among(kinds.stream().filter(kind -> !kind.has(Trait.LOSES_COMMITS)).toList()),
               node,
               after));
     }
@@ -412,16 +394,17 @@ record OperationFaults(
                 .filter(
                     kind ->
                         isSupportedByRunMode(kind)
-                            && !APART.contains(kind)
-                            && kind.cutsPower() == cutsPower)
-                .filter(kind -> !kind.needsSigner() || after.committee().hasSigner(node))
-                .filter(kind -> !kind.needsCluster())
+                            && !kind.has(Trait.DRAWN_APART)
+                            && !kind.has(Trait.DAMAGES_DISK) // that would make the node faulty
+                            && kind.has(Trait.CUTS_POWER) == cutsPower)
+                .filter(kind -> !kind.has(Trait.NEEDS_SIGNER) || after.committee().hasSigner(node))
+                .filter(kind -> !kind.has(Trait.CLUSTER))
                 .toList());
     RuleDraft fault = drawTargetedFault(drawn, node);
     if (drawn == HostFault.HUNG_DISK) {
       return fault.withFlag("every-access");
     }
-    return drawn.strikesAtSync()
+    return drawn.has(Trait.AT_SYNC)
         ? fault.with("sync", new Arguments.Amount(dice.between(1, 30)))
         : fault;
   }

@@ -13,12 +13,13 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.alphadelta.chaos.fault.HostFault;
+import org.alphadelta.chaos.fault.HostFault.Trait;
 import org.alphadelta.chaos.fault.RuleSchedule;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.scenario.Arguments;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Deployment;
-import org.alphadelta.chaos.scenario.HostFault;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
@@ -156,10 +157,7 @@ final class Reductions {
     d.network = d.network.with(withoutNode(d.network.clustered(), node), d.network.signers());
     d.rules =
         d.rules.stream()
-            .filter(
-                rule ->
-                    !isOwn.test(rule)
-                        || HostFault.of(rule).filter(HostFault::needsCluster).isEmpty())
+            .filter(rule -> !isOwn.test(rule) || !HostFault.has(rule, Trait.CLUSTER))
             .map(
                 rule ->
                     isOwn.test(rule)

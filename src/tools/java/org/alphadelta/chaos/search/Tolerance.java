@@ -3,7 +3,8 @@ package org.alphadelta.chaos.search;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.alphadelta.chaos.scenario.HostFault;
+import org.alphadelta.chaos.fault.HostFault;
+import org.alphadelta.chaos.fault.HostFault.Trait;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
 
@@ -12,9 +13,6 @@ import org.alphadelta.chaos.scenario.Scenario;
  * shows no bug, so a search must not drift there.
  */
 final class Tolerance {
-
-  private static final Set<String> FORGETTING =
-      Set.of(HostFault.RESTORED_DISK.label(), HostFault.FLIPPED_BIT.label());
 
   private Tolerance() {}
 
@@ -44,7 +42,7 @@ final class Tolerance {
 
   /** Returns whether a fault can make its node forget signatures. */
   static boolean mayForgetSignatures(Rule rule) {
-    return FORGETTING.contains(rule.does());
+    return HostFault.has(rule, Trait.DAMAGES_DISK);
   }
 
   /** Returns the nodes that lie, may forget their signatures, or never recover from a fault. */

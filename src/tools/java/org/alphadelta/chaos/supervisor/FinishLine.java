@@ -2,12 +2,12 @@ package org.alphadelta.chaos.supervisor;
 
 import java.util.List;
 import java.util.Map;
+import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.nodes.Nodes;
 import org.alphadelta.chaos.nodes.RunContext;
 import org.alphadelta.chaos.nodes.SupervisedNode;
 import org.alphadelta.chaos.scenario.ChainName;
-import org.alphadelta.chaos.scenario.HostFault;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
 

@@ -14,6 +14,8 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.check.RunFacts;
+import org.alphadelta.chaos.fault.HostFault;
+import org.alphadelta.chaos.fault.HostFault.Trait;
 import org.alphadelta.chaos.fault.NetworkFault;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Event.EndCause;
@@ -31,12 +33,10 @@ import org.alphadelta.chaos.nodes.Relays;
 import org.alphadelta.chaos.nodes.RunContext;
 import org.alphadelta.chaos.nodes.ScenarioGenesisFiles;
 import org.alphadelta.chaos.nodes.Services;
-import org.alphadelta.chaos.nodes.agent.NodeAgent;
 import org.alphadelta.chaos.operations.NewBinary;
 import org.alphadelta.chaos.operations.Sentries;
 import org.alphadelta.chaos.operations.UpdateOperation;
 import org.alphadelta.chaos.scenario.Deployment;
-import org.alphadelta.chaos.scenario.HostFault;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Release;
 import org.alphadelta.chaos.scenario.Rule;
@@ -97,7 +97,7 @@ public final class NetworkRun {
     ScenarioGenesisFiles.findTooShortPeriod(scenario).ifPresent(refusals::add);
 
     for (Rule rule : scenario.faults()) {
-      Labeled.of(HostFault.class, rule.does())
+      HostFault.of(rule)
           .flatMap(fault -> findFaultRefusal(fault, rule, scenario))
           .ifPresent(why -> refusals.add("'" + rule.id() + "' " + why));
     }
@@ -114,7 +114,7 @@ public final class NetworkRun {
     if (rule.arguments().flag("every-access") && rule.arguments().text("directory").isPresent()) {
       return Optional.of("hangs the whole disk with 'every-access'. Remove 'directory'.");
     }
-    if (fault.needsSigner() && !first.hasSigner(node)) {
+    if (fault.has(Trait.NEEDS_SIGNER) && !first.hasSigner(node)) {
       return Optional.of("needs a signer. Add " + node + " to 'network.remote-signers'.");
     }
     return rule.arguments().text("machine").isPresent() && !scenario.isInCluster(node)
@@ -172,8 +172,10 @@ public final class NetworkRun {
       lacks.add("This build cannot run the scenario's networks. Unset ADN_BUILD.");
     }
     String advice = "The fault %s needs %s. Choose another fault.";
-    scenario
-        .hostFaults()
+    Stream.concat(
+            scenario.rules().stream().map(HostFault::of),
+            scenario.operations().stream().map(HostFault::of))
+        .flatMap(Optional::stream)
         .distinct()
         .forEach(
             fault ->
@@ -327,7 +329,7 @@ public final class NetworkRun {
         .filter(
             node ->
                 scenario.byzantine().contains(Homes.withoutTwinSuffix(node))
-                    || NodeLauncher.hasFaultRule(scenario, node, NodeAgent.FAULTS))
+                    || NodeLauncher.hasFaultRule(scenario, node, Trait.IN_PROCESS))
         .map(
             node ->
                 node

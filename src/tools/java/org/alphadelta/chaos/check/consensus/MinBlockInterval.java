@@ -11,6 +11,8 @@ import org.alphadelta.chaos.check.ObservedChain;
 import org.alphadelta.chaos.check.PropertyFindings;
 import org.alphadelta.chaos.check.RunFacts;
 import org.alphadelta.chaos.check.Sighting;
+import org.alphadelta.chaos.fault.HostFault;
+import org.alphadelta.chaos.fault.HostFault.Trait;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisHeader;
@@ -118,7 +120,8 @@ public final class MinBlockInterval extends NamedProperty {
         && chain.founders().size() > 1
         && chain.committee(height - 1).size() > 1
         && run.isWithinFaultTolerance(chain.committee(height))
-        && run.scenario().faults().stream().noneMatch(fault -> fault.does().equals("clock-jump"));
+        && run.scenario().faults().stream()
+            .noneMatch(fault -> HostFault.has(fault, Trait.SHIFTS_CLOCK));
   }
 
   /** Returns the number of blocks for which the Delta of an upgrade waits, within their bound. */

@@ -9,9 +9,10 @@ import org.alphadelta.chaos.check.FindingPhrases;
 import org.alphadelta.chaos.check.NamedProperty;
 import org.alphadelta.chaos.check.PropertyFindings;
 import org.alphadelta.chaos.check.RunFacts;
+import org.alphadelta.chaos.fault.HostFault;
+import org.alphadelta.chaos.fault.HostFault.Trait;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.scenario.ChainName;
-import org.alphadelta.chaos.scenario.HostFault;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.chain.ChainKind;
@@ -80,16 +81,12 @@ public final class NoCrash extends NamedProperty {
       if (!rule.id().equals(fired.rule())) {
         continue;
       }
-      if (breaksDisk(rule)) {
+      if (HostFault.has(rule, Trait.BREAKS_DISK)) {
         refused.add(fired.node());
       } else if (rule.does().equals(HostFault.HUNG_DISK.label())) {
         hangs.put(rule.id(), new Hang(fired.node(), run.millis()));
       }
     }
-  }
-
-  private static boolean breaksDisk(Rule rule) {
-    return HostFault.of(rule).filter(HostFault::breaksDisk).isPresent();
   }
 
   /** In the engine simulator, the injected error itself ends a node, so the cause is certain. */
@@ -111,9 +108,9 @@ public final class NoCrash extends NamedProperty {
         || run.scenario().faults().stream()
             .anyMatch(
                 rule ->
-                    breaksDisk(rule)
+                    HostFault.has(rule, Trait.BREAKS_DISK)
                         && run.faults().listActive().contains(rule.id())
-                        && run.scenario().targetMachines(rule).contains(node));
+                        && HostFault.targetMachines(rule, run.scenario()).contains(node));
   }
 
   private static boolean isExitOfBrokenDisk(String detail) {

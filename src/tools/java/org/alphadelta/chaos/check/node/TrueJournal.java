@@ -25,10 +25,11 @@ import org.alphadelta.chaos.check.ObservedChain;
 import org.alphadelta.chaos.check.PropertyFindings;
 import org.alphadelta.chaos.check.RunFacts;
 import org.alphadelta.chaos.check.Sighting;
+import org.alphadelta.chaos.fault.HostFault;
+import org.alphadelta.chaos.fault.HostFault.Trait;
 import org.alphadelta.chaos.history.Claim;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.scenario.ChainName;
-import org.alphadelta.chaos.scenario.HostFault;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.core.Durations;
 import org.alphadelta.core.ExitCode;
@@ -427,11 +428,7 @@ public final class TrueJournal extends NamedProperty {
         run.scenario().faults().stream()
             .filter(rule -> firedRules.containsEntry(process.exit().node(), rule.id()))
             .flatMap(rule -> HostFault.of(rule).stream())
-            .noneMatch(
-                fault ->
-                    fault.breaksDisk()
-                        || fault == HostFault.HUNG_DISK
-                        || fault == HostFault.SLOW_FSYNC);
+            .noneMatch(fault -> fault.has(Trait.BREAKS_DISK) || fault.has(Trait.STALLS_DISK));
     boolean isDue =
         (process.exitCode() == ExitCode.DONE || process.exitCode() == TERMINATED)
             && process.findStart().isPresent()

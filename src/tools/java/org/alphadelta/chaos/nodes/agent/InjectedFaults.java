@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.BiConsumer;
-import org.alphadelta.chaos.scenario.HostFault;
+import org.alphadelta.chaos.fault.Machine.DiskCall;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.storage.disk.Disk;
 import org.alphadelta.storage.disk.DiskFailure;
@@ -22,9 +22,8 @@ import org.alphadelta.storage.disk.Underway;
  * them. LevelDB does its own file operations, which are not affected. Thread-safe.
  */
 final class InjectedFaults {
-  private static final String IO_ERROR = "Input/output error";
 
-  private final Map<String, Signal.Inject> on = new ConcurrentSkipListMap<>();
+  private final Map<String, Signal.Fault> on = new ConcurrentSkipListMap<>();
   private final Set<String> reportedJumps = ConcurrentHashMap.newKeySet();
   private final BiConsumer<String, String> fired;
   private final Runnable halt;
@@ -41,8 +40,8 @@ final class InjectedFaults {
   }
 
   void onSignal(Signal signal) {
-    if (signal instanceof Signal.Inject inject) {
-      on.put(inject.rule(), inject);
+    if (signal instanceof Signal.Fault fault) {
+      on.put(fault.rule(), fault);
     } else if (signal instanceof Signal.Lift(String rule)) {
       on.remove(rule);
       reportedJumps.remove(rule);
@@ -55,7 +54,7 @@ final class InjectedFaults {
 
   private long reportAndSumJumpsMillis() {
     long millis = 0;
-    for (Signal.Inject jump : rulesOf(HostFault.CLOCK_JUMP)) {
+    for (Signal.ShiftClock jump : faultsOf(Signal.ShiftClock.class)) {
       if (reportedJumps.add(jump.rule())) {
         fired.accept(jump.rule(), "shifts the clock by " + jump.byMillis() + " ms");
       }
@@ -68,33 +67,29 @@ final class InjectedFaults {
     return new FaultedDisk(real);
   }
 
-  private List<Signal.Inject> rulesOf(HostFault fault) {
-    return on.values().stream().filter(rule -> rule.fault() == fault).toList();
+  private <T extends Signal.Fault> List<T> faultsOf(Class<T> type) {
+    return on.values().stream().filter(type::isInstance).map(type::cast).toList();
   }
 
-  private void throwIfActive(HostFault fault, String operation, Path path, String reason) {
-    List<Signal.Inject> rules = rulesOf(fault);
+  private void throwIfFailing(DiskCall call, String operation, Path path) {
+    List<Signal.FailDisk> rules =
+        faultsOf(Signal.FailDisk.class).stream().filter(one -> one.calls().contains(call)).toList();
     if (!rules.isEmpty()) {
       rules.forEach(
           rule -> fired.accept(rule.rule(), "fails to " + operation + " " + path.getFileName()));
-      throw new DiskFailure(operation, path, reason);
+      throw new DiskFailure(operation, path, rules.getFirst().reason());
     }
   }
 
-  private void throwIfDiskFullOrBroken(String operation, Path path) {
-    throwIfActive(HostFault.FULL_DISK, operation, path, "No space left on device");
-    throwIfActive(HostFault.IO_ERROR, operation, path, IO_ERROR);
-  }
-
   private void injectSyncDelayOrFailure(Path path) {
-    for (Signal.Inject slow : rulesOf(HostFault.SLOW_FSYNC)) {
+    for (Signal.DelaySyncs slow : faultsOf(Signal.DelaySyncs.class)) {
       fired.accept(slow.rule(), "delays the sync of " + path.getFileName());
       // The node's watchdog must see the delay as a part of the call, as with a real disk.
       try (Underway call = Underway.beginDiskCall(path)) {
         Uninterruptibles.sleepUninterruptibly(Duration.ofMillis(slow.byMillis()));
       }
     }
-    throwIfActive(HostFault.FAILED_FSYNC, "sync", path, IO_ERROR);
+    throwIfFailing(DiskCall.SYNC, "sync", path);
   }
 
   private final class FaultedDisk implements Disk {
@@ -111,7 +106,7 @@ final class InjectedFaults {
 
     @Override
     public DiskFile create(Path file) {
-      throwIfDiskFullOrBroken("create", file);
+      throwIfFailing(DiskCall.WRITE, "create", file);
       return new FaultedFile(real.create(file), file);
     }
 
@@ -163,14 +158,14 @@ final class InjectedFaults {
 
     @Override
     public Bytes read(long position, int length) {
-      throwIfActive(HostFault.IO_ERROR, "read", path, IO_ERROR);
+      throwIfFailing(DiskCall.READ, "read", path);
       return real.read(position, length);
     }
 
     @Override
     public void write(long position, Bytes content) {
-      throwIfDiskFullOrBroken("write", path);
-      List<Signal.Inject> tearing = rulesOf(HostFault.TORN_WRITE);
+      throwIfFailing(DiskCall.WRITE, "write", path);
+      List<Signal.TearWrite> tearing = faultsOf(Signal.TearWrite.class);
       if (tearing.isEmpty()) {
         real.write(position, content);
         return;

@@ -7,20 +7,16 @@ import java.net.UnixDomainSocketAddress;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.HistoryJson;
 import org.alphadelta.chaos.scenario.Arguments;
-import org.alphadelta.chaos.scenario.HostFault;
 import org.alphadelta.chaos.scenario.OperationCall;
-import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.ScenarioDraft;
 import org.alphadelta.chaos.scenario.ScenarioWriter;
@@ -38,23 +34,6 @@ import org.jspecify.annotations.Nullable;
  * <p>The two talk over a Unix socket, in a directory that only this user can enter.
  */
 public final class NodeAgent implements AutoCloseable {
-  /**
-   * The faults that act inside the process. Each reports {@link Event.RuleFired} when it acts, and
-   * that event is passed on before the node can stop because of it. A torn write acts once, and
-   * halts the process with exit code 137.
-   */
-  public static final Set<HostFault> FAULTS =
-      Set.of(
-          HostFault.FULL_DISK,
-          HostFault.IO_ERROR,
-          HostFault.FAILED_FSYNC,
-          HostFault.SLOW_FSYNC,
-          HostFault.TORN_WRITE,
-          HostFault.CLOCK_JUMP);
-
-  private static final Duration SLOW_FSYNC = Duration.ofMillis(300);
-  private static final Duration CLOCK_JUMP = Duration.ofHours(1);
-
   private final ChaosNodeSetup setup;
   private final String actor;
   private final Consumer<Event> events;
@@ -196,23 +175,17 @@ public final class NodeAgent implements AutoCloseable {
     }
   }
 
-  /** Switches on one of the {@link #FAULTS}. It stays on across restarts until it is lifted. */
-  public void inject(HostFault fault, Rule rule) {
-    Duration by =
-        rule.arguments()
-            .duration("by")
-            .orElse(fault == HostFault.CLOCK_JUMP ? CLOCK_JUMP : SLOW_FSYNC);
-    rememberAndSend(
-        briefingKey(fault, rule.id()), new Signal.Inject(rule.id(), fault, by.toMillis()));
+  /**
+   * Switches a {@link Signal.Fault} on. It stays on across restarts until it is lifted. The process
+   * reports {@link Event.RuleFired} whenever it acts, before the node can stop because of it.
+   */
+  public void inject(String rule, Signal fault) {
+    rememberAndSend("fault " + rule, fault);
   }
 
-  public synchronized void lift(HostFault fault, Rule rule) {
-    briefing.remove(briefingKey(fault, rule.id()));
-    send(new Signal.Lift(rule.id()));
-  }
-
-  private static String briefingKey(HostFault fault, String rule) {
-    return fault + " " + rule;
+  public synchronized void lift(String rule) {
+    briefing.remove("fault " + rule);
+    send(new Signal.Lift(rule));
   }
 
   private synchronized void rememberAndSend(String subject, Signal signal) {
@@ -274,7 +247,7 @@ public final class NodeAgent implements AutoCloseable {
   }
 
   private synchronized void dropTornWriteFromBriefing(String rule) {
-    briefing.remove(briefingKey(HostFault.TORN_WRITE, rule));
+    briefing.remove("fault " + rule, new Signal.TearWrite(rule));
   }
 
   @Override

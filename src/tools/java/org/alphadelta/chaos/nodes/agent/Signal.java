@@ -2,12 +2,12 @@ package org.alphadelta.chaos.nodes.agent;
 
 import java.util.List;
 import org.alphadelta.chaos.behavior.ProcessHost;
+import org.alphadelta.chaos.fault.Machine.DiskCall;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.HistoryJson;
-import org.alphadelta.chaos.scenario.HostFault;
 
 /** What a {@link NodeAgent} and its {@link ChaosNode} tell each other. */
-sealed interface Signal {
+public sealed interface Signal {
   /**
    * The agent's first signal.
    *
@@ -32,8 +32,19 @@ sealed interface Signal {
     }
   }
 
-  /** Switches a fault on. {@code byMillis} is the delay of an fsync or the jump of the clock. */
-  record Inject(String rule, HostFault fault, long byMillis) implements Signal {}
+  /** A signal that switches the fault of a rule on. */
+  interface Fault {
+    String rule();
+  }
+
+  record ShiftClock(String rule, long byMillis) implements Signal, Fault {}
+
+  record DelaySyncs(String rule, long byMillis) implements Signal, Fault {}
+
+  record FailDisk(String rule, List<DiskCall> calls, String reason) implements Signal, Fault {}
+
+  /** It acts once, and halts the process with exit code 137. */
+  record TearWrite(String rule) implements Signal, Fault {}
 
   record Lift(String rule) implements Signal {}
 
