@@ -88,7 +88,7 @@ class RemoteRecordsTest {
 
     assertThat(show(cli, "--file=" + honest, "--file=" + byzantine, "-n1")).isZero();
     assertThat(cli.out()).contains("honest");
-    assertThat(cli.err()).contains("clock of liar");
+    assertThat(cli.err()).contains("clock of byzantine");
   }
 
   private static JournalRecord vote(long millis) {

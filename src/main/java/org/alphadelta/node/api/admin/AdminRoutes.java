@@ -113,7 +113,11 @@ public record AdminRoutes(NodePort node, Optional<HolderPort> holder, AccessRout
         ofHolder.status() == Status.ACCEPTED
             ? route.operation().contract().responses().getFirst()
             : ProblemJson.class;
-    return ofHolder.withVerdict(Json.read(ofHolder.body().utf8(), type));
+    try {
+      return ofHolder.withVerdict(Json.read(ofHolder.body().utf8(), type));
+    } catch (Json.MalformedException ofAnotherRelease) {
+      return ofHolder;
+    }
   }
 
   /** A parameter file also stays here, so that its only copy is not lost with the holder. */
