@@ -8,8 +8,8 @@
  * <h2>A chaos scenario, from the file to the verdict</h2>
  *
  * <ol>
- *   <li>{@code chaos/scenario/ScenarioReader} turns a file into a {@code Scenario}, which is plain
- *       data. The generators in {@code chaos/search} create the same records.
+ *   <li>{@code chaos/scenario/file/ScenarioReader} turns a file into a {@code Scenario}, which is
+ *       plain data. The generators in {@code chaos/search} create the same records.
  *   <li>{@code chaos/supervisor/NetworkRun} runs it with node processes behind relays that end TLS.
  *       These are real processes, or those of the simulator. {@code chaos/engine/Simulator} runs
  *       only consensus engines, for Twins and the consensus search. Both ask {@code

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.Set;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Scenario;
-import org.alphadelta.chaos.scenario.ScenarioWriter;
+import org.alphadelta.chaos.scenario.file.ScenarioWriter;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.junit.jupiter.api.io.TempDir;

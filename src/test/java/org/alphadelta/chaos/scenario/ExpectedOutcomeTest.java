@@ -8,6 +8,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
 import java.util.Set;
+import org.alphadelta.chaos.scenario.file.ScenarioReader;
+import org.alphadelta.chaos.scenario.file.ScenarioWriter;
 import org.alphadelta.core.OperatorError;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

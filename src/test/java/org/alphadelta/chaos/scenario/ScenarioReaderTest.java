@@ -12,6 +12,8 @@ import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.fault.NetworkFault;
 import org.alphadelta.chaos.scenario.CatalogEntry.Category;
 import org.alphadelta.chaos.scenario.CatalogEntry.Need;
+import org.alphadelta.chaos.scenario.file.ScenarioReader;
+import org.alphadelta.chaos.scenario.file.ScenarioWriter;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.junit.jupiter.api.Test;

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.alphadelta.chaos.run.ChaosCatalog;
 import org.alphadelta.chaos.scenario.Scenario;
-import org.alphadelta.chaos.scenario.ScenarioWriter;
+import org.alphadelta.chaos.scenario.file.ScenarioWriter;
 import org.alphadelta.protocol.consensus.engine.EditedProduct;
 
 /** Looks for a seeded bug as {@code explore} does, and shrinks the failure. */

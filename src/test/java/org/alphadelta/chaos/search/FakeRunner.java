@@ -17,7 +17,7 @@ import org.alphadelta.chaos.history.Verdict;
 import org.alphadelta.chaos.scenario.Catalog;
 import org.alphadelta.chaos.scenario.CatalogEntry;
 import org.alphadelta.chaos.scenario.Scenario;
-import org.alphadelta.chaos.scenario.ScenarioReader;
+import org.alphadelta.chaos.scenario.file.ScenarioReader;
 
 /** Judges a scenario by its text alone. It names the violated property, or none. */
 record FakeRunner(Function<Scenario, Optional<String>> violation) implements Runner {

@@ -23,7 +23,7 @@ import org.alphadelta.chaos.run.ScenarioSource;
 import org.alphadelta.chaos.run.Simulators;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Scenario;
-import org.alphadelta.chaos.scenario.ScenarioWriter;
+import org.alphadelta.chaos.scenario.file.ScenarioWriter;
 import org.alphadelta.chaos.search.ConsensusGuide;
 import org.alphadelta.chaos.search.Explorer;
 import org.alphadelta.chaos.search.Failure;

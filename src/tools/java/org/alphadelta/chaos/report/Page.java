@@ -18,10 +18,10 @@ import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.OperationCall;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
-import org.alphadelta.chaos.scenario.ScenarioWriter;
 import org.alphadelta.chaos.scenario.Span;
 import org.alphadelta.chaos.scenario.Trigger;
 import org.alphadelta.chaos.scenario.Window;
+import org.alphadelta.chaos.scenario.file.ScenarioWriter;
 import org.alphadelta.core.Durations;
 import org.alphadelta.core.Quantities;
 

@@ -26,7 +26,7 @@ import org.alphadelta.chaos.scenario.Extensions;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.OperationType;
 import org.alphadelta.chaos.scenario.Scenario;
-import org.alphadelta.chaos.scenario.ScenarioReader;
+import org.alphadelta.chaos.scenario.file.ScenarioReader;
 import org.alphadelta.chaos.search.EngineRunner;
 import org.alphadelta.chaos.search.Runner;
 import org.alphadelta.chaos.supervisor.NetworkRun;

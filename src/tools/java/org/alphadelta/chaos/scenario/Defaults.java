@@ -23,7 +23,7 @@ public record Defaults(Scenario.Network network, List<Rule> rules, List<Scenario
   public static final long FREEZE = 2;
 
   /** How many heights are left when the calm period begins. */
-  static final long CALM_HEIGHTS = 5;
+  public static final long CALM_HEIGHTS = 5;
 
   private static final long MIN_END_HEIGHT = 20;
   private static final long HEIGHTS_AFTER_LAST_RULE = 10;
@@ -76,7 +76,7 @@ public record Defaults(Scenario.Network network, List<Rule> rules, List<Scenario
   }
 
   /** Returns a height at which all rules with an end are over, even at full speed. */
-  long earliestCalmHeight() {
+  public long earliestCalmHeight() {
     long interval = Math.max(1, network.minBlockInterval().toMillis());
     long busyUntil =
         rules.stream()

@@ -95,7 +95,7 @@ public record Scenario(
     }
 
     /** Returns the network with the newcomers of a scenario among its other validators. */
-    Network withNewcomersOf(List<OperationCall> operations) {
+    public Network withNewcomersOf(List<OperationCall> operations) {
       return withCommittee(
           governors,
           Stream.concat(

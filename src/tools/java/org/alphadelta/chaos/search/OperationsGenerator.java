@@ -28,8 +28,8 @@ import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.SafetyMargin;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.ScenarioDraft;
-import org.alphadelta.chaos.scenario.ScenarioReader;
 import org.alphadelta.chaos.scenario.Stage;
+import org.alphadelta.chaos.scenario.file.ScenarioReader;
 import org.alphadelta.core.chain.NetworkId;
 
 /**

@@ -4,7 +4,7 @@ import java.util.List;
 import org.alphadelta.chaos.scenario.Catalog;
 import org.alphadelta.chaos.scenario.Dice;
 import org.alphadelta.chaos.scenario.Scenario;
-import org.alphadelta.chaos.scenario.ScenarioReader;
+import org.alphadelta.chaos.scenario.file.ScenarioReader;
 
 /**
  * Draws a scenario with the attack {@code rival-transfers}. It needs a network of its own: an

@@ -10,7 +10,7 @@ import org.alphadelta.chaos.behavior.FakeHost;
 import org.alphadelta.chaos.history.Transmission;
 import org.alphadelta.chaos.scenario.Catalog;
 import org.alphadelta.chaos.scenario.PairName;
-import org.alphadelta.chaos.scenario.ScenarioReader;
+import org.alphadelta.chaos.scenario.file.ScenarioReader;
 import org.alphadelta.protocol.consensus.message.VoteType;
 import org.alphadelta.protocol.wire.GenesisMessage;
 import org.alphadelta.protocol.wire.PeerMessage;

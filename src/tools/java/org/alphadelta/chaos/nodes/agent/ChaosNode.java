@@ -21,7 +21,7 @@ import org.alphadelta.chaos.history.HistoryJson;
 import org.alphadelta.chaos.history.Roster;
 import org.alphadelta.chaos.scenario.Catalog;
 import org.alphadelta.chaos.scenario.Scenario;
-import org.alphadelta.chaos.scenario.ScenarioReader;
+import org.alphadelta.chaos.scenario.file.ScenarioReader;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.Shell;
 import org.alphadelta.core.OperatorError;

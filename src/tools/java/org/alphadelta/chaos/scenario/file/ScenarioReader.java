@@ -1,4 +1,4 @@
-package org.alphadelta.chaos.scenario;
+package org.alphadelta.chaos.scenario.file;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -11,7 +11,18 @@ import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.alphadelta.chaos.scenario.Catalog;
+import org.alphadelta.chaos.scenario.CatalogEntry;
 import org.alphadelta.chaos.scenario.CatalogEntry.Category;
+import org.alphadelta.chaos.scenario.Defaults;
+import org.alphadelta.chaos.scenario.Deployment;
+import org.alphadelta.chaos.scenario.Mode;
+import org.alphadelta.chaos.scenario.OperationCall;
+import org.alphadelta.chaos.scenario.Request;
+import org.alphadelta.chaos.scenario.Rule;
+import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.chaos.scenario.ScenarioLimits;
+import org.alphadelta.chaos.scenario.Stage;
 import org.alphadelta.core.OperatorError;
 
 /** Reads a scenario file. {@code docs/reference/chaos-scenarios.md} describes the format. */

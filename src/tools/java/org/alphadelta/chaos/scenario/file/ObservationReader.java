@@ -1,4 +1,4 @@
-package org.alphadelta.chaos.scenario;
+package org.alphadelta.chaos.scenario.file;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -6,6 +6,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
+import org.alphadelta.chaos.scenario.Mode;
+import org.alphadelta.chaos.scenario.Observation;
+import org.alphadelta.chaos.scenario.ScenarioLimits;
 import org.alphadelta.core.condition.ConditionCode;
 
 /** Reads the keys under {@code expect} that state an {@link Observation}. */

@@ -1,4 +1,4 @@
-package org.alphadelta.chaos.scenario;
+package org.alphadelta.chaos.scenario.file;
 
 import java.time.Duration;
 import java.util.HashSet;
@@ -10,7 +10,16 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.alphadelta.chaos.scenario.Arguments;
+import org.alphadelta.chaos.scenario.Catalog;
+import org.alphadelta.chaos.scenario.CatalogEntry;
 import org.alphadelta.chaos.scenario.CatalogEntry.Category;
+import org.alphadelta.chaos.scenario.Mode;
+import org.alphadelta.chaos.scenario.Rule;
+import org.alphadelta.chaos.scenario.ScenarioLimits;
+import org.alphadelta.chaos.scenario.Span;
+import org.alphadelta.chaos.scenario.Trigger;
+import org.alphadelta.chaos.scenario.Window;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.node.runtime.UpgradeStep;
 import org.alphadelta.protocol.consensus.message.SigningStep;

@@ -1,9 +1,13 @@
-package org.alphadelta.chaos.scenario;
+package org.alphadelta.chaos.scenario.file;
 
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.alphadelta.chaos.scenario.Arguments;
+import org.alphadelta.chaos.scenario.CatalogEntry;
+import org.alphadelta.chaos.scenario.Parameter;
+import org.alphadelta.chaos.scenario.ScenarioLimits;
 
 /**
  * Reads the values of the {@link Parameter}s of a rule or an operation.

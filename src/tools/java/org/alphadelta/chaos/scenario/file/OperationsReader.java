@@ -1,4 +1,4 @@
-package org.alphadelta.chaos.scenario;
+package org.alphadelta.chaos.scenario.file;
 
 import com.google.common.collect.Sets;
 import java.util.ArrayList;
@@ -10,6 +10,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.alphadelta.chaos.scenario.Arguments;
+import org.alphadelta.chaos.scenario.Catalog;
+import org.alphadelta.chaos.scenario.CatalogEntry;
+import org.alphadelta.chaos.scenario.OperationCall;
+import org.alphadelta.chaos.scenario.OperationList;
+import org.alphadelta.chaos.scenario.OperationOutcome;
+import org.alphadelta.chaos.scenario.OperationType;
+import org.alphadelta.chaos.scenario.Request;
+import org.alphadelta.chaos.scenario.ScenarioLimits;
+import org.alphadelta.chaos.scenario.Stage;
 
 /**
  * Reads the list {@code operations}. It refuses only operations that are wrong whatever the chains

@@ -1,4 +1,4 @@
-package org.alphadelta.chaos.scenario;
+package org.alphadelta.chaos.scenario.file;
 
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigList;
@@ -14,6 +14,8 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.alphadelta.chaos.scenario.ScenarioLimits;
+import org.alphadelta.chaos.scenario.Span;
 import org.alphadelta.core.Durations;
 import org.alphadelta.core.Labeled;
 import org.jspecify.annotations.Nullable;

@@ -1,4 +1,4 @@
-package org.alphadelta.chaos.scenario;
+package org.alphadelta.chaos.scenario.file;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.alphadelta.chaos.scenario.ScenarioLimits;
 
 /**
  * Parses the HOCON of a scenario. Includes and substitutions are refused, so that the file alone

@@ -1,8 +1,16 @@
-package org.alphadelta.chaos.scenario;
+package org.alphadelta.chaos.scenario.file;
 
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.alphadelta.chaos.scenario.CatalogEntry;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.Change;
+import org.alphadelta.chaos.scenario.Deployment;
+import org.alphadelta.chaos.scenario.Mode;
+import org.alphadelta.chaos.scenario.OperationCall;
+import org.alphadelta.chaos.scenario.PairName;
+import org.alphadelta.chaos.scenario.Scenario;
 
 /**
  * The nodes and chains that the rules of a scenario may name.

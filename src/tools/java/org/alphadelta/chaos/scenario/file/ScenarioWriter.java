@@ -1,4 +1,4 @@
-package org.alphadelta.chaos.scenario;
+package org.alphadelta.chaos.scenario.file;
 
 import com.typesafe.config.ConfigUtil;
 import java.math.BigDecimal;
@@ -12,6 +12,18 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.alphadelta.chaos.scenario.Arguments;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.Defaults;
+import org.alphadelta.chaos.scenario.Deployment;
+import org.alphadelta.chaos.scenario.Observation;
+import org.alphadelta.chaos.scenario.OperationCall;
+import org.alphadelta.chaos.scenario.OperationOutcome;
+import org.alphadelta.chaos.scenario.Rule;
+import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.chaos.scenario.Span;
+import org.alphadelta.chaos.scenario.Trigger;
+import org.alphadelta.chaos.scenario.Window;
 import org.alphadelta.core.Durations;
 import org.alphadelta.core.Labeled;
 

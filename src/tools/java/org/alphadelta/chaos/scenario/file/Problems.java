@@ -1,4 +1,4 @@
-package org.alphadelta.chaos.scenario;
+package org.alphadelta.chaos.scenario.file;
 
 import java.util.ArrayList;
 import java.util.Collection;
