@@ -172,7 +172,9 @@ final class StartCommand extends AdnCommand {
     if (network == MainnetHandover.TARGET) {
       MainnetHandover readOnly =
           new MainnetHandover(new ReadOnlyDisk(), existing, Ed25519.verifier());
-      new ChainPointer(disk, existing).read().ifPresent(pair -> readOnly.provePins(pinned, pair));
+      new ChainPointer(disk, existing)
+          .readIfIntact()
+          .ifPresent(pair -> readOnly.provePins(pinned, pair));
     }
     HomeEngine.requireEngineFor(config, network).load();
     Optional<String> smallHeap = StartSettings.heapShare(config).checkHeapSize();

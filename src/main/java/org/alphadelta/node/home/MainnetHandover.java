@@ -93,6 +93,7 @@ public record MainnetHandover(Disk disk, HomeLayout home, SignatureVerifier veri
     return genesisCache(home)
         .readUnverified()
         .map(CachedGenesis::pair)
+        .or(() -> HomePins.findPairToStart(home).map(this::readGenesis))
         .filter(genesis -> genesis.id().network() == TARGET)
         .filter(
             genesis ->
@@ -358,13 +359,12 @@ public record MainnetHandover(Disk disk, HomeLayout home, SignatureVerifier veri
   }
 
   /**
-   * Deletes the named admin tokens of a home that is about to run mainnet, if it still has chains
-   * of an earlier network. A token for test credits must not spend real ones, or govern mainnet.
+   * Deletes the named admin tokens of a home that is about to run mainnet, if it has a genesis of
+   * an earlier network. A token for test credits must not spend real ones, or govern mainnet.
    */
   public static void endAdminTokensOfEarlierNetwork(Disk disk, HomeLayout home) {
     if (disk.exists(home.adminTokens())
-        && GenesisFiles.read(disk, home).pairs().stream()
-            .anyMatch(held -> held.pair().network() != TARGET)) {
+        && GenesisFiles.read(disk, home).hasGenesisOutside(TARGET)) {
       LogCode.HTTP_TOKENS_ENDED.log(
           "the named admin tokens have ended with the handover. Create those that mainnet needs with 'adn token create'.");
       new AtomicFile(disk, home.adminTokens()).delete();

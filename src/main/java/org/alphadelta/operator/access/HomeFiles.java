@@ -138,11 +138,12 @@ public final class HomeFiles {
 
   /**
    * Returns the network that a home runs, and with it the build that it needs. The file {@code
-   * chains/current} says that. {@code adn.network} counts only until that file exists.
+   * chains/current} says that. {@code adn.network} counts only for a home without chains.
    */
   public static NetworkId readCurrentNetwork(NodeConfig config) {
     return new ChainPointer(new ReadOnlyDisk(), config.home())
         .readIfIntact()
+        .or(() -> HomePins.findPairToStart(config.home()))
         .map(GenesisPairId::network)
         .orElse(config.network());
   }

@@ -249,7 +249,7 @@ public final class SignerRecovery {
             false),
         Optional.of(new ValidatorKeys(owner.keys().stream().map(MissingKey::new).toList())),
         pins,
-        new ChainPointer(owner.origin().disk(), node.home()).read());
+        new ChainPointer(owner.origin().disk(), node.home()).readIfIntact());
   }
 
   private Path pinFile() {

@@ -82,7 +82,7 @@ sealed interface StateOwner extends Closeable {
   default Stream<ChainId> readUsedChains() {
     return Stream.concat(
         new ChainPointer(origin().disk(), origin().home())
-            .read().map(pair -> pair.chain(ChainKind.ALPHA)).stream(),
+            .readIfIntact().map(pair -> pair.chain(ChainKind.ALPHA)).stream(),
         readSignStates().stream()
             .filter(state -> state.watermark().compareTo(CHAIN_START) > 0)
             .map(SignRecord::chain));

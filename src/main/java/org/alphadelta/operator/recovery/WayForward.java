@@ -6,11 +6,11 @@ import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.journal.JournalAnchor;
+import org.alphadelta.node.home.MainnetHandover;
 import org.alphadelta.operator.client.NodeHttpClient;
 import org.alphadelta.operator.client.RemoteGenesis;
 import org.alphadelta.protocol.genesis.FollowPolicy;
@@ -52,9 +52,8 @@ final class WayForward {
     this.heights = heights;
     this.policy = policy;
     this.missed =
-        Stream.concat(
-                heights.upgrades().stream().filter(this::isAheadOfHome),
-                heights.findPendingHandover().stream())
+        heights.upgrades().stream()
+            .filter(this::isAheadOfHome)
             .map(one -> new Missed(one, findGenesis(nodes, one)))
             .toList();
   }
@@ -66,7 +65,7 @@ final class WayForward {
 
   /** Returns whether {@link #store} makes an empty home with an earlier pin file a mainnet home. */
   private boolean movesHomeToMainnet() {
-    return policy.current().isEmpty() && isMainnetAfterUpgrade(heights);
+    return policy.current().isEmpty() && isMainnetAfterUpgrade();
   }
 
   /** Returns what the operator should know before confirming. */
@@ -97,7 +96,7 @@ final class WayForward {
               "this home is still on %s. Once started, the node moves to %s by itself, even if no peer has the old blocks.%s",
               policy.current().get(),
               heights.pair().id(),
-              isMainnetAfterUpgrade(heights)
+              isMainnetAfterUpgrade()
                   ? " It then exits with code 20, and the mainnet build continues."
                   : ""));
     }
@@ -116,14 +115,11 @@ final class WayForward {
     }
     return List.of(
         lenientFormat(
-            "if this validator's node starts on earlier chains and stays there, run 'adn upgrade follow --node %s%s' on it. In a cluster, that is the machine that holds the seat.",
-            heights.firstUsableNode(),
-            isMainnetAfterUpgrade(heights) && heights.alphaSplitIfDeltaOpen().isEmpty()
-                ? " --skip-closing"
-                : ""));
+            "if this validator's node starts on earlier chains and stays there, run 'adn upgrade follow --node %s' on it. In a cluster, that is the machine that holds the seat.",
+            heights.firstUsableNode()));
   }
 
-  private static boolean isMainnetAfterUpgrade(CertifiedHeights heights) {
+  private boolean isMainnetAfterUpgrade() {
     return Progression.isNeverUpgraded(heights.pair().id().network())
         && !heights.upgrades().isEmpty();
   }
@@ -135,18 +131,17 @@ final class WayForward {
   void store(Disk disk, HomeLayout home) {
     ParameterStore files = new ParameterStore(disk, home);
     CertificateStore certificates = new CertificateStore(disk, home);
-    if (policy.current().isEmpty()) {
-      heights.upgrades().forEach(certificates::save);
-    }
+    heights.upgrades().forEach(certificates::save);
+    heights.findPendingHandover().ifPresent(certificates::save);
     for (Missed one : missed) {
       for (ChainKind kind : ChainKind.values()) {
         one.genesis().ifPresent(pair -> files.write(pair.of(kind).parameters().canonical()));
       }
-      certificates.save(one.upgrade());
     }
     GenesisCache cache = new GenesisCache(disk, home, cached -> Optional.empty());
     if (movesHomeToMainnet()) {
       GenesisPair mainnet = heights.pair();
+      MainnetHandover.endAdminTokensOfEarlierNetwork(disk, home);
       // A start takes chains without an anchor for a home that has lost its journal.
       if (disk.list(home.journal()).isEmpty() && !disk.exists(home.journalAnchor())) {
         JournalAnchorFile.create(disk, home, JournalAnchor.EMPTY.canonical()).close();

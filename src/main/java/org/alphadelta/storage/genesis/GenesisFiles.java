@@ -8,8 +8,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.alphadelta.core.PublicText;
 import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.protocol.genesis.GenesisPair;
 import org.alphadelta.storage.chain.ChainPointer;
 import org.alphadelta.storage.disk.CheckedFile;
@@ -77,6 +79,12 @@ public final class GenesisFiles {
         .filter(pair -> new FileTree(disk, home.pair(pair.pair())).existsAndIsNotEmptyMount())
         .ifPresent(pair -> known.putIfAbsent(pair.pair().directory(), pair));
     return known.values();
+  }
+
+  /** Returns whether the cache or a chain pair's directory has a genesis of another network. */
+  public boolean hasGenesisOutside(NetworkId network) {
+    return Stream.concat(cached.stream(), pairs.values().stream())
+        .anyMatch(held -> held.pair().network() != network);
   }
 
   /**

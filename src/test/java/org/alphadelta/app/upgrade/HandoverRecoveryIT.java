@@ -61,6 +61,8 @@ class HandoverRecoveryIT {
         ExitCode.NOT_CONFIRMED,
         cli.type(RECOVER + "--accept-double-signing", victim.home(), peer.node()));
     assertThat(new ChainPointer(new FileDisk(), home()).read()).isEmpty();
+    Files.createDirectories(home().chains());
+    Files.writeString(home().currentPairFile(), "damaged");
     // The start would verify the chains from another pin file than the recovery.
     assertExit(
         ExitCode.USAGE,
@@ -98,6 +100,41 @@ class HandoverRecoveryIT {
     SignRecord oldAlpha = readState(network.pair().chain(ChainKind.ALPHA));
     assertThat(oldAlpha.watermark()).isEqualTo(Position.SIGNING_DISABLED);
     assertThat(oldAlpha.last()).isEmpty();
+  }
+
+  @Test
+  @Tag("full")
+  void aMainnetHomeThatHasLostItsSigningDirectoryRecoversWithTheOldPinFile() throws IOException {
+    startTestnet(2);
+    approveMainnet();
+    network.members().forEach(this::handOver);
+    awaitMainnetVotes();
+    network.stop(List.of(victim));
+
+    Directories.delete(home().signing());
+    assertExit(ExitCode.DONE, mainnetCli.type(RECOVER + ACCEPT, victim.home(), peer.node()));
+    mainnetCli.adn("journal anchor --accept --yes --home %s", victim.home());
+    startMainnet(victim);
+
+    awaitMainnetVotes();
+  }
+
+  @Test
+  @Tag("full")
+  void aRecoveryThatTakesAHomeToMainnetEndsItsTokens() throws IOException {
+    startTestnet(2);
+    cli.adn("token create faucet --scope pay --home %s", victim.home());
+    approveMainnet();
+    awaitHandoverExit(victim);
+    handOver(peer);
+    await("mainnet", () -> peer.newestHeight() >= 0);
+
+    for (Path lost : List.of(home().chains(), home().journal(), home().signing())) {
+      Directories.delete(lost);
+    }
+    assertExit(ExitCode.DONE, cli.type(RECOVER + ACCEPT, victim.home(), peer.node()));
+
+    assertThat(home().adminTokens()).doesNotExist();
   }
 
   @Test

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -149,6 +150,12 @@ class HomeNetworkIT {
     Files.delete(home.currentPairFile());
     network.start(node, Map.of()); // the build that a service chooses by adn.network
     assertThat(awaitExit(network, node)).isEqualTo(ExitCode.OTHER_BUILD);
+
+    Files.delete(home.genesisCache());
+    Files.writeString(home.currentPairFile(), "damaged");
+    terminal().withBuildFor(NetworkId.MAINNET).adn("start --check --home %s", node.home());
+    network.start(node, Map.of());
+    assertThat(awaitExit(network, node)).isEqualTo(ExitCode.OTHER_BUILD);
     assertThat(home.currentPairFile()).content().startsWith("mainnet ");
     network.start(node, MAINNET_BUILD);
     awaitBlocks(network.members(), upgrade.target());
@@ -172,6 +179,9 @@ class HomeNetworkIT {
     assertThat(awaitExit(network, node)).isEqualTo(ExitCode.OTHER_BUILD);
 
     Files.delete(home.currentPairFile()); // before the first start of the mainnet build
+    Files.writeString(home.config(), "adn.network = mainnet\n", StandardOpenOption.APPEND);
+    network.start(node, MAINNET_BUILD);
+    assertThat(awaitExit(network, node)).isEqualTo(ExitCode.WRONG_BUILD);
     network.start(node, Map.of());
     assertThat(awaitExit(network, node)).isEqualTo(ExitCode.OTHER_BUILD);
     network.start(node, MAINNET_BUILD);
