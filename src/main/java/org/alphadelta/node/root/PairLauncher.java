@@ -219,7 +219,9 @@ final class PairLauncher {
                     .get()
                     .findTrustedBlockFrom(id.chain(ChainKind.ALPHA), 1)
                     .isPresent());
-    pointer.pointAtUnless(to -> start.mayKeepCurrentPairFile(to, mayVote), id);
+    // An archive may serve the old chains from a home that has been handed over.
+    pointer.pointAtUnless(
+        to -> setup.follow().isArchive() || start.mayKeepCurrentPairFile(to, mayVote), id);
     makeCurrent(id);
     for (GenesisPair pair : start.predecessors().reversed()) {
       openPair(pair, gate.attestations(pair.id()), true);
