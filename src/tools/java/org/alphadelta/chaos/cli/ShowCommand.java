@@ -81,7 +81,9 @@ public final class ShowCommand extends ChaosCommand {
       lines.add("Every run checks this property. A scenario need not name it.");
       return lines;
     }
-    lines.add("It works " + Entries.describeModes(entry.runsOn()) + ".");
+    if (entry.kinds().isEmpty()) {
+      lines.add("It works " + Entries.describeModes(entry.runsOn()) + ".");
+    }
     if (!entry.needs().isEmpty()) {
       lines.add("It needs: " + String.join(", ", Entries.needs(entry)) + ".");
     }
