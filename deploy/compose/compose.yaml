@@ -6,8 +6,7 @@ x-validator: &validator
   image: ${IMAGE:-adn:0.4.0}
   command: [start, --home, /var/lib/adn]
   read_only: true
-  # Images up to 0.3.0 may unpack LevelDB's native library here.
-  tmpfs: ["/tmp:exec,mode=1777"]
+  tmpfs: ["/tmp:mode=1777"]
   cap_drop: [ALL]
   security_opt: ["no-new-privileges:true"]
   # Docker cannot exempt exit code 10, a safety stop, from restarts, so it gives up after a few.

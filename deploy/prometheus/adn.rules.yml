@@ -83,7 +83,7 @@ groups:
         for: 15s
         annotations:
           summary: "{{ $labels.instance }} has found a row in its database that none of its machines wrote."
-          next_step: "After an update from 0.3.0, run 'adn cluster trust-records' once. Otherwise lock the intruder out, and keep the holder running."
+          next_step: "Lock the intruder out, and keep the holder running."
           runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/forged-records.md"
 
       - alert: AdnDatabaseTrouble

@@ -26,7 +26,6 @@ import org.alphadelta.node.cluster.Database;
 import org.alphadelta.node.cluster.JournalCopier;
 import org.alphadelta.node.cluster.JournalTail;
 import org.alphadelta.node.cluster.MachinePoller;
-import org.alphadelta.node.cluster.OldRecords;
 import org.alphadelta.node.cluster.machine.ClusterTls;
 import org.alphadelta.node.cluster.machine.MachineLink;
 import org.alphadelta.node.cluster.machine.Machines;
@@ -100,7 +99,7 @@ final class ClusteredNode implements ClusterLine {
     database.requireUsable(home, identity);
     // The poller writes to the home and the database, and a refused start must change neither.
     this.recovered = prepareAndRepairMachineHome();
-    journal.onFirstValidMac(new OldRecords(database, home)::writeTrustMarker);
+
     this.machines =
         new MachinePoller(
             database,
@@ -180,7 +179,7 @@ final class ClusteredNode implements ClusterLine {
     }
     List<PublicText> recovered = StartCheck.run(disk, own, definition.context().codecs());
     try {
-      // The home may have got its genesis as a single machine, or as a holder of version 0.2.0.
+      // The home may have got its genesis as a single machine.
       new CertificateStore(disk, home).readAll().forEach(new CertificateStore(disk, own)::save);
     } catch (StoreDamage ofCopy) {
       // The database has the original, and the next takeover restores the copy.

@@ -49,7 +49,6 @@ import org.alphadelta.node.config.ConfigKeys;
 import org.alphadelta.node.config.IpfsKeys;
 import org.alphadelta.node.config.NodeConfig;
 import org.alphadelta.node.config.RestKeys;
-import org.alphadelta.node.home.LeftChains;
 import org.alphadelta.node.metrics.NodeMetrics;
 import org.alphadelta.node.p2p.PeerPort;
 import org.alphadelta.node.p2p.PeerSettings;
@@ -74,13 +73,12 @@ import org.alphadelta.operator.access.OperatorErrors;
 import org.alphadelta.protocol.genesis.FollowRule;
 import org.alphadelta.protocol.genesis.Pins;
 import org.alphadelta.storage.chain.ChainDirectory;
-import org.alphadelta.storage.chain.HomeConversion;
 import org.alphadelta.storage.disk.AtomicFile;
 import org.alphadelta.storage.disk.Disk;
 import org.alphadelta.storage.disk.DiskFailure;
+import org.alphadelta.storage.disk.FormatFile;
 import org.alphadelta.storage.disk.FreeSpaceCheck;
 import org.alphadelta.storage.disk.HomeLayout;
-import org.alphadelta.storage.disk.StoreDamage;
 import org.alphadelta.storage.disk.Underway;
 import org.alphadelta.storage.genesis.ParameterStore;
 import org.alphadelta.storage.leveldb.LevelEngine;
@@ -232,14 +230,7 @@ final class NodeProcess {
     } catch (OperatorError e) {
       return new Stop(ExitCode.USAGE, String.valueOf(e.getMessage()));
     }
-    try {
-      new HomeConversion(disk, home).run(indexesAccounts());
-    } catch (StoreDamage damage) {
-      throw new LeftChains(disk, home).withDropAdvice(damage);
-    }
-    if (indexesAccounts()) {
-      new HomeConversion(disk, home.archive()).convertArchiveIfUnlocked();
-    }
+    new FormatFile(home).raiseToCurrent(disk);
     disk.mkdirs(AtomicFile.parentOf(home.recentLog()));
     LogAppender.mirrorToFile(home.recentLog());
     ProcessReport.saveSettings(config);

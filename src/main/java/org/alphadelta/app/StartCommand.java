@@ -49,7 +49,6 @@ import org.alphadelta.protocol.genesis.GenesisPair;
 import org.alphadelta.protocol.genesis.Pins;
 import org.alphadelta.storage.chain.ChainDirectory;
 import org.alphadelta.storage.chain.ChainPointer;
-import org.alphadelta.storage.chain.HomeConversion;
 import org.alphadelta.storage.chain.records.Retention;
 import org.alphadelta.storage.disk.Disk;
 import org.alphadelta.storage.disk.DiskFailure;
@@ -284,9 +283,6 @@ final class StartCommand extends AdnCommand {
       try (KeySource source = KeySource.open(config, nodeKey)) {
 
         HomeFiles.findSigningOrigin(config).ifPresent(SigningOrigin::requireAllSignaturesKnown);
-        if (mainnet.filter(mainnetHandover(existing)::hasChainsToArchive).isPresent()) {
-          new HomeConversion(disk, existing).run(false); // The handover opens the stores.
-        }
         Retention retention = StartSettings.retention(config.settings());
         long now = wiring.clock().millis();
         Pins pins =

@@ -93,10 +93,7 @@ record StartSettings(CliContext context, NodeConfig config, KeyPair nodeKey) {
   /** Returns the keys whose values have changed since the last call for this home. */
   List<String> storeAndListChangedKeys() {
     return new SettingsMemory(config.home().root().resolve("run/settings"))
-        .storeAndListChanges(config.settings().entries()).stream()
-            // Version 0.2.0 stored the role "observer" for a standby.
-            .filter(key -> !(config.isClustered() && key.equals(ConfigKeys.ROLE.key())))
-            .toList();
+        .storeAndListChanges(config.settings().entries());
   }
 
   ActorSystemSetup actorSystemSetup(HomeLayout home) {

@@ -6,8 +6,8 @@ import org.alphadelta.core.codec.Field;
 
 /**
  * Who has asked this node to change something. The journal is public, so these events hold no
- * secret and no free text of the caller. They are in the stream {@link Streams#AUDIT}. Release
- * 0.3.0 wrote them to {@link Streams#NODE}, which the names of their types still show.
+ * secret and no free text of the caller. They are in the stream {@link Streams#AUDIT}. Old journals
+ * have them in {@link Streams#NODE}, which the names of their types still show.
  */
 public sealed interface AdminEvent extends NodeEvent.Informational {
   String ACCEPTED = "accepted";
@@ -55,7 +55,7 @@ public sealed interface AdminEvent extends NodeEvent.Informational {
    * @param outcome {@link #ACCEPTED}, {@link #UNKNOWN}, or the code of the refusal
    * @param result the id in the answer, usually that of a transaction that is not in a block yet
    * @param skipped how many of this caller's requests were outside its scopes since its previous
-   *     outcome. Release 0.3.0 also counted repeats.
+   *     outcome. Old records also count repeats.
    */
   record AdminOutcome(
       @Field(1) String caller,

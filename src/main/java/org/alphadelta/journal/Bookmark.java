@@ -43,14 +43,9 @@ public record Bookmark(long sequence, String history) {
     return new Bookmark(sequence, history);
   }
 
-  /**
-   * Returns whether a reader with this bookmark is at the place {@code actual}.
-   *
-   * @param isShared whether the journal is a cluster's. A bare number does not count there, because
-   *     a standby of 0.2.0 numbered other records under the same stream names.
-   */
-  public boolean isAt(Bookmark actual, boolean isShared) {
-    return equals(actual) || (history.isEmpty() && !isShared && sequence == actual.sequence);
+  /** Returns whether a reader with this bookmark is at the place {@code actual}. */
+  public boolean isAt(Bookmark actual) {
+    return equals(actual) || (history.isEmpty() && sequence == actual.sequence);
   }
 
   /** Returns the sentence for a reader whose bookmarks in these streams are of another history. */

@@ -14,8 +14,7 @@ final class DutyCodecs {
               DutyEvent.HeightsMissed.class,
               (e, names) ->
                   lenientFormat(
-                      "Validator %s missed %s.%s",
-                      validatorName(e, names), describeHeights(e), describeLegacyCause(e))),
+                      "Validator %s missed %s.", validatorName(e, names), describeHeights(e))),
           new EventCodec<>(
               "node.info.validator-absent.1",
               DutyEvent.ValidatorAbsent.class,
@@ -25,14 +24,6 @@ final class DutyCodecs {
                       validatorName(e, names), describeHeights(e))));
 
   private DutyCodecs() {}
-
-  private static String describeLegacyCause(DutyEvent.HeightsMissed event) {
-    String detail = event.detail().map(text -> " (" + text + ")").orElse("");
-    return event
-        .cause()
-        .map(cause -> " Release 0.3.0 guessed the cause '" + cause + "'" + detail + ".")
-        .orElse("");
-  }
 
   private static String validatorName(DutyEvent event, Names names) {
     return names.withNetwork(event.chain().network()).format(event.validator().firstKey());

@@ -41,7 +41,7 @@ public sealed interface DutyEvent extends NodeEvent.Informational, Dated {
   /**
    * This node's validator has signed no vote at these heights.
    *
-   * @param cause the guess that release 0.3.0 has stored. Later releases record conditions instead.
+   * @param cause a guess that only old journals have. A node now records conditions instead.
    * @param detail the reason for that guess, if it gave one
    */
   record HeightsMissed(

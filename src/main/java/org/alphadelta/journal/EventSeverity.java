@@ -30,8 +30,7 @@ final class EventSeverity {
               : Severity.CRITICAL;
       case NodeEvent.NodeStarted e ->
           warningIf(
-              !e.recovered().isEmpty()
-                  || e.describePreviousStop().startsWith(NodeEvent.NodeStarted.UNKNOWN));
+              !e.recovered().isEmpty() || e.lastEnd().startsWith(NodeEvent.NodeStarted.UNKNOWN));
       case NodeEvent.JournalBegan e -> warningIf(!e.before().isEmpty());
       case GovernorEvent.GenesisRebuilt e -> warningIf(!e.matches());
       case AdminEvent.AdminOutcome e -> warningIf(!e.isAccepted());

@@ -51,7 +51,7 @@ final class NodeCodecs {
                           + (e.changedSettings().isEmpty()
                               ? ""
                               : " (changed: " + String.join(", ", e.changedSettings()) + ")"),
-                      e.describePreviousStop(),
+                      e.lastEnd(),
                       String.join("", e.recovered().stream().map(line -> "; " + line).toList()))),
           new EventCodec<>(
               "node.stopped.1",

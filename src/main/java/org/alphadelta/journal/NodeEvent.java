@@ -96,11 +96,6 @@ public sealed interface NodeEvent extends Canonical {
       changedSettings = changedSettings.stream().limit(MAX_LINES).toList();
     }
 
-    /** Returns {@link #lastEnd} without the guess that version 0.2.0 has stored. */
-    public String describePreviousStop() {
-      return lastEnd.startsWith("no end is recorded") ? NO_END : lastEnd;
-    }
-
     /** Returns the version with the build. */
     public String release() {
       return version + " (" + build + ")";

@@ -204,9 +204,9 @@ class RunningJournalIT {
     private void catchUpAndLeave() throws Exception {
       JsonMapper json = new JsonMapper();
       List<String> expected = new ArrayList<>();
-      json.readTree(run(sole, "show", "-o", "json", "--nested"))
-          .path("records")
-          .forEach(record -> expected.add(told(record)));
+      for (String line : run(sole, "show", "-o", "json").lines().toList()) {
+        expected.add(told(json.readTree(line)));
+      }
       while (!seen.containsAll(expected)) {
         client.next("event: ");
         last = client.next("id: ");

@@ -8,7 +8,7 @@ import org.alphadelta.operator.access.OperatorErrors;
 import org.junit.jupiter.api.Test;
 
 class FailuresTest {
-  /** A block store throws this if LevelDB cannot write, also during a conversion. */
+  /** A block store throws this if LevelDB cannot write. */
   @Test
   void anUnsafeStateIsASafetyStopAsInARunningNode() {
     assertThat(OperatorErrors.of(new UnsafeState("cannot write")).exitCode())

@@ -187,10 +187,7 @@ class JournalCommandsTest {
   }
 
   @Test
-  void showPrintsFlatLinesUnlessAskedForTheOldDocument() throws IOException {
-    JsonNode shown =
-        JSON.readTree(journal(OK, "show", "--home", home, "-o", "json", "--nested").out());
-    assertThat(shown.path("records")).hasSize(Histories.records().size());
+  void showPrintsFlatLines() throws IOException {
     List<String> lines =
         journal(OK, "show", "-f", "--from", 1, "--limit", 20, "--home", home, "-o", "json")
             .out()

@@ -127,7 +127,6 @@ class JournalViewsTest {
             "lasted_millis\":67000",
             "time_millis\":80000",
             "occurred_millis\":80000");
-    assertThat(run(show + " --nested")).doesNotContainPattern("\":[0-9]");
   }
 
   @ParameterizedTest

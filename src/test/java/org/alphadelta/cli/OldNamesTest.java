@@ -11,42 +11,28 @@ import org.junit.jupiter.params.provider.CsvSource;
 class OldNamesTest {
   @ParameterizedTest
   @CsvSource({
-    "validator propose add, proposal add-validator",
-    "validator propose remove, proposal remove-validator",
-    "validator propose replace, proposal replace-key",
-    "validator propose role, proposal set-role",
-    "validator propose parameters, proposal set-parameters",
-    "log level, debug log-level",
-    "certificate verify, verify certificate",
-    "proof verify, verify proof"
+    "proposal draft terms --params next, adn upgrade propose",
+    "cluster trust-records --yes, adn 0.4.0"
   })
-  void anOldNameRunsTheRenamedCommandAndSaysSo(String old, String current) {
+  void aRemovedCommandNamesItsSuccessor(String line, String successor) {
     Typed typed = new Typed();
 
-    assertThat(Main.run(typed.shell(), Typed.words(old + " --help"))).isZero();
-
-    assertThat(typed.out()).contains("Usage: adn " + current + " ").doesNotContain("adn " + old);
-    assertThat(typed.err()).hasLineCount(1).contains("'adn " + current + "'");
-    assertThat(OldNames.toOldName(List.of(Typed.words(current + " x"))))
-        .containsExactly(Typed.words(old + " x"));
+    assertThat(Main.run(typed.shell(), Typed.words(line))).isEqualTo(2);
+    assertThat(typed.err()).hasLineCount(1).contains(successor);
   }
 
   @Test
-  void foldedCommandsNameTheirSuccessors() {
-    Typed draft = new Typed();
-    Typed verify = new Typed();
+  void anOldNameRunsTheRenamedCommandAndSaysSo() {
+    Typed typed = new Typed();
 
-    assertThat(Main.run(draft.shell(), Typed.words("proposal draft terms --params next")))
-        .isEqualTo(2);
-    assertThat(draft.err()).hasLineCount(1).contains("adn upgrade propose");
-    assertThat(Main.run(verify.shell(), Typed.words("proposal verify --help"))).isZero();
-    assertThat(verify.err()).contains("'adn proposal show --verify'");
+    assertThat(Main.run(typed.shell(), Typed.words("proposal verify --help"))).isZero();
+    assertThat(typed.out()).contains("Usage: adn proposal show ");
+    assertThat(typed.err()).hasLineCount(1).contains("'adn proposal show --verify'");
   }
 
   @Test
   void argumentsThatLookLikeAnOldNameStay() {
-    List<String> words = List.of("genesis", "diff", "proof", "verify");
-
+    List<String> words = List.of("genesis", "diff", "proposal", "verify");
     assertThat(OldNames.toCurrentNameWithNote(words, new Typed().shell())).isEqualTo(words);
   }
 }

@@ -133,11 +133,11 @@ record LoadedNetwork(
 
   /** Gives warm validators the block interval of a real network. */
   void switchToDefaultIntervalByVote() throws IOException {
-    // The command's old name, because comparisons run this class with the jars of earlier releases.
+
     String id =
         OperatorCommands.json(
                 Terminal.words(
-                    "validator propose parameters --block-interval-ms 2000 --min-block-interval-ms 1900 --home %s",
+                    "proposal set-parameters --block-interval-ms 2000 --min-block-interval-ms 1900 --home %s",
                     validators.getFirst().home()))
             .at("/change/change_id")
             .asText();

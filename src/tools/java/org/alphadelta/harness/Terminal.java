@@ -26,7 +26,6 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.alphadelta.cli.OldNames;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.node.api.json.Json;
 import org.alphadelta.storage.disk.HomeLayout;
@@ -137,8 +136,7 @@ public final class Terminal {
 
   /**
    * Returns a terminal that runs other releases. {@code launchers} maps the words of an adn command
-   * to the launcher of an installation, or to empty for this release. An installation gets the old
-   * name of a renamed command, because it may know no other.
+   * to the launcher of an installation, or to empty for this release.
    */
   public Terminal withLaunchers(Function<List<String>, Optional<Path>> launchers) {
     return new Terminal(script, echo, launch, variables, new Route(route.host, launchers));
@@ -246,7 +244,7 @@ public final class Terminal {
         route
             .launchers
             .apply(words)
-            .map(launcher -> words("%s %s", launcher, OldNames.toOldName(words)))
+            .map(launcher -> words("%s %s", launcher, words))
             .orElseGet(() -> words("adn %s", words)));
   }
 
@@ -255,7 +253,7 @@ public final class Terminal {
         route
             .launchers
             .apply(words)
-            .map(launcher -> launch.launcherCommand(launcher, OldNames.toOldName(words)))
+            .map(launcher -> launch.launcherCommand(launcher, words))
             .orElseGet(
                 () ->
                     variables.contains("ADN_BUILD=mainnet")

@@ -11,7 +11,6 @@ import picocli.CommandLine.Command;
     name = "cluster",
     subcommands = {
       SchemaCommand.class,
-      TrustRecordsCommand.class,
       ClusterInitCommand.class,
       AddCommand.class,
       ClusterStatusCommand.class,

@@ -17,7 +17,6 @@ import org.alphadelta.core.chain.ValidatorNames;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.Streams;
-import org.alphadelta.journal.inspect.explain.BlockTimes;
 import org.alphadelta.journal.inspect.explain.MissedStory;
 import org.alphadelta.journal.inspect.explain.Question;
 import org.alphadelta.journal.inspect.explain.Story;
@@ -156,12 +155,11 @@ final class JournalExplain extends AdnCommand {
     Journal journal = journals.getFirst().journalWithContinuityCheck(progress());
     EventCodecs codecs = journals.getFirst().networkAwareCodecs();
     Optional<HomeLayout> home = directory.map(HomeFiles::requireHome);
-    BlockTimes times = home.map(BlockTimes::of).orElse(BlockTimes.UNKNOWN);
     machine.ifPresent(journal::requireMachine);
     Story story =
         machine.isPresent()
-            ? question.answerFor(machine.get(), journal.source(), codecs, times)
-            : question.answer(journal.source(), codecs, times);
+            ? question.answerFor(machine.get(), journal.source(), codecs)
+            : question.answer(journal.source(), codecs);
     if (story.sentences().isEmpty() && journal.lacking().isPresent()) {
       throw OperatorError.cannotTell(
           "The answer for '"

@@ -96,11 +96,6 @@ final class JournalShow extends AdnCommand {
       description = "Keep printing new events until interrupted, even across restarts of the node.")
   private boolean follow;
 
-  @Option(
-      names = "--nested",
-      description = "With -o json, print the shape of 0.2.0 instead of one flat object per line.")
-  private boolean nested;
-
   private final List<FollowedJournal> journals = new ArrayList<>();
 
   /** The newest matches, which wait until the existing events have been read. */
@@ -182,18 +177,11 @@ final class JournalShow extends AdnCommand {
     return true;
   }
 
-  private boolean isSingleJsonDocument() {
-    return format() == OutputFormat.JSON && nested && !follow;
-  }
-
   private boolean hasSeveralJournals() {
     return journals.size() > 1;
   }
 
   private boolean printExisting(MergedTimeline merged, EventFilter filter) {
-    if (isSingleJsonDocument()) {
-      printLine("{\"records\":[");
-    }
     tail = follow && from.isEmpty() ? Optional.of(last.orElse(NEWEST_BEFORE_FOLLOWING)) : last;
     Optional<Integer> count = tail;
     FollowedJournal.Start start =
@@ -220,9 +208,6 @@ final class JournalShow extends AdnCommand {
     newest.clear();
     future.clear();
 
-    if (isSingleJsonDocument()) {
-      printLine("]}");
-    }
     return goesOn;
   }
 
@@ -295,9 +280,8 @@ final class JournalShow extends AdnCommand {
   }
 
   private boolean printEvent(Line line) {
-    String comma = isSingleJsonDocument() && shown > 0 ? "," : "";
     return shown++ < limit
-        && printLine(comma + (format() == OutputFormat.JSON ? formatJson(line) : formatText(line)))
+        && printLine(format() == OutputFormat.JSON ? formatJson(line) : formatText(line))
         && shown < limit;
   }
 
@@ -337,8 +321,7 @@ final class JournalShow extends AdnCommand {
   private String formatJson(Line line) {
     refreshNames();
 
-    ObjectNode json =
-        nested ? RecordJson.toDisplayJson(line) : RecordJson.toFlatJson(line, namesByKey);
+    ObjectNode json = RecordJson.toFlatJson(line, namesByKey);
     describeConcurrentObservations(line).ifPresent(text -> json.put("meanwhile", text));
     return json.toString();
   }

@@ -184,7 +184,7 @@ public final class TokenCommand extends CommandGroup {
         notes.add("expired");
       }
       if (token.predatesScopes()) {
-        notes.add("keeps its rights of release 0.3.0");
+        notes.add("keeps its rights from before there were scopes");
       }
       if (token.outOfScope() > 0) {
         notes.add("requests outside its scopes: " + token.outOfScope());

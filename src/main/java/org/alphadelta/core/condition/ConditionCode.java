@@ -29,8 +29,8 @@ public enum ConditionCode implements Labeled {
       0,
       3,
       "forged-records",
-      "The database of a clustered validator has a file or a journal record that none of its machines wrote, or that is from before the update from 0.3.0. No machine acts on it.",
-      "After an update from 0.3.0, run 'adn cluster trust-records' once. Otherwise change the database's passwords, and remove the row or restore a backup."),
+      "The database of a clustered validator has a file or a journal record that none of its machines wrote. No machine acts on it.",
+      "Change the database's passwords, and remove the row or restore a backup."),
   DATABASE_TROUBLE(
       CRITICAL,
       3,

@@ -182,8 +182,7 @@ public enum LogCode {
   STORAGE_READ_FAILED(WARN, ONCE, "Data that a peer asked for cannot be read. Check the disk."),
   STORAGE_WRITE_FAILED(WARN, ONCE, "A write has failed, and will be retried. Check the disk."),
   STORAGE_MEMPOOL_DAMAGED(WARN, FEW, "Saved pending transactions cannot be read."),
-  STORAGE_CONVERTING(INFO, ALL, "The start is converting an older home. Gives the progress."),
-  STORAGE_CONVERTED(INFO, FEW, "An older home is converted."),
+
   STORAGE_PRUNED(INFO, FEW, "A chain has deleted its old blocks."),
   STORAGE_PRUNING_FAILED(WARN, FEW, "Old blocks or states cannot be deleted. Check the disk."),
   STORAGE_INDEX_DAMAGED(WARN, FEW, "A file of an index is damaged. The node builds it again."),

@@ -64,7 +64,6 @@ public final class JournalTail implements JournalView, AutoCloseable {
   private volatile boolean isAvailable;
   private volatile boolean isRefused;
   private volatile SharedStore.Survey files = SharedStore.Survey.NONE;
-  private final CompletableFuture<Boolean> validMac = new CompletableFuture<>();
   private long polls;
 
   /**
@@ -106,11 +105,6 @@ public final class JournalTail implements JournalView, AutoCloseable {
    */
   public Optional<String> describeForgery() {
     return replay.findForgery().or(files::forged).or(files::stray);
-  }
-
-  /** Runs an action once, when the database first shows a file with a valid MAC. */
-  public void onFirstValidMac(Runnable action) {
-    validMac.thenRun(action);
   }
 
   /**
@@ -158,9 +152,6 @@ public final class JournalTail implements JournalView, AutoCloseable {
       isRefused = false;
       if (polls++ % POLLS_PER_SURVEY == 0) {
         files = SharedStore.checkFileMacs(this::queryRows, database.macs());
-        if (files.hasGenuine() && files.forged().isEmpty() && replay.findForgery().isEmpty()) {
-          validMac.complete(true);
-        }
       }
     } catch (SQLException | JournalUnavailable | OperatorError failure) {
       isAvailable = false; // the machine's poller reports the state of the database

@@ -108,7 +108,7 @@ public final class Migration {
 
   /** Stores the home's first observation of the database, which lets it report in a recovery. */
   private void saveRollbackBaseline() throws SQLException {
-    new OldRecords(database, home).writeTrustMarker();
+
     AtomicFile memory = RollbackDetector.file(disk, home);
     if (!disk.exists(memory.path())) {
       memory.replace(database.pollSeat().now().canonical());

@@ -107,8 +107,8 @@ final class SharedStore implements SharedBlocks {
    * @param forged a sentence about the first file without a valid MAC
    * @param stray a sentence about the first row whose name is no {@link FileKey}
    */
-  record Survey(boolean hasGenuine, Optional<String> forged, Optional<String> stray) {
-    static final Survey NONE = new Survey(false, Optional.empty(), Optional.empty());
+  record Survey(Optional<String> forged, Optional<String> stray) {
+    static final Survey NONE = new Survey(Optional.empty(), Optional.empty());
   }
 
   private final HeldSeat seat;
@@ -184,7 +184,7 @@ final class SharedStore implements SharedBlocks {
    * learns of them before a takeover. It believes the server's hashes, so it only warns.
    */
   static Survey checkFileMacs(SharedJournal.Session session, RowMacs macs) {
-    boolean hasGenuine = false;
+
     Optional<String> forged = Optional.empty();
     Optional<String> stray = Optional.empty();
     for (Row row : session.queryRows(PIECE_HASHES, Row::of)) {
@@ -193,26 +193,11 @@ final class SharedStore implements SharedBlocks {
       if (key.isEmpty()) {
         stray =
             stray.or(() -> Optional.of(subject + " is none that a cluster shares, and is ignored"));
-      } else if (row.hasValidMac(macs, key.get(), split(row.content(), Hash.LENGTH))) {
-        hasGenuine = true;
-      } else {
+      } else if (!row.hasValidMac(macs, key.get(), split(row.content(), Hash.LENGTH))) {
         forged = forged.or(() -> Optional.of(subject + " " + RowMacs.FAILS));
       }
     }
-    return new Survey(hasGenuine, forged, stray);
-  }
-
-  /** Gives each file without a MAC one for its present content. Returns their number. */
-  int addMissingMacs() {
-    int count = 0;
-    for (Row row : readDifferingRows(Map.of())) {
-      Optional<FileKey> key = FileKey.parse(row.name()).filter(any -> row.mac().length() == 0);
-      if (key.isPresent()) {
-        byte[] mac = seat.macs().ofFile(key.get(), row.position(), hashPieces(row.content()));
-        count += seat.execute("UPDATE file SET mac = ? WHERE name = ?", mac, row.name());
-      }
-    }
-    return count;
+    return new Survey(forged, stray);
   }
 
   private static List<Bytes> hashPieces(Bytes content) {

@@ -39,7 +39,8 @@ public enum LinkChoice {
     boolean tunnelYields =
         older.isTunnel() && (older.isPastReplacementCooldown() || standing.roundTrip().isSlow());
     if (prompt && path == Path.CLAIMED && tunnelYields) {
-      return standing.advertisedAddress().isPresent() ? CONNECT : REPLACE; // see accepts
+      // A listener of 0.4.0 that claims no address gives up a tunnel only for REPLACE.
+      return standing.advertisedAddress().isPresent() ? CONNECT : REPLACE;
     }
     return standing.silence().isSilentEnoughToReplace() ? CONNECT : KEEP;
   }
@@ -50,12 +51,10 @@ public enum LinkChoice {
    *
    * @param overtaken whether the older one has come during this handshake. The dialer may then have
    *     chosen without it, and the path may have held its proof back.
-   * @param unvouched whether this node claims no address, and the dialer has not chosen {@link
-   *     #REPLACE}. A dialer of 0.2.0 offers unclaimed addresses in that way.
    */
-  static boolean shouldListenerAccept(PeerConnection older, boolean overtaken, boolean unvouched) {
+  static boolean shouldListenerAccept(PeerConnection older, boolean overtaken) {
     return older.standing().silence().isSilentEnoughToReplace()
         || older.standing().roundTrip().isSlow()
-        || !(overtaken || (unvouched && older.isTunnel()));
+        || !overtaken;
   }
 }

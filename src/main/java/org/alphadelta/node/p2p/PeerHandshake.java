@@ -211,12 +211,8 @@ final class PeerHandshake {
   }
 
   private boolean shouldAcceptDialer(Hello dialer) {
-    boolean unvouched = !replaces && settings().advertised().isEmpty();
     return findExistingConnection(dialer.nodeKey(), dialer.wanted())
-        .map(
-            older ->
-                LinkChoice.shouldListenerAccept(
-                    older, !establishedAtStart.contains(older), unvouched))
+        .map(older -> LinkChoice.shouldListenerAccept(older, !establishedAtStart.contains(older)))
         .orElse(true);
   }
 

@@ -30,10 +30,10 @@ import org.alphadelta.node.config.RemoteSignerKeys;
 import org.alphadelta.node.home.HomePins;
 import org.alphadelta.protocol.genesis.Pins;
 import org.alphadelta.storage.chain.ChainPointer;
+import org.alphadelta.storage.chain.HomeView;
 import org.alphadelta.storage.disk.AtomicFile;
 import org.alphadelta.storage.disk.FileDisk;
 import org.alphadelta.storage.disk.FileTree;
-import org.alphadelta.storage.disk.FormatFile;
 import org.alphadelta.storage.disk.HomeLayout;
 import org.alphadelta.storage.disk.HomeLock;
 import org.alphadelta.storage.disk.ReadOnlyDisk;
@@ -58,7 +58,7 @@ public final class HomeFiles {
               + " is not a node's home: it has no config/adn.conf. Check the path, or create a "
               + "home with 'adn init'.");
     }
-    new FormatFile(home).requireReadable();
+    new HomeView(home).requireReadable();
     return home;
   }
 

@@ -19,10 +19,10 @@ import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.crypto.ValidatorKeyFiles;
 import org.alphadelta.node.home.HomePins;
 import org.alphadelta.protocol.genesis.Pins;
+import org.alphadelta.storage.chain.HomeView;
 import org.alphadelta.storage.disk.Disk;
 import org.alphadelta.storage.disk.FileDisk;
 import org.alphadelta.storage.disk.FileTree;
-import org.alphadelta.storage.disk.FormatFile;
 import org.alphadelta.storage.disk.HomeLayout;
 import org.alphadelta.storage.disk.ReadOnlyDisk;
 import org.alphadelta.storage.disk.Volumes;
@@ -58,7 +58,7 @@ public record RestoreTarget(HomeLayout home, Optional<NetworkId> network, boolea
     if (Files.isRegularFile(home.root())) {
       throw OperatorError.usage(home.root() + " is a file. Choose a new or empty directory.");
     }
-    new FormatFile(home).requireReadable();
+    new HomeView(home).requireReadable();
     boolean known =
         Files.exists(home.config())
             || Files.exists(home.journalAnchor())

@@ -59,6 +59,7 @@ public final class StoredBackup {
   public static StoredBackup openAndVerify(Path directory) throws IOException {
     StoredBackup backup = new StoredBackup(directory, readManifest(directory));
     backup.forEach(entry -> backup.readVerified(entry, piece -> {}));
+    new HomeView(new HomeLayout(directory.resolve(HOME))).requireConvertedStores();
     return backup;
   }
 

@@ -183,7 +183,7 @@ public final class NodeHttpClient {
 
   /**
    * Posts a body, and asks the node to hold its response until the outcome is known, for at most so
-   * many seconds. A node may decline, as those up to 0.3.0 always do.
+   * many seconds. A node may decline.
    */
   public void postWithLongPoll(String path, String contentType, Bytes body, long seconds) {
     sendExpectingSuccess(

@@ -7,7 +7,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.alphadelta.journal.EventCodecs;
-import org.alphadelta.journal.inspect.explain.BlockTimes;
 import org.alphadelta.journal.inspect.explain.Story;
 import org.alphadelta.journal.inspect.read.Finding;
 import org.alphadelta.journal.inspect.read.RecordSource;
@@ -72,10 +71,5 @@ public final class OpenedJournal implements ServedJournal {
     return Stream.concat(
             journal.lacking().stream(), journal.findings().stream().map(Finding::sentence))
         .toList();
-  }
-
-  @Override
-  public BlockTimes blockTimes() {
-    return home.map(BlockTimes::of).orElse(BlockTimes.UNKNOWN);
   }
 }

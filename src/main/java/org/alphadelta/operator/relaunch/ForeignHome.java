@@ -45,7 +45,6 @@ import org.alphadelta.protocol.ledger.ChainOrigin;
 import org.alphadelta.protocol.ledger.block.Block;
 import org.alphadelta.protocol.ledger.proof.SplitProof;
 import org.alphadelta.storage.chain.ChainStart;
-import org.alphadelta.storage.chain.HomeConversion;
 import org.alphadelta.storage.chain.HomeView;
 import org.alphadelta.storage.chain.InheritedStores;
 import org.alphadelta.storage.chain.LevelBlockStore;
@@ -262,7 +261,7 @@ final class ForeignHome {
     Path copy = Files.createDirectories(scratch.blocks(pair.id(), kind));
     if (view.hasStore(pair.id(), kind)) {
       new StoreFiles(view.home().blocks(pair.id(), kind)).copyWithHardLinksTo(copy);
-      HomeConversion.requireRoomForCopy(copy);
+
     } else if (genesis.header().inheritsAccounts()) {
       GenesisPair source =
           view.readGenesis(UpgradeCertificates.source(requireLastUpgradeCertificate(client)))

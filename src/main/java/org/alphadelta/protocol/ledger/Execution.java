@@ -8,15 +8,9 @@ import java.util.TreeMap;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.SignatureVerifier;
-import org.alphadelta.core.chain.ChainId;
-import org.alphadelta.core.chain.ChainParameters;
-import org.alphadelta.core.chain.Committee;
-import org.alphadelta.core.chain.Header;
-import org.alphadelta.protocol.ledger.block.Block;
 import org.alphadelta.protocol.ledger.state.ChainState;
 import org.alphadelta.protocol.ledger.transaction.BlockLimits;
 import org.alphadelta.protocol.ledger.transaction.SignedTransaction;
-import org.alphadelta.protocol.ledger.tree.StateTree;
 
 /**
  * Executes blocks, as pure functions. On the Alpha chain, the upgrade proposals that are due at the
@@ -82,32 +76,6 @@ public final class Execution {
       }
     }
     return new Selection(taken, working.finish(), refused);
-  }
-
-  /**
-   * Returns the accounts after a block of transfers that this node has executed before, or empty if
-   * it is invalid now. Transfers depend neither on governance nor on the other chain. No signature
-   * is verified, so the caller must compare the root.
-   */
-  public static Optional<StateTree> replayTransfers(
-      StateTree accounts, Block block, Committee committee, ChainParameters parameters) {
-    Header header = block.header();
-    ChainId chain = header.chain();
-    List<StateTree> trees =
-        new ArrayList<>(ChainState.empty(chain.network(), chain.kind()).trees());
-    trees.set(0, accounts);
-    ChainState before = ChainState.lazy(chain.network(), chain.kind(), trees);
-    Optional<AlphaBlock> anchor =
-        header
-            .anchor()
-            .map(id -> new AlphaBlock(id.height(), id.hash(), committee, Optional.empty()));
-    BlockContext context =
-        new BlockContext(
-            chain, parameters, 0, committee, header.height(), header.previous(), anchor);
-    return execute(before, context, block.transactions(), (key, message, signature) -> true)
-            instanceof ExecutionResult.Done(Executed executed)
-        ? Optional.of(executed.state().trees().getFirst())
-        : Optional.empty();
   }
 
   private static ExecutionResult rejectTooLarge(String what, long size, long limit) {

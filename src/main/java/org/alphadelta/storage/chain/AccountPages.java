@@ -85,39 +85,23 @@ public final class AccountPages implements AutoCloseable {
   }
 
   /**
-   * Opens the pages of a store, after converting {@link OldPages}. It deletes the files that a
-   * crash has left unlisted.
+   * Opens the pages of a store. It deletes the files that a crash has left unlisted.
    *
-   * @param blocks reads through the open database, because a compaction may delete its files
    * @throws StoreDamage if a listed file is missing or too short. Nothing is deleted then.
    */
-  static AccountPages open(
-      Disk disk,
-      CheckedRecords database,
-      Retention retention,
-      OldPages.Blocks blocks,
-      BlockConversion.Progress progress) {
+  static AccountPages open(Disk disk, CheckedRecords database, Retention retention) {
     AccountPages pages = new AccountPages(disk, database, retention);
     disk.mkdirs(pages.folder);
-    pages.list =
-        PageList.read(database::get).orElseGet(() -> pages.convertOldPages(blocks, progress));
+    pages.list = PageList.read(database::get).orElseGet(pages::createPageList);
     pages.lastId.set(pages.list.lastId());
     pages.list.files().forEach(pages.files::verifyLength);
-    pages.files.deleteUnlisted(pages.list, name -> true);
+    pages.files.deleteUnlisted(pages.list);
     return pages;
   }
 
-  /** Until the batch, the old pages are untouched, and the new files mean nothing. */
-  private PageList convertOldPages(OldPages.Blocks blocks, BlockConversion.Progress progress) {
-    OldPages old = new OldPages(new StoreFiles(database.directory()), database::get);
-    List<Page> unsaved = old.rebuildUnsavedPages(blocks);
-    files.deleteUnlisted(list, name -> name.endsWith(PageFile.SUFFIX));
-    old.forEachSavedPageBatch(this::appendToFiles, progress);
-    appendToFiles(unsaved);
-    database.commit(
-        batch ->
-            putPageList(
-                batch.delete(BlockKeys.UNSAVED), list.withSweep(old.readLastCollectionResult())));
+  private PageList createPageList() {
+    files.requireNewStore(database::get);
+    database.commit(batch -> putPageList(batch, PageList.EMPTY));
     return list;
   }
 

@@ -17,7 +17,7 @@ import org.alphadelta.storage.disk.StoreDamage;
 
 /**
  * Finds the parts of a stored block. They are in the {@link Segments}, unless {@link BlockPruning}
- * has passed them or the store is not converted yet: then LevelDB has whatever is kept.
+ * has passed them: then LevelDB has whatever is kept.
  *
  * <p>Any thread may read. An empty result means that the part is pruned or was never stored.
  *
@@ -89,9 +89,7 @@ record BlockReader(
     if (segments.isLoaded()) {
       segments.requireAtMostOneUncommittedAppend();
     } else {
-      // Only an interrupted conversion leaves segments without an end.
-      long head = readNumber(BlockKeys.HEAD);
-      segments.requireNoneAbove(get(BlockKeys.block(head)).isPresent() ? head : 0);
+      segments.requireNoFiles();
     }
   }
 

@@ -54,7 +54,7 @@ public final class BlockRecords {
   private volatile @Nullable Members lastUsed;
 
   /** The packed parts of a record. The certificate is empty if the block has none. */
-  record Body(Bytes certificate, Bytes transactions) {}
+  private record Body(Bytes certificate, Bytes transactions) {}
 
   private record Members(Hash committee, List<PublicKey> keys) {}
 
@@ -137,7 +137,7 @@ public final class BlockRecords {
         body.transactions());
   }
 
-  Body splitRecord(long height, byte[] record) {
+  private Body splitRecord(long height, byte[] record) {
     try {
       ByteBuffer in = ByteBuffer.wrap(record);
       byte format = in.get();

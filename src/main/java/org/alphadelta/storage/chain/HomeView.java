@@ -1,5 +1,6 @@
 package org.alphadelta.storage.chain;
 
+import com.google.common.collect.Iterables;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -7,6 +8,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.chain.ChainKind;
@@ -20,6 +23,7 @@ import org.alphadelta.protocol.ledger.proof.CommitteeChange;
 import org.alphadelta.protocol.ledger.proof.History;
 import org.alphadelta.storage.chain.records.Retention;
 import org.alphadelta.storage.disk.Disk;
+import org.alphadelta.storage.disk.FormatFile;
 import org.alphadelta.storage.disk.HomeLayout;
 import org.alphadelta.storage.disk.ReadOnlyDisk;
 import org.alphadelta.storage.leveldb.LevelCopy;
@@ -33,6 +37,27 @@ import org.alphadelta.storage.leveldb.LevelCopy;
  */
 public record HomeView(HomeLayout home) {
   private static final Disk DISK = new ReadOnlyDisk();
+
+  /**
+   * Fails with exit code 11 unless this build reads the home's format, and every block store of the
+   * home and of its archive. Call it before anything writes there, even the lock.
+   */
+  public void requireReadable() {
+    new FormatFile(home).requireReadable();
+    requireConvertedStores();
+  }
+
+  /** The part of {@link #requireReadable} for a backup, whose manifest has the format. */
+  public void requireConvertedStores() {
+    for (StoreFiles store : Iterables.concat(stores(), new HomeView(home.archive()).stores())) {
+      if (store.isUnconverted()) {
+        throw new OperatorError(
+            ExitCode.WRONG_BUILD,
+            store.directory()
+                + " is a block store from before adn 0.4.0, and only that release converts it. Nothing was changed. Start this home, archive or restored backup once with 0.4.0; see docs/reference/formats.md.");
+      }
+    }
+  }
 
   /** Returns the id of the chains that the home runs, or empty if it has no genesis yet. */
   public Optional<GenesisPairId> readCurrentPair() {
@@ -109,9 +134,12 @@ public record HomeView(HomeLayout home) {
         .toList();
   }
 
-  /** Returns the LevelDB directories of the {@link #stores}. */
+  /** Returns the LevelDB directories of the {@link #stores} that are not still being built. */
   public List<Path> databases() {
-    return stores().stream().flatMap(store -> store.databases().stream()).toList();
+    return stores().stream()
+        .filter(store -> !store.isUnfinished())
+        .map(StoreFiles::directory)
+        .toList();
   }
 
   /**
@@ -121,7 +149,7 @@ public record HomeView(HomeLayout home) {
   public LevelBlockStore openCopy(
       GenesisPairId pair, ChainKind kind, Path copy, Retention retention) throws IOException {
     new StoreFiles(home.blocks(pair, kind)).copyWithHardLinksTo(copy);
-    HomeConversion.requireRoomForCopy(copy);
+
     return LevelBlockStore.open(copy, retention);
   }
 }

@@ -34,11 +34,11 @@ public record IndexFiles(Disk disk, Path store) {
     this(ReadOnlyDisk.unbuffered(), store);
   }
 
-  /** Verifies every page of a store whose blocks are intact, unless it awaits its conversion. */
+  /** Verifies every page of a store whose blocks are intact. */
   List<StoreDamage> audit() {
     try {
       Optional<Hash> genesis = StoredBlocks.readValue(store, BlockKeys.ORIGIN).map(Hash::of);
-      return genesis.isEmpty() || BlockConversion.isDue(store)
+      return genesis.isEmpty()
           ? List.of()
           : audit(
               genesis.get(),

@@ -130,7 +130,7 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
   /**
    * Opens a chain's store, or creates an empty one. Opening verifies LevelDB's manifest, logs and
    * table indexes. The data inside the tables is verified only when it is read. An unfinished
-   * append is cut off, and the store of an earlier release is converted.
+   * append is cut off.
    *
    * @param found receives each damage that a read finds, on the reading thread. The read also
    *     throws it.
@@ -138,15 +138,6 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
    */
   public static LevelBlockStore open(
       Disk disk, Path directory, Retention retention, Consumer<StoreDamage> found) {
-    return open(disk, directory, retention, found, (step, done, total) -> {});
-  }
-
-  static LevelBlockStore open(
-      Disk disk,
-      Path directory,
-      Retention retention,
-      Consumer<StoreDamage> found,
-      BlockConversion.Progress progress) {
     CheckedRecords database = CheckedRecords.open(directory, LevelEngine.Tuning.BLOCKS, found);
     Segments segments = new Segments(disk, new StoreFiles(directory).segments());
     List<Runnable> closings = new ArrayList<>(List.of(segments::close, database::close));
@@ -162,28 +153,11 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
       if (segments.isLoaded()) {
         segments.truncateUncommitted();
       }
-      // The blocks are converted last, so they show whether a store's conversion is complete.
-      AccountPages pages =
-          AccountPages.open(
-              disk,
-              database,
-              retention,
-              at ->
-                  blocks
-                      .readEncodedBlock(at, false)
-                      .flatMap(bytes -> CommittedBlock.CODEC.decode(bytes).toOptional()),
-              progress);
+      AccountPages pages = AccountPages.open(disk, database, retention);
       closings.addFirst(pages::close);
-      boolean isConverted = new BlockConversion(disk, database, blocks).run(progress);
       LevelBlockStore store = new LevelBlockStore(disk, database, blocks, pages, retention);
       closings.addFirst(store.indexes::close);
-      if (isConverted) {
-        progress.report("indexing blocks", 0, store.height());
-      }
       store.indexes.open();
-      if (isConverted) {
-        store.indexes.buildAndMergeIndexes();
-      }
       return store;
     } catch (RuntimeException e) {
       closings.forEach(Runnable::run);

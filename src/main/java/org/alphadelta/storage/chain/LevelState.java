@@ -353,11 +353,8 @@ final class LevelState {
     void write(Function<WriteBatch, WriteBatch> filling);
   }
 
-  /**
-   * Encodes the unsaved nodes of one state tree, and gives the new records consecutive numbers.
-   * {@link OldPages} needs the numbers that release 0.3.0 gave.
-   */
-  static final class Writing {
+  /** Encodes the unsaved nodes of one state tree, and gives the new records consecutive numbers. */
+  private static final class Writing {
     private final List<Page> added = new ArrayList<>();
     private final int mapping;
     private final Optional<PageCache> cache;

@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.zip.CRC32C;
 import org.alphadelta.core.Bytes;
@@ -23,6 +23,7 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.storage.chain.PageList.PageFile;
 import org.alphadelta.storage.chain.StateNodes.Page;
+import org.alphadelta.storage.chain.records.BlockKeys;
 import org.alphadelta.storage.disk.Disk;
 import org.alphadelta.storage.disk.DiskFailure;
 import org.alphadelta.storage.disk.DiskFile;
@@ -394,12 +395,24 @@ final class PageFiles implements AutoCloseable {
   }
 
   /** Deletes the files with the chosen names, unless they are listed. */
-  void deleteUnlisted(PageList list, Predicate<String> chosen) {
+  void deleteUnlisted(PageList list) {
     Set<String> listed = list.files().stream().map(PageFile::name).collect(Collectors.toSet());
-    for (String name : disk.list(folder, chosen)) {
+    for (String name : disk.list(folder)) {
       if (!listed.contains(name) && !Files.isDirectory(folder.resolve(name))) {
         disk.delete(folder.resolve(name));
       }
+    }
+  }
+
+  /**
+   * Throws {@link StoreDamage} if a store without a {@link PageList} has pages or blocks.
+   *
+   * @param records reads the store's LevelDB
+   */
+  void requireNewStore(Function<byte[], Optional<byte[]>> records) {
+    if (records.apply(BlockKeys.HEAD).isPresent()
+        || !disk.list(folder, name -> name.endsWith(PageFile.SUFFIX)).isEmpty()) {
+      throw damageError(folder, 0, "the LevelDB of these accounts is missing or out of date");
     }
   }
 

@@ -16,7 +16,6 @@ import org.alphadelta.storage.leveldb.LevelFiles;
  * does not depend on the size of the store.
  */
 public final class RecordAudit {
-  private final OldRecordCount old = new OldRecordCount();
   private byte[] previous = new byte[0];
   private Optional<LevelFiles.Damage> damage = Optional.empty();
 
@@ -27,18 +26,8 @@ public final class RecordAudit {
 
   /** Verifies LevelDB's files and, if they are intact, the records in them. */
   public static LevelFiles.Report check(Path directory) {
-    return check(directory, () -> {});
-  }
-
-  static LevelFiles.Report check(Path directory, Runnable onRecord) {
     RecordAudit audit = new RecordAudit();
-    LevelFiles.Report files =
-        LevelFiles.checkBlocks(
-            directory,
-            entry -> {
-              audit.onEntry(entry);
-              onRecord.run();
-            });
+    LevelFiles.Report files = LevelFiles.checkBlocks(directory, audit::onEntry);
     return files.damages().isEmpty()
         ? new LevelFiles.Report(audit.damages(directory), files.torn())
         : files;
@@ -49,11 +38,7 @@ public final class RecordAudit {
       String what = "a record is missing or out of date; see docs/monitoring/damage.md";
       return List.of(new LevelFiles.Damage(directory, 0, what));
     }
-    Optional<LevelFiles.Damage> lost =
-        old.findMissing()
-            .map(key -> CheckedRecords.damageError(directory, key, "is missing").what())
-            .map(what -> new LevelFiles.Damage(directory, 0, what));
-    return damage.or(() -> lost).stream().toList();
+    return damage.stream().toList();
   }
 
   private void onEntry(LevelEntries.Entry entry) {
@@ -73,7 +58,7 @@ public final class RecordAudit {
       unwitnessed -= digest(key, stored);
       return;
     }
-    old.add(key, CheckedRecords.verifyAndStripChecksum(file, key, stored));
+    CheckedRecords.verifyAndStripChecksum(file, key, stored);
     if (BlockKeys.hasChecksumCopy(key)) {
       unwitnessed += digest(BlockKeys.checksumCopy(key), CheckedRecords.checksumIn(stored));
     }

@@ -6,17 +6,20 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.storage.chain.PageList.PageFile;
+import org.alphadelta.storage.chain.index.BlockIndexes;
+import org.alphadelta.storage.chain.records.BlockKeys;
 import org.alphadelta.storage.chain.segments.SegmentFile;
 import org.alphadelta.storage.chain.segments.Segments;
 import org.alphadelta.storage.disk.ClosedFile;
 import org.alphadelta.storage.disk.DiskFailure;
 import org.alphadelta.storage.disk.FileDisk;
-import org.alphadelta.storage.disk.FileTree;
 import org.alphadelta.storage.disk.StoreDamage;
 import org.alphadelta.storage.leveldb.LevelCopy;
 import org.alphadelta.storage.leveldb.LevelFiles;
@@ -52,24 +55,25 @@ public record StoreFiles(Path directory) {
     return Files.exists(directory.resolve(UNFINISHED));
   }
 
-  /** Returns the directories of the LevelDBs, or none if the store is unfinished. */
-  public List<Path> databases() {
-    if (isUnfinished()) {
-      return List.of();
+  /**
+   * Returns whether a release before 0.4.0 wrote this store, and 0.4.0 has not finished converting
+   * it. The home's format does not tell, because 0.4.0 raises that first. It changes no file.
+   */
+  boolean isUnconverted() {
+    // Only a converted store has indexes. That spares most commands the reading of LevelDB's logs.
+    if (isUnfinished() || Files.exists(directory.resolve(BlockIndexes.HASHES))) {
+      return false;
     }
-    return StoredPages.hasOldFormat(this) ? List.of(directory, pages()) : List.of(directory);
-  }
-
-  /** Returns whether opening this closed store would convert it, or finish doing so. */
-  boolean needsConversion() {
-    return !isUnfinished() && LevelCopy.isDatabase(directory) && BlockConversion.isDue(directory);
-  }
-
-  /** Returns the free bytes that the rest of the conversion needs. It reads all old blocks. */
-  long freeBytesNeededToConvert(Runnable onRecord) {
-    long written = new FileTree(new FileDisk(), segments()).bytes();
-    return Math.max(0, BlockConversion.estimateConvertedBytes(directory, onRecord) - written)
-        + StoredPages.freeBytesNeededToConvert(this);
+    try {
+      Set<Bytes> present =
+          StoredBlocks.readValues(
+                  directory, List.of(BlockKeys.HEAD, BlockKeys.SEGMENTS, BlockKeys.CONVERTING))
+              .keySet();
+      return present.equals(Set.of(Bytes.of(BlockKeys.HEAD)))
+          || present.contains(Bytes.of(BlockKeys.CONVERTING));
+    } catch (StoreDamage | DiskFailure unreadable) {
+      return false; // The checks of the home report it.
+    }
   }
 
   /** Returns a hash that tells a store's file from all others, if that takes little reading. */
@@ -79,22 +83,20 @@ public record StoreFiles(Path directory) {
         : ClosedFile.readDigest(file);
   }
 
-  /** Checks each LevelDB of a closed store with {@code look}, and that the store can be opened. */
+  /** Checks the LevelDB of a closed store with {@code look}, and that the store can be opened. */
   public LevelFiles.Report check(Function<Path, LevelFiles.Report> look) {
-    List<LevelFiles.Damage> damages = new ArrayList<>();
-    List<LevelFiles.Torn> torn = new ArrayList<>();
-    for (Path database : databases()) {
-      LevelFiles.Report report = look.apply(database);
-      damages.addAll(report.damages());
-      torn.addAll(report.torn());
+    if (isUnfinished()) {
+      return new LevelFiles.Report(List.of(), List.of());
     }
-    if (damages.isEmpty() && !isUnfinished()) {
+    LevelFiles.Report report = look.apply(directory);
+    List<LevelFiles.Damage> damages = new ArrayList<>(report.damages());
+    if (damages.isEmpty()) {
       damages.addAll(asDamages(StoredSegments.checkFraming(directory)));
-      if (damages.isEmpty()) {
-        damages.addAll(asDamages(findPageDamage()));
-      }
     }
-    return new LevelFiles.Report(damages, torn);
+    if (damages.isEmpty()) {
+      damages.addAll(asDamages(findPageDamage()));
+    }
+    return new LevelFiles.Report(damages, report.torn());
   }
 
   /** Verifies every byte of a closed store, except in the files that the caller vouches for. */
@@ -136,7 +138,7 @@ public record StoreFiles(Path directory) {
     for (int attempt = 0; attempt < COPY_ATTEMPTS; attempt++) {
       databases.update(directory, to);
       requireDatabaseOfSegments();
-      if (StoredPages.tryCopy(this, target, databases, closed)
+      if (StoredPages.tryCopy(this, target, closed)
           && StoredSegments.tryCopy(directory, to, closed)) {
         new IndexFiles(directory).copyPrunedIds(to, closed);
         return;

@@ -8,11 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.protocol.ledger.block.CommittedBlock;
 import org.alphadelta.protocol.ledger.tree.StateNode;
 import org.alphadelta.protocol.ledger.tree.StateNode.Stored;
 import org.alphadelta.storage.chain.PageList.PageFile;
@@ -29,28 +27,25 @@ import org.alphadelta.storage.leveldb.LevelFiles;
 import org.alphadelta.storage.leveldb.LevelLog;
 
 /**
- * Reads, checks and copies the {@link AccountPages} of a store without opening it, whether or not
- * it has been converted. It sees the store as it was when this object was made. Every method throws
- * {@link StoreDamage} for the damage that it meets.
+ * Reads, checks and copies the {@link AccountPages} of a store without opening it. It sees the
+ * store as it was when this object was made. Every method throws {@link StoreDamage} for the damage
+ * that it meets.
  */
 final class StoredPages implements AutoCloseable {
   private final StoreFiles store;
   private final Function<byte[], Optional<byte[]>> records;
   private final PageList list;
-  private final Optional<OldPages> old;
   private final PageFiles files;
 
   StoredPages(StoreFiles store) {
     this.store = store;
     this.records = recordReader(store.directory());
-    Optional<PageList> listed = PageList.read(records);
-    this.list = listed.orElse(PageList.EMPTY);
-    this.old = listed.isPresent() ? Optional.empty() : Optional.of(new OldPages(store, records));
+    this.list = PageList.read(records).orElse(PageList.EMPTY);
     this.files = new PageFiles(ReadOnlyDisk.unbuffered(), store.pages());
   }
 
   /** Returns a reader of the checked records in a LevelDB's files. */
-  static Function<byte[], Optional<byte[]>> recordReader(Path directory) {
+  private static Function<byte[], Optional<byte[]>> recordReader(Path directory) {
     Function<byte[], Optional<byte[]>> stored =
         LevelEntries.reader(directory, LevelLog.Content.OF_PEERS);
     return key ->
@@ -71,45 +66,18 @@ final class StoredPages implements AutoCloseable {
     }
   }
 
-  /** Returns whether the pages are still in a LevelDB of their own. */
-  static boolean hasOldFormat(StoreFiles store) {
-    return !new FileDisk().list(store.pages(), name -> !name.endsWith(PageFile.SUFFIX)).isEmpty()
-        && readPageList(store).isEmpty();
-  }
-
-  /**
-   * Returns the free bytes that converting {@link OldPages} needs. A page grows by a few bytes at
-   * most, and the files of an interrupted conversion give their space back.
-   */
-  static long freeBytesNeededToConvert(StoreFiles store) {
-    if (!hasOldFormat(store)) {
-      return 0;
-    }
-    long needed = 0;
-    for (String name : new FileDisk().list(store.pages())) {
-      long bytes = store.pages().resolve(name).toFile().length();
-      needed += name.endsWith(PageFile.SUFFIX) ? -bytes : bytes + bytes / 16;
-    }
-    return Math.max(0, needed);
-  }
-
   /** Returns the root of the newest accounts on disk, or empty if there are none. */
   Optional<Stored> readRoot() {
-    Optional<StateNode> root =
-        old.isPresent()
-            ? old.get().savedRoot()
-            : records
-                .apply(BlockKeys.HEAD)
-                .flatMap(head -> records.apply(BlockKeys.stateRoots(BlockKeys.decodeNumber(head))))
-                .map(StateNodes::decodeAccountsRoot);
-    return root.filter(Stored.class::isInstance).map(Stored.class::cast);
+    return records
+        .apply(BlockKeys.HEAD)
+        .flatMap(head -> records.apply(BlockKeys.stateRoots(BlockKeys.decodeNumber(head))))
+        .map(StateNodes::decodeAccountsRoot)
+        .filter(Stored.class::isInstance)
+        .map(Stored.class::cast);
   }
 
   /** Returns a page, or empty if it is missing. A running node may have moved it. */
   Optional<byte[]> get(long number) {
-    if (old.isPresent()) {
-      return old.get().get(number);
-    }
     Optional<PageFile> file = list.fileOf(number);
     return file.isEmpty()
         ? records.apply(AccountPages.levelDbPageKey(number))
@@ -133,12 +101,8 @@ final class StoredPages implements AutoCloseable {
 
   /** Verifies that a stopped store can be opened and has lost no write. It reads little. */
   void requireOpenable() {
-    if (old.isPresent()) {
-      Set<Long> heights = Set.copyOf(old.get().unsavedHeights());
-      Map<Long, CommittedBlock> blocks =
-          heights.isEmpty() ? Map.of() : StoredBlocks.read(store.directory(), heights).blocks();
-      old.get().rebuildUnsavedPages(at -> Optional.ofNullable(blocks.get(at)));
-      return;
+    if (PageList.read(records).isEmpty()) {
+      files.requireNewStore(records);
     }
     list.files().forEach(files::verifyLength);
     Optional<Stored> root = readRoot();
@@ -184,17 +148,15 @@ final class StoredPages implements AutoCloseable {
    *
    * @return false if a collection has overtaken the copy, whose LevelDB must then be copied again
    */
-  static boolean tryCopy(
-      StoreFiles from, StoreFiles to, StoreFiles.DatabaseCopy databases, LevelCopy.Copier copier)
+  static boolean tryCopy(StoreFiles from, StoreFiles to, LevelCopy.Copier copier)
       throws IOException {
     Optional<PageList> list = readPageList(to);
     if (list.isEmpty()) {
-      databases.update(from.pages(), to.pages());
-      return legacyPagesMatchBlocks(to) || !legacyPagesMatchBlocks(from);
+      return true; // The store is new, or the copy's check reports the damage.
     }
     Files.createDirectories(to.pages());
     try (PageFiles copies = new PageFiles(new FileDisk(), to.pages())) {
-      copies.deleteUnlisted(list.get(), name -> true);
+      copies.deleteUnlisted(list.get());
     }
     Optional<PageFile> lost = Optional.empty();
     for (PageFile file : list.get().files()) {
@@ -211,15 +173,6 @@ final class StoredPages implements AutoCloseable {
     }
     // The loss of a file that is still listed is damage, which the copy shares.
     return lost.isEmpty() || isListed(from, lost.get());
-  }
-
-  private static boolean legacyPagesMatchBlocks(StoreFiles store) {
-    try (StoredPages pages = new StoredPages(store)) {
-      pages.old.ifPresent(OldPages::requireMatchingBlocks);
-      return true;
-    } catch (StoreDamage mismatch) {
-      return false;
-    }
   }
 
   @Override

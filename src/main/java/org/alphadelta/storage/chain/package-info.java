@@ -23,8 +23,7 @@
  * </ol>
  *
  * <p>Opening a store writes to it. So commands read its files through {@code StoredBlocks}, and
- * check or copy them through {@code StoreFiles}. Both also understand the stores of 0.2.0 and
- * 0.3.0, which {@code HomeConversion} converts at a node's first start.
+ * check or copy them through {@code StoreFiles}.
  */
 @NullMarked
 package org.alphadelta.storage.chain;

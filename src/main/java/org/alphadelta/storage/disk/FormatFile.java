@@ -24,12 +24,10 @@ public record FormatFile(HomeLayout home) {
   public static final int CURRENT = 6;
 
   /**
-   * The format of 0.2.0, which needs no conversion. That release syncs the accounts with each
-   * block, and would take those of a crashed later release for damaged.
+   * A signer's directory keeps its first number for ever, and so does a home until its node starts.
+   * Only the block stores of such formats are unreadable, and {@code HomeView} refuses those.
    */
   private static final int OLDEST = 3;
-
-  private static final int FIRST_RELEASE = 2;
 
   private static final int MAX_BYTES = 4096;
 
@@ -58,12 +56,6 @@ public record FormatFile(HomeLayout home) {
 
   /** Fails with exit code 11 unless this build reads the format of a directory or a backup. */
   public static void requireReadable(Path subject, long format) {
-    if (format == FIRST_RELEASE) {
-      throw new OperatorError(
-          ExitCode.WRONG_BUILD,
-          subject
-              + " was written by adn 0.1.0, whose chains this version does not continue. Nothing was changed. Keep using 0.1.0, or bring the balances to a new network: see docs/reference/formats.md.");
-    }
     if (format < OLDEST || format > CURRENT) {
       throw otherVersionError(
           subject,

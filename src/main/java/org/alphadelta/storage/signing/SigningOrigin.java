@@ -195,7 +195,7 @@ public record SigningOrigin(Disk disk, HomeLayout home, ValidatorId validator) {
     return readLastRecovery().map(Recovered::sinceMillis).orElse(0L);
   }
 
-  /** Returns the date of the last recovery, or 0 if there was none or version 0.2.0 has made it. */
+  /** Returns the date of the last recovery, or 0 if there was none or its line has no date. */
   public long recoveredMillis() {
     return readLastRecovery().map(Recovered::atMillis).orElse(0L);
   }

@@ -206,10 +206,8 @@ class ClusteredValidatorIT extends OnPostgres {
                   .asBoolean())
           .isTrue();
       for (String source : List.of("--home=" + home, "--node=" + second.rest())) {
-        assertThat(
-                SoleValidator.command("journal", "show", "--nested", source)
-                    .findValuesAsText("stream"))
-            .contains("node", "node@m0", "node@m1");
+        assertThat(Adn.run("journal", "show", "-o", "json", source).out())
+            .contains("\"stream\":\"node\"", "\"stream\":\"node@m0\"", "\"stream\":\"node@m1\"");
         assertThat(
                 SoleValidator.command("journal", "explain", "join", "--machine=m0", source)
                     .toString())

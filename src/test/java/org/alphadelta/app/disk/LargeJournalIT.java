@@ -67,7 +67,7 @@ class LargeJournalIT {
     return i % 2 == 1
         ? new NodeEvent.NodeStarted(
             "dev",
-            "0.1.0",
+            "0.4.0",
             Hash.of(new byte[Hash.LENGTH]),
             "exit code 0, told to stop",
             List.of(),

@@ -26,19 +26,17 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Opens, verifies and continues a home of each release. A failure means that a change has broken a
- * stable format (docs/reference/formats.md). Repair the code then, and never the home of a
- * published release.
+ * Opens, verifies and continues the homes that the previous release has written or converted. A
+ * failure means that a change has broken a stable format (docs/reference/formats.md). Repair the
+ * code then, and never the home of a published release.
  *
  * <p>Each home belongs to the only validator of a devnet, whose keys protect nothing. It has paid
  * on both chains, before and after an upgrade. {@code -Dadn.release=VERSION} records a new home.
+ * The converted home has the journal, the signing state and the blocks of an earlier release.
  */
 @NotInMainnetBuild
 class ReleasedHomeIT {
   private static final Path HOMES = Path.of("src/test/resources/released-homes");
-
-  /** {@link FirstReleaseHomeTest} shows that this home is refused. */
-  private static final String REFUSED = "0.1.0.txt";
 
   private static final List<String> CHAINS = List.of("alpha", "delta");
   private static final Address PAYEE = new Address(SoleValidator.NETWORK, Actors.v(2));
@@ -65,7 +63,7 @@ class ReleasedHomeIT {
   }
 
   static List<String> releases() {
-    return new FileDisk().list(HOMES).stream().filter(name -> !name.equals(REFUSED)).toList();
+    return new FileDisk().list(HOMES);
   }
 
   @ParameterizedTest
@@ -115,11 +113,7 @@ class ReleasedHomeIT {
     assertThat(new HomeView(new HomeLayout(home)).stores())
         .filteredOn(store -> Files.exists(store.directory()))
         .hasSize(2 * CHAINS.size())
-        .allSatisfy(
-            store -> {
-              assertThat(store.segments()).isNotEmptyDirectory();
-              assertThat(store.databases()).containsExactly(store.directory());
-            });
+        .allSatisfy(store -> assertThat(store.segments()).isNotEmptyDirectory());
     type("journal verify --home %s", home);
   }
 

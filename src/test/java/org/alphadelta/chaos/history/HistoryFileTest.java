@@ -112,7 +112,7 @@ class HistoryFileTest {
                 "v1",
                 false,
                 List.of(
-                    new Claim.Started("dev", "0.3.0", "nothing is recorded"),
+                    new Claim.Started("dev", "0.4.0", "nothing is recorded"),
                     new Claim.Missed(ALPHA, key("v1"), 1, 3, 2, false),
                     new Claim.ConditionStarted(1, "disk-slow", "node"),
                     new Claim.ConditionEnded(2, "disk-slow", "node", 1),

@@ -138,7 +138,7 @@ class SignerCommandTest {
         .contains("up to height 30, every round");
   }
 
-  /** The positions are spelled out, because they are the bytes that 0.2.0 writes and obeys. */
+  /** The positions are spelled out, because they are stored bytes. */
   @Test
   void showsStatesInPlaceOfTheNumbersThatStoreThem() throws Exception {
     var forEver = new Position(Long.MAX_VALUE - 1, Integer.MAX_VALUE, SigningStep.PRECOMMIT);

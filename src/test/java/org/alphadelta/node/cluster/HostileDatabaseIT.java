@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.util.List;
 import org.alphadelta.NotInMainnetBuild;
-import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.Simulated;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -67,28 +66,13 @@ class HostileDatabaseIT extends OnSimulatedCluster {
 
   @Test
   @Tag("full")
-  void aDatabaseThatDropsItsMacsIsTrustedOnlyOnPurpose() throws IOException {
+  void aDatabaseThatDropsItsMacsIsNotTrusted() throws IOException {
     Intrusion intruder = intrude();
     network.stop(List.of(m2, m1));
-    assertThat(adn(m1, "cluster trust-records").path("records").asLong()).isZero();
-    intruder.write("UPDATE adn.file SET mac = NULL");
-    assertThatThrownBy(() -> adn(m1, "cluster trust-records --again --yes"))
-        .hasMessageContaining("with and without a MAC");
     intruder.write(
-        "UPDATE adn.event_journal SET mac = NULL; UPDATE adn.machine_journal SET mac = NULL");
-    for (LiveMember machine : List.of(m1, m2)) {
-      assertThatThrownBy(() -> adn(machine, "cluster trust-records --yes"))
-          .hasMessageContainingAll("code 10", "already had MACs");
-    }
+        "UPDATE adn.file SET mac = NULL; UPDATE adn.event_journal SET mac = NULL; UPDATE adn.machine_journal SET mac = NULL");
     assertThatThrownBy(() -> adn(m1, "cluster leave --yes"))
         .hasMessageContainingAll("code 10", "no valid MAC");
-
-    assertThat(adn(m2, "cluster trust-records --again --yes").path("files").asInt()).isPositive();
-    List.of(m1, m2).forEach(network::start);
-    awaitSigning(PATIENCE_SECONDS);
-    intruder.awaitRepaired();
-    assertThat(database.query("SELECT count(*) FROM adn.machine_journal WHERE mac IS NULL"))
-        .isEqualTo("0");
   }
 
   @Test

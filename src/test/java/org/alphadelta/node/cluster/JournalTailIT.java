@@ -7,20 +7,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
 import org.alphadelta.Records;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.ExitCode;
-import org.alphadelta.core.OperatorError;
-import org.alphadelta.core.crypto.KeyFile;
-import org.alphadelta.core.crypto.Passphrase;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.JournalUnavailable;
 import org.alphadelta.journal.inspect.Histories;
@@ -32,14 +26,9 @@ import org.alphadelta.node.api.http.Answer;
 import org.alphadelta.node.api.http.Call;
 import org.alphadelta.node.api.http.HttpOperation;
 import org.alphadelta.node.api.json.Json;
-import org.alphadelta.node.config.ConfigLoader;
-import org.alphadelta.node.config.NodeConfig;
 import org.alphadelta.node.root.JournaledActors;
-import org.alphadelta.operator.access.HomeFiles;
 import org.alphadelta.storage.disk.AtomicFile;
-import org.alphadelta.storage.disk.HomeLayout;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -142,68 +131,6 @@ class JournalTailIT extends OnPostgres {
     assertThat(next.home().outbox(Machine.CHAIN)).isEmptyFile();
   }
 
-  /** No machine would accept those MACs, and no command replaces a MAC. */
-  @Test
-  @Tag("full")
-  void oldRecordsAreTrustedOnlyWithTheRegisteredClusterKey() throws Exception {
-    try (HeldSeat seat = machine().take()) {
-      machine().firstSigns(seat).close();
-      seat.execute("UPDATE file SET mac = NULL");
-    }
-    HomeLayout home = machine().home();
-    NodeConfig config =
-        ConfigLoader.loadFromText(
-            home,
-            """
-  adn.network = devnet
-  adn.role = validator
-  adn.cluster.machine = m1
-  adn.cluster.database.tls = false
-  adn.cluster.database.servers = ["127.0.0.1:PORT"]
-  """
-                .replace("PORT", String.valueOf(server().port())),
-            List.of());
-    HomeFiles.createDirectories(home.keys());
-    HomeFiles.createFile(config.passphraseFile(), "a passphrase for tests", true);
-    KeyFile.write(
-        home.clusterKey(),
-        Machine.CLUSTER_KEY,
-        Passphrase.read(config.passphraseFile()),
-        new SecureRandom());
-    OldRecords withOtherKey = new OldRecords(Database.ofValidator(config), home);
-
-    assertThatThrownBy(() -> withOtherKey.addMissingMacs(Machine.VALIDATOR))
-        .isInstanceOfSatisfying(
-            OperatorError.class, error -> assertThat(error.exitCode()).isEqualTo(ExitCode.USAGE));
-
-    sql(
-        "UPDATE adn.seat SET epoch = epoch + 1, cluster_key = '"
-            + Machine.CLUSTER_KEY.publicKey().hex()
-            + "'");
-    assertThat(
-            new OldRecords(Database.ofValidator(config), home)
-                .addMissingMacs(Machine.VALIDATOR)
-                .files())
-        .isOne();
-  }
-
-  /** Otherwise the home would not warn when the MACs are removed later. */
-  @Test
-  void anIgnoredRowDoesNotKeepAMachineFromNoticingMacs() throws Exception {
-    try (HeldSeat seat = machine().take();
-        JournalTail tail = tail()) {
-      machine().firstSigns(seat).close();
-      seat.execute("INSERT INTO file VALUES ('stray', 1, 1, NULL, 'x')");
-      AtomicBoolean noticed = new AtomicBoolean();
-      tail.onFirstValidMac(() -> noticed.set(true));
-
-      tail.poll();
-
-      assertThat(tail.describeForgery().orElseThrow()).contains("stray");
-      assertThat(noticed).isTrue();
-    }
-  }
-
   @Test
   void aClientMayChangeMachinesAndGetsAGapOnlyForAnotherHistory() throws SQLException {
     try (JournalTail one = tail();
@@ -227,8 +154,6 @@ class JournalTailIT extends OnPostgres {
       write(List.of(Records.with(DECISIONS.get(1), "timeMillis", 5L).withComputedLink()));
       one.poll();
       assertThat(read(one)).containsExactly("gap", "ratifier 1", "ratifier 2");
-      lastId = "ratifier=2";
-      assertThat(read(one)).as("an id of 0.2.0").startsWith("gap");
     }
   }
 

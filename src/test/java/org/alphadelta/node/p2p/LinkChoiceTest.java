@@ -172,13 +172,18 @@ class LinkChoiceTest {
   }
 
   @Test
-  void aNodeWithoutAnAddressGivesUpItsTunnelOnlyIfTheDialerVouchesOrItIsSlow() {
+  void aDialerChoosesToReplaceItsTunnelToANodeWithoutAnAddress() {
     becomeTunnel(Optional.empty());
     assertThat(choices(true)).containsExactly(REPLACE, KEEP, KEEP);
-    assertThat(LinkChoice.shouldListenerAccept(link, false, false)).isTrue();
-    assertThat(LinkChoice.shouldListenerAccept(link, false, true)).isFalse();
+  }
+
+  @Test
+  void aListenerKeepsALinkThatCameDuringTheHandshakeUnlessItIsSlow() {
+    becomeTunnel(Optional.empty());
+    assertThat(LinkChoice.shouldListenerAccept(link, false)).isTrue();
+    assertThat(LinkChoice.shouldListenerAccept(link, true)).isFalse();
     run(2 * RoundTrip.SLOW_TICKS, 4);
-    assertThat(LinkChoice.shouldListenerAccept(link, true, true)).isTrue();
+    assertThat(LinkChoice.shouldListenerAccept(link, true)).isTrue();
   }
 
   @Test

@@ -172,22 +172,6 @@ class AccountPagesTest {
     assertThat(store().pages().resolve("000001.pages")).doesNotExist();
   }
 
-  @Test
-  void survivesAPowerCutAtEverySyncOfAConversion() {
-    try (OpenState open = open(REAL)) {
-      IntStream.range(0, 9).forEach(height -> grow(open, false));
-      open.collect();
-    }
-    OpenState.makePagesOld(store().directory(), 8);
-    PowerCuts power = new PowerCuts();
-
-    open(power.disk).close();
-
-    assertThat(power.cuts).isGreaterThan(8);
-    assertThat(store().databases()).containsExactly(store().directory());
-    assertIntact(store());
-  }
-
   private static List<Page> pages(long first, int count, int bytes) {
     return LongStream.range(first, first + count)
         .mapToObj(number -> new Page(number, ByteBuffer.allocate(bytes).putLong(number).array()))
@@ -403,22 +387,6 @@ class AccountPagesTest {
       assertThat(collector.run().live()).isEqualTo(live);
     }
     assertThat(pauses).hasSize(expectedPauses);
-  }
-
-  @Test
-  void anInterruptedConversionNeedsOnlyTheRestOfItsSpace() throws IOException {
-    try (OpenState open = open(REAL)) {
-      IntStream.range(0, 9).forEach(height -> grow(open, false));
-    }
-    Path file = store().pages().resolve("000001.pages");
-    OpenState.makePagesOld(store().directory(), 8);
-    long needed = StoredPages.freeBytesNeededToConvert(store());
-    Files.write(file, new byte[1000]);
-    assertThat(StoredPages.freeBytesNeededToConvert(store())).isEqualTo(needed - 1000);
-
-    open(REAL).close();
-    assertThat(Files.size(file)).isBetween(needed / 2, needed);
-    assertThat(StoredPages.freeBytesNeededToConvert(store())).isZero();
   }
 
   @Test

@@ -12,8 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.alphadelta.Records;
-import org.alphadelta.core.Bytes;
-import org.alphadelta.core.chain.ChainParameters;
+import org.alphadelta.harness.Directories;
 import org.alphadelta.harness.InterceptedDisk;
 import org.alphadelta.node.runtime.Pairs;
 import org.alphadelta.protocol.governance.Actors;
@@ -114,32 +113,6 @@ class PageRecoveryTest {
     }
   }
 
-  /** The roots in a backup of 0.3.0 name pages that must be made again. */
-  @Test
-  void theNumbersOfPagesNeverChange() {
-    pay(40);
-    try (LevelBlockStore store = open(Retention.STANDARD)) {
-      grow(store, 20, 1);
-      grow(store, 40, 10);
-      assertThat(LevelState.recordNumberOf(store.state().trees().getFirst().root())).isEqualTo(96);
-    }
-  }
-
-  @Test
-  void restoresDeltaWithoutAlpha() throws IOException {
-    chains.alphaBlock();
-    chains.deltaBlock(
-        TestChains.sign(chains.delta, Actors.pair(1), TestChains.pay(Actors.v(9), 1)));
-    try (LevelBlockStore store = open(Retention.STANDARD)) {
-      append(store, chains.delta.origin(), chains.deltaBlocks);
-      try (LevelBlockStore restored =
-          LevelBlockStore.open(
-              crashOfOldRelease(store, 0, chains.delta.parameters()).directory())) {
-        assertThat(accounts(restored.state())).isEqualTo(accounts(chains.delta.state()));
-      }
-    }
-  }
-
   @Test
   void aReleasedOrClosedStoreHoldsNoCachedAccounts() {
     pay(2);
@@ -223,71 +196,30 @@ class PageRecoveryTest {
     }
   }
 
-  /** Returns a copy whose pages are as 0.3.0 left them, after it had saved them up to a height. */
-  private StoreFiles crashOfOldRelease(
-      LevelBlockStore store, long saved, ChainParameters parameters) throws IOException {
-    return crashOfOldRelease(store, saved, parameters.canonical());
-  }
-
-  private StoreFiles crashOfOldRelease(LevelBlockStore store, long saved, Bytes parameters)
-      throws IOException {
-    StoreFiles copy = cut(store);
-    OpenState.makePagesOld(copy.directory(), saved);
-    byte[] mark =
-        Bytes.join(List.of(Bytes.of(BlockKeys.encodeNumber(saved)), parameters)).toArray();
-    try (CheckedRecords records = CheckedRecords.open(copy.directory(), damage -> {})) {
-      records.commit(batch -> batch.put(BlockKeys.UNSAVED, mark));
-    }
-    return copy;
-  }
-
   @ParameterizedTest
-  @CsvSource({"0, 1", "1, 2", "7, 1"})
-  void executesTheBlocksWhosePagesTheOldReleaseHasLost(int saved, int batch) throws IOException {
-    pay(HEIGHT);
-    try (LevelBlockStore store = open(Retention.STANDARD)) {
-      grow(store, 1, 1);
-      grow(store, HEIGHT, batch);
-      StoreFiles old = crashOfOldRelease(store, saved, chains.alpha.parameters());
-
-      assertRecovers(old, HEIGHT);
-
-      assertThat(new FileDisk().list(old.pages())).containsExactly("000001.pages");
-      assertThat(StoredBlocks.readValue(old.directory(), BlockKeys.UNSAVED)).isEmpty();
-    }
-  }
-
-  @Test
-  void theCheckRefusesAnOldStoreWhoseBlocksNowGiveOtherAccounts() throws IOException {
-    pay(1);
-    try (LevelBlockStore store = open(Retention.STANDARD)) {
-      grow(store, 1, 1);
-      ChainParameters dearer = new ChainParameters(400, 5, 8, 2, 100, 3, 2, 0, 0, 0);
-      // Builds after 0.3.0 wrote the mark without parameters.
-      for (Bytes parameters : List.of(dearer.canonical(), Bytes.EMPTY)) {
-        StoreFiles old = crashOfOldRelease(store, 0, parameters);
-        assertRefused(old);
-        assertThat(old.check(LevelFiles::checkBeforeOpening).damages().getFirst().what())
-            .contains("Start and stop the previous release once");
-      }
-    }
-  }
-
-  @Test
-  void theLossOfPagesThatTheOldReleaseHadSavedIsDamage() throws IOException {
+  @CsvSource({"true", "false"})
+  void aLostListOfPagesIsDamageAndCostsNoFile(boolean keepsHead) throws IOException {
     pay(2);
+    StoreFiles lost;
     try (LevelBlockStore store = open(Retention.STANDARD)) {
       grow(store, 2, 1);
-      StoreFiles old = cut(store);
-      OpenState.makePagesOld(old.directory(), 1);
-      assertRefused(old);
+      lost = cut(store);
     }
-  }
+    if (keepsHead) {
+      Directories.delete(lost.pages());
+      try (CheckedRecords records = CheckedRecords.open(lost.directory(), damage -> {})) {
+        records.commit(batch -> batch.delete(BlockKeys.PAGE_FILES));
+      }
+    } else {
+      StoreFiles onlyPages = new StoreFiles(directory.resolve("only-pages"));
+      Directories.copy(lost.pages(), onlyPages.pages());
+      lost = onlyPages;
+    }
+    Path folder = lost.directory();
+    List<String> before = new FileDisk().list(lost.pages());
 
-  private static void assertRefused(StoreFiles old) {
-    List<String> before = new FileDisk().list(old.pages());
-    assertThat(old.audit(file -> false).damages()).hasSize(1);
-    assertThatThrownBy(() -> LevelBlockStore.open(old.directory())).isInstanceOf(StoreDamage.class);
-    assertThat(new FileDisk().list(old.pages())).isEqualTo(before);
+    assertThat(lost.check(LevelFiles::checkBeforeOpening).damages()).hasSize(1);
+    assertThatThrownBy(() -> LevelBlockStore.open(folder)).isInstanceOf(StoreDamage.class);
+    assertThat(new FileDisk().list(lost.pages())).isEqualTo(before);
   }
 }

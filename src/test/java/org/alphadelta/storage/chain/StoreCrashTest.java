@@ -21,7 +21,6 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.harness.Directories;
 import org.alphadelta.harness.InterceptedDisk;
 import org.alphadelta.storage.chain.records.Retention;
-import org.alphadelta.storage.chain.records.SampleStores;
 import org.alphadelta.storage.disk.Disk;
 import org.alphadelta.storage.disk.DiskFailure;
 import org.alphadelta.storage.disk.FileDisk;
@@ -71,17 +70,6 @@ class StoreCrashTest {
   @Test
   void pruningGoesOn() throws IOException {
     cutBeforeEachCall(fill(70), SHORT, LevelBlockStore::prune);
-  }
-
-  @Test
-  @Tag("full")
-  void aConversionGoesOn() throws IOException {
-    Path original = fill(70);
-    try (LevelBlockStore store = LevelBlockStore.open(original, new Retention(100, 30, 0))) {
-      store.prune();
-    }
-    SampleStores.makeBlocksOld(original);
-    cutBeforeEachCall(original, Retention.STANDARD, store -> {});
   }
 
   /** After each cut, the work is repeated, and must leave what it leaves without a cut. */
@@ -145,15 +133,11 @@ class StoreCrashTest {
   @Test
   void anOlderOrLostDatabaseIsDamageAndCostsNoBlock() {
     StoreFiles older = new StoreFiles(directory.resolve("older"));
-    StoreFiles unconverted = new StoreFiles(directory.resolve("unconverted"));
     Directories.copy(fill(40), older.directory());
-    Directories.copy(older.directory(), unconverted.directory());
-    SampleStores.makeBlocksOld(unconverted.directory());
     Directories.delete(older.segments());
     Path segments = new StoreFiles(fill(90)).segments();
 
-    for (StoreFiles store :
-        List.of(older, unconverted, new StoreFiles(directory.resolve("lost")))) {
+    for (StoreFiles store : List.of(older, new StoreFiles(directory.resolve("lost")))) {
       new FileDisk().mkdirs(store.directory());
       Directories.copy(segments, store.segments());
       assertThat(store.check(LevelFiles::checkBeforeOpening).damages()).hasSize(1);

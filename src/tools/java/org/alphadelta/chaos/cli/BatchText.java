@@ -77,11 +77,8 @@ final class BatchText {
         formatSeconds(run));
   }
 
-  /** A result of release 0.3.0 has no times. */
   private static String formatSeconds(JsonNode timed) {
-    return timed.has("wall_millis")
-        ? Math.round(timed.path("wall_millis").asLong() / 1_000.0) + " s"
-        : "";
+    return Math.round(timed.path("wall_millis").asLong() / 1_000.0) + " s";
   }
 
   private static String formatTotals(JsonNode result, List<JsonNode> runs, int notRun) {
@@ -96,7 +93,8 @@ final class BatchText {
       parts.add(notRun + " not run");
     }
     return Quantities.formatCount(runs.size() + notRun, "run")
-        + (formatSeconds(result).isEmpty() ? "" : " in " + formatSeconds(result))
+        + " in "
+        + formatSeconds(result)
         + ": "
         + String.join(", ", parts)
         + ".";

@@ -426,7 +426,7 @@ public sealed interface Event {
 
   /**
    * The scenario of a run of whole nodes is over. The runner now reads the nodes for the last time,
-   * and stops them. A history of 0.3.0 lacks this event.
+   * and stops them.
    */
   record ShutdownStarted(EndCause cause) implements Event {}
 

@@ -121,18 +121,6 @@ public final class HistoryJson {
     if (type == null) {
       throw new IllegalArgumentException("it names no known event");
     }
-    if (type == Event.OperationEnded.class && line.has("failure")) { // written by 0.2.0
-      return new Event.OperationEnded(
-          line.path("number").asInt(), Optional.ofNullable(line.path("failure").textValue()));
-    }
-    if (type == Event.HealthReported.class && !line.has("blamed")) { // written by 0.2.0
-      return toEvent(line.deepCopy().set("blamed", line.arrayNode()));
-    }
-    if (type == Event.JournalRead.class) {
-      for (JsonNode missed : line.findParents("cause")) { // written by 0.3.0
-        ((ObjectNode) missed).put("own", missed.hasNonNull("cause"));
-      }
-    }
     try {
       return (Event) MAPPER.treeToValue(line, type);
     } catch (JsonProcessingException e) {

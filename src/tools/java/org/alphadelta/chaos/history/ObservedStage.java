@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.OperationCall;
-import org.alphadelta.chaos.scenario.OperationOutcome;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Request;
 import org.alphadelta.chaos.scenario.Scenario;
@@ -71,11 +70,6 @@ public final class ObservedStage {
         stage = stage.afterFollowing(node, place);
         current = Optional.empty();
       }
-      // A history of 0.2.0 has no event for the place of a late follower.
-      case Event.OperationEnded ended when ended.outcome() == OperationOutcome.DONE ->
-          current
-              .filter(one -> one.hasRequest(Request.Follow.class))
-              .ifPresent(one -> stage = stage.afterFollowing(one.node(), stage.pair()));
       case Event.GenesisCreated(PairName name, GenesisPair genesis) -> onGenesis(name, genesis);
       default -> {}
     }

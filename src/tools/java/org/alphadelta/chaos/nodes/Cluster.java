@@ -152,14 +152,6 @@ public final class Cluster implements AutoCloseable {
         .adn("cluster schema --no-tls --database %s", "127.0.0.1:" + database.port());
   }
 
-  /** Returns whether the schema has MACs, but an earlier release has written the journal. */
-  public boolean lacksMacs() {
-    return database
-        .query("SELECT bool_or(to_jsonb(event) -> 'mac' = 'null') FROM adn.event_journal AS event")
-        .strip()
-        .equals("t");
-  }
-
   /** Returns the validator's journal and files as the database has them. */
   public String readJournalAndFiles() {
     return database.query(JOURNAL)

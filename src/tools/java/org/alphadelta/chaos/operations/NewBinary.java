@@ -147,9 +147,6 @@ public record NewBinary(Operator operator, Arguments given, Optional<String> rel
         "schema.keeps-data",
         cluster.readJournalAndFiles().equals(before),
         "the migration must keep the journal and the signing state");
-    if (cluster.lacksMacs()) {
-      terminal(first).adn("cluster trust-records --yes --home %s", first.path());
-    }
     driver().start(first);
     driver().await(first.name() + " to take the seat", () -> Cluster.holdsSeat(first));
     machines.forEach(driver()::start);

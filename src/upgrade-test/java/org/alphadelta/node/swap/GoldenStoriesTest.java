@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +21,6 @@ import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.NodeEvents;
 import org.alphadelta.journal.PairStarted;
 import org.alphadelta.journal.inspect.Histories;
-import org.alphadelta.journal.inspect.explain.BlockTimes;
 import org.alphadelta.journal.inspect.explain.NodeStories;
 import org.alphadelta.journal.inspect.explain.ProposalStory;
 import org.alphadelta.journal.inspect.explain.Question;
@@ -62,20 +60,12 @@ class GoldenStoriesTest {
         title, String.join("\n", story.sentences().stream().map(Object::toString).toList()));
   }
 
-  private static BlockTimes at(String time) {
-    return decision -> Optional.of(Instant.parse("2026-01-31T" + time + "Z").toEpochMilli());
-  }
-
   private void newest(String title, List<JournalRecord> journal) {
-    newest(title, journal, at("03:12:00"));
-  }
-
-  private void newest(String title, List<JournalRecord> journal, BlockTimes times) {
     tell(
         title,
         journal,
         (source, codecs) ->
-            new Question(Question.Topic.PROPOSAL, Optional.empty()).answer(source, codecs, times));
+            new Question(Question.Topic.PROPOSAL, Optional.empty()).answer(source, codecs));
   }
 
   @Test
@@ -84,14 +74,13 @@ class GoldenStoriesTest {
     newest("blocked", JournalBook.blocked());
     newest("handed over", JournalBook.handedOver());
     newest("stayed, and was down at the height of the decision", JournalBook.stayed());
-    newest("stayed, and was back in time", JournalBook.stayed(), at("03:13:41"));
+    newest("stayed, and was back in time", JournalBook.stayed(Optional.of("03:13:41")));
     newest("withdrawn", JournalBook.closed(ProposalStatus.WITHDRAWN));
     newest("lapsed", JournalBook.closed(ProposalStatus.LAPSED));
     tell(
         "rejected",
         JournalBook.upgraded(),
-        (source, codecs) ->
-            ProposalStory.of(JournalBook.REJECTED.id(), source, codecs, BlockTimes.UNKNOWN));
+        (source, codecs) -> ProposalStory.of(JournalBook.REJECTED.id(), source, codecs));
     tell(
         "joined",
         JournalBook.upgraded(),
@@ -114,8 +103,8 @@ class GoldenStoriesTest {
 
   @Test
   void onlyAJournalWithoutBlockTimesLeavesOpenWhetherTheNodeWasDown() {
-    newest("old", JournalBook.stayed(false), BlockTimes.UNKNOWN);
-    newest("new", JournalBook.stayed(true), BlockTimes.UNKNOWN);
+    newest("old", JournalBook.stayed(Optional.empty()));
+    newest("new", JournalBook.stayed());
     assertThat(stories.get("old")).contains("may have been down");
     assertThat(stories.get("new")).contains("The block is dated 2026-01-31T03:12:00.000Z");
   }

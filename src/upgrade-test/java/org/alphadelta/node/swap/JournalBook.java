@@ -176,11 +176,11 @@ final class JournalBook {
 
   /** Returns the journal of the fourth validator, which stays on the source chain. */
   static List<JournalRecord> stayed() {
-    return stayed(false);
+    return stayed(Optional.of("03:12:00"));
   }
 
-  /** Without {@code isDated}, the decision lacks its block's time, as in 0.2.0. */
-  static List<JournalRecord> stayed(boolean isDated) {
+  /** The decisions in old journals lack the time of their block. */
+  static List<JournalRecord> stayed(Optional<String> blockTime) {
     JournalBook book = new JournalBook(WORLD);
     book.begin(4);
     book.rejection();
@@ -189,8 +189,9 @@ final class JournalBook {
         "03:05:20",
         new GovernorEvent.VoteCast(book.chain, book.approved, Ballot.NO, Optional.empty()));
     book.votes();
-    book.start("03:13:40", "no end is recorded, so it was killed or the machine stopped");
-    book.blockMillis = isDated ? WORLD.certificate.activation().timeMillis() : 0;
+    book.start("03:13:40", NodeEvent.NodeStarted.NO_END);
+    book.blockMillis =
+        blockTime.map(time -> Instant.parse("2026-01-31T" + time + "Z").toEpochMilli()).orElse(0L);
     book.approval("03:13:42");
     return book.records;
   }
@@ -214,7 +215,7 @@ final class JournalBook {
         time,
         new NodeEvent.NodeStarted(
             "network-upgrades",
-            "0.2.0",
+            "0.4.0",
             SwapWorld.hash("configuration"),
             lastEnd,
             List.of(),

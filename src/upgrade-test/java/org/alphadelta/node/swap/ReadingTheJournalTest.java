@@ -45,7 +45,7 @@ class ReadingTheJournalTest {
   void everyQuestionIsAnsweredByItsCommand() throws Exception {
     Path node1 = JournalHome.of(directory.resolve("node1"), JournalBook.upgraded());
     writeKey(node1);
-    JournalHome.of(directory.resolve("node4"), JournalBook.stayed(true));
+    JournalHome.of(directory.resolve("node4"), JournalBook.stayed());
     JournalHome.damage(JournalHome.of(directory.resolve("broken"), JournalBook.stayed()), 4_850);
     String page = Files.readString(PAGE);
     StringBuilder told = new StringBuilder();

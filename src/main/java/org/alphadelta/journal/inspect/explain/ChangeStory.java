@@ -141,7 +141,7 @@ public final class ChangeStory {
     return draft.toStory();
   }
 
-  /** Release 0.3.0 wrote the requests to the stream {@code node}. */
+  /** Old journals have the requests in the stream {@code node}. */
   private void addAdminRequestSentences(Set<Hash> changes, Story.Draft draft) {
     CitedRequests requests = new CitedRequests(draft);
     Timeline.of(source, List.of(Streams.NODE, Streams.AUDIT))

@@ -119,7 +119,7 @@ public final class ConditionStory {
         holder = Optional.empty();
       }
       case NodeEvent.SeatTaken taken -> {
-        // A start precedes the first takeover, and in version 0.2.0 every takeover.
+        // A start precedes the first takeover, and in old journals every takeover.
         if (holder.isPresent()) {
           onRunStarted("Machine " + taken.machine() + " took the seat at " + formatTime(record));
         }

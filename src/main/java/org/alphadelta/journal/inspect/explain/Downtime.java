@@ -20,7 +20,6 @@ import org.alphadelta.protocol.governance.governor.RatifierEvent;
  */
 final class Downtime {
   private final Story.Draft draft;
-  private final BlockTimes times;
   private final EventCodecs codecs;
   private Optional<EventId> lastOfProcess = Optional.empty();
   private Optional<JournalRecord> lastStart = Optional.empty();
@@ -45,9 +44,9 @@ final class Downtime {
 
   private Optional<JournalRecord> pendingLoss = Optional.empty();
 
-  Downtime(Story.Draft draft, BlockTimes times, EventCodecs codecs) {
+  Downtime(Story.Draft draft, EventCodecs codecs) {
     this.draft = draft;
-    this.times = times;
+
     this.codecs = codecs;
   }
 
@@ -64,7 +63,7 @@ final class Downtime {
                 + Timeline.formatTime(codecs.occurredMillis(record))
                 + (pendingStarts > 1 ? " (started " + pendingStarts + " times)" : "")
                 + ". Previous run: "
-                + started.describePreviousStop()
+                + started.lastEnd()
                 + ".";
         pendingStart =
             Optional.of(
@@ -107,20 +106,18 @@ final class Downtime {
    * Adds a sentence to the explanation if the node was, or may have been, down when the chain
    * approved or closed a proposal.
    *
+   * @param made the time of the deciding block, which the oldest journals lack
    * @param followsStart whether {@code record} is the first journal record about the proposal since
    *     the node last started
    */
   void noteIfDownAtDecision(
-      JournalRecord record,
-      RatifierEvent decision,
-      Optional<Long> blockMillis,
-      boolean followsStart) {
+      JournalRecord record, RatifierEvent decision, Optional<Long> made, boolean followsStart) {
     if (lastStart.isEmpty()) {
       return;
     }
     long started = codecs.occurredMillis(lastStart.get());
     List<EventId> events = List.of(lastStart.get().id(), record.id());
-    Optional<Long> made = blockMillis.or(() -> times.findTimeMillis(decision));
+
     if (made.isPresent() && loss.isPresent() && made.get() < codecs.occurredMillis(loss.get())) {
       draft.addSentence(
           lenientFormat(
@@ -138,7 +135,7 @@ final class Downtime {
       draft.addSentence(
           lenientFormat(
               "The node recorded the decision %s s after that start. It may have been down at"
-                  + " height %s, but the block that would show this is not available.",
+                  + " height %s, but the journal lacks that block's time.",
               (codecs.occurredMillis(record) - started) / 1_000, decision.height()),
           events);
     }

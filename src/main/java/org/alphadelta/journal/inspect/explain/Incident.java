@@ -45,7 +45,7 @@ public record Incident(
   /**
    * The {@code missed} heights of a range.
    *
-   * @param guess the cause that release 0.3.0 has stored for the first of them
+   * @param guess the cause that an old journal has stored for the first of them
    */
   public record Heights(ChainId chain, long first, long last, long missed, Optional<String> guess) {
     Heights plus(Heights other) {

@@ -10,7 +10,6 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -171,12 +170,12 @@ final class IncidentJoiner {
 
   private static Incident toIncident(Kind kind, String origin, List<Stretch> group) {
     Map<String, Heights> byChain = new TreeMap<>();
-    Set<String> guesses = new LinkedHashSet<>();
+
     for (Stretch one : group) {
       DutyEvent duty = one.event();
       Optional<String> guess =
           duty instanceof DutyEvent.HeightsMissed own ? own.cause() : Optional.empty();
-      guess.ifPresent(guesses::add);
+
       byChain.merge(
           duty.chain().toString(),
           new Heights(duty.chain(), duty.firstHeight(), duty.lastHeight(), duty.missed(), guess),
@@ -193,10 +192,7 @@ final class IncidentJoiner {
             + "."
             + (group.stream().anyMatch(one -> one.event().firstBlockMillis() == 0)
                 ? " The node lacked the first block, so this may have begun earlier."
-                : "")
-            + (guesses.isEmpty()
-                ? ""
-                : " Release 0.3.0 guessed the cause: " + String.join(", ", guesses) + ".");
+                : "");
     return new Incident(
         kind,
         origin,

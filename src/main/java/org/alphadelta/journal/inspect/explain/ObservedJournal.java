@@ -84,8 +84,6 @@ public final class ObservedJournal {
           ConditionCode.CHANGE_VOTE_NEEDED,
           ConditionCode.CHANGE_PENDING);
 
-  private static final String RELEASE_WITHOUT_MISSES = "0.2.0";
-
   /** Missed heights of the journal's own validator, or an absence of another. */
   record Stretch(DutyEvent event, TimeSpan span, EventId id, Hash link) {
     Address validator() {
@@ -298,17 +296,13 @@ public final class ObservedJournal {
     private Optional<String> machine = Optional.empty();
     private Optional<Observation> stop = Optional.empty();
     private Optional<Entry> start = Optional.empty();
-    private Optional<Entry> oldRelease = Optional.empty();
     private Optional<Story.Sentence> unread = Optional.empty();
 
     /** The last record, apart from those that a new run writes before its start. */
     private Optional<Entry> last = Optional.empty();
 
-    /** Whether a start has come, and no takeover since. Release 0.2.0 started anew for each. */
+    /** Whether a start has come, and no takeover since. */
     private boolean awaitsFirstSeat;
-
-    /** Release 0.2.0 cannot replay an informational event, so no later run is of that release. */
-    private boolean hasInformational;
 
     private NodeStream(String name) {
       this.name = name;
@@ -329,7 +323,7 @@ public final class ObservedJournal {
       Timeline.forwardFrom(source, Map.of(name, older), Map.of()).forEachRemaining(this::readItem);
       endsMillis = Math.max(endsMillis, lastAliveMillis());
       closeUnreadPeriodAsUnrecorded(TimeSpan.OPEN);
-      closeOldReleaseAsUnrecorded(TimeSpan.OPEN);
+
       observations.addAll(conditions.values());
       stop.ifPresent(observations::add);
     }
@@ -346,7 +340,7 @@ public final class ObservedJournal {
         JournalRecord record = item.asRecord().orElseThrow();
         Entry entry = new Entry(item.at(), record, known.sentence(), codecs.occurredMillis(record));
         closeUnreadPeriodAsUnrecorded(entry.millis());
-        openOrCloseOldReleasePeriod(event, entry);
+
         interpretEvent(event, entry);
         if (last.isEmpty()) {
           beginsMillis =
@@ -588,36 +582,6 @@ public final class ObservedJournal {
           text,
           List.of(entry.id()),
           entry.record().link());
-    }
-
-    private void openOrCloseOldReleasePeriod(NodeEvent event, Entry entry) {
-      if (event instanceof NodeEvent.Informational) {
-        hasInformational = true;
-        // The events about a home precede the start of the run that writes them.
-        closeOldReleaseAsUnrecorded(
-            (event instanceof HomeEvent ? entry : start.orElse(entry)).millis());
-      } else if (event instanceof NodeEvent.NodeStarted started) {
-        if (hasInformational || !started.version().equals(RELEASE_WITHOUT_MISSES)) {
-          closeOldReleaseAsUnrecorded(entry.millis());
-        } else if (oldRelease.isEmpty()) {
-          oldRelease = Optional.of(entry);
-        }
-      } else if (event instanceof NodeEvent.SeatTaken && !awaitsFirstSeat) {
-        closeOldReleaseAsUnrecorded(entry.millis());
-      }
-    }
-
-    private void closeOldReleaseAsUnrecorded(long millis) {
-      oldRelease
-          .filter(at -> at.millis() < millis)
-          .ifPresent(
-              at ->
-                  addUnrecordedPeriod(
-                      at.millis(),
-                      millis,
-                      "the node reported version 0.2.0. If that was the published release, it recorded no missed heights.",
-                      at.id()));
-      oldRelease = Optional.empty();
     }
 
     private void closeUnreadPeriodAsUnrecorded(long millis) {

@@ -68,16 +68,16 @@ public final class ProposalStory {
 
   private record Vote(Hash chain, Ballot ballot, Role role, EventId at) {}
 
-  private ProposalStory(Hash id, EventCodecs codecs, BlockTimes times) {
+  private ProposalStory(Hash id, EventCodecs codecs) {
     this.id = id;
     this.codecs = codecs;
     this.draft = new Story.Draft(codecs);
     this.requests = new CitedRequests(draft);
-    this.downtime = new Downtime(draft, times, codecs);
+    this.downtime = new Downtime(draft, codecs);
   }
 
-  public static Story of(Hash proposal, RecordSource source, EventCodecs codecs, BlockTimes times) {
-    ProposalStory story = new ProposalStory(proposal, codecs, times);
+  public static Story of(Hash proposal, RecordSource source, EventCodecs codecs) {
+    ProposalStory story = new ProposalStory(proposal, codecs);
     Timeline.of(source, source.streams()).records().forEachOrdered(story::onRecord);
     story.addClosingSentences();
     story.addAdvice();

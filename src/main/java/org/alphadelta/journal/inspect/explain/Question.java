@@ -80,20 +80,20 @@ public record Question(Topic topic, Optional<String> id) {
    *
    * @throws OperatorError if several ids begin with the given digits
    */
-  public Story answer(RecordSource source, EventCodecs codecs, BlockTimes times) {
+  public Story answer(RecordSource source, EventCodecs codecs) {
     if (topic != Topic.MISSED && source.hasOnlyMachineStreams()) {
       return new Story(
           source.allStreams().stream()
               .flatMap(stream -> Streams.machineOf(stream).stream())
               .distinct()
-              .flatMap(machine -> answerFor(machine, source, codecs, times).sentences().stream())
+              .flatMap(machine -> answerFor(machine, source, codecs).sentences().stream())
               .toList());
     }
     Function<Optional<Hash>, Story> proposal =
         named ->
             named
                 .or(() -> ProposalStory.findNewestProposal(source))
-                .map(found -> ProposalStory.of(found, source, codecs, times))
+                .map(found -> ProposalStory.of(found, source, codecs))
                 .orElse(Story.NONE);
     return switch (topic) {
       case UPGRADE ->
@@ -118,11 +118,10 @@ public record Question(Topic topic, Optional<String> id) {
   }
 
   /** Like {@link #answer}, from the own events of one machine of a cluster. */
-  public Story answerFor(
-      String machine, RecordSource source, EventCodecs codecs, BlockTimes times) {
+  public Story answerFor(String machine, RecordSource source, EventCodecs codecs) {
     String stream = Streams.ofMachine(Streams.NODE, machine);
     return new Story(
-        answer(source.ofMachine(machine), codecs, times).sentences().stream()
+        answer(source.ofMachine(machine), codecs).sentences().stream()
             .map(
                 one ->
                     new Story.Sentence(

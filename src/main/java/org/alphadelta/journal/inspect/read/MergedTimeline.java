@@ -84,7 +84,7 @@ public final class MergedTimeline {
       return item.asRecord().map(JournalRecord::timeMillis).orElse(occurredMillis);
     }
 
-    /** Events of 0.2.0 have only the time of recording. */
+    /** The events of old journals have only the time of recording. */
     private boolean hasSeparateEventTime() {
       return occurredMillis != recordedMillis();
     }

@@ -61,8 +61,7 @@ public final class RecordJson {
         .put("occurred_millis", Long.toString(millis));
   }
 
-  /** Converts a line of {@code adn journal show}. */
-  public static ObjectNode toDisplayJson(MergedTimeline.Line line) {
+  private static ObjectNode toDisplayJson(MergedTimeline.Line line) {
     MergedTimeline.Copy copy = line.firstCopy();
     ObjectNode json =
         switch (copy.item()) {

@@ -73,7 +73,7 @@ public final class AdminTokens implements HttpGateway.Gate {
 
   static final String NOT_STORED = "tokens-not-stored";
 
-  /** A token of release 0.3.0 has {@code readOnly} in place of {@code scopes}. */
+  /** A token from before there were scopes has {@code readOnly} in place of {@code scopes}. */
   private record Hashed(
       String name,
       @JsonInclude(NON_ABSENT) Optional<Boolean> readOnly,

@@ -98,7 +98,7 @@ record JournalEvents(NodePort node, EventCodecs codecs) implements EventSource {
   }
 
   private boolean isAt(Bookmark client, long sequence, Hash link) {
-    return client.isAt(Bookmark.of(sequence, link), journal().isShared());
+    return client.isAt(Bookmark.of(sequence, link));
   }
 
   @Override

@@ -155,9 +155,7 @@ final class Analyses {
   private Explanation explain(Question question, RecordSource records) {
     Story story =
         mapUsageErrorToBadRequest(
-            question.topic(),
-            question.id(),
-            () -> question.answer(records, journal.codecs(), journal.blockTimes()));
+            question.topic(), question.id(), () -> question.answer(records, journal.codecs()));
     List<Story.Sentence> all = new ArrayList<>(story.sentences());
     if (records.hasOnlyMachineStreams()) {
       all.add(new Story.Sentence(JournalUnavailable.LACKING, List.of()));

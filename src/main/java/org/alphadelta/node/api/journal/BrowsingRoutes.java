@@ -185,7 +185,7 @@ public final class BrowsingRoutes {
       Map<String, Long> position) {
     ends.forEach(
         (stream, end) -> position.put(stream, Math.min(cursor.bookmarkOf(stream).sequence(), end)));
-    return cursor.divergedStreams(JournalCursor.at(position, records), journal.isClusterJournal());
+    return cursor.divergedStreams(JournalCursor.at(position, records));
   }
 
   /** Unknown streams and types are allowed, and match nothing. */

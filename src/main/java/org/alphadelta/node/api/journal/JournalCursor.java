@@ -60,9 +60,9 @@ record JournalCursor(SortedMap<String, Bookmark> older) {
   }
 
   /** Returns the streams in which this cursor does not name the same record as {@code actual}. */
-  List<String> divergedStreams(JournalCursor actual, boolean isShared) {
+  List<String> divergedStreams(JournalCursor actual) {
     return older.keySet().stream()
-        .filter(stream -> !bookmarkOf(stream).isAt(actual.bookmarkOf(stream), isShared))
+        .filter(stream -> !bookmarkOf(stream).isAt(actual.bookmarkOf(stream)))
         .toList();
   }
 

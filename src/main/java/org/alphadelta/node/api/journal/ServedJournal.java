@@ -3,7 +3,6 @@ package org.alphadelta.node.api.journal;
 import java.util.List;
 import java.util.SortedMap;
 import org.alphadelta.journal.EventCodecs;
-import org.alphadelta.journal.inspect.explain.BlockTimes;
 import org.alphadelta.journal.inspect.read.RecordSource;
 import org.alphadelta.journal.inspect.read.VerificationReport;
 
@@ -37,9 +36,5 @@ public interface ServedJournal {
   /** Returns one sentence for each problem that was found when the journal was opened. */
   default List<String> problems() {
     return List.of();
-  }
-
-  default BlockTimes blockTimes() {
-    return BlockTimes.UNKNOWN;
   }
 }

@@ -58,7 +58,7 @@ public interface AccessApi {
   /**
    * One token, without its secret.
    *
-   * @param predatesScopes whether release 0.3.0 or earlier created it; it keeps the rights it had
+   * @param predatesScopes whether it is from before there were scopes; it keeps the rights it had
    * @param outOfScope how many of its requests were outside its scopes since the node started
    */
   record AdminTokenJson(

@@ -14,7 +14,7 @@ import org.alphadelta.node.api.json.Json.Numeric;
 
 /** The JSON records for a node's event journal and its streams. */
 public interface JournalApi {
-  /** Clients of 0.2.0 hash each name in {@code streams} as it is, so it has no machine's stream. */
+  /** A client may hash each name in {@code streams} as it is, so it has no machine's stream. */
   record StreamsJson(
       List<String> streams,
       @JsonPropertyDescription("The own streams of a cluster's machines, such as `node@m1`.")
@@ -50,9 +50,7 @@ public interface JournalApi {
       @JsonPropertyDescription("The kind and version of the event.") String manifest,
       @JsonPropertyDescription("The record's stored time, which its hash covers.") @Numeric
           long timeMillis,
-      @JsonPropertyDescription("When the event happened. Nodes up to 0.3.0 omit it.")
-          @JsonInclude(NON_ABSENT)
-          @Numeric
+      @JsonPropertyDescription("When the event happened.") @JsonInclude(NON_ABSENT) @Numeric
           Optional<Long> occurredMillis,
       @JsonPropertyDescription("The link of the record before it.") Hash previous,
       @JsonPropertyDescription("The record's hash.") Hash link,

@@ -175,7 +175,7 @@ public interface JournalViewApi {
       @JsonPropertyDescription("Null if the journal records no end.") @Numeric
           Optional<Long> untilMillis,
       @JsonPropertyDescription(
-              "The guess that release 0.3.0 has stored. Null for later events; see `observations`.")
+              "A guess that only old journals have stored. Null for other events; see `observations`.")
           Optional<String> cause,
       List<MissedHeightsJson> heights,
       String sentence,

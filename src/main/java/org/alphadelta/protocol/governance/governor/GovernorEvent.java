@@ -89,7 +89,7 @@ public sealed interface GovernorEvent extends Canonical {
     }
   }
 
-  /** The counts after the vote at {@code height}. In 0.2.0, that may be a later height. */
+  /** The counts after the vote at {@code height}. In old journals, that may be a later height. */
   record TallyRecorded(
       @Field(1) Hash chain,
       @Field(2) Hash proposal,

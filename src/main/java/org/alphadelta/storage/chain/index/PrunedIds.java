@@ -8,15 +8,10 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Consumer;
-import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.protocol.ledger.BlockStore;
 import org.alphadelta.protocol.ledger.IndexUnavailable;
-import org.alphadelta.protocol.ledger.transaction.TransactionLocation;
-import org.alphadelta.storage.chain.records.BlockKeys;
-import org.alphadelta.storage.chain.records.CheckedRecords;
 import org.alphadelta.storage.disk.Disk;
 import org.alphadelta.storage.disk.StoreClosed;
 import org.alphadelta.storage.disk.StoreDamage;
@@ -48,44 +43,6 @@ public final class PrunedIds {
     this.path = store.resolve(FOLDER);
     this.folder = new RunFolder(disk, path, found);
     this.remembered = remembered;
-  }
-
-  /**
-   * Durably copies the ring of ids that releases up to 0.3.0 kept in LevelDB. It may be repeated.
-   */
-  public static void convertFromLevelDb(
-      Disk disk, Path store, Function<byte[], Optional<byte[]>> database) {
-    long pruned = database.apply(BlockKeys.PRUNED).map(BlockKeys::decodeNumber).orElse(0L);
-    if (pruned == 0) {
-      return;
-    }
-    long count =
-        database.apply(BlockKeys.PRUNED_TRANSACTIONS).map(BlockKeys::decodeNumber).orElse(0L);
-    UnaryOperator<byte[]> read =
-        key ->
-            database
-                .apply(key)
-                .orElseThrow(() -> CheckedRecords.damageError(store, key, "is missing"));
-    Hash genesis = Hash.of(read.apply(BlockKeys.ORIGIN));
-    PrunedIds ids = new PrunedIds(disk, store, REMEMBERED, damage -> {});
-    ids.resetAtHeight(genesis, 0);
-    NavigableSet<IndexEntry> entries = new TreeSet<>();
-    long first = 1;
-    long last = 0;
-    // From its oldest slot on, the ring is in the order of heights.
-    for (long slot = Math.max(0, count - REMEMBERED); slot < count; slot++) {
-      Hash id = Hash.of(read.apply(BlockKeys.prunedTransaction(slot % REMEMBERED)));
-      TransactionLocation at = BlockKeys.decodeLocation(read.apply(BlockKeys.transaction(id)));
-      if (entries.size() >= BlockIndexes.RUN_WEIGHT && at.height() > last) {
-        ids.saveAndMerge(new IndexRun.Heights(first, last), genesis, entries);
-        entries.clear();
-        first = last + 1;
-      }
-      entries.add(IndexEntry.ofTransaction(id.bytes(), at));
-      last = at.height();
-    }
-    ids.saveAndMerge(new IndexRun.Heights(first, pruned), genesis, entries);
-    ids.close();
   }
 
   /** Loads the runs, changes no file, and returns the heights whose ids are lost. */

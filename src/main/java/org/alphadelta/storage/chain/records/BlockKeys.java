@@ -38,12 +38,6 @@ public final class BlockKeys {
    */
   public static final byte[] GROWN_PAGE_FILE = {'m', 'j'};
 
-  /**
-   * Only a crash of release 0.3.0 leaves this key. It holds the last height whose {@code OldPages}
-   * are saved, and the parameters of the later blocks.
-   */
-  public static final byte[] UNSAVED = {'m', 'u'};
-
   public static final byte[] PRUNED = {'m', 'p'};
 
   public static final byte[] PRUNED_HEADERS = {'m', 'e'};
@@ -51,33 +45,20 @@ public final class BlockKeys {
   /** The key of the height of the newest block that {@code BlockPruning} has found to be kept. */
   public static final byte[] LAST_KEPT = {'m', 'k'};
 
-  /** The key of the number of transactions that an unconverted store has pruned. */
-  public static final byte[] PRUNED_TRANSACTIONS = {'m', 't'};
-
   /**
    * The LevelDB key that stores how far old state has been pruned: the height up to which obsolete
    * state tree nodes have been deleted.
    */
   public static final byte[] DROPPED = {'m', 'd'};
 
-  /** The key of the {@code Segments.End}. A store of 0.2.0 or 0.3.0 has none. */
+  /** The key of the {@code Segments.End}. An unconverted store has none. */
   public static final byte[] SEGMENTS = {'m', 'l'};
 
   /** The key of the {@code CertificateWindow}. */
   public static final byte[] WINDOW = {'m', 'w'};
 
-  /**
-   * The key of an empty record, which says that {@code BlockConversion} has old records to remove.
-   */
+  /** The key of an empty record, with which 0.4.0 marks a conversion that it has not finished. */
   public static final byte[] CONVERTING = {'m', 'v'};
-
-  /** How the keys of an unconverted store's indexes begin. */
-  public static final List<byte[]> OLD_INDEXES =
-      Stream.of("a", "i", "n", "p", "t").map(kind -> Bytes.utf8(kind).toArray()).toList();
-
-  /** The keys under which an unconverted store notes its progress in indexing and pruning. */
-  public static final List<byte[]> OLD_MARKS =
-      List.of(new byte[] {'m', 'a'}, new byte[] {'m', 'b'}, PRUNED_TRANSACTIONS);
 
   /** The key of the height above which new accounts have been noted. */
   public static final byte[] INDEXABLE = {'m', 'n'};
@@ -155,11 +136,6 @@ public final class BlockKeys {
     return Stream.of("i", "t").map(kind -> Bytes.join(List.of(Bytes.utf8(kind), prefix))).toList();
   }
 
-  /** Returns the key of one slot in an unconverted store's ring of pruned transactions. */
-  public static byte[] prunedTransaction(long slot) {
-    return numberKey('p', slot);
-  }
-
   /** Returns the key of one slot in the ring of {@code WaitingBlocks}. */
   public static byte[] waitingBlock(long slot) {
     return numberKey('q', slot);
@@ -173,11 +149,6 @@ public final class BlockKeys {
   /** Returns the key of the proof of a validator change. The first change has the index 0. */
   public static byte[] committeeChange(long index) {
     return numberKey('v', index);
-  }
-
-  /** Returns an unconverted store's key of {@code SegmentRecord.newAccounts}. */
-  public static byte[] newAccounts(long height) {
-    return numberKey('n', height);
   }
 
   public static byte[] committee(Hash hash) {

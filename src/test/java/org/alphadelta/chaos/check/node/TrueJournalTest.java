@@ -20,9 +20,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class TrueJournalTest {
-  private static final Claim FIRST = new Claim.Started("dev", "0.3.0", "nothing is recorded");
+  private static final Claim FIRST = new Claim.Started("dev", "0.4.0", "nothing is recorded");
   private static final Claim AGAIN =
-      new Claim.Started("dev", "0.3.0", "unknown, because no stop is recorded");
+      new Claim.Started("dev", "0.4.0", "unknown, because no stop is recorded");
   private static final Claim STOP = new Claim.Stopped(0, "told to stop");
 
   private HandMadeRun run = new HandMadeRun(Mode.SIM);
@@ -152,7 +152,7 @@ class TrueJournalTest {
   void onlyAnotherBuildBeginsAnotherJournal(String build, Verdict verdict) {
     exit("v4", StopCause.PLANNED, FIRST, STOP);
     start();
-    exit("v4", StopCause.KILLED, new Claim.Started(build, "0.3.0", "nothing is recorded"));
+    exit("v4", StopCause.KILLED, new Claim.Started(build, "0.4.0", "nothing is recorded"));
     expect(verdict);
   }
 
@@ -184,26 +184,7 @@ class TrueJournalTest {
     blocks(2, true);
     exit("v4", cause, Stream.of(FIRST, STOP).limit(journaled ? 2 : 1).toArray(Claim[]::new));
     start();
-    exit("v4", StopCause.KILLED, new Claim.Started("dev", "0.3.0", lastEnd));
-    expect(verdict);
-  }
-
-  @ParameterizedTest
-  @CsvSource({"0.2.0, 0.2.0, VALID", "0.3.0, 0.2.0, INVALID", "0.2.0, 0.3.0, INVALID"})
-  void onlyRelease020RestartsForTheSeatAndGuessesAtAKill(
-      String first, String second, Verdict verdict) {
-    blocks(2, true);
-    exit(
-        "v4",
-        StopCause.KILLED,
-        new Claim.Started("dev", first, "nothing is recorded"),
-        new Claim.Stopped(0, "restarting to take the seat "),
-        new Claim.Started("dev", first, "exit code 0"));
-    start();
-    exit(
-        "v4",
-        StopCause.KILLED,
-        new Claim.Started("dev", second, "no end is recorded, so it was killed"));
+    exit("v4", StopCause.KILLED, new Claim.Started("dev", "0.4.0", lastEnd));
     expect(verdict);
   }
 

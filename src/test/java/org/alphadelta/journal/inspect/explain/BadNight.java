@@ -105,7 +105,7 @@ public final class BadNight {
     return missed(chain, first, last, Optional.empty());
   }
 
-  /** Only release 0.3.0 has stored a {@code guess}. */
+  /** Only old journals have a {@code guess}. */
   public BadNight missed(ChainKind chain, long first, long last, Optional<String> guess) {
     return at(
         last + 30,

@@ -83,7 +83,7 @@ class ConditionStoryTest {
         .sentences();
   }
 
-  @ParameterizedTest(name = "with a start before each takeover, as in 0.2.0: {0}")
+  @ParameterizedTest(name = "with a start before each takeover, as in old journals: {0}")
   @ValueSource(booleans = {false, true})
   void aTakeoverIsNotToldAsAKill(boolean restarts) {
     starts(0);

@@ -101,7 +101,7 @@ class MissedStoryTest {
   @Test
   void theJournalEndsWithItsLastEventEvenAfterAWrongClock() {
     assertThat(
-            told(new BadNight().starts(3_600, "0.3.0").starts(50, "0.3.0").records()).endsMillis())
+            told(new BadNight().starts(3_600, "0.4.0").starts(50, "0.4.0").records()).endsMillis())
         .isEqualTo(millis(50));
   }
 
@@ -114,9 +114,6 @@ class MissedStoryTest {
     assertUnrecorded(told(List.of(night.get(0), night.get(3))), millis(0), millis(7_200));
     assertUnrecorded(
         MissedStory.of(RecordSource.of(night), Histories.CODECS, 1), 0, millis(28_000));
-    BadNight old = new BadNight().starts(0, "0.2.0").starts(50, "0.2.0");
-    assertUnrecorded(told(old.records()), millis(0), TimeSpan.OPEN);
-    assertUnrecorded(told(old.starts(90, "0.3.0").records()), millis(0), millis(90));
   }
 
   @Test

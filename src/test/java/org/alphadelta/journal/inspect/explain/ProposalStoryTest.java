@@ -45,7 +45,7 @@ class ProposalStoryTest {
         .contains("a chain can approve only one upgrade.", "[ratifier ");
   }
 
-  /** Release 0.3.0 wrote the requests to the stream {@code node}. */
+  /** Old journals have the requests in the stream {@code node}. */
   @ParameterizedTest
   @CsvSource({"audit", "node"})
   void repeatedRefusalsHideNeitherTheStoryNorWhoHasVoted(String stream) {
@@ -60,9 +60,7 @@ class ProposalStoryTest {
         new ArrayList<>(Histories.stream("governor", Histories.governor()));
     records.addAll(Histories.stream(stream, requests));
 
-    Story story =
-        ProposalStory.of(
-            Histories.PROPOSAL, RecordSource.of(records), Histories.CODECS, BlockTimes.UNKNOWN);
+    Story story = ProposalStory.of(Histories.PROPOSAL, RecordSource.of(records), Histories.CODECS);
 
     assertThat(story.sentences())
         .hasSizeLessThan(50)
@@ -91,16 +89,12 @@ class ProposalStoryTest {
             new HomeEvent.AnchorAccepted(400, List.of(), List.of()),
             new NodeEvent.NodeStarted(
                 "build", "1", Histories.CHAIN, "unknown", List.of(), List.of()));
-    List<JournalRecord> records =
-        new ArrayList<>(Histories.stream("ratifier", Histories.ratifier()));
+    List<JournalRecord> records = new ArrayList<>();
+    Histories.linked("ratifier", Histories.ratifier())
+        .forEach(linked -> records.add(linked.withBlockTime(300, Histories.CODECS).record()));
     Histories.linked("node", restart, 500).forEach(linked -> records.add(linked.record()));
 
-    Story story =
-        ProposalStory.of(
-            Histories.PROPOSAL,
-            RecordSource.of(records),
-            Histories.CODECS,
-            decision -> Optional.of(300L));
+    Story story = ProposalStory.of(Histories.PROPOSAL, RecordSource.of(records), Histories.CODECS);
 
     assertThat(story.toString()).contains("is unknown").doesNotContain("was down");
   }
@@ -113,11 +107,7 @@ class ProposalStoryTest {
         .forEach(linked -> records.add(linked.record()));
 
     assertThat(
-            ProposalStory.of(
-                    Histories.PROPOSAL,
-                    RecordSource.of(records),
-                    Histories.CODECS,
-                    BlockTimes.UNKNOWN)
+            ProposalStory.of(Histories.PROPOSAL, RecordSource.of(records), Histories.CODECS)
                 .sentences())
         .anyMatch(sentence -> sentence.events().contains(new EventId("node", 1)));
   }
@@ -125,8 +115,7 @@ class ProposalStoryTest {
   @Test
   void everySentenceCitesExistingEvents() {
     RecordSource source = RecordSource.of(Histories.records());
-    Story story =
-        ProposalStory.of(Histories.PROPOSAL, source, Histories.CODECS, BlockTimes.UNKNOWN);
+    Story story = ProposalStory.of(Histories.PROPOSAL, source, Histories.CODECS);
     List<EventId> known = Histories.records().stream().map(JournalRecord::id).toList();
     assertThat(story.sentences())
         .isNotEmpty()
@@ -147,8 +136,7 @@ class ProposalStoryTest {
   private static Story story(List<GovernorEvent> governor, List<RatifierEvent> ratifier) {
     List<JournalRecord> records = new ArrayList<>(Histories.stream("governor", governor));
     Histories.linked("ratifier", ratifier, 2_000).forEach(linked -> records.add(linked.record()));
-    return ProposalStory.of(
-        Histories.PROPOSAL, RecordSource.of(records), Histories.CODECS, BlockTimes.UNKNOWN);
+    return ProposalStory.of(Histories.PROPOSAL, RecordSource.of(records), Histories.CODECS);
   }
 
   private static String last(Story story) {

@@ -15,7 +15,6 @@ import org.alphadelta.journal.HashLinked;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.Streams;
 import org.alphadelta.journal.inspect.Histories;
-import org.alphadelta.journal.inspect.explain.BlockTimes;
 import org.alphadelta.journal.inspect.explain.ChangeStory;
 import org.alphadelta.journal.inspect.explain.Question;
 import org.alphadelta.journal.inspect.read.Findings;
@@ -141,7 +140,7 @@ class ChangeCheckTest {
     }
     assertThat(
             new Question(Question.Topic.PROPOSAL, Optional.empty())
-                .answer(journal, Histories.CODECS, BlockTimes.UNKNOWN)
+                .answer(journal, Histories.CODECS)
                 .sentences())
         .isEmpty();
     assertThat(ChangeStory.ofValidator(v(1), journal, Histories.CODECS).sentences()).isEmpty();

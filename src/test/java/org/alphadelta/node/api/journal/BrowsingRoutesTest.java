@@ -29,7 +29,6 @@ import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.NodeEvent;
 import org.alphadelta.journal.inspect.Histories;
 import org.alphadelta.journal.inspect.explain.BadNight;
-import org.alphadelta.journal.inspect.explain.BlockTimes;
 import org.alphadelta.journal.inspect.explain.ProposalStory;
 import org.alphadelta.journal.inspect.explain.Story;
 import org.alphadelta.journal.inspect.read.RecordSource;
@@ -213,9 +212,7 @@ class BrowsingRoutesTest {
   @Test
   void explainsLikeTheCommandLineAndReadsAgainOnlyAfterANewEvent() {
     journal.records.addAll(Histories.withARejection());
-    Story story =
-        ProposalStory.of(
-            Histories.REJECTED, journal.records(), Histories.CODECS, BlockTimes.UNKNOWN);
+    Story story = ProposalStory.of(Histories.REJECTED, journal.records(), Histories.CODECS);
     String target = "explain/proposal?id=" + Histories.REJECTED.hex().substring(0, 6);
     journal.wholeReads.set(0);
 

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.common.reflect.Reflection;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Arrays;
@@ -18,7 +17,6 @@ import java.util.Queue;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -397,33 +395,6 @@ class BlockIndexesTest {
     assertThat(ids.find(firstId(55).bytes(), 60)).isPresent();
     assertThat(ids.find(firstId(53).bytes(), 60)).isEmpty();
     assertThat(runs(PrunedIds.FOLDER)).hasSize(3);
-  }
-
-  @Test
-  void convertsTheRingOfAnOlderRelease() {
-    int count = BlockIndexes.RUN_WEIGHT + 100;
-    Function<byte[], Optional<byte[]>> old =
-        key ->
-            Optional.of(
-                switch (key[0]) {
-                  case 'p' -> Arrays.copyOfRange(key, 1, 1 + Hash.LENGTH);
-                  case 't' ->
-                      BlockKeys.encodeLocation(
-                          new TransactionLocation(1 + ByteBuffer.wrap(key).getLong(1) / 7, 0));
-                  default -> chain.record(key).orElse(BlockKeys.encodeNumber(count));
-                });
-    PrunedIds.convertFromLevelDb(disk, STORE, old);
-    PrunedIds.convertFromLevelDb(disk, STORE, old);
-    chain.pruned = count;
-    chain.height = count;
-    restart(disk.afterPowerLoss(new Random(1)));
-    for (long slot = count - 200; slot < count; slot++) {
-      assertThat(
-              indexes.findTransaction(
-                  Hash.of(Arrays.copyOf(BlockKeys.encodeNumber(slot), Hash.LENGTH))))
-          .contains(new TransactionLocation(1 + slot / 7, 0));
-    }
-    assertThat(indexes.findTransaction(UNKNOWN)).isEmpty();
   }
 
   @Test

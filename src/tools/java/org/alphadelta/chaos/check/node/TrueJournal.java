@@ -93,15 +93,12 @@ public final class TrueJournal extends NamedProperty {
           .findFirst();
     }
 
-    /** Returns whether it ran 0.2.0, which restarts its node inside the process for a takeover. */
-    boolean isRelease020() {
-      return findStart().filter(start -> start.version().equals("0.2.0")).isPresent();
-    }
-
     /** Returns the stop of its last node. */
     Optional<Claim.Stopped> findStop() {
-      Stream<Claim> own = isRelease020() ? claimsSinceStart() : claims.stream();
-      return own.filter(Claim.Stopped.class::isInstance).map(Claim.Stopped.class::cast).findFirst();
+      return claims.stream()
+          .filter(Claim.Stopped.class::isInstance)
+          .map(Claim.Stopped.class::cast)
+          .findFirst();
     }
 
     /** Leaves out the records that a restore has brought from other processes. */
@@ -408,9 +405,7 @@ public final class TrueJournal extends NamedProperty {
     boolean hasTrueReason =
         said.reason().startsWith(TOLD_TO_STOP)
             ? cause != Event.StopCause.KILLED && cause != Event.StopCause.POWER_LOSS
-            : said.exitCode() != ExitCode.DONE
-                || (process.isRelease020()
-                    && said.reason().startsWith("restarting to take the seat"));
+            : said.exitCode() != ExitCode.DONE;
     // A signal may reach a process that has journaled another end.
     return flawUnless(
         hasTrueReason && (!run.isSimulated() || said.exitCode() == code || code > SIGNALLED),
@@ -518,8 +513,7 @@ public final class TrueJournal extends NamedProperty {
                 .filter(last -> !last.build().equals(start.build()))
                 .isPresent();
     boolean isTrue;
-    if (said.startsWith("unknown")
-        || (process.isRelease020() && said.startsWith("no end is recorded"))) {
+    if (said.startsWith("unknown")) {
       isTrue = known.isEmpty() || hasOtherJournal;
     } else if (said.startsWith("nothing is recorded")) {
       isTrue = before.isEmpty() || hasOtherJournal;
