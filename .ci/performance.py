@@ -29,7 +29,7 @@ Json = dict[str, Any]
 ROOT = Path(__file__).resolve().parent.parent
 DOCS = ROOT / "docs/background"
 WORK = ROOT / "target" / "performance"
-BASELINE = "d427a8d83"  # 0.3.0
+BASELINE = "e6f6913cb"  # 0.4.0
 SIDES = ("old", "new")
 BUILD = os.environ.get("ADN_BUILD", "network-upgrades")
 
@@ -49,8 +49,7 @@ IDLE = "member --rate 0 --warm-up 1 --seconds 7 --committee"
 # These networks are written once for each build, and kept in the results folder. Each start uses a copy.
 NETWORKS = {"aged": "--accounts 4000 --history 1000000", "million": "--accounts 1000000 --before-collection"}
 SHORT_NETWORKS = {"aged": "--accounts 4000 --history 5000", "million": "--accounts 5000 --before-collection"}
-# The last one has its old name, which both sides of a comparison know.
-COMMANDS = ("tx transfer --help", "keys --help", "validator propose parameters --help")
+COMMANDS = ("tx transfer --help", "keys --help", "proposal set-parameters --help")
 COMPARED = [*NETWORKS, "commands"]
 ROUNDS = (3, 2)  # of the first start and of the second
 
@@ -127,7 +126,6 @@ class Target(NamedTuple):
     label: str
     figure: str
     must: float | None = None  # A row without it only explains the others.
-    goal: float | None = None
 
     def rounds(self, summary: Json) -> tuple[list[float], list[float]]:
         return values(summary, self.run, "old", self.figure), values(summary, self.run, "new", self.figure)
@@ -143,24 +141,26 @@ class Target(NamedTuple):
         return self.figure.endswith("_per_second")
 
 
+# No build may be clearly worse than the previous release. The margin is for the noise of a measurement.
+MIN_SPEED, MAX_COST = 0.9, 1.1
 TARGETS = [
-    Target("remote", "remote client, 1,000 in flight: tx/s", "tx_per_second", 2.0),
+    Target("remote", "remote client, 1,000 in flight: tx/s", "tx_per_second", MIN_SPEED),
     Target("remote", "as a share of a local client's (goal: 0.8)", "local_share"),
-    Target("balances", "remote clients of an idle node: balances with proofs a second", "balances_per_second", 3, 10),
-    Target("guard", "1,000 in flight: tx/s", "tx_per_second", 1.3, 2.1),
-    Target("fifty", "50 in flight: tx/s", "tx_per_second", 1.1, 1.65),
-    Target("collecting", "a million accounts, while the collector runs: tx/s", "tx_per_second", 1.2, 1.6),
+    Target("balances", "remote clients of an idle node: balances with proofs a second", "balances_per_second", MIN_SPEED),
+    Target("guard", "1,000 in flight: tx/s", "tx_per_second", MIN_SPEED),
+    Target("fifty", "50 in flight: tx/s", "tx_per_second", MIN_SPEED),
+    Target("collecting", "a million accounts, while the collector runs: tx/s", "tx_per_second", MIN_SPEED),
     Target("collecting", "share of validators whose collector ran", "collecting"),
-    Target("steady", "a steady 1,000 a second, default block interval: CPU of all four per transfer, µs", "cpu_us_per_tx", 0.9, 0.6),
+    Target("steady", "a steady 1,000 a second, default block interval: CPU of all four per transfer, µs", "cpu_us_per_tx", MAX_COST),
     Target("steady", "its tx/s", "tx_per_second"),
     Target("unpaced", "the same without a pause between blocks: CPU, µs", "cpu_us_per_tx"),
     Target("unpaced", "its tx/s", "tx_per_second"),
-    Target("first", "the first 90 s of load: tx/s", "tx_per_second", 1.15, 1.5),
-    Target("one", "one in flight: median latency, ms", "p50_ms", 1.0, 0.75),
-    *(Target(command, f"`adn {command}`: CPU, s", "cpu_seconds", 0.85, 0.6) for command in COMMANDS),
-    Target("guard", "resident MiB: 1,000 in flight", "resident_mb", 1.1),
+    Target("first", "the first 90 s of load: tx/s", "tx_per_second", MIN_SPEED),
+    Target("one", "one in flight: median latency, ms", "p50_ms", MAX_COST),
+    *(Target(command, f"`adn {command}`: CPU, s", "cpu_seconds", MAX_COST) for command in COMMANDS),
+    Target("guard", "resident MiB: 1,000 in flight", "resident_mb", MAX_COST),
     Target("guard", "the largest without mapped files", "anonymous_mb"),
-    Target("collecting", "resident MiB: a million accounts", "resident_mb", 1.1),
+    Target("collecting", "resident MiB: a million accounts", "resident_mb", MAX_COST),
     Target("collecting", "the largest without mapped files", "anonymous_mb"),
     Target("first", "all bytes that a validator writes per transfer, in the first 90 s", "written_bytes_per_tx"),
     Target("collecting", "the same among a million accounts", "written_bytes_per_tx"),
@@ -241,32 +241,7 @@ def baseline(commit: str, given: Path | None) -> Path:
 
 
 def find_jars(checkout: Path) -> Path:
-    return (checkout / "target" if (checkout / "pom.xml").exists() else checkout) / BUILD
-
-
-def find_jdk() -> Path:
-    """Returns the folder of java, javac and jar."""
-    return Path(os.environ.get("JAVA_HOME") or sys.exit("Set JAVA_HOME to a JDK."), "bin")
-
-
-def install_with_our_bench(checkout: Path, results: Path) -> Path:
-    """Returns an installation with a checkout's node, launcher, JVM options and AOT training, but this checkout's benchmarks."""
-    adn(checkout, "version")  # builds it
-    folder, built = results.resolve() / git(checkout, "rev-parse", "--short=9", "HEAD"), find_jars(checkout)
-    jars = folder / BUILD
-    # The copies keep their times, so an AOT cache stays valid.
-    shutil.copytree(built / "lib", jars / "lib", dirs_exist_ok=True)
-    shutil.copytree(checkout / "conf", folder / "conf", dirs_exist_ok=True)
-    shutil.copy2(checkout / "deploy/packaging/adn", folder)
-    (folder / "adn").chmod(0o755)
-    for name in ("adn.jar", "adn-tools.jar"):
-        shutil.copy2(built / name, jars)
-    sources = [file for file in ROOT.glob("src/tools/java/org/alphadelta/bench/**/*.java") if file.stem != "Training"]
-    with tempfile.TemporaryDirectory() as classes:
-        options = ["-J-XX:TieredStopAtLevel=1", "-proc:none", "-parameters", "-cp", f"{jars}/adn.jar:{jars}/adn-tools.jar", "-d", classes]
-        subprocess.run([find_jdk() / "javac", *options, *sources], check=True)
-        subprocess.run([find_jdk() / "jar", "-u0f", jars / "adn-tools.jar", "-C", classes, "."], check=True)
-    return folder
+    return checkout / "target" / BUILD
 
 
 def train(checkout: Path) -> None:
@@ -427,8 +402,8 @@ def targets_table(summary: Json) -> str:
         ratio = number(target.ratio(summary))
         each = [" / ".join(map(number, side)) for side in rounds]
         must = f"{'≥' if target.is_lower_bound() else '≤'} {target.must}" if target.must else ""
-        rows.append([target.label, number(old), number(new), ratio, must, number(target.goal), verdict(summary, target), *each])
-    return table(["", "old", "new", "ratio", "must", "goal", "verdict", "old rounds", "new rounds"], rows) + "\n" + origin(summary)
+        rows.append([target.label, number(old), number(new), ratio, must, verdict(summary, target), *each])
+    return table(["", "old", "new", "ratio", "must", "verdict", "old rounds", "new rounds"], rows) + "\n" + origin(summary)
 
 
 def origin(summary: Json) -> str:
@@ -499,13 +474,11 @@ def page_parts(summary: Json) -> dict[str, str]:
 # --- commands ---------------------------------------------------------------------------------------------------------
 
 
-def prepare_builds(given: argparse.Namespace, old: Path, networks: list[str]) -> dict[str, Path]:
-    builds = {"old": install_with_our_bench(old, given.results), "new": ROOT}
+def prepare_builds(given: argparse.Namespace, builds: dict[str, Path], networks: list[str]) -> None:
     for side, build in builds.items():
         train(build)
         for network in networks:
             adn(build, "bench", *name_network(given, network, side), "--prepare")
-    return builds
 
 
 def compare(given: argparse.Namespace) -> int:
@@ -519,13 +492,14 @@ def compare(given: argparse.Namespace) -> int:
     done = {run.get("job") for run in earlier}
     due = [(name, start) for start in range(given.starts) for name in given.only if f"{name} {start + 1}" not in done]
     networks = [name for name in given.only if name in NETWORKS]
-    builds = prepare_builds(given, checkouts["old"], networks) if networks else {}
+    if networks:
+        prepare_builds(given, checkouts, networks)
     failures = 0
     for name, start in due:
         order = SIDES[::-1] if start % 2 else SIDES
         rounds = 1 if given.short else ROUNDS[start % 2]
         if name in NETWORKS:
-            work = load_in_turn(given, {side: builds[side] for side in order}, name, rounds)
+            work = load_in_turn(given, {side: checkouts[side] for side in order}, name, rounds)
         else:
             work = time_commands({side: checkouts[side] for side in order}, rounds)
         failures += not record(file, checkouts, f"{name} {start + 1}", work)

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
-"""Compare what this checkout and 0.3.0 write to the disk, keep there, and spend on a daily backup and a start.
+"""Compare what this checkout and the previous release write to the disk, keep there, and spend on a daily backup and a start.
 
-docs/background/performance.md#the-store describes the method. Both builds run this checkout's `adn bench store`.
+docs/background/performance.md#the-store describes the method. Each build runs its own `adn bench store`.
 Needs Linux, a JDK in JAVA_HOME, 2 GB in /dev/shm, and 5 GB for the results on a real disk.
 """
 
@@ -23,8 +23,8 @@ import urllib.request
 from pathlib import Path
 from typing import Any, Callable, NamedTuple
 
-from performance import BASELINE, ROOT, SIDES, Json, adn, await_report, baseline, children_seconds, find_jars, find_jdk, git
-from performance import choose_exit_code, install_with_our_bench, machine, number, recorded, say, started, table
+from performance import BASELINE, MAX_COST, ROOT, SIDES, Json, adn, await_report, baseline, children_seconds, find_jars, git
+from performance import choose_exit_code, machine, number, recorded, say, started, table
 
 BLOCKS_PER_DAY = 43_200
 START_TIMEOUT_SECONDS = 300
@@ -56,16 +56,16 @@ def written(job: str, entry: str = "even_entry", stretch: str = "then") -> Calla
 
 
 ROWS = [
-    Row("bytes written per transfer, in the second million", written("transfers"), 0.5),
+    Row("bytes written per transfer, in the second million", written("transfers"), MAX_COST),
     Row("of these, outside the chain's store", lambda reports: reports["node"]["even_entry"]["written_bytes_per_tx"]),
     Row("bytes written per transfer, in the first million", written("transfers", stretch="first")),
     Row("in the second million, if all enter at this node", written("transfers", entry="sole_entry")),
-    Row("among a million accounts, with the collector", written("collector"), 0.8),
-    Row("bytes kept per transfer", lambda reports: reports["transfers"]["then"]["kept_bytes_per_tx"], 1.1),
-    Row("growth of an idle validator of 100, MB a day", lambda reports: reports["idle"]["disk_mb_per_day"], 0.25),
+    Row("among a million accounts, with the collector", written("collector"), MAX_COST),
+    Row("bytes kept per transfer", lambda reports: reports["transfers"]["then"]["kept_bytes_per_tx"], MAX_COST),
+    Row("growth of an idle validator of 100, MB a day", lambda reports: reports["idle"]["disk_mb_per_day"], MAX_COST),
     Row("home of an idle validator of 40 at five days, MB", lambda reports: reports["age"]["home_mb"]),
-    Row("its daily backup, CPU seconds", lambda reports: statistics.median(reports["times"]["backup"]), 0.5),
-    Row("its start, CPU seconds", lambda reports: statistics.median(reports["times"]["start"]), 1.1),
+    Row("its daily backup, CPU seconds", lambda reports: statistics.median(reports["times"]["backup"]), MAX_COST),
+    Row("its start, CPU seconds", lambda reports: statistics.median(reports["times"]["start"]), MAX_COST),
 ]
 
 
@@ -77,7 +77,7 @@ class Build:
         self.home, self.backups = folder / "aged", folder / "backups"
         folder.mkdir(parents=True, exist_ok=True)
         adn(checkout, "version")  # builds it
-        self.jars = find_jars(ROOT if checkout == ROOT else install_with_our_bench(checkout, folder))
+        self.jars = find_jars(checkout)
         self.class_path = f"{self.jars}/adn.jar:{self.jars}/adn-tools.jar"
 
     def bench(self, *arguments: Any) -> Json:
@@ -86,7 +86,7 @@ class Build:
         options = "-Xmx3g -Xmn256m -XX:+UseSerialGC -XX:-UsePerfData -XX:FreqInlineSize=35 --enable-native-access=ALL-UNNAMED".split()
         options += [f"-Dadn.jar={self.jars}/adn.jar", f"-Dlogback.configurationFile={self.checkout}/conf/logback.xml"]
         with tempfile.TemporaryFile() as out, tempfile.TemporaryDirectory(dir=self.folder) as scratch:
-            java = [find_jdk() / "java", *options, f"-Djava.io.tmpdir={scratch}", "-cp", self.class_path]
+            java = [Path(os.environ.get("JAVA_HOME") or sys.exit("Set JAVA_HOME to a JDK."), "bin/java"), *options, f"-Djava.io.tmpdir={scratch}", "-cp", self.class_path]
             with subprocess.Popen([*java, "org.alphadelta.bench.BenchMain", "store", *words, "-o", "json"], stdout=out) as process:
                 try:
                     process.wait()  # A busy machine may take any time, and still counts the same bytes.
@@ -158,7 +158,7 @@ def show(file: Path) -> int:
             lines.append([row.label, number(old), number(new), f"{new / old:.2f}", number(row.must), verdict])
         except (KeyError, ZeroDivisionError):
             lines.append([row.label, "", "", "", number(row.must), "not measured"])
-    print(table(["", "0.3.0", "now", "ratio", "at most", "verdict"], lines))
+    print(table(["", "old", "new", "ratio", "at most", "verdict"], lines))
     return choose_exit_code({line[-1] for line in lines})
 
 

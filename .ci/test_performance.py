@@ -44,7 +44,7 @@ class PerformanceTest(unittest.TestCase):
         for name in ("performance.md", "performance.json"):
             shutil.copy(performance.DOCS / name, self.folder)
         stand_ins = {"train": lambda checkout: None, "git": lambda *_: "abc", "baseline": lambda *_: self.folder / "old"}
-        stand_ins["prepare_builds"] = lambda *_: {side: self.folder / side for side in performance.SIDES}
+        stand_ins["prepare_builds"] = lambda *_: None
         patch = mock.patch.multiple(performance, ROOT=self.folder / "new", DOCS=self.folder, say=lambda line: None, **stand_ins)
         patch.start()
         self.addCleanup(patch.stop)
@@ -57,7 +57,7 @@ class PerformanceTest(unittest.TestCase):
 
     def test_judges_the_median_of_the_rounds_ratios(self):
         code, out = self.run_script("compare --only million", "100 900", "200 90")
-        self.assertIn("| 100 | 200 | 2 | ≥ 1.2 | 1.6 | met | 100 / 100 / 100 / 900 / 900 |", out)
+        self.assertIn("| 100 | 200 | 2 | ≥ 0.9 | met | 100 / 100 / 100 / 900 / 900 |", out)
         self.assertEqual(0, code)
 
     def test_the_networks_take_turns_and_each_goes_first_once(self):
@@ -66,7 +66,7 @@ class PerformanceTest(unittest.TestCase):
         self.assertEqual("old1 new1 old2 new2 new1 old1 new2 old2".split(), (self.folder / "turns").read_text().split())
 
     def test_fails_if_a_must_is_missed_or_not_measured(self):
-        self.assertEqual(3, self.run_script("compare --only aged --starts 1", "100", "260")[0])
+        self.assertEqual(3, self.run_script("compare --only aged --starts 1", "100", "80")[0])
         self.assertEqual(0, self.run_script("compare --only aged --starts 1", "100", "300")[0])
         self.assertEqual(1, self.run_script("table")[0])
 
@@ -76,14 +76,14 @@ class PerformanceTest(unittest.TestCase):
     def test_adds_a_second_start_later(self):
         self.run_script("compare --only aged --starts 1", "100", "300")
         out = self.run_script("compare --only aged --resume", "200", "600")[1]
-        self.assertIn("90 s of load: tx/s | 150 | 450 | 3 | ≥ 1.15 | 1.5 | met | 100 / 200 | 300 / 600 |", out)
+        self.assertIn("90 s of load: tx/s | 150 | 450 | 3 | ≥ 0.9 | met | 100 / 200 | 300 / 600 |", out)
 
     def test_throughput_has_a_lower_bound(self):
-        self.assertIn("| 100 | 120 | 1.2 | ≥ 1.2 | 1.6 | met |", self.run_script("compare --only million --starts 1", "100", "120")[1])
-        self.assertIn("| 100 | 110 | 1.1 | ≥ 1.2 | 1.6 | **missed** |", self.run_script("compare --only million --starts 1", "100", "110")[1])
+        self.assertIn("| 100 | 90 | 0.9 | ≥ 0.9 | met |", self.run_script("compare --only million --starts 1", "100", "90")[1])
+        self.assertIn("| 100 | 80 | 0.8 | ≥ 0.9 | **missed** |", self.run_script("compare --only million --starts 1", "100", "80")[1])
 
     def test_a_run_without_transfers_is_not_cheap(self):
-        self.assertIn("| ≤ 0.9 | 0.6 | not measured |", self.run_script("compare --only aged --starts 1", "200", "1")[1])
+        self.assertIn("| ≤ 1.1 | not measured |", self.run_script("compare --only aged --starts 1", "200", "1")[1])
 
     def test_each_side_keeps_its_own_network(self):
         self.run_script("compare --only million --starts 1", "100", "300")
@@ -95,7 +95,7 @@ class PerformanceTest(unittest.TestCase):
         with (self.folder / "compare.jsonl").open("a") as results:
             results.write('\n{"run": "gu')
         code, out = self.run_script("compare --only million aged --starts 1 --resume", "100", "300")
-        self.assertIn("| 360 | 120 | 0.333 | ≤ 0.9 | 0.6 | met |", out)
+        self.assertIn("| 360 | 120 | 0.333 | ≤ 1.1 | met |", out)
         self.assertEqual(0, code)
 
     def test_flags_a_disturbed_run(self):

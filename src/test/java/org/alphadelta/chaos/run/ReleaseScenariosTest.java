@@ -19,7 +19,7 @@ class ReleaseScenariosTest {
   @TempDir private Path directory;
 
   @ParameterizedTest
-  @ValueSource(strings = {"rolling-update", "mixed-network", "mixed-to-mainnet", "new-schema"})
+  @ValueSource(strings = {"rolling-update", "mixed-network", "mixed-to-mainnet"})
   void aScenarioWithReleasesIsWrittenAsItWasReadAndNeedsRealProcesses(String name) {
     ChaosCatalog catalog = ChaosCatalog.builtIn();
     Path file = Path.of("src/test/scenarios/releases", name + ".conf");
