@@ -145,17 +145,13 @@ public final class ScenarioReader {
     keyOf(refusal).reportProblem("Cannot run with --on " + mode.label() + ": " + sentence);
   }
 
-  /** Returns the rule that an engine's refusal names, or the block that it is about. */
+  /** Returns the rule with whose id a refusal begins, or else the network. */
   private ScenarioKey keyOf(String refusal) {
-    ScenarioKey block =
-        refusal.contains("cluster")
-            ? root.get("network").get("clustered")
-            : root.get(refusal.contains("Joiners") ? "joiners" : "network");
     return rules.entrySet().stream()
         .filter(rule -> refusal.startsWith(rule.getKey().id() + ":"))
         .map(Map.Entry::getValue)
         .findFirst()
-        .orElse(block);
+        .orElse(root.get("network"));
   }
 
   private Scenario parseScenario(
