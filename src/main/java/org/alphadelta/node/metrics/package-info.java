@@ -1,6 +1,7 @@
 /**
  * The counters and histograms that a node records for Prometheus. Start with {@code NodeMetrics}.
- * Gauges that follow from the node's status are computed for each scrape, in {@code api.routes}.
+ * Gauges that follow from the node's status are computed for each scrape, in {@code
+ * node/api/routes}.
  *
  * <p>Label values come from enums, rejection codes, route templates and committees. No peer or
  * client can add one.
