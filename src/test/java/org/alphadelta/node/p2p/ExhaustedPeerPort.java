@@ -43,7 +43,7 @@ final class ExhaustedPeerPort {
     if (!Files.isDirectory(classes)) {
       return; // a jar stays open
     }
-    for (String folder : List.of("p2p", "core", "wire")) {
+    for (String folder : List.of("node/p2p", "core", "protocol/wire")) {
       try (Stream<Path> files = Files.walk(classes.resolve("org/alphadelta").resolve(folder))) {
         for (Path file : files.filter(path -> path.toString().endsWith(".class")).toList()) {
           String name = classes.relativize(file).toString().replace(".class", "").replace('/', '.');
