@@ -14,6 +14,14 @@ public final class ClusterKeys {
           ValueFormat.name(0),
           "Name of this machine in a clustered validator. Leave it empty if the "
               + "validator runs on one machine.");
+  public static final Setting<List<ListenAddress>> ADDRESSES =
+      KEYS.add(
+          "adn.cluster.addresses",
+          "[]",
+          ValueFormat.addresses(),
+          "The cluster ports of all machines that run this validator through one remote signer, as "
+              + "host:port. Use the same list on each. Such a cluster needs no database.");
+
   public static final Setting<Integer> MACHINES =
       KEYS.add(
           "adn.cluster.machines",
