@@ -184,6 +184,7 @@ final class StartCommand extends AdnCommand {
     RestSettings.of(
         archive && afterHandover ? new NodeConfig(existing.archive(), config.settings()) : config);
     if (!archive) {
+      requireValidCluster(config);
       checkKeys(config);
     }
     BuildInfo build = context().build();
@@ -210,6 +211,12 @@ final class StartCommand extends AdnCommand {
         .orElse(config.network());
   }
 
+  private static void requireValidCluster(NodeConfig config) {
+    if (config.hasSiblings()) {
+      config.requireOwnMachine();
+    }
+  }
+
   private static void checkKeys(NodeConfig config) throws KeyFileException {
     LateFiles.requireSecrets(config);
     HomeFiles.readNodeKey(config);
@@ -222,6 +229,7 @@ final class StartCommand extends AdnCommand {
   private int runNode() throws IOException, ConfigException, KeyFileException {
     HomeLayout existing = home.requireHome();
     NodeConfig config = HomeFiles.loadConfig(existing, context());
+    requireValidCluster(config);
     restoreLostPointer(existing);
     Optional<GenesisPairId> mainnet = MainnetHandover.findMainnetPair(disk, existing);
     requireBuildOfHome(config, mainnet);

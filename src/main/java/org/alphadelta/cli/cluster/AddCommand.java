@@ -17,6 +17,7 @@ import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.HomeOption;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.crypto.KeyFile;
 import org.alphadelta.core.crypto.KeyFileException;
@@ -26,18 +27,21 @@ import org.alphadelta.core.crypto.SyncedFiles;
 import org.alphadelta.core.crypto.ValidatorKeyFiles;
 import org.alphadelta.node.cluster.ClusterSettings;
 import org.alphadelta.node.cluster.Database;
-import org.alphadelta.node.cluster.EditedConfig;
 import org.alphadelta.node.cluster.Migration;
 import org.alphadelta.node.config.ClusterKeys;
 import org.alphadelta.node.config.ConfigException;
 import org.alphadelta.node.config.ConfigKeys;
 import org.alphadelta.node.config.ConfigLoader;
+import org.alphadelta.node.config.EditedConfig;
+import org.alphadelta.node.config.MachineAddress;
 import org.alphadelta.node.config.NodeConfig;
+import org.alphadelta.node.config.PeerAddress;
 import org.alphadelta.node.config.RemoteSignerKeys;
 import org.alphadelta.node.config.Setting;
 import org.alphadelta.node.config.Settings;
 import org.alphadelta.operator.access.HomeFiles;
 import org.alphadelta.operator.access.SignerTarget;
+import org.alphadelta.operator.cluster.ClusterSetup;
 import org.alphadelta.protocol.wire.ListenAddress;
 import org.alphadelta.storage.disk.FileDisk;
 import org.alphadelta.storage.disk.FormatFile;
@@ -49,14 +53,14 @@ import picocli.CommandLine.Parameters;
 
 /**
  * {@code adn cluster add}: creates the home directory of a further machine from the home of an
- * existing one. The new home is marked as clustered before it gets the validator key, so it can
- * never sign alone.
+ * existing one. With a database, the new home is marked as clustered before it gets the validator
+ * key, so it can never sign alone.
  */
 @Command(
     name = "add",
     description =
         "Create the home directory for another machine of this clustered validator. It gets this "
-            + "machine's configuration, keys and database password, and a node key of its own. "
+            + "machine's configuration and a node key of its own, and with a database also the keys and the password. "
             + "Move it to the new machine and start it there.",
     footer = "  adn cluster add m2 --home node1 --listen 10.0.0.2:4133")
 final class AddCommand extends AdnCommand {
@@ -87,9 +91,108 @@ final class AddCommand extends AdnCommand {
       description = "Set a configuration key of the new machine. Can be repeated.")
   private Map<String, String> others = new LinkedHashMap<>();
 
+  @Option(
+      names = "--replace",
+      description = "Replace the machine of this name, whose home is lost.")
+  private boolean replaces;
+
+  @Option(
+      names = "--peer",
+      paramLabel = "KEY@HOST:PORT",
+      description =
+          "Only list a machine whose home exists already. The command that created it has printed this value.")
+  private Optional<String> peer = Optional.empty();
+
   @Override
   protected int run() throws IOException, ConfigException, KeyFileException {
     NodeConfig config = HomeFiles.loadConfig(home.requireHome(), context());
+    if (config.isClustered()) {
+      return addWithDatabase(config);
+    }
+    config.requireOwnMachine();
+    ClusterSetup setup = new ClusterSetup(config, context());
+    ListenAddress address = ClusterCommand.parseAddress("--listen", listen);
+    if (peer.isPresent()) {
+      listSibling(setup, address, peer.get());
+    } else {
+      createSibling(setup, address);
+    }
+    return ExitCode.DONE;
+  }
+
+  private void listSibling(ClusterSetup setup, ListenAddress address, String text)
+      throws IOException {
+    if (out.isPresent() || !others.isEmpty()) {
+      throw OperatorError.usage("With --peer, no home is created. Leave out --out and --set.");
+    }
+    setup.listSibling(
+        machine,
+        address,
+        PeerAddress.parse(text)
+            .filter(given -> given.nodeKey().isPresent())
+            .orElseThrow(
+                () -> OperatorError.usage("--peer", "'" + text + "'", "NODE_KEY@host:port")));
+    record Report(String machine) {}
+    print(
+        "This home now lists machine " + machine + ". Restart its node if it is running.",
+        new Report(machine));
+  }
+
+  private void createSibling(ClusterSetup setup, ListenAddress address)
+      throws IOException, ConfigException, KeyFileException {
+    Optional<MachineAddress> replaced = setup.findSibling(machine);
+    if (replaced.isPresent() != replaces) {
+      throw OperatorError.usage(
+          replaces
+              ? "No other machine is named '"
+                  + machine
+                  + "'. Check the name, or leave out --replace."
+              : "The cluster has a machine "
+                  + machine
+                  + " already. Choose another name, or add --replace if its home is lost.");
+    }
+    NodeConfig added =
+        setup.createSibling(
+            machine, address, new HomeLayout(out.orElseGet(() -> Path.of(machine))), others);
+    String signerNode = SignerTarget.findDialAddress(added).orElseThrow();
+    PublicKey nodeKey = added.requireOwnMachine().nodeKey();
+    String asPeer = ClusterSetup.peerAddressOf(added).toString();
+
+    List<String> lines = new ArrayList<>();
+    lines.add("created " + added.home() + ", the home of machine " + machine);
+    lines.add("Move it to that machine, and run 'adn start' there.");
+    if (!added.passphraseFile().startsWith(added.home().root())) {
+      lines.add("It also needs " + added.passphraseFile() + ", which is kept outside the home.");
+    }
+    if (added.rest().hasTls()) {
+      lines.add("It also needs the certificate and the key that adn.rest.tls names.");
+    }
+    lines.add("'adn signer serve' also needs: --node " + signerNode);
+    if (!added.settings().get(ConfigKeys.P2P_SENTRIES).isEmpty()) {
+      lines.add(
+          "On each sentry, add " + nodeKey.hex() + " to adn.p2p.guarded-peers, and restart it.");
+    }
+    replaced.map(LeaveCommand::formatRevocationAdvice).ifPresent(lines::add);
+    for (MachineAddress other : setup.config().siblings()) {
+      if (!other.name().equals(machine)) {
+        lines.add(
+            lenientFormat(
+                "On %s, run: adn cluster add %s --listen %s --peer %s",
+                other.name(), machine, address, asPeer));
+      }
+    }
+    lines.add(
+        "Once " + machine + " is ready, restart the machines that were running, one at a time.");
+    record Report(String machine, String home, String signerNode, PublicKey nodeKey, String peer) {}
+    print(lines, new Report(machine, added.home().toString(), signerNode, nodeKey, asPeer));
+  }
+
+  private int addWithDatabase(NodeConfig config)
+      throws IOException, ConfigException, KeyFileException {
+    if (replaces || peer.isPresent()) {
+      throw OperatorError.usage(
+          "A cluster with a database needs neither --replace nor --peer. Leave them out.");
+    }
     HomeLayout own = config.home();
     HomeLayout created = new HomeLayout(out.orElseGet(() -> Path.of(machine)));
     HomeFiles.requireAbsentOrEmpty(created.root());
@@ -185,7 +288,7 @@ final class AddCommand extends AdnCommand {
    * machine's host it needs another port, and only the operator knows which are free.
    */
   private Map<String, String> chooseSignerListenSettings(Settings own) {
-    String host = SchemaCommand.parseAddress("--listen", listen).host();
+    String host = ClusterCommand.parseAddress("--listen", listen).host();
     String port = RemoteSignerKeys.PORT.key();
     if (host.equals(own.get(ClusterKeys.HOST)) && !others.containsKey(port)) {
       throw OperatorError.usage(
@@ -201,7 +304,7 @@ final class AddCommand extends AdnCommand {
 
   /** Returns the new machine's name and addresses. Its peers include this machine. */
   private Map<String, String> buildNewMachineSettings(Settings own) {
-    ListenAddress at = SchemaCommand.parseAddress("--listen", listen);
+    ListenAddress at = ClusterCommand.parseAddress("--listen", listen);
     Map<String, String> chosen = new LinkedHashMap<>();
     chosen.put(ClusterKeys.MACHINE.key(), machine);
     chosen.put(ConfigKeys.NODE_KEY_FILE.key(), ConfigKeys.NODE_KEY_FILE.standard().orElseThrow());

@@ -1,11 +1,14 @@
 package org.alphadelta.cli.cluster;
 
 import org.alphadelta.cli.CommandGroup;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.node.config.PeerAddress;
+import org.alphadelta.protocol.wire.ListenAddress;
 import picocli.CommandLine.Command;
 
 /**
  * {@code adn cluster}: manages a clustered validator, which runs on several machines that share a
- * database.
+ * remote signer or a database.
  */
 @Command(
     name = "cluster",
@@ -18,6 +21,14 @@ import picocli.CommandLine.Command;
       LeaveCommand.class,
       RecoverCommand.class
     },
-    description = "Run one validator on several machines that share a PostgreSQL database.",
+    description =
+        "Run one validator on several machines that share a remote signer, or a PostgreSQL database.",
     footer = "  adn cluster status --home node1")
-public final class ClusterCommand extends CommandGroup {}
+public final class ClusterCommand extends CommandGroup {
+  static ListenAddress parseAddress(String option, String text) {
+    return PeerAddress.parse(text)
+        .map(PeerAddress::address)
+        .orElseThrow(
+            () -> OperatorError.usage(option + ": '" + text + "' must have the form host:port."));
+  }
+}

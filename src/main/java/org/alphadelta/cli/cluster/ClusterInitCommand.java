@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.HomeOption;
 import org.alphadelta.core.Bytes;
@@ -20,13 +21,15 @@ import org.alphadelta.core.crypto.KeyFileException;
 import org.alphadelta.node.cluster.ClusterKey;
 import org.alphadelta.node.cluster.ClusterSettings;
 import org.alphadelta.node.cluster.Database;
-import org.alphadelta.node.cluster.EditedConfig;
 import org.alphadelta.node.cluster.Migration;
 import org.alphadelta.node.config.ClusterKeys;
 import org.alphadelta.node.config.ConfigException;
+import org.alphadelta.node.config.EditedConfig;
 import org.alphadelta.node.config.NodeConfig;
+import org.alphadelta.node.config.RemoteSignerKeys;
 import org.alphadelta.operator.access.HomeFiles;
 import org.alphadelta.operator.access.SignerTarget;
+import org.alphadelta.operator.cluster.ClusterSetup;
 import org.alphadelta.protocol.wire.ListenAddress;
 import org.alphadelta.storage.disk.AtomicFile;
 import org.alphadelta.storage.disk.FileDisk;
@@ -34,28 +37,30 @@ import org.alphadelta.storage.disk.HomeLayout;
 import org.alphadelta.storage.disk.HomeLock;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /**
  * {@code adn cluster init}: configures a home as one machine of a clustered validator.
  *
- * <p>On the first machine, it moves the validator's signing state and journal into the database.
- * Every later machine needs copies of the validator key and the cluster key. All checks run before
- * anything is written.
+ * <p>With a database, on the first machine it moves the validator's signing state and journal into
+ * the database. Every later machine needs copies of the validator key and the cluster key. All
+ * checks run before anything is written.
  */
 @Command(
     name = "init",
     description =
-        "Configure this node as one machine of a validator that runs on several machines. "
-            + "Run this command once on each machine, with the node stopped. On the first "
-            + "machine, it also moves the signing state (the record that prevents double "
-            + "signing) and the event journal into the shared database.",
+        "Make this node the first machine of a validator that runs on several machines through a remote signer. "
+            + "With --database, the machines share a PostgreSQL database instead: stop the node, and its signing state and journal move there.",
     footer = {
+      "  adn cluster init --home node1 --machine m1 --listen 10.0.0.1:4133",
       "  adn cluster init --home node1 --machine m1 --database db.example:5432 --authority ca.pem",
       "  adn cluster init --home node1 --machine m1 --database 127.0.0.1:5432 --no-tls"
     })
 final class ClusterInitCommand extends AdnCommand {
 
+  @Spec private CommandSpec command = CommandSpec.create();
   @Mixin private final HomeOption home = new HomeOption();
 
   @Option(
@@ -112,8 +117,48 @@ final class ClusterInitCommand extends AdnCommand {
       description = "Number of machines in the cluster (adn.cluster.machines).")
   private Optional<String> machines = Optional.empty();
 
+  @Option(
+      names = "--signer",
+      paramLabel = "LINK_KEY",
+      description = "Link key of the remote signer, unless adn.signer.link-key is set already.")
+  private Optional<String> linkKey = Optional.empty();
+
   @Override
   protected int run() throws IOException, ConfigException, KeyFileException {
+    if (Stream.of(
+            "--database",
+            "--database-name",
+            "--database-user",
+            "--password-file",
+            "--authority",
+            "--no-tls",
+            "--machines")
+        .anyMatch(command.commandLine().getParseResult()::hasMatchedOption)) {
+      return initWithDatabase();
+    }
+    ListenAddress address =
+        ClusterCommand.parseAddress(
+            "--listen",
+            listen.orElseThrow(
+                () ->
+                    OperatorError.usage(
+                        "Add --listen HOST:PORT, the address at which the other machines reach this one.")));
+    NodeConfig formed =
+        new ClusterSetup(HomeFiles.loadConfig(home.requireHome(), context()), context())
+            .form(machine, address, linkKey);
+    ValidatorId validator = HomeFiles.readValidatorId(formed);
+    String signerNode = SignerTarget.findDialAddress(formed).orElseThrow();
+    record Report(String machine, ValidatorId validator, String signerNode) {}
+    print(
+        List.of(
+            machine + " is now a machine of validator " + validator.hex(),
+            "'adn signer serve' needs: --node " + signerNode,
+            "Next, create the other machines' homes with 'adn cluster add'."),
+        new Report(machine, validator, signerNode));
+    return ExitCode.DONE;
+  }
+
+  private int initWithDatabase() throws IOException, ConfigException, KeyFileException {
     HomeLayout existing = home.requireHome();
     NodeConfig config = HomeFiles.loadConfig(existing, configOverrides(), context());
     ValidatorId validator = HomeFiles.readValidatorId(config);
@@ -176,6 +221,7 @@ final class ClusterInitCommand extends AdnCommand {
         ClusterKeys.DATABASE_SERVERS.key(),
         servers.addresses().stream().map(ListenAddress::toString).collect(Collectors.joining(",")));
     chosen.put(ClusterKeys.DATABASE_TLS.key(), String.valueOf(!plain));
+    linkKey.ifPresent(value -> chosen.put(RemoteSignerKeys.LINK_KEY.key(), value));
     name.ifPresent(value -> chosen.put(ClusterKeys.DATABASE_NAME.key(), value));
     user.ifPresent(value -> chosen.put(ClusterKeys.DATABASE_USER.key(), value));
     password.ifPresent(
@@ -185,7 +231,7 @@ final class ClusterInitCommand extends AdnCommand {
                 file.toAbsolutePath().normalize().toString()));
     machines.ifPresent(value -> chosen.put(ClusterKeys.MACHINES.key(), value));
     listen
-        .map(text -> SchemaCommand.parseAddress("--listen", text))
+        .map(text -> ClusterCommand.parseAddress("--listen", text))
         .ifPresent(
             at -> {
               chosen.put(ClusterKeys.HOST.key(), at.host());

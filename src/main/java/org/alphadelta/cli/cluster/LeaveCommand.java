@@ -1,26 +1,39 @@
 package org.alphadelta.cli.cluster;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.ConfirmOption;
 import org.alphadelta.cli.HomeOption;
 import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.crypto.KeyFileException;
 import org.alphadelta.node.cluster.Database;
 import org.alphadelta.node.cluster.Migration;
 import org.alphadelta.node.config.ConfigException;
+import org.alphadelta.node.config.MachineAddress;
 import org.alphadelta.node.config.NodeConfig;
 import org.alphadelta.operator.access.HomeFiles;
+import org.alphadelta.operator.cluster.ClusterSetup;
 import org.alphadelta.storage.disk.HomeLayout;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
 
-/** {@code adn cluster leave}: turns a clustered validator back into a single machine. */
+/**
+ * {@code adn cluster leave}: removes a machine, or turns a clustered validator back into a single
+ * machine.
+ */
 @Command(
     name = "leave",
     description =
-        "Make this machine the validator's only one. Its signing state (the record that prevents double "
+        "Remove a machine from this home's cluster, or make this machine the validator's only one. "
+            + "With a database, its signing state (the record that prevents double "
             + "signing) and event journal move from the database into this home. Stop all machines first. "
             + "The others can never sign again.",
     footer = "  adn cluster leave --home node1")
@@ -29,10 +42,20 @@ final class LeaveCommand extends AdnCommand {
 
   @Mixin private final ConfirmOption confirmation = new ConfirmOption();
 
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "MACHINE",
+      description =
+          "The machine that leaves (default: all others). Not for a cluster with a database.")
+  private Optional<String> machine = Optional.empty();
+
   @Override
   protected int run() throws IOException, ConfigException, KeyFileException {
     HomeLayout existing = home.requireHome();
     NodeConfig config = HomeFiles.loadConfig(existing, context());
+    if (config.hasSiblings() || machine.isPresent()) {
+      return removeSiblings(new ClusterSetup(config, context()));
+    }
     Database database = Database.ofValidator(config);
     ValidatorId validator = HomeFiles.readValidatorId(config);
     confirmation.warnAndConfirm(
@@ -42,5 +65,33 @@ final class LeaveCommand extends AdnCommand {
     record Report(ValidatorId validator) {}
     print("validator " + validator.hex() + " is now stored in " + existing, new Report(validator));
     return ExitCode.DONE;
+  }
+
+  private int removeSiblings(ClusterSetup setup) throws IOException {
+    List<MachineAddress> siblings = setup.config().siblings();
+    List<MachineAddress> gone =
+        machine.map(name -> setup.findSibling(name).stream().toList()).orElse(siblings);
+    if (machine.isPresent() && gone.isEmpty()) {
+      throw OperatorError.usage(
+          "adn.cluster.addresses has no other machine named '"
+              + machine.get()
+              + "'. Check the name, and run this command on the machines that stay.");
+    }
+    setup.removeSiblings(gone);
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        gone.equals(siblings)
+            ? "This home is no longer part of a cluster. Restart its node if it is running."
+            : "This home no longer lists that machine. Repeat this on the other machine that stays, and restart one at a time.");
+    gone.forEach(one -> lines.add(formatRevocationAdvice(one)));
+    record Report(List<String> removed) {}
+    print(lines, new Report(gone.stream().map(MachineAddress::name).toList()));
+    return ExitCode.DONE;
+  }
+
+  static String formatRevocationAdvice(MachineAddress gone) {
+    return lenientFormat(
+        "The former %s can sign as long as the signer dials it. Remove %s from 'adn signer serve --node', and from any sentry.",
+        gone.name(), gone.nodeKey().hex());
   }
 }

@@ -7,8 +7,6 @@ import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.node.cluster.ClusterSettings;
 import org.alphadelta.node.cluster.Schema;
-import org.alphadelta.node.config.PeerAddress;
-import org.alphadelta.protocol.wire.ListenAddress;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -90,12 +88,5 @@ final class SchemaCommand extends AdnCommand {
         "the schema is at version " + Schema.VERSION + "; migrations applied now: " + applied,
         new Report(Schema.VERSION, applied));
     return ExitCode.DONE;
-  }
-
-  static ListenAddress parseAddress(String option, String text) {
-    return PeerAddress.parse(text)
-        .map(PeerAddress::address)
-        .orElseThrow(
-            () -> OperatorError.usage(option + ": '" + text + "' must have the form host:port."));
   }
 }

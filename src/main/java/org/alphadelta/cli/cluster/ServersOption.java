@@ -10,7 +10,6 @@ import picocli.CommandLine.Option;
 final class ServersOption {
   @Option(
       names = "--database",
-      required = true,
       split = ",",
       paramLabel = "HOST:PORT",
       description =
@@ -24,7 +23,7 @@ final class ServersOption {
       throw OperatorError.usage("--database names no server. Give at least one host:port.");
     }
     return servers.stream()
-        .map(text -> SchemaCommand.parseAddress("--database", text.strip()))
+        .map(text -> ClusterCommand.parseAddress("--database", text.strip()))
         .toList();
   }
 }

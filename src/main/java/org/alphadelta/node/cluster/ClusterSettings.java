@@ -51,6 +51,10 @@ public record ClusterSettings(
   }
 
   public static ClusterSettings of(NodeConfig config, Path authority) {
+    if (config.hasSiblings()) {
+      throw OperatorError.usage(
+          "This command is only for a cluster with a PostgreSQL database. This cluster has none, and all its machines sign. Run 'adn cluster status'.");
+    }
     Settings settings = config.settings();
     String machine = settings.get(ClusterKeys.MACHINE);
     if (machine.isEmpty()) {

@@ -16,6 +16,7 @@ import org.alphadelta.journal.JournalAnchor;
 import org.alphadelta.journal.inspect.read.RecordSource;
 import org.alphadelta.journal.inspect.read.StoppedJournal;
 import org.alphadelta.node.config.ClusterKeys;
+import org.alphadelta.node.config.EditedConfig;
 import org.alphadelta.node.home.JournalCopy;
 import org.alphadelta.node.home.StartCheck;
 import org.alphadelta.node.runtime.PendingEvents;

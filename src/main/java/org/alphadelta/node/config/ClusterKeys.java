@@ -14,13 +14,13 @@ public final class ClusterKeys {
           ValueFormat.name(0),
           "Name of this machine in a clustered validator. Leave it empty if the "
               + "validator runs on one machine.");
-  public static final Setting<List<ListenAddress>> ADDRESSES =
+  public static final Setting<List<MachineAddress>> ADDRESSES =
       KEYS.add(
           "adn.cluster.addresses",
           "[]",
-          ValueFormat.addresses(),
-          "The cluster ports of all machines that run this validator through one remote signer, as "
-              + "host:port. Use the same list on each. Such a cluster needs no database.");
+          ValueFormat.machines(),
+          "All machines that run this validator through one remote signer, with their cluster ports. "
+              + "'adn cluster' writes the list, which must be the same on each. Such a cluster needs no database.");
 
   public static final Setting<Integer> MACHINES =
       KEYS.add(
@@ -39,7 +39,7 @@ public final class ClusterKeys {
           "adn.cluster.port",
           "0",
           ValueFormat.port(),
-          "TCP port for the other machines, protected by TLS with the cluster key. 0 "
+          "TCP port for the other machines, protected by mutual TLS. 0 "
               + "picks any free port. A validator on one machine does not open it.");
   public static final Setting<Integer> ADVERTISED_PORT =
       KEYS.add(

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.core.Labeled;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.crypto.PublicKeyFile;
 import org.alphadelta.protocol.consensus.round.Timeouts;
@@ -59,7 +60,46 @@ public record NodeConfig(HomeLayout home, Settings settings) {
 
   /** Returns whether other machines, its siblings, run this node's validator at the same time. */
   public boolean hasSiblings() {
-    return !settings.get(ClusterKeys.ADDRESSES).isEmpty();
+    return !machines().isEmpty();
+  }
+
+  /** Returns this machine and its siblings, or nothing unless {@link #hasSiblings}. */
+  public List<MachineAddress> machines() {
+    return settings.get(ClusterKeys.ADDRESSES);
+  }
+
+  /** Returns the {@link #machines} other than this one. */
+  public List<MachineAddress> siblings() {
+    return machines().stream()
+        .filter(one -> !one.name().equals(settings.get(ClusterKeys.MACHINE)))
+        .toList();
+  }
+
+  /**
+   * Returns this machine's entry in {@link #machines}.
+   *
+   * @throws OperatorError with exit code 2 if this node is no machine of such a cluster, or must
+   *     not be one
+   */
+  public MachineAddress requireOwnMachine() {
+    if (!hasSiblings()) {
+      throw OperatorError.usage(
+          home + " is not a machine of a cluster. Run 'adn cluster init' first.");
+    }
+    if (!hasRemoteSigner()) {
+      throw OperatorError.usage(
+          "adn.cluster.addresses needs a validator with a remote signer, because machines with copies of a key would sign twice. Set adn.signer.link-key, or run 'adn cluster leave'.");
+    }
+    String name = settings.get(ClusterKeys.MACHINE);
+    return machines().stream()
+        .filter(one -> one.name().equals(name))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                OperatorError.usage(
+                    ClusterKeys.MACHINE.key(),
+                    "'" + name + "'",
+                    "one of the names in adn.cluster.addresses"));
   }
 
   /** Returns whether this node is a validator whose key is at a remote signer. */

@@ -166,6 +166,21 @@ public record ValueFormat<T>(
                 .filter(all -> all.stream().allMatch(peer -> peer.nodeKey().isPresent())));
   }
 
+  /** Accepts the machines of a cluster, each with a name, a key and an address of its own. */
+  static ValueFormat<List<MachineAddress>> machines() {
+    return new ValueFormat<>(
+        "a list of up to "
+            + MachineAddress.MAX_MACHINES
+            + " different machines, each as NAME=NODE_KEY@host:port",
+        raw ->
+            parseElements(raw, MachineAddress::parse)
+                .filter(all -> all.size() <= MachineAddress.MAX_MACHINES)
+                .filter(
+                    all ->
+                        all.stream()
+                            .allMatch(one -> all.stream().filter(one::overlaps).count() == 1)));
+  }
+
   public static ValueFormat<List<PublicKey>> nodeKeys() {
     return list(
         "node keys of 64 hex digits", text -> optionalKey().parse(text).flatMap(key -> key));

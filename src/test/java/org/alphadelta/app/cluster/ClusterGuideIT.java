@@ -20,7 +20,7 @@ import org.alphadelta.harness.ChainTiming;
 import org.alphadelta.harness.Launch;
 import org.alphadelta.harness.Postgres;
 import org.alphadelta.harness.SystemCommand;
-import org.alphadelta.node.cluster.EditedConfig;
+import org.alphadelta.node.config.EditedConfig;
 import org.alphadelta.storage.disk.HomeLayout;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

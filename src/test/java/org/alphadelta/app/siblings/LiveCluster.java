@@ -1,8 +1,8 @@
 package org.alphadelta.app.siblings;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.StandardOpenOption;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.alphadelta.harness.Launch;
@@ -11,6 +11,7 @@ import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.OperatorCommands;
 import org.alphadelta.harness.Ports;
 import org.alphadelta.harness.SignerSetup;
+import org.alphadelta.harness.Terminal;
 
 /**
  * One validator of a {@link LiveNetwork} that runs on several machines through a remote signer.
@@ -29,32 +30,59 @@ public record LiveCluster(
             network.directory().resolve(first.name() + "-signer"), OperatorCommands::json);
     String label = network.pair().network().toString();
     signer.run("init", "--network", label, "--from", first.home().toString(), "--yes");
-    String link = signer.run("status").path("link_key").asText();
+    signer.configureNodeForSigner(first.home());
     List<LiveMember> machines = new ArrayList<>(List.of(first));
-    for (int i = 1; i < size; i++) {
-      machines.add(
-          network.newcomer(
-              first.name() + (char) ('a' + i),
-              List.of("--signer", link, "--validator-key", first.key().hex())));
-    }
-    List<Integer> ports = Ports.free(size, first.p2pPort());
     List<String> nodes = new ArrayList<>();
-    for (LiveMember machine : machines) {
-      nodes.add(signer.configureNodeForSigner(machine.home()));
-      Files.write(
-          machine.home().resolve("config/adn.conf"),
-          List.of(
-              "adn.cluster.machine = " + machine.name(),
-              "adn.cluster.port = " + ports.get(machines.indexOf(machine)),
-              "adn.cluster.addresses = "
-                  + ports.stream().map(port -> "\"127.0.0.1:" + port + "\"").toList()),
-          StandardOpenOption.APPEND);
+    nodes.add(
+        run(first, "init --machine %s --listen %s", first.name(), freeAddress(first))
+            .path("signer_node")
+            .asText());
+    for (int i = 1; i < size; i++) {
+      nodes.add(add(machines, first.name() + (char) ('a' + i)));
     }
+
     LiveCluster cluster =
         new LiveCluster(
             network, machines, signer, signer.command("serve", "--node", String.join(",", nodes)));
     cluster.startSigner();
     return cluster;
+  }
+
+  /**
+   * Creates a machine at the first of {@code machines}, tells the others, and appends it. Returns
+   * its value for {@code adn signer serve --node}.
+   */
+  static String add(List<LiveMember> machines, String name, String... options) {
+    LiveMember first = machines.getFirst();
+    Path home = first.home().resolveSibling(name);
+    List<Integer> ports = Ports.free(3, first.p2pPort());
+    String listen = freeAddress(first);
+    JsonNode added =
+        run(
+            first,
+            "add %s --out %s --listen %s --set %s --set %s --set %s %s",
+            name,
+            home,
+            listen,
+            "adn.p2p.port=" + ports.get(0),
+            "adn.rest.port=" + ports.get(1),
+            "adn.signer.port=" + ports.get(2),
+            List.of(options));
+    for (LiveMember other : machines.subList(1, machines.size())) {
+      run(other, "add %s --listen %s --peer %s", name, listen, added.path("peer").asText());
+    }
+    machines.add(LiveMember.of(name, home, ports.get(0), ports.get(1), first.address()));
+    return added.path("signer_node").asText();
+  }
+
+  /** Runs a command of {@code adn cluster} on a machine's home. It must succeed. */
+  static JsonNode run(LiveMember machine, String command, Object... values) {
+    return OperatorCommands.json(
+        Terminal.words("cluster %s --home %s", Terminal.words(command, values), machine.home()));
+  }
+
+  private static String freeAddress(LiveMember near) {
+    return "127.0.0.1:" + Ports.free(1, near.p2pPort()).getFirst();
   }
 
   public LiveMember machine(int index) {

@@ -1,4 +1,4 @@
-package org.alphadelta.node.cluster;
+package org.alphadelta.node.config;
 
 import com.google.common.base.CharMatcher;
 import com.typesafe.config.ConfigUtil;
@@ -73,8 +73,21 @@ public final class EditedConfig {
     return String.join("\n", lines) + "\n";
   }
 
+  /**
+   * Like {@link #withValues}, but puts the keys at the end, where they also override nested blocks
+   * and included files.
+   */
+  public static String withValuesAtEnd(String text, Map<String, String> values) {
+    List<String> others =
+        withValues(text, values)
+            .lines()
+            .filter(line -> !values.containsKey(parseKey(line)))
+            .toList();
+    return withValues(String.join("\n", others), values);
+  }
+
   /** Returns the text with a key commented out, so that its default applies. */
-  static String commentOutKey(String text, String unset) {
+  public static String commentOutKey(String text, String unset) {
     return text.lines()
         .map(line -> parseKey(line).equals(unset) && !line.startsWith("#") ? "#" + line : line)
         .reduce("", (before, line) -> before + line + "\n");

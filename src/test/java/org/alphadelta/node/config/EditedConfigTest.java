@@ -1,4 +1,4 @@
-package org.alphadelta.node.cluster;
+package org.alphadelta.node.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
