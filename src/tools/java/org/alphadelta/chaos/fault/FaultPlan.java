@@ -133,9 +133,11 @@ public final class FaultPlan implements RuleSchedule.Listener {
     roster = roster.afterEvent(event);
   }
 
-  /** A trigger that names a cluster waits for any of its machines. */
+  /** A trigger that names a cluster with a database waits for any of its machines. */
   private Stream<String> machineAndNodeNames(String machine) {
-    return Stream.of(machine, scenario.nodeOf(machine)).distinct();
+    return scenario.hasSiblings(machine)
+        ? Stream.of(machine)
+        : Stream.of(machine, scenario.nodeOf(machine)).distinct();
   }
 
   /**

@@ -265,15 +265,17 @@ public enum HostFault implements Labeled {
       CatalogEntry.ON_NODES,
       Set.of(Trait.CLUSTER, Trait.ANY_MACHINE, Trait.REROUTES, Trait.FAIL_OVER)),
   MACHINES_CUT(
-      "Cuts a machine off from the others of its cluster.",
-      "The holder keeps signing.",
+      "Splits a machine from the Akka Cluster of its validator. Its peer connections stay.",
+      "The validator keeps signing.",
       CatalogEntry.ON_NODES,
-      Set.of(Trait.CLUSTER, Trait.ANY_MACHINE, Trait.FAIL_OVER)),
+      Set.of(Trait.CLUSTER, Trait.LINKS, Trait.ANY_MACHINE, Trait.FAIL_OVER),
+      (machine, given) -> machine.whole().cutClusterLinks()),
   PEERS_CUT(
       "Loses all messages between a cluster's machine and its peers.",
-      "A ready machine takes over.",
+      "Another machine signs.",
       CatalogEntry.ON_NODES,
-      Set.of(Trait.CLUSTER, Trait.ANY_MACHINE, Trait.FAIL_OVER)),
+      Set.of(Trait.CLUSTER, Trait.LINKS, Trait.ANY_MACHINE, Trait.FAIL_OVER),
+      (machine, given) -> machine.whole().cutPeerLinks()),
   SEAT_MOVE(
       "Types 'adn cluster seat move' for a standby.",
       "The standby takes over if it is ready.",
@@ -301,6 +303,12 @@ public enum HostFault implements Labeled {
       "The node recalls its lock and its messages from the signer, and votes again.",
       Set.of(Mode.ENGINE),
       Set.of(Trait.NEEDS_SIGNER),
+      (machine, given) -> machine.killAndEraseDisk()),
+  WIPE(
+      "Kills a machine of an active cluster, and deletes all but its configuration and keys. It starts again when the fault ends.",
+      "Its siblings keep signing, and the machine joins again without an operator.",
+      CatalogEntry.ON_NODES,
+      Set.of(Trait.NEEDS_SIGNER, Trait.DRAWN_APART),
       (machine, given) -> machine.killAndEraseDisk()),
   SIGNER_KILL(
       "Kills the node's remote signer, and starts it again when the fault ends.",
@@ -364,6 +372,8 @@ public enum HostFault implements Labeled {
 
     /** It strikes a part that only a cluster has. The remaining traits are for these faults. */
     CLUSTER,
+    /** It cuts links that an active cluster has too. */
+    LINKS,
     /** The victim is always the machine that has the seat. */
     HOLDER,
     /** The victim is always a machine without the seat. */

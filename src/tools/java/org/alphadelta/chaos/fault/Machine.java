@@ -39,9 +39,7 @@ public interface Machine {
 
   void copyDiskAndRestoreAtEnd();
 
-  default void killAndEraseDisk() {
-    throw new IllegalStateException("only the engine simulator erases a disk without an operator");
-  }
+  void killAndEraseDisk();
 
   /** Returns the further effects, for a fault that does not run in the engine simulator. */
   default Whole whole() {
@@ -63,6 +61,10 @@ public interface Machine {
     void hangDisk(String directory, boolean everyAccess);
 
     void cutLinkToSigner();
+
+    void cutClusterLinks();
+
+    void cutPeerLinks();
 
     void strikeCluster();
   }

@@ -8,12 +8,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -71,11 +69,11 @@ public final class Cluster implements AutoCloseable {
   private final List<NodeHome> machines;
   private final Optional<SignerHost> signer;
   private final JournalClaims journal;
-  private final List<Integer> ports;
+  private final ClusterPorts ports;
   private final List<Relay> toDatabase = new ArrayList<>();
-  private final List<Relay> fromMachines = new ArrayList<>();
+
   private volatile ClusterDatabase database;
-  private final Set<NodeHome> isolated = new LinkedHashSet<>();
+
   private Optional<ClusterDatabase> standby = Optional.empty();
   private Optional<ClusterDatabase> secondPrimary = Optional.empty();
   private final Map<NodeHome, PgBouncer> poolers = new LinkedHashMap<>();
@@ -84,21 +82,16 @@ public final class Cluster implements AutoCloseable {
   private int restores;
   private Optional<SmallDisk> disk = Optional.empty();
 
-  Cluster(RunContext run, List<NodeHome> machines, Optional<SignerHost> signer) throws IOException {
+  Cluster(RunContext run, List<NodeHome> machines, ClusterPorts ports, Optional<SignerHost> signer)
+      throws IOException {
     this.run = run;
     this.machines = machines;
     this.signer = signer;
     this.journal = new JournalClaims(run, machines.getFirst());
     this.database = ClusterDatabase.start();
-    this.ports = Ports.free(machines.size(), database.port());
-    for (int port : ports) {
-      if (needsRelays(fault -> fault.has(Trait.REROUTES) || fault.has(Trait.LOSES_COMMITS))) {
-        toDatabase.add(Relay.to(databasePort(machines.get(toDatabase.size()))));
-      }
-      if (needsRelays(HostFault.MACHINES_CUT::equals)) {
-        // A relay tells the machines apart by their addresses.
-        fromMachines.add(Relay.to("127.0.1." + (fromMachines.size() + 1), port));
-      }
+    this.ports = ports;
+    if (needsRelays(fault -> fault.has(Trait.REROUTES) || fault.has(Trait.LOSES_COMMITS))) {
+      machines.forEach(machine -> toDatabase.add(Relay.to(databasePort(machine))));
     }
   }
 
@@ -137,12 +130,12 @@ public final class Cluster implements AutoCloseable {
     run.terminal()
         .configure(
             first.path(),
-            List.of("adn.cluster.machines=" + machines.size(), advertisedPortSetting(first)));
+            List.of("adn.cluster.machines=" + machines.size(), ports.advertisedPortSetting(first)));
     run.terminal()
         .withBuildFor(first.requiredBuildNetwork())
         .adn(
             "cluster init --home %s --machine %s --no-tls --database %s --listen %s",
-            first.path(), first.name(), databaseAddress(first), address(first));
+            first.path(), first.name(), databaseAddress(first), ports.address(first));
     machines.stream().skip(1).forEach(machine -> addMachine(machine, first).orThrow());
   }
 
@@ -172,7 +165,7 @@ public final class Cluster implements AutoCloseable {
     settings.addAll(
         List.of(
             "adn.cluster.database.servers=" + databaseAddress(machine),
-            advertisedPortSetting(machine)));
+            ports.advertisedPortSetting(machine)));
     signer.ifPresent(
         host ->
             settings.addAll(List.of("adn.signer.host=127.0.0.1", host.formatPortSetting(machine))));
@@ -183,7 +176,7 @@ public final class Cluster implements AutoCloseable {
             machine.name(),
             from.path(),
             machine.path(),
-            address(machine),
+            ports.address(machine),
             settings.stream().flatMap(one -> Stream.of("--set", one)).toList());
   }
 
@@ -403,28 +396,12 @@ public final class Cluster implements AutoCloseable {
     }
   }
 
-  void setCutFromOtherMachines(NodeHome machine, boolean cut) {
-    if (cut) {
-      isolated.add(machine);
-    } else {
-      isolated.remove(machine);
-    }
-    fromMachines.forEach(Relay::heal);
-    isolated.forEach(
-        one -> fromMachines.forEach(relay -> relay.holdTrafficFrom(machineRelay(one).host())));
-    isolated.forEach(one -> machineRelay(one).holdAllTraffic());
-  }
-
   public ClusterDatabase database() {
     return database;
   }
 
   private Relay databaseRelay(NodeHome machine) {
     return toDatabase.get(machines.indexOf(machine));
-  }
-
-  private Relay machineRelay(NodeHome machine) {
-    return fromMachines.get(machines.indexOf(machine));
   }
 
   /**
@@ -450,16 +427,6 @@ public final class Cluster implements AutoCloseable {
         + (toDatabase.isEmpty() ? databasePort(machine) : databaseRelay(machine).port());
   }
 
-  private String advertisedPortSetting(NodeHome machine) {
-    return "adn.cluster.advertised-port="
-        + (fromMachines.isEmpty() ? 0 : machineRelay(machine).port());
-  }
-
-  private String address(NodeHome machine) {
-    String host = fromMachines.isEmpty() ? "127.0.0.1" : machineRelay(machine).host();
-    return host + ":" + ports.get(machines.indexOf(machine));
-  }
-
   /**
    * Returns whether a machine reports that it has the seat, and runs its chains as the validator.
    */
@@ -481,7 +448,7 @@ public final class Cluster implements AutoCloseable {
   @Override
   public void close() {
     toDatabase.forEach(Relay::close);
-    fromMachines.forEach(Relay::close);
+
     poolers.values().forEach(PgBouncer::close);
     secondPrimary.ifPresent(ClusterDatabase::close);
     standby.ifPresent(ClusterDatabase::close);

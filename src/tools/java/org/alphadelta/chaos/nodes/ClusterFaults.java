@@ -239,13 +239,7 @@ public final class ClusterFaults implements Machines {
       case DATABASE_CUT ->
           enableUntilRuleEnds(
               rule, "cuts the link to the database", on -> cluster.cutDatabase(machine, on));
-      case MACHINES_CUT ->
-          enableUntilRuleEnds(
-              rule,
-              "cuts the links to the other machines",
-              on -> cluster.setCutFromOtherMachines(machine, on));
-      case PEERS_CUT ->
-          enableUntilRuleEnds(rule, "cuts the links to the peers", process::setCutOffFromPeers);
+
       case SEAT_MOVE -> moveSeat(rule, machine);
       default -> throw new IllegalArgumentException(fault.label() + " is no fault of a cluster");
     }

@@ -106,4 +106,20 @@ record DiskDamage(Homes homes, NodeHome node) {
   private Path signState(ChainName chain) {
     return node.layout().signState(homes.id(chain), new ValidatorId(node.node().key()));
   }
+
+  /** Deletes all of a stopped node's home but its configuration and its keys. */
+  void deleteData() {
+    try (Stream<Path> entries = Files.list(node.path())) {
+      homes
+          .terminal()
+          .shell(
+              "rm -rf %s",
+              entries
+                  .filter(one -> !one.endsWith("config") && !one.endsWith("keys"))
+                  .sorted()
+                  .toList());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
 }

@@ -279,6 +279,9 @@ public final class Homes {
    * outsiders, and nobody dials a joiner.
    */
   private boolean dials(String from, String to) {
+    if (scenario.siblingsOf(from).contains(to)) {
+      return true;
+    }
     if (Stream.of(from, to)
         .map(scenario::nodeOf)
         .anyMatch(scenario.deployment().sentries()::containsKey)) {
@@ -377,7 +380,7 @@ public final class Homes {
     }
   }
 
-  private void installPinsAndGenesis(NodeHome node) {
+  void installPinsAndGenesis(NodeHome node) {
     copyPins(node, pinFile(PairName.SOURCE));
     if (hasGenesis(node.name())) {
       terminal

@@ -25,8 +25,6 @@ import org.alphadelta.chaos.nodes.agent.Signal;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Draws;
 import org.alphadelta.chaos.scenario.Rule;
-import org.alphadelta.chaos.scenario.Span;
-import org.alphadelta.chaos.scenario.Trigger;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
@@ -115,9 +113,7 @@ public final class Nodes implements Machines {
         || faults.keySet().stream()
             .anyMatch(
                 rule ->
-                    rule.duration().isPresent()
-                        && rule.at().filter(Trigger::repeats).isEmpty()
-                        && rule.during().orElse(Span.ALL).last() <= operation
+                    rule.endsSoonAfter(operation)
                         && rule.node().filter(run.scenario()::isInCluster).isPresent());
   }
 
@@ -309,7 +305,7 @@ public final class Nodes implements Machines {
     }
 
     private SignerHost signer() {
-      return services.signer(node().home().name()).orElseThrow();
+      return services.signer(run.scenario().nodeOf(node().home().name())).orElseThrow();
     }
 
     void end() {
@@ -399,9 +395,40 @@ public final class Nodes implements Machines {
 
     @Override
     public void cutLinkToSigner() {
-      services.runInBackground(signer()::cutLinks);
+      services.runInBackground(() -> signer().cutLink(node().home()));
       record("cuts the link to the signer");
-      endings.add(() -> services.runInBackground(signer()::reconnect));
+      endings.add(() -> services.runInBackground(() -> signer().reconnect(node().home())));
+    }
+
+    @Override
+    public void cutClusterLinks() {
+      NodeHome machine = node().home();
+      ClusterPorts ports = services.clusterPorts(run.scenario().nodeOf(machine.name()));
+      ports.setCutOff(machine, true);
+      record("cuts the links to the other machines");
+      endings.add(() -> ports.setCutOff(machine, false));
+    }
+
+    @Override
+    public void cutPeerLinks() {
+      node().setCutOffFromPeers(true);
+      record("cuts the links to the peers");
+      endings.add(() -> node().setCutOffFromPeers(false));
+    }
+
+    @Override
+    public void killAndEraseDisk() {
+      SupervisedNode node = node();
+      node.addStartHold(rule.id());
+      node.kill();
+      recordUnlessNodeOff("kills the process, and wipes its disk");
+      node.runWhenDown(
+          () -> {
+            services.killArchive(node.home().name());
+            disk(node).deleteData();
+            run.homes().markRebuilt(node.home());
+            run.loop().execute(node.record()::onRebuilt);
+          });
     }
 
     @Override

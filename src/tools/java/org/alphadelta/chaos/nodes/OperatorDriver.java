@@ -402,7 +402,10 @@ public final class OperatorDriver {
             ? all
             : run.loop()
                 .callAndWait(
-                    () -> all.stream().filter(one -> nodes.isResponsive(one.name())).toList());
+                    () ->
+                        all.stream()
+                            .filter(one -> nodes.isResponsive(one.name()) && !isLeftToItsFault(one))
+                            .toList());
     return some.isEmpty() ? all.subList(0, 1) : some;
   }
 
@@ -419,6 +422,17 @@ public final class OperatorDriver {
    * the next one need the database and the other machines. A recovery in turn needs every machine.
    */
   public void awaitClustersRecovered() {
+    if (!run.scenario().network().signers().activeClusters().isEmpty()) {
+      await(
+          "the end of a machine's fault",
+          () ->
+              run.loop()
+                  .callAndWait(
+                      () ->
+                          run.homes().nodes().stream()
+                              .flatMap(this::listFaultsOfSibling)
+                              .noneMatch(rule -> rule.endsSoonAfter(operation))));
+    }
     if (!run.scenario().network().clustered().isEmpty()) {
       await(
           "the end of a cluster's fault",
@@ -430,6 +444,22 @@ public final class OperatorDriver {
           "the machines of " + node + " to check their database",
           () -> !services.cluster(node).isRecovering());
     }
+  }
+
+  /** Returns the faults that are on for a machine with siblings. Call it on the loop's thread. */
+  private Stream<Rule> listFaultsOfSibling(NodeHome machine) {
+    return run.scenario().hasSiblings(machine.name())
+        ? run.scenario().faults().stream()
+            .filter(
+                rule ->
+                    rule.aimsAt(machine.name())
+                        && run.facts().faults().listActive().contains(rule.id()))
+        : Stream.empty();
+  }
+
+  /** The operators go on with the siblings of a machine whose fault ends only with an operation. */
+  private boolean isLeftToItsFault(NodeHome machine) {
+    return listFaultsOfSibling(machine).anyMatch(rule -> rule.duration().isEmpty());
   }
 
   /** Passes the seat to a machine, if it belongs to a cluster. */
@@ -649,6 +679,7 @@ public final class OperatorDriver {
             .callAndWait(
                 () ->
                     machines(node).stream()
+                        .filter(machine -> !isLeftToItsFault(machine))
                         .map(machine -> nodes.get(machine.name()))
                         .allMatch(
                             one ->
@@ -666,7 +697,12 @@ public final class OperatorDriver {
 
   /** The mainnet build opens no port before its signer has attested the genesis. */
   private boolean needsSignerApproval(String node) {
-    NodeHome machine = seatHolder(node);
+    return run.scenario().hasSiblings(node)
+        ? responsiveMachines(node).stream().anyMatch(OperatorDriver::needsSignerApproval)
+        : needsSignerApproval(seatHolder(node));
+  }
+
+  private static boolean needsSignerApproval(NodeHome machine) {
     return readConditionCodes(machine).anyMatch(ConditionCode.APPROVAL_NEEDED.label()::equals)
         || (machine.requiredBuildNetwork() == NetworkId.MAINNET
             && machine.member().status().isEmpty());

@@ -34,6 +34,8 @@ public final class Services implements AutoCloseable {
   private final RunContext run;
   private final Map<String, SignerHost> signers = new HashMap<>();
   private final Map<String, Cluster> clusters = new HashMap<>();
+  private final Map<String, ActiveCluster> activeClusters = new HashMap<>();
+  private final Map<String, ClusterPorts> clusterPorts = new HashMap<>();
   private final Map<String, LiveMember> archives = new LinkedHashMap<>();
   private final ListMultimap<String, Process> archiveProcesses = ArrayListMultimap.create();
   private final Set<String> unpowered = new HashSet<>();
@@ -50,14 +52,21 @@ public final class Services implements AutoCloseable {
       if (first.hasSigner(node)) {
         signers.put(node, new SignerHost(run, run.homes().node(node)));
       }
+      List<NodeHome> machines =
+          first.deployment().machinesOf(node, first.committee()).stream()
+              .map(run.homes()::node)
+              .toList();
+      if (machines.size() > 1) {
+        clusterPorts.put(node, new ClusterPorts(run.scenario(), machines));
+      }
+      if (first.committee().isActiveCluster(node)) {
+        ActiveCluster cluster =
+            new ActiveCluster(run, machines, clusterPorts(node), signer(node).orElseThrow());
+        activeClusters.put(node, cluster);
+        cluster.initAndAddMachines();
+      }
       if (first.isClustered(node)) {
-        Cluster cluster =
-            new Cluster(
-                run,
-                first.deployment().machinesOf(node, first.committee()).stream()
-                    .map(run.homes()::node)
-                    .toList(),
-                signer(node));
+        Cluster cluster = new Cluster(run, machines, clusterPorts(node), signer(node));
         clusters.put(node, cluster);
         cluster.initAndAddMachines();
       }
@@ -95,6 +104,14 @@ public final class Services implements AutoCloseable {
 
   public Optional<SignerHost> signer(String node) {
     return Optional.ofNullable(signers.get(node));
+  }
+
+  public Optional<ActiveCluster> activeCluster(String node) {
+    return Optional.ofNullable(activeClusters.get(node));
+  }
+
+  ClusterPorts clusterPorts(String node) {
+    return Objects.requireNonNull(clusterPorts.get(node), node);
   }
 
   public Cluster cluster(String node) {
@@ -194,6 +211,7 @@ public final class Services implements AutoCloseable {
   public void close() {
     lastWork.ifPresent(Uninterruptibles::joinUninterruptibly);
     clusters.values().forEach(Cluster::close);
+    clusterPorts.values().forEach(ClusterPorts::close);
     signers.values().forEach(SignerHost::closeRelays);
   }
 

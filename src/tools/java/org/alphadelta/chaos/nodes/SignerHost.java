@@ -1,5 +1,6 @@
 package org.alphadelta.chaos.nodes;
 
+import com.google.common.collect.Maps;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
@@ -174,16 +175,20 @@ public final class SignerHost {
         : relays.computeIfAbsent(port, any -> Relay.delaying(port, distance)).port();
   }
 
-  synchronized void cutLinks() {
-    relays.values().forEach(Relay::holdAllTraffic);
+  synchronized void cutLink(NodeHome machine) {
+    relaysOf(machine).values().forEach(Relay::holdAllTraffic);
   }
 
-  /**
-   * Ends a {@link #cutLinks}. The old connections close, so nothing that they held back arrives.
-   */
-  synchronized void reconnect() {
-    relays.forEach((port, relay) -> relay.redirect(port));
-    relays.values().forEach(Relay::heal);
+  /** Ends a {@link #cutLink}. The old connections close, so nothing that they held back arrives. */
+  synchronized void reconnect(NodeHome machine) {
+    relaysOf(machine).forEach((port, relay) -> relay.redirect(port));
+    relaysOf(machine).values().forEach(Relay::heal);
+  }
+
+  /** The machines of a cluster with a database lose their links together. */
+  private Map<Integer, Relay> relaysOf(NodeHome machine) {
+    return Maps.filterKeys(
+        relays, port -> port == portNumber(machine) || run.scenario().isInCluster(machine.name()));
   }
 
   synchronized void closeRelays() {

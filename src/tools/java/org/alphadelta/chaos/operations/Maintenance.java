@@ -265,6 +265,7 @@ record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
     } else {
       PairName pinned = choosePinnedPair(hasOldPins);
       initHome(run.homes().pinFile(pinned), driver.stage().network(pinned));
+      driver.services().activeCluster(node.name()).ifPresent(one -> one.configure(node));
     }
     // Sentries and their validator know each other by their node keys.
     if (new Sentries(run).configure(node.name(), driver.stage()) || ownsSigningState()) {

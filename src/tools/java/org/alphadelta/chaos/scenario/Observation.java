@@ -42,4 +42,12 @@ public sealed interface Observation {
 
   /** An element of {@code stays-live}: the node never fails {@code /livez}. */
   record StaysLive(String node) implements Observation {}
+
+  /**
+   * An element of {@code keeps-pace}: the faults of this validator's machines cost the chains no
+   * round.
+   *
+   * @param within by how much the longest wait for a block may grow
+   */
+  record KeepsPace(String node, Duration within) implements Observation {}
 }

@@ -104,4 +104,23 @@ public record Rule(
         chance,
         arguments.with("node", new Arguments.Text(node)));
   }
+
+  /**
+   * Returns whether a fault names a machine as its victim, as an end of its messages, or in the
+   * first side of its partition.
+   */
+  public boolean aimsAt(String machine) {
+    return actor.isEmpty()
+        && (node().equals(Optional.of(machine))
+            || arguments.list("from").contains(machine)
+            || arguments.list("to").contains(machine)
+            || arguments.sides("sides").stream().limit(1).anyMatch(side -> side.contains(machine)));
+  }
+
+  /** Returns whether the rule ends by itself, and cannot start again after this operation. */
+  public boolean endsSoonAfter(int operation) {
+    return duration.isPresent()
+        && at.filter(Trigger::repeats).isEmpty()
+        && during().orElse(Span.ALL).last() <= operation;
+  }
 }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -38,7 +39,7 @@ public record Scenario(
    *
    * @param governors the validators that approve upgrades and sign the genesis
    * @param validators the other validators
-   * @param clustered the validators that run on several machines
+   * @param clustered the validators whose machines share a database
    * @param blockInterval the longest time for which a proposer waits for a transaction
    * @param minBlockInterval the shortest time between two Alpha blocks
    * @param deltaGate the Alpha height at which Delta starts, or empty if Delta never starts
@@ -94,6 +95,16 @@ public record Scenario(
       return signers.nodes().contains(node);
     }
 
+    /** Returns whether a validator is an active cluster, whose machines all use one signer. */
+    public boolean isActiveCluster(String node) {
+      return signers.activeClusters().contains(node);
+    }
+
+    /** Returns the validators that run on several machines. */
+    public List<String> allClusters() {
+      return Stream.concat(clustered.stream(), signers.activeClusters().stream()).toList();
+    }
+
     /** Returns the network with the newcomers of a scenario among its other validators. */
     public Network withNewcomersOf(List<OperationCall> operations) {
       return withCommittee(
@@ -107,13 +118,19 @@ public record Scenario(
   /**
    * The validators whose signing state is at a remote signer.
    *
+   * @param activeClusters those of them that run on several machines at the same time
    * @param distance the time that a message takes from a node to its signer, or back
    */
-  public record Signers(List<String> nodes, Duration distance) {
-    public static final Signers NONE = new Signers(List.of(), Duration.ofMillis(1));
+  public record Signers(List<String> nodes, List<String> activeClusters, Duration distance) {
+    public static final Signers NONE = new Signers(List.of(), List.of(), Duration.ofMillis(1));
 
     public Signers {
-      nodes = List.copyOf(nodes);
+      nodes =
+          Stream.concat(
+                  nodes.stream().filter(Predicate.not(activeClusters::contains)),
+                  activeClusters.stream())
+              .toList();
+      activeClusters = List.copyOf(activeClusters);
     }
   }
 
@@ -208,13 +225,28 @@ public record Scenario(
    * Returns the clustered validator to which a machine belongs. Any other node stands for itself.
    */
   public String nodeOf(String machine) {
-    return network.clustered().stream()
+    return network.allClusters().stream()
         .filter(node -> deployment.machinesOf(node, network).contains(machine))
         .findFirst()
         .orElse(machine);
   }
 
-  /** Returns whether a machine has begun as a part of a cluster. */
+  /**
+   * Returns the other machines of a machine's active cluster, or none if it is in no such cluster.
+   */
+  public List<String> siblingsOf(String machine) {
+    return hasSiblings(machine)
+        ? deployment.machinesOf(nodeOf(machine), network).stream()
+            .filter(one -> !one.equals(machine))
+            .toList()
+        : List.of();
+  }
+
+  public boolean hasSiblings(String machine) {
+    return network.isActiveCluster(nodeOf(machine));
+  }
+
+  /** Returns whether a machine has begun as a part of a cluster with a database. */
   public boolean isInCluster(String machine) {
     return network.clustered().contains(nodeOf(machine));
   }

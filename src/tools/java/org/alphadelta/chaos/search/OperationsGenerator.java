@@ -335,6 +335,7 @@ public final class OperationsGenerator {
                                 (special.contains(node) || byzantine.contains(node))
                                     && dice.oneIn(3))
                         .toList(),
+                    List.of(),
                     Scenario.Signers.NONE.distance()));
     SortedMap<String, List<String>> sentries = new TreeMap<>();
     if (dice.oneIn(4)) {

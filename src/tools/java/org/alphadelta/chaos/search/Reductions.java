@@ -116,7 +116,7 @@ final class Reductions {
     for (Scenario.Joiner joiner : scenario.joiners()) {
       changes.add(d -> d.joiners = d.joiners.stream().filter(j -> !j.equals(joiner)).toList());
     }
-    n.clustered().forEach(node -> changes.add(d -> uncluster(d, node)));
+    n.allClusters().forEach(node -> changes.add(d -> uncluster(d, node)));
     changes.add(d -> d.network = n.with(n.clustered(), Scenario.Signers.NONE));
     if (scenario.hasOperations()) {
       Deployment p = scenario.deployment();
@@ -150,11 +150,16 @@ final class Reductions {
         .toList();
   }
 
-  /** Puts a validator on one machine, which suffers the faults of its holder and standbys. */
+  /** Puts a validator on one machine, which suffers the faults of all its machines. */
   private static void uncluster(ScenarioDraft d, String node) {
     List<String> machines = d.deployment.machinesOf(node, d.network);
     Predicate<Rule> isOwn = rule -> rule.node().filter(machines::contains).isPresent();
-    d.network = d.network.with(withoutNode(d.network.clustered(), node), d.network.signers());
+    Scenario.Signers signers = d.network.signers();
+    d.network =
+        d.network.with(
+            withoutNode(d.network.clustered(), node),
+            new Scenario.Signers(
+                signers.nodes(), withoutNode(signers.activeClusters(), node), signers.distance()));
     d.rules =
         d.rules.stream()
             .filter(rule -> !isOwn.test(rule) || !HostFault.has(rule, Trait.CLUSTER))
@@ -169,7 +174,10 @@ final class Reductions {
   private static void removeValidator(ScenarioDraft d, String node) {
     Scenario.Network n = d.network;
     var signers =
-        new Scenario.Signers(withoutNode(n.signers().nodes(), node), n.signers().distance());
+        new Scenario.Signers(
+            withoutNode(n.signers().nodes(), node),
+            withoutNode(n.signers().activeClusters(), node),
+            n.signers().distance());
     d.network =
         n.withCommittee(withoutNode(n.governors(), node), withoutNode(n.validators(), node))
             .with(withoutNode(n.clustered(), node), signers);

@@ -114,11 +114,33 @@ public final class NetworkRun {
     if (rule.arguments().flag("every-access") && rule.arguments().text("directory").isPresent()) {
       return Optional.of("hangs the whole disk with 'every-access'. Remove 'directory'.");
     }
+    if (scenario.hasSiblings(node)) {
+      return findRefusalInActiveCluster(fault, rule, scenario.nodeOf(node));
+    }
+    if (fault == HostFault.WIPE) {
+      return Optional.of("needs siblings. Add " + node + " to 'network.active-clusters'.");
+    }
     if (fault.has(Trait.NEEDS_SIGNER) && !first.hasSigner(node)) {
       return Optional.of("needs a signer. Add " + node + " to 'network.remote-signers'.");
     }
     return rule.arguments().text("machine").isPresent() && !scenario.isInCluster(node)
         ? Optional.of("needs a cluster. Add " + node + " to 'network.clustered'.")
+        : Optional.empty();
+  }
+
+  private static Optional<String> findRefusalInActiveCluster(
+      HostFault fault, Rule rule, String validator) {
+    if (fault.has(Trait.CLUSTER) && !fault.has(Trait.LINKS)) {
+      return Optional.of("needs a database, and an active cluster has none. Choose another fault.");
+    }
+    if (rule.arguments().text("machine").isPresent()) {
+      return Optional.of(
+          "names a role, but all machines are active. Remove 'machine', and name one as in 'node = "
+              + validator
+              + "b'.");
+    }
+    return fault.has(Trait.ON_SIGNER) && !rule.node().equals(Optional.of(validator))
+        ? Optional.of("strikes the signer of all machines. Write 'node = " + validator + "'.")
         : Optional.empty();
   }
 
@@ -134,7 +156,7 @@ public final class NetworkRun {
           "A signer or another deployment needs operators. Add 'operations = [{ does = wait }]'.");
     }
     scenario.byzantine().stream()
-        .filter(first::isClustered)
+        .filter(scenario.network().allClusters()::contains)
         .forEach(
             node ->
                 refusals.add(

@@ -68,7 +68,8 @@ public final class HonestConduct extends NamedProperty {
           history.markDecidedAlone();
         }
       }
-      case Event.ChainOpened e when run.scenario().network().hasSigner(e.node()) ->
+      case Event.ChainOpened e
+          when run.scenario().network().hasSigner(run.scenario().nodeOf(e.node())) ->
           rulesFor(e.chain(), run).history(key(e.node(), run)).markRemoteSigner();
       case Event.ChainOpened e when run.isHonest(e.node()) -> {
         ValidatorHistory history = rulesFor(e.chain(), run).history(key(e.node(), run));

@@ -34,6 +34,7 @@ final class ExpectedObservations {
       case Observation.NeverJournals expected -> new NeverJournals(expected);
       case Observation.MissesHeights expected -> new MissesHeights(expected);
       case Observation.FailsOver expected -> new FailsOver(expected);
+      case Observation.KeepsPace expected -> new KeepsPace(expected);
       case Observation.StaysLive expected -> new StaysLive(expected);
     };
   }

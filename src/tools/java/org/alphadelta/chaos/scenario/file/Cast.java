@@ -104,7 +104,7 @@ record Cast(
               ? describeIfNotIn(node, "validator", network.members())
               : node.filter(
                       name ->
-                          network.clustered().stream()
+                          network.allClusters().stream()
                               .noneMatch(one -> deployment.machinesOf(one, network).contains(name)))
                   .map(name -> "needs a cluster. Add " + name + " to 'network.clustered'.");
       case SENTRIES ->

@@ -27,6 +27,7 @@ final class NetworkReader {
           "governors",
           "validators",
           "clustered",
+          "active-clusters",
           "remote-signers",
           "signer-distance",
           "block-interval",
@@ -88,6 +89,7 @@ final class NetworkReader {
         gate.is("never") ? OptionalLong.empty() : OptionalLong.of(parseDeltaGate(gate)),
         new Scenario.Signers(
             network.get("remote-signers").someOf("validator", nodes),
+            network.get("active-clusters").someOf("validator", nodes),
             network
                 .get("signer-distance")
                 .duration(Duration.ofMillis(1), Duration.ofSeconds(1))
@@ -137,8 +139,21 @@ final class NetworkReader {
                 field
                     .get("settings")
                     .reportProblem("Write the setting '" + setting + "' as KEY=VALUE."));
+    ScenarioKey active = field.get("active-clusters");
+    network.clustered().stream()
+        .filter(network::isActiveCluster)
+        .forEach(
+            node ->
+                active.reportProblem(
+                    node
+                        + " cannot be both kinds of cluster. Remove it from 'network.clustered'."));
+    if (!hasOperations && !network.signers().activeClusters().isEmpty()) {
+      active.reportProblem(
+          "An active cluster needs operators. Add 'operations = [{ does = wait }]'.");
+    }
     if (hasOperations) {
-      network.clustered().stream()
+      network.allClusters().stream()
+          .distinct()
           .flatMap(node -> deployment.machinesOf(node, network).stream().skip(1))
           .forEach(machine -> addNode(machine, field.get("clustered")));
     }

@@ -21,6 +21,7 @@ record ObservationReader(Cast cast, Set<Mode> modes) {
           "never-journals",
           "misses-heights",
           "fails-over",
+          "keeps-pace",
           "stays-live");
 
   List<Observation> readAll(ScenarioKey expect) {
@@ -65,6 +66,7 @@ record ObservationReader(Cast cast, Set<Mode> modes) {
         yield combine(
             readNode(element), readStatusCondition(element), Observation.NeverReports::new);
       }
+      case "keeps-pace" -> readPace(element.reportUnknownKeys(List.of("node", "within")));
       case "journals" -> readJournaled(element, Observation.Journals::new);
       case "never-journals" -> readJournaled(element, Observation.NeverJournals::new);
       default -> readFailOver(element.reportUnknownKeys(List.of("node", "within", "reason")));
@@ -89,6 +91,17 @@ record ObservationReader(Cast cast, Set<Mode> modes) {
         childOrReportMissing(element, "within")
             .duration(Duration.ofMillis(1), ScenarioLimits.RUN_DURATION),
         (node, within) -> new Observation.FailsOver(node, within, reason));
+  }
+
+  private Optional<Observation> readPace(ScenarioKey element) {
+    if (!cast.deployment().relays()) {
+      element.reportProblem("'keeps-pace' must see the votes. Remove 'network.relays'.");
+    }
+    return combine(
+        childOrReportMissing(element, "node").oneOf("validator", cast.network().members()),
+        childOrReportMissing(element, "within")
+            .duration(Duration.ofMillis(1), ScenarioLimits.RUN_DURATION),
+        Observation.KeepsPace::new);
   }
 
   private Optional<String> readNode(ScenarioKey element) {

@@ -204,7 +204,14 @@ public final class ScenarioWriter {
         .addUnlessEmpty(
             "validators", network.validators(), all -> countOrNames(governors.size(), all))
         .addUnlessEmpty("clustered", network.clustered(), ScenarioWriter::formatWords)
-        .addUnlessEmpty("remote-signers", network.signers().nodes(), ScenarioWriter::formatWords)
+        .addUnlessEmpty(
+            "active-clusters", network.signers().activeClusters(), ScenarioWriter::formatWords)
+        .addUnlessEmpty(
+            "remote-signers",
+            network.signers().nodes().stream()
+                .filter(node -> !network.isActiveCluster(node))
+                .toList(),
+            ScenarioWriter::formatWords)
         .addUnlessDefault(
             Scenario.Signers.NONE.distance(), "signer-distance", network.signers().distance())
         .addUnlessDefault(
@@ -343,6 +350,8 @@ public final class ScenarioWriter {
               keys.add("within", Durations.formatHocon(e.within()))
                   .addUnlessDefault("", "reason", e.reason(), ScenarioWriter::quoteIfNeeded)
                   .toString());
+      case Observation.KeepsPace e ->
+          Map.entry("keeps-pace", keys.add("within", Durations.formatHocon(e.within())).toString());
       case Observation.StaysLive e -> Map.entry("stays-live", quoteIfNeeded(e.node()));
     };
   }
