@@ -508,7 +508,8 @@ final class NodeProcess {
             MonotonicClock.system(),
             cluster
                 .map(ClusterWiring::heights)
-                .orElseGet(() -> new MemberHeights(MonotonicClock.system()))),
+                .orElseGet(() -> new MemberHeights(MonotonicClock.system())),
+            config.hasSiblings()),
         new Term(
             cluster.isPresent() ? environment.withKeys(Optional.empty()) : environment,
             journaling,

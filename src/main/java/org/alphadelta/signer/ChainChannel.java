@@ -17,6 +17,7 @@ import org.alphadelta.core.chain.GenesisHeader;
 import org.alphadelta.protocol.consensus.message.CommitCertificate;
 import org.alphadelta.protocol.consensus.message.OwnMessage;
 import org.alphadelta.protocol.consensus.message.Position;
+import org.alphadelta.protocol.consensus.message.SigningStep;
 import org.alphadelta.protocol.consensus.signing.DisabledReason;
 import org.alphadelta.protocol.consensus.signing.SignRecord;
 import org.alphadelta.protocol.consensus.signing.SignRequest;
@@ -43,7 +44,13 @@ public final class ChainChannel implements SignerChannel {
     <T> Optional<T> read(ChainId chain, Function<BlockStore, Optional<T>> reading);
   }
 
-  private record Refusal(Rejection reason, Position position, long atMillis) {}
+  /**
+   * The signer's last refusal.
+   *
+   * @param isConfirmed false while it may be a lost race: another machine of the validator has
+   *     asked first. The next recall shows that, and clears it.
+   */
+  private record Refusal(Rejection reason, Position position, long atMillis, boolean isConfirmed) {}
 
   private final GenesisHeader genesis;
   private final Committee founders;
@@ -93,7 +100,10 @@ public final class ChainChannel implements SignerChannel {
 
   @Override
   public Reply<SignRecord> requestSigningState(Optional<OwnMessage> seen) {
-    if (refusal.filter(last -> clock.millis() - last.atMillis() < RETRY_MILLIS).isPresent()) {
+    if (refusal
+        .filter(Refusal::isConfirmed)
+        .filter(last -> clock.millis() - last.atMillis() < RETRY_MILLIS)
+        .isPresent()) {
       throw unavailableError();
     }
     Optional<SignerChannels.Session> now =
@@ -122,6 +132,9 @@ public final class ChainChannel implements SignerChannel {
                   }
                   state = Optional.of(answer.record());
                   clearRefusalUpTo(answer.record().watermark());
+                  clearRefusalUpTo(
+                      new Position(
+                          answer.record().memory().finalHeight() + 1, 0, SigningStep.NONE));
                   return answer.record();
                 });
   }
@@ -246,7 +259,8 @@ public final class ChainChannel implements SignerChannel {
             : Rejection.of(
                 "signer-malformed",
                 "The signer's answer does not fit the request. Run the same version of adn on both sides.");
-    refusal = Optional.of(new Refusal(reason, position, clock.millis()));
+    boolean isConfirmed = refusal.isPresent() || position.equals(Position.NONE);
+    refusal = Optional.of(new Refusal(reason, position, clock.millis(), isConfirmed));
     throw new SignerRefused(reason);
   }
 
@@ -258,7 +272,9 @@ public final class ChainChannel implements SignerChannel {
   }
 
   Optional<Rejection> refusal() {
-    return departure.isPresent() ? Optional.empty() : refusal.map(Refusal::reason);
+    return departure.isPresent()
+        ? Optional.empty()
+        : refusal.filter(Refusal::isConfirmed).map(Refusal::reason);
   }
 
   /**

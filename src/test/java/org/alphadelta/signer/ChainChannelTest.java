@@ -102,13 +102,32 @@ class ChainChannelTest {
         .containsExactly(changes, List.of(split.asChange()));
   }
 
+  private void refusePrevote() {
+    SignerChannel.Reply<Signature> refused = channel.requestSignature(PREVOTE);
+    answer.complete(new SignerMessage.Refused("no", "No."));
+    assertThatThrownBy(refused::poll).isInstanceOf(SignerRefused.class);
+  }
+
+  @Test
+  void aLostRaceIsNoRefusalAndCostsNoPause() {
+    connect();
+    recall();
+    for (int race = 0; race < 2; race++) {
+      refusePrevote();
+      assertThat(channels.refusal()).isEmpty();
+      SignerChannel.Reply<SignRecord> reply = channel.requestSigningState(Optional.empty());
+      answer.complete(new SignerMessage.State(FRESH.withSigned(PREVOTE.message()), 0));
+      assertThat(reply.poll()).isPresent();
+    }
+  }
+
   @Test
   void aRefusalStandsUntilTheSignerSignsAgain() {
     connect();
     recall();
-    SignerChannel.Reply<Signature> refused = channel.requestSignature(PREVOTE);
-    answer.complete(new SignerMessage.Refused("no", "No."));
-    assertThatThrownBy(refused::poll).isInstanceOf(SignerRefused.class);
+    refusePrevote();
+    recall();
+    refusePrevote();
     assertThatThrownBy(this::recall).isInstanceOf(SignerUnavailable.class);
     now = now.plusMillis(ChainChannel.RETRY_MILLIS);
     recall();

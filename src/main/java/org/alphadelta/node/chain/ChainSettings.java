@@ -17,6 +17,7 @@ import org.alphadelta.storage.chain.records.Retention;
  * @param clock supplies block timestamps
  * @param monotonic measures intervals
  * @param heights records the heights that other validators announce
+ * @param hasSiblings whether other machines run this validator at the same time
  */
 public record ChainSettings(
     Timeouts timeouts,
@@ -26,7 +27,8 @@ public record ChainSettings(
     PublicKey nodeKey,
     InstantSource clock,
     MonotonicClock monotonic,
-    MemberHeights heights) {
+    MemberHeights heights,
+    boolean hasSiblings) {
   /** How often an actor looks for the answer, or the return, of a remote signer. */
   public static final Duration SIGNER_POLL = Duration.ofMillis(25);
 

@@ -162,7 +162,8 @@ public final class Pairs {
         nodeKey,
         wallClock,
         clock,
-        new MemberHeights(MonotonicClock.system()));
+        new MemberHeights(MonotonicClock.system()),
+        false);
   }
 
   public static ProposalTerms terms(GenesisPair source, GenesisPair target, long activation) {

@@ -112,6 +112,8 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
 
   record SignerDue() implements Input {}
 
+  record ProposalDue(ChainLedger.Built built) implements Input {}
+
   record Elapsed(Timeout timeout) implements Input {}
 
   record Gathered(Mempool.Gathered gathered) implements Input {}
@@ -163,6 +165,7 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
       SignatureTally signatures,
       RoundTimer rounds,
       boolean holdsSeat,
+      boolean hasSiblings,
       Runnable closeFiles) {}
 
   private final ChainKind kind;

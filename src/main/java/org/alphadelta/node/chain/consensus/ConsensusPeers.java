@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Quorum;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.node.p2p.PeerConnection;
@@ -115,6 +116,19 @@ final class ConsensusPeers {
         .forEach(connection -> validators.addAll(connection.memberKeys()));
     heard.clear();
     return validators;
+  }
+
+  /** Returns whether this validator and the members that answer promptly are a quorum. */
+  boolean reachesQuorumPromptly(Committee committee, PublicKey self) {
+    long reached =
+        committee.keys().stream()
+            .filter(
+                key ->
+                    key.equals(self)
+                        || connectionsOf(key).stream()
+                            .anyMatch(peer -> peer.standing().roundTrip().isPrompt()))
+            .count();
+    return Quorum.isConsensusQuorum(reached, committee.size());
   }
 
   /** Returns the connection of a peer, or empty if it has closed. */

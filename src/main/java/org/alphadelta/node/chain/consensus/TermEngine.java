@@ -64,6 +64,12 @@ import org.alphadelta.signer.ChainChannel;
  * {@link Consensus}.
  */
 final class TermEngine {
+  /**
+   * The lead that an unfit machine gives its siblings. It then proposes after all, because they may
+   * be down or no better off.
+   */
+  private static final Duration SIBLINGS_LEAD = Duration.ofMillis(400);
+
   private final ChainKind kind;
   private final Engine engine;
   private final Optional<ChainChannel> signer;
@@ -79,6 +85,7 @@ final class TermEngine {
   private final ActorRef<ChainLedger.Answer> answers;
   private final ActorRef<Mempool.Matched> matched;
   private final Runnable closeFiles;
+  private final boolean hasSiblings;
   private long firstHeight;
   private long working;
 
@@ -95,6 +102,7 @@ final class TermEngine {
       ConsensusPeers peers,
       ActorRef<Notification> pair) {
     this.closeFiles = setup.closeFiles();
+    this.hasSiblings = setup.hasSiblings();
     this.engine = setup.engine();
     this.signer = setup.signer();
     this.kind = engine.chain().kind();
@@ -126,6 +134,7 @@ final class TermEngine {
       }
       case Matched(Mempool.Matched(PartialBlock block)) -> rebuilder.onMempoolMatched(block);
       case Answered(ChainLedger.Answer answer) -> onLedgerAnswer(answer);
+      case Consensus.ProposalDue due -> propose(due.built());
       case Membership membership -> runEngine(membership.keys());
       case SignerDue due -> runEngine(new EngineInput.AskSigner());
       case Elapsed elapsed -> runEngine(new EngineInput.Elapse(elapsed.timeout()));
@@ -167,13 +176,35 @@ final class TermEngine {
   private void onLedgerAnswer(ChainLedger.Answer answer) {
     switch (answer) {
       case ChainLedger.Built built -> {
-        bodies.held().add(built.block(), built.body());
-        runEngine(
-            new EngineInput.ValueBuilt(
-                built.height(), built.round(), built.block().hash(), built.body()));
+        if (hasSiblings && mayFailAsProposal(built)) {
+          timers.startSingleTimer(
+              Consensus.ProposalDue.class, new Consensus.ProposalDue(built), SIBLINGS_LEAD);
+        } else {
+          propose(built);
+        }
       }
       case ChainLedger.Validated validated -> onBlockValidated(validated);
     }
+  }
+
+  /**
+   * Returns whether this machine's clock is ahead or its links are bad (consensus rule 37). The
+   * parent's timestamp and age show a jump of the clock at once, which the clocks of peers would
+   * not.
+   */
+  private boolean mayFailAsProposal(ChainLedger.Built built) {
+    long aheadMillis =
+        built.afterParentMillis()
+            - blocks.heights().headAgeMillis(engine.chain(), built.height() - 1);
+    return aheadMillis > BlockExecutor.MAX_DRIFT_MILLIS / 2
+        || !peers.reachesQuorumPromptly(committee, built.block().header().proposer());
+  }
+
+  private void propose(ChainLedger.Built built) {
+    bodies.held().add(built.block(), built.body());
+    runEngine(
+        new EngineInput.ValueBuilt(
+            built.height(), built.round(), built.block().hash(), built.body()));
   }
 
   private void onBlockValidated(ChainLedger.Validated validated) {
@@ -223,10 +254,16 @@ final class TermEngine {
     }
     switch (message) {
       case CompactMessage.CompactBody body -> rebuilder.onCompactBlock(keys, body.block());
-      case CompactMessage.MissingRequest request ->
+      case CompactMessage.MissingRequest request -> {
+        // All machines of a validator are asked. An empty answer would spoil a sibling's good one.
+        if (!hasSiblings
+            || bodies.held().get(request.value()).isPresent()
+            || engine.holdsBody(request.value())) {
           from.send(
               request.answer(
                   bodies.held().serveTransactionsOnce(request.value(), keys.getFirst())));
+        }
+      }
       case CompactMessage.MissingResponse response ->
           rebuilder.onMissingTransactions(keys, response.value(), response.transactions());
     }

@@ -88,7 +88,12 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
   /** The result of validating a block. {@code refusal} is empty if the block is valid. */
   public record Validated(long height, Hash id, Optional<Rejection> refusal) implements Answer {}
 
-  public record Built(long height, int round, Block block, Bytes body) implements Answer {}
+  /**
+   * A block to propose. {@code afterParentMillis} is its timestamp minus that of its parent, or 0
+   * after the genesis, which has none.
+   */
+  public record Built(long height, int round, Block block, Bytes body, long afterParentMillis)
+      implements Answer {}
 
   /** Consensus has decided this block. */
   public record Decided(Bytes body, CommitCertificate certificate) implements Command {}
@@ -364,7 +369,13 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
               .replyTo()
               .tell(
                   new Built(
-                      build.height(), build.round(), built.block(), built.block().canonical()));
+                      build.height(),
+                      build.round(),
+                      built.block(),
+                      built.block().canonical(),
+                      head.height() == 0
+                          ? 0
+                          : built.block().header().timeMillis() - head.timeMillis()));
       case BuiltBlock.BeforeGate gate ->
           LogCode.CHAIN_WAITING.log(
               "{} waits for alpha height {}", head.chain(), gate.alphaHeight());

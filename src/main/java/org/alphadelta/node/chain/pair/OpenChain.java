@@ -282,6 +282,7 @@ record OpenChain(
           new SignatureTally(metrics, chain, environment::holdsKey),
           new RoundTimer(metrics, chain.kind(), environment.monotonicClock()),
           term.tenure().isPresent(),
+          environment.settings().hasSiblings(),
           () -> {
             try {
               log.close();

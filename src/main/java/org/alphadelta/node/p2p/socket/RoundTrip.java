@@ -46,6 +46,7 @@ public final class RoundTrip {
   private volatile long ticks;
   private volatile long slowTicks;
   private volatile int score;
+  private volatile long promptFromTick;
   private final AtomicInteger inheritedScore = new AtomicInteger();
   private long answered;
   private long bytes;
@@ -58,6 +59,9 @@ public final class RoundTrip {
   public Optional<PeerMessage.Ping> tick(Silence silence) {
     long now = ticks + 1;
     ticks = now;
+    if (oldestPingAgeTicks() > 0) {
+      promptFromTick = now + 2 * TICKS_BETWEEN_PINGS;
+    }
     if (!silence.isProbablyDead()) {
       boolean late =
           oldestPingAgeTicks()
@@ -113,6 +117,11 @@ public final class RoundTrip {
    */
   public boolean isOverdue(long patienceTicks) {
     return oldestPingAgeTicks() >= patienceTicks + Math.min(patienceTicks, trafficAllowanceTicks());
+  }
+
+  /** Returns whether the last two pings were each answered within a tick. */
+  public boolean isPrompt() {
+    return ticks >= promptFromTick;
   }
 
   public boolean isSlow() {

@@ -17,6 +17,9 @@ import org.alphadelta.protocol.consensus.round.Driver;
  * Chooses whom to ask for the missing block bodies of one height (consensus rule 15). One holder is
  * asked at a time, and the next after a timeout. No holder is asked twice before all have been
  * asked, so f silent holders cost at most f timeouts.
+ *
+ * <p>If this validator is a holder, another of its machines may have the body. That is asked beside
+ * the others, because it may not exist.
  */
 final class BodyRequests {
   /** A request to send. {@code timer} numbers its block among the missing blocks of the height. */
@@ -28,6 +31,7 @@ final class BodyRequests {
     final SortedSet<PublicKey> holders = new TreeSet<>();
     final SortedSet<PublicKey> asked = new TreeSet<>();
     boolean waiting;
+    boolean askedSiblings;
 
     Search(Hash value, int timer) {
       this.timer = timer;
@@ -55,6 +59,21 @@ final class BodyRequests {
       search.asked.clear();
     }
     return requestFromNextHolder(search, driver);
+  }
+
+  /**
+   * Returns true once for each missing body: the validator's other machines are to be asked now.
+   */
+  boolean markSiblingsAsked(Hash value) {
+    Search search = findOrStartSearch(value);
+    boolean isFirst = !search.askedSiblings;
+    search.askedSiblings = true;
+    return isFirst;
+  }
+
+  /** Lets the validator's other machines be asked again, in a stalled round. */
+  void forgetSiblingsAsked() {
+    searches.forEach(search -> search.askedSiblings = false);
   }
 
   /** Gives up on a request, and returns the request to the next holder if there is one. */

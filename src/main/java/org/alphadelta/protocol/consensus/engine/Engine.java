@@ -84,7 +84,7 @@ public final class Engine {
         keys.map(
             held -> SigningOwner.of(config.chain(), held, storage.signState(), storage.signer()));
     MessageProofs proofs = new MessageProofs(config.chain(), verifier);
-    this.silent = new SilentMembers(proofs);
+    this.silent = new SilentMembers(proofs, storage.signer().isPresent());
     this.runner = new DriverRunner(config, storage, signer, silent);
     this.replay = new Replay(storage.log(), signer, runner, proofs);
     this.validator = new MessageValidator(runner, config, verifier, names, signer);
@@ -158,6 +158,11 @@ public final class Engine {
                     height.isInPhase(HeightState.Phase.PAUSING)
                         || height.isInPhase(HeightState.Phase.ACTING))
             .isPresent();
+  }
+
+  /** Returns whether the engine could answer a request for this block's body. */
+  public boolean holdsBody(Hash value) {
+    return current.filter(height -> height.bodies.containsKey(value)).isPresent();
   }
 
   /** Returns whether consensus needs this block and does not have its body. */
@@ -251,7 +256,7 @@ public final class Engine {
       }
       case EngineInput.Receive in -> {
         reportDepartedSigners(in.message());
-        silent.onMessage(in);
+        silent.onMessage(in).forEach(runner::emit);
         onMessage(in);
       }
       case EngineInput.SeeOwn in -> {
@@ -263,6 +268,7 @@ public final class Engine {
           current.ifPresent(height -> onPeerConnected(height, in.peer()));
       case EngineInput.ForgetPeer in -> {
         nextHeight.forgetPeer(in.name());
+        silent.forgetPeer(in.name());
         current.ifPresent(height -> height.forgetPeer(in.name()));
       }
       case EngineInput.AskSigner in -> {} // every input ends with that
@@ -464,6 +470,8 @@ public final class Engine {
     if (height.isInPhase(HeightState.Phase.ACTING)) {
       OwnMessages.rebroadcastEffectsWithoutBody(height).forEach(runner::emit);
       height.driver.neededUnvalidatedBlocks().forEach(height::recordMissingBlock);
+      height.recordMissingOwnProposal();
+      height.requests.forgetSiblingsAsked();
     }
     broadcastHeightQuery(height);
   }
@@ -546,6 +554,12 @@ public final class Engine {
           }
           if (height.shouldFetchBody(value)) {
             height.requests.retainNeededSearches(height::shouldFetchBody);
+            if (height.driver.setup.self().filter(holders::contains).isPresent()
+                && height.requests.markSiblingsAsked(value)) {
+              runner.emit(
+                  new Effect.RequestBody(
+                      height.ownKey(), new ConsensusMessage.ValueRequest(height.number, value)));
+            }
             height
                 .requests
                 .nextRequestIfNonePending(value, holders, height.driver)

@@ -233,6 +233,34 @@ final class HeightState {
         (known, more) -> Stream.concat(known.stream(), more.stream()).distinct().toList());
   }
 
+  /** Returns the proposal that this validator has signed in the current round, on any machine. */
+  Optional<OwnMessage.OfProposal> findOwnProposal() {
+    for (OwnMessage message : own) {
+      if (message instanceof OwnMessage.OfProposal proposal
+          && proposal.position().round() == currentRound()) {
+        return Optional.of(proposal);
+      }
+    }
+    return Optional.empty();
+  }
+
+  /**
+   * Notes a missing block that another machine of this validator has proposed. That machine may be
+   * out of reach, so each prevoter counts as a holder too.
+   */
+  void recordMissingOwnProposal() {
+    findOwnProposal()
+        .map(signed -> signed.proposal().value())
+        .filter(value -> !driver.hasValidationResult(value))
+        .ifPresent(
+            value -> {
+              recordMissingBlock(
+                  new DriverOutput.MissingValue(value, List.of(driver.proposer(currentRound()))));
+              recordMissingBlock(
+                  driver.missingValueWithVoters(value, VoteType.PREVOTE, currentRound()));
+            });
+  }
+
   boolean isInPhase(Phase candidate) {
     return phase == candidate;
   }

@@ -125,6 +125,7 @@ final class MessageValidator {
     height.markAccusedIfDoubleVote(vote);
     runner.appendToLog(new LogEntry.VoteReceived(signed));
     runner.applyInput(height, new DriverInput.VoteSeen(signed));
+    height.recordMissingOwnProposal();
   }
 
   /**
@@ -224,6 +225,11 @@ final class MessageValidator {
     }
     runner.appendToLog(new LogEntry.BodyReceived(value, body));
     height.bodies.put(value, body);
+    // The machine that has proposed this block may not reach all peers (consensus rule 37).
+    height
+        .findOwnProposal()
+        .filter(own -> own.proposal().value().equals(value))
+        .ifPresent(own -> runner.broadcast(height, own));
     if (needed) {
       runner.emit(height.startValidation(value));
     }

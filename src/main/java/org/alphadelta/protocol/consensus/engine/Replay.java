@@ -145,6 +145,7 @@ final class Replay {
       }
     }
     runner.performQueuedOutputs(height);
+    height.recordMissingOwnProposal();
     for (SignedVote vote : memory.roundVotes()) {
       if (!height.driver.contains(vote)
           && acceptOrReportWithheld(proofs.checkOwnMessage(height, new OwnMessage.OfVote(vote)))) {

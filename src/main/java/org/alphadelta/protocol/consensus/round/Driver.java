@@ -260,7 +260,8 @@ public final class Driver {
     return found;
   }
 
-  DriverOutput.MissingValue missingValueWithVoters(Hash value, VoteType type, int of) {
+  /** Returns a block with the validators whose votes show that they have its body. */
+  public DriverOutput.MissingValue missingValueWithVoters(Hash value, VoteType type, int of) {
     return new DriverOutput.MissingValue(
         value, votes.votesFor(type, of, value).stream().map(v -> v.vote().validator()).toList());
   }

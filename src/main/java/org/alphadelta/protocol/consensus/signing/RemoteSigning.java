@@ -89,6 +89,8 @@ final class RemoteSigning implements SigningOwner {
         .ifPresent(this::reconcileSeenSignature); // from the time before the signer
     stub.updateAndStoreRecord(SignRecord::toRemoteSignerStub);
     logged.forEach(this::reconcileSeenSignature);
+    // Only the signer knows whether another machine has voted where this one has not.
+    mustRecall |= isMember && (next > height + 1 || (due.isEmpty() && asked.height() < height));
     height = next;
     due.clear();
     gaps.setQueuedHeight(0);
@@ -125,7 +127,6 @@ final class RemoteSigning implements SigningOwner {
             .orElse(true)) {
       gaps.recordPossibleVote(seen.position().height());
       unexplained = Optional.of(seen);
-      mustRecall = true;
     }
   }
 
@@ -149,7 +150,11 @@ final class RemoteSigning implements SigningOwner {
 
   @Override
   public boolean needsPolling() {
-    return mustRecall || recall.isPresent() || !open.isEmpty();
+    return isRecallDue() || recall.isPresent() || !open.isEmpty();
+  }
+
+  private boolean isRecallDue() {
+    return mustRecall || unexplained.isPresent();
   }
 
   @Override
@@ -158,6 +163,7 @@ final class RemoteSigning implements SigningOwner {
     try {
       pollSignatures(messages);
       pollSigningStateReply();
+      known.ifPresent(record -> unexplained = unexplained.filter(record::contradicts));
       sendDueRequests();
     } catch (SignerUnavailable | SignerRefused failure) {
       abandonOpenRequests();
@@ -195,6 +201,8 @@ final class RemoteSigning implements SigningOwner {
       }
       recall = Optional.empty();
       Optional<OwnMessage> lastBefore = known.flatMap(SignRecord::last);
+      // A machine that is always second need not repeat its sibling's exchange of votes (rule 25).
+      signed |= known.flatMap(before -> state.get().last().filter(before::contradicts)).isPresent();
       known = state;
       lastBefore.ifPresent(
           this::reconcileSeenSignature); // the signer may have been rolled back meanwhile
@@ -206,12 +214,12 @@ final class RemoteSigning implements SigningOwner {
   }
 
   private void sendDueRequests() {
-    if (mustRecall && recall.isEmpty() && open.isEmpty()) {
+    if (isRecallDue() && recall.isEmpty() && open.isEmpty()) {
       recall = Optional.of(new Recall(unexplained, channel.requestSigningState(unexplained)));
       mustRecall = false;
     }
     for (SignRequest wanted : due.tailMap(asked, false).values()) {
-      if (mustRecall || recall.isPresent() || open.size() == MAX_OPEN) {
+      if (isRecallDue() || recall.isPresent() || open.size() == MAX_OPEN) {
         return;
       }
       if (wanted.position().height() <= recalled.finalHeight()

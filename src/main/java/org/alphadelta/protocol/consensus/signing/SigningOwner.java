@@ -63,7 +63,8 @@ public sealed interface SigningOwner permits MessageSigner, RemoteSigning {
   Outcome sign(SignRequest request) throws IOException, SafetyViolation;
 
   /**
-   * Returns whether this process has obtained a new signature since it started (consensus rule 25).
+   * Returns whether the owner has made a new signature since this process started (consensus rule
+   * 25).
    */
   boolean hasSignedSinceStart();
 

@@ -119,6 +119,7 @@ class ConsensusTest extends ActorSystemTest {
             new SignatureTally(metrics.chains(), engine.chain(), self.publicKey()::equals),
             new RoundTimer(metrics.chains(), ChainKind.ALPHA, MonotonicClock.system()),
             false,
+            false,
             signState::close);
     consensus = actors.kit.spawn(Consensus.create(ChainKind.ALPHA, demand, pair.getRef()));
     consensus.tell(new Consensus.Begin(() -> setup));
@@ -326,7 +327,7 @@ class ConsensusTest extends ActorSystemTest {
     ledger
         .expectMessageClass(ChainLedger.Build.class)
         .replyTo()
-        .tell(new ChainLedger.Built(1, 0, block, block.canonical()));
+        .tell(new ChainLedger.Built(1, 0, block, block.canonical(), 1));
   }
 
   @ParameterizedTest

@@ -157,6 +157,64 @@ class RemoteSigningTest {
     assertThat(stage.current().awaitsSigner()).isFalse();
   }
 
+  /** Another machine has won the proposal of round 3, and this one learns that from the signer. */
+  private void loseTheProposalToASibling() {
+    startedWhile(Mood.PROMPT).hearsVotes(PRECOMMIT, 3, NIL, 0, 1);
+    BlockProposal won = stage.proposal(3, A, 3).proposal();
+    new Elsewhere().requestSignature(SignRequest.of(won, Optional.empty(), List.of()));
+    stage.elapses(TimeoutKind.REPAIR, 3).on(new EngineInput.AskSigner());
+  }
+
+  @Test
+  void asksItsSiblingsAndThenAnyPrevoterForTheBlockThatASiblingHasProposed() {
+    loseTheProposalToASibling();
+    assertThat(stage.askedFor(A)).containsExactly(stage.keys.get(3));
+
+    assertThat(stage.hearsVotes(PREVOTE, 3, VALUE, 2).askedFor(A))
+        .containsExactly(stage.keys.get(2));
+  }
+
+  @Test
+  void passesOnTheBlockThatASiblingHasProposed() {
+    loseTheProposalToASibling();
+
+    assertThat(stage.hears(3, new ConsensusMessage.ValueResponse(1, A, BODY_A)).broadcasts())
+        .containsExactly(
+            new ConsensusMessage.ProposalMessage(stage.proposal(3, A, 3), Optional.of(BODY_A)));
+  }
+
+  @Test
+  void needsNoRecallForASiblingsVoteThatItHasAskedForItself() {
+    proposedWhile(Mood.SLOW);
+    int before = recalls;
+
+    stage.hearsVotes(PREVOTE, 0, VALUE, 3);
+
+    assertThat(answered()).containsExactly(own(PREVOTE));
+    assertThat(recalls).isEqualTo(before);
+  }
+
+  @Test
+  void aMachineThatIsAlwaysSecondEndsItsExchangeOfVotes() {
+    startedWhile(Mood.PROMPT);
+    new Elsewhere().requestSignature(SignRequest.of(own(PREVOTE), Optional.empty(), List.of()));
+    stage.hearsVotes(PREVOTE, 0, VALUE, 3);
+    answered();
+
+    assertThat(stage.start(2).current().canVote()).isTrue();
+  }
+
+  @Test
+  void reportsNoGapWhereASiblingHasVoted() {
+    lockOnA();
+    state = state.withSigned(new OwnMessage.OfVote(stage.vote(PREVOTE, 8, 0, VALUE, 3)));
+
+    stage.start(9).hearsProposal(0, BODY_A);
+
+    assertThat(answered()).extracting(Vote::height).containsExactly(9L);
+    assertThat(stage.current().voteGaps().orElseThrow().poll()).isEmpty();
+  }
+
   @Test
   void decidesWithoutItsSigner() {
     proposedWhile(Mood.AWAY).hearsVotes(PRECOMMIT, 0, VALUE, 0, 1, 2);
@@ -512,7 +570,10 @@ class RemoteSigningTest {
       assertThat(stage.on(new EngineInput.AskSigner()).askedFor(A)).isEmpty();
     }
     mood = Mood.PROMPT;
-    assertThat(stage.on(new EngineInput.AskSigner()).askedFor(A)).hasSize(1);
+    assertThat(stage.on(new EngineInput.AskSigner()).askedFor(A))
+        .as("its siblings, and one other holder")
+        .hasSize(2)
+        .containsOnlyOnce(stage.keys.get(3));
   }
 
   @ParameterizedTest
