@@ -258,7 +258,7 @@ public sealed interface Event {
   record LivenessFailed(String node, String detail) implements Event {}
 
   /**
-   * A validator behind sentries has listed its connections, apart from tunnels.
+   * A validator behind sentries has listed its connections, apart from tunnels and siblings.
    *
    * @param peers their names, or their addresses if no node of the run listens there
    */

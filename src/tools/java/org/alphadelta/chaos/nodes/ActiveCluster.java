@@ -1,7 +1,11 @@
 package org.alphadelta.chaos.nodes;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
+import org.alphadelta.harness.Terminal;
 import org.alphadelta.node.api.json.Json;
+import org.alphadelta.node.config.MachineAddress;
 
 /**
  * Creates the homes of a validator whose machines all run through one signer. All methods block.
@@ -21,38 +25,75 @@ public final class ActiveCluster {
 
   /** Turns the first machine, which has not started yet, into a cluster. */
   void initAndAddMachines() {
-    for (NodeHome machine : machines.subList(1, machines.size())) {
-      run.homes()
-          .runAdnInit(
-              machine.name(),
-              run.scenario().deployment().startsAs(),
-              List.of(
-                  "--signer",
-                  signer.readLinkKey(),
-                  "--validator-key",
-                  machine.node().key().hex(),
-                  "--set",
-                  "adn.signer.host=127.0.0.1",
-                  "--set",
-                  signer.formatPortSetting(machine)));
-      run.homes().installPinsAndGenesis(machine);
+    NodeHome first = machines.getFirst();
+    terminal(first)
+        .adn(
+            "cluster init --home %s --machine %s --listen %s",
+            first.path(), first.name(), ports.address(first));
+    for (int i = 1; i < machines.size(); i++) {
+      addMachine(machines.get(i), machines.subList(0, i), List.of());
     }
-    machines.forEach(this::configure);
+    leadThroughRelays();
   }
 
-  public void configure(NodeHome machine) {
+  /**
+   * Gives the first machine a new home with a new node key. Its siblings know it after a restart.
+   */
+  public void replaceFirstMachine() {
+    addMachine(machines.getFirst(), machines.subList(1, machines.size()), List.of("--replace"));
+    leadThroughRelays();
+  }
+
+  private void addMachine(NodeHome machine, List<NodeHome> siblings, List<String> options) {
+    List<String> settings = new ArrayList<>(run.homes().advertisedSettings(machine.name()));
+    settings.addAll(
+        List.of(
+            "adn.p2p.host=127.0.0.1",
+            "adn.p2p.port=" + machine.member().p2pPort(),
+            "adn.rest.port=" + machine.member().restPort(),
+            "adn.signer.host=127.0.0.1",
+            signer.formatPortSetting(machine)));
+    List<String> add =
+        Terminal.words("cluster add %s --listen %s", machine.name(), ports.address(machine));
+    NodeHome from = siblings.getFirst();
+    String peer =
+        terminal(from)
+            .adn(
+                "%s --home %s --out %s %s %s",
+                add,
+                from.path(),
+                machine.path(),
+                options,
+                settings.stream().flatMap(one -> Stream.of("--set", one)).toList())
+            .path("peer")
+            .asText();
+    siblings.stream()
+        .skip(1)
+        .forEach(other -> terminal(other).adn("%s --home %s --peer %s", add, other.path(), peer));
+  }
+
+  /** The commands list the machines' own ports, where no fault would reach their traffic. */
+  private void leadThroughRelays() {
+    if (run.scenario().deployment().relays() || ports.hasRelays()) {
+      machines.forEach(this::listMachines);
+    }
+  }
+
+  /** Writes the present node keys and addresses of all machines into one home. */
+  public void listMachines(NodeHome machine) {
+    List<String> addresses =
+        machines.stream()
+            .map(
+                one ->
+                    new MachineAddress(one.name(), one.readNodeKey(), ports.advertisedAddress(one))
+                        .toString())
+            .toList();
     run.terminal()
-        .configure(
-            machine.path(),
-            List.of(
-                "adn.cluster.machine=" + machine.name(),
-                "adn.cluster.host=" + ports.address(machine).host(),
-                "adn.cluster.port=" + ports.address(machine).port(),
-                ports.advertisedPortSetting(machine),
-                "adn.cluster.addresses="
-                    + Json.toTree(
-                        machines.stream()
-                            .map(one -> ports.advertisedAddress(one).toString())
-                            .toList())));
+        .configure(machine.path(), List.of("adn.cluster.addresses=" + Json.toTree(addresses)));
+    run.homes().configurePeers(machine, run.homes().peers(machine.name()));
+  }
+
+  private Terminal terminal(NodeHome machine) {
+    return run.terminal().withBuildFor(machine.requiredBuildNetwork());
   }
 }

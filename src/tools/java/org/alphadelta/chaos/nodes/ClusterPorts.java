@@ -49,6 +49,10 @@ final class ClusterPorts implements AutoCloseable {
     return "adn.cluster.advertised-port=" + (relays.isEmpty() ? 0 : relay(machine).port());
   }
 
+  boolean hasRelays() {
+    return !relays.isEmpty();
+  }
+
   void setCutOff(NodeHome machine, boolean cut) {
     if (cut) {
       isolated.add(machine);

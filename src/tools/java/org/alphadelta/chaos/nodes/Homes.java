@@ -246,6 +246,17 @@ public final class Homes {
         .toList();
   }
 
+  /** Lets a machine dial these addresses and its siblings. */
+  public void configurePeers(NodeHome machine, List<String> addresses) {
+    Stream<String> siblings =
+        scenario.siblingsOf(machine.name()).stream()
+            .map(one -> node(one).readNodeKey().hex() + "@" + address(one));
+    terminal.configure(
+        machine.path(),
+        List.of(
+            "adn.p2p.peers=" + Json.toTree(Stream.concat(addresses.stream(), siblings).toList())));
+  }
+
   public Relays relays() {
     return relays;
   }
@@ -280,7 +291,7 @@ public final class Homes {
    */
   private boolean dials(String from, String to) {
     if (scenario.siblingsOf(from).contains(to)) {
-      return true;
+      return false; // They list each other with their node keys.
     }
     if (Stream.of(from, to)
         .map(scenario::nodeOf)
@@ -380,7 +391,7 @@ public final class Homes {
     }
   }
 
-  void installPinsAndGenesis(NodeHome node) {
+  private void installPinsAndGenesis(NodeHome node) {
     copyPins(node, pinFile(PairName.SOURCE));
     if (hasGenesis(node.name())) {
       terminal

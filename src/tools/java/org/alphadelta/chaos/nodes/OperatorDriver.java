@@ -556,7 +556,7 @@ public final class OperatorDriver {
 
   /** Restarts a machine, unless the scenario has stopped it. */
   public void restart(NodeHome machine) {
-    if (!stage().stopped().contains(machine.name())) {
+    if (!stage().stopped().contains(run.scenario().nodeOf(machine.name()))) {
       stop(machine);
       start(machine);
     }

@@ -16,6 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Roster;
+import org.alphadelta.chaos.nodes.ActiveCluster;
 import org.alphadelta.chaos.nodes.NodeHome;
 import org.alphadelta.chaos.nodes.NotDone;
 import org.alphadelta.chaos.nodes.OperatorDriver;
@@ -33,7 +34,6 @@ import org.alphadelta.harness.MissionFailed;
 import org.alphadelta.harness.Terminal;
 import org.alphadelta.harness.Waiting;
 import org.alphadelta.node.api.json.GenesisApi.PairJson;
-import org.alphadelta.node.api.json.Json;
 import org.alphadelta.node.api.json.NodeApi.StatusJson;
 import org.alphadelta.protocol.genesis.GenesisPair;
 import org.alphadelta.protocol.genesis.UpgradeCertificates;
@@ -58,7 +58,9 @@ record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
   }
 
   static Optional<String> findStoppedClusterObstacle(String node, Stage now) {
-    return now.isClustered(node) ? now.describeIfStopped(node) : Optional.empty();
+    return now.committee().allClusters().contains(node)
+        ? now.describeIfStopped(node)
+        : Optional.empty();
   }
 
   private Terminal terminalForNodeBuild() {
@@ -67,6 +69,10 @@ record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
 
   Optional<SignerHost> signer() {
     return driver.services().signer(node.name());
+  }
+
+  private Optional<ActiveCluster> activeCluster() {
+    return driver.services().activeCluster(node.name());
   }
 
   private boolean isClustered() {
@@ -108,7 +114,9 @@ record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
   }
 
   boolean isOnlyNodeOfItsChains() {
-    return driver.isMember(node.name()) && !isClustered() && !hasOtherRunningNode(currentPair());
+    return driver.isMember(node.name())
+        && driver.machines(node.name()).size() == 1
+        && !hasOtherRunningNode(currentPair());
   }
 
   private boolean hasOtherRunningNode(PairName pair) {
@@ -122,6 +130,7 @@ record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
     driver.killAndDeleteHome(node);
     build.adn("backup restore %s --home %s", backup, node.path());
     restoreKeys();
+    activeCluster().ifPresent(cluster -> cluster.listMachines(node));
   }
 
   /** Adds the archives to the peers of a node that is to read the chains from before a handover. */
@@ -132,7 +141,7 @@ record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
         driver.services().archives().values().stream()
             .map(one -> "127.0.0.1:" + one.p2pPort())
             .toList())) {
-      run.terminal().configure(node.path(), List.of("adn.p2p.peers=" + Json.toTree(peers)));
+      run.homes().configurePeers(node, peers);
     }
   }
 
@@ -206,6 +215,10 @@ record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
         () -> {
           replaceHome(hasOldPins && ownsSigningState() && driver.isMember(node.name()));
           startAndTakeSeat();
+          for (String sibling : run.scenario().siblingsOf(node.name())) {
+            driver.awaitNewBlocksOn(List.of(node.name()));
+            driver.restart(run.homes().node(sibling));
+          }
         });
   }
 
@@ -262,13 +275,16 @@ record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
       driver.retryUntilSuccess(
           "a new home for " + node.name(),
           () -> driver.services().cluster(node.name()).addMachine(node, other));
+    } else if (activeCluster().isPresent()) {
+      activeCluster().get().replaceFirstMachine();
     } else {
       PairName pinned = choosePinnedPair(hasOldPins);
       initHome(run.homes().pinFile(pinned), driver.stage().network(pinned));
-      driver.services().activeCluster(node.name()).ifPresent(one -> one.configure(node));
     }
     // Sentries and their validator know each other by their node keys.
-    if (new Sentries(run).configure(node.name(), driver.stage()) || ownsSigningState()) {
+    if (activeCluster().isPresent()) {
+      new Sentries(run).admitMachinesOf(node.name(), driver);
+    } else if (new Sentries(run).configure(node.name(), driver.stage()) || ownsSigningState()) {
       restoreKeys();
     }
     if (ownsSigningState()) {

@@ -120,7 +120,9 @@ public record Sentries(RunContext run) {
             driver.await(
                 node.name(),
                 "the handover of " + node.name(),
-                () -> node.requiredBuildNetwork() == NetworkId.MAINNET));
+                () ->
+                    driver.machines(node.name()).stream()
+                        .anyMatch(one -> one.requiredBuildNetwork() == NetworkId.MAINNET)));
     due.forEach(node -> rebuildSentriesOf(node.name(), driver));
     List<String> open =
         stage.signing().stream()
@@ -139,11 +141,21 @@ public record Sentries(RunContext run) {
   }
 
   private void restartWithPeers(NodeHome node, List<String> peers, OperatorDriver driver) {
-    writeSetting(
-        node.name(),
-        "adn.p2p.peers",
-        peers.stream().filter(peer -> !peer.equals(node.name())).map(this::address).toList());
-    driver.restart(node);
+    for (NodeHome machine : driver.machines(node.name())) {
+      run.homes()
+          .configurePeers(
+              machine,
+              peers.stream().filter(peer -> !peer.equals(node.name())).map(this::address).toList());
+      driver.restart(machine);
+    }
+  }
+
+  /** Restarts a validator's sentries with the present node keys of its machines. */
+  void admitMachinesOf(String validator, OperatorDriver driver) {
+    for (String sentry : sentriesOf(validator)) {
+      configure(sentry, driver.stage());
+      driver.restart(run.homes().node(sentry));
+    }
   }
 
   private Set<String> privateValidators() {
@@ -164,8 +176,12 @@ public record Sentries(RunContext run) {
     for (String validator : privateValidators()) {
       for (NodeHome machine : driver.responsiveMachines(validator)) {
         try {
+          List<String> siblings =
+              run.scenario().siblingsOf(machine.name()).stream().map(this::nodeKey).toList();
           List<String> peers =
-              machine.member().peerAddresses().stream()
+              machine.member().adminClient().get("/v1/admin/peers").findParents("address").stream()
+                  .filter(peer -> !siblings.contains(peer.path("node_key").asText()))
+                  .map(peer -> peer.path("address").asText())
                   .filter(address -> !address.startsWith("tunnel"))
                   .map(this::findNodeAt)
                   .toList();

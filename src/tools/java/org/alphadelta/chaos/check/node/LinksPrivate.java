@@ -12,7 +12,7 @@ public final class LinksPrivate extends NamedProperty.GapTolerant {
   public LinksPrivate() {
     super(
         "links-private",
-        "After each operation, an honest validator behind sentries has direct links only to them.");
+        "After each operation, an honest validator behind sentries has direct links only to them and to its own machines.");
   }
 
   @Override
