@@ -228,7 +228,7 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
       case PeerConnection.Closed closed -> {
         sync.onPeerLeft(connection);
         ancestors.onPeerLeft(connection);
-        connection.keys().forEach(memberClocks::removeMember);
+        memberClocks.removeMachine(connection.nodeKey());
       }
       case PeerConnection.Received received -> {
         onPeerMessage(received);
@@ -255,12 +255,14 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
         .ifPresent(ahead -> ledger.tell(new ChainLedger.ClockCompared(ahead)));
   }
 
-  private void recordMemberClock(PublicKey validator, PeerMessage.ChainStatus status) {
+  private void recordMemberClock(
+      PublicKey validator, PublicKey node, PeerMessage.ChainStatus status) {
     // A standby must judge its clock by the same validators as its holder does.
     // That of a sole validator has only the holder.
     boolean isOwn = head.committee().size() > 1 && own.test(validator);
     if (head.kind() == ChainKind.ALPHA && status.clockMillis() > 0 && !isOwn) {
-      memberClocks.recordClock(validator, status.clockMillis(), wallClock.millis(), clock.millis());
+      memberClocks.recordClock(
+          validator, node, status.clockMillis(), wallClock.millis(), clock.millis());
     }
   }
 
@@ -277,7 +279,7 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
           .keyIn(head.committee())
           .ifPresent(
               member -> {
-                recordMemberClock(member, status);
+                recordMemberClock(member, connection.nodeKey(), status);
                 heights.recordAnnouncedHeight(head.chain(), member, status.height());
               });
       if (status.height() > head.nextHeight()) {

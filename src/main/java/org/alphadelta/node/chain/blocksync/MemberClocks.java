@@ -1,7 +1,8 @@
 package org.alphadelta.node.chain.blocksync;
 
+import com.google.common.collect.HashBasedTable;
+import com.google.common.collect.Table;
 import com.google.common.math.LongMath;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,14 +19,15 @@ final class MemberClocks {
   private static final int DRIFT = 100;
 
   /**
-   * A member's newest announcement.
+   * A machine's newest announcement.
    *
    * @param lagMillis the monotonic clock minus the member's clock, without the messages' delay
    * @param aheadMillis this machine's wall clock minus the member's clock
    */
   private record Sample(long announcedMillis, long ticksMillis, long lagMillis, long aheadMillis) {}
 
-  private final Map<PublicKey, Sample> samples = new HashMap<>();
+  /** The samples by validator key and node key. */
+  private final Table<PublicKey, PublicKey, Sample> samples = HashBasedTable.create();
 
   /**
    * Records the time that a member has announced. A delayed message makes the member's clock look
@@ -35,14 +37,16 @@ final class MemberClocks {
    * @param wallMillis this machine's wall clock now
    * @param ticksMillis this machine's monotonic clock now
    */
-  void recordClock(PublicKey member, long announcedMillis, long wallMillis, long ticksMillis) {
+  void recordClock(
+      PublicKey member, PublicKey node, long announcedMillis, long wallMillis, long ticksMillis) {
     long lag = LongMath.saturatedSubtract(ticksMillis, announcedMillis);
-    Sample last = samples.get(member);
+    Sample last = samples.get(member, node);
     if (last != null && announcedMillis >= last.announcedMillis()) {
       lag = Math.min(lag, last.lagMillis() + (ticksMillis - last.ticksMillis()) / DRIFT);
     }
     samples.put(
         member,
+        node,
         new Sample(
             announcedMillis,
             ticksMillis,
@@ -50,8 +54,8 @@ final class MemberClocks {
             LongMath.saturatedAdd(wallMillis - ticksMillis, lag)));
   }
 
-  void removeMember(PublicKey member) {
-    samples.remove(member);
+  void removeMachine(PublicKey node) {
+    samples.column(node).clear();
   }
 
   /**
@@ -61,8 +65,9 @@ final class MemberClocks {
    * and empty if no member has announced its clock.
    */
   Optional<Long> localClockAheadMillis(Committee committee) {
-    samples.keySet().removeIf(member -> !committee.contains(member));
-    List<Long> sorted = samples.values().stream().map(Sample::aheadMillis).sorted().toList();
+    samples.rowKeySet().removeIf(member -> !committee.contains(member));
+    List<Long> sorted =
+        samples.rowMap().values().stream().map(MemberClocks::smallestDifference).sorted().toList();
     int witnesses = Math.max(committee.size() / 3, sorted.size() / 2) + 1;
     if (sorted.size() < witnesses) {
       return sorted.isEmpty() ? Optional.empty() : Optional.of(0L);
@@ -70,5 +75,13 @@ final class MemberClocks {
     long atLeast = sorted.get(sorted.size() - witnesses);
     long atMost = sorted.get(witnesses - 1);
     return Optional.of(atLeast > 0 ? atLeast : Math.min(atMost, 0));
+  }
+
+  /**
+   * A member confirms a difference only if all its machines do, since one may have a wrong clock.
+   */
+  private static long smallestDifference(Map<PublicKey, Sample> machines) {
+    var ahead = machines.values().stream().mapToLong(Sample::aheadMillis).summaryStatistics();
+    return Math.clamp(0, ahead.getMin(), ahead.getMax());
   }
 }

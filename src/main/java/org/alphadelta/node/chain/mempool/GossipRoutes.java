@@ -2,6 +2,7 @@ package org.alphadelta.node.chain.mempool;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +24,9 @@ import org.alphadelta.protocol.wire.PeerMessage.Recognition.Verdict;
  * Chooses the peers to which a transaction is gossiped, so that it reaches each validator once.
  *
  * <ul>
- *   <li>A member sends the transactions of non-members to all other members.
+ *   <li>A member sends the transactions of non-members to every machine of all members.
+ *   <li>It passes a member's overdue transaction to its siblings, the other machines of its
+ *       validator, because their proposals may always be signed first.
  *   <li>An observer sends a transfer to one member, the sender's <em>entry</em>. Each time the
  *       sender is overdue, the next member becomes its entry.
  *   <li>An observer that reaches no member sends to all its configured peers.
@@ -41,10 +44,12 @@ final class GossipRoutes {
   private final Collection<PeerConnection> peers;
   private final BoundedMap<PublicKey, Integer> moves = new BoundedMap<>(MAX_MOVED_SENDERS);
   private Predicate<PublicKey> proposes = key -> true;
+  private final Predicate<PublicKey> isOwnKey;
   private boolean signs;
 
   /** Creates the routes. {@code peers} is a live view of the open connections. */
-  GossipRoutes(Collection<PeerConnection> peers) {
+  GossipRoutes(Collection<PeerConnection> peers, Predicate<PublicKey> isOwnKey) {
+    this.isOwnKey = isOwnKey;
     this.peers = peers;
   }
 
@@ -65,7 +70,7 @@ final class GossipRoutes {
   /** Returns the recipients of each new transaction from this source, for the current peers. */
   Function<SignedTransaction, List<PeerConnection>> recipientsOfNewTransactions(Source source) {
     if (isSeenAsMember()) {
-      List<PeerConnection> all = recipientsAsMember(source);
+      List<PeerConnection> all = recipientsAsMember(source, false);
       return signed -> all;
     }
     if (isOtherMember(source)) {
@@ -88,7 +93,7 @@ final class GossipRoutes {
   List<PeerConnection> rotateRecipientsOfOverdue(
       Source source, List<SignedTransaction> transactions) {
     if (isSeenAsMember()) {
-      return recipientsAsMember(source);
+      return recipientsAsMember(source, true);
     }
 
     List<PeerConnection> all = peersExceptSource(source, GossipRoutes::receivesGossip);
@@ -131,13 +136,13 @@ final class GossipRoutes {
   }
 
   /** Configured peers get a copy, so that a standby has the mempool when it takes over. */
-  private List<PeerConnection> recipientsAsMember(Source source) {
+  private List<PeerConnection> recipientsAsMember(Source source, boolean isOverdue) {
     boolean entersHere = !isOtherMember(source);
     return peersExceptSource(
         source,
         peer ->
             isMember(peer)
-                ? entersHere
+                ? entersHere || (isOverdue && peer.memberKeys().stream().anyMatch(isOwnKey))
                 : peer.peerClass() == PeerClass.PINNED && !peer.isOwnSentry());
   }
 
@@ -148,8 +153,9 @@ final class GossipRoutes {
   }
 
   /**
-   * Returns the live connections that lead to each proposer: its own, or else those of its
-   * sentries. A member counts once, so that it cannot attract more senders by naming many sentries.
+   * Returns the live connections that lead to each proposer: those of its machines, or else those
+   * of its sentries. A member counts once, so that it cannot attract more senders by naming many
+   * sentries.
    */
   private Map<PublicKey, List<PeerConnection>> connectionsByProposer(
       List<PeerConnection> candidates) {
@@ -159,9 +165,13 @@ final class GossipRoutes {
       if (!peer.isProbablyDead()) {
         peer.guardedMembers()
             .forEach(key -> ways.computeIfAbsent(key, first -> new ArrayList<>()).add(peer));
-        peer.memberKeys().forEach(key -> direct.put(key, List.of(peer)));
+        peer.memberKeys()
+            .forEach(key -> direct.computeIfAbsent(key, first -> new ArrayList<>()).add(peer));
       }
     }
+    direct
+        .values()
+        .forEach(machines -> machines.sort(Comparator.comparing(PeerConnection::nodeKey)));
     ways.putAll(direct);
     ways.keySet().removeIf(proposes.negate());
     return ways;

@@ -12,6 +12,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.node.chain.mempool.TransactionRelay.GossipDue;
 import org.alphadelta.node.chain.mempool.TransactionRelay.Offered;
@@ -48,10 +50,13 @@ final class GossipSender {
 
   private Duration gossipInterval = GossipPace.MIN_INTERVAL;
 
-  GossipSender(ActorRef<TransactionRelay.Command> relay, TransactionRelay.Timer timer) {
+  GossipSender(
+      ActorRef<TransactionRelay.Command> relay,
+      TransactionRelay.Timer timer,
+      Predicate<PublicKey> isOwnKey) {
     this.relay = relay;
     this.timer = timer;
-    this.routes = new GossipRoutes(connections.values());
+    this.routes = new GossipRoutes(connections.values(), isOwnKey);
   }
 
   void onPeerConnected(PeerConnection connection) {

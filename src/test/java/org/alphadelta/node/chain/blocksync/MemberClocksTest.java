@@ -15,7 +15,7 @@ class MemberClocksTest {
   private final MemberClocks clocks = new MemberClocks();
 
   private void announce(PublicKey member, long aheadMillis) {
-    clocks.recordClock(member, NOON - aheadMillis, NOON, 0);
+    clocks.recordClock(member, member, NOON - aheadMillis, NOON, 0);
   }
 
   @ParameterizedTest(name = "{3}")
@@ -31,8 +31,8 @@ class MemberClocksTest {
   void tellsDelaysFromJumps(long announced, long wall, long expected, String why) {
     Committee committee = Actors.committee(2, 0);
     PublicKey member = committee.keys().getFirst();
-    clocks.recordClock(member, NOON, NOON, 0);
-    clocks.recordClock(member, NOON + announced, NOON + wall, 13_000);
+    clocks.recordClock(member, member, NOON, NOON, 0);
+    clocks.recordClock(member, member, NOON + announced, NOON + wall, 13_000);
     assertThat(clocks.localClockAheadMillis(committee)).as(why).contains(expected);
   }
 
@@ -61,11 +61,21 @@ class MemberClocksTest {
   }
 
   @Test
+  void oneMachineWithAWrongClockDoesNotSpeakForItsValidator() {
+    Committee committee = Actors.committee(2, 0);
+    announce(Actors.v(1), 0);
+    clocks.recordClock(Actors.v(1), Actors.v(9), NOON + 60_000, NOON, 0);
+    assertThat(clocks.localClockAheadMillis(committee)).contains(0L);
+    clocks.removeMachine(Actors.v(1));
+    assertThat(clocks.localClockAheadMillis(committee)).contains(-60_000L);
+  }
+
+  @Test
   void forgetsClocksThatWereCorrectedOrAreGone() {
     Committee committee = Actors.committee(4, 0);
     committee.keys().subList(0, 3).forEach(member -> announce(member, -86_400_000));
     announce(committee.keys().get(0), 0);
-    clocks.removeMember(committee.keys().get(1));
+    clocks.removeMachine(committee.keys().get(1));
     assertThat(clocks.localClockAheadMillis(committee)).contains(0L);
   }
 }

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.alphadelta.Records;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.node.p2p.Peer;
@@ -39,7 +40,7 @@ class GossipRoutesTest {
           .mapToObj(i -> FakePeer.ofMember(TestInbox.<Peer.Command>create().getRef(), i, PAIR))
           .toList();
   private final List<PeerConnection> peers = new ArrayList<>(members);
-  private final GossipRoutes observer = new GossipRoutes(peers);
+  private final GossipRoutes observer = new GossipRoutes(peers, key -> false);
   private final SignedTransaction transfer = TRANSFERS.getFirst();
 
   private PeerConnection connect(String name, PeerClass peerClass) {
@@ -110,12 +111,34 @@ class GossipRoutesTest {
         .hasSize(1)
         .isSubsetOf(members.subList(0, 2));
 
-    GossipRoutes validator = new GossipRoutes(peers);
+    GossipRoutes validator = new GossipRoutes(peers, key -> false);
     validator.setSigning(true);
     validator.setProposers(Actors.committee(2, 0));
     assertThat(validator.rotateRecipientsOfOverdue(departing, List.of(transfer)))
         .as("it can propose them")
         .isEmpty();
+  }
+
+  @Test
+  void aSiblingGetsEveryTransferThatOnlyThisMachineMayHave() {
+    GossipRoutes machine = new GossipRoutes(peers, Actors.v(1)::equals);
+    machine.setSigning(true);
+    Source member = TransactionBatch.sourceOf(members.getLast());
+
+    assertThat(machine.recipientsOfNewTransactions(Mempool.PORT).apply(transfer))
+        .isEqualTo(members);
+    assertThat(machine.recipientsOfNewTransactions(member).apply(transfer)).isEmpty();
+    assertThat(machine.rotateRecipientsOfOverdue(member, List.of(transfer)))
+        .containsExactly(members.getFirst());
+  }
+
+  @Test
+  void anOverdueSenderTriesEveryMachineOfTheOnlyValidator() {
+    peers.retainAll(members.subList(0, 1));
+    peers.add(Records.with(members.getFirst(), "nodeKey", Actors.v(9)));
+    List<PeerConnection> tried = new ArrayList<>(entries().subList(0, 1));
+    tried.addAll(observer.rotateRecipientsOfOverdue(Mempool.PORT, List.of(transfer)));
+    assertThat(tried).containsExactlyInAnyOrderElementsOf(peers);
   }
 
   @Test
@@ -145,7 +168,7 @@ class GossipRoutesTest {
 
   @Test
   void aValidatorSendsToAllUnlessNobodyCountsItAsAMember() {
-    GossipRoutes validator = new GossipRoutes(peers);
+    GossipRoutes validator = new GossipRoutes(peers, key -> false);
     validator.setSigning(true);
     PeerRoles.says(Verdict.NO_MEMBER, members.getFirst());
     assertThat(validator.recipientsOfNewTransactions(Mempool.PORT).apply(transfer))
