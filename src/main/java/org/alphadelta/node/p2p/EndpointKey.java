@@ -6,9 +6,9 @@ import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.protocol.wire.SignedEndpoint;
 
 /**
- * The map key under which the address book stores a validator's endpoint (its signed address and
- * node key). The endpoint is gossiped only to peers of {@code network}, such as testnet. This node
- * may still dial the address for the chains of another network.
+ * The author of an endpoint, which is the signed address and node key of one of its machines. The
+ * endpoint is gossiped only to peers of {@code network}, such as testnet. This node may still dial
+ * the address for the chains of another network.
  */
 public record EndpointKey(NetworkId network, PublicKey validator)
     implements Comparable<EndpointKey> {

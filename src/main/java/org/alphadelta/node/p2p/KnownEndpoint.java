@@ -5,7 +5,7 @@ import java.util.Optional;
 import org.alphadelta.protocol.wire.SignedEndpoint;
 
 /**
- * A validator's newest signed endpoint (address and node key), with the peer that sent it and its
+ * A machine's newest signed endpoint (address and node key), with the peer that sent it and its
  * time of arrival.
  *
  * <p>An endpoint of a higher rank ({@code Endpoint#outranks}) replaces the stored one. This node's

@@ -533,6 +533,9 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
     } else if (silence.tick() && connection.pair().isPresent()) {
       send(new PeerMessage.Ping(0));
     }
+    if (silence.isSilentEnoughToReplace()) {
+      memory.evictIfBlockingItsOwner();
+    }
   }
 
   private void close(GoodbyeReason reason, String text) {

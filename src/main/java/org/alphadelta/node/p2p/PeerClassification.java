@@ -36,8 +36,14 @@ public final class PeerClassification {
    * The peer's part in a set-up with sentries.
    *
    * @param namedBy the members whose signed endpoints name the peer as their sentry
+   * @param machines the {@linkplain TunnelMessage#machineName names} of the machines of those
+   *     endpoints
    */
-  public record SentryRole(boolean isOwnSentry, boolean isPrivatePeer, List<PublicKey> namedBy) {}
+  public record SentryRole(
+      boolean isOwnSentry,
+      boolean isPrivatePeer,
+      List<PublicKey> namedBy,
+      List<PublicKey> machines) {}
 
   private final Optional<AddressRange> range;
   private final Silence silence = new Silence();
@@ -51,7 +57,7 @@ public final class PeerClassification {
   private volatile Optional<PublicKey> departedKey = Optional.empty();
   private volatile boolean configured;
   private volatile boolean wholeBlocks;
-  private volatile SentryRole role = new SentryRole(false, false, List.of());
+  private volatile SentryRole role = new SentryRole(false, false, List.of(), List.of());
   private volatile TunnelMessage.Routes routes = TunnelMessage.Routes.NONE;
   private volatile Optional<Neighbor> relay = Optional.empty();
   private volatile Optional<ListenAddress> advertised = Optional.empty();

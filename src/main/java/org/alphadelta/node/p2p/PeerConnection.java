@@ -71,6 +71,11 @@ public record PeerConnection(
         : namedBy.stream().filter(routes().guarded()::contains).toList();
   }
 
+  @Override
+  public List<PublicKey> guardedMachines() {
+    return standing.sentryRole().machines().stream().filter(routes().guarded()::contains).toList();
+  }
+
   /** Returns the accounts of the validators in {@link #guardedMembers}. */
   public List<PublicKey> quotaKeysOfGuardedMembers() {
     return guardedMembers().stream().map(standing::quotaOwnerOf).toList();

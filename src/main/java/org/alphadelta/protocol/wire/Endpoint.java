@@ -19,8 +19,8 @@ import org.alphadelta.core.codec.Field;
 /**
  * A validator's announcement of its node key and address. Its signature is bound to the network and
  * not to one chain, so the announcement stays valid across upgrades. An announcement replaces any
- * announcement of the same validator with a lower {@code serial}, unless it is {@linkplain
- * #isDatedInFuture dated in the future}.
+ * announcement of the same validator and node key with a lower {@code serial}, unless it is
+ * {@linkplain #isDatedInFuture dated in the future}.
  *
  * @param serial the time of signing, in milliseconds since 1970
  * @param address empty if the validator stands behind sentries

@@ -4,6 +4,7 @@ import java.util.List;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Labeled;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Field;
@@ -24,8 +25,20 @@ public sealed interface TunnelMessage extends PeerMessage {
   int WINDOW_BYTES = 128 * 1024;
 
   /**
+   * Returns the name of one machine of a validator, which routes and tunnels use like a validator
+   * key. It covers both keys, so that no validator can name another's machine as its own. To a node
+   * of 0.4.0, it is a member without a route.
+   */
+  static PublicKey machineName(PublicKey validator, PublicKey nodeKey) {
+    return new PublicKey(
+        Sha256.tagged("adn/machine-name", Bytes.join(List.of(validator.bytes(), nodeKey.bytes())))
+            .bytes());
+  }
+
+  /**
    * Says which members the sender looks for, and to which it can relay. It replaces the sender's
-   * previous message of this kind. The lists hold validator keys, and nothing in them is proven.
+   * previous message of this kind. The lists hold validator keys and {@linkplain #machineName
+   * machine names}, and nothing in them is proven.
    *
    * @param guarded the validators for which the sender is a sentry, and which are connected to it
    * @param wanted the members to which the sender has no connection, or only a poor one
@@ -60,7 +73,8 @@ public sealed interface TunnelMessage extends PeerMessage {
   }
 
   /**
-   * Opens a tunnel to the holder of a validator key. Data may follow at once.
+   * Opens a tunnel to any machine with a validator key, or to a named machine. Data may follow at
+   * once.
    *
    * @param anyRoute asks the sender's own sentry to try detours too, because earlier tunnels failed
    */

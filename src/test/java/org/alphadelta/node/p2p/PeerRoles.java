@@ -11,7 +11,8 @@ public final class PeerRoles {
   private PeerRoles() {}
 
   public static PeerConnection sentryOf(PublicKey member, PeerConnection peer) {
-    peer.standing().set(new PeerClassification.SentryRole(false, false, List.of(member)));
+    peer.standing()
+        .set(new PeerClassification.SentryRole(false, false, List.of(member), List.of()));
     peer.standing()
         .setRoutes(
             new TunnelMessage.Routes(List.of(member), List.of(), List.of(member), List.of()),
@@ -21,14 +22,14 @@ public final class PeerRoles {
 
   /** Sets the members that name a peer as their sentry, and those that it says it guards. */
   public static void name(PeerConnection peer, List<PublicKey> namedBy, List<PublicKey> guarded) {
-    peer.standing().set(new PeerClassification.SentryRole(false, false, namedBy));
+    peer.standing().set(new PeerClassification.SentryRole(false, false, namedBy, List.of()));
     peer.standing()
         .setRoutes(
             new TunnelMessage.Routes(guarded, List.of(), List.of(), List.of()), peer.nodeKey());
   }
 
   public static void makePrivate(PeerConnection peer) {
-    peer.standing().set(new PeerClassification.SentryRole(false, true, List.of()));
+    peer.standing().set(new PeerClassification.SentryRole(false, true, List.of(), List.of()));
   }
 
   public static void says(Verdict verdict, PeerConnection peer) {

@@ -316,6 +316,22 @@ public final class PeerMemory {
       return lease;
     }
 
+    /**
+     * Evicts this holder if it has a lease for which another connection of its owner waits. Call it
+     * while the peer is silent, so that a frozen machine does not hold up its siblings.
+     */
+    public void evictIfBlockingItsOwner() {
+      updateAndRunCallbacks(
+          () -> {
+            if (trusted
+                .leasesWaitingOnPeer()
+                .anyMatch(lease -> lease.holder == this && trusted.blocksItsOwner(lease))) {
+              evict();
+              trusted.grantWaitingLeases();
+            }
+          });
+    }
+
     /** Returns whether the owner is among the {@link PeerMemory#exhaustedValidators} validators. */
     public boolean hasExhaustedShare() {
       synchronized (PeerMemory.this) {
@@ -521,6 +537,15 @@ public final class PeerMemory {
     boolean isWithinQuota(CostOwner owner, Use use, long bytes) {
       long has = leasedBytes(lease -> lease.use == use && lease.owner.equals(owner));
       return this == untrusted || has == 0 || has + bytes <= PROPOSAL_BYTES;
+    }
+
+    boolean blocksItsOwner(Lease lease) {
+      return waiting.stream()
+          .anyMatch(
+              next ->
+                  next.holder != lease.holder
+                      && next.owner.equals(lease.owner)
+                      && next.use == lease.use);
     }
 
     /** Returns the leases that wait for their peer to send or to read, oldest first. */

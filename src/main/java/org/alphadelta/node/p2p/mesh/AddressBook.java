@@ -31,10 +31,11 @@ import org.alphadelta.protocol.wire.Endpoint;
 import org.alphadelta.protocol.wire.ListenAddress;
 import org.alphadelta.protocol.wire.PeerClass;
 import org.alphadelta.protocol.wire.SignedEndpoint;
+import org.alphadelta.protocol.wire.TunnelMessage;
 
 /**
- * Stores the newest signed endpoint (address and node key) of each validator on each network. It
- * also remembers which node key answered at each dialed address.
+ * Stores the newest signed endpoint (address and node key) of each machine of each validator on
+ * each network. It also remembers which node key answered at each dialed address.
  *
  * <p>Endpoints of committee members, and of validators that the operator trusts, are always stored.
  * The number of other endpoints is limited, and each peer that gossips them gets an equal part of
@@ -58,10 +59,23 @@ final class AddressBook {
    */
   static final int ARCHIVE_PORT = 4131;
 
+  private record Machine(EndpointKey author, PublicKey node) {
+    static final Comparator<Machine> ORDER =
+        Comparator.comparing(Machine::author).thenComparing(Machine::node);
+
+    static Machine of(SignedEndpoint signed) {
+      return new Machine(EndpointKey.of(signed), signed.endpoint().nodeKey());
+    }
+
+    PublicKey validator() {
+      return author.validator();
+    }
+  }
+
   private final PeerSettings settings;
   private final NodeEnvironment environment;
   private final ServedPairs served;
-  private final Map<EndpointKey, KnownEndpoint> book;
+  private final Map<Machine, KnownEndpoint> book;
   private final BoundedMap<ListenAddress, PublicKey> nodeAt = new BoundedMap<>(MAX_FOUND);
 
   /** The address of each archive, with the address of the node that has left it behind. */
@@ -71,7 +85,7 @@ final class AddressBook {
     this.settings = settings;
     this.environment = environment;
     this.served = served;
-    this.book = new TreeMap<>();
+    this.book = new TreeMap<>(Machine.ORDER);
     removeOwnAndRetiredEndpoints();
   }
 
@@ -80,7 +94,7 @@ final class AddressBook {
     saved.forEach(
         one ->
             book.putIfAbsent(
-                EndpointKey.of(one), KnownEndpoint.first(one, EndpointKey.of(one), nowMillis)));
+                Machine.of(one), KnownEndpoint.first(one, EndpointKey.of(one), nowMillis)));
     removeOwnAndRetiredEndpoints();
   }
 
@@ -97,8 +111,43 @@ final class AddressBook {
     return served.isOwn(validator);
   }
 
-  boolean outranks(SignedEndpoint one, SignedEndpoint other) {
-    return one.endpoint().outranks(other.endpoint(), settings.clock().millis());
+  /**
+   * Adds an endpoint to others of its validator, and returns those to keep, newest first: one for
+   * each of at most {@link ConnectionSlots#MACHINES} machines.
+   */
+  List<SignedEndpoint> mergeEndpoint(List<SignedEndpoint> known, SignedEndpoint added) {
+    long clockMillis = settings.clock().millis();
+    List<SignedEndpoint> ranked = new ArrayList<>(known);
+    ranked.add(added);
+    ranked.sort(
+        Comparator.comparing(
+            SignedEndpoint::endpoint,
+            (one, other) ->
+                Boolean.compare(
+                    other.outranks(one, clockMillis), one.outranks(other, clockMillis))));
+    List<SignedEndpoint> kept = new ArrayList<>();
+    for (SignedEndpoint next : ranked) {
+      if (kept.size() < ConnectionSlots.MACHINES
+          && kept.stream().noneMatch(newer -> supersedes(newer.endpoint(), next.endpoint()))) {
+        kept.add(next);
+      }
+    }
+    return kept;
+  }
+
+  /** A machine is gone if another has its address, or if it has missed several renewals. */
+  private static boolean supersedes(Endpoint newer, Endpoint older) {
+    return newer.nodeKey().equals(older.nodeKey())
+        || (newer.address().isPresent() && newer.address().equals(older.address()))
+        || Math.abs(newer.serial() - older.serial()) > KnownEndpoint.OPERATIONS.toMillis();
+  }
+
+  private List<SignedEndpoint> mergeWithStored(SignedEndpoint added, long nowMillis) {
+    return mergeEndpoint(
+        endpoints(added.endpoint().validator()::equals, nowMillis).stream()
+            .filter(signed -> signed.endpoint().network() == added.endpoint().network())
+            .toList(),
+        added);
   }
 
   boolean isRetired(PublicKey validator) {
@@ -118,7 +167,7 @@ final class AddressBook {
 
   private boolean decideWhetherToStore(SignedEndpoint gossiped, Object sender, long nowMillis) {
     PublicKey validator = gossiped.endpoint().validator();
-    Optional<KnownEndpoint> known = Optional.ofNullable(book.get(EndpointKey.of(gossiped)));
+    Optional<KnownEndpoint> known = Optional.ofNullable(book.get(Machine.of(gossiped)));
     boolean foreign =
         !served.networks().contains(gossiped.endpoint().network()) || isOwnOrRetired(validator);
     return !foreign
@@ -127,7 +176,8 @@ final class AddressBook {
             .isEmpty()
         && (known.isPresent()
             || isMemberOrPinnedGovernor(validator)
-            || dropExpiredAndCheckRoom(sender, nowMillis));
+            || dropExpiredAndCheckRoom(sender, nowMillis))
+        && mergeWithStored(gossiped, nowMillis).contains(gossiped);
   }
 
   /**
@@ -139,7 +189,7 @@ final class AddressBook {
     List<SignedEndpoint> learned = new ArrayList<>();
     for (SignedEndpoint gossiped : valid) {
       if (decideWhetherToStore(gossiped, sender, nowMillis)) {
-        EndpointKey entry = EndpointKey.of(gossiped);
+        Machine entry = Machine.of(gossiped);
         if (!book.containsKey(entry) && !isMemberOrPinnedGovernor(entry.validator())) {
           evictionCandidate(sender).ifPresent(book::remove);
         }
@@ -147,6 +197,12 @@ final class AddressBook {
             entry,
             KnownEndpoint.first(gossiped, sender, nowMillis),
             (known, first) -> known.withReplacement(gossiped, sender, nowMillis));
+        List<SignedEndpoint> kept = mergeWithStored(gossiped, nowMillis);
+        book.entrySet()
+            .removeIf(
+                e ->
+                    e.getKey().author().equals(entry.author())
+                        && !kept.contains(e.getValue().signed()));
         learned.add(gossiped);
         forgetOutdatedNodeKeys(gossiped.endpoint());
       }
@@ -184,7 +240,7 @@ final class AddressBook {
     return untrustedEntries().size() < MAX_OTHERS || evictionCandidate(sender).isPresent();
   }
 
-  private List<Map.Entry<EndpointKey, KnownEndpoint>> untrustedEntries() {
+  private List<Map.Entry<Machine, KnownEndpoint>> untrustedEntries() {
     return book.entrySet().stream()
         .filter(e -> !isMemberOrPinnedGovernor(e.getKey().validator()))
         .toList();
@@ -196,8 +252,8 @@ final class AddressBook {
    * endpoint. Returns empty unless that peer supplied at least two more endpoints than {@code
    * sender}.
    */
-  private Optional<EndpointKey> evictionCandidate(Object sender) {
-    List<Map.Entry<EndpointKey, KnownEndpoint>> others = untrustedEntries();
+  private Optional<Machine> evictionCandidate(Object sender) {
+    List<Map.Entry<Machine, KnownEndpoint>> others = untrustedEntries();
     if (others.size() < MAX_OTHERS) {
       return Optional.empty();
     }
@@ -206,7 +262,7 @@ final class AddressBook {
     return others.stream()
         .max(
             Comparator.comparing(
-                    (Map.Entry<EndpointKey, KnownEndpoint> e) ->
+                    (Map.Entry<Machine, KnownEndpoint> e) ->
                         gossiped.getOrDefault(e.getValue().sender(), 0))
                 .thenComparing(e -> -e.getValue().sinceMillis()))
         .filter(
@@ -257,6 +313,7 @@ final class AddressBook {
                 isMemberOrPinnedGovernor(one.validator())
                     && one.nodeKeysByAddress().containsKey(address))
         .map(one -> new Address(one.network(), one.validator()))
+        .distinct()
         .toList();
   }
 
@@ -331,11 +388,19 @@ final class AddressBook {
 
   /**
    * Returns the validator endpoints to send to a peer of this network. Those of committee members
-   * and trusted validators come first.
+   * and trusted validators come first. Further machines follow the first machine of every such
+   * validator, because the list may be cut off.
    */
   List<SignedEndpoint> endpointsToShare(NetworkId network, long nowMillis) {
-    return endpoints(validator -> true, nowMillis).stream()
-        .filter(signed -> signed.endpoint().network() == network)
+    Set<PublicKey> seen = new HashSet<>();
+    List<SignedEndpoint> first = new ArrayList<>();
+    List<SignedEndpoint> further = new ArrayList<>();
+    for (SignedEndpoint signed : endpoints(validator -> true, nowMillis)) {
+      if (signed.endpoint().network() == network) {
+        (seen.add(signed.endpoint().validator()) ? first : further).add(signed);
+      }
+    }
+    return Stream.concat(first.stream(), further.stream())
         .sorted(
             Comparator.comparing(
                 signed -> !isMemberOrPinnedGovernor(signed.endpoint().validator())))
@@ -414,22 +479,23 @@ final class AddressBook {
    * Stores in a connection what the configuration and the members' endpoints say about sentries.
    */
   void updateSentryRole(PeerConnection peer) {
-    List<PublicKey> namedBy =
+    List<Endpoint> naming =
         book.values().stream()
             .map(known -> known.signed().endpoint())
             .filter(
                 endpoint ->
                     endpoint.sentries().stream()
                         .anyMatch(sentry -> sentry.nodeKey().equals(peer.nodeKey())))
-            .map(Endpoint::validator)
-            .filter(key -> served.isMember(key, peer))
-            .distinct()
+            .filter(endpoint -> served.isMember(endpoint.validator(), peer))
             .toList();
     peer.standing()
         .set(
             new PeerClassification.SentryRole(
                 settings.sentries().sentries().contains(peer.nodeKey()),
                 settings.sentries().privatePeers().contains(peer.nodeKey()),
-                namedBy));
+                naming.stream().map(Endpoint::validator).distinct().toList(),
+                naming.stream()
+                    .map(one -> TunnelMessage.machineName(one.validator(), one.nodeKey()))
+                    .toList()));
   }
 }

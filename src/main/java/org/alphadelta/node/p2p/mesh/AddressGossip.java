@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -17,6 +18,7 @@ import org.alphadelta.node.p2p.PeerConnection;
 import org.alphadelta.node.p2p.budget.AddressRange;
 import org.alphadelta.node.runtime.RateLimiter;
 import org.alphadelta.node.runtime.SignatureChecks;
+import org.alphadelta.protocol.wire.Endpoint;
 import org.alphadelta.protocol.wire.GenesisMessage;
 import org.alphadelta.protocol.wire.GoodbyeReason;
 import org.alphadelta.protocol.wire.PeerClass;
@@ -25,7 +27,7 @@ import org.alphadelta.protocol.wire.SignedEndpoint;
 /**
  * Gossips validators' addresses. Each address is verified, stored in the {@link AddressBook} and
  * forwarded once, at a pace that is limited for each author. Of the endpoints that come too fast,
- * the newest waits.
+ * the newest of each machine waits.
  *
  * <p>The address of an unknown validator is stored but not forwarded, and only peers that connect
  * later receive it. Such keys cost nothing, so no pace would limit them.
@@ -33,16 +35,17 @@ import org.alphadelta.protocol.wire.SignedEndpoint;
 final class AddressGossip {
   static final Duration PACE = Duration.ofSeconds(10);
 
-  /** Enough for a start, in which a validator signs again for each sentry that it meets. */
-  static final int BURST = 8;
-
-  private record Waiting(SignedEndpoint signed, PeerConnection from) {}
+  /** Enough for a start, in which each machine signs again for each sentry that it meets. */
+  static final int BURST = ConnectionSlots.MACHINES * (1 + Endpoint.MAX_SENTRIES);
 
   private final AddressBook book;
   private final OwnEndpoints own;
   private final SignatureChecks checks;
   private final RateLimiter<EndpointKey> limiter = new RateLimiter<>(PACE, BURST);
-  private final Map<EndpointKey, Waiting> waiting = new TreeMap<>();
+
+  /** The endpoints of each author that wait, with their senders. */
+  private final Map<EndpointKey, SequencedMap<SignedEndpoint, PeerConnection>> waiting =
+      new TreeMap<>();
 
   AddressGossip(AddressBook book, OwnEndpoints own, SignatureChecks checks) {
     this.book = book;
@@ -90,10 +93,10 @@ final class AddressGossip {
     PeerConnection from = checked.message().connection();
     for (SignedEndpoint signed : checked.endpoints().valid()) {
       if (book.isMemberOrPinnedGovernor(signed.endpoint().validator())) {
-        waiting.merge(
-            EndpointKey.of(signed),
-            new Waiting(signed, from),
-            (first, next) -> book.outranks(next.signed(), first.signed()) ? next : first);
+        Map<SignedEndpoint, PeerConnection> ofAuthor =
+            waiting.computeIfAbsent(EndpointKey.of(signed), first -> new LinkedHashMap<>());
+        ofAuthor.putIfAbsent(signed, from);
+        ofAuthor.keySet().retainAll(book.mergeEndpoint(List.copyOf(ofAuthor.keySet()), signed));
       } else {
         book.storeNewEndpoints(List.of(signed), quotaKeyOf(from), nowMillis);
       }
@@ -108,18 +111,20 @@ final class AddressGossip {
   boolean storeAndForwardDue(Supplier<List<PeerConnection>> connections, long nowMillis) {
     limiter.forgetIdle(nowMillis);
     Map<PeerConnection, List<SignedEndpoint>> bySender = new LinkedHashMap<>();
-    for (Waiting next : List.copyOf(waiting.values())) {
-      EndpointKey author = EndpointKey.of(next.signed());
-      if (limiter.allows(author, nowMillis)) {
-        waiting.remove(author);
-        List<SignedEndpoint> learned =
-            book.storeNewEndpoints(List.of(next.signed()), quotaKeyOf(next.from()), nowMillis);
-        if (!learned.isEmpty()) {
-          limiter.recordEvent(author, nowMillis);
-          bySender.computeIfAbsent(next.from(), first -> new ArrayList<>()).addAll(learned);
-        }
-      }
-    }
+    waiting.forEach(
+        (author, endpoints) -> {
+          while (!endpoints.isEmpty() && limiter.allows(author, nowMillis)) {
+            var next = endpoints.pollFirstEntry();
+            List<SignedEndpoint> learned =
+                book.storeNewEndpoints(
+                    List.of(next.getKey()), quotaKeyOf(next.getValue()), nowMillis);
+            if (!learned.isEmpty()) {
+              limiter.recordEvent(author, nowMillis);
+              bySender.computeIfAbsent(next.getValue(), first -> new ArrayList<>()).addAll(learned);
+            }
+          }
+        });
+    waiting.values().removeIf(Map::isEmpty);
     bySender.forEach(
         (from, learned) ->
             broadcastEndpoints(

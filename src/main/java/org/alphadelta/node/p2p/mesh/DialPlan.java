@@ -1,5 +1,8 @@
 package org.alphadelta.node.p2p.mesh;
 
+import com.google.common.collect.HashMultimap;
+import com.google.common.collect.SetMultimap;
+import com.google.common.collect.Sets;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -111,16 +114,25 @@ final class DialPlan {
   }
 
   /**
-   * Returns the members that this node reaches through tunnels if it must. An observer needs none.
+   * Returns the members that this node reaches through tunnels if it must, and each machine of
+   * those that have several. An observer needs none.
    */
-  Set<TunnelPlan.Target> tunnelTargets(boolean isValidator) {
+  Set<TunnelPlan.Target> tunnelTargets(boolean isValidator, long nowMillis) {
     Set<TunnelPlan.Target> targets = new HashSet<>();
     if (isValidator || settings.sentries().isBehindSentries()) {
+      SetMultimap<PublicKey, PublicKey> machines = HashMultimap.create();
+      book.endpoints(served::isMember, nowMillis)
+          .forEach(one -> machines.put(one.endpoint().validator(), one.endpoint().nodeKey()));
       served.forEachPairToDial(
-          (pair, members) ->
-              members.stream()
-                  .filter(member -> !book.isOwn(member))
-                  .forEach(member -> targets.add(new TunnelPlan.Target(pair, member))));
+          (pair, members) -> {
+            for (PublicKey member : Sets.filter(members, key -> !book.isOwn(key))) {
+              TunnelPlan.Target any = new TunnelPlan.Target(pair, member);
+              targets.add(any);
+              if (machines.get(member).size() > 1) {
+                machines.get(member).forEach(node -> targets.add(any.onMachine(node)));
+              }
+            }
+          });
     }
     return targets;
   }

@@ -444,7 +444,7 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
     tunnels.setNeighborsAndEndStaleTunnels(neighbors());
     tunnelPlan
         .openDueTunnelsAndAnnounceRoutes(
-            neighbors(), plan.tunnelTargets(!shown.isEmpty()), nowMillis())
+            neighbors(), plan.tunnelTargets(!shown.isEmpty(), nowMillis()), nowMillis())
         .forEach(connector::spawnPeerOnOpenedTunnel);
   }
 
@@ -541,7 +541,8 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
     dialing.forgetFailures();
     dialDueAddresses();
     if (next.isPresent()) {
-      tunnelPlan.onSigningStarted(neighbors(), plan.tunnelTargets(!shown.isEmpty()), nowMillis());
+      tunnelPlan.onSigningStarted(
+          neighbors(), plan.tunnelTargets(!shown.isEmpty(), nowMillis()), nowMillis());
     }
     maintainTunnels();
   }

@@ -4,6 +4,7 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
+import com.google.common.collect.Iterables;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +21,7 @@ import org.alphadelta.storage.disk.ListFile;
 import org.alphadelta.storage.disk.StoreDamage;
 
 /**
- * Keeps the newest endpoint of each committee member and pinned governor on disk, so that a node
+ * Keeps the newest endpoints of each committee member and pinned governor on disk, so that a node
  * finds them after a restart, even if its configured peers are gone.
  *
  * <p>Only a newer signature of such a validator causes a write. The file is a cache: the node goes
@@ -38,7 +39,7 @@ final class SavedEndpoints {
   private final AddressBook book;
   private final ListFile file;
   private final Executor writer;
-  private final Map<PublicKey, SignedEndpoint> saved = new TreeMap<>();
+  private final Map<PublicKey, List<SignedEndpoint>> saved = new TreeMap<>();
   private long dueMillis;
   private boolean changed;
 
@@ -52,10 +53,8 @@ final class SavedEndpoints {
     this.file = new ListFile(node.disk(), node.home().endpoints());
     this.writer = writer;
     this.dueMillis = nowMillis;
-    read().stream()
-        .filter(signed -> signed.verify(node.verifier()))
-        .forEach(signed -> saved.put(signed.endpoint().validator(), signed));
-    book.restore(saved.values(), nowMillis);
+    read().stream().filter(signed -> signed.verify(node.verifier())).forEach(this::addIfNew);
+    book.restore(Iterables.concat(saved.values()), nowMillis);
   }
 
   /** Starts a child actor for the writes, so that none delays its parent or outlives it. */
@@ -78,10 +77,7 @@ final class SavedEndpoints {
     changed |= saved.keySet().removeIf(book::isRetired);
     int before = saved.size();
     for (SignedEndpoint signed : book.endpoints(book::isMemberOrPinnedGovernor, nowMillis)) {
-      if (isNewer(signed)) {
-        saved.put(signed.endpoint().validator(), signed);
-        changed = true;
-      }
+      changed |= addIfNew(signed);
     }
     if (changed && (nowMillis >= dueMillis || saved.size() > before)) {
       changed = false;
@@ -91,14 +87,18 @@ final class SavedEndpoints {
     }
   }
 
-  private boolean isNewer(SignedEndpoint signed) {
-    SignedEndpoint known = saved.get(signed.endpoint().validator());
-    return known == null || book.outranks(signed, known);
+  private boolean addIfNew(SignedEndpoint signed) {
+    List<SignedEndpoint> known = saved.getOrDefault(signed.endpoint().validator(), List.of());
+    List<SignedEndpoint> merged =
+        known.contains(signed) ? known : book.mergeEndpoint(known, signed);
+    saved.put(signed.endpoint().validator(), merged);
+    return !merged.equals(known);
   }
 
   /** Keeps the endpoints of non-members too, because a node that starts knows no committee yet. */
   private List<Bytes> encodeMostUseful() {
     return saved.values().stream()
+        .flatMap(List::stream)
         .sorted(
             Comparator.comparing(
                     (SignedEndpoint s) -> !book.isMemberOrPinnedGovernor(s.endpoint().validator()))

@@ -2,9 +2,11 @@ package org.alphadelta.node.p2p.tunnel;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.protocol.wire.PeerMessage;
+import org.alphadelta.protocol.wire.TunnelMessage;
 import org.alphadelta.protocol.wire.TunnelMessage.Routes;
 
 /** An established connection, as far as tunnels need to know it. Any thread may call it. */
@@ -43,6 +45,22 @@ public interface Neighbor {
 
   /** Returns the members whose signed endpoints name the peer as a sentry, if the peer agrees. */
   List<PublicKey> guardedMembers();
+
+  /** Returns the names of the machines that name the peer as a sentry, if the peer agrees. */
+  List<PublicKey> guardedMachines();
+
+  /** Returns the names under which a tunnel reaches the peer: its member keys and machine names. */
+  default Stream<PublicKey> names() {
+    return memberKeys().stream()
+        .flatMap(key -> Stream.of(key, TunnelMessage.machineName(key, nodeKey())));
+  }
+
+  /** Returns the member key for which a name stands, if it is one of the peer's {@link #names}. */
+  default Optional<PublicKey> resolveName(PublicKey name) {
+    return memberKeys().stream()
+        .filter(key -> name.equals(key) || name.equals(TunnelMessage.machineName(key, nodeKey())))
+        .findFirst();
+  }
 
   /** Returns whether the operator has listed the peer in {@code adn.p2p.sentries}. */
   boolean isOwnSentry();

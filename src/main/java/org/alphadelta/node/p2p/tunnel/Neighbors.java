@@ -1,10 +1,12 @@
 package org.alphadelta.node.p2p.tunnel;
 
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.alphadelta.core.PublicKey;
@@ -16,6 +18,9 @@ import org.alphadelta.protocol.wire.TunnelMessage.Routes;
  * <p>A tunnel leads through the opener's own sentry, if it has any, and through at most one more
  * relay, which must have a connection to the target. Requests therefore cannot loop, and each relay
  * knows whose quota to charge. Longer paths arise because a connection may itself be a tunnel.
+ *
+ * <p>A machine offers no route to or for its siblings, the other machines of its validator. Such a
+ * tunnel would end just when the sibling is needed.
  *
  * @param all the established connections
  * @param own the validator keys of this node
@@ -43,7 +48,7 @@ public record Neighbors(List<? extends Neighbor> all, Set<PublicKey> own) {
 
   List<Neighbor> connectionsTo(PublicKey member) {
     return all.stream()
-        .filter(peer -> peer.memberKeys().contains(member) && !peer.isProbablyDead())
+        .filter(peer -> peer.resolveName(member).isPresent() && !peer.isProbablyDead())
         .map(Neighbor.class::cast)
         .toList();
   }
@@ -62,7 +67,9 @@ public record Neighbors(List<? extends Neighbor> all, Set<PublicKey> own) {
 
   private static Optional<Distance> distance(Neighbor peer, PublicKey member) {
     boolean near = peer.routes().near().contains(member);
-    if (peer.guardedMembers().contains(member) || (near && peer.isOwnSentry())) {
+    if (peer.guardedMembers().contains(member)
+        || peer.guardedMachines().contains(member)
+        || (near && peer.isOwnSentry())) {
       return Optional.of(Distance.SENTRY);
     }
     if (near && isDirectAndClaimed(peer)) {
@@ -86,6 +93,7 @@ public record Neighbors(List<? extends Neighbor> all, Set<PublicKey> own) {
             .filter(
                 route ->
                     !route.relay().isOwnSentry() && !route.relay().nodeKey().equals(from.nodeKey()))
+            .filter(route -> Collections.disjoint(route.relay().memberKeys(), from.memberKeys()))
             .toList();
     Distance best =
         routes.stream().map(Route::distance).min(Comparator.naturalOrder()).orElse(Distance.FAR);
@@ -99,11 +107,18 @@ public record Neighbors(List<? extends Neighbor> all, Set<PublicKey> own) {
     return usableRelays().filter(Neighbor::isPrivatePeer);
   }
 
-  /** Returns the members that a sentry reaches without a third party. */
-  Set<PublicKey> reachableMembers() {
-    return collectKeys(
-        usableRelays(),
-        peer -> Stream.concat(peer.memberKeys().stream(), peer.guardedMembers().stream()));
+  /** Returns the members, and then the machines, that a sentry reaches without a third party. */
+  private Stream<PublicKey> reachableNames() {
+    return Stream.concat(
+        usableRelays()
+            .flatMap(
+                peer -> Stream.concat(peer.memberKeys().stream(), peer.guardedMembers().stream())),
+        usableRelays()
+            .flatMap(peer -> Stream.concat(peer.names(), peer.guardedMachines().stream())));
+  }
+
+  private boolean isSibling(Neighbor peer) {
+    return !Collections.disjoint(own, peer.memberKeys());
   }
 
   /**
@@ -114,27 +129,21 @@ public record Neighbors(List<? extends Neighbor> all, Set<PublicKey> own) {
   Function<Neighbor, Routes> routeAnnouncements(Set<PublicKey> wanted, Set<PublicKey> behind) {
     List<PublicKey> guarded = toBoundedSortedList(behind.stream());
     List<PublicKey> sought = toBoundedSortedList(wanted.stream());
-    Set<PublicKey> linked =
-        collectKeys(
-            usableRelays().filter(Neighbors::isDirectAndClaimed),
-            peer -> peer.memberKeys().stream());
-    Set<PublicKey> tunneled =
-        collectKeys(
-            usableRelays().filter(peer -> !isDirectAndClaimed(peer)),
-            peer -> peer.memberKeys().stream());
+    Set<PublicKey> linked = offeredNames(Neighbors::isDirectAndClaimed);
+    Set<PublicKey> tunneled = offeredNames(peer -> !isDirectAndClaimed(peer));
     return peer -> {
       if (peer.isPrivatePeer()) {
         return new Routes(
             guarded,
             sought,
-            toBoundedSortedList(reachableMembers().stream()),
+            toBoundedSortedList(reachableNames()),
             toBoundedSortedList(
                 sought.stream().filter(key -> !nextHops(peer, key, true).isEmpty())));
       }
       if (peer.quotaKey().isEmpty()) {
         return new Routes(guarded, List.of(), List.of(), List.of());
       }
-      List<PublicKey> asked = peer.routes().wanted();
+      List<PublicKey> asked = isSibling(peer) ? List.of() : peer.routes().wanted();
       Stream<PublicKey> itself =
           peer.usesUnclaimedAddress() ? Stream.of(peer.nodeKey()) : Stream.empty();
       return new Routes(
@@ -145,12 +154,14 @@ public record Neighbors(List<? extends Neighbor> all, Set<PublicKey> own) {
     };
   }
 
-  private static Set<PublicKey> collectKeys(
-      Stream<Neighbor> peers, Function<Neighbor, Stream<PublicKey>> ofPeer) {
-    return peers.flatMap(ofPeer).collect(Collectors.toSet());
+  private Set<PublicKey> offeredNames(Predicate<Neighbor> among) {
+    return usableRelays()
+        .filter(peer -> among.test(peer) && !isSibling(peer))
+        .flatMap(Neighbor::names)
+        .collect(Collectors.toSet());
   }
 
   private static List<PublicKey> toBoundedSortedList(Stream<PublicKey> keys) {
-    return keys.distinct().sorted().limit(Routes.MAX_KEYS).toList();
+    return keys.distinct().limit(Routes.MAX_KEYS).sorted().toList();
   }
 }

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,6 +18,7 @@ import org.alphadelta.node.p2p.tunnel.Neighbors.Distance;
 import org.alphadelta.node.p2p.tunnel.Neighbors.Route;
 import org.alphadelta.node.runtime.BoundedMap;
 import org.alphadelta.node.runtime.RateLimiter;
+import org.alphadelta.protocol.wire.TunnelMessage;
 import org.alphadelta.protocol.wire.TunnelMessage.Routes;
 
 /**
@@ -24,6 +26,9 @@ import org.alphadelta.protocol.wire.TunnelMessage.Routes;
  * one, and exchanges routes with the neighbors. Offers are unproven, so the relay with the fewest
  * failures is tried next. An honest relay is thus reached after at most a few tries of each
  * dishonest one. Not thread-safe.
+ *
+ * <p>The first tunnel to a member leads to any of its machines, which relays of every release
+ * understand. The other machines are then sought by their names.
  */
 public final class TunnelPlan {
 
@@ -58,8 +63,24 @@ public final class TunnelPlan {
   /** A route is preferred to the next longer kind until it has failed this much more often. */
   private static final int FAILURES_PER_DISTANCE = 2;
 
-  /** A member with which this node wants a connection for these chains. */
-  public record Target(GenesisPairId pair, PublicKey member) {}
+  /**
+   * A member with which this node wants a connection for these chains.
+   *
+   * @param name the name of one of its machines, or its key for any machine
+   */
+  public record Target(GenesisPairId pair, PublicKey member, PublicKey name) {
+    public Target(GenesisPairId pair, PublicKey member) {
+      this(pair, member, member);
+    }
+
+    public Target onMachine(PublicKey nodeKey) {
+      return new Target(pair, member, TunnelMessage.machineName(member, nodeKey));
+    }
+
+    private boolean isMachine() {
+      return !name.equals(member);
+    }
+  }
 
   /**
    * A new tunnel, on which the caller must start a connection.
@@ -82,6 +103,7 @@ public final class TunnelPlan {
      */
     public boolean hasReachedWrongNode(PublicKey nodeKey, List<PublicKey> validatorKeys) {
       return known.contains(nodeKey)
+          || (target.isMachine() && !target.equals(target.onMachine(nodeKey)))
           || (!validatorKeys.isEmpty() && !validatorKeys.contains(target.member()));
     }
   }
@@ -123,20 +145,7 @@ public final class TunnelPlan {
    */
   public List<Opened> openDueTunnelsAndAnnounceRoutes(
       Neighbors neighbors, Set<Target> targets, long nowMillis) {
-    Map<Target, Neighbor> connected = new HashMap<>();
-    for (Neighbor peer : neighbors.all()) {
-      peer.pair()
-          .filter(pair -> !peer.isProbablyDead())
-          .ifPresent(
-              pair ->
-                  peer.memberKeys()
-                      .forEach(
-                          key ->
-                              connected.merge(
-                                  new Target(pair, key),
-                                  peer,
-                                  (one, other) -> needsBetterPath(one) ? other : one)));
-    }
+    Map<Target, Neighbor> connected = findBestLinks(neighbors);
     searches.keySet().retainAll(targets);
     unaware.removeIf(peer -> !neighbors.all().contains(peer));
     List<Opened> opened = new ArrayList<>();
@@ -144,10 +153,27 @@ public final class TunnelPlan {
       Search search = searches.computeIfAbsent(target, first -> new Search(first, nowMillis));
       search.updateStateAndCloseOverdueTunnel(
           Optional.ofNullable(connected.get(target)), nowMillis);
-      search.openTunnelIfDue(neighbors, nowMillis).ifPresent(opened::add);
+      Neighbor toMember = connected.get(new Target(target.pair(), target.member()));
+      if (!target.isMachine() || (toMember != null && State.of(toMember).isUsable())) {
+        search.openTunnelIfDue(neighbors, nowMillis).ifPresent(opened::add);
+      }
     }
     announceRoutes(neighbors, wantedMembers(neighbors, nowMillis), nowMillis);
     return opened;
+  }
+
+  private static Map<Target, Neighbor> findBestLinks(Neighbors neighbors) {
+    Map<Target, Neighbor> links = new HashMap<>();
+    for (Neighbor peer : neighbors.all()) {
+      if (peer.pair().isPresent() && !peer.isProbablyDead()) {
+        for (PublicKey key : peer.memberKeys()) {
+          Target member = new Target(peer.pair().get(), key);
+          links.merge(member, peer, (one, other) -> needsBetterPath(one) ? other : one);
+          links.put(member.onMachine(peer.nodeKey()), peer);
+        }
+      }
+    }
+    return links;
   }
 
   private static boolean needsBetterPath(Neighbor link) {
@@ -156,23 +182,26 @@ public final class TunnelPlan {
 
   /** A sentry also asks around for the members that its validators lack. */
   private Set<PublicKey> wantedMembers(Neighbors neighbors, long nowMillis) {
-    Set<PublicKey> wanted = new HashSet<>();
+    Set<PublicKey> wanted = new LinkedHashSet<>();
     neighbors.all().stream()
         .filter(Neighbor::isPrivatePeer)
         .forEach(peer -> wanted.addAll(peer.routes().wanted()));
     searches.values().stream()
         .filter(search -> search.hasSearchedFor(DETOUR_AFTER_MILLIS, nowMillis))
-        .forEach(search -> wanted.add(search.target.member()));
+        .map(search -> search.target)
+        .sorted(Comparator.comparing(Target::isMachine)) // the list may be cut off
+        .forEach(target -> wanted.add(target.name()));
     return wanted;
   }
 
   /**
-   * Returns the members for which this node is a sentry. It stays one through a takeover, or its
-   * peers would cease to trust it, and cut the tunnels in which the standby will prove the key.
+   * Returns the members and machines for which this node is a sentry. It stays one through a
+   * takeover, or its peers would cease to trust it, and cut the tunnels in which the standby will
+   * prove the key.
    */
   private Set<PublicKey> updateGuardedMembers(Neighbors neighbors, long nowMillis) {
     Set<PublicKey> connected = new HashSet<>();
-    neighbors.privatePeers().forEach(peer -> connected.addAll(peer.memberKeys()));
+    neighbors.privatePeers().forEach(peer -> peer.names().forEach(connected::add));
     connected.forEach(member -> lastGuardedMillis.put(member, nowMillis));
     lastGuardedMillis.values().removeIf(last -> nowMillis - last > TAKEOVER_MILLIS);
     boolean hasStandby = neighbors.privatePeers().anyMatch(peer -> peer.memberKeys().isEmpty());
@@ -283,7 +312,7 @@ public final class TunnelPlan {
             // Neither hop may be a link that is about to be given up too.
             case SLOW ->
                 !route.relay().needsFasterPath()
-                    && !route.relay().routes().wanted().contains(target.member());
+                    && !route.relay().routes().wanted().contains(target.name());
             // A third party may cut a working link only once until its failures are forgiven.
             case UNCLAIMED -> route.distance() == Distance.NEAR && countFailures(route) == 0;
             case CONNECTED -> false;
@@ -299,7 +328,7 @@ public final class TunnelPlan {
               ? YIELD_MILLIS
               : 0;
       List<Route> routes =
-          neighbors.routesTo(target.member()).stream()
+          neighbors.routesTo(target.name()).stream()
               .filter(route -> !unaware.contains(route.relay()) && isWorthTrying(route))
               .filter(
                   route ->
@@ -330,7 +359,7 @@ public final class TunnelPlan {
               + Math.min(
                   LONGEST_BACKOFF_MILLIS, FIRST_BACKOFF_MILLIS << Math.min(attempts++, Byte.SIZE));
       TunnelChannel next =
-          tunnels.open(route.relay(), target.member(), failures > FAILURES_PER_DISTANCE);
+          tunnels.open(route.relay(), target.name(), failures > FAILURES_PER_DISTANCE);
       channel = Optional.of(next);
       Set<PublicKey> known =
           neighbors.all().stream()

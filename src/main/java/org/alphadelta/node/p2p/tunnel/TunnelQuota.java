@@ -26,7 +26,10 @@ final class TunnelQuota {
 
   record Limit(int open, Duration interval) {}
 
-  /** The tunnels that one account opens to one target. */
+  /**
+   * The tunnels that one account opens to one target. A connected machine is one target under all
+   * its names.
+   */
   record Key(PublicKey account, PublicKey target) {}
 
   private final Multiset<Key> open = HashMultiset.create();

@@ -166,7 +166,12 @@ public final class Tunnels {
     if (!endsHere && onward.isEmpty()) {
       return Optional.of(Cause.NO_ROUTE);
     }
-    TunnelQuota.Key key = new TunnelQuota.Key(account.get(), open.target());
+    Optional<Neighbor> hop = endsHere ? Optional.empty() : Optional.of(pickRandom(onward));
+    // The last relay resolves a machine's name, so the end sees only its validator key.
+    Optional<PublicKey> member = hop.flatMap(peer -> peer.resolveName(open.target()));
+    TunnelQuota.Key key =
+        new TunnelQuota.Key(
+            account.get(), member.isPresent() ? hop.orElseThrow().nodeKey() : open.target());
     if (!quota.tryAcquire(
         key, endsHere ? TunnelQuota.ACCEPTED : TunnelQuota.RELAYED, clock.millis())) {
       return Optional.of(Cause.OVER_QUOTA);
@@ -174,7 +179,8 @@ public final class Tunnels {
     TunnelHalf next =
         endsHere
             ? new TunnelChannel(this)
-            : multiplexerFor(pickRandom(onward)).openTunnel(key.account(), key.target(), false);
+            : multiplexerFor(hop.orElseThrow())
+                .openTunnel(key.account(), member.orElse(open.target()), false);
     TunnelHalf.join(
         multiplexerFor(from).addLeg(open.id(), key.account()), next, () -> quota.release(key));
     if (next instanceof TunnelChannel channel) {

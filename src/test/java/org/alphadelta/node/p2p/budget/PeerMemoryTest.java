@@ -90,6 +90,20 @@ class PeerMemoryTest {
   }
 
   @Test
+  void aSilentMachineGivesWayOnlyWhenItsSiblingWaits() {
+    PeerMemory.Holder frozen = member(1);
+    frame(frozen, 2 * BLOCK);
+    frozen.evictIfBlockingItsOwner();
+    assertThat(frozen.isClosed()).isFalse();
+
+    PeerMemory.Lease ofSibling = frame(member(1), 2 * BLOCK);
+    frozen.evictIfBlockingItsOwner();
+
+    assertThat(ofSibling.isHeld()).isTrue();
+    assertThat(memory.exhaustedValidators()).isEmpty();
+  }
+
+  @Test
   void theOwnerThatHoldsTheMostMakesRoomForAProposal() {
     Object block = new Object();
     List<PeerMemory.Holder> honest = IntStream.range(1, 40).mapToObj(this::member).toList();

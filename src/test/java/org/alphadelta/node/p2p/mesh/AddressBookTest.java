@@ -279,6 +279,32 @@ class AddressBookTest {
         .containsExactlyInAnyOrder(1, 2);
   }
 
+  private static SignedEndpoint ofMachine(int machine, int port, long serial) {
+    return SignedEndpoint.sign(
+        Records.with(
+            endpoint(Actors.pair(1), port, serial).endpoint(),
+            "nodeKey",
+            key(100 + machine).publicKey()),
+        Actors.pair(1));
+  }
+
+  @Test
+  void keepsTheThreeNewestMachinesOfAValidatorUntilTheyAreGone() {
+    IntStream.of(3, 1, 4, 2).forEach(i -> learns(ofMachine(i, i, i), "a", 0));
+    assertThat(learns(ofMachine(1, 1, 1), "b", 0)).isFalse();
+    assertThat(ports(book.trustedAddresses(0))).containsExactlyInAnyOrder(2, 3, 4);
+
+    learns(ofMachine(5, 4, 5), "a", 0);
+    assertThat(ports(book.trustedAddresses(0)))
+        .as("a new node key at an old address")
+        .containsExactlyInAnyOrder(2, 3, 4);
+
+    learns(ofMachine(2, 2, OPERATIONS + 4), "a", 0);
+    assertThat(ports(book.trustedAddresses(0)))
+        .as("one has not renewed")
+        .containsExactlyInAnyOrder(2, 4);
+  }
+
   @Test
   void onlyHostsOfMembersAreKnown() {
     learns(endpoint(key(100), 2, 1), "a", 0);

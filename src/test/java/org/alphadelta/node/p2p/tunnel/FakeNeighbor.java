@@ -107,6 +107,11 @@ final class FakeNeighbor implements Neighbor {
   }
 
   @Override
+  public List<PublicKey> guardedMachines() {
+    return List.of();
+  }
+
+  @Override
   public boolean isOwnSentry() {
     return false;
   }

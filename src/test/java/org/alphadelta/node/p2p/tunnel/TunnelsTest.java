@@ -198,6 +198,32 @@ class TunnelsTest {
   }
 
   @Test
+  void aMachineIsReachedByItsNameWhichEarnsNoSecondQuota() {
+    for (int i = 0; i < TunnelQuota.RELAYED.open(); i++) {
+      opens(byzantine, 2L * i + 1, 4);
+    }
+    FakeNeighbor second = new FakeNeighbor(4);
+    second.nodeKey = v(9);
+    all.add(second);
+
+    tunnels.onMessage(byzantine, new TunnelOpen(101, TunnelMessage.machineName(v(4), v(4)), false));
+    tunnels.onMessage(byzantine, new TunnelOpen(103, TunnelMessage.machineName(v(4), v(9)), false));
+
+    assertThat(byzantine.sent).containsExactly(new TunnelClose(101, Cause.OVER_QUOTA));
+    assertThat(second.got(TunnelOpen.class)).map(TunnelOpen::target).containsExactly(v(4));
+  }
+
+  @Test
+  void offersNoRouteToOrForASibling() {
+    FakeNeighbor sibling = new FakeNeighbor(1);
+    all.add(sibling);
+    sibling.routes = new Routes(List.of(), List.of(v(4)), List.of(), List.of());
+    honest.routes = new Routes(List.of(), sibling.names().toList(), List.of(), List.of());
+    advance(4);
+    assertThat(all).allMatch(peer -> peer.sent.isEmpty());
+  }
+
+  @Test
   void closingTunnelsDoesNotLiftThePace() {
     for (int i = 0; i <= TunnelQuota.RELAYED.open(); i++) {
       opens(byzantine, 1, 4);
@@ -371,7 +397,8 @@ class TunnelsTest {
     advance(3);
     all.remove(target);
     advance(3);
-    assertThat(honest.got(Routes.class).getLast().guarded()).containsExactly(v(4));
+    assertThat(honest.got(Routes.class).getLast().guarded())
+        .containsExactlyInAnyOrder(v(4), TunnelMessage.machineName(v(4), v(4)));
 
     nowMillis += TunnelPlan.TAKEOVER_MILLIS;
     advance(3);
