@@ -3,6 +3,7 @@ package org.alphadelta.cli.node;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.alphadelta.cli.AdnCommand;
@@ -24,11 +25,12 @@ import org.alphadelta.node.config.ConfigException;
 import org.alphadelta.node.config.NodeConfig;
 import org.alphadelta.operator.access.HomeFiles;
 import org.alphadelta.operator.access.SharedRecords;
-import org.alphadelta.signer.serve.Approvals;
 import org.alphadelta.signer.serve.SignerHome;
+import org.alphadelta.signer.serve.ValidatorState;
 import org.alphadelta.storage.disk.HomeLayout;
 import org.alphadelta.storage.signing.Recovery;
 import org.alphadelta.storage.signing.SigningFolder;
+import org.alphadelta.storage.signing.SigningHistory;
 import org.alphadelta.storage.signing.SigningHold;
 import org.alphadelta.storage.signing.SigningOrigin;
 import picocli.CommandLine.Command;
@@ -92,7 +94,8 @@ public final class SignerCommand extends CommandGroup {
               SharedRecords.readSigningState(
                   config.home(), context(), SignerCommand::listSigningEntries));
       SigningHold.of(layout).reason().ifPresent(reason -> printNote("note: " + reason));
-      HomeFiles.findSigningOrigin(config).ifPresent(this::printRecoveryAdviceIfNeeded);
+      HomeFiles.findSigningOrigin(config)
+          .ifPresent(origin -> printRecoveryAdviceIfNeeded(layout, origin.readHistory()));
       String owner =
           config.hasRemoteSigner() ? "signer" : config.isClustered() ? "database" : "home";
       Table table = new Table().row("owner", "the " + owner + " has the signing state");
@@ -100,33 +103,40 @@ public final class SignerCommand extends CommandGroup {
       return report.hasDamage() ? ExitCode.SAFETY_STOP : ExitCode.DONE;
     }
 
-    private void printRecoveryAdviceIfNeeded(SigningOrigin origin) {
-      if (!origin.knowsAllSignatures()) {
-        printNote("note: " + origin.recoveryAdvice());
-      } else if (origin.recoveryCutoffMillis() > 0) {
+    private void printRecoveryAdviceIfNeeded(HomeLayout layout, SigningHistory history) {
+      if (!history.knowsAllSignatures()) {
+        printNote("note: " + SigningOrigin.recoveryAdvice(layout));
+      } else if (history.recoveryCutoffMillis() > 0) {
         printNote(
             "note: the chains of "
-                + (origin.recoveryCutoffMillis() == Recovery.UNDATED
+                + (history.recoveryCutoffMillis() == Recovery.UNDATED
                     ? "every later upgrade"
                     : "an upgrade that activated before "
-                        + Instant.ofEpochMilli(origin.recoveryCutoffMillis()))
+                        + Instant.ofEpochMilli(history.recoveryCutoffMillis()))
                 + " have signing disabled, unless they are listed below. To sign there, run 'adn signer recover' with one of their nodes.");
       }
     }
 
     private int printRemoteSignerStatus(SignerHome remote) throws KeyFileException {
-      printRecoveryAdviceIfNeeded(remote.signingHistoryCompleteMarker());
+      ValidatorState state = remote.readState();
+      printRecoveryAdviceIfNeeded(remote.layout(), state.history());
       record Report(
           PublicKey linkKey,
           List<PublicKey> keys,
           int awaitingApproval,
           @JsonUnwrapped Record signed) {}
-      SigningReport signed = new SigningReport(new SigningFolder(remote.layout()).readEntries());
+      List<SigningFolder.Entry> entries =
+          new ArrayList<>(new SigningFolder(remote.layout()).readEntries());
+      entries.removeIf(SigningFolder.Attested.class::isInstance); // the state has them all
+      state
+          .attestations()
+          .forEach(one -> entries.add(new SigningFolder.Attested(remote.root(), one)));
+      SigningReport signed = new SigningReport(entries);
       Report report =
           new Report(
               remote.readLinkKey().publicKey(),
               remote.readSettings().publicKeys(),
-              new Approvals(remote).listPending().size(),
+              state.requests().size(),
               signed.toJson());
       Table table =
           new Table()

@@ -60,7 +60,7 @@ public final class SignerAddKey extends AdnCommand {
   }
 
   private static boolean hasNeverSigned(SignerHome home) {
-    return home.signingHistoryCompleteMarker().knowsAllSignatures()
+    return home.readState().history().knowsAllSignatures()
         && SignStates.readAll(home.layout()).values().stream()
             .allMatch(state -> state.watermark().height() == 0);
   }

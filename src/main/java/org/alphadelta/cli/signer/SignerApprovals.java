@@ -12,6 +12,7 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.operator.access.SignerNames;
 import org.alphadelta.signer.serve.Approvals;
+import org.alphadelta.signer.serve.Approved;
 import org.alphadelta.signer.serve.Permission;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -38,7 +39,7 @@ public final class SignerApprovals extends AdnCommand {
 
   /** An approval as the commands print it. A signed Yes has no expiry. */
   record InForce(Hash id, String text, boolean used, Optional<String> expires) {
-    static InForce of(Approvals.Approved approval) {
+    static InForce of(Approved approval) {
       return new InForce(
           approval.permission().id(),
           approval.permission().sentence(),

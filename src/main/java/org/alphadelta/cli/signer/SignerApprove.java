@@ -21,7 +21,6 @@ import org.alphadelta.protocol.genesis.UpgradeCertificate;
 import org.alphadelta.signer.serve.Approvals;
 import org.alphadelta.signer.serve.ChainAdmission;
 import org.alphadelta.signer.serve.Permission;
-import org.alphadelta.signer.serve.ServedChains;
 import org.alphadelta.signer.serve.SignerHome;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -98,7 +97,7 @@ public final class SignerApprove extends AdnCommand {
                     () -> SignerApprovals.requirePendingRequest(approvals, id.orElseThrow()));
     // The signer has checked this for its own requests, with the certificate that the node showed.
     if (permission.chains().isPresent() && id.isEmpty()) {
-      ServedChains.requireSigningHistoryKnown(
+      ChainAdmission.requireSigningHistoryKnown(
           home, permission.chains().get(), certificate.stream().toList());
     }
     ValidatorNames known = SignerNames.readValidatorNames(home);
@@ -110,11 +109,8 @@ public final class SignerApprove extends AdnCommand {
                     .forEach(line -> printNote(known.nameFullAddressesIn(line))));
     confirmation.warnAndConfirm(
         shell(), "You are approving: " + known.nameFullAddressesIn(permission.sentence()));
-    if (dismissed.isEmpty() && approvals.findDismissed(permission.id()).isPresent()) {
-      throw OperatorError.no(
-          "Somebody has dismissed this Yes meanwhile. To approve it anyway, repeat the command.");
-    }
-    String expires = SignerApprovals.formatTime(approvals.approve(permission, validity));
+    String expires =
+        SignerApprovals.formatTime(approvals.approve(permission, validity, dismissed.isPresent()));
     certificate.ifPresent(approvals::storeCertificate);
     print(
         "approved " + permission.id().hex() + " until " + expires,

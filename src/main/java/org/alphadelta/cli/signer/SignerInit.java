@@ -99,8 +99,9 @@ public final class SignerInit extends AdnCommand {
       }
       home.write(new SignerSettings(network.id(), List.of(key)));
     }
-    if (!home.signingHistoryCompleteMarker().knowsAllSignatures()) {
-      printNote("note: " + home.signingHistoryCompleteMarker().recoveryAdvice());
+    home.openState().close(); // turns those files into the first state
+    if (!home.readState().history().knowsAllSignatures()) {
+      printNote("note: " + SigningOrigin.recoveryAdvice(home.layout()));
     }
     printResult(home);
     return ExitCode.DONE;

@@ -39,7 +39,9 @@ record HomeHistory(Optional<String> release, List<HomeEvent> events) {
             .flatMap(
                 keys ->
                     recoveryEvent(
-                        new SigningOrigin(disk, home, keys.identity()).recoveredMillis()));
+                        new SigningOrigin(disk, home, keys.identity())
+                            .readHistory()
+                            .recoveredMillis()));
     return Stream.concat(new PendingEvents(disk, home).readAll().stream(), recovery)
         .filter(event -> !events.contains(event))
         .sorted(

@@ -246,7 +246,7 @@ public final class GenesisImporter {
     if (!config.hasRemoteSigner()
         && !origin.knowsAllSignatures()
         && !disk.exists(layout.genesisCache())) {
-      shell.printNote("note: " + origin.recoveryAdvice());
+      shell.printNote("note: " + SigningOrigin.recoveryAdvice(origin.home()));
       return false;
     }
     HomeFiles.findSigningOrigin(config).ifPresent(SigningOrigin::requireAllSignaturesKnown);

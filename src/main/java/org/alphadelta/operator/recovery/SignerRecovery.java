@@ -101,8 +101,10 @@ public final class SignerRecovery {
    */
   public Result recoverSigningState() throws IOException, ConfigException, InterruptedException {
     SignerHome signer = SignerHome.of(request.home());
-    HomeLayout layout = signer.exists() ? signer.layout() : new HomeLayout(request.home());
-    if (SigningHold.of(layout).stoppedMarker().isSet()) {
+    HomeLayout layout = new HomeLayout(request.home());
+    if (signer.exists()
+        ? signer.readState().stopped()
+        : SigningHold.of(layout).stoppedMarker().isSet()) {
       throw OperatorError.no(
           request.home()
               + " has stopped signing for good, and no recovery changes that. Go on with docs/runbooks/lost-quorum.md.");
@@ -155,12 +157,12 @@ public final class SignerRecovery {
     }
     if (!owner.readSignStates().isEmpty()
         || owner.keys().size() > 1
-        || owner.origin().hasHadSignState()) {
+        || owner.readHistory().hasHadSignState()) {
       throw OperatorError.no("This validator has been in use. Give --node in place of --new-key.");
     }
     confirmation.accept(
         "The key will sign from height 1. If it has ever signed, it can sign twice.");
-    owner.origin().declareNeverSigned();
+    owner.declareNeverSigned();
   }
 
   private void recoverFromOwnRecords(StateOwner owner) {
@@ -233,9 +235,8 @@ public final class SignerRecovery {
         .orElseGet(() -> WayForward.describeManualSteps(heights))
         .forEach(note -> context.shell().printNote("note: " + note));
     confirmRecovery(owner, recovery, "This cannot be undone.");
-    owner.storeCommittees(heights, tips);
     way.ifPresent(one -> one.store(owner.origin().disk(), owner.origin().home()));
-    owner.applyRecovery(recovery);
+    owner.applyRecovery(recovery, heights, tips);
   }
 
   /** Returns the follow policy with which the node of a home will start. */
@@ -310,7 +311,7 @@ public final class SignerRecovery {
    */
   private void failOrWarnNotValidator(StateOwner owner, GenesisPairId pair) {
     String found = owner.origin().validator().brief() + " is not a validator of " + pair + ".";
-    if (owner.origin().knowsAllSignatures()
+    if (owner.readHistory().knowsAllSignatures()
         || !SignStates.readAll(owner.origin().home()).isEmpty()) {
       throw OperatorError.no(found + " Restore the keys from your backup first.");
     }

@@ -3,6 +3,7 @@ package org.alphadelta.operator.recovery;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +28,8 @@ import org.alphadelta.protocol.genesis.UpgradeCertificate;
 import org.alphadelta.protocol.genesis.UpgradeCertificates;
 import org.alphadelta.protocol.ledger.proof.CommitteeChange;
 import org.alphadelta.signer.serve.SignerHome;
+import org.alphadelta.signer.serve.StateMaintenance;
+import org.alphadelta.signer.serve.StateStore;
 import org.alphadelta.storage.chain.ChainPointer;
 import org.alphadelta.storage.chain.StoredBlocks;
 import org.alphadelta.storage.disk.FileDisk;
@@ -37,6 +40,7 @@ import org.alphadelta.storage.genesis.GenesisFiles;
 import org.alphadelta.storage.genesis.GenesisSummary;
 import org.alphadelta.storage.signing.FollowedCommittee;
 import org.alphadelta.storage.signing.Recovery;
+import org.alphadelta.storage.signing.SigningHistory;
 import org.alphadelta.storage.signing.SigningHold;
 import org.alphadelta.storage.signing.SigningOrigin;
 
@@ -47,14 +51,27 @@ sealed interface StateOwner extends Closeable {
   /** The watermark that forbids no signature. */
   Position CHAIN_START = new Position(1, 0, SigningStep.NONE);
 
-  /** Returns the origin of the owner's files, or of a copy of the database's. */
+  /**
+   * Returns the origin of the owner's files, or of a copy of the database's. That of a signer only
+   * names its directory and its validator.
+   */
   SigningOrigin origin();
 
   /** Returns the validator's keys, oldest first. */
   List<PublicKey> keys();
 
-  /** Stores the newest committees, if the owner has no chains from which to learn them. */
-  default void storeCommittees(CertifiedHeights heights, List<ChainTip> tips) {}
+  default SigningHistory readHistory() {
+    return origin().readHistory();
+  }
+
+  default void declareNeverSigned() {
+    origin().declareNeverSigned();
+  }
+
+  /** Also stores the newest committees, if the owner has no chains from which to learn them. */
+  default void applyRecovery(Recovery recovery, CertifiedHeights heights, List<ChainTip> tips) {
+    applyRecovery(recovery);
+  }
 
   /**
    * Raises the watermarks as {@link SigningOrigin#applyRecovery} does, and lets the owner sign
@@ -116,9 +133,9 @@ sealed interface StateOwner extends Closeable {
 
   static StateOwner of(SignerHome signer) {
     return new AtSigner(
-        signer.signingHistoryCompleteMarker(),
+        new SigningOrigin(signer.disk(), signer.layout(), signer.readSettings().identity()),
         signer.readSettings().publicKeys(),
-        HomeLock.acquire(signer.layout()));
+        signer.openState());
   }
 
   static StateOwner of(HomeLayout home) {
@@ -156,22 +173,35 @@ sealed interface StateOwner extends Closeable {
   }
 
   /** A remote signer. */
-  record AtSigner(SigningOrigin origin, List<PublicKey> keys, HomeLock lock) implements StateOwner {
+  record AtSigner(SigningOrigin origin, List<PublicKey> keys, StateStore store)
+      implements StateOwner {
     @Override
-    public void storeCommittees(CertifiedHeights heights, List<ChainTip> tips) {
-      heights
-          .alphaSplitIfDeltaOpen()
-          .ifPresent(
-              split ->
-                  new FollowedCommittee(origin.disk(), origin.home(), split.header().chain())
-                      .write(split));
+    public SigningHistory readHistory() {
+      return store.readValidator().history();
+    }
+
+    @Override
+    public void declareNeverSigned() {
+      StateMaintenance.declareNeverSigned(store);
+    }
+
+    @Override
+    public void applyRecovery(Recovery recovery) {
+      StateMaintenance.recover(store, recovery, List.of());
+    }
+
+    @Override
+    public void applyRecovery(Recovery recovery, CertifiedHeights heights, List<ChainTip> tips) {
+      List<CommitteeChange> committees = new ArrayList<>();
+      heights.alphaSplitIfDeltaOpen().ifPresent(committees::add);
       for (ChainTip tip : tips) {
         var followed = new FollowedCommittee(origin.disk(), origin.home(), tip.chain());
         // A node that may be out of date must not lead the signer back to keys that have left.
         if (tip.hasSafeWatermark() || epoch(tip.lastChange()) >= epoch(followed.read())) {
-          tip.lastChange().ifPresent(followed::write);
+          tip.lastChange().ifPresent(committees::add);
         }
       }
+      StateMaintenance.recover(store, recovery, committees);
     }
 
     private static int epoch(Optional<CommitteeChange> last) {
@@ -180,7 +210,7 @@ sealed interface StateOwner extends Closeable {
 
     @Override
     public void close() {
-      lock.close();
+      store.close();
     }
   }
 

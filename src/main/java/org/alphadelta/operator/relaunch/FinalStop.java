@@ -32,6 +32,8 @@ import org.alphadelta.protocol.genesis.StopReport;
 import org.alphadelta.protocol.genesis.StopReport.ChainEnd;
 import org.alphadelta.signer.serve.HeldKey;
 import org.alphadelta.signer.serve.SignerHome;
+import org.alphadelta.signer.serve.StateMaintenance;
+import org.alphadelta.signer.serve.StateStore;
 import org.alphadelta.storage.disk.FileDisk;
 import org.alphadelta.storage.disk.HomeLayout;
 import org.alphadelta.storage.disk.HomeLock;
@@ -39,6 +41,7 @@ import org.alphadelta.storage.disk.ReadOnlyDisk;
 import org.alphadelta.storage.genesis.GenesisFiles;
 import org.alphadelta.storage.genesis.GenesisSummary;
 import org.alphadelta.storage.signing.FileSignState;
+import org.alphadelta.storage.signing.SigningHistory;
 import org.alphadelta.storage.signing.SigningHold;
 import org.alphadelta.storage.signing.SigningOrigin;
 
@@ -80,8 +83,7 @@ public final class FinalStop {
   }
 
   private Result stopSigningInSignerHome(SignerHome signer) throws IOException, KeyFileException {
-    HomeLock lock = HomeLock.acquire(signer.layout());
-    try (lock) {
+    try (StateStore store = signer.openState()) {
       KeyLoader loader = new KeyLoader(signer, context.shell());
       List<HeldKey> held = signer.readSettings().keys();
       List<Signer> keys = new ArrayList<>();
@@ -94,18 +96,17 @@ public final class FinalStop {
               .printNote("note: the report lacks a signature: " + destroyed.getMessage());
         }
       }
+      confirmStop(signer.layout());
+      StateMaintenance.Result stopped = StateMaintenance.stopForGood(store);
       List<ChainEnd> ends = new ArrayList<>();
       for (SignRecord state :
-          selectNewest(
-              confirmAndStopSigning(signer.layout()), SignRecord::chain, 2 * REPORTED_PAIRS)) {
+          selectNewest(stopped.records(), SignRecord::chain, 2 * REPORTED_PAIRS)) {
         LastVotes votes =
             new LastVotes(state.memory().finalHeight(), signer.readSettings().publicKeys());
         votes.add(state);
         ends.add(
             votes.buildSignedStopReportEntry(
-                state.chain(),
-                selectKeysIfVotesComplete(
-                    signer.signingHistoryCompleteMarker(), state, votes, keys)));
+                state.chain(), selectKeysIfVotesComplete(stopped.history(), state, votes, keys)));
       }
       return new Result(new StopReport(ends, false), List.of());
     }
@@ -158,7 +159,10 @@ public final class FinalStop {
                   origin
                       .flatMap(
                           known ->
-                              state.map(one -> selectKeysIfVotesComplete(known, one, votes, keys)))
+                              state.map(
+                                  one ->
+                                      selectKeysIfVotesComplete(
+                                          known.readHistory(), one, votes, keys)))
                       .orElse(List.of())));
           stored.add(votes.split().or(votes::head).orElse(new BlockId(0, chain.genesis())));
           noteIfBlocksAfterSplit(chain, votes);
@@ -191,11 +195,15 @@ public final class FinalStop {
         .toList();
   }
 
+  private void confirmStop(HomeLayout layout) {
+    confirmation.accept(
+        layout.root() + " will never sign a block of this network again. This cannot be undone.");
+  }
+
   /** Asks, stops all signing durably, and returns the signing states. */
   private List<SignRecord> confirmAndStopSigning(HomeLayout layout) {
     List<SignRecord> states = List.copyOf(SignStates.readAll(layout).values());
-    confirmation.accept(
-        layout.root() + " will never sign a block of this network again. This cannot be undone.");
+    confirmStop(layout);
     SigningHold.of(layout).stoppedMarker().set(List.of());
     states.forEach(
         state -> FileSignState.overwrite(new FileDisk(), layout, state.withLastSignableHeight(0)));
@@ -204,10 +212,10 @@ public final class FinalStop {
 
   /** Keys may declare that the report has all their precommits only if none can be forgotten. */
   private List<Signer> selectKeysIfVotesComplete(
-      SigningOrigin origin, SignRecord state, LastVotes votes, List<Signer> keys) {
+      SigningHistory history, SignRecord state, LastVotes votes, List<Signer> keys) {
     long height = state.watermark().height();
     boolean isWhole =
-        origin.knowsAllSignatures()
+        history.knowsAllSignatures()
             && !state.isRemoteSignerStub()
             && (height <= votes.finalHeight() || votes.hasAllOwnVotes(state));
     if (!isWhole) {

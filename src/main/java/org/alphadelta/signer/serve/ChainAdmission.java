@@ -1,14 +1,13 @@
 package org.alphadelta.signer.serve;
 
-import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
-import java.util.function.Supplier;
-import org.alphadelta.core.Hash;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
-import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
@@ -22,13 +21,14 @@ import org.alphadelta.protocol.genesis.UpgradeCertificates;
 import org.alphadelta.protocol.genesis.UpgradeVerdict;
 import org.alphadelta.protocol.ledger.proof.CommitteeChange;
 import org.alphadelta.signer.ChainList;
+import org.alphadelta.storage.genesis.CertificateStore;
 
 /**
  * Decides when the signer begins to serve a chain pair, and ends the approvals that can allow
- * nothing more. Thread-safe.
+ * nothing more, within one transaction.
  *
  * <p>The first pair needs the approval of its genesis. Each later pair needs an upgrade
- * certificate, in these steps. All can be repeated after a crash.
+ * certificate, in these steps.
  *
  * <ol>
  *   <li>The certificate is verified from its source genesis.
@@ -43,26 +43,38 @@ import org.alphadelta.signer.ChainList;
  * </ol>
  */
 public final class ChainAdmission {
+  private final SignerHome home;
+  private final NetworkId network;
   private final ServedChains chains;
-  private final Approvals approvals;
-  private final OpenRequests requests;
+  private final ApprovalRules approvals;
   private final RefusalLog refusals;
-  private final Supplier<List<PublicKey>> keys;
+  private final Function<UpgradeCertificate, Optional<Rejection>> verifier;
 
-  /** The hash of the last valid certificate. A node repeats it until the operator approves. */
-  private Optional<Hash> verified = Optional.empty();
-
+  /** {@code verifier} returns the result of {@link #verify}, which it may remember. */
   ChainAdmission(
+      SignerHome home,
+      NetworkId network,
       ServedChains chains,
-      Approvals approvals,
-      OpenRequests requests,
+      ApprovalRules approvals,
       RefusalLog refusals,
-      Supplier<List<PublicKey>> keys) {
+      Function<UpgradeCertificate, Optional<Rejection>> verifier) {
+    this.home = home;
+    this.network = network;
     this.chains = chains;
     this.approvals = approvals;
-    this.requests = requests;
     this.refusals = refusals;
-    this.keys = keys;
+    this.verifier = verifier;
+  }
+
+  /**
+   * Fails with exit code 10 if the validator may have signed on these chains, and the signer does
+   * not know how far.
+   */
+  public static void requireSigningHistoryKnown(
+      SignerHome home, GenesisPairId pair, List<UpgradeCertificate> verified) {
+    if (!home.readState().knowsSignaturesOn(pair, verified)) {
+      throw OperatorError.safetyStop(SignerRejections.mayHaveSigned(pair).message());
+    }
   }
 
   /** Returns why the signer would not begin with this genesis, even with an approval. */
@@ -115,19 +127,18 @@ public final class ChainAdmission {
   /**
    * Returns empty if the pair is served, or is served from now on because its genesis is approved.
    */
-  synchronized Optional<Rejection> verifyAndServeIfApproved(GenesisPairId pair) throws IOException {
-    Optional<Rejection> refusal = whyCannotServeGenesis(pair, chains.network(), chains.list());
+  Optional<Rejection> verifyAndServeIfApproved(GenesisPairId pair) {
+    Optional<Rejection> refusal = whyCannotServeGenesis(pair, network, chains.list());
     return refusal.isPresent() || chains.list().has(pair)
         ? refusal
         : startServingIfApproved(pair, List.of(), Permission.forGenesis(pair));
   }
 
   /** Returns empty if the certificate has taken effect, now or earlier. */
-  synchronized Optional<Rejection> verifyAndServeIfApproved(UpgradeCertificate certificate)
-      throws IOException {
+  Optional<Rejection> verifyAndServeIfApproved(UpgradeCertificate certificate) {
     Optional<Rejection> refusal =
-        whyCannotFollowUpgrade(certificate, chains.network(), chains.list())
-            .or(() -> verifyOnce(certificate));
+        whyCannotFollowUpgrade(certificate, network, chains.list())
+            .or(() -> verifier.apply(certificate));
     Optional<ChainGuard> source = chains.findGuard(certificate.source().chain());
     if (refusal.isEmpty() && source.isPresent()) {
       refusal = replayCommitteeChangesAndSplit(source.get(), certificate);
@@ -145,22 +156,13 @@ public final class ChainAdmission {
             .orElseGet(() -> Permission.forCertificate(certificate)));
   }
 
-  private Optional<Rejection> verifyOnce(UpgradeCertificate certificate) {
-    Optional<Hash> hash = Optional.of(Sha256.plain(certificate.canonical()));
-    Optional<Rejection> refusal = hash.equals(verified) ? Optional.empty() : verify(certificate);
-    if (refusal.isEmpty()) {
-      verified = hash;
-    }
-    return refusal;
-  }
-
   /**
    * Keys that have left can forge a certificate that is valid from the genesis, but the guard has
-   * followed their successors. A node may be showing the guard the same changes, so only the
+   * followed their successors. A node may have shown the guard the same changes, so only the
    * outcome counts.
    */
   private static Optional<Rejection> replayCommitteeChangesAndSplit(
-      ChainGuard guard, UpgradeCertificate certificate) throws IOException {
+      ChainGuard guard, UpgradeCertificate certificate) {
     var unused = guard.verifyAndSetGenesisCommittee(certificate.source(), certificate.founders());
     for (CommitteeChange change :
         certificate.changes().stream().skip(guard.committeeEpoch()).toList()) {
@@ -178,26 +180,25 @@ public final class ChainAdmission {
   /** A node may have withheld the signed Yes. The validator then stays on the source chains. */
   private Optional<Permission> findApprovedYes(UpgradeCertificate certificate) {
     boolean hasVoted =
-        certificate.yesVotes().stream()
-            .anyMatch(vote -> keys.get().contains(vote.transaction().sender()));
+        certificate.yesVotes().stream().anyMatch(vote -> chains.isOwn(vote.transaction().sender()));
     return approvals
         .findApproved(Permission.yesId(certificate.source().chain(), certificate.proposal()))
         .filter(yes -> hasVoted)
-        .map(Approvals.Approved::permission);
+        .map(Approved::permission);
   }
 
   private Optional<Rejection> startServingIfApproved(
-      GenesisPairId pair, List<UpgradeCertificate> proof, Permission permission)
-      throws IOException {
+      GenesisPairId pair, List<UpgradeCertificate> proof, Permission permission) {
     if (!chains.isSigningHistoryKnown(pair, proof)) {
-      proof.forEach(chains::storeCertificateForRecovery);
+      // No node may run those chains yet, and a recovery must know them.
+      proof.forEach(new CertificateStore(home.disk(), home.layout())::save);
       return Optional.of(
           chains.list().hasPairOrLater(pair)
               ? SignerRejections.chainSuperseded(pair.chain(ChainKind.ALPHA))
               : SignerRejections.mayHaveSigned(pair));
     }
     if (!approvals.tryUse(permission.id())) {
-      return Optional.of(requests.requestApproval(permission));
+      return Optional.of(approvals.requestApproval(permission, refusals));
     }
     for (UpgradeCertificate upgrade : proof) {
       for (ChainKind kind : ChainKind.values()) {
@@ -214,19 +215,19 @@ public final class ChainAdmission {
   }
 
   /** Acts on new approvals, and removes the approvals and requests that are over. */
-  synchronized void serveApprovedChainsAndPruneApprovals() throws IOException {
+  void serveApprovedChainsAndPruneApprovals(Consumer<Rejection> onRefusal) {
     approvals.removeExpired();
-    for (Approvals.Approved approval : approvals.listApproved()) {
+    for (Approved approval : approvals.listApproved()) {
       Permission permission = approval.permission();
       if (areTargetChainsServed(permission)) {
         approvals.removeApproval(permission, SignerLog.Event.FULFILLED);
       } else if (isUpgradeYesObsolete(permission)) {
         approvals.removeApproval(permission, SignerLog.Event.CLOSED);
       } else {
-        tryServeApprovedChains(permission).ifPresent(refusals::add);
+        tryServeApprovedChains(permission).ifPresent(onRefusal);
       }
     }
-    for (Permission request : requests.all()) {
+    for (Permission request : approvals.listPending()) {
       boolean isPassed =
           request
               .upgrade()
@@ -235,16 +236,16 @@ public final class ChainAdmission {
       if (areTargetChainsServed(request)
           || isUpgradeYesObsolete(request)
           || (isPassed && !request.isUpgradeYes())) {
-        requests.drop(request);
+        approvals.dropRequest(request);
       }
     }
   }
 
-  private Optional<Rejection> tryServeApprovedChains(Permission permission) throws IOException {
+  private Optional<Rejection> tryServeApprovedChains(Permission permission) {
     if (permission.chains().isPresent() && permission.upgrade().isEmpty()) {
       return verifyAndServeIfApproved(permission.chains().get());
     }
-    Optional<UpgradeCertificate> attached = approvals.findCertificate(permission.id());
+    Optional<UpgradeCertificate> attached = home.certificates().read(permission.id());
     return attached.isPresent() ? verifyAndServeIfApproved(attached.get()) : Optional.empty();
   }
 

@@ -1,6 +1,6 @@
 package org.alphadelta.signer.serve;
 
-import java.io.IOException;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -12,10 +12,10 @@ import org.alphadelta.core.Signature;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.SignerRefused;
+import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisHeader;
 import org.alphadelta.core.chain.Header;
-import org.alphadelta.core.log.LogCode;
 import org.alphadelta.protocol.consensus.message.OwnMessage;
 import org.alphadelta.protocol.consensus.message.PolkaCertificate;
 import org.alphadelta.protocol.consensus.message.SignedVote;
@@ -25,16 +25,15 @@ import org.alphadelta.protocol.consensus.signing.SignRequest;
 import org.alphadelta.protocol.consensus.signing.SigningVerdict;
 import org.alphadelta.protocol.ledger.proof.CommitteeChange;
 import org.alphadelta.signer.SignerMessage;
-import org.alphadelta.storage.signing.FileSignState;
-import org.alphadelta.storage.signing.FollowedCommittee;
 
 /**
- * Owns the signing state of one chain, for all keys and all nodes of the validator. It follows the
- * chain's committee, and signs only what the state and the {@link CommitteeEpoch} allow (consensus
- * rule 31). It compares every signature of the validator that it is shown with that state.
+ * Applies the rules to the state of one chain, for all keys and all nodes of the validator. It
+ * follows the chain's committee, and signs only what the state and the {@link CommitteeEpoch} allow
+ * (consensus rule 31). It compares every signature of the validator that it is shown with that
+ * state.
  *
- * <p>Thread-safe. Each chain has its own lock, so Alpha and Delta do not wait for each other's
- * sync.
+ * <p>It does no I/O. The caller must store the changed state before it passes on an answer. Not
+ * thread-safe.
  */
 public final class ChainGuard {
 
@@ -46,44 +45,45 @@ public final class ChainGuard {
    */
   public record Keys(Predicate<PublicKey> isOwn, Predicate<PublicKey> hasLeftLater) {}
 
-  private final FileSignState state;
-  private final FollowedCommittee followed;
+  private final Consumer<GuardState> onChange;
+  private final Map<ChainId, Committee> founders;
   private final Predicate<PublicKey> isOwn;
   private final Predicate<PublicKey> hasLeftLater;
   private final SignatureVerifier verifier;
   private final Consumer<Rejection> onRollback;
   private SignRecord record;
   private Optional<CommitteeChange> lastChange;
-  private Committee founders = Committee.EMPTY;
 
   /**
-   * Takes over a signing state, which must exist.
+   * Begins with a chain's current state.
    *
+   * @param onChange receives each new state
+   * @param founders keeps verified first committees. It need not be stored, because a node shows
+   *     them on each connection.
    * @param onRollback receives the refusal of a request that proves the state to be behind, before
    *     that is returned. It must durably end all signing.
    */
   public ChainGuard(
-      FileSignState state,
-      FollowedCommittee followed,
+      GuardState state,
+      Consumer<GuardState> onChange,
+      Map<ChainId, Committee> founders,
       Keys keys,
       SignatureVerifier verifier,
-      Consumer<Rejection> onRollback)
-      throws IOException {
-    this.state = state;
+      Consumer<Rejection> onRollback) {
+    this.onChange = onChange;
     this.onRollback = onRollback;
-    this.followed = followed;
+    this.founders = founders;
     this.isOwn = keys.isOwn();
     this.hasLeftLater = keys.hasLeftLater();
-    this.record = state.load().orElseThrow();
-    this.lastChange = followed.read();
+    this.record = state.record();
+    this.lastChange = state.lastChange();
     this.verifier =
         (key, message, signature) ->
             isOwnLastSignature(key, message, signature) || verifier.verify(key, message, signature);
   }
 
-  /** Returns the refusal or the signature. A new signature has been synced to disk, once. */
-  public synchronized SignerMessage sign(SignerMessage.SignConsensus asked, Signer key)
-      throws IOException {
+  /** Returns the refusal or the signature. */
+  public SignerMessage sign(SignerMessage.SignConsensus asked, Signer key) {
     Optional<Rejection> behind = suspendOrRaiseWatermarkIfBehind(votesIn(asked));
     if (behind.isPresent()) {
       return SignerMessage.Refused.of(behind.get());
@@ -97,12 +97,12 @@ public final class ChainGuard {
         : before.checkSigning(wanted)) {
       case SigningVerdict.Refused refused -> SignerMessage.Refused.of(refused.reason());
       case SigningVerdict.Repeat repeat -> new SignerMessage.Signed(repeat.signature());
-      case SigningVerdict.Fresh fresh -> signAndPersist(before, asked, key);
+      case SigningVerdict.Fresh fresh -> signAndRecord(before, asked, key);
     };
   }
 
-  private SignerMessage signAndPersist(
-      SignRecord before, SignerMessage.SignConsensus asked, Signer key) throws IOException {
+  private SignerMessage signAndRecord(
+      SignRecord before, SignerMessage.SignConsensus asked, Signer key) {
     try {
       SignRequest request = asked.request();
       HeightMemory memory =
@@ -118,8 +118,7 @@ public final class ChainGuard {
   }
 
   /** Verifies what a node shows, and returns the refusal or the signing state. */
-  public synchronized SignerMessage syncCommitteeAndReturnState(SignerMessage.Recall asked)
-      throws IOException {
+  public SignerMessage syncCommitteeAndReturnState(SignerMessage.Recall asked) {
     Optional<Rejection> wrong = verifyAndSetGenesisCommittee(asked.genesis(), asked.founders());
     for (CommitteeChange change : asked.changes()) {
       wrong = wrong.isPresent() ? wrong : applyCommitteeChange(change);
@@ -135,12 +134,11 @@ public final class ChainGuard {
   /**
    * Learns the first committee. The chain's id is the hash of the header, so nobody can forge it.
    */
-  synchronized Optional<Rejection> verifyAndSetGenesisCommittee(
-      GenesisHeader genesis, Committee first) {
+  Optional<Rejection> verifyAndSetGenesisCommittee(GenesisHeader genesis, Committee first) {
     if (!genesis.chain().equals(record.chain()) || !genesis.committee().equals(first.hash())) {
       return Optional.of(SignerRejections.malformed());
     }
-    founders = first;
+    founders.put(record.chain(), first);
     return Optional.empty();
   }
 
@@ -148,7 +146,7 @@ public final class ChainGuard {
    * Verifies and stores the next validator change, or the split of an upgrade. A split that takes
    * this validator away sets its last signable height. Repeating a change does nothing.
    */
-  synchronized Optional<Rejection> applyCommitteeChange(CommitteeChange change) throws IOException {
+  Optional<Rejection> applyCommitteeChange(CommitteeChange change) {
     Header header = change.header();
     if (lastChange.map(CommitteeChange::header).equals(Optional.of(header))
         || (header.epoch() < committeeEpoch() - 1 && header.upgrade().isEmpty())) {
@@ -168,13 +166,9 @@ public final class ChainGuard {
         && hasOwnKeyIn(currentCommitteeEpoch().committee())
         && !hasOwnKeyIn(change.next())) {
       store(record.withLastSignableHeight(header.height()));
-      LogCode.SIGNER_MARKED.log(
-          "this validator has left {} in an upgrade, and signs nothing there above height {}",
-          record.chain(),
-          header.height());
     }
-    followed.write(change);
     lastChange = Optional.of(change);
+    store(record);
     return Optional.empty();
   }
 
@@ -200,8 +194,7 @@ public final class ChainGuard {
    * Looks for a signature that the validator has made and the state does not know. Where recovery
    * has put the watermark inside that height, the signer continues after it (consensus rule 25).
    */
-  private Optional<Rejection> suspendOrRaiseWatermarkIfBehind(Stream<OwnMessage> shown)
-      throws IOException {
+  private Optional<Rejection> suspendOrRaiseWatermarkIfBehind(Stream<OwnMessage> shown) {
     for (OwnMessage seen : shown.filter(one -> isOwn.test(one.author())).toList()) {
       if (!record.contradicts(seen) || !isSignedByMember(seen)) {
         continue;
@@ -232,32 +225,29 @@ public final class ChainGuard {
   }
 
   /** Sets the last signable height at the chain's split, if the signer has followed that. */
-  synchronized void stopSigningAtSplit() throws IOException {
+  void stopSigningAtSplit() {
     if (splitHeader().isPresent() && record.lastHeight().isEmpty()) {
       store(record.withLastSignableHeight(splitHeader().get().height()));
-      LogCode.SIGNER_MARKED.log(
-          "this validator has followed the upgrade of {}, and signs nothing more there",
-          record.chain());
     }
   }
 
   /** Returns the block at which an upgrade has split the chain, if the signer has followed it. */
-  synchronized Optional<Header> splitHeader() {
+  Optional<Header> splitHeader() {
     return lastChange.map(CommitteeChange::header).filter(header -> header.upgrade().isPresent());
   }
 
   /** Returns whether the signer has followed a validator change after which a key is no member. */
-  synchronized boolean hasKeyLeft(PublicKey key) {
+  boolean hasKeyLeft(PublicKey key) {
     return lastChange.filter(last -> !last.next().contains(key)).isPresent();
   }
 
   /** Returns the number of committee changes that the signer has followed. */
-  synchronized int committeeEpoch() {
+  int committeeEpoch() {
     return lastChange.map(last -> last.header().nextEpoch()).orElse(0);
   }
 
   /** Returns the signing state, with the newest commit certificate that the signer has. */
-  public synchronized SignRecord signingState() {
+  public SignRecord signingState() {
     // A state that came from a node's home remembers only its last message.
     HeightMemory memory =
         record
@@ -273,15 +263,13 @@ public final class ChainGuard {
             .orElse(memory));
   }
 
-  public synchronized void close() {
-    state.close();
-  }
-
   private CommitteeEpoch currentCommitteeEpoch() {
     return new CommitteeEpoch(
         record.chain(),
         committeeEpoch(),
-        lastChange.map(CommitteeChange::next).orElse(founders),
+        lastChange
+            .map(CommitteeChange::next)
+            .orElse(founders.getOrDefault(record.chain(), Committee.EMPTY)),
         verifier);
   }
 
@@ -298,8 +286,8 @@ public final class ChainGuard {
         .isPresent();
   }
 
-  private void store(SignRecord next) throws IOException {
-    state.store(next);
+  private void store(SignRecord next) {
+    onChange.accept(new GuardState(next, lastChange));
     record = next;
   }
 }

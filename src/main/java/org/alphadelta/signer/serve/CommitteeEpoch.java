@@ -15,6 +15,7 @@ import org.alphadelta.core.chain.Header;
 import org.alphadelta.protocol.consensus.message.BlockProposal;
 import org.alphadelta.protocol.consensus.message.Certificates;
 import org.alphadelta.protocol.consensus.message.CommitCertificate;
+import org.alphadelta.protocol.consensus.message.ConsensusRejections;
 import org.alphadelta.protocol.consensus.message.OwnMessage;
 import org.alphadelta.protocol.consensus.message.PolkaCertificate;
 import org.alphadelta.protocol.consensus.message.Position;
@@ -53,6 +54,13 @@ record CommitteeEpoch(ChainId chain, int number, Committee committee, SignatureV
   HeightMemory verifyJustificationAndExtendMemory(
       SignRecord state, SignRequest request, Optional<CertifiedHeader> parent) {
     Position at = request.position();
+    long finalHeight = state.memory().finalHeight();
+    if (at.height() <= finalHeight) {
+      // Another node of the validator has shown a later block, so this one has only lost a race.
+      throw new SignerRefused(
+          ConsensusRejections.belowWatermark(
+              at, new Position(finalHeight + 1, 0, SigningStep.NONE)));
+    }
     require(
         committee.contains(request.message().author()),
         "signer-no-member",
@@ -61,7 +69,7 @@ record CommitteeEpoch(ChainId chain, int number, Committee committee, SignatureV
         chain);
     HeightMemory memory = state.memory();
     if (at.height() != memory.finalHeight() + 1) {
-      memory = memory.forHeightAfter(requireParent(at.height(), memory, parent));
+      memory = memory.forHeightAfter(requireParent(at.height(), parent));
     }
     if (at.round() > (at.height() == state.watermark().height() ? state.watermark().round() : 0)) {
       require(
@@ -134,14 +142,13 @@ record CommitteeEpoch(ChainId chain, int number, Committee committee, SignatureV
   }
 
   /** A block that ends the epoch proves no later height, so withholding a split gains nothing. */
-  private CommitCertificate requireParent(
-      long height, HeightMemory memory, Optional<CertifiedHeader> shown) {
+  private CommitCertificate requireParent(long height, Optional<CertifiedHeader> shown) {
     Optional<CertifiedHeader> parent =
         shown
             .filter(block -> block.header().height() == height - 1)
             .filter(block -> !block.header().changesCommittee());
     require(
-        height > memory.finalHeight() && parent.isPresent(),
+        parent.isPresent(),
         "signer-height-unproven",
         "No certified block shows that height %s is next on %s.",
         height,

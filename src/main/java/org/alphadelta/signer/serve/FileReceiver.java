@@ -1,10 +1,7 @@
 package org.alphadelta.signer.serve;
 
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.util.Optional;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.Rejection;
 import org.alphadelta.signer.FileMessage;
 import org.alphadelta.signer.SignerMessage;
 
@@ -20,30 +17,26 @@ final class FileReceiver {
     this.service = service;
   }
 
-  SignerMessage answer(FileMessage request) throws IOException {
+  SignerMessage answer(FileMessage request) {
     return switch (request) {
       case FileMessage.Poll poll -> service.applyApprovalsAndListMissingFiles();
-      case FileMessage.Piece piece ->
-          appendPieceAndDeliverIfLast(piece)
-              .<SignerMessage>map(SignerMessage.Refused::of)
-              .orElseGet(FileMessage.Taken::new);
+      case FileMessage.Piece piece -> appendPieceAndDeliverIfLast(piece);
       case FileMessage.Inventory answer -> SignerMessage.Refused.of(SignerRejections.malformed());
       case FileMessage.Taken answer -> SignerMessage.Refused.of(SignerRejections.malformed());
     };
   }
 
-  private Optional<Rejection> appendPieceAndDeliverIfLast(FileMessage.Piece piece)
-      throws IOException {
+  private SignerMessage appendPieceAndDeliverIfLast(FileMessage.Piece piece) {
     if (piece.offset() == 0) {
       file.reset();
     }
     if (piece.offset() != file.size()
         || file.size() + piece.content().length() > FileMessage.MAX_FILE_BYTES) {
-      return Optional.of(SignerRejections.malformed());
+      return SignerMessage.Refused.of(SignerRejections.malformed());
     }
     file.writeBytes(piece.content().toArray());
     if (!piece.isLast()) {
-      return Optional.empty();
+      return new FileMessage.Taken();
     }
     Bytes whole = Bytes.of(file.toByteArray());
     file = new ByteArrayOutputStream();

@@ -55,22 +55,6 @@ record HashedFiles<T extends Canonical>(SignerHome home, String folder, Codec<T>
     }
   }
 
-  /** Moves a file atomically and durably. Returns false if another process has deleted it first. */
-  boolean move(Hash id, HashedFiles<T> to) {
-    home.disk().mkdirs(home.root().resolve(to.folder));
-    try {
-      home.disk().rename(path(id), to.path(id));
-    } catch (DiskFailure failure) {
-      if (has(id)) {
-        throw failure;
-      }
-      return false;
-    }
-    to.sync();
-    sync();
-    return true;
-  }
-
   private void sync() {
     home.disk().syncDirectory(home.root().resolve(folder));
   }

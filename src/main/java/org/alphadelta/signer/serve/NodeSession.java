@@ -12,7 +12,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
-import org.alphadelta.core.SignerRefused;
+import java.util.function.Supplier;
+import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.signer.FileMessage;
 import org.alphadelta.signer.SignerConnection;
@@ -38,12 +39,11 @@ final class NodeSession {
 
   private static final Duration POLL = Duration.ofMillis(100);
 
-  /** Computes an answer. An exception means that the disk has failed. */
-  private interface Work {
-    SignerMessage answer() throws IOException;
-  }
+  /** A connection ends when no request has been read from it for this long. */
+  private static final Duration STUCK = SignerConnection.SILENCE.multipliedBy(2);
 
-  private record Job(long id, Work work) {}
+  /** An exception from {@code work} means that the disk has failed. */
+  private record Job(long id, Supplier<SignerMessage> work) {}
 
   private final SignerConnection connection;
   private final SigningService service;
@@ -56,6 +56,7 @@ final class NodeSession {
   private final BlockingQueue<Job> delta = new ArrayBlockingQueue<>(MAX_QUEUED);
   private final AtomicBoolean hasRequest = new AtomicBoolean();
   private final CompletableFuture<IOException> ended = new CompletableFuture<>();
+  private volatile long lastReadMillis = MonotonicClock.system().millis();
 
   /**
    * @param onFailure receives a failure after which the signer must stop
@@ -92,9 +93,12 @@ final class NodeSession {
             "signer-operations", () -> answerQueuedUntilDisconnected(operations, OPERATION_PAUSE)));
     while (!threads.getFirst().join(POLL)) {
       SignerMessage.Hello now = service.hello();
-      if (!now.equals(said)) {
+      if (!now.equals(said) && introductions.offer(new Job(0, () -> now))) {
         said = now;
-        send(0, now);
+      }
+      // A reader that waits to write to a frozen node would never notice that node's silence.
+      if (MonotonicClock.system().millis() - lastReadMillis > STUCK.toMillis()) {
+        disconnect(new IOException("the node does not read its answers"));
       }
     }
     wakeWorkersToExit();
@@ -113,7 +117,7 @@ final class NodeSession {
   }
 
   private interface Loop {
-    void run() throws IOException, InterruptedException;
+    void run() throws InterruptedException;
   }
 
   private Thread startThread(String name, Loop loop) {
@@ -124,7 +128,7 @@ final class NodeSession {
             () -> {
               try {
                 loop.run();
-              } catch (IOException | InterruptedException | RuntimeException failure) {
+              } catch (InterruptedException | RuntimeException failure) {
                 onFailure.accept(failure);
               } finally {
                 disconnect(new IOException("the signer has failed"));
@@ -132,14 +136,19 @@ final class NodeSession {
             });
   }
 
-  private void dispatchRequests() throws IOException {
+  private void dispatchRequests() {
     for (Optional<SignerFrame> frame = readFrame(); frame.isPresent(); frame = readFrame()) {
       if (!hasRequest.getAndSet(true)) {
         onFirstRequest.run();
       }
+      lastReadMillis = MonotonicClock.system().millis();
       long id = frame.get().id();
       switch (frame.get().message()) {
-        case SignerMessage.Sign sign -> enqueueSignRequest(id, sign);
+        case SignerMessage.Sign sign ->
+            enqueue(
+                SigningPolicy.isIntroduction(sign) ? introductions : operations,
+                id,
+                () -> service.sign(sign));
         case SignerMessage.Ping ping -> send(id, service.pong());
         case SignerMessage.SignConsensus sign ->
             enqueue(queueOf(sign.chain().kind()), id, () -> service.sign(sign));
@@ -169,34 +178,20 @@ final class NodeSession {
     }
   }
 
-  private void enqueueSignRequest(long id, SignerMessage.Sign request) throws IOException {
-    Ruling ruling = service.classifyRequest(request);
-    Work work = () -> signOrRefuse(request, ruling);
-    enqueue(ruling instanceof Ruling.Introduction ? introductions : operations, id, work);
-  }
-
   private BlockingQueue<Job> queueOf(ChainKind kind) {
     return kind == ChainKind.ALPHA ? alpha : delta;
   }
 
-  private SignerMessage signOrRefuse(SignerMessage.Sign request, Ruling ruling) throws IOException {
-    try {
-      return service.sign(request, ruling);
-    } catch (SignerRefused byToken) {
-      return SignerMessage.Refused.of(byToken.rejection());
-    }
-  }
-
-  private void enqueue(BlockingQueue<Job> queue, long id, Work work) {
+  private void enqueue(BlockingQueue<Job> queue, long id, Supplier<SignerMessage> work) {
     if (!queue.offer(new Job(id, work))) {
       send(id, SignerMessage.Refused.of(SignerRejections.busy()));
     }
   }
 
   private void answerQueuedUntilDisconnected(BlockingQueue<Job> queue, Duration pause)
-      throws IOException, InterruptedException {
+      throws InterruptedException {
     for (Job job = queue.take(); !ended.isDone(); job = queue.take()) {
-      send(job.id(), job.work().answer());
+      send(job.id(), job.work().get());
       LockSupport.parkNanos(pause.toNanos());
     }
   }

@@ -19,7 +19,7 @@ sealed interface Ruling {
   /** A transaction or application that the operator must approve. */
   record Attended(Permission permission) implements Ruling {}
 
-  /** A genesis attestation, which the {@link Attester} judges. */
+  /** A genesis attestation, of which a validator signs one per network and generation. */
   record Attest(Attestation attestation) implements Ruling {}
 
   /**

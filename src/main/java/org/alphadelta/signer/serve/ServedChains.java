@@ -1,162 +1,140 @@
 package org.alphadelta.signer.serve;
 
-import java.io.IOException;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Predicate;
-import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
-import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.crypto.Ed25519;
 import org.alphadelta.core.log.LogCode;
 import org.alphadelta.protocol.genesis.UpgradeCertificate;
 import org.alphadelta.signer.ChainList;
-import org.alphadelta.storage.genesis.CertificateStore;
-import org.alphadelta.storage.signing.FileSignState;
-import org.alphadelta.storage.signing.FollowedCommittee;
-import org.alphadelta.storage.signing.SigningOrigin;
+import org.alphadelta.signer.SignerMessage;
+import org.alphadelta.storage.signing.SigningHistory;
 
 /**
- * The guards of the chains that have a signing state. Only {@link ChainAdmission} adds any. A
- * signer that does not know all of its signatures serves no chain. Thread-safe.
+ * The guards of the served chains, within one transaction. Only {@link ChainAdmission} adds any. A
+ * signer that does not know all of its signatures serves no chain.
  */
-public final class ServedChains implements AutoCloseable {
-  private final SignerHome home;
-  private final NetworkId network;
-  private final SigningOrigin origin;
-  private final Predicate<PublicKey> isOwn;
-  private final Map<ChainId, ChainGuard> guards = new ConcurrentHashMap<>();
-
-  /** Recovery needs the directory's lock, so nothing clears this. */
-  private volatile Optional<Rejection> suspension;
-
-  /** Opens every signing state. The caller must hold the directory's lock. */
-  ServedChains(SignerHome home, Predicate<PublicKey> isOwn) throws IOException {
-    this.home = home;
-    this.network = home.readSettings().network();
-    this.origin = home.signingHistoryCompleteMarker();
-    this.isOwn = isOwn;
-    this.suspension =
-        origin.knowsAllSignatures()
-            ? Optional.empty()
-            : Optional.of(SignerRejections.notRecovered());
-    for (ChainId chain : home.readChains().chains()) {
-      openGuardIfAllowed(chain, List.of());
-    }
-  }
+final class ServedChains {
+  private final StateTransaction state;
+  private final List<PublicKey> heldKeys;
+  private final Map<ChainId, Committee> founders;
+  private final Map<ChainId, ChainGuard> guards = new HashMap<>();
+  private final Runnable onRollback;
 
   /**
-   * Fails with exit code 10 if the validator may have signed on these chains, and the signer does
-   * not know how far.
+   * @param founders the first committees that nodes have shown to this process
+   * @param onRollback runs when this transaction suspends the signer, before it is committed
    */
-  public static void requireSigningHistoryKnown(
-      SignerHome home, GenesisPairId pair, List<UpgradeCertificate> verified) {
-    if (!isSigningHistoryKnown(home.signingHistoryCompleteMarker(), pair, verified)) {
-      throw OperatorError.safetyStop(SignerRejections.mayHaveSigned(pair).message());
-    }
+  ServedChains(
+      StateTransaction state,
+      List<PublicKey> heldKeys,
+      Map<ChainId, Committee> founders,
+      Runnable onRollback) {
+    this.state = state;
+    this.heldKeys = heldKeys;
+    this.founders = founders;
+    this.onRollback = onRollback;
   }
 
-  private static boolean isSigningHistoryKnown(
-      SigningOrigin origin, GenesisPairId pair, List<UpgradeCertificate> verified) {
-    return origin.knowsAllSignatures() && origin.canSignOn(pair, verified);
+  boolean isOwn(PublicKey key) {
+    return heldKeys.contains(key) || state.validator().keys().contains(key);
   }
 
   boolean isSigningHistoryKnown(GenesisPairId pair, List<UpgradeCertificate> verified) {
-    return isSigningHistoryKnown(origin, pair, verified);
+    return state.validator().knowsSignaturesOn(pair, verified);
   }
 
-  /**
-   * Stores the verified certificate of chains with signing disabled, which no node may run yet, so
-   * that a recovery knows them.
-   */
-  void storeCertificateForRecovery(UpgradeCertificate certificate) {
-    new CertificateStore(home.disk(), home.layout()).save(certificate);
-  }
-
-  /**
-   * Creates the missing signing states of a pair for which {@link #isSigningHistoryKnown} holds.
-   */
-  void startServing(GenesisPairId pair, List<UpgradeCertificate> verified) throws IOException {
+  /** Creates the missing states of a pair for which {@link #isSigningHistoryKnown} holds. */
+  void startServing(GenesisPairId pair, List<UpgradeCertificate> verified) {
     for (ChainKind kind : ChainKind.values()) {
-      openGuardIfAllowed(pair.chain(kind), verified);
+      ChainId chain = pair.chain(kind);
+      ValidatorState before = state.validator();
+      GuardState first =
+          state
+              .chain(chain)
+              .orElseGet(
+                  () ->
+                      new GuardState(
+                          SigningHistory.initialRecord(chain, before.validator(), before.stopped()),
+                          Optional.empty()));
+      state.put(before.withServedIfKnown(first.record(), verified));
+      if (list().chains().contains(chain)) {
+        state.put(first);
+      }
     }
   }
 
-  /**
-   * A state's file is named by the genesis hash alone, so no two chains may claim the same hash.
-   */
-  private synchronized void openGuardIfAllowed(ChainId chain, List<UpgradeCertificate> verified)
-      throws IOException {
-    boolean isOpen =
-        guards.keySet().stream().map(ChainId::genesis).anyMatch(chain.genesis()::equals);
-    if (!isOpen
-        && origin.knowsAllSignatures()
-        && origin.tryInitializeState(chain, () -> verified)) {
-      FileSignState state =
-          new FileSignState(home.disk(), home.layout(), chain, origin.validator());
-      FollowedCommittee followed = new FollowedCommittee(home.disk(), home.layout(), chain);
-      guards.put(
-          chain,
-          new ChainGuard(
-              state,
-              followed,
-              new ChainGuard.Keys(isOwn, key -> hasKeyLeftLaterCommittee(chain, key)),
-              Ed25519.verifier(),
-              this::suspendAllSigning));
-    }
+  Optional<ChainGuard> findGuard(ChainId chain) {
+    return list().chains().contains(chain)
+        ? state.chain(chain).map(found -> guards.computeIfAbsent(chain, any -> createGuard(found)))
+        : Optional.empty();
   }
 
-  /**
-   * The committee of old chains keeps a key for ever. Guards lock only later ones, so this cannot
-   * deadlock.
-   */
+  private ChainGuard createGuard(GuardState found) {
+    return new ChainGuard(
+        found,
+        this::put,
+        founders,
+        new ChainGuard.Keys(this::isOwn, key -> hasKeyLeftLaterCommittee(found.chain(), key)),
+        Ed25519.verifier(),
+        this::suspendAllSigning);
+  }
+
+  private void put(GuardState next) {
+    Optional<Long> mark = next.record().lastHeight();
+    if (!state.chain(next.chain()).orElseThrow().record().lastHeight().equals(mark)) {
+      state.afterCommit(
+          () ->
+              LogCode.SIGNER_MARKED.log(
+                  "this validator has left {} in an upgrade, and signs nothing there above height {}",
+                  next.chain(),
+                  mark.orElseThrow()));
+    }
+    state.put(next);
+  }
+
+  /** The committee of old chains keeps a key for ever. */
   private boolean hasKeyLeftLaterCommittee(ChainId chain, PublicKey key) {
-    return guards.entrySet().stream()
-        .anyMatch(one -> one.getKey().isLaterThan(chain) && one.getValue().hasKeyLeft(key));
+    return list().chains().stream()
+        .filter(one -> one.isLaterThan(chain))
+        .flatMap(later -> findGuard(later).stream())
+        .anyMatch(guard -> guard.hasKeyLeft(key));
   }
 
-  /** One chain's proof counts for all, because their states and the approvals share a disk. */
-  private synchronized void suspendAllSigning(Rejection proof) {
-    suspension = Optional.of(proof);
-    origin.markSuspended();
-    LogCode.SIGNER_SUSPENDED.log("{}", proof.message());
+  /** One chain's proof counts for all, because their states and the approvals share a store. */
+  private void suspendAllSigning(Rejection proof) {
+    state.edit(
+        next -> {
+          next.history = next.history.withSuspension();
+          next.rollback = Optional.of(SignerMessage.Refused.of(proof));
+        });
+    state.afterCommit(() -> LogCode.SIGNER_SUSPENDED.log("{}", proof.message()));
+    onRollback.run();
   }
 
   /** Returns why the signer needs a recovery, if it does. */
   Optional<Rejection> suspension() {
-    return suspension;
+    return state.validator().suspension();
   }
 
   /** Returns the refusal for a chain that has no {@link #findGuard}. */
   Rejection whyNotServed(ChainId chain) {
-    return suspension.orElseGet(
-        () ->
-            origin.wasRecoveredOnLaterChain(chain)
-                ? SignerRejections.chainSuperseded(chain)
-                : SignerRejections.noState(chain));
-  }
-
-  Optional<ChainGuard> findGuard(ChainId chain) {
-    return Optional.ofNullable(guards.get(chain)).filter(guard -> suspension.isEmpty());
+    return suspension()
+        .orElseGet(
+            () ->
+                state.validator().history().wasRecoveredOnLaterChain(chain)
+                    ? SignerRejections.chainSuperseded(chain)
+                    : SignerRejections.noState(chain));
   }
 
   ChainList list() {
-    return new ChainList(suspension.isEmpty() ? List.copyOf(guards.keySet()) : List.of());
-  }
-
-  /** Returns the network for which the signer was created. */
-  NetworkId network() {
-    return network;
-  }
-
-  @Override
-  public void close() {
-    guards.values().forEach(ChainGuard::close);
+    return state.validator().served();
   }
 }

@@ -8,6 +8,7 @@ import org.alphadelta.core.crypto.KeyFile;
 import org.alphadelta.core.crypto.KeyFileException;
 import org.alphadelta.core.crypto.KeyPair;
 import org.alphadelta.core.crypto.Passphrase;
+import org.alphadelta.protocol.genesis.UpgradeCertificate;
 import org.alphadelta.signer.ChainList;
 import org.alphadelta.storage.disk.AtomicFile;
 import org.alphadelta.storage.disk.Disk;
@@ -16,12 +17,10 @@ import org.alphadelta.storage.disk.FormatFile;
 import org.alphadelta.storage.disk.HomeLayout;
 import org.alphadelta.storage.disk.ReadOnlyDisk;
 import org.alphadelta.storage.signing.SigningFolder;
-import org.alphadelta.storage.signing.SigningOrigin;
 
 /**
- * The directory of a remote signer. Its {@code lock} and {@code signing/} are like those of a
- * node's home. {@link Approvals}, {@link GenesisCopies} and {@link SignerLog} describe the other
- * folders. Every write is durable on return.
+ * The directory of a remote signer. {@link FileStateStore}, {@link GenesisCopies} and {@link
+ * SignerLog} describe its folders. Every write is durable on return.
  *
  * @param clock dates the record, and decides when an approval expires
  */
@@ -63,9 +62,22 @@ public record SignerHome(Disk disk, Path root, InstantSource clock) {
     return SignerSettings.parse(settingsFile(), text.utf8());
   }
 
-  /** Returns the only creator of this signer's empty signing states. */
-  public SigningOrigin signingHistoryCompleteMarker() {
-    return new SigningOrigin(disk, layout(), readSettings().identity());
+  /**
+   * Opens the state, and locks the directory until that is closed. Fails with exit code 10 if
+   * another process has the directory, or a signing file is damaged.
+   */
+  public StateStore openState() {
+    return FileStateStore.open(this);
+  }
+
+  /** Reads the validator's state to show it, also while the signer runs. This writes nothing. */
+  public ValidatorState readState() {
+    return FileStateStore.besideSigner(this).readValidator();
+  }
+
+  /** Returns the upgrade certificates that the operator has brought, by their approvals' ids. */
+  HashedFiles<UpgradeCertificate> certificates() {
+    return new HashedFiles<>(this, "certificates", UpgradeCertificate.CODEC);
   }
 
   public void write(SignerSettings settings) {
@@ -88,6 +100,6 @@ public record SignerHome(Disk disk, Path root, InstantSource clock) {
   }
 
   private Path settingsFile() {
-    return root.resolve("signer.conf");
+    return layout().signerSettings();
   }
 }

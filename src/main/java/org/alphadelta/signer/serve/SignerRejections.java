@@ -120,6 +120,10 @@ final class SignerRejections {
         SignerMessage.Refused.BUSY, "The remote signer has too many requests. Try again later.");
   }
 
+  static Rejection busy(StateStore.Busy why) {
+    return Rejection.of(SignerMessage.Refused.BUSY, String.valueOf(why.getMessage()));
+  }
+
   static Rejection mayHaveSigned(GenesisPairId pair) {
     return Rejection.of(
         "signer-no-state",

@@ -64,6 +64,16 @@ record SigningPolicy(
         .orElse(MALFORMED);
   }
 
+  /** Returns whether a request claims to be a handshake or an endpoint. This needs no state. */
+  static boolean isIntroduction(SignerMessage.Sign request) {
+    return SigningBytes.CODEC
+        .decode(request.message())
+        .toOptional()
+        .flatMap(parts -> Purpose.ofTag(parts.tag()))
+        .filter(purpose -> purpose == Purpose.HANDSHAKE || purpose == Purpose.ENDPOINT)
+        .isPresent();
+  }
+
   private boolean serves(NetworkId asked) {
     return asked == network || served.get().has(asked);
   }

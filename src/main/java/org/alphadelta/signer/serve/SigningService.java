@@ -1,79 +1,88 @@
 package org.alphadelta.signer.serve;
 
-import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArraySet;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
+import org.alphadelta.core.Sha256;
 import org.alphadelta.core.Signature;
 import org.alphadelta.core.Signer;
+import org.alphadelta.core.SignerRefused;
 import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisHeader;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.protocol.consensus.message.ConsensusRejections;
+import org.alphadelta.protocol.consensus.message.Position;
 import org.alphadelta.protocol.genesis.Attestation;
 import org.alphadelta.protocol.genesis.Genesis;
+import org.alphadelta.protocol.genesis.SignedAttestation;
 import org.alphadelta.protocol.genesis.UpgradeCertificate;
 import org.alphadelta.signer.FileMessage;
 import org.alphadelta.signer.SignerMessage;
-import org.alphadelta.storage.disk.HomeLock;
 
 /**
- * Answers the requests of all of a validator's nodes. It locks the signer's directory until it is
- * closed. Thread-safe.
+ * Answers the requests of all of a validator's nodes. Each answer is one {@link StateTransaction},
+ * so several services on one store behave as one. Thread-safe, and every answer may block.
  *
- * <p>A key may refuse to sign. Any other exception means that the disk has failed. The process must
- * then stop.
+ * <p>An exception means that the disk has failed. The process must then stop.
  */
 public final class SigningService implements AutoCloseable {
   /** The most requested upgrades whose genesis the signer stores for its operator. */
   private static final int MAX_REVIEWS = 4;
 
-  private final Approvals approvals;
-  private final HomeLock lock;
+  /**
+   * A request for approval is recorded with its own text. The other codes mean that another node of
+   * the validator was faster, which can happen at every height.
+   */
+  private static final Set<String> UNLOGGED =
+      Set.of(
+          SignerMessage.Refused.NEEDS_APPROVAL,
+          ConsensusRejections.belowWatermark(Position.NONE, Position.NONE).code(),
+          ConsensusRejections.conflictsWithSignedMessage(Position.NONE).code());
 
+  private final SignerHome home;
+  private final StateStore store;
+  private final NetworkId network;
   private final RefusalLog refusals;
-  private final OpenRequests requests;
-  private final ServedChains chains;
-  private final Dismissals dismissals;
-  private final ChainAdmission admission;
-  private final Attester attester;
   private final GenesisCopies copies;
-  private final SigningPolicy policy;
-  private final long recoveredMillis;
   private final Map<PublicKey, Signer> signers = new ConcurrentHashMap<>();
+  private final Map<ChainId, Committee> founders = new ConcurrentHashMap<>();
   private volatile List<PublicKey> keys;
 
-  /** Fails with exit code 10 if another process has the directory, or a signing file is damaged. */
-  public SigningService(SignerHome home) throws IOException {
-    this.keys = home.readSettings().publicKeys();
+  /** The hash of the last valid certificate. A node repeats it until the operator approves. */
+  private volatile Optional<Hash> verified = Optional.empty();
 
-    this.lock = HomeLock.acquire(home.layout());
-    try {
-      this.recoveredMillis = home.signingHistoryCompleteMarker().recoveredMillis();
-      this.chains = new ServedChains(home, key -> keys.contains(key));
-    } catch (IOException | RuntimeException damage) {
-      lock.close();
-      throw damage;
-    }
-    this.approvals = new Approvals(home);
+  /**
+   * The requests that seem to prove a rollback, and are not committed yet. They are decided before
+   * any other, so that a busy store cannot keep a signer from suspending itself.
+   */
+  private final Set<Function<Decision, SignerMessage>> doubts = new CopyOnWriteArraySet<>();
+
+  /** Serves from {@link SignerHome#openState}. */
+  public SigningService(SignerHome home) {
+    this(home, home.openState());
+  }
+
+  /** Takes over a store. The directory supplies the settings, the log and the copies of files. */
+  SigningService(SignerHome home, StateStore store) {
+    SignerSettings settings = home.readSettings();
+    this.home = home;
+    this.store = store;
+    this.network = settings.network();
+    this.keys = settings.publicKeys();
     this.refusals = new RefusalLog(home, MonotonicClock.system());
-    this.requests = new OpenRequests(approvals, refusals);
-    this.dismissals = new Dismissals(home, approvals, chains);
-    this.admission = new ChainAdmission(chains, approvals, requests, refusals, () -> keys);
-    this.attester = new Attester(home, admission);
     this.copies = new GenesisCopies(home);
-    this.policy =
-        new SigningPolicy(
-            chains.network(),
-            chains::list,
-            id -> approvals.findApproved(id).map(Approvals.Approved::permission),
-            approvals::isSigned,
-            home.clock());
   }
 
   /**
@@ -88,161 +97,112 @@ public final class SigningService implements AutoCloseable {
     return new SignerMessage.Hello(SignerMessage.VERSION, keys);
   }
 
-  Ruling classifyRequest(SignerMessage.Sign request) {
-    return policy.classifyRequest(request);
-  }
-
-  /**
-   * Answers a request, given the result of {@link #classifyRequest}. This may block on the disk.
-   */
-  SignerMessage sign(SignerMessage.Sign request, Ruling ruling) throws IOException {
+  SignerMessage sign(SignerMessage.Sign request) {
     Signer key = signers.get(request.key());
-    if (key == null) {
-      return SignerMessage.Refused.of(SignerRejections.unknownKey(request.key()));
-    }
-    return switch (ruling) {
-      case Ruling.Never never -> SignerMessage.Refused.of(never.reason());
-      case Ruling.Introduction introduction ->
-          new SignerMessage.Signed(key.sign(request.message()));
-      case Ruling.Unattended unattended -> new SignerMessage.Signed(key.sign(request.message()));
-
-      case Ruling.Attended(Permission permission) -> signIfApproved(permission, request, key);
-      case Ruling.Rotation rotation -> signRotation(rotation, request, key);
-      case Ruling.Attest(Attestation attestation) -> attester.attest(attestation, key, keys);
-    };
+    return key == null
+        ? SignerMessage.Refused.of(SignerRejections.unknownKey(request.key()))
+        : answer(decision -> decision.sign(request, key));
   }
 
-  /**
-   * The application alone changes nothing, so the approval can be withdrawn until the transaction
-   * is signed.
-   */
-  private SignerMessage signRotation(
-      Ruling.Rotation rotation, SignerMessage.Sign request, Signer key) {
-    if (!signers.containsKey(rotation.to())) {
-      return SignerMessage.Refused.of(SignerRejections.unknownKey(rotation.to()));
-    }
-    Permission permission =
-        Permission.forRotation(rotation.chain(), rotation.from(), rotation.to());
-    boolean isApplication = !request.key().equals(rotation.from());
-    return isApplication
-            && chains.suspension().isEmpty()
-            && approvals.findApproved(permission.id()).isPresent()
-        ? new SignerMessage.Signed(key.sign(request.message()))
-        : signIfApproved(permission, request, key);
+  SignerMessage sign(SignerMessage.SignConsensus asked) {
+    PublicKey author = asked.request().message().author();
+    Signer key = signers.get(author);
+    return key == null
+        ? SignerMessage.Refused.of(SignerRejections.unknownKey(author))
+        : askGuard(asked.chain(), guard -> guard.sign(asked, key));
   }
 
-  /** The key signs first, so that an absent token leaves the approval unused. */
-  private SignerMessage signIfApproved(
-      Permission permission, SignerMessage.Sign request, Signer key) {
-    if (chains.suspension().isPresent()) {
-      return SignerMessage.Refused.of(chains.suspension().orElseThrow());
-    }
-    if (approvals.findApproved(permission.id()).isPresent()) {
-      Signature signature = key.sign(request.message());
-      if (approvals.tryUse(permission.id())) {
-        return new SignerMessage.Signed(signature);
-      }
-    }
-    return SignerMessage.Refused.of(
-        approvals.isDismissed(permission.id())
-            ? SignerRejections.dismissed(permission.id())
-            : requests.requestApproval(permission));
+  SignerMessage syncCommitteeAndReturnState(SignerMessage.Recall asked) {
+    return askGuard(asked.genesis().chain(), guard -> guard.syncCommitteeAndReturnState(asked));
+  }
+
+  private SignerMessage askGuard(ChainId chain, Function<ChainGuard, SignerMessage> question) {
+    return answer(
+        decision ->
+            decision
+                .chains
+                .findGuard(chain)
+                .map(question)
+                .orElseGet(() -> SignerMessage.Refused.of(decision.chains.whyNotServed(chain))));
   }
 
   SignerMessage onAskDismissal(SignerMessage.AskDismissal asked) {
-    return SignerMessage.Refused.of(
-        chains.suspension().orElseGet(() -> dismissals.lookUpYesVoteStatus(asked)));
+    return answer(
+        decision ->
+            SignerMessage.Refused.of(
+                decision
+                    .chains
+                    .suspension()
+                    .orElseGet(() -> decision.approvals.lookUpYesVoteStatus(asked))));
   }
 
-  SignerMessage sign(SignerMessage.SignConsensus asked) throws IOException {
-    PublicKey author = asked.request().message().author();
-    Signer key = signers.get(author);
-    if (key == null) {
-      return SignerMessage.Refused.of(SignerRejections.unknownKey(author));
-    }
-    Optional<ChainGuard> guard = chains.findGuard(asked.chain());
-    return guard.isPresent() ? guard.get().sign(asked, key) : notServedRefusal(asked.chain());
-  }
-
-  SignerMessage syncCommitteeAndReturnState(SignerMessage.Recall asked) throws IOException {
-    ChainId chain = asked.genesis().chain();
-    Optional<ChainGuard> guard = chains.findGuard(chain);
-    return guard.isPresent()
-        ? guard.get().syncCommitteeAndReturnState(asked)
-        : notServedRefusal(chain);
-  }
-
-  private SignerMessage notServedRefusal(ChainId chain) {
-    return SignerMessage.Refused.of(chains.whyNotServed(chain));
-  }
-
+  /** A pong only informs, so its read is not confirmed. */
   SignerMessage.Pong pong() {
+    ValidatorState state = store.readValidator();
     return new SignerMessage.Pong(
-        requests.all().stream()
-            .limit(SignerMessage.MAX_AWAITING)
-            .map(Permission::sentence)
-            .toList(),
+        state.requests().stream().map(Permission::sentence).toList(),
         keys.stream()
             .flatMap(
                 key ->
-                    whyCannotSign(key)
+                    whyCannotSign(key, state)
                         .map(why -> new SignerMessage.UnusableKey(key, why.code(), why.message()))
                         .stream())
             .toList(),
-        recoveredMillis);
+        state.history().recoveredMillis());
   }
 
-  private Optional<Rejection> whyCannotSign(PublicKey key) {
+  private Optional<Rejection> whyCannotSign(PublicKey key, ValidatorState state) {
     Signer held = signers.get(key);
     if (held == null) {
       return Optional.of(SignerRejections.unknownKey(key));
     }
-    return chains.suspension().or(held::reasonUnableToSign);
+    return state.suspension().or(held::reasonUnableToSign);
   }
 
   /** Acts on the operator's new approvals, and returns the files that a node should send. */
-  FileMessage.Inventory applyApprovalsAndListMissingFiles() throws IOException {
-    admission.serveApprovedChainsAndPruneApprovals();
-    dismissals.storeStartHeightsOfNewChains();
+  SignerMessage applyApprovalsAndListMissingFiles() {
     refusals.flushIfDue();
-    List<ChainId> served = chains.list().chains();
-    return new FileMessage.Inventory(
-        served,
-        served.stream().filter(chain -> !copies.has(chain.genesis())).toList(),
-        targetGenesisHeadersOfLatestUpgrades(requests.all().stream())
-            .filter(header -> !copies.has(header.hash()))
-            .toList());
+    return answer(Decision::applyApprovalsAndListMissingFiles);
   }
 
   /** Verifies a file from a node. Only one is decoded at a time, which limits the memory. */
-  Optional<Rejection> importCertificateOrGenesis(boolean isCertificate, Bytes file)
-      throws IOException {
-    synchronized (admission) {
-      Optional<Rejection> malformed = Optional.of(SignerRejections.malformed());
-      if (isCertificate) {
-        Optional<UpgradeCertificate> certificate =
-            UpgradeCertificate.CODEC.decode(file).toOptional();
-        return certificate.isPresent()
-            ? admission.verifyAndServeIfApproved(certificate.get())
-            : malformed;
-      }
-      Optional<Genesis> genesis = Genesis.CODEC.decode(file).toOptional();
-      return genesis.isPresent()
-          ? copies.storeIfWanted(genesis.get(), wantedGenesisHashes())
-          : malformed;
+  SignerMessage importCertificateOrGenesis(boolean isCertificate, Bytes file) {
+    synchronized (copies) {
+      Optional<SignerMessage> answer =
+          isCertificate
+              ? UpgradeCertificate.CODEC
+                  .decode(file)
+                  .toOptional()
+                  .map(
+                      one -> takeFile(decision -> decision.admission.verifyAndServeIfApproved(one)))
+              : Genesis.CODEC
+                  .decode(file)
+                  .toOptional()
+                  .map(
+                      one ->
+                          takeFile(
+                              decision ->
+                                  copies.storeIfWanted(one, decision.wantedGenesisHashes())));
+      return answer.orElseGet(() -> SignerMessage.Refused.of(SignerRejections.malformed()));
     }
   }
 
-  private List<Hash> wantedGenesisHashes() {
-    Stream<GenesisHeader> proposed =
-        Stream.concat(
-            targetGenesisHeadersOfLatestUpgrades(requests.all().stream()),
-            targetGenesisHeadersOfLatestUpgrades(
-                approvals.listApproved().stream().map(Approvals.Approved::permission)));
-    return Stream.concat(
-            chains.list().chains().stream().map(ChainId::genesis),
-            proposed.map(GenesisHeader::hash))
-        .toList();
+  private SignerMessage takeFile(Function<Decision, Optional<Rejection>> rule) {
+    return answer(
+        decision ->
+            rule.apply(decision)
+                .<SignerMessage>map(SignerMessage.Refused::of)
+                .orElseGet(FileMessage.Taken::new));
+  }
+
+  private Optional<Rejection> verifyOnce(UpgradeCertificate certificate) {
+    Optional<Hash> hash = Optional.of(Sha256.plain(certificate.canonical()));
+    Optional<Rejection> refusal =
+        hash.equals(verified) ? Optional.empty() : ChainAdmission.verify(certificate);
+    if (refusal.isEmpty()) {
+      verified = hash;
+    }
+    return refusal;
   }
 
   /** Returns the genesis headers of the last few upgrades among these permissions. */
@@ -258,18 +218,166 @@ public final class SigningService implements AutoCloseable {
             upgrade -> Stream.of(upgrade.terms().alphaHeader(), upgrade.terms().deltaHeader()));
   }
 
-  /** Records a refusal. {@link OpenRequests} records those that name a request, with its text. */
   void logRefusal(SignerMessage.Refused refusal) {
-    if (!refusal.code().equals(SignerMessage.Refused.NEEDS_APPROVAL)) {
+    if (!UNLOGGED.contains(refusal.code())) {
       refusals.add(refusal.rejection());
     }
   }
 
-  /** Releases the directory. The dialers must have been closed. */
+  /** Closes the store. The dialers must have been closed. */
   @Override
   public void close() {
     refusals.flush();
-    chains.close();
-    lock.close();
+    store.close();
+  }
+
+  /** Returns a rule's answer once it is committed, or a refusal if the store or a token is away. */
+  private SignerMessage answer(Function<Decision, SignerMessage> rule) {
+    try {
+      doubts.forEach(this::decideAndCommit);
+      return decideAndCommit(rule);
+    } catch (StateStore.Busy busy) {
+      return SignerMessage.Refused.of(SignerRejections.busy(busy));
+    } catch (SignerRefused byToken) {
+      return SignerMessage.Refused.of(byToken.rejection());
+    }
+  }
+
+  private SignerMessage decideAndCommit(Function<Decision, SignerMessage> rule) {
+    SignerMessage answer =
+        StateTransaction.run(
+            store, state -> rule.apply(new Decision(state, () -> doubts.add(rule))));
+    doubts.remove(rule);
+    return answer;
+  }
+
+  /** The signer's rules, applied to one attempt of a transaction. */
+  private final class Decision {
+    private final StateTransaction state;
+    private final ServedChains chains;
+    private final ApprovalRules approvals;
+    private final ChainAdmission admission;
+
+    Decision(StateTransaction state, Runnable onRollback) {
+      this.state = state;
+      this.chains = new ServedChains(state, keys, founders, onRollback);
+      this.approvals = new ApprovalRules(state, home);
+      this.admission =
+          new ChainAdmission(
+              home, network, chains, approvals, refusals, SigningService.this::verifyOnce);
+    }
+
+    SignerMessage sign(SignerMessage.Sign request, Signer key) {
+      SigningPolicy policy =
+          new SigningPolicy(
+              network,
+              chains::list,
+              id -> approvals.findApproved(id).map(Approved::permission),
+              approvals::isSigned,
+              home.clock());
+      return switch (policy.classifyRequest(request)) {
+        case Ruling.Never never -> SignerMessage.Refused.of(never.reason());
+        case Ruling.Introduction introduction ->
+            new SignerMessage.Signed(key.sign(request.message()));
+        case Ruling.Unattended unattended -> new SignerMessage.Signed(key.sign(request.message()));
+        case Ruling.Attended(Permission permission) -> signIfApproved(permission, request, key);
+        case Ruling.Rotation rotation -> signRotation(rotation, request, key);
+        case Ruling.Attest(Attestation attestation) -> attest(attestation, key);
+      };
+    }
+
+    /**
+     * The application alone changes nothing, so the approval can be withdrawn until the transaction
+     * is signed.
+     */
+    private SignerMessage signRotation(
+        Ruling.Rotation rotation, SignerMessage.Sign request, Signer key) {
+      if (!signers.containsKey(rotation.to())) {
+        return SignerMessage.Refused.of(SignerRejections.unknownKey(rotation.to()));
+      }
+      Permission permission =
+          Permission.forRotation(rotation.chain(), rotation.from(), rotation.to());
+      if (chains.suspension().isEmpty() && approvals.findApproved(permission.id()).isPresent()) {
+        if (!request.key().equals(rotation.from())) {
+          return new SignerMessage.Signed(key.sign(request.message()));
+        }
+        state.edit(next -> next.keys.add(rotation.to()));
+      }
+      return signIfApproved(permission, request, key);
+    }
+
+    private SignerMessage signIfApproved(
+        Permission permission, SignerMessage.Sign request, Signer key) {
+      if (chains.suspension().isPresent()) {
+        return SignerMessage.Refused.of(chains.suspension().orElseThrow());
+      }
+      if (approvals.tryUse(permission.id())) {
+        return new SignerMessage.Signed(key.sign(request.message()));
+      }
+      return SignerMessage.Refused.of(
+          approvals.isDismissed(permission.id())
+              ? SignerRejections.dismissed(permission.id())
+              : approvals.requestApproval(permission, refusals));
+    }
+
+    /** A validator attests one genesis per network and generation, whichever key it uses. */
+    private SignerMessage attest(Attestation wanted, Signer key) {
+      GenesisPairId pair = wanted.pair();
+      for (SignedAttestation signed : state.validator().attestations()) {
+        GenesisPairId earlier = signed.attestation().pair();
+        if (signed.attestation().equals(wanted)) {
+          return new SignerMessage.Signed(signed.signature());
+        }
+        if (earlier.network() == pair.network()
+            && earlier.generation() == pair.generation()
+            && !earlier.equals(pair)) {
+          return SignerMessage.Refused.of(SignerRejections.attestedAnother(signed.attestation()));
+        }
+      }
+      Optional<Rejection> refusal =
+          admission.verifyAndServeIfApproved(pair).or(() -> checkGenesisPairStored(pair));
+      if (refusal.isPresent()) {
+        return SignerMessage.Refused.of(refusal.get());
+      }
+      Signature signature = key.sign(wanted.signingBytes());
+      state.edit(next -> next.attestations.add(new SignedAttestation(wanted, signature)));
+      return new SignerMessage.Signed(signature);
+    }
+
+    /**
+     * A signer that serves two pairs of a generation admits the Alpha of one with the Delta of the
+     * other. Such a mix would use up the only attestation.
+     */
+    private Optional<Rejection> checkGenesisPairStored(GenesisPairId pair) {
+      if (copies.findPair(pair).isPresent()) {
+        return Optional.empty();
+      }
+      copies.dropDamaged(pair);
+      return Optional.of(SignerRejections.needsGenesis(pair));
+    }
+
+    SignerMessage applyApprovalsAndListMissingFiles() {
+      admission.serveApprovedChainsAndPruneApprovals(
+          refusal -> state.afterCommit(() -> refusals.add(refusal)));
+      List<ChainId> served = chains.list().chains();
+      return new FileMessage.Inventory(
+          served,
+          served.stream().filter(chain -> !copies.has(chain.genesis())).toList(),
+          targetGenesisHeadersOfLatestUpgrades(approvals.listPending().stream())
+              .filter(header -> !copies.has(header.hash()))
+              .toList());
+    }
+
+    List<Hash> wantedGenesisHashes() {
+      Stream<GenesisHeader> proposed =
+          Stream.concat(
+              targetGenesisHeadersOfLatestUpgrades(approvals.listPending().stream()),
+              targetGenesisHeadersOfLatestUpgrades(
+                  approvals.listApproved().stream().map(Approved::permission)));
+      return Stream.concat(
+              chains.list().chains().stream().map(ChainId::genesis),
+              proposed.map(GenesisHeader::hash))
+          .toList();
+    }
   }
 }

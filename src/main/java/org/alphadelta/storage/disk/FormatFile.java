@@ -20,12 +20,15 @@ import org.alphadelta.core.OperatorError;
  * it.
  */
 public record FormatFile(HomeLayout home) {
-  /** The format that this build writes. */
+  /** The format that this build writes in a node's home. */
   public static final int CURRENT = 6;
 
+  /** The format that this build writes in a signer's directory. */
+  public static final int SIGNER = 7;
+
   /**
-   * A signer's directory keeps its first number for ever, and so does a home until its node starts.
-   * Only the block stores of such formats are unreadable, and {@code HomeView} refuses those.
+   * A directory keeps its number until its node or signer starts. Only the block stores of such
+   * formats are unreadable, and {@code HomeView} refuses those.
    */
   private static final int OLDEST = 3;
 
@@ -48,31 +51,39 @@ public record FormatFile(HomeLayout home) {
       if (!text.matches("[1-9][0-9]{0,8}")) {
         throw new StoreDamage(home.formatFile(), 0, "the file does not hold a format number");
       }
-      requireReadable(home.root(), Digits.toLong(text));
+      requireReadable(home.root(), Digits.toLong(text), newest());
       return Digits.toInt(text);
     }
-    return CURRENT;
+    return newest();
+  }
+
+  private int newest() {
+    return Files.exists(home.signerSettings()) ? SIGNER : CURRENT;
   }
 
   /** Fails with exit code 11 unless this build reads the format of a directory or a backup. */
   public static void requireReadable(Path subject, long format) {
-    if (format < OLDEST || format > CURRENT) {
+    requireReadable(subject, format, CURRENT);
+  }
+
+  private static void requireReadable(Path subject, long format, int newest) {
+    if (format < OLDEST || format > newest) {
       throw otherVersionError(
           subject,
-          format < CURRENT ? "an older" : "a newer",
+          format < newest ? "an older" : "a newer",
           "it has format "
               + format
               + ", and this version reads formats "
               + OLDEST
               + " to "
-              + CURRENT);
+              + newest);
     }
   }
 
   /** Durably records this build's format, unless the directory already names one. */
   public void writeIfAbsent(Disk disk) {
     if (!disk.exists(home.formatFile())) {
-      new AtomicFile(disk, home.formatFile()).replace(Bytes.utf8(CURRENT + "\n"));
+      new AtomicFile(disk, home.formatFile()).replace(Bytes.utf8(newest() + "\n"));
     }
   }
 
@@ -81,8 +92,8 @@ public record FormatFile(HomeLayout home) {
    * only this format has.
    */
   public void raiseToCurrent(Disk disk) {
-    if (disk.exists(home.formatFile()) && requireReadable() < CURRENT) {
-      new AtomicFile(disk, home.formatFile()).replace(Bytes.utf8(CURRENT + "\n"));
+    if (disk.exists(home.formatFile()) && requireReadable() < newest()) {
+      new AtomicFile(disk, home.formatFile()).replace(Bytes.utf8(newest() + "\n"));
     }
   }
 

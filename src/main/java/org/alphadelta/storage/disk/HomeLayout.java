@@ -48,6 +48,11 @@ public record HomeLayout(Path root, Path records) {
     return root.resolve("lock");
   }
 
+  /** Returns the file that only a remote signer's directory has. */
+  public Path signerSettings() {
+    return root.resolve("signer.conf");
+  }
+
   /** Returns the file that exists if the last node in this home ran on LevelDB's Java engine. */
   public Path javaEngineMarker() {
     return root.resolve("engine");

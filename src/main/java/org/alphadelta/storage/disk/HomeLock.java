@@ -74,24 +74,29 @@ public final class HomeLock implements AutoCloseable {
    * holds the lock.
    */
   public static Outcome tryAcquire(HomeLayout home) {
+    return tryAcquire(home.root(), home.lockFile());
+  }
+
+  /** Like {@link #tryAcquire(HomeLayout)}, with a lock file that guards a part of a directory. */
+  public static Outcome tryAcquire(Path directory, Path lockFile) {
     try {
-      Path file = realPath(home);
+      Path file = realPath(directory, lockFile);
       if (!HELD.get().add(file)) {
-        return new InUse(home.root(), OptionalLong.of(ProcessHandle.current().pid()));
+        return new InUse(directory, OptionalLong.of(ProcessHandle.current().pid()));
       }
       Optional<FileChannel> channel = Optional.empty();
       try {
         channel = tryLockFile(file);
         return channel.isPresent()
             ? new Taken(new HomeLock(file, channel.get()))
-            : new InUse(home.root(), readPid(file));
+            : new InUse(directory, readPid(file));
       } finally {
         if (channel.isEmpty()) {
           HELD.get().remove(file);
         }
       }
     } catch (IOException e) {
-      throw new DiskFailure("lock", home.lockFile(), e);
+      throw new DiskFailure("lock", lockFile, e);
     }
   }
 
@@ -128,7 +133,7 @@ public final class HomeLock implements AutoCloseable {
       return Optional.empty();
     }
     try {
-      Path file = realPath(home);
+      Path file = realPath(home.root(), home.lockFile());
       if (HELD.get().contains(file)) {
         return Optional.of(new InUse(home.root(), OptionalLong.of(ProcessHandle.current().pid())));
       }
@@ -153,8 +158,8 @@ public final class HomeLock implements AutoCloseable {
     HELD.get().remove(file);
   }
 
-  private static Path realPath(HomeLayout home) throws IOException {
-    return home.root().toRealPath().resolve(home.lockFile().getFileName());
+  private static Path realPath(Path directory, Path lockFile) throws IOException {
+    return directory.toRealPath().resolve(lockFile.getFileName());
   }
 
   private static Optional<FileChannel> tryLockFile(Path file) throws IOException {

@@ -148,7 +148,7 @@ public final class SigningCheck {
 
   private boolean isStandbyOnly(GenesisPairId pair) {
     return disk.exists(home.clusterKey())
-        && !origin.contains(SigningOrigin.startedLine(pair.chain(ChainKind.DELTA)));
+        && !origin.contains(SigningHistory.startedLine(pair.chain(ChainKind.DELTA)));
   }
 
   /** Checks each file of {@code signing/} by itself, and returns the signing states. */

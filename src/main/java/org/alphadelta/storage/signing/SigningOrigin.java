@@ -2,21 +2,14 @@ package org.alphadelta.storage.signing;
 
 import static com.google.common.base.Strings.lenientFormat;
 
-import com.google.common.base.Splitter;
 import java.nio.file.Path;
-import java.time.Instant;
-import java.util.Collection;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.Digits;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.ValidatorId;
@@ -27,7 +20,6 @@ import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.protocol.consensus.message.Position;
 import org.alphadelta.protocol.consensus.signing.SignRecord;
 import org.alphadelta.protocol.genesis.UpgradeCertificate;
-import org.alphadelta.protocol.genesis.UpgradeCertificates;
 import org.alphadelta.storage.chain.ChainDirectory;
 import org.alphadelta.storage.disk.CheckedFile;
 import org.alphadelta.storage.disk.Disk;
@@ -42,77 +34,35 @@ import org.alphadelta.storage.genesis.CertificateStore;
  * signed (ADR 131). It is written for a new key or by a recovery, and no backup restores it.
  * Without it, the directory signs nothing. Changes are durable on return.
  *
- * <p>It is a {@link CheckedFile} with these lines. Reading a damaged one throws {@link
- * StoreDamage}.
- *
- * <ul>
- *   <li>{@code validator ID} comes first. The file counts for no other validator.
- *   <li>{@code recovered CHAIN TIME DATE}: only chains of later generations can be unsigned, and
- *       only if their upgrade activated at or after {@link Recovery#sinceMillis}. Signing is
- *       disabled on the others.
- *   <li>{@code started HASH}: the chain with this genesis has had a signing state.
- *   <li>{@code suspended}: no node may start until the line is removed.
- * </ul>
+ * <p>It is a {@link CheckedFile} with the lines of a {@link SigningHistory}. Reading a damaged one
+ * throws {@link StoreDamage}.
  */
 public record SigningOrigin(Disk disk, HomeLayout home, ValidatorId validator) {
   private static final int MAX_BYTES = 1 << 20;
-  private static final String RECOVERED = "recovered ";
-  private static final String SUSPENDED = "suspended";
   private static final Object WRITING = new Object();
 
   /** Records that the validator has never signed anything, anywhere. */
   public void declareNeverSigned() {
-    write(List.of(firstLine()));
+    write(SigningHistory.neverSigned(validator));
   }
 
-  /**
-   * Raises the watermarks of a recovery. Nobody has said how far the validator got on its earlier
-   * chains, so it may never sign there again. Signing is disabled on later chains, even if they
-   * have a state, unless their upgrade came after the recovery. A stub that a remote signer has
-   * left counts as a lost state.
-   */
+  /** Stores the result of {@link SigningHistory#recover}. */
   public void applyRecovery(Recovery recovery) {
-    ChainId newest = recovery.newestChain();
-    Map<ChainId, SignRecord> states = readStates();
-    Map<ChainId, Position> all = new LinkedHashMap<>(recovery.watermarks());
-    states.keySet().stream()
-        .filter(chain -> !chain.isLaterThan(newest))
-        .forEach(chain -> all.putIfAbsent(chain, Position.SIGNING_DISABLED));
-    all.forEach(
-        (chain, to) -> raiseWatermark(states.getOrDefault(chain, initialRecord(chain)), to));
-    String recovered =
-        RECOVERED
-            + newest.canonical().hex()
-            + " "
-            + recovery.sinceMillis()
-            + " "
-            + Instant.now().toEpochMilli();
     write(
-        Stream.concat(
-                Stream.of(firstLine(), recovered),
-                all.keySet().stream().map(SigningOrigin::startedLine))
-            .toList());
+        SigningHistory.recover(
+            validator,
+            recovery,
+            readStates().values(),
+            isStopped(),
+            record -> FileSignState.overwrite(disk, home, record)));
   }
 
-  /** A validator that has stopped for a relaunch must not sign on the chains of a late upgrade. */
   private SignRecord initialRecord(ChainId chain) {
-    SignRecord fresh = SignRecord.initial(chain, validator);
-    return new SigningHold(disk, home).stoppedMarker().isSet()
-        ? fresh.withLastSignableHeight(0)
-        : fresh;
+    return SigningHistory.initialRecord(chain, validator, isStopped());
   }
 
-  private void raiseWatermark(SignRecord before, Position to) {
-    if (before.isRemoteSignerStub()) {
-      FileSignState.overwrite(
-          disk,
-          home,
-          new SignRecord(before.chain(), validator, to, Optional.empty(), 0, before.lastHeight()));
-    } else if (to.compareTo(before.watermark()) > 0) {
-      FileSignState.overwrite(disk, home, before.withRaisedWatermark(to));
-    } else if (to.height() == before.watermark().height()) {
-      FileSignState.overwrite(disk, home, before.withoutLastMessageIfInMemory());
-    }
+  private boolean isStopped() {
+    return new SigningHold(disk, home).stoppedMarker().isSet();
   }
 
   private Map<ChainId, SignRecord> readStates() {
@@ -129,26 +79,20 @@ public record SigningOrigin(Disk disk, HomeLayout home, ValidatorId validator) {
     return states;
   }
 
-  /** Returns whether the validator is known to have had a signing state. */
-  public boolean hasHadSignState() {
-    return readLinesIfOwnValidator().size() > 1;
-  }
-
   /** Returns whether the directory knows all of the validator's signatures. */
   public boolean knowsAllSignatures() {
-    List<String> lines = readLinesIfOwnValidator();
-    return !lines.isEmpty() && !lines.contains(SUSPENDED);
+    return readHistory().knowsAllSignatures();
   }
 
   /** Fails with exit code 10 unless {@link #knowsAllSignatures}. */
   public void requireAllSignaturesKnown() {
     if (!knowsAllSignatures()) {
-      throw OperatorError.safetyStop(recoveryAdvice());
+      throw OperatorError.safetyStop(recoveryAdvice(home));
     }
   }
 
   /** Returns one line for the operator of a directory that may not sign. */
-  public String recoveryAdvice() {
+  public static String recoveryAdvice(HomeLayout home) {
     return home.root()
         + " does not know what its validator has signed. Run 'adn signer recover' first; see docs/runbooks/lost-disk.md.";
   }
@@ -169,71 +113,15 @@ public record SigningOrigin(Disk disk, HomeLayout home, ValidatorId validator) {
   }
 
   private boolean canSignOn(ChainId chain, Supplier<List<UpgradeCertificate>> verified) {
-    List<String> lines = readLinesIfOwnValidator();
-    boolean hasState = disk.exists(home.signState(chain, validator));
-    if (lines.isEmpty() || lines.contains(startedLine(chain))) {
-      return hasState && !lines.isEmpty();
-    }
-    return readLastRecovery().stream()
-        .allMatch(
-            last ->
-                chain.isLaterThan(last.chain())
-                    && last.precedesUpgradeTo(chain, verified, this::mayBeSoleMember));
+    return readHistory()
+        .canSignOn(
+            chain, disk.exists(home.signState(chain, validator)), verified, this::mayBeSoleMember);
   }
 
   /** Returns whether this validator may be a whole committee. Only a home lists its keys here. */
   private boolean mayBeSoleMember(Committee committee) {
     List<PublicKey> keys = home.validatorKeyFiles().readPublicKeys();
     return committee.size() == 1 && (keys.isEmpty() || keys.stream().anyMatch(committee::contains));
-  }
-
-  /**
-   * Returns {@link Recovery#sinceMillis} of the last recovery, or 0 if it has disabled no later
-   * chains.
-   */
-  public long recoveryCutoffMillis() {
-    return readLastRecovery().map(Recovered::sinceMillis).orElse(0L);
-  }
-
-  /** Returns the date of the last recovery, or 0 if there was none or its line has no date. */
-  public long recoveredMillis() {
-    return readLastRecovery().map(Recovered::atMillis).orElse(0L);
-  }
-
-  private Optional<Recovered> readLastRecovery() {
-    return readLinesIfOwnValidator().stream()
-        .filter(line -> line.startsWith(RECOVERED))
-        .findFirst()
-        .map(Recovered::parse);
-  }
-
-  /** The line {@code recovered}. */
-  private record Recovered(ChainId chain, long sinceMillis, long atMillis) {
-    static Recovered parse(String line) {
-      List<String> words = Splitter.on(' ').splitToList(line);
-      return new Recovered(
-          ChainId.CODEC.decode(Bytes.ofHex(words.get(1))).orThrow(),
-          Digits.toLong(words.get(2)),
-          words.size() > 3 ? Digits.toLong(words.get(3)) : 0);
-    }
-
-    /**
-     * Returns whether the recovery came before the upgrade that has created a later chain. An
-     * activation block that only this validator has signed proves nothing: a hostile node can hide
-     * the first one, and lead the validator to make it again.
-     */
-    boolean precedesUpgradeTo(
-        ChainId later, Supplier<List<UpgradeCertificate>> verified, Predicate<Committee> isOwn) {
-      return sinceMillis == 0
-          || verified.get().stream()
-              .filter(
-                  one ->
-                      UpgradeCertificates.successor(one.terms()).chain(later.kind()).equals(later))
-              .map(one -> isOwn.test(one.committee()) ? 0 : one.activation().timeMillis())
-              .min(Long::compare)
-              .filter(activated -> activated >= sinceMillis)
-              .isPresent();
-    }
   }
 
   /**
@@ -257,7 +145,7 @@ public record SigningOrigin(Disk disk, HomeLayout home, ValidatorId validator) {
       if (!disk.exists(home.signState(chain, validator))) {
         FileSignState.overwrite(disk, home, initialRecord(chain));
       }
-      editLines(lines -> lines.add(startedLine(chain)));
+      edit(history -> history.withStarted(chain));
       return true;
     }
   }
@@ -292,19 +180,15 @@ public record SigningOrigin(Disk disk, HomeLayout home, ValidatorId validator) {
     for (ChainKind kind : ChainKind.values()) {
       ChainId chain = pair.chain(kind);
       synchronized (WRITING) {
-        if (wasRecoveredOnLaterChain(chain)
-            && !readLinesIfOwnValidator().contains(startedLine(chain))) {
-          raiseWatermark(
-              readStates().getOrDefault(chain, initialRecord(chain)), Position.SIGNING_DISABLED);
-          editLines(lines -> lines.add(startedLine(chain)));
+        SigningHistory known = readHistory();
+        if (known.wasRecoveredOnLaterChain(chain) && !known.hasStarted(chain)) {
+          SigningHistory.raiseWatermark(
+                  readStates().getOrDefault(chain, initialRecord(chain)), Position.SIGNING_DISABLED)
+              .ifPresent(record -> FileSignState.overwrite(disk, home, record));
+          edit(history -> history.withStarted(chain));
         }
       }
     }
-  }
-
-  /** Returns whether the last recovery was on later chains than this one. */
-  public boolean wasRecoveredOnLaterChain(ChainId chain) {
-    return readLastRecovery().filter(last -> last.chain().isLaterThan(chain)).isPresent();
   }
 
   /**
@@ -323,12 +207,12 @@ public record SigningOrigin(Disk disk, HomeLayout home, ValidatorId validator) {
 
   /** Keeps a node from starting, as in the archive of a move. A running node is not affected. */
   public void markSuspended() {
-    editLines(lines -> lines.add(SUSPENDED));
+    edit(SigningHistory::withSuspension);
   }
 
   /** Undoes {@link #markSuspended}. */
   public void clearSuspended() {
-    editLines(lines -> lines.remove(SUSPENDED));
+    edit(SigningHistory::withoutSuspension);
   }
 
   /**
@@ -336,10 +220,7 @@ public record SigningOrigin(Disk disk, HomeLayout home, ValidatorId validator) {
    */
   public SigningOrigin copySuspendedTo(HomeLayout other) {
     SigningOrigin copy = new SigningOrigin(disk, other, validator);
-    copy.write(
-        Stream.concat(readLinesIfOwnValidator().stream(), Stream.of(SUSPENDED))
-            .distinct()
-            .toList());
+    copy.write(readHistory().withSuspension());
     return copy;
   }
 
@@ -348,18 +229,18 @@ public record SigningOrigin(Disk disk, HomeLayout home, ValidatorId validator) {
     new FileTree(disk, home.signingOriginFile()).delete();
   }
 
-  private void editLines(Predicate<Set<String>> edit) {
+  private void edit(UnaryOperator<SigningHistory> change) {
     synchronized (WRITING) {
-      Set<String> lines = new LinkedHashSet<>(readLinesIfOwnValidator());
-      if (!lines.isEmpty() && edit.test(lines)) {
-        write(lines);
+      SigningHistory before = readHistory();
+      SigningHistory after = change.apply(before);
+      if (!after.equals(before)) {
+        write(after);
       }
     }
   }
 
-  private List<String> readLinesIfOwnValidator() {
-    List<String> lines = read(disk, home);
-    return lines.contains(firstLine()) ? lines : List.of();
+  public SigningHistory readHistory() {
+    return new SigningHistory(validator, read(disk, home));
   }
 
   static List<String> read(Disk disk, HomeLayout home) {
@@ -371,16 +252,8 @@ public record SigningOrigin(Disk disk, HomeLayout home, ValidatorId validator) {
         .toList();
   }
 
-  private void write(Collection<String> lines) {
+  private void write(SigningHistory history) {
     new CheckedFile(disk, home.signingOriginFile(), MAX_BYTES)
-        .replace(Bytes.utf8(String.join("\n", lines) + "\n"));
-  }
-
-  private String firstLine() {
-    return "validator " + validator.hex();
-  }
-
-  static String startedLine(ChainId chain) {
-    return "started " + chain.genesis().hex();
+        .replace(Bytes.utf8(String.join("\n", history.lines()) + "\n"));
   }
 }

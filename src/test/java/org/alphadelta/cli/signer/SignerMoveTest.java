@@ -71,7 +71,7 @@ class SignerMoveTest {
     assertThat(signer.readSettings().publicKeys()).isEqualTo(keys).endsWith(next.publicKey());
     assertThat(files.readPublicKeys()).isEqualTo(keys);
     assertThat(node.validatorKey()).doesNotExist();
-    assertThat(signer.signingHistoryCompleteMarker().knowsAllSignatures()).isTrue();
+    assertThat(signer.readState().history().knowsAllSignatures()).isTrue();
     assertThat(node.signingOriginFile()).doesNotExist();
     assertThat(SignStates.readAll(node).values()).containsExactly(record.toRemoteSignerStub());
     assertThat(rotated).isNotEmpty().noneMatch(Files::exists);

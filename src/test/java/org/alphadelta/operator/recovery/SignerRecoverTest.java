@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.cli.Cli;
 import org.alphadelta.cli.StubServer;
@@ -38,12 +39,16 @@ import org.alphadelta.protocol.governance.Actors;
 import org.alphadelta.signer.serve.HeldKey;
 import org.alphadelta.signer.serve.SignerHome;
 import org.alphadelta.signer.serve.SignerSettings;
+import org.alphadelta.signer.serve.StateMaintenance;
+import org.alphadelta.signer.serve.StateStore;
+import org.alphadelta.signer.serve.ValidatorState;
 import org.alphadelta.storage.chain.ChainDirectory;
 import org.alphadelta.storage.chain.LevelBlockStore;
 import org.alphadelta.storage.disk.FileDisk;
 import org.alphadelta.storage.disk.HomeLayout;
 import org.alphadelta.storage.signing.FileSignState;
 import org.alphadelta.storage.signing.FollowedCommittee;
+import org.alphadelta.storage.signing.Recovery;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -79,6 +84,11 @@ class SignerRecoverTest {
     }
   }
 
+  private boolean maySignOn(ChainId chain) {
+    ValidatorState state = signer.readState();
+    return state.history().canSignOn(chain, state.chains().contains(chain), List::of, any -> false);
+  }
+
   private void has(ChainId chain, long height) {
     FileSignState.overwrite(
         signer.disk(),
@@ -90,15 +100,12 @@ class SignerRecoverTest {
   void aStalledChainGetsNoMarginAndNeedsTheOperatorsConsent() throws IOException {
     assertThat(recover("--yes").exitsWith(ExitCode.NO).err()).contains(ChainTip.ACCEPT);
     recover(ChainTip.ACCEPT).exitsWith(ExitCode.NOT_CONFIRMED);
-    assertThat(signer.signingHistoryCompleteMarker().tryInitializeState(ALPHA)).isFalse();
+    assertThat(maySignOn(ALPHA)).isFalse();
 
     recover(ChainTip.ACCEPT + " --yes").exitsWith(ExitCode.DONE);
 
-    assertThat(signer.signingHistoryCompleteMarker().tryInitializeState(ALPHA)).isTrue();
-    assertThat(
-            signer
-                .signingHistoryCompleteMarker()
-                .tryInitializeState(Pairs.successor(PAIR, 3, 1000).id()))
+    assertThat(maySignOn(ALPHA)).isTrue();
+    assertThat(maySignOn(Pairs.successor(PAIR, 3, 1000).id().chain(ChainKind.ALPHA)))
         .as("the node may have hidden an upgrade")
         .isFalse();
     assertThat(SignStates.readAll(signer.layout()).values())
@@ -161,14 +168,18 @@ class SignerRecoverTest {
   void onlyAKeyWithoutAPastCanBeDeclaredNew() {
     String declare = "signer recover --home %s --new-key --yes";
     cli.type(declare, signer.root()).exitsWith(ExitCode.DONE);
-    assertThat(signer.signingHistoryCompleteMarker().tryInitializeState(ALPHA)).isTrue();
+    assertThat(maySignOn(ALPHA)).isTrue();
+    try (StateStore store = signer.openState()) {
+      StateMaintenance.recover(
+          store, Recovery.beforeAnyUpgrade(Map.of(ALPHA, Position.NONE)), List.of());
+    }
     signer.disk().delete(signer.layout().signState(ALPHA, signer.readSettings().identity()));
     cli.type(declare, signer.root()).isRefused(ExitCode.NO, "--node");
   }
 
   @Test
   void aKeyFromElsewhereCannotBorrowTheOriginOfANewOne() throws Exception {
-    signer.signingHistoryCompleteMarker().declareNeverSigned();
+    cli.type("signer recover --home %s --new-key --yes", signer.root()).exitsWith(ExitCode.DONE);
     Path passphrase = directory.resolve("passphrase");
     HomeFiles.createFile(passphrase, "a passphrase\n", true);
     Path key = directory.resolve("old.key");

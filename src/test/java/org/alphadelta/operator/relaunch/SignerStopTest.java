@@ -201,7 +201,7 @@ class SignerStopTest {
         signer.root().resolve("one.key"), Actors.pair(1), Passphrase.of("a passphrase"));
     HeldKey.Source file = new HeldKey.InFile(Path.of("one.key"), Optional.of(passphrase));
     signer.write(new SignerSettings(NetworkId.TESTNET, List.of(new HeldKey(Actors.v(1), file))));
-    signer.signingHistoryCompleteMarker().declareNeverSigned();
+    new SigningOrigin(disk, signer.layout(), SELF).declareNeverSigned();
     HeightMemory memory =
         HeightMemory.EMPTY
             .forHeightAfter(chains.alphaBlocks.getLast().certificate())

@@ -117,11 +117,8 @@ class ChainAdmissionTest {
 
   @Test
   void aSignerThatWasRecoveredOnLaterChainsSaysSo() throws IOException {
-    signer
-        .home
-        .signingHistoryCompleteMarker()
-        .applyRecovery(
-            Recovery.beforeAnyUpgrade(Map.of(TARGET.id().chain(ChainKind.ALPHA), Position.NONE)));
+    signer.recover(
+        Recovery.beforeAnyUpgrade(Map.of(TARGET.id().chain(ChainKind.ALPHA), Position.NONE)));
     signer.restart();
     assertThat(signer.prevote(SOURCE.alpha(), Optional.empty())).isEqualTo("sign-barred");
     assertThat(signer.prevote(RIVAL.alpha(), Optional.empty())).isEqualTo(NO_STATE);
@@ -130,10 +127,7 @@ class ChainAdmissionTest {
         .home
         .disk()
         .delete(
-            signer
-                .home
-                .layout()
-                .signState(ALPHA, signer.home.signingHistoryCompleteMarker().validator()));
+            signer.home.layout().signState(ALPHA, signer.home.readState().history().validator()));
     signer.restart();
     assertThat(signer.prevote(SOURCE.alpha(), Optional.empty()))
         .isEqualTo(SignerRefused.CHAINS_LEFT);
@@ -146,11 +140,11 @@ class ChainAdmissionTest {
         Map.of(ALPHA, Position.NONE, SOURCE.id().chain(ChainKind.DELTA), Position.NONE);
     signer.vote(TARGET);
 
-    signer.home.signingHistoryCompleteMarker().applyRecovery(new Recovery(source, activated + 1));
+    signer.recover(new Recovery(source, activated + 1));
     assertThat(signer.send(CERTIFICATE)).isEqualTo(NO_STATE);
     assertThat(signer.prevote(TARGET.alpha(), Optional.empty())).isEqualTo(NO_STATE);
 
-    signer.home.signingHistoryCompleteMarker().applyRecovery(new Recovery(source, activated));
+    signer.recover(new Recovery(source, activated));
     assertThat(signer.send(CERTIFICATE)).isEqualTo(DONE);
     signer.restart();
     assertUpgraded(signer);
@@ -294,8 +288,8 @@ class ChainAdmissionTest {
     assertThat(signer.service.syncCommitteeAndReturnState(proof))
         .isInstanceOf(SignerMessage.Refused.class);
 
-    for (String refusal : List.of("signer-state-behind", NO_STATE)) {
-      assertThat(signer.prevote(SOURCE.delta(), Optional.empty())).isEqualTo(refusal);
+    for (int start = 0; start < 2; start++) {
+      assertThat(signer.prevote(SOURCE.delta(), Optional.empty())).isEqualTo("signer-state-behind");
       assertThat(signer.answer(yes(0, TARGET, TARGET))).isNotEqualTo(DONE);
       assertThat(signer.answer(attestation(SOURCE, FIRST))).isEqualTo(NO_STATE);
       signer.restart();
@@ -303,12 +297,8 @@ class ChainAdmissionTest {
 
     // The chains wait for this validator, so the recovery cannot pass the forgotten precommit.
     Position start = new Position(1, 0, SigningStep.NONE);
-    signer
-        .home
-        .signingHistoryCompleteMarker()
-        .applyRecovery(
-            Recovery.beforeAnyUpgrade(
-                Map.of(ALPHA, start, SOURCE.id().chain(ChainKind.DELTA), start)));
+    signer.recover(
+        Recovery.beforeAnyUpgrade(Map.of(ALPHA, start, SOURCE.id().chain(ChainKind.DELTA), start)));
     signer.restart();
     assertThat(signer.service.syncCommitteeAndReturnState(proof))
         .isInstanceOfSatisfying(
@@ -346,7 +336,7 @@ class ChainAdmissionTest {
                 new SignerMessage.Recall(
                     SOURCE.delta().header(), SOURCE.committee(), List.of(), Optional.of(seen))))
         .isInstanceOf(SignerMessage.State.class);
-    assertThat(signer.home.signingHistoryCompleteMarker().knowsAllSignatures()).isTrue();
+    assertThat(signer.home.readState().history().knowsAllSignatures()).isTrue();
   }
 
   private static void assertUpgraded(SignerStage stage) throws IOException {

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -46,7 +47,6 @@ import org.alphadelta.signer.SignerMessage;
 import org.alphadelta.storage.disk.FileDisk;
 import org.alphadelta.storage.disk.HomeLayout;
 import org.alphadelta.storage.signing.FileSignState;
-import org.alphadelta.storage.signing.FollowedCommittee;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -67,20 +67,23 @@ class ChainGuardTest {
   private GenesisHeader genesis = PAIR.alpha().header();
   private final List<Rejection> rollbacks = new ArrayList<>();
   private int self = 1;
+  private ChainFiles files;
   private ChainGuard guard;
 
   @BeforeEach
   void open() throws IOException {
     HomeLayout home = new HomeLayout(directory);
-    FileSignState state =
-        new FileSignState(new FileDisk(), home, genesis.chain(), new ValidatorId(Actors.v(1)));
-    if (!state.exists()) {
-      state.create(SignRecord.initial(genesis.chain(), new ValidatorId(Actors.v(1))));
-    }
+    ValidatorId validator = new ValidatorId(Actors.v(1));
+    files = new ChainFiles(new FileDisk(), home, genesis.chain(), validator);
     guard =
         new ChainGuard(
-            state,
-            new FollowedCommittee(new FileDisk(), home, genesis.chain()),
+            files
+                .read()
+                .orElse(
+                    new GuardState(
+                        SignRecord.initial(genesis.chain(), validator), Optional.empty())),
+            files::write,
+            new HashMap<>(),
             new ChainGuard.Keys(committee(1, 5)::contains, key -> false),
             EngineStage.VERIFIER,
             rollbacks::add);
@@ -89,7 +92,7 @@ class ChainGuardTest {
 
   @AfterEach
   void close() {
-    guard.close();
+    files.close();
   }
 
   private void restart() throws IOException {
@@ -198,7 +201,7 @@ class ChainGuardTest {
     restart();
     assertThat(prevoteAt(7, change)).isEqualTo("signer-no-member");
     self = 5;
-    assertThat(prevoteAt(6, block(5, 1, rotated))).isEqualTo("signer-height-unproven");
+    assertThat(prevoteAt(6, block(5, 1, rotated))).isEqualTo("sign-below-watermark");
     assertThat(prevoteAt(1000, block(999, 0, FOUNDERS))).isEqualTo("signer-uncertified");
     assertThat(prevoteAt(7, change)).isEqualTo(DONE);
     assertThat(guard.signingState().lastHeight()).isEmpty();

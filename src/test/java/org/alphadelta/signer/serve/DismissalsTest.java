@@ -10,16 +10,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
-import org.alphadelta.core.ValidatorId;
-import org.alphadelta.protocol.consensus.signing.SignRecord;
+import org.alphadelta.protocol.consensus.message.Position;
+import org.alphadelta.protocol.consensus.message.SigningStep;
 import org.alphadelta.protocol.governance.Ballot;
 import org.alphadelta.protocol.governance.GovernanceRejections;
 import org.alphadelta.protocol.ledger.transaction.Payload;
 import org.alphadelta.signer.SignerMessage;
-import org.alphadelta.storage.signing.FileSignState;
+import org.alphadelta.storage.signing.Recovery;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
@@ -107,7 +108,7 @@ class DismissalsTest {
   void anApprovalThatRacesTheDismissalWins(Subject subject) throws IOException {
     Permission yes = requestYes(subject);
     stage.approve(yes);
-    new HashedFiles<>(stage.home, "dismissed", Permission.CODEC).write(yes.id(), yes);
+    assertThatThrownBy(() -> stage.approvals.dismiss(yes)).isInstanceOf(OperatorError.class);
 
     assertThat(verdict(CREATED)).isNotEqualTo(DISMISSED);
   }
@@ -116,13 +117,8 @@ class DismissalsTest {
   @ParameterizedTest
   @EnumSource
   void aRecoveredSignerVouchesOnlyForLaterProposals(Subject subject) throws IOException {
-    ValidatorId validator = new ValidatorId(FIRST);
-    stage.close();
-    FileSignState.overwrite(
-        stage.home.disk(),
-        stage.home.layout(),
-        SignRecord.initial(ALPHA, validator).covering(CREATED));
-    stage.service = SignerStage.open(stage.home);
+    stage.recover(
+        Recovery.beforeAnyUpgrade(Map.of(ALPHA, new Position(CREATED, 0, SigningStep.NONE))));
     stage.approvals.dismiss(requestYes(subject));
 
     assertThat(verdict(CREATED)).isEqualTo(FINAL);

@@ -68,7 +68,7 @@ class HostileNodeTest {
     home = SignerHome.of(directory);
     create();
     service = open();
-    approvals.approve(Permission.forGenesis(PAIR.id()), SignerStage.LIFETIME);
+    approvals.approve(Permission.forGenesis(PAIR.id()), SignerStage.LIFETIME, false);
     service.applyApprovalsAndListMissingFiles();
     service.syncCommitteeAndReturnState(
         new SignerMessage.Recall(PAIR.alpha().header(), FOUNDERS, List.of(), Optional.empty()));
@@ -83,7 +83,9 @@ class HostileNodeTest {
     HeldKey key =
         new HeldKey(KEY.publicKey(), new HeldKey.InFile(Path.of("unused"), Optional.empty()));
     home.write(new SignerSettings(NetworkId.TESTNET, List.of(key)));
-    home.signingHistoryCompleteMarker().declareNeverSigned();
+    try (StateStore store = home.openState()) {
+      StateMaintenance.declareNeverSigned(store);
+    }
     approvals = new Approvals(home);
   }
 
@@ -138,7 +140,8 @@ class HostileNodeTest {
           .containsOnlyOnce(SIGNED);
       assertThat(new SignerLog(home).readEntries())
           .extracting(SignerLog.Entry::event)
-          .containsOnlyOnce(SignerLog.Event.REFUSED);
+          .as("a lost race")
+          .doesNotContain(SignerLog.Event.REFUSED);
       service.addKey(NEXT);
       assertThat(one.read().message())
           .isEqualTo(

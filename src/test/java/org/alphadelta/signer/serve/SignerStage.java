@@ -41,6 +41,7 @@ import org.alphadelta.signer.FileMessage;
 import org.alphadelta.signer.SignerMessage;
 import org.alphadelta.signer.SignerMessage.Sign;
 import org.alphadelta.storage.disk.FileDisk;
+import org.alphadelta.storage.signing.Recovery;
 
 /**
  * A signer on a real disk with two keys of validator 1, and the requests that a hostile node can
@@ -73,7 +74,9 @@ final class SignerStage implements AutoCloseable {
         new SignerSettings(
             NetworkId.TESTNET,
             Stream.of(FIRST, SECOND).map(key -> new HeldKey(key, unread)).toList()));
-    home.signingHistoryCompleteMarker().declareNeverSigned();
+    try (StateStore store = home.openState()) {
+      StateMaintenance.declareNeverSigned(store);
+    }
     approvals = new Approvals(home);
     service = open(home);
   }
@@ -95,12 +98,20 @@ final class SignerStage implements AutoCloseable {
     service = open(home);
   }
 
+  void recover(Recovery recovery) throws IOException {
+    service.close();
+    try (StateStore store = home.openState()) {
+      StateMaintenance.recover(store, recovery, List.of());
+    }
+    service = open(home);
+  }
+
   void pass(Duration time) {
     now.updateAndGet(before -> before.plus(time));
   }
 
   Hash approve(Permission permission) throws IOException {
-    approvals.approve(permission, LIFETIME);
+    approvals.approve(permission, LIFETIME, true);
     service.applyApprovalsAndListMissingFiles();
     return permission.id();
   }
@@ -124,7 +135,7 @@ final class SignerStage implements AutoCloseable {
 
   /** Returns the code of the refusal, or {@link #DONE} after checking the signature. */
   String answer(Sign request) throws IOException {
-    SignerMessage answer = service.sign(request, service.classifyRequest(request));
+    SignerMessage answer = service.sign(request);
     if (answer instanceof SignerMessage.Signed(Signature signature)) {
       assertThat(signature).isEqualTo(Actors.pair(request.key()).sign(request.message()));
     }

@@ -5,6 +5,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,11 +16,12 @@ import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.protocol.consensus.signing.SignRecord;
 import org.alphadelta.signer.SignerChannels;
 import org.alphadelta.signer.SignerMessage;
+import org.alphadelta.signer.serve.ChainFiles;
 import org.alphadelta.signer.serve.ChainGuard;
-import org.alphadelta.storage.signing.FileSignState;
-import org.alphadelta.storage.signing.FollowedCommittee;
+import org.alphadelta.signer.serve.GuardState;
 
 /**
  * A validator's remote signer: the real {@link ChainGuard} of each chain, on a machine of its own.
@@ -59,17 +61,20 @@ final class SimSigner {
     connections.clear();
   }
 
-  private ChainGuard ensureGuard(ChainName name) throws IOException {
+  private ChainGuard ensureGuard(ChainName name) {
     ChainGuard guard = guards.get(name);
     if (guard == null) {
       ChainId chain = world.genesis.origin(name).chain();
-      FileSignState state =
-          new FileSignState(home.disk(), SimulatedHome.LAYOUT, chain, new ValidatorId(node.key()));
-      state.createIfAbsent();
+      ValidatorId validator = new ValidatorId(node.key());
+      ChainFiles files = new ChainFiles(home.disk(), SimulatedHome.LAYOUT, chain, validator);
+      if (files.read().isEmpty()) {
+        files.write(new GuardState(SignRecord.initial(chain, validator), Optional.empty()));
+      }
       guard =
           new ChainGuard(
-              state,
-              new FollowedCommittee(home.disk(), SimulatedHome.LAYOUT, chain),
+              files.read().orElseThrow(),
+              files::write,
+              new HashMap<>(),
               new ChainGuard.Keys(node::hasKey, key -> false),
               world.cache,
               this::failIfHonest);
@@ -91,7 +96,7 @@ final class SimSigner {
     }
   }
 
-  private SignerMessage answer(ChainName chain, SignerMessage request) throws IOException {
+  private SignerMessage answer(ChainName chain, SignerMessage request) {
     if (!(request instanceof SignerMessage.SignConsensus asked)) {
       return ensureGuard(chain).syncCommitteeAndReturnState((SignerMessage.Recall) request);
     }
@@ -147,7 +152,7 @@ final class SimSigner {
         runAfterLinkDelay(() -> awaited.remove().complete(answer));
       } catch (FaultyDisk.Crash crash) {
         crash(home.takeInjectedStopCause().orElseThrow());
-      } catch (IOException | RuntimeException bug) {
+      } catch (RuntimeException bug) {
         node.crashAndRestart(Event.StopCause.CRASHED, "its signer has stopped: " + bug);
         crash(Event.StopCause.CRASHED);
       }

@@ -21,7 +21,6 @@ import org.alphadelta.harness.SignerSetup;
 import org.alphadelta.harness.Terminal;
 import org.alphadelta.signer.serve.SignerHome;
 import org.alphadelta.storage.disk.HomeLayout;
-import org.alphadelta.storage.signing.SigningOrigin;
 
 /**
  * The signer of one validator, with its SoftHSM tokens if it has any. It follows
@@ -258,8 +257,8 @@ public final class SignerHost {
             home, saved.resolve("keys"), saved.resolve("signer.conf"), home);
   }
 
-  public SigningOrigin origin() {
-    return SignerHome.of(home).signingHistoryCompleteMarker();
+  public SignerHome directory() {
+    return SignerHome.of(home);
   }
 
   /** Stops the signer until {@link #startOrRestart}. */

@@ -38,6 +38,7 @@ import org.alphadelta.node.api.json.NodeApi.StatusJson;
 import org.alphadelta.protocol.genesis.GenesisPair;
 import org.alphadelta.protocol.genesis.UpgradeCertificates;
 import org.alphadelta.storage.disk.FileDisk;
+import org.alphadelta.storage.disk.HomeLayout;
 import org.alphadelta.storage.genesis.CertificateStore;
 import org.alphadelta.storage.signing.SigningOrigin;
 
@@ -300,7 +301,8 @@ record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
   private void approveMissedUpgradeCertificate(SignerHost host) {
     GenesisPair pair = requireNonNull(run.homes().pairs().get(driver.stage().pairOf(node.name())));
     List<PublicKey> keys = run.homes().roster().find(node.name()).orElseThrow().keys();
-    if (host.origin().hasStates(pair.id()) || keys.stream().noneMatch(pair.committee()::contains)) {
+    if (host.directory().readChains().has(pair.id())
+        || keys.stream().noneMatch(pair.committee()::contains)) {
       return;
     }
     run.homes().nodes().stream()
@@ -449,25 +451,27 @@ record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
    */
   void recoverSigningIfDisabledOnTarget(PairName source, PairName target, boolean wasAlone) {
     GenesisPairId id = requireNonNull(run.homes().pairs().get(target)).id();
+    HomeLayout owner = signer().map(host -> host.directory().layout()).orElse(node.layout());
     if (signer()
-        .map(SignerHost::origin)
+        .map(host -> host.directory().readState().history())
         .or(
             () ->
-                node.layout()
+                owner
                     .validatorId()
-                    .map(own -> new SigningOrigin(new FileDisk(), node.layout(), own)))
+                    .map(own -> new SigningOrigin(new FileDisk(), owner, own).readHistory()))
         .filter(
-            origin ->
-                (wasAlone && origin.recoveryCutoffMillis() > 0)
-                    || driver.chains().wasUpgradedBefore(source, origin.recoveryCutoffMillis()))
-        .filter(origin -> !origin.hasStates(id))
+            history ->
+                (wasAlone && history.recoveryCutoffMillis() > 0)
+                    || driver.chains().wasUpgradedBefore(source, history.recoveryCutoffMillis()))
+        .filter(
+            history -> !new SigningOrigin(new FileDisk(), owner, history.validator()).hasStates(id))
         .isEmpty()) {
       return;
     }
     if (signer().isPresent()) {
       if (wasAlone) { // no node can run the new chains, so the signer must have seen their
         // certificate
-        var shown = new CertificateStore(new FileDisk(), signer().get().origin().home());
+        var shown = new CertificateStore(new FileDisk(), owner);
         driver.await(
             "the refusal of the signer of " + node.name(),
             () ->

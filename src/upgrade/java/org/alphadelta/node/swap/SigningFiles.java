@@ -77,10 +77,11 @@ record SigningFiles(NodeEnvironment environment) {
     }
     if (!origin.tryInitializeNodeStates(
         upgrade.target(), environment.keys().orElseThrow().areRemote())) {
-      if (origin.recoveryCutoffMillis() > 0) {
+      if (origin.readHistory().recoveryCutoffMillis() > 0) {
         return Optional.of(Obstacle.ofRecoveryNeeded(upgrade.target()));
       }
-      throw new StoreDamage(environment.home().signingOriginFile(), 0, origin.recoveryAdvice());
+      throw new StoreDamage(
+          environment.home().signingOriginFile(), 0, SigningOrigin.recoveryAdvice(origin.home()));
     }
     // A crash may have come between a rename and the sync of its directory, so always sync.
     environment.disk().syncDirectory(environment.home().signing());

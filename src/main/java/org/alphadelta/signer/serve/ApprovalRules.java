@@ -1,0 +1,158 @@
+package org.alphadelta.signer.serve;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.Rejection;
+import org.alphadelta.core.log.LogCode;
+import org.alphadelta.signer.SignerMessage;
+
+/**
+ * The life of a permission, within one transaction.
+ *
+ * <ul>
+ *   <li>A node's request awaits the operator, who approves or dismisses it.
+ *   <li>An approval can be withdrawn until the signer uses it.
+ *   <li>A dismissed Yes stays refused until it is approved.
+ *   <li>A Yes whose approval was used counts as signed for ever.
+ * </ul>
+ */
+final class ApprovalRules {
+  private final StateTransaction state;
+  private final SignerHome home;
+  private final Instant now;
+
+  ApprovalRules(StateTransaction state, SignerHome home) {
+    this.state = state;
+    this.home = home;
+    this.now = home.clock().instant();
+  }
+
+  static Optional<Permission> find(List<Permission> permissions, Hash id) {
+    return permissions.stream().filter(one -> one.id().equals(id)).findFirst();
+  }
+
+  List<Permission> listPending() {
+    return state.validator().requests();
+  }
+
+  /** Returns the approvals in force. */
+  List<Approved> listApproved() {
+    return state.validator().approvals().stream().filter(one -> one.isInForce(now)).toList();
+  }
+
+  Optional<Approved> findApproved(Hash id) {
+    return listApproved().stream().filter(one -> one.permission().id().equals(id)).findFirst();
+  }
+
+  boolean isDismissed(Hash yes) {
+    return find(state.validator().dismissed(), yes).isPresent();
+  }
+
+  /** Returns whether the signer may have signed a Yes. */
+  boolean isSigned(Hash yes) {
+    return find(state.validator().signed(), yes).isPresent();
+  }
+
+  /** Keeps a request, and returns the refusal that names it. A full list drops its oldest. */
+  Rejection requestApproval(Permission permission, RefusalLog refusals) {
+    Hash id = permission.id();
+    if (find(listPending(), id).isEmpty()) {
+      if (listPending().size() >= SignerMessage.MAX_AWAITING) {
+        dropRequest(listPending().getFirst());
+      }
+      state.edit(next -> next.requests.put(id, permission));
+      state.afterCommit(
+          () ->
+              LogCode.SIGNER_APPROVAL_NEEDED.log(
+                  "request {} awaits approval: {}", id.hex(), permission.sentence()));
+    }
+    state.afterCommit(
+        () ->
+            refusals.add(
+                Rejection.of(
+                    SignerMessage.Refused.NEEDS_APPROVAL,
+                    id.hex() + ": " + permission.sentence())));
+    return SignerRejections.needsApproval(permission);
+  }
+
+  void dropRequest(Permission request) {
+    state.edit(next -> next.requests.remove(request.id()));
+  }
+
+  void approve(Permission permission, Instant expires) {
+    Hash id = permission.id();
+    boolean isUsed = findApproved(id).filter(Approved::isUsed).isPresent();
+    state.edit(
+        next -> {
+          next.requests.remove(id);
+          next.dismissed.remove(id);
+          next.approvals.put(id, new Approved(permission, expires.toEpochMilli(), isUsed));
+        });
+  }
+
+  /** Forgets a request. Returns false for a Yes that is approved or signed, and so still stands. */
+  boolean tryDismiss(Permission request) {
+    Hash id = request.id();
+    dropRequest(request);
+    if (findApproved(id).isPresent() || isSigned(id)) {
+      return false;
+    }
+    if (request.isAnyYes()) {
+      state.edit(next -> next.dismissed.put(id, request));
+    }
+    log(SignerLog.Event.DISMISSED, request);
+    return true;
+  }
+
+  /** Returns whether an approval is in force. If so, it can no longer be withdrawn. */
+  boolean tryUse(Hash id) {
+    Optional<Approved> approval = findApproved(id);
+    if (approval.isPresent() && !approval.get().isUsed()) {
+      Permission permission = approval.get().permission();
+      state.edit(next -> next.approvals.put(id, approval.get().asUsed()));
+      if (permission.isAnyYes()) {
+        state.edit(next -> next.signed.put(id, permission));
+      }
+      log(SignerLog.Event.USED, permission);
+    }
+    return approval.isPresent();
+  }
+
+  void removeApproval(Permission permission, SignerLog.Event why) {
+    state.edit(next -> next.approvals.remove(permission.id()));
+    log(why, permission);
+    state.afterCommit(() -> home.certificates().delete(permission.id()));
+  }
+
+  void removeExpired() {
+    state.validator().approvals().stream()
+        .filter(approval -> !approval.isInForce(now))
+        .forEach(approval -> removeApproval(approval.permission(), SignerLog.Event.EXPIRED));
+  }
+
+  /**
+   * Tells a node whether it may give up a Yes. Returns a refusal with the code {@link
+   * SignerMessage.Refused#DISMISSED}, or else why the Yes stands.
+   */
+  Rejection lookUpYesVoteStatus(SignerMessage.AskDismissal asked) {
+    Hash id = Permission.yesId(asked.chain(), asked.proposal());
+    if (isSigned(id)) {
+      return SignerRejections.yesSigned();
+    }
+    if (!state.validator().served().chains().contains(asked.chain())
+        || state.validator().remembered().stream()
+            .noneMatch(
+                since ->
+                    since.chain().equals(asked.chain())
+                        && since.height() < asked.createdAtHeight())) {
+      return SignerRejections.yesPredatesSignerHistory();
+    }
+    return isDismissed(id) ? SignerRejections.dismissed(id) : SignerRejections.yesNotDismissed(id);
+  }
+
+  private void log(SignerLog.Event event, Permission permission) {
+    state.afterCommit(() -> new SignerLog(home).appendDecision(event, permission));
+  }
+}

@@ -1,0 +1,309 @@
+package org.alphadelta.signer.serve;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.ReentrantLock;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.ValidatorId;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.codec.Canonical;
+import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Encoded;
+import org.alphadelta.core.codec.Field;
+import org.alphadelta.signer.FileMessage;
+import org.alphadelta.storage.disk.CheckedFile;
+import org.alphadelta.storage.disk.Disk;
+import org.alphadelta.storage.disk.FormatFile;
+import org.alphadelta.storage.disk.HomeLock;
+import org.alphadelta.storage.disk.ReadOnlyDisk;
+import org.alphadelta.storage.disk.StoreDamage;
+
+/**
+ * A signer's state in its folder {@code signing/}.
+ *
+ * <p>Each chain has its {@link ChainFiles} and its own lock in memory, so Alpha and Delta do not
+ * wait for each other's sync. Only the process that has locked the directory uses those files.
+ *
+ * <p>The {@link ValidatorState} is the file {@code validator}, which the operator's commands write
+ * too. A writer holds {@code validator.lock}. Readers need no lock, because the file is replaced
+ * atomically, so a command that hangs holds up no vote.
+ *
+ * <p>A commit that changes several files first stores all of its values in {@code validator}. If it
+ * is interrupted after that, the next start finishes it.
+ */
+final class FileStateStore implements StateStore {
+  private static final Duration LOCK_WAIT = Duration.ofSeconds(2);
+  private static final Duration LOCK_POLL = Duration.ofMillis(5);
+
+  /**
+   * The content of the file {@code validator}.
+   *
+   * @param unfinished committed states that their chains' own files may still lack
+   */
+  @Encoded(name = "signer state file", maxBytes = ValidatorState.MAX_BYTES)
+  record Content(
+      @Field(1) ValidatorState validator,
+      @Field(value = 2, max = FileMessage.MAX_CHAINS) List<GuardState> unfinished)
+      implements Canonical {
+    static final Codec<Content> CODEC = Codec.of(Content.class);
+  }
+
+  private record Cached(Bytes bytes, Content content) {}
+
+  private final SignerHome home;
+  private final ValidatorId validator;
+  private final Optional<HomeLock> directoryLock;
+  private final Map<ChainId, Lock> chainLocks = new ConcurrentHashMap<>();
+  private final Map<ChainId, ChainFiles> chainFiles = new ConcurrentHashMap<>();
+
+  /** Saves decoding an unchanged file for each vote. */
+  private volatile Optional<Cached> cached = Optional.empty();
+
+  /** The last content that is known to survive a power cut. */
+  private volatile Optional<Content> durable = Optional.empty();
+
+  /** After a failed write, nobody knows what the files hold. */
+  private volatile Optional<RuntimeException> failure = Optional.empty();
+
+  private FileStateStore(SignerHome home, ValidatorId validator, Optional<HomeLock> directoryLock) {
+    this.home = home;
+    this.validator = validator;
+    this.directoryLock = directoryLock;
+  }
+
+  /** Locks the directory, converts earlier files, and finishes an interrupted commit. */
+  static FileStateStore open(SignerHome home) {
+    var store =
+        new FileStateStore(
+            home, home.readSettings().identity(), Optional.of(HomeLock.acquire(home.layout())));
+    try {
+      store.prepareFiles();
+      return store;
+    } catch (RuntimeException refused) {
+      store.close();
+      throw refused instanceof Busy busy ? busy.toOperatorError() : refused;
+    }
+  }
+
+  /** Returns a store that works beside a running signer. It offers no chain's state. */
+  static FileStateStore besideSigner(SignerHome home) {
+    return new FileStateStore(home, home.readSettings().identity(), Optional.empty());
+  }
+
+  /** Converts earlier files, unless a signer of their release still runs on them. */
+  static void requireConverted(SignerHome home) {
+    if (!home.disk().exists(path(home))) {
+      if (HomeLock.findHolder(home.layout()).isPresent()) {
+        throw new OperatorError(
+            ExitCode.WRONG_BUILD,
+            "An earlier version of adn is serving "
+                + home.root()
+                + ". Restart the signer with this version, and repeat the command.");
+      }
+      open(home).close();
+    }
+  }
+
+  private void prepareFiles() {
+    FormatFile format = new FormatFile(home.layout());
+    boolean exists = home.disk().exists(path(home));
+    if (exists
+        && format.requireReadable() < FormatFile.SIGNER
+        && home.disk().exists(home.layout().signingOriginFile())) {
+      throw new StoreDamage(
+          path(home),
+          0,
+          "an earlier version of adn may have signed since this file was written; move it away, and run 'adn signer recover'");
+    }
+    Content found = readContent();
+    boolean isReady =
+        exists && found.equals(new Content(withChainsOnDisk(found.validator()), List.of()));
+    format.raiseToCurrent(home.disk());
+    if (!isReady) {
+      HomeLock lock = lockValidatorFile();
+      try (lock) {
+        Content content = readContent();
+        syncIfNew(content);
+        content.unfinished().forEach(this::writeChain);
+        writeContent(new Content(withChainsOnDisk(content.validator()), List.of()));
+      }
+    }
+    syncIfNew(readContent());
+    EarlierFiles.delete(home);
+    readValidator().chains().forEach(this::openChain);
+  }
+
+  /** A chain whose file is lost is not served. The history keeps it from starting afresh. */
+  private ValidatorState withChainsOnDisk(ValidatorState state) {
+    List<ChainId> found =
+        home.readChains().chains().stream()
+            .filter(chain -> home.disk().exists(home.layout().signState(chain, validator)))
+            .toList();
+    return state.edit(
+        next -> {
+          next.chains.retainAll(found);
+          next.chains.addAll(found);
+        });
+  }
+
+  @Override
+  public ValidatorState readValidator() {
+    return readContent().validator();
+  }
+
+  @Override
+  public Optional<GuardState> readChain(ChainId chain) {
+    Lock lock = lockOf(chain);
+    lock.lock();
+    try {
+      return openChain(chain).read();
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  @Override
+  public boolean commit(Reads reads, Writes writes) {
+    List<Lock> locks =
+        reads.chains().keySet().stream()
+            .sorted(Comparator.comparing(chain -> chain.canonical().hex()))
+            .map(this::lockOf)
+            .toList();
+    boolean isDirect =
+        writes.validator().isEmpty()
+            && writes.chains().size() <= 1
+            && writes.chains().stream()
+                .allMatch(
+                    next ->
+                        ChainFiles.isOneWrite(
+                            reads.chains().getOrDefault(next.chain(), Optional.empty()), next));
+    // The file's lock comes first, so that no chain is locked while a command is awaited.
+    Optional<HomeLock> fileLock = isDirect ? Optional.empty() : Optional.of(lockValidatorFile());
+    locks.forEach(Lock::lock);
+    try {
+      return compareAndWrite(reads, writes, isDirect);
+    } catch (RuntimeException failed) {
+      failure = Optional.of(failed);
+      throw failed;
+    } finally {
+      locks.forEach(Lock::unlock);
+      fileLock.ifPresent(HomeLock::close);
+    }
+  }
+
+  private boolean compareAndWrite(Reads reads, Writes writes, boolean isDirect) {
+    if (failure.isPresent()) {
+      throw failure.get();
+    }
+    Content now = readContent();
+    if (!now.validator().equals(reads.validator())
+        || !reads.chains().entrySet().stream()
+            .allMatch(read -> openChain(read.getKey()).read().equals(read.getValue()))) {
+      return false;
+    }
+    syncIfNew(now);
+    if (isDirect) {
+      writes.chains().forEach(this::writeChain);
+      return true;
+    }
+    ValidatorState next = writes.validator().orElse(now.validator());
+    if (!writes.chains().isEmpty()) {
+      writeContent(new Content(next, writes.chains()));
+      writes.chains().forEach(this::writeChain);
+    }
+    // A command keeps the unfinished commit of a signer that has crashed.
+    writeContent(new Content(next, now.unfinished()));
+    return true;
+  }
+
+  /** Another process may have renamed the file, and died before it synced the folder. */
+  private void syncIfNew(Content content) {
+    if (!durable.equals(Optional.of(content))) {
+      home.disk().syncDirectory(home.layout().signing());
+      durable = Optional.of(content);
+    }
+  }
+
+  private Content readContent() {
+    return file(ReadOnlyDisk.unbuffered())
+        .readOrThrow()
+        .map(this::decode)
+        .orElseGet(() -> new Content(EarlierFiles.read(home), List.of()));
+  }
+
+  private Content decode(Bytes bytes) {
+    Optional<Cached> known = cached.filter(last -> last.bytes().equals(bytes));
+    if (known.isPresent()) {
+      return known.get().content();
+    }
+    Content content =
+        Content.CODEC.decode(bytes).orThrow(why -> new StoreDamage(path(home), 0, why.sentence()));
+    if (!content.validator().validator().equals(validator)) {
+      throw new StoreDamage(
+          path(home), 0, "the file belongs to another validator than signer.conf");
+    }
+    cached = Optional.of(new Cached(bytes, content));
+    return content;
+  }
+
+  private void writeContent(Content content) {
+    Bytes bytes = content.canonical();
+    Content readable = decode(bytes);
+    file(home.disk()).replace(bytes);
+    durable = Optional.of(readable);
+  }
+
+  private void writeChain(GuardState next) {
+    openChain(next.chain()).write(next);
+  }
+
+  /** The caller has the chain's lock. */
+  private ChainFiles openChain(ChainId chain) {
+    if (directoryLock.isEmpty()) {
+      throw new IllegalStateException("a chain's state needs the lock of the signer's directory");
+    }
+    return chainFiles.computeIfAbsent(
+        chain, any -> new ChainFiles(home.disk(), home.layout(), chain, validator));
+  }
+
+  private Lock lockOf(ChainId chain) {
+    return chainLocks.computeIfAbsent(chain, any -> new ReentrantLock(true));
+  }
+
+  private HomeLock lockValidatorFile() {
+    Path folder = home.layout().signing();
+    home.disk().mkdirs(folder);
+    for (long left = LOCK_WAIT.dividedBy(LOCK_POLL); left > 0; left--) {
+      if (HomeLock.tryAcquire(folder, folder.resolve("validator.lock"))
+          instanceof HomeLock.Taken(HomeLock lock)) {
+        return lock;
+      }
+      LockSupport.parkNanos(LOCK_POLL.toNanos());
+    }
+    throw new Busy(
+        "The signer's state is locked by the process whose id is in signing/validator.lock. End that process if it hangs.");
+  }
+
+  private CheckedFile file(Disk disk) {
+    return new CheckedFile(disk, path(home), ValidatorState.MAX_BYTES);
+  }
+
+  static Path path(SignerHome home) {
+    return home.layout().signing().resolve("validator");
+  }
+
+  @Override
+  public void close() {
+    chainFiles.values().forEach(ChainFiles::close);
+    directoryLock.ifPresent(HomeLock::close);
+  }
+}

@@ -1,0 +1,27 @@
+package org.alphadelta.signer.serve;
+
+import java.util.Optional;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.codec.Canonical;
+import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Encoded;
+import org.alphadelta.core.codec.Field;
+import org.alphadelta.protocol.consensus.signing.SignRecord;
+import org.alphadelta.protocol.ledger.proof.CommitteeChange;
+
+/**
+ * What a signer must not forget about one chain.
+ *
+ * @param lastChange the last validator change or split that it has verified; empty while the
+ *     founders are the newest known committee
+ */
+@Encoded(
+    name = "signer chain state",
+    maxBytes = SignRecord.MAX_BYTES + CommitteeChange.MAX_BYTES + Codec.SMALL_BYTES)
+public record GuardState(
+    @Field(1) SignRecord record, @Field(2) Optional<CommitteeChange> lastChange)
+    implements Canonical {
+  ChainId chain() {
+    return record.chain();
+  }
+}

@@ -1,0 +1,54 @@
+package org.alphadelta.signer.serve;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.chain.ChainId;
+
+/**
+ * Stores all that a signer must not forget: one {@link GuardState} for each chain, and one {@link
+ * ValidatorState}. Use it through {@link StateTransaction}. Thread-safe, and every call may block.
+ *
+ * <p>A read may be out of date. Nothing may rely on it until {@link #commit} has confirmed it. A
+ * damaged value is never returned as an empty one. After any exception other than {@link Busy}, the
+ * process must stop.
+ */
+public interface StateStore extends AutoCloseable {
+  ValidatorState readValidator();
+
+  /** Returns empty if the chain has no state. */
+  Optional<GuardState> readChain(ChainId chain);
+
+  /**
+   * Stores the writes if all reads still have the same content, in one atomic step. On success, the
+   * reads and the writes are durable. Only a value that was read may be written.
+   *
+   * @return false if a value has changed; nothing is stored then
+   */
+  boolean commit(Reads reads, Writes writes);
+
+  @Override
+  void close();
+
+  /** The values on which a decision relies. A chain maps to empty if it had no state. */
+  record Reads(ValidatorState validator, Map<ChainId, Optional<GuardState>> chains) {}
+
+  /** The values that a decision has changed. */
+  record Writes(Optional<ValidatorState> validator, List<GuardState> chains) {}
+
+  /** The store cannot answer now. A commit may or may not have taken effect. */
+  final class Busy extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    /** {@code reason} is a sentence that a node may show in public. */
+    public Busy(String reason) {
+      super(reason);
+    }
+
+    OperatorError toOperatorError() {
+      return new OperatorError(ExitCode.NOT_READY, getMessage() + " Then repeat this command.");
+    }
+  }
+}

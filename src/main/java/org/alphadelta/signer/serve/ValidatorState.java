@@ -1,0 +1,204 @@
+package org.alphadelta.signer.serve;
+
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Rejection;
+import org.alphadelta.core.ValidatorId;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.codec.Canonical;
+import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Encoded;
+import org.alphadelta.core.codec.Field;
+import org.alphadelta.protocol.consensus.signing.SignRecord;
+import org.alphadelta.protocol.genesis.SignedAttestation;
+import org.alphadelta.protocol.genesis.UpgradeCertificate;
+import org.alphadelta.signer.ChainList;
+import org.alphadelta.signer.SignerMessage;
+import org.alphadelta.storage.signing.SigningHistory;
+
+/**
+ * All that a signer must not forget, apart from each chain's {@link GuardState}. Lists are ordered
+ * oldest first.
+ *
+ * @param keys the keys with which the validator may have signed blocks
+ * @param origin the lines of the {@link #history}
+ * @param rollback the proof that has suspended the signer, until it is recovered
+ * @param stopped whether the validator has stopped for a relaunch
+ * @param chains the chains that have a state
+ * @param requests what nodes have asked for, and the operator has not decided
+ * @param dismissed each Yes that the operator has refused, and has not approved since
+ * @param signed each Yes that may have been signed. It outlasts its approval.
+ */
+@Encoded(name = "signer validator state", maxBytes = ValidatorState.MAX_BYTES)
+public record ValidatorState(
+    @Field(1) ValidatorId validator,
+    @Field(value = 2, max = MAX_ENTRIES) List<PublicKey> keys,
+    @Field(value = 3, max = MAX_ENTRIES) List<String> origin,
+    @Field(4) Optional<SignerMessage.Refused> rollback,
+    @Field(5) boolean stopped,
+    @Field(value = 6, max = MAX_ENTRIES) List<ChainId> chains,
+    @Field(value = 7, max = MAX_ENTRIES) List<RememberedSince> remembered,
+    @Field(value = 8, max = MAX_ENTRIES) List<SignedAttestation> attestations,
+    @Field(value = 9, max = SignerMessage.MAX_AWAITING) List<Permission> requests,
+    @Field(value = 10, max = MAX_ENTRIES) List<Approved> approvals,
+    @Field(value = 11, max = MAX_ENTRIES) List<Permission> dismissed,
+    @Field(value = 12, max = MAX_ENTRIES) List<Permission> signed)
+    implements Canonical {
+  static final int MAX_BYTES = 64 << 20;
+
+  /** Only the operator's decisions make a list with this limit grow. */
+  static final int MAX_ENTRIES = 100_000;
+
+  /**
+   * The Alpha height from which the signer knows every Yes. A signer that was recovered, or has
+   * taken over a key, does not know what was signed before.
+   */
+  @Encoded(name = "signer remembered since")
+  public record RememberedSince(@Field(1) ChainId chain, @Field(2) long height)
+      implements Canonical {
+    static final Codec<RememberedSince> CODEC = Codec.of(RememberedSince.class);
+  }
+
+  public ValidatorState {
+    keys = List.copyOf(keys);
+    origin = List.copyOf(origin);
+    chains = List.copyOf(chains);
+    remembered = List.copyOf(remembered);
+    attestations = List.copyOf(attestations);
+    requests = List.copyOf(requests);
+    approvals = List.copyOf(approvals);
+    dismissed = List.copyOf(dismissed);
+    signed = List.copyOf(signed);
+  }
+
+  /** Returns the state of a signer that knows nothing, and so signs nothing. */
+  static ValidatorState unknown(ValidatorId validator) {
+    return new ValidatorState(
+        validator,
+        List.of(),
+        List.of(),
+        Optional.empty(),
+        false,
+        List.of(),
+        List.of(),
+        List.of(),
+        List.of(),
+        List.of(),
+        List.of(),
+        List.of());
+  }
+
+  public SigningHistory history() {
+    return new SigningHistory(validator, origin);
+  }
+
+  /** Returns why the signer needs a recovery, if it does. */
+  Optional<Rejection> suspension() {
+    return history().knowsAllSignatures()
+        ? Optional.empty()
+        : Optional.of(
+            rollback
+                .map(SignerMessage.Refused::rejection)
+                .orElseGet(SignerRejections::notRecovered));
+  }
+
+  /** Returns the chains on which the signer signs blocks. A suspended signer has none. */
+  ChainList served() {
+    SigningHistory history = history();
+    return new ChainList(
+        history.knowsAllSignatures()
+            ? chains.stream().filter(history::hasStarted).toList()
+            : List.of());
+  }
+
+  /** Returns whether the signer knows how far the validator has signed on both chains of a pair. */
+  boolean knowsSignaturesOn(GenesisPairId pair, List<UpgradeCertificate> verified) {
+    return Stream.of(ChainKind.values())
+        .allMatch(kind -> knowsSignaturesOn(pair.chain(kind), verified));
+  }
+
+  private boolean knowsSignaturesOn(ChainId chain, List<UpgradeCertificate> verified) {
+    return history().knowsAllSignatures()
+        && history()
+            .canSignOn(
+                chain, chains.contains(chain), () -> verified, committee -> committee.size() == 1);
+  }
+
+  /**
+   * Returns a state that serves the chain of a record, unless the validator may have signed there
+   * beyond that record. The history names a chain by its genesis hash, so no two may share one.
+   */
+  ValidatorState withServedIfKnown(SignRecord record, List<UpgradeCertificate> verified) {
+    ChainId chain = record.chain();
+    if (!knowsSignaturesOn(chain, verified)) {
+      return this;
+    }
+    return edit(
+        next -> {
+          next.history = next.history.withStarted(chain);
+          next.chains.add(chain);
+          if (chain.kind() == ChainKind.ALPHA
+              && (record.isWatermarkRaisedByOperator() || !next.remembered.containsKey(chain))) {
+            next.remembered.put(chain, new RememberedSince(chain, record.watermark().height()));
+          }
+        });
+  }
+
+  /** Returns a changed copy. */
+  ValidatorState edit(Consumer<Draft> change) {
+    Draft next = new Draft(this);
+    change.accept(next);
+    return new ValidatorState(
+        validator,
+        List.copyOf(next.keys),
+        next.history.lines(),
+        next.rollback,
+        next.stopped,
+        List.copyOf(next.chains),
+        List.copyOf(next.remembered.values()),
+        List.copyOf(next.attestations),
+        List.copyOf(next.requests.values()),
+        List.copyOf(next.approvals.values()),
+        List.copyOf(next.dismissed.values()),
+        List.copyOf(next.signed.values()));
+  }
+
+  /** The components of a state during an {@link #edit}. Permissions are keyed by their ids. */
+  static final class Draft {
+    final Set<PublicKey> keys;
+    SigningHistory history;
+    Optional<SignerMessage.Refused> rollback;
+    boolean stopped;
+    final Set<ChainId> chains;
+    final Map<ChainId, RememberedSince> remembered = new LinkedHashMap<>();
+    final Set<SignedAttestation> attestations;
+    final Map<Hash, Permission> requests = new LinkedHashMap<>();
+    final Map<Hash, Approved> approvals = new LinkedHashMap<>();
+    final Map<Hash, Permission> dismissed = new LinkedHashMap<>();
+    final Map<Hash, Permission> signed = new LinkedHashMap<>();
+
+    private Draft(ValidatorState from) {
+      keys = new LinkedHashSet<>(from.keys);
+      history = from.history();
+      rollback = from.rollback;
+      stopped = from.stopped;
+      chains = new LinkedHashSet<>(from.chains);
+      attestations = new LinkedHashSet<>(from.attestations);
+      from.remembered.forEach(one -> remembered.put(one.chain(), one));
+      from.requests.forEach(one -> requests.put(one.id(), one));
+      from.approvals.forEach(one -> approvals.put(one.permission().id(), one));
+      from.dismissed.forEach(one -> dismissed.put(one.id(), one));
+      from.signed.forEach(one -> signed.put(one.id(), one));
+    }
+  }
+}
