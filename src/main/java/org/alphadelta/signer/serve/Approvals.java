@@ -17,14 +17,16 @@ import org.alphadelta.protocol.genesis.UpgradeCertificate;
 public final class Approvals {
   private final SignerHome home;
   private final StateStore store;
+  private final Runnable beforeChange;
 
   public Approvals(SignerHome home) {
-    this(home, FileStateStore.besideSigner(home));
+    this(home, FileStateStore.besideSigner(home), () -> FileStateStore.requireConverted(home));
   }
 
-  Approvals(SignerHome home, StateStore store) {
+  Approvals(SignerHome home, StateStore store, Runnable beforeChange) {
     this.home = home;
     this.store = store;
+    this.beforeChange = beforeChange;
   }
 
   public List<Permission> listPending() {
@@ -127,7 +129,7 @@ public final class Approvals {
   }
 
   private <T> T decide(Function<ApprovalRules, T> decision) {
-    FileStateStore.requireConverted(home);
+    beforeChange.run();
     return StateTransaction.runCommand(
         store, state -> decision.apply(new ApprovalRules(state, home)));
   }

@@ -59,15 +59,16 @@ public final class ChainFiles {
 
   /** The file refuses to move backwards. A recovery may only replace a stub or a last message. */
   private void writeRecord(SignRecord next) {
-    if (current.map(GuardState::record).stream()
-        .allMatch(
-            now -> now.isRemoteSignerStub() || now.withoutLastMessageIfInMemory().equals(next))) {
-      records.close();
-      FileSignState.overwrite(disk, home, next);
-      return;
-    }
     try {
-      records.store(next);
+      if (current.map(GuardState::record).stream()
+          .allMatch(
+              now -> now.isRemoteSignerStub() || now.withoutLastMessageIfInMemory().equals(next))) {
+        records.close();
+        FileSignState.overwrite(disk, home, next);
+        var unused = records.load(); // opening syncs, which the next vote should not wait for
+      } else {
+        records.store(next);
+      }
     } catch (IOException failure) {
       throw new DiskFailure("write", records.path(), failure);
     }

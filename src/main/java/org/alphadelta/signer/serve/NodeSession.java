@@ -98,7 +98,8 @@ final class NodeSession {
       }
       // A reader that waits to write to a frozen node would never notice that node's silence.
       if (MonotonicClock.system().millis() - lastReadMillis > STUCK.toMillis()) {
-        disconnect(new IOException("the node does not read its answers"));
+        disconnect(
+            new IOException("no request could be read for too long; the node may be frozen"));
       }
     }
     wakeWorkersToExit();

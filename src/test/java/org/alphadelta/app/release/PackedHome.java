@@ -17,7 +17,7 @@ import org.alphadelta.core.crypto.SyncedFiles;
 import org.alphadelta.operator.access.HomeFiles;
 
 /** A home as text. Each paragraph has a file's path, and then its content in gzip and Base64. */
-final class PackedHome {
+public final class PackedHome {
   private static final Base64.Encoder LINES = Base64.getMimeEncoder(140, new byte[] {'\n'});
 
   private PackedHome() {}
@@ -37,7 +37,7 @@ final class PackedHome {
     return text.toString();
   }
 
-  static void unpack(String text, Path home) throws IOException {
+  public static void unpack(String text, Path home) throws IOException {
     for (String paragraph : text.split("\n\n")) {
       String[] parts = paragraph.split("\n", 2);
       Path file = home.resolve(parts[0]);

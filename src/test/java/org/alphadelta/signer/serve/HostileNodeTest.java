@@ -7,6 +7,7 @@ import static org.alphadelta.signer.serve.Requests.sign;
 import static org.alphadelta.signer.serve.Requests.vote;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -14,6 +15,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -32,11 +34,14 @@ import org.alphadelta.core.chain.Role;
 import org.alphadelta.core.crypto.Ed25519;
 import org.alphadelta.core.crypto.KeyPair;
 import org.alphadelta.core.crypto.NodeTls;
+import org.alphadelta.harness.Waiting;
 import org.alphadelta.node.runtime.Pairs;
 import org.alphadelta.protocol.consensus.message.Vote;
 import org.alphadelta.protocol.consensus.message.VoteType;
 import org.alphadelta.protocol.consensus.signing.SignRequest;
 import org.alphadelta.protocol.genesis.GenesisPair;
+import org.alphadelta.protocol.ledger.transaction.Payload;
+import org.alphadelta.protocol.ledger.transaction.Transaction;
 import org.alphadelta.protocol.wire.Endpoint;
 import org.alphadelta.protocol.wire.ListenAddress;
 import org.alphadelta.signer.SignerConnection;
@@ -45,7 +50,9 @@ import org.alphadelta.signer.SignerMessage;
 import org.alphadelta.storage.signing.SigningFolder;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A hostile node against a signer with real files and sockets. */
@@ -142,11 +149,60 @@ class HostileNodeTest {
           .extracting(SignerLog.Entry::event)
           .as("a lost race")
           .doesNotContain(SignerLog.Event.REFUSED);
+      one.write(new SignerFrame(2, sign(Bytes.EMPTY)));
+      assertThat(one.read().message()).isInstanceOf(SignerMessage.Refused.class);
+      assertThat(new SignerLog(home).readEntries())
+          .extracting(SignerLog.Entry::event)
+          .containsOnlyOnce(SignerLog.Event.REFUSED);
+
       service.addKey(NEXT);
       assertThat(one.read().message())
           .isEqualTo(
               new SignerMessage.Hello(
                   SignerMessage.VERSION, List.of(KEY.publicKey(), NEXT.publicKey())));
+    }
+  }
+
+  @Test
+  @Tag("full")
+  @Timeout(60)
+  void aNodeThatReadsNothingHoldsUpNoSiblingAndIsDialledAgain() throws IOException {
+    for (int sequence = 0; sequence < SignerMessage.MAX_AWAITING; sequence++) { // makes pongs large
+      service.sign(
+          sign(
+              new Transaction(
+                      ALPHA,
+                      KEY.publicKey(),
+                      sequence,
+                      new Payload.TransferPublic(NEXT.publicKey(), 1))
+                  .signingBytes()));
+    }
+    try (Machine frozen = new Machine()) {
+      SignerConnection full = frozen.accept(NODE);
+      for (int i = 0; i < 2000; i++) {
+        full.write(
+            new SignerFrame(1, i % 20 == 0 ? prevote(ALPHA, "a") : new SignerMessage.Ping()));
+      }
+      CompletableFuture<SignerConnection> again =
+          CompletableFuture.supplyAsync(
+              () -> assertDoesNotThrow(() -> frozen.accept(NODE)),
+              task -> Thread.ofPlatform().start(task));
+      try (Machine sibling = new Machine()) {
+        SignerConnection healthy = sibling.accept(NODE);
+        assertThat(
+                Waiting.until(
+                    Duration.ofSeconds(30),
+                    () ->
+                        assertDoesNotThrow(
+                            () -> {
+                              healthy.write(new SignerFrame(1, prevote(ALPHA, "a")));
+                              assertThat(healthy.read().message())
+                                  .isInstanceOf(SignerMessage.Signed.class);
+                              return again.isDone();
+                            })))
+            .isTrue();
+        assertThat(again).isCompleted();
+      }
     }
   }
 

@@ -69,16 +69,28 @@ final class SignerStage implements AutoCloseable {
   /** Creates a signer that serves no chain yet. */
   SignerStage(Path directory) throws IOException {
     home = new SignerHome(new FileDisk(), directory, now::get);
-    HeldKey.Source unread = new HeldKey.InFile(Path.of("unread"), Optional.empty());
-    home.write(
-        new SignerSettings(
-            NetworkId.TESTNET,
-            Stream.of(FIRST, SECOND).map(key -> new HeldKey(key, unread)).toList()));
+    home.write(settings());
     try (StateStore store = home.openState()) {
       StateMaintenance.declareNeverSigned(store);
     }
     approvals = new Approvals(home);
     service = open(home);
+  }
+
+  /** Serves from a given store. */
+  SignerStage(SignerHome home, StateStore store) {
+    this.home = home;
+    approvals = new Approvals(home, store, () -> {});
+    service = new SigningService(home, store);
+    for (PublicKey key : List.of(FIRST, SECOND)) {
+      service.addKey(Actors.pair(key));
+    }
+  }
+
+  static SignerSettings settings() {
+    HeldKey.Source unread = new HeldKey.InFile(Path.of("unread"), Optional.empty());
+    return new SignerSettings(
+        NetworkId.TESTNET, Stream.of(FIRST, SECOND).map(key -> new HeldKey(key, unread)).toList());
   }
 
   static SignerStage onSource(Path directory) throws IOException {
@@ -206,7 +218,7 @@ final class SignerStage implements AutoCloseable {
     service.close();
   }
 
-  private static String code(SignerMessage answer) {
+  static String code(SignerMessage answer) {
     return answer instanceof SignerMessage.Refused refused ? refused.code() : DONE;
   }
 
