@@ -64,11 +64,6 @@ import org.alphadelta.signer.ChainChannel;
  * {@link Consensus}.
  */
 final class TermEngine {
-  /**
-   * The lead that an unfit machine gives its siblings. It then proposes after all, because they may
-   * be down or no better off.
-   */
-  private static final Duration SIBLINGS_LEAD = Duration.ofMillis(400);
 
   private final ChainKind kind;
   private final Engine engine;
@@ -88,6 +83,9 @@ final class TermEngine {
   private final boolean hasSiblings;
   private long firstHeight;
   private long working;
+
+  /** Whether the block that was requested last may wait for transactions. */
+  private boolean mayWait;
 
   /** Whether this is Alpha on a cluster's holder, and no vote has been possible yet. */
   private boolean takingOver;
@@ -176,9 +174,12 @@ final class TermEngine {
   private void onLedgerAnswer(ChainLedger.Answer answer) {
     switch (answer) {
       case ChainLedger.Built built -> {
-        if (hasSiblings && mayFailAsProposal(built)) {
+        long delayMillis = hasSiblings ? proposalDelayMillis(built) : 0;
+        if (delayMillis > 0) {
           timers.startSingleTimer(
-              Consensus.ProposalDue.class, new Consensus.ProposalDue(built), SIBLINGS_LEAD);
+              Consensus.ProposalDue.class,
+              new Consensus.ProposalDue(built),
+              Duration.ofMillis(delayMillis));
         } else {
           propose(built);
         }
@@ -187,17 +188,12 @@ final class TermEngine {
     }
   }
 
-  /**
-   * Returns whether this machine's clock is ahead or its links are bad (consensus rule 37). The
-   * parent's timestamp and age show a jump of the clock at once, which the clocks of peers would
-   * not.
-   */
-  private boolean mayFailAsProposal(ChainLedger.Built built) {
-    long aheadMillis =
-        built.afterParentMillis()
-            - blocks.heights().headAgeMillis(engine.chain(), built.height() - 1);
-    return aheadMillis > BlockExecutor.MAX_DRIFT_MILLIS / 2
-        || !peers.reachesQuorumPromptly(committee, built.block().header().proposer());
+  private long proposalDelayMillis(ChainLedger.Built built) {
+    long ageMillis = blocks.heights().headAgeMillis(engine.chain(), built.height() - 1);
+    return ProposalDelay.millis(
+        built.afterParentMillis().orElse(ageMillis) - ageMillis,
+        peers.reachesQuorumPromptly(committee, built.block().header().proposer()),
+        mayWait ? built.emptyBlockInterval().toMillis() - ageMillis : 0);
   }
 
   private void propose(ChainLedger.Built built) {
@@ -376,10 +372,10 @@ final class TermEngine {
               schedule.timeout(),
               new Elapsed(schedule.timeout()),
               Duration.ofMillis(remainingMillis(schedule)));
-      case Effect.BuildBlock build ->
-          blocks
-              .mempool()
-              .tell(new Mempool.Gather(build.height(), build.round(), build.mayWait(), gathered));
+      case Effect.BuildBlock build -> {
+        mayWait = build.mayWait();
+        blocks.mempool().tell(new Mempool.Gather(build.height(), build.round(), mayWait, gathered));
+      }
       case Effect.ValidateBlock judge -> requestValidation(judge);
       case Effect.Decided decided -> {
         timers.cancelAll();

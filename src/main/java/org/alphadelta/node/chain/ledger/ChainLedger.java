@@ -25,6 +25,7 @@ import org.alphadelta.core.chain.RulesVersion;
 import org.alphadelta.core.codec.Decoded;
 import org.alphadelta.core.log.LogCode;
 import org.alphadelta.node.chain.ChainEnvironment;
+import org.alphadelta.node.chain.ChainSettings;
 import org.alphadelta.node.chain.monitor.ChainTrouble;
 import org.alphadelta.node.chain.monitor.Freshness;
 import org.alphadelta.node.chain.monitor.LivenessTracker;
@@ -89,10 +90,18 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
   public record Validated(long height, Hash id, Optional<Rejection> refusal) implements Answer {}
 
   /**
-   * A block to propose. {@code afterParentMillis} is its timestamp minus that of its parent, or 0
-   * after the genesis, which has none.
+   * A block to propose.
+   *
+   * @param afterParentMillis this machine's clock minus the parent's timestamp; empty after the
+   *     genesis, which has none
    */
-  public record Built(long height, int round, Block block, Bytes body, long afterParentMillis)
+  public record Built(
+      long height,
+      int round,
+      Block block,
+      Bytes body,
+      Optional<Long> afterParentMillis,
+      Duration emptyBlockInterval)
       implements Answer {}
 
   /** Consensus has decided this block. */
@@ -374,8 +383,9 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
                       built.block(),
                       built.block().canonical(),
                       head.height() == 0
-                          ? 0
-                          : built.block().header().timeMillis() - head.timeMillis()));
+                          ? Optional.empty()
+                          : Optional.of(clock.millis() - head.timeMillis()),
+                      ChainSettings.emptyBlockInterval(head.kind(), head.parameters())));
       case BuiltBlock.BeforeGate gate ->
           LogCode.CHAIN_WAITING.log(
               "{} waits for alpha height {}", head.chain(), gate.alphaHeight());

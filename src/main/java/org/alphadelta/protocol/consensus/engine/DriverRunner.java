@@ -176,6 +176,16 @@ final class DriverRunner {
     }
   }
 
+  /** Ends the wait for a proposal that too many others have given up (consensus rule 37). */
+  void skipProposerIfRoundGivenUp(HeightState height) {
+    Timeout timeout = new Timeout(height.number, height.currentRound(), TimeoutKind.PROPOSE);
+    if (height.driver.awaitsTimeout(timeout)
+        && silent.isRoundGivenUp(height, timeout.round())
+        && silent.shouldSkipProposer(height, timeout.round())) {
+      startRoundTimer(height, timeout);
+    }
+  }
+
   /** Without a quorum of precommits for nil, others may have the proposal and decide it. */
   private static boolean waitsForProposer(HeightState height, Timeout timeout) {
     return timeout.kind() == TimeoutKind.PROPOSE

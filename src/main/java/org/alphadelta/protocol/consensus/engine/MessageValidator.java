@@ -126,6 +126,7 @@ final class MessageValidator {
     runner.appendToLog(new LogEntry.VoteReceived(signed));
     runner.applyInput(height, new DriverInput.VoteSeen(signed));
     height.recordMissingOwnProposal();
+    runner.skipProposerIfRoundGivenUp(height);
   }
 
   /**

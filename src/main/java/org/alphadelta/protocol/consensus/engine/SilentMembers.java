@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Quorum;
 import org.alphadelta.protocol.consensus.message.ConsensusMessage;
 import org.alphadelta.protocol.consensus.message.SignedVote;
 import org.alphadelta.protocol.consensus.message.VoteType;
@@ -191,12 +192,21 @@ final class SilentMembers {
         && height.driver.setup.self().filter(own -> !own.equals(proposer)).isPresent()
         && height.driver.proposals.inRound(round).isEmpty()
         && !hasVoted(height.driver.votes, proposer)
-        && Optional.ofNullable(members.get(proposer))
-            .filter(
-                signs ->
-                    !sharesSigner || signs.missedTurn.isPresent() || isMissedTurn(height, round))
-            .filter(this::isSilent)
-            .isPresent();
+        && (isRoundGivenUp(height, round)
+            || Optional.ofNullable(members.get(proposer))
+                .filter(signs -> !sharesSigner || signs.missedTurn.isPresent())
+                .filter(this::isSilent)
+                .isPresent());
+  }
+
+  /**
+   * Returns whether a machine that shares its signer may follow those who have prevoted nil. They
+   * are so many that no block can get a polka.
+   */
+  boolean isRoundGivenUp(HeightState height, int round) {
+    return sharesSigner
+        && Quorum.exceedsOneThird(
+            height.driver.votes.tally(VoteType.PREVOTE, round).nil(), height.committee.size());
   }
 
   /** Returns whether no round before this one has waited for its proposer. */

@@ -327,7 +327,8 @@ class ConsensusTest extends ActorSystemTest {
     ledger
         .expectMessageClass(ChainLedger.Build.class)
         .replyTo()
-        .tell(new ChainLedger.Built(1, 0, block, block.canonical(), 1));
+        .tell(
+            new ChainLedger.Built(1, 0, block, block.canonical(), Optional.empty(), Duration.ZERO));
   }
 
   @ParameterizedTest

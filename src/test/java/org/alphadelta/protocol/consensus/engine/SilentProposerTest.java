@@ -183,6 +183,16 @@ class SilentProposerTest {
   }
 
   @Test
+  void aMachineThatSharesItsSignerFollowsMoreThanAThirdToNil() {
+    shareSigner();
+
+    stage.hearsVotes(PREVOTE, 0, NIL, 1);
+    assertThat(timers(TimeoutKind.PROPOSE)).isEmpty();
+    stage.hearsVotes(PREVOTE, 0, NIL, 2);
+    assertThat(timers(TimeoutKind.PROPOSE)).containsExactly(0L);
+  }
+
+  @Test
   void aProposerThatASiblingHearsIsAwaited() {
     shareSigner();
     missTurn();
