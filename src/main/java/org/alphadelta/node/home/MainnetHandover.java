@@ -360,11 +360,11 @@ public record MainnetHandover(Disk disk, HomeLayout home, SignatureVerifier veri
 
   /**
    * Deletes the named admin tokens of a home that is about to run mainnet, if it has a genesis of
-   * an earlier network. A token for test credits must not spend real ones, or govern mainnet.
+   * an earlier network, or none that shows its network. A token for test credits must not spend
+   * real ones, or govern mainnet.
    */
   public static void endAdminTokensOfEarlierNetwork(Disk disk, HomeLayout home) {
-    if (disk.exists(home.adminTokens())
-        && GenesisFiles.read(disk, home).hasGenesisOutside(TARGET)) {
+    if (disk.exists(home.adminTokens()) && !GenesisFiles.read(disk, home).showsOnly(TARGET)) {
       LogCode.HTTP_TOKENS_ENDED.log(
           "the named admin tokens have ended with the handover. Create those that mainnet needs with 'adn token create'.");
       new AtomicFile(disk, home.adminTokens()).delete();

@@ -81,10 +81,16 @@ public final class GenesisFiles {
     return known.values();
   }
 
-  /** Returns whether the cache or a chain pair's directory has a genesis of another network. */
-  public boolean hasGenesisOutside(NetworkId network) {
+  /**
+   * Returns whether the cache or a chain pair's directory has a genesis, and all are of this
+   * network.
+   */
+  public boolean showsOnly(NetworkId network) {
     return Stream.concat(cached.stream(), pairs.values().stream())
-        .anyMatch(held -> held.pair().network() != network);
+        .map(held -> held.pair().network())
+        .distinct()
+        .toList()
+        .equals(List.of(network));
   }
 
   /**

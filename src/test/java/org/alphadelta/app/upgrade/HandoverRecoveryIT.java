@@ -31,6 +31,8 @@ import org.alphadelta.storage.signing.FileSignState;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A Yes voter loses its disk around the handover to mainnet, and follows the runbooks. */
 @NotInMainnetBuild
@@ -119,9 +121,10 @@ class HandoverRecoveryIT {
     awaitMainnetVotes();
   }
 
-  @Test
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
   @Tag("full")
-  void aRecoveryThatTakesAHomeToMainnetEndsItsTokens() throws IOException {
+  void aRecoveryThatTakesAHomeToMainnetEndsItsTokens(boolean losesCache) throws IOException {
     startTestnet(2);
     cli.adn("token create faucet --scope pay --home %s", victim.home());
     approveMainnet();
@@ -131,6 +134,9 @@ class HandoverRecoveryIT {
 
     for (Path lost : List.of(home().chains(), home().journal(), home().signing())) {
       Directories.delete(lost);
+    }
+    if (losesCache) {
+      Files.delete(home().genesisCache());
     }
     assertExit(ExitCode.DONE, cli.type(RECOVER + ACCEPT, victim.home(), peer.node()));
 
