@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Simulated
 class TwoCommandsIT {
   private static final ChainTiming TIMING = ChainTiming.running(1_000);
+  private static final ChainTiming SHORT_VOTE = new ChainTiming(1_000, 16);
 
   @TempDir private Path directory;
 
@@ -121,8 +122,31 @@ class TwoCommandsIT {
     assertThat(System.currentTimeMillis() - before).as("virtual time").isLessThan(5_000);
   }
 
+  @Test
+  void aWatchDoesNotTakeAnEarlierUpgradeForARejectedOne() throws IOException {
+    LiveMember node = start(1, SHORT_VOTE).members().getFirst();
+    json(node, "proposal vote %s yes --yes --wait", proposeSoon(node));
+    assertThat(type(node, "upgrade status --watch").exitCode()).isZero();
+
+    proposeSoon(node);
+    Adn.Outcome watched = type(node, "upgrade status --watch");
+
+    assertThat(watched.exitCode()).as(watched.toString()).isEqualTo(ExitCode.NO);
+  }
+
+  private static String proposeSoon(LiveMember node) {
+    long activation = SHORT_VOTE.activationHeight(node.newestHeight());
+    return json(node, "upgrade propose --yes --wait --activation-height %s", activation)
+        .path("proposal_id")
+        .asText();
+  }
+
   private LiveNetwork start(int validators) throws IOException {
-    LiveNetwork network = LiveNetwork.found(directory, validators, TIMING);
+    return start(validators, TIMING);
+  }
+
+  private LiveNetwork start(int validators, ChainTiming timing) throws IOException {
+    LiveNetwork network = LiveNetwork.found(directory, validators, timing);
     network.members().forEach(network::start);
     await(
         "Alpha that accepts proposals",

@@ -84,15 +84,20 @@ final class UpgradeStatusCommand extends AdnCommand {
           ExitCode.UNREACHABLE,
           "node unreachable: the node is stopped. Start it, or leave out --watch.");
     }
-    findOpenProposal(node.get())
-        .ifPresent(
-            open ->
-                printNote(
-                    "note: waiting for the decision on proposal "
-                        + open.brief()
-                        + ". It appears below once a block holds this validator's Yes."));
+    Optional<Hash> awaited = findOpenProposal(node.get());
+    awaited.ifPresent(
+        open ->
+            printNote(
+                "note: waiting for the decision on proposal "
+                    + open.brief()
+                    + ". It appears below once a block holds this validator's Yes."));
     Watch.pollAndPrintChanges(
-        json -> isDone(json, node.get()),
+        json -> {
+          boolean isDone = isDone(json, node.get());
+          // This comes second, because a rejection makes an earlier upgrade count as done.
+          awaited.ifPresent(proposal -> requireNotFailed(proposal, node.get()));
+          return isDone;
+        },
         upgrades::get,
         json -> formatUpgrades(json, any -> Optional.empty()),
         json -> printUpgrades(json, node));
@@ -130,15 +135,35 @@ final class UpgradeStatusCommand extends AdnCommand {
         || (step.equals(UpgradeStep.COMPLETED.label()) && findOpenProposal(node).isEmpty());
   }
 
+  /** Fails if a proposal has ended without an upgrade, and no rival is open or approved. */
+  private static void requireNotFailed(Hash proposal, NodeHttpClient node) {
+    List<ProposalJson> all = fetchProposals(node);
+    boolean mayUpgrade =
+        all.stream()
+            .map(ProposalJson::status)
+            .anyMatch(status -> status == ProposalStatus.OPEN || status == ProposalStatus.APPROVED);
+    if (!mayUpgrade && all.stream().anyMatch(one -> one.proposalId().equals(proposal))) {
+      throw OperatorError.no(
+          "Proposal "
+              + proposal.brief()
+              + " has ended without an upgrade. 'adn proposal tally "
+              + proposal.brief()
+              + "' says why.");
+    }
+  }
+
   private static Optional<Hash> findOpenProposal(NodeHttpClient node) {
+    return fetchProposals(node).stream()
+        .filter(one -> one.status() == ProposalStatus.OPEN)
+        .map(ProposalJson::proposalId)
+        .findFirst();
+  }
+
+  private static List<ProposalJson> fetchProposals(NodeHttpClient node) {
     try {
-      return new ProposalLookup(node)
-          .fetchProposals("", 0, 0).stream()
-              .filter(one -> one.status() == ProposalStatus.OPEN)
-              .map(ProposalJson::proposalId)
-              .findFirst();
+      return new ProposalLookup(node).fetchProposals("", 0, 0);
     } catch (OperatorError betweenChains) {
-      return Optional.empty();
+      return List.of();
     }
   }
 
