@@ -21,7 +21,6 @@ import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.cli.Table;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
-import org.alphadelta.node.config.NearestKey;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -66,7 +65,7 @@ public final class ShowCommand extends ChaosCommand {
       known.addAll(catalog.names().names(CatalogEntry.Category.values()));
       throw OperatorError.usage(
           "There is no entry, scenario, file or run '%s'. Did you mean '%s'? 'adn chaos list' shows all names."
-              .formatted(name, NearestKey.of(name, known).orElseThrow()));
+              .formatted(name, ScenarioSource.suggestName(name, known)));
     }
     return ExitCode.DONE;
   }

@@ -82,6 +82,15 @@ public record ScenarioSource(String name, String text) {
     return isPath ? file(path) : shipped(nameOrFile);
   }
 
+  /** Returns the new name of a scenario of 0.4.0, or else the nearest of the known names. */
+  public static String suggestName(String typed, List<String> known) {
+    return switch (typed) {
+      case "whole-life" -> "founding-to-mainnet";
+      case "liar-during-an-upgrade" -> "byzantine-during-an-upgrade";
+      default -> NearestKey.of(typed, known).orElseThrow();
+    };
+  }
+
   /**
    * Returns a scenario that ships with adn.
    *
@@ -93,7 +102,7 @@ public record ScenarioSource(String name, String text) {
           "There is no file or shipped scenario '"
               + name
               + "'. Did you mean '"
-              + NearestKey.of(name, SHIPPED).orElseThrow()
+              + suggestName(name, SHIPPED)
               + "'? 'adn chaos list scenarios' shows all of them.");
     }
     try {

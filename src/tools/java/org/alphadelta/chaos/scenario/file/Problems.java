@@ -15,16 +15,19 @@ final class Problems {
   private static final int MAX_LISTED_NAMES = 12;
   private static final int MAX_COMPARED_CHARACTERS = 60;
 
-  /** What to write in place of the names that 0.4.0 had for the same thing. */
-  private static final Map<String, String> REMOVED_FAULTS =
+  /** What to write in place of the names that 0.4.0 had for the same thing, by noun and name. */
+  private static final Map<String, String> SUCCESSORS =
       Map.ofEntries(
-          Map.entry("restart", "shutdown"),
-          Map.entry("move", "seat-move"),
-          Map.entry("full-disk", "small-disk"),
-          Map.entry("database-restore", "database-rollback"),
-          Map.entry("failover", "database-rollback, by = promotion"),
-          Map.entry("database-failover", "database-rollback, by = promotion"),
-          Map.entry("standby-power-loss", "power-loss, machine = standby"));
+          Map.entry("key life", "operations"),
+          Map.entry("behaviour time-liar", "lying-clock"),
+          Map.entry("behaviour size-liar", "flood, kind = false-size"),
+          Map.entry("fault restart", "shutdown"),
+          Map.entry("fault move", "seat-move"),
+          Map.entry("fault full-disk", "small-disk"),
+          Map.entry("fault database-restore", "database-rollback"),
+          Map.entry("fault failover", "database-rollback, by = promotion"),
+          Map.entry("fault database-failover", "database-rollback, by = promotion"),
+          Map.entry("fault standby-power-loss", "power-loss, machine = standby"));
 
   private record Problem(int line, String sentence) {}
 
@@ -43,7 +46,7 @@ final class Problems {
   void addUnknownName(int line, String noun, String typed, Collection<String> known) {
     String shown = typed.substring(0, Math.min(typed.length(), MAX_COMPARED_CHARACTERS));
     String nearest =
-        Optional.ofNullable(noun.equals("fault") ? REMOVED_FAULTS.get(typed) : null)
+        Optional.ofNullable(SUCCESSORS.get(noun + " " + typed))
             .or(() -> NearestKey.of(shown, known))
             .map(name -> " Did you mean '" + name + "'?")
             .orElse("");
