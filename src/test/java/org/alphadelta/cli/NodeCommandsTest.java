@@ -34,6 +34,9 @@ import org.alphadelta.core.crypto.Passphrase;
 import org.alphadelta.harness.Directories;
 import org.alphadelta.journal.JournalAnchor;
 import org.alphadelta.journal.inspect.Histories;
+import org.alphadelta.node.api.http.Answer;
+import org.alphadelta.node.api.http.Problem;
+import org.alphadelta.node.api.http.Status;
 import org.alphadelta.node.api.json.ChainApi.ChainIdJson;
 import org.alphadelta.node.api.json.ChainApi.CommitteeAtJson;
 import org.alphadelta.node.api.json.ChainApi.CommitteeJson;
@@ -713,6 +716,22 @@ class NodeCommandsTest {
     assertThat(outcome.err()).contains(says);
     assertThat(outcome.errLines().get(outcome.errLines().size() - 1)).startsWith("adn: ");
     assertThat(outcome.out()).isEmpty();
+  }
+
+  @Test
+  void anErrorKeepsTheCodeOfTheNodesAnswer() {
+    Answer building =
+        Problem.of(Status.UNAVAILABLE, "index-building", "a gap", "an index").toAnswer();
+    node.on("GET /v1/admin/status", 503, building.body().utf8());
+    NodeHttpClient client = NodeHttpClient.forAdminPort(node.port(), "token");
+    assertThatThrownBy(() -> client.get("/v1/admin/status"))
+        .isInstanceOfSatisfying(
+            OperatorError.class,
+            e ->
+                assertThat(e)
+                    .matches(NodeHttpClient::isNotReady)
+                    .matches(NodeHttpClient::isIndexUnavailable));
+    client.shutdown();
   }
 
   @Test
