@@ -45,7 +45,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * stopped    a start after an orderly stop
  * failed     a stop with an exit code other than 0
  * recovered  a recovery of the signing state or of the database
- * missed     several heights in a row that the validator has missed
+ * missed     several heights in a row that the validator has missed, or one after a lost disk
  * lost-seat  the end of a term of this machine
  * took-seat  a takeover by this machine
  * </pre>
@@ -545,6 +545,9 @@ class ScriptedFaultsIT {
     private final ListMultimap<String, Long> ends =
         MultimapBuilder.treeKeys().arrayListValues().build();
 
+    /** These nodes start again at once, so they may miss only one height. */
+    private final Set<String> rebuilt = new TreeSet<>();
+
     private long faultMillis = Long.MAX_VALUE;
     private long lastFiredMillis;
     private long shutdownMillis = Long.MAX_VALUE;
@@ -552,6 +555,7 @@ class ScriptedFaultsIT {
     void add(Entry entry) {
       switch (entry.event()) {
         case Event.OperationStarted e when e.number() == 2 -> faultMillis = entry.millis();
+        case Event.NodeRebuilt e -> rebuilt.add(e.node());
         case Event.RuleFired e -> lastFiredMillis = entry.millis();
         case Event.ShutdownStarted e -> shutdownMillis = entry.millis();
         // A real database is read only through this export.
@@ -585,7 +589,8 @@ class ScriptedFaultsIT {
         case Claim.Maintained e when e.what().startsWith("recovered") ->
             starts.put(of + "recovered", e.millis());
         // Three validators may decide a height before the healthy fourth has voted.
-        case Claim.Missed e when e.own() && e.count() > 1 -> starts.put(of + "missed", 0L);
+        case Claim.Missed e when e.own() && (e.count() > 1 || rebuilt.contains(read.node())) ->
+            starts.put(of + "missed", 0L);
         default -> {}
       }
     }
