@@ -28,6 +28,7 @@ nav:
       - tasks/run-a-validator.md
       - tasks/remote-signer.md
       - tasks/sentries.md
+      - tasks/active-cluster.md
       - tasks/run-a-clustered-validator.md
       - tasks/cluster-database.md
       - tasks/kubernetes.md
@@ -64,6 +65,7 @@ nav:
           - runbooks/time.md
           - runbooks/stuck-mempool.md
       - A cluster in trouble:
+          - runbooks/lost-redundancy.md
           - runbooks/database.md
           - runbooks/restore-the-database.md
           - runbooks/forged-records.md

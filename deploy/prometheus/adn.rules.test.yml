@@ -48,6 +48,7 @@ tests:
       - {series: 'adn_condition{code="genesis-missing", severity="warning"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="inheritance-awaited", severity="warning"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="node-behind", severity="warning"}', values: 0x11 1x5 0x5}
+      - {series: 'adn_condition{code="redundancy-lost", severity="warning"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="standby-unready", severity="warning"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="database-asynchronous", severity="warning"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="preflight-failed", severity="warning"}', values: 0x11 1x5 0x5}
@@ -109,6 +110,7 @@ tests:
           - {labels: '{alertname="AdnGenesisMissing", code="genesis-missing"}', value: 1}
           - {labels: '{alertname="AdnInheritanceAwaited", code="inheritance-awaited"}', value: 1}
           - {labels: '{alertname="AdnNodeBehind", code="node-behind"}', value: 1}
+          - {labels: '{alertname="AdnRedundancyLost", code="redundancy-lost"}', value: 1}
           - {labels: '{alertname="AdnStandbyUnready", code="standby-unready"}', value: 1}
           - {labels: '{alertname="AdnDatabaseAsynchronous", code="database-asynchronous"}', value: 1}
           - {labels: '{alertname="AdnPreflightFailed", code="preflight-failed"}', value: 1}

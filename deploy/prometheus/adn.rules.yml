@@ -400,6 +400,14 @@ groups:
           next_step: "Copy the key to this machine and restart it, or repair the signer. 'adn cluster status' shows which machines are ready."
           runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/not-signing.md"
 
+      - alert: AdnRedundancyLost
+        expr: adn_condition{code="redundancy-lost"} == 1
+        for: 15s
+        annotations:
+          summary: "The validator of {{ $labels.instance }} has only one machine that is known to be ready."
+          next_step: "Run 'adn cluster status', and start or repair the machine that it names. Until then, restart no other machine."
+          runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/lost-redundancy.md"
+
       - alert: AdnStandbyUnready
         expr: adn_condition{code="standby-unready"} == 1
         for: 15s

@@ -8,6 +8,7 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.alphadelta.cli.CliContext;
@@ -114,7 +115,7 @@ final class ClusteredNode implements ClusterLine {
             finding,
             ActorSystemSetup.create(
                 AdnSerialization.ofMessages(),
-                new ClusterTls.Identity(NodeTls.of(clusterKey), clusterKey.publicKey())),
+                new ClusterTls.Identity(NodeTls.of(clusterKey), Set.of(clusterKey.publicKey()))),
             machines);
     this.others =
         new Machines(

@@ -45,10 +45,12 @@ import org.alphadelta.node.api.http.BindFailure;
 import org.alphadelta.node.api.http.HttpServer;
 import org.alphadelta.node.chain.ChainSettings;
 import org.alphadelta.node.chain.monitor.MemberHeights;
+import org.alphadelta.node.cluster.machine.Siblings;
 import org.alphadelta.node.config.ConfigKeys;
 import org.alphadelta.node.config.IpfsKeys;
 import org.alphadelta.node.config.NodeConfig;
 import org.alphadelta.node.config.RestKeys;
+import org.alphadelta.node.health.MachineReports;
 import org.alphadelta.node.metrics.NodeMetrics;
 import org.alphadelta.node.p2p.PeerPort;
 import org.alphadelta.node.p2p.PeerSettings;
@@ -254,14 +256,18 @@ final class NodeProcess {
     NodeTls tls = NodeTls.of(nodeKey);
     PeerSettings peers = settings.peerSettings(reservePeerPort(), tls, wiring);
     FreeSpaceMonitor space = new FreeSpaceMonitor(home, freeSpace);
-    NodeSetup setup = createSetup(peers, recovered, space);
+    // An archive has a copy of its machine's configuration, but is no machine itself.
+    Optional<Siblings> siblings =
+        config.hasSiblings() && !isArchive ? Optional.of(settings.siblings(tls)) : Optional.empty();
+    siblings.ifPresent(contact -> shutdown.onBegin(contact::close));
+    NodeSetup setup = createSetup(peers, recovered, space, siblings.map(Siblings::reports));
     ActorSystem<Node.Command> system =
         ActorSystem.create(Node.create(setup), "adn", settings.actorSystemSetup(home));
     shutdown.registerHooks(system);
     space.start(system, shortage -> shutdown.begin(ExitCode.NO_ROOM, shortage));
     try (Underway starting = Underway.beginLongWork("the start of the node")) {
       signatures.join();
-      openPorts(system, setup, rest);
+      openPorts(system, setup, rest, siblings);
     } catch (BindFailure e) {
       return abortStart(
           system, new Stop(e.exitCode(), PublicText.of("a port cannot be opened").withDetails(e)));
@@ -374,7 +380,10 @@ final class NodeProcess {
   }
 
   private void openPorts(
-      ActorSystem<Node.Command> system, NodeSetup setup, RestSettings restSettings)
+      ActorSystem<Node.Command> system,
+      NodeSetup setup,
+      RestSettings restSettings,
+      Optional<Siblings> siblings)
       throws IOException {
     PeerSettings peers = setup.peers();
     Node.Services services =
@@ -409,12 +418,14 @@ final class NodeProcess {
                 Stream.of(home, home.archive())
                     .flatMap(place -> ChainDirectory.readDroppedPairs(disk, place).stream())
                     .toList(),
-                cluster.map(ClusterWiring::journal).orElse(UnaryOperator.identity())));
+                cluster.map(ClusterWiring::journal).orElse(UnaryOperator.identity()),
+                siblings.map(Siblings::journals)));
     HttpPorts.Opened ports =
         new HttpPorts(context, config, home, shutdown, wiring.http())
             .open(system, node, cluster.map(ClusterWiring::holder), restSettings);
     ProcessLog.logListening(
         network, peers.listen(), config.rest().scheme() + ports.rest(), restSettings.hasConsole());
+    siblings.ifPresent(contact -> contact.start(node.journal()));
     cluster.ifPresent(
         links ->
             links
@@ -457,7 +468,10 @@ final class NodeProcess {
   }
 
   private NodeSetup createSetup(
-      PeerSettings peers, List<PublicText> recovered, FreeSpaceMonitor space) {
+      PeerSettings peers,
+      List<PublicText> recovered,
+      FreeSpaceMonitor space,
+      Optional<MachineReports> machines) {
     ProposalBudget budget =
         new ProposalBudget(
             config.settings().get(ConfigKeys.PROPOSAL_MIB),
@@ -520,6 +534,7 @@ final class NodeProcess {
         context.build().version(),
         new NodeStart(settings.digest(), settings::storeAndListChangedKeys, recovered),
         () -> cluster.map(links -> links.seat().get()),
+        machines,
         space::volumes,
         watchdog,
         names,

@@ -20,10 +20,17 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.crypto.KeyPair;
 import org.alphadelta.core.crypto.NodeTls;
+import org.alphadelta.node.cluster.machine.ClusterTls;
+import org.alphadelta.node.cluster.machine.Membership;
+import org.alphadelta.node.cluster.machine.MembershipSettings;
+import org.alphadelta.node.cluster.machine.Siblings;
+import org.alphadelta.node.config.ClusterKeys;
 import org.alphadelta.node.config.ConfigKeys;
+import org.alphadelta.node.config.MachineAddress;
 import org.alphadelta.node.config.NodeConfig;
 import org.alphadelta.node.config.PeerAddress;
 import org.alphadelta.node.config.Settings;
+import org.alphadelta.node.health.MachineReports;
 import org.alphadelta.node.p2p.HeapShare;
 import org.alphadelta.node.p2p.PeerSettings;
 import org.alphadelta.node.p2p.SentrySettings;
@@ -69,6 +76,26 @@ record StartSettings(CliContext context, NodeConfig config, KeyPair nodeKey) {
         wiring.clock(),
         MonotonicClock.system(),
         wiring.peers());
+  }
+
+  /** Prepares the contact with this machine's siblings. It opens no port, and resolves no name. */
+  Siblings siblings(NodeTls tls) {
+    MachineAddress own = config.requireOwnMachine();
+    int dialed = own.address().port();
+    int bound = config.settings().get(ClusterKeys.PORT);
+    MembershipSettings membership =
+        new MembershipSettings(own.address().host(), bound == 0 ? dialed : bound, dialed);
+    Set<PublicKey> accepted =
+        config.siblings().stream().map(MachineAddress::nodeKey).collect(Collectors.toSet());
+    ActorSystemSetup setup =
+        ActorSystemSetup.create(
+            AdnSerialization.ofMessages(), new ClusterTls.Identity(tls, accepted));
+    List<String> names = config.machines().stream().map(MachineAddress::name).toList();
+    return new Siblings(
+        config.siblings(),
+        new MachineReports(own.name(), names, MonotonicClock.system()),
+        directory -> Membership.createLink(membership, setup, directory),
+        MonotonicClock.system());
   }
 
   static Retention retention(Settings settings) {

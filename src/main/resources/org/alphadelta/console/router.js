@@ -24,14 +24,14 @@ import { empty, failure, heading, href, loading } from './ui.js';
 /**
  * The pages, by the first segment of their address. `tab` is the tab that a page belongs to, and
  * the first page with a `tab` is its link. Only pages with `fromJournal` work without a node.
- * The tab of a page with `needsSeat` shows only on a machine of a cluster.
+ * The tab of a page with `needsCluster` shows only on a machine of a cluster.
  */
 const ROUTES = new Map(Object.entries({
   overview: { file: 'overview', tab: 'Overview' },
   proposals: { file: 'proposals', tab: 'Proposals' },
   timeline: { file: 'timeline', tab: 'Timeline', fromJournal: true },
   validators: { file: 'validators', tab: 'Validators' },
-  cluster: { file: 'cluster', tab: 'Cluster', needsSeat: true },
+  cluster: { file: 'cluster', tab: 'Cluster', needsCluster: true },
   blocks: { file: 'blocks', tab: 'Blocks' },
   transactions: { file: 'transactions', tab: 'Blocks' },
   accounts: { file: 'accounts', tab: 'Blocks' },

@@ -90,7 +90,8 @@ public final class Responses {
                 List.of(),
                 Optional.empty())),
         Optional.of(
-            new SeatJson(text, Optional.of(text), true, 1, 2, text, List.of(), Optional.empty())));
+            new SeatJson(text, Optional.of(text), true, 1, 2, text, List.of(), Optional.empty())),
+        Optional.empty());
   }
 
   /** Returns a tally that lacks one Yes, whose only rule has the given name. */

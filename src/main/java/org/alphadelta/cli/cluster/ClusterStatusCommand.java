@@ -1,36 +1,105 @@
 package org.alphadelta.cli.cluster;
 
+import java.io.IOException;
 import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.HomeOption;
+import org.alphadelta.cli.Table;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.node.api.json.Json;
+import org.alphadelta.node.api.json.NodeApi;
+import org.alphadelta.node.api.json.NodeApi.StatusJson;
 import org.alphadelta.node.cluster.Database;
 import org.alphadelta.node.cluster.Overview;
 import org.alphadelta.node.config.ClusterKeys;
 import org.alphadelta.node.config.ConfigException;
+import org.alphadelta.node.config.MachineAddress;
 import org.alphadelta.node.config.NodeConfig;
+import org.alphadelta.node.health.ClusterHealth;
+import org.alphadelta.operator.access.AdminAccess;
 import org.alphadelta.operator.access.HomeFiles;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/**
- * {@code adn cluster status}: shows which machine signs and which machines are running, according
- * to the database.
- */
+/** {@code adn cluster status}: shows whether the validator signs, and the state of its machines. */
 @Command(
     name = "status",
     description =
-        "For a validator that runs on several machines, show whether it signs, the state of "
-            + "each machine, and the last takeovers. Exits with 3 if nothing is being signed, a machine is down or far behind, or failovers are not synchronous as declared. Exits with "
-            + "5 if the database is unreachable.",
+        "For a validator that runs on several machines, show whether it signs, and whether it survives the loss of each machine. "
+            + "Exits with 3 unless both are certain, and with 5 if this machine's node does not answer. "
+            + "With a database, it also shows the last takeovers, and exits with 3 for any machine that is down or for failovers that are not synchronous as declared, and with 5 if the database is unreachable.",
     footer = "  adn cluster status --home node1")
 final class ClusterStatusCommand extends AdnCommand {
+  private static final Duration PATIENCE = Duration.ofSeconds(10);
+
   @Mixin private final HomeOption home = new HomeOption();
 
   @Override
-  protected int run() throws ConfigException {
+  protected int run() throws ConfigException, IOException {
+    if (AdminAccess.hasOnlyTokenAccess(home.path(), shell())) {
+      return printHealth(askNode());
+    }
     NodeConfig config = HomeFiles.loadConfig(home.requireHome(), context());
+    if (config.isClustered()) {
+      return printDatabaseView(config);
+    }
+    config.requireOwnMachine();
+    NodeApi.ClusterHealthJson health = askNode();
+    if (!Json.mapList(health.machines(), NodeApi.MachineHealthJson::name)
+        .equals(Json.mapList(config.machines(), MachineAddress::name))) {
+      printNote("note: the configuration lists other machines. Restart this node to apply it.");
+    }
+    return printHealth(health);
+  }
+
+  private NodeApi.ClusterHealthJson askNode() throws IOException {
+    try {
+      return AdminAccess.adminClient(home.path(), shell())
+          .get("/v1/admin/status", StatusJson.class, PATIENCE)
+          .cluster()
+          .orElseThrow(
+              () ->
+                  OperatorError.no(
+                      "This node was started without adn.cluster.addresses. Restart it after 'adn cluster init'."));
+    } catch (OperatorError failure) {
+      if (failure.exitCode() != ExitCode.UNREACHABLE) {
+        throw failure;
+      }
+      throw new OperatorError(
+          ExitCode.UNREACHABLE,
+          "It is unknown here whether the validator signs, so ask another machine. "
+              + String.join(" ", failure.lines()));
+    }
+  }
+
+  private int printHealth(NodeApi.ClusterHealthJson health) {
+    Table table = new Table().row("MACHINE", "STATE", "CHAINS", "ALPHA HEIGHT", "SIGNS WITHOUT IT");
+    for (NodeApi.MachineHealthJson one : health.machines()) {
+      table.row(
+          one.name() + (one.name().equals(health.machine()) ? " (this)" : ""),
+          one.state(),
+          one.pair().map(pair -> pair.network() + " g" + pair.generation()).orElse("-"),
+          one.alphaHeight().map(String::valueOf).orElse("-"),
+          one.survivesLoss());
+    }
+    List<String> lines = new ArrayList<>(List.of(health.sentence(), ""));
+    lines.addAll(table.lines());
+    for (String part : health.singlePointsOfFailure()) {
+      lines.addAll(
+          List.of(
+              "", "The " + part + " is a single point of failure: without it, no machine signs."));
+    }
+    print(lines, health);
+    return health.redundant().equals(ClusterHealth.Verdict.YES.label())
+        ? ExitCode.DONE
+        : ExitCode.NO;
+  }
+
+  private int printDatabaseView(NodeConfig config) {
     Overview overview = readOverview(config);
     int unseen =
         Math.max(0, config.settings().get(ClusterKeys.MACHINES) - overview.machines().size());

@@ -108,7 +108,7 @@ final class JournalExplain extends AdnCommand {
     List<JournalSource> given = sources.list(context());
     if (given.size() > 1 && topic != Question.Topic.MISSED) {
       throw OperatorError.usage(
-          "Only the topic 'missed' joins several journals. Give exactly one of --home, --node and --file.");
+          "Only the topic 'missed' joins several journals. Give exactly one of --home, --node and --file, without --cluster.");
     }
     List<String> notes = new ArrayList<>();
     journals =

@@ -39,6 +39,11 @@ final class JournalSources {
       description = "File written by 'adn journal export' or 'adn debug dump'. Can be repeated.")
   private List<Path> files = new ArrayList<>();
 
+  @Option(
+      names = "--cluster",
+      description = "Also read the journals of the other machines of the validator in --home.")
+  private boolean includesSiblings;
+
   boolean hasOnlyFiles() {
     return homes.isEmpty() && nodes.isEmpty();
   }
@@ -46,7 +51,15 @@ final class JournalSources {
   /** Returns the sources, with short names where those are distinct. Fails if there is none. */
   List<JournalSource> list(CliContext context) {
     Map<String, JournalSource> byLocation = new LinkedHashMap<>();
+    if (includesSiblings && homes.size() != 1) {
+      throw OperatorError.usage("--cluster needs exactly one --home.");
+    }
     for (Path home : homes) {
+      if (includesSiblings) {
+        HomeJournal.listMachines(home, context)
+            .forEach(machine -> byLocation.put("machine " + machine.name(), machine));
+        continue;
+      }
       byLocation.put(
           location(home),
           new JournalSource(

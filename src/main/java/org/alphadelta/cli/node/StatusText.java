@@ -43,6 +43,7 @@ final class StatusText {
                     : "none (observer)"));
     text.row("node key", status.nodeKey().hex());
     status.seat().ifPresent(seat -> text.row("seat", seat.sentence()));
+    status.cluster().ifPresent(cluster -> text.row("cluster", cluster.sentence()));
     text.row("peers", status.peers() + formatListIfAny(", STALE: ", status.stalePeers()));
     status
         .scheduled()

@@ -298,6 +298,13 @@ public enum ConditionCode implements Labeled {
       "stuck-mempool",
       "A mempool is at least three quarters full or has no room for clients, but the blocks are nearly empty.",
       "Contact the operator of the validator that is named. If none is, check that this node's peers lead to the validators."),
+  REDUNDANCY_LOST(
+      WARNING,
+      10,
+      3,
+      "lost-redundancy",
+      "Only one machine of this validator is known to be ready, so its loss may stop the signing.",
+      "Run 'adn cluster status', and start or repair the machine that it names. Until then, restart no other machine."),
   CANNOT_TAKE_OVER(
       WARNING,
       5,

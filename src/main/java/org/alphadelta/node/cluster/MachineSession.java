@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainId;
-import org.alphadelta.node.cluster.machine.MachinePort;
+import org.alphadelta.node.cluster.machine.MachineDirectory;
 import org.alphadelta.node.root.SeatStatus;
 import org.alphadelta.protocol.genesis.UpgradeCertificate;
 import org.alphadelta.protocol.wire.ListenAddress;
@@ -60,7 +60,7 @@ public record MachineSession(Connection open, String name, String process) {
   /** The status that each running machine writes on every poll. {@link MachineRow} explains it. */
   record Heartbeat(
       PublicKey nodeKey,
-      Optional<MachinePort.Listed> listed,
+      Optional<MachineDirectory.Listed> listed,
       Map<ChainId, Long> heights,
       String trouble,
       Map<ChainId, Long> votes,
@@ -120,7 +120,7 @@ public record MachineSession(Connection open, String name, String process) {
    */
   boolean tryWriteHeartbeat(Heartbeat beat, long elapsedMillis, Optional<Long> silentAt)
       throws SQLException {
-    Optional<ListenAddress> address = beat.listed().map(MachinePort.Listed::address);
+    Optional<ListenAddress> address = beat.listed().map(MachineDirectory.Listed::address);
     int written =
         Sql.execute(
             open,
@@ -130,7 +130,7 @@ public record MachineSession(Connection open, String name, String process) {
             beat.nodeKey().hex(),
             address.map(ListenAddress::host).orElse(""),
             address.map(ListenAddress::port).orElse(0),
-            beat.listed().filter(MachinePort.Listed::joined).isPresent(),
+            beat.listed().filter(MachineDirectory.Listed::joined).isPresent(),
             MachineRow.toJson(keyByGenesisHash(beat.heights())),
             beat.trouble(),
             MachineRow.toJson(keyByGenesisHash(beat.votes())),

@@ -36,17 +36,7 @@ public final class ConditionRules {
    */
   public static List<Condition> evaluate(
       HealthSnapshot facts, BiPredicate<ConditionCode, String> active) {
-    List<Condition> found =
-        Stream.of(
-                ChainRules.evaluate(facts),
-                PeerRules.evaluate(facts),
-                UpgradeRules.evaluate(facts),
-                CommitteeRules.evaluate(facts),
-                LimitRules.evaluate(facts),
-                MachineRules.evaluate(facts, active))
-            .flatMap(Function.identity())
-            .sorted(ORDER)
-            .toList();
+    List<Condition> found = detectCauses(facts, active);
     return InhibitionRules.inhibitEffects(
             facts,
             found,
@@ -54,6 +44,21 @@ public final class ConditionRules {
                 one.code().delayBeforeRaising().isZero() || active.test(one.code(), one.subject()))
         .stream()
         .map(one -> ChainRules.withOnlyBlamable(facts, one))
+        .toList();
+  }
+
+  /** Like {@link #evaluate}, but also keeps the conditions that only follow from others. */
+  static List<Condition> detectCauses(
+      HealthSnapshot facts, BiPredicate<ConditionCode, String> active) {
+    return Stream.of(
+            ChainRules.evaluate(facts),
+            PeerRules.evaluate(facts),
+            UpgradeRules.evaluate(facts),
+            CommitteeRules.evaluate(facts),
+            LimitRules.evaluate(facts),
+            MachineRules.evaluate(facts, active))
+        .flatMap(Function.identity())
+        .sorted(ORDER)
         .toList();
   }
 

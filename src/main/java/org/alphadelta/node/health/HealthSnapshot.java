@@ -33,6 +33,7 @@ import org.alphadelta.protocol.ledger.sync.BlockSync;
  * @param awaited the current chain that lacks its inherited accounts
  * @param offenders the validators against which evidence was found recently
  * @param seat present on a machine of a clustered validator
+ * @param cluster present on a machine with siblings
  */
 public record HealthSnapshot(
     long nowMillis,
@@ -47,7 +48,8 @@ public record HealthSnapshot(
     Optional<AwaitedAccounts> awaited,
     List<PublicKey> offenders,
     Machine machine,
-    Optional<Seat> seat) {
+    Optional<Seat> seat,
+    Optional<ClusterHealth> cluster) {
 
   /** Returns a future height of Alpha with its estimated time. */
   String formatHeight(long height) {

@@ -64,6 +64,7 @@ public final class MachineRules {
         .ifPresent(found::add);
     detectClockSkew(facts).ifPresent(found::add);
     detectFutureBlock(facts).ifPresent(found::add);
+    facts.cluster().flatMap(cluster -> cluster.detectLostRedundancy(now)).ifPresent(found::add);
     facts.seat().flatMap(seat -> detectSeatProblem(seat, now)).ifPresent(found::add);
     facts.seat().flatMap(seat -> detectSigningObstacle(seat, now)).ifPresent(found::add);
     facts

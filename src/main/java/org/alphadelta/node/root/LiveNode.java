@@ -62,6 +62,7 @@ public final class LiveNode implements NodePort {
   private final Supplier<NetworkId> network;
   private final Node.Services services;
   private final JournalView shown;
+  private final Optional<SiblingJournals> siblings;
   private final JournalQueries journal;
   private final ParameterStore parameters;
   private final ArchivedChains archive;
@@ -76,7 +77,8 @@ public final class LiveNode implements NodePort {
       ParameterStore parameters,
       ArchivedChains archive,
       List<GenesisPairId> dropped,
-      UnaryOperator<JournalView> journal) {}
+      UnaryOperator<JournalView> journal,
+      Optional<SiblingJournals> siblings) {}
 
   public LiveNode(
       ActorSystem<Node.Command> system,
@@ -86,6 +88,7 @@ public final class LiveNode implements NodePort {
       Stores stores) {
     this.archive = stores.archive();
     this.dropped = stores.dropped();
+    this.siblings = stores.siblings();
     this.parameters = stores.parameters();
     this.system = system;
     this.network = network;
@@ -283,6 +286,11 @@ public final class LiveNode implements NodePort {
   @Override
   public JournalView journal() {
     return shown;
+  }
+
+  @Override
+  public Optional<SiblingJournals> siblingJournals() {
+    return siblings;
   }
 
   @Override

@@ -153,6 +153,11 @@ public interface NodePort {
 
   JournalView journal();
 
+  /** Is empty unless this node has siblings. */
+  default Optional<SiblingJournals> siblingJournals() {
+    return Optional.empty();
+  }
+
   /**
    * Journals admin requests, and returns whether they are durable. Otherwise they may be written
    * later.

@@ -15,6 +15,7 @@ import org.alphadelta.node.bootstrap.GenesisStore;
 import org.alphadelta.node.bootstrap.ServedGenesis;
 import org.alphadelta.node.chain.ledger.LedgerView;
 import org.alphadelta.node.chain.pair.ChainPair;
+import org.alphadelta.node.health.HealthSnapshot;
 import org.alphadelta.node.p2p.mesh.Peers;
 import org.alphadelta.node.root.NodePort.Offence;
 import org.alphadelta.node.runtime.AuditWriter;
@@ -162,8 +163,9 @@ record NodeQueries(
 
   private void evaluateConditionsAndReplyStatus(PeersAre are) {
     are.connections().ifPresent(board::setConnections);
-    List<Condition> active =
-        conditions.evaluateAndReport(board.buildHealthSnapshot(pairs.current()), board.names());
+    HealthSnapshot health = board.buildHealthSnapshot(pairs.current());
+    board.reportToSiblings(health, pairs.current());
+    List<Condition> active = conditions.evaluateAndReport(health, board.names());
     are.replyTo().ifPresent(to -> to.tell(board.buildStatus(pairs.current(), active)));
   }
 

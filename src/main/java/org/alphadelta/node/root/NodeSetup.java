@@ -10,6 +10,7 @@ import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.ValidatorNames;
 import org.alphadelta.node.chain.ChainSettings;
 import org.alphadelta.node.health.HealthSnapshot;
+import org.alphadelta.node.health.MachineReports;
 import org.alphadelta.node.p2p.PeerSettings;
 import org.alphadelta.node.runtime.NodeEnvironment;
 import org.alphadelta.node.runtime.Stop;
@@ -22,6 +23,7 @@ import org.alphadelta.protocol.genesis.FollowRule;
  *
  * @param firstTerm also has the machine's own journal, which lasts through all terms
  * @param seat is empty unless the node is a cluster's machine
+ * @param machines is empty unless the node has siblings
  * @param volumes returns the last measurement without waiting for a disk
  * @param names the operator's names for validators; the node adds the keys that its chains name
  * @param runs is called with the network of each chain pair that becomes current, because an
@@ -38,6 +40,7 @@ public record NodeSetup(
     String version,
     NodeStart start,
     Supplier<Optional<SeatStatus>> seat,
+    Optional<MachineReports> machines,
     Supplier<List<HealthSnapshot.Volume>> volumes,
     Watchdog watchdog,
     AtomicReference<ValidatorNames> names,

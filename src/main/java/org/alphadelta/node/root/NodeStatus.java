@@ -19,6 +19,7 @@ import org.alphadelta.node.bootstrap.GenesisSource;
 import org.alphadelta.node.chain.monitor.Activity;
 import org.alphadelta.node.chain.monitor.Freshness;
 import org.alphadelta.node.chain.monitor.Liveness;
+import org.alphadelta.node.health.ClusterHealth;
 import org.alphadelta.node.p2p.PeerConnection;
 import org.alphadelta.node.p2p.mesh.Peers;
 import org.alphadelta.node.runtime.UpgradeStep;
@@ -37,6 +38,7 @@ import org.alphadelta.protocol.wire.Scope;
  * @param divergent the Yes voters on open proposals that computed an unexpected genesis hash
  * @param conditions what the operator should know or do, the most urgent first; none if healthy
  * @param seat the state of the seat (the right to sign), for a clustered validator
+ * @param cluster present on a machine with siblings
  */
 public record NodeStatus(
     NetworkId network,
@@ -59,7 +61,8 @@ public record NodeStatus(
     List<ValidatorId> divergent,
     long diskFreeBytes,
     List<Condition> conditions,
-    Optional<SeatStatus> seat) {
+    Optional<SeatStatus> seat,
+    Optional<ClusterHealth> cluster) {
   public NodeStatus {
     chains = List.copyOf(chains);
     peers = List.copyOf(peers);

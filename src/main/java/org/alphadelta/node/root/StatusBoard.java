@@ -31,6 +31,8 @@ import org.alphadelta.node.chain.pair.ChainPair;
 import org.alphadelta.node.chain.pair.EvidenceKeeper;
 import org.alphadelta.node.health.AwaitedAccounts;
 import org.alphadelta.node.health.HealthSnapshot;
+import org.alphadelta.node.health.MachineReport;
+import org.alphadelta.node.health.MachineReports;
 import org.alphadelta.node.p2p.mesh.Peers;
 import org.alphadelta.node.p2p.mesh.UpgradeAnnouncements;
 import org.alphadelta.node.root.NodePort.Offence;
@@ -290,7 +292,13 @@ final class StatusBoard {
         current.map(awaited::get),
         offenders.expireAndList(),
         facts.machineHealth(),
-        facts.seatHealth());
+        facts.seatHealth(),
+        setup.machines().map(MachineReports::health));
+  }
+
+  /** Leaves this machine's state where its siblings get it from, if it has any. */
+  void reportToSiblings(HealthSnapshot health, Optional<GenesisPairId> current) {
+    setup.machines().ifPresent(reports -> reports.recordOwn(MachineReport.of(health, current)));
   }
 
   void setJoinObstacle(Optional<String> what) {
@@ -403,7 +411,8 @@ final class StatusBoard {
         setup.volumes().get().stream().mapToLong(HealthSnapshot.Volume::freeMib).min().orElse(0)
             << 20,
         conditions,
-        setup.seat().get());
+        setup.seat().get(),
+        setup.machines().map(MachineReports::health));
   }
 
   private ValidatorId identity(PublicKey key, Optional<GenesisPairId> current) {

@@ -163,7 +163,7 @@ public final class FollowedJournal {
   }
 
   private Journal withTimeLimit(Journal journal) {
-    return !isAlone && journal.source() instanceof RemoteRecords remote && !remote.isAdminPort()
+    return !isAlone && journal.source() instanceof RemoteRecords remote && remote.isForeign()
         ? journal.withSource(remote.withCheckBeforeEachRequest(this::requireTimeLeft))
         : journal;
   }
@@ -192,7 +192,7 @@ public final class FollowedJournal {
     try {
       return Optional.of(
           known.source() instanceof RemoteRecords remote
-              ? known.withSource(RemoteRecords.of(remote.node(), remote.isAdminPort()))
+              ? known.withSource(remote.withCurrentStreams(RemoteRecords.PATIENCE))
               : known);
     } catch (OperatorError gone) {
       return Optional.empty();

@@ -17,12 +17,16 @@ import org.alphadelta.journal.inspect.read.RecordSource;
 import org.alphadelta.journal.inspect.read.StoppedJournal;
 import org.alphadelta.node.cluster.DatabaseRecords;
 import org.alphadelta.node.config.ClusterKeys;
+import org.alphadelta.node.config.ConfigException;
+import org.alphadelta.node.config.MachineAddress;
 import org.alphadelta.node.config.NodeConfig;
 import org.alphadelta.operator.access.AdminAccess;
 import org.alphadelta.operator.access.CommandContext;
 import org.alphadelta.operator.access.HomeFiles;
 import org.alphadelta.operator.access.NameLookup;
+import org.alphadelta.operator.access.OperatorErrors;
 import org.alphadelta.operator.access.SharedRecords;
+import org.alphadelta.operator.client.AdminFile;
 import org.alphadelta.storage.disk.HomeLayout;
 import org.alphadelta.storage.disk.ReadOnlyDisk;
 import org.alphadelta.storage.disk.StoreDamage;
@@ -64,6 +68,49 @@ public final class HomeJournal {
     }
     HomeLayout home = requireHome(directory);
     return open(home, context, () -> openViaAdminPortOrFiles(home, context));
+  }
+
+  /**
+   * Returns the journal of each machine of a home's cluster, under the machine's name. Those of the
+   * siblings are read through this home's node.
+   */
+  public static List<JournalSource> listMachines(Path directory, CommandContext context) {
+    NodeConfig config;
+    try {
+      config = HomeFiles.loadConfig(requireHome(directory), context);
+    } catch (ConfigException wrong) {
+      throw OperatorErrors.of(wrong);
+    }
+    if (config.isClustered()) {
+      throw OperatorError.usage(
+          "The database has the events of all machines. Leave out --cluster.");
+    }
+    List<JournalSource> sources = new ArrayList<>();
+    sources.add(
+        new JournalSource(
+            config.requireOwnMachine().name(),
+            Optional.of(directory),
+            () -> openPossiblyIncomplete(directory, context)));
+    for (MachineAddress sibling : config.siblings()) {
+      sources.add(
+          new JournalSource(
+              sibling.name(),
+              Optional.empty(),
+              () -> openSibling(config.home(), sibling.name(), context)));
+    }
+    return sources;
+  }
+
+  private static Journal openSibling(HomeLayout home, String machine, CommandContext context)
+      throws IOException {
+    if (AdminFile.readIfRunning(home).isEmpty()) {
+      throw OperatorError.cannotTell(
+          "Its events are missing, because this machine's node is not running. Start it, or ask another machine.");
+    }
+    RecordSource source =
+        RemoteRecords.ofSibling(AdminAccess.adminClient(home.root(), context.shell()), machine);
+    return new Journal(source, List.of(), Optional.empty(), true)
+        .withNames(() -> NameLookup.readFromHome(home));
   }
 
   /** Like {@link #openPossiblyIncomplete}, but never asks the node, which may be stuck. */

@@ -3,6 +3,7 @@ package org.alphadelta.operator.forensics;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.journal.Correlation;
 import org.alphadelta.journal.EventId;
@@ -19,9 +20,16 @@ import org.alphadelta.node.api.json.Json;
 import org.alphadelta.operator.client.NodeHttpClient;
 import org.alphadelta.operator.client.RemoteGenesis;
 
-/** Reads the journal of a running node over HTTP, one page at a time. It verifies no hash. */
+/**
+ * Reads the journal of a running node over HTTP, one page at a time. It verifies no hash. With
+ * {@code sibling}, the node fetches the pages from that machine.
+ */
 record RemoteRecords(
-    NodeHttpClient node, boolean isAdminPort, List<String> allStreams, Runnable beforeRequest)
+    NodeHttpClient node,
+    boolean isAdminPort,
+    Optional<String> sibling,
+    List<String> allStreams,
+    Runnable beforeRequest)
     implements RecordSource {
   private static final String PUBLIC = "/v1/journal/streams";
   private static final String ADMIN = "/v1/admin/journal/streams";
@@ -29,22 +37,43 @@ record RemoteRecords(
   /** How long to wait for a node if there is nothing else to read. */
   static final Duration PATIENCE = Duration.ofMinutes(1);
 
+  /** A little longer than a node waits for its sibling. */
+  private static final Duration SIBLING_PATIENCE = Duration.ofSeconds(12);
+
   /** Asks the node which streams it has now. */
   static RemoteRecords of(NodeHttpClient node, boolean isAdminPort) {
     return of(node, isAdminPort, PATIENCE);
   }
 
   static RemoteRecords of(NodeHttpClient node, boolean isAdminPort, Duration patience) {
-    StreamsJson listed = node.get(isAdminPort ? ADMIN : PUBLIC, StreamsJson.class, patience);
+    return new RemoteRecords(node, isAdminPort, Optional.empty(), List.of(), () -> {})
+        .withCurrentStreams(patience);
+  }
+
+  static RemoteRecords ofSibling(NodeHttpClient admin, String machine) {
+    return new RemoteRecords(admin, true, Optional.of(machine), List.of(), () -> {})
+        .withCurrentStreams(SIBLING_PATIENCE);
+  }
+
+  /** Returns whether the records come from another host, which may never stop sending. */
+  boolean isForeign() {
+    return !isAdminPort || sibling.isPresent();
+  }
+
+  /** Asks the node for the streams again. */
+  RemoteRecords withCurrentStreams(Duration patience) {
+    String path =
+        (isAdminPort ? ADMIN : PUBLIC) + sibling.map(name -> "?machine=" + name).orElse("");
+    StreamsJson listed = node.get(path, StreamsJson.class, patience);
     List<String> streams = new ArrayList<>(listed.streams());
     listed.machineStreams().ifPresent(streams::addAll);
     return new RemoteRecords(
-        node, isAdminPort, streams.stream().distinct().sorted().toList(), () -> {});
+        node, isAdminPort, sibling, streams.stream().distinct().sorted().toList(), () -> {});
   }
 
   /** Returns a copy that runs {@code check} before it asks for a page. */
   RemoteRecords withCheckBeforeEachRequest(Runnable check) {
-    return new RemoteRecords(node, isAdminPort, allStreams, check);
+    return new RemoteRecords(node, isAdminPort, sibling, allStreams, check);
   }
 
   @Override
@@ -72,7 +101,12 @@ record RemoteRecords(
 
   private List<JournalRecord> fetchPage(String stream, long from) {
     beforeRequest.run();
-    String query = "?from=" + from + "&limit=" + Timeline.PAGE;
+    String query =
+        "?from="
+            + from
+            + "&limit="
+            + Timeline.PAGE
+            + sibling.map(name -> "&machine=" + name).orElse("");
     if (isAdminPort) {
       RecordsJson page = node.get(ADMIN + "/" + stream + "/records" + query, RecordsJson.class);
       return Json.mapList(

@@ -1,10 +1,10 @@
-// #/cluster shows the machines of a clustered validator, its database and its takeovers.
+// #/cluster shows the machines of a clustered validator, and any database with its takeovers.
 import { html, nothing } from '../lit.js';
 import { get } from '../api.js';
 import * as format from '../format.js';
 import { age, badge, card, empty, facts, foreign, heading, href, notice, table } from '../ui.js';
 
-/** The seat can move while no block or event arrives. */
+/** A machine can fail while no block or event arrives. */
 const REFRESH_MILLIS = 2000;
 
 const UNKNOWN = 'Unknown without the database';
@@ -12,7 +12,8 @@ const UNKNOWN = 'Unknown without the database';
 /** Opens the page. */
 export default function open(view) {
   const refresh = view.live(['status'], async () => {
-    const { seat, database, takeovers } = await get('/v1/cluster');
+    const { health, seat, database, takeovers } = await get('/v1/cluster');
+    if (health) return activeMachines(health);
     if (!seat) return html`${heading('Cluster')} ${empty('This node is not part of a cluster.')}`;
     const known = (content) => (seat.members.length ? content : empty(`${UNKNOWN}.`));
     const events = href(['journal'], { type: 'seat-taken,seat-lost' });
@@ -24,6 +25,35 @@ export default function open(view) {
   });
   const timer = setInterval(() => document.hidden || refresh(), REFRESH_MILLIS);
   view.signal.addEventListener('abort', () => clearInterval(timer));
+}
+
+function verdict(answer) {
+  if (answer === 'yes') return badge('Yes', 'good');
+  return answer === 'no' ? badge('No', 'bad') : badge('Unknown', 'warning');
+}
+
+function activeMachines(health) {
+  const title = ({ name }) => html`${foreign(name)}
+    ${name === health.machine ? badge('This machine') : nothing}`;
+  const state = (machine) => (machine.state === 'ready' ? badge('Ready', 'good') : html`
+    ${machine.state === 'unknown' ? badge('Unknown', 'warning') : badge('Not ready', 'bad')}
+    <div class="muted small">${foreign(machine.sentence)}</div>`);
+  const chains = ({ pair }) => (pair ? foreign(`${pair.network} g${pair.generation}`) : '–');
+  const height = (machine) => (machine.pair ? format.number(machine.alpha_height) : '–');
+  return html`${heading('Cluster', 'All machines run the validator at the same time.')}
+    ${card('Validator', facts([
+      ['Signs', verdict(health.signs)],
+      ['Survives any one machine', verdict(health.redundant)],
+      ...health.single_points_of_failure.map((part) =>
+        ['Single point of failure', html`The ${foreign(part)}. Without it, no machine signs.`]),
+    ]))}
+    ${card('Machines', table('Machines', [
+      { title: 'Machine', cell: title },
+      { title: 'State', cell: state },
+      { title: 'Signs without it', cell: (machine) => verdict(machine.survives_loss) },
+      { title: 'Chains', cell: chains, class: 'wide-only' },
+      { title: 'Alpha height', cell: height, class: 'numeric wide-only' },
+    ], health.machines, (machine) => machine.name))}`;
 }
 
 function seatCard({ holder, epoch, members, signed_millis_ago: signed }, database) {

@@ -174,6 +174,7 @@ function nodeCard(status) {
   return card('This node', facts([
     ['Role', ROLES[role]],
     status.validator && ['Validator', account(status.validator.address)],
+    status.cluster && ['Cluster', foreign(status.cluster.sentence)],
     status.seat && ['Seat', foreign(status.seat.sentence)],
     ['Peers', html`<a href=${href(['validators'])}>${format.count(status.peers, 'peer')}</a>`],
     ['Genesis', foreign(status.genesis.sentence)],

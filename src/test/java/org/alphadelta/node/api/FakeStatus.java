@@ -70,7 +70,8 @@ final class FakeStatus {
                     "an upgrade takes effect at height 40, in 37 blocks")
                 .with("activation_height", 40)
                 .with("blocks_left", 37)),
-        seat);
+        seat,
+        Optional.empty());
   }
 
   static NodeStatus waiting(SmallWorld world) {
@@ -95,6 +96,7 @@ final class FakeStatus {
         List.of(),
         50_000_000_000L,
         List.of(),
+        Optional.empty(),
         Optional.empty());
   }
 

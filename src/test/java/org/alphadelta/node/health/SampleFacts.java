@@ -1,9 +1,11 @@
 package org.alphadelta.node.health;
 
+import static java.util.stream.Collectors.joining;
 import static org.alphadelta.Records.with;
 import static org.alphadelta.protocol.governance.Actors.v;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -109,7 +111,8 @@ public final class SampleFacts {
                   true,
                   Optional.empty(),
                   Optional.empty(),
-                  Optional.empty())));
+                  Optional.empty())),
+          Optional.empty());
 
   static final HealthSnapshot.Proposal UNVOTED =
       new HealthSnapshot.Proposal(
@@ -184,6 +187,18 @@ public final class SampleFacts {
     return switch (code) {
       case DATABASE_ASYNCHRONOUS -> seatWith("asynchronous", "no standby");
       case DATABASE_FORGED -> seatWith("forgery", "a file has no valid MAC");
+      case REDUNDANCY_LOST ->
+          with(
+              HEALTHY,
+              "cluster",
+              Optional.of(
+                  ClusterHealth.of(
+                      "m1",
+                      Map.of(
+                          "m1",
+                          MachineReport.of(HEALTHY, Optional.empty()),
+                          "m2",
+                          MachineReport.UNKNOWN))));
       case STANDBY_UNREADY -> seatWith("unreadyStandbys", "machine m2 does not respond");
       case CANNOT_TAKE_OVER -> seatWith("obstacle", "m2 lacks the key");
       case NODE_STUCK -> hung(HEALTHY, Hang.Level.STUCK);

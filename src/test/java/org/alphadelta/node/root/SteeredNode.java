@@ -196,6 +196,7 @@ final class SteeredNode implements AutoCloseable {
         "0",
         new NodeStart(Hash.of(new byte[Hash.LENGTH]), List::of, List.of()),
         Optional::empty,
+        Optional.empty(),
         List::of,
         new Watchdog(new HomeLayout(directory)),
         new AtomicReference<>(ValidatorNames.NONE),

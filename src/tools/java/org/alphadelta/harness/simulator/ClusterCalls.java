@@ -8,8 +8,8 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.Properties;
 import org.alphadelta.node.cluster.MachineSession;
+import org.alphadelta.node.cluster.machine.MachineDirectory;
 import org.alphadelta.node.cluster.machine.MachineLink;
-import org.alphadelta.node.cluster.machine.MachinePort;
 import org.alphadelta.node.cluster.machine.Membership;
 import org.alphadelta.node.cluster.machine.MembershipSettings;
 import org.postgresql.Driver;
@@ -24,7 +24,7 @@ public final class ClusterCalls {
 
   @Replaces(Membership.class)
   public static MachineLink createLink(
-      MembershipSettings settings, ActorSystemSetup setup, MachinePort machine) {
+      MembershipSettings settings, ActorSystemSetup setup, MachineDirectory machine) {
     return new SimulatedLink(settings, machine);
   }
 

@@ -3,17 +3,17 @@ package org.alphadelta.harness.simulator;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.NotSerializableException;
-import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
+import org.alphadelta.node.cluster.machine.MachineDirectory;
 import org.alphadelta.node.cluster.machine.MachineLink;
 import org.alphadelta.node.cluster.machine.MachineMessage;
-import org.alphadelta.node.cluster.machine.MachinePort;
 import org.alphadelta.node.cluster.machine.MembershipSettings;
 import org.alphadelta.node.serial.MessageSerializer;
 import org.alphadelta.protocol.wire.ListenAddress;
@@ -27,34 +27,38 @@ final class SimulatedLink implements MachineLink {
   private final MessageSerializer serializer = new MessageSerializer();
   private final Map<ListenAddress, Loopback.End> outgoing = new HashMap<>();
   private final List<Loopback.End> incoming = new ArrayList<>();
-  private final MachinePort machine;
-  private final Loopback.Port port;
-  private final InetSocketAddress bound;
-  private final ListenAddress self;
+  private final MachineDirectory machine;
+  private final MembershipSettings settings;
+  private Optional<Loopback.Port> listening = Optional.empty();
+  private Optional<Consumer<MachineMessage>> unopened = Optional.empty();
 
-  SimulatedLink(MembershipSettings settings, MachinePort machine) {
+  SimulatedLink(MembershipSettings settings, MachineDirectory machine) {
     this.machine = machine;
-    try {
-      this.port =
-          process.simulation.network.listen(
-              new InetSocketAddress(settings.host(), settings.port()));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-    this.bound = (InetSocketAddress) port.address;
-    this.self =
-        new ListenAddress(
-            settings.host(),
-            settings.advertisedPort() == 0 ? bound.getPort() : settings.advertisedPort());
+    this.settings = settings;
   }
 
+  /** Like the real link, it tries again while its port is taken. */
   @Override
   public void open(Consumer<MachineMessage> receiver) {
-    machine.publishOwnEntry(new MachinePort.Listed(self, true));
-    process.runOnNewThread(() -> accept(receiver));
+    try {
+      Loopback.Port port =
+          process.simulation.network.listen(
+              new InetSocketAddress(settings.host(), settings.port()));
+      listening = Optional.of(port);
+      machine.publishOwnEntry(new MachineDirectory.Listed(advertisedAddress(port), true));
+      process.runOnNewThread(() -> accept(port, receiver));
+    } catch (IOException taken) {
+      unopened = Optional.of(receiver);
+    }
   }
 
-  private void accept(Consumer<MachineMessage> receiver) {
+  private ListenAddress advertisedAddress(Loopback.Port port) {
+    int bound = ((InetSocketAddress) port.address).getPort();
+    return new ListenAddress(
+        settings.host(), settings.advertisedPort() == 0 ? bound : settings.advertisedPort());
+  }
+
+  private void accept(Loopback.Port port, Consumer<MachineMessage> receiver) {
     try {
       while (true) {
         Loopback.End connection = port.accept();
@@ -83,7 +87,12 @@ final class SimulatedLink implements MachineLink {
   /** A connection that cannot take a whole message is given up. */
   @Override
   public void send(ListenAddress to, MachineMessage.Content content) {
-    byte[] bytes = serializer.toBinary(new MachineMessage(self, content));
+    if (listening.isEmpty()) {
+      unopened.ifPresent(this::open);
+      return;
+    }
+    Loopback.Port port = listening.get();
+    byte[] bytes = serializer.toBinary(new MachineMessage(advertisedAddress(port), content));
     ByteBuffer frame =
         ByteBuffer.allocate(Integer.BYTES + bytes.length).putInt(bytes.length).put(bytes).flip();
     Loopback.End connection = outgoing.remove(to);
@@ -91,7 +100,8 @@ final class SimulatedLink implements MachineLink {
       if (connection == null) {
         connection =
             process.simulation.network.connect(
-                bound.getAddress(), new InetSocketAddress(to.host(), to.port()));
+                ((InetSocketAddress) port.address).getAddress(),
+                new InetSocketAddress(to.host(), to.port()));
       }
       if (!port.isClosed() && connection.writeNow(frame) == frame.capacity()) {
         outgoing.put(to, connection);
@@ -107,7 +117,10 @@ final class SimulatedLink implements MachineLink {
 
   @Override
   public void close() {
-    port.close();
-    machine.publishOwnEntry(new MachinePort.Listed(self, false));
+    listening.ifPresent(
+        port -> {
+          port.close();
+          machine.publishOwnEntry(new MachineDirectory.Listed(advertisedAddress(port), false));
+        });
   }
 }

@@ -59,6 +59,8 @@ import org.alphadelta.protocol.ledger.transaction.Payload.TransferPublic;
  */
 public record AdminRoutes(NodePort node, Optional<HolderPort> holder, AccessRoutes access) {
 
+  private static final String MACHINE_QUERY =
+      "The name of another machine of this validator, to read its journal instead.";
   private static final HttpOperation.Body SMALL =
       new HttpOperation.Body(List.of(Answer.JSON), 4 * 1024);
   private static final HttpOperation.Body TERMS =
@@ -221,6 +223,7 @@ public record AdminRoutes(NodePort node, Optional<HolderPort> holder, AccessRout
         readOnly(
             HttpOperation.get(
                     "/v1/admin/journal/streams", "List the journal's streams", this::serveStreams)
+                .withQuery("machine", MACHINE_QUERY)
                 .withOperationId("listAdminStreams", StreamsJson.class)),
         readOnly(
             JournalPage.withPagingQueries(
@@ -228,6 +231,7 @@ public record AdminRoutes(NodePort node, Optional<HolderPort> holder, AccessRout
                         "/v1/admin/journal/streams/{stream}/records",
                         "List a stream's records as canonical bytes, for verification",
                         this::serveRecords))
+                .withQuery("machine", MACHINE_QUERY)
                 .withOperationId("listRecords", RecordsJson.class)));
   }
 
@@ -355,11 +359,11 @@ public record AdminRoutes(NodePort node, Optional<HolderPort> holder, AccessRout
   }
 
   private Answer serveStreams(Call call) {
-    return Answer.ok(StreamsJson.of(await(node.journal().readStreams())));
+    return Answer.ok(StreamsJson.of(JournalPage.readStreams(node, call.queryParam("machine"))));
   }
 
   private Answer serveRecords(Call call) {
-    JournalPage page = JournalPage.read(node, call);
+    JournalPage page = JournalPage.read(node, call, call.queryParam("machine"));
     return Answer.ok(
         new RecordsJson(
             page.stream(),

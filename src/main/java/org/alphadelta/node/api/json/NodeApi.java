@@ -42,7 +42,8 @@ public interface NodeApi {
    *     validator's address or else by its node key; on the admin port, by its host and port
    * @param evidence the number of stored proofs of misbehaviour
    * @param conditions what the operator should know or do, the most urgent first; empty if healthy
-   * @param seat says which machine signs; present only if the validator runs on several machines
+   * @param seat says which machine signs; present only in a cluster with a database
+   * @param cluster present only in a cluster whose machines are all active
    */
   record StatusJson(
       NetworkId network,
@@ -64,7 +65,8 @@ public interface NodeApi {
       int evidence,
       List<Address> offenders,
       List<ConditionJson> conditions,
-      @JsonInclude(NON_ABSENT) Optional<SeatJson> seat) {
+      @JsonInclude(NON_ABSENT) Optional<SeatJson> seat,
+      @JsonInclude(NON_ABSENT) Optional<ClusterHealthJson> cluster) {
     /**
      * Returns the status of the node's current Alpha or Delta chain, or empty if the node has not
      * started that chain.
@@ -179,10 +181,44 @@ public interface NodeApi {
 
   /**
    * A clustered validator as one machine sees it, with the latest takeovers first. All fields are
-   * empty on any other node.
+   * empty on any other node. A cluster without a database has only {@code health}.
    */
   record ClusterJson(
-      Optional<SeatJson> seat, Optional<DatabaseJson> database, List<TakeoverJson> takeovers) {}
+      Optional<SeatJson> seat,
+      Optional<DatabaseJson> database,
+      List<TakeoverJson> takeovers,
+      @JsonInclude(NON_ABSENT) Optional<ClusterHealthJson> health) {}
+
+  /**
+   * A cluster whose machines are all active, as one of them sees it.
+   *
+   * @param machine the machine that answers
+   * @param signs {@code yes}, {@code no} or {@code unknown}, like the other verdicts
+   * @param redundant whether the validator survives the loss of any one machine
+   * @param singlePointsOfFailure the parts other than machines whose loss stops the signing
+   */
+  record ClusterHealthJson(
+      String machine,
+      String signs,
+      String redundant,
+      String sentence,
+      List<MachineHealthJson> machines,
+      List<String> singlePointsOfFailure) {}
+
+  /**
+   * One active machine.
+   *
+   * @param state {@code ready} if it could run the validator alone, {@code unknown}, or the reason
+   *     why it could not
+   * @param survivesLoss whether the validator goes on signing without this machine
+   */
+  record MachineHealthJson(
+      String name,
+      String state,
+      String sentence,
+      Optional<PairJson> pair,
+      Optional<Long> alphaHeight,
+      String survivesLoss) {}
 
   /**
    * A cluster's database.

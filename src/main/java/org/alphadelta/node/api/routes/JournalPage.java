@@ -4,12 +4,17 @@ import static com.google.common.base.Strings.lenientFormat;
 import static org.alphadelta.node.api.http.RouteTable.await;
 
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.JournalUnavailable;
 import org.alphadelta.journal.Streams;
 import org.alphadelta.node.api.http.Call;
 import org.alphadelta.node.api.http.HttpOperation;
+import org.alphadelta.node.api.http.Problem;
+import org.alphadelta.node.api.http.Status;
 import org.alphadelta.node.root.NodePort;
+import org.alphadelta.node.root.SiblingJournals;
 
 /** A page of records of one journal stream. */
 public record JournalPage(String stream, long from, List<JournalRecord> records) {
@@ -41,18 +46,44 @@ public record JournalPage(String stream, long from, List<JournalRecord> records)
 
   /** Reads the requested page. Fails with a 404 problem if the stream does not exist. */
   public static JournalPage read(NodePort node, Call call) {
+    return read(node, call, Optional.empty());
+  }
+
+  /** Reads the page from the journal of a {@code sibling}, if one is named. */
+  public static JournalPage read(NodePort node, Call call, Optional<String> sibling) {
     String stream = call.pathParam("stream");
     long from = call.queryNumber("from", 1, 1, Long.MAX_VALUE);
     int limit = (int) call.queryNumber("limit", DEFAULT_RECORDS, 1, MAX_RECORDS);
-    List<String> streams = await(node.journal().readStreams());
+    List<String> streams = readStreams(node, sibling);
     if (!streams.contains(stream)) {
       if (Streams.areAllMachineStreams(streams)) {
         throw new JournalUnavailable();
       }
       throw NodeClient.notFoundError("stream", stream, "one of " + String.join(", ", streams));
     }
-    return new JournalPage(
-        stream, from, truncateToMaxBytes(await(node.journal().readRecords(stream, from, limit))));
+    List<JournalRecord> records =
+        sibling.isPresent()
+            ? askSibling(node, all -> all.readRecords(sibling.get(), stream, from, limit))
+            : await(node.journal().readRecords(stream, from, limit));
+    return new JournalPage(stream, from, truncateToMaxBytes(records));
+  }
+
+  /** Lists the streams of this node's journal, or of a {@code sibling}'s. */
+  public static List<String> readStreams(NodePort node, Optional<String> sibling) {
+    return sibling.isPresent()
+        ? askSibling(node, all -> all.readStreams(sibling.get()))
+        : await(node.journal().readStreams());
+  }
+
+  private static <T> T askSibling(NodePort node, Function<SiblingJournals, Optional<T>> question) {
+    return node.siblingJournals()
+        .flatMap(question)
+        .orElseThrow(
+            () ->
+                Problem.of(Status.GATEWAY_TIMEOUT, "machine-silent", "no journal", "")
+                    .withDetail(
+                        "The machine does not answer, or cannot read its journal, so its events are missing. Run 'adn cluster status'.")
+                    .toException());
   }
 
   /** Returns as many leading records as stay within {@link #MAX_BYTES}, but at least one. */

@@ -21,6 +21,7 @@ import org.alphadelta.node.api.json.ChainApi;
 import org.alphadelta.node.api.json.ChainApi.KeyJson;
 import org.alphadelta.node.api.json.GenesisApi.PairJson;
 import org.alphadelta.node.api.json.Json;
+import org.alphadelta.node.api.json.NodeApi;
 import org.alphadelta.node.api.json.NodeApi.ChainStatusJson;
 import org.alphadelta.node.api.json.NodeApi.ClusterJson;
 import org.alphadelta.node.api.json.NodeApi.ConditionJson;
@@ -45,6 +46,7 @@ import org.alphadelta.node.api.json.NodeApi.UpgradesJson;
 import org.alphadelta.node.api.json.NodeApi.VersionJson;
 import org.alphadelta.node.bootstrap.GenesisSource;
 import org.alphadelta.node.chain.monitor.Liveness;
+import org.alphadelta.node.health.ClusterHealth;
 import org.alphadelta.node.root.NodePort.Offence;
 import org.alphadelta.node.root.NodeStatus;
 import org.alphadelta.node.root.SeatStatus;
@@ -107,7 +109,8 @@ public final class NodeResponses {
         s.evidence(),
         Json.mapList(s.offenders(), key -> new Address(s.network(), key)),
         conditions(s).conditions(),
-        s.seat().map(seat -> seat(seat, wording)));
+        s.seat().map(seat -> seat(seat, wording)),
+        s.cluster().map(NodeResponses::clusterHealth));
   }
 
   static ConditionsJson conditions(NodeStatus s) {
@@ -129,7 +132,27 @@ public final class NodeResponses {
                     t.previous(),
                     t.reason(),
                     t.timeMillis(),
-                    t.missedHeights())));
+                    t.missedHeights())),
+        status.cluster().map(NodeResponses::clusterHealth));
+  }
+
+  private static NodeApi.ClusterHealthJson clusterHealth(ClusterHealth cluster) {
+    return new NodeApi.ClusterHealthJson(
+        cluster.self(),
+        cluster.signs().label(),
+        cluster.redundant().label(),
+        cluster.sentence(),
+        Json.mapList(
+            cluster.machines(),
+            one ->
+                new NodeApi.MachineHealthJson(
+                    one.name(),
+                    one.state().label(),
+                    one.name() + " " + one.state().phrase(),
+                    one.pair().map(PairJson::of),
+                    one.pair().isPresent() ? Optional.of(one.height()) : Optional.empty(),
+                    cluster.survivesLossOf(one).label())),
+        List.of("remote signer"));
   }
 
   private static SeatJson seat(SeatStatus s, Function<PublicText, String> wording) {

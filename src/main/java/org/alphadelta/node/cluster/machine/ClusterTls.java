@@ -3,6 +3,7 @@ package org.alphadelta.node.cluster.machine;
 import akka.actor.ActorSystem;
 import akka.actor.setup.Setup;
 import akka.remote.artery.tcp.SSLEngineProvider;
+import java.util.Set;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
@@ -11,9 +12,9 @@ import org.alphadelta.core.crypto.NodeTls;
 import scala.Option;
 
 /**
- * Provides TLS between the machines of a clustered validator. All machines share one cluster key
- * and accept only that key. Connections between different operators use {@code crypto.NodeTls}
- * directly.
+ * Provides TLS between the machines of a clustered validator. Each accepts only the node keys of
+ * its siblings or, with a database, the key that all share. Connections between different operators
+ * use {@code crypto.NodeTls} directly.
  */
 public final class ClusterTls implements SSLEngineProvider {
   private final Identity identity;
@@ -31,14 +32,14 @@ public final class ClusterTls implements SSLEngineProvider {
                         "The actor system was started without a ClusterTls.Identity"));
   }
 
-  /** The cluster key that all machines of this validator share, with its TLS contexts. */
+  /** This machine's TLS contexts, and the keys that it accepts. */
   public static final class Identity extends Setup {
     private final NodeTls tls;
-    private final PublicKey key;
+    private final Set<PublicKey> accepted;
 
-    public Identity(NodeTls tls, PublicKey key) {
+    public Identity(NodeTls tls, Set<PublicKey> accepted) {
       this.tls = tls;
-      this.key = key;
+      this.accepted = Set.copyOf(accepted);
     }
   }
 
@@ -65,11 +66,11 @@ public final class ClusterTls implements SSLEngineProvider {
   private Option<Throwable> verifyPeerKey(SSLSession session) {
     try {
       PublicKey peer = NodeTls.peerKey(session);
-      return peer.equals(identity.key)
+      return identity.accepted.contains(peer)
           ? Option.empty()
           : Option.apply(
               new SSLPeerUnverifiedException(
-                  "found cluster key " + peer + ", expected " + identity.key));
+                  "found key " + peer + ", expected one of " + identity.accepted));
     } catch (SSLPeerUnverifiedException e) {
       return Option.apply(e);
     }

@@ -10,12 +10,11 @@ import org.alphadelta.protocol.wire.ListenAddress;
  * Decides which Akka cluster one of a validator's machines joins. Any of the machines may found the
  * cluster, so there is no single point of failure.
  *
- * <p>The machines find each other only through their database. Each heartbeat replaces the address
- * under the machine's name, and an address counts for three seconds. A machine may therefore return
- * at any address. The list normally keeps two machines that start at once from founding separate
- * clusters, and reveals it if they do.
+ * <p>The list comes from a {@link MachineDirectory}, in which an address counts for three seconds
+ * after its heartbeat. The list normally keeps two machines that start at once from founding
+ * separate clusters, and reveals it if they do.
  */
-record JoinRule(ListenAddress self, List<MachinePort.Listed> listed) {
+record JoinRule(ListenAddress self, List<MachineDirectory.Listed> listed) {
   private static final Comparator<ListenAddress> ORDER = Comparator.comparing(String::valueOf);
 
   /**
@@ -24,7 +23,7 @@ record JoinRule(ListenAddress self, List<MachinePort.Listed> listed) {
    */
   List<ListenAddress> seeds() {
     List<ListenAddress> running =
-        listed.stream().map(MachinePort.Listed::address).sorted(ORDER).toList();
+        listed.stream().map(MachineDirectory.Listed::address).sorted(ORDER).toList();
     boolean founds = running.indexOf(self) == 0 && joinedAddresses().allMatch(self::equals);
     return running.stream().filter(seed -> founds || !seed.equals(self)).distinct().toList();
   }
@@ -47,6 +46,8 @@ record JoinRule(ListenAddress self, List<MachinePort.Listed> listed) {
   }
 
   private Stream<ListenAddress> joinedAddresses() {
-    return listed.stream().filter(MachinePort.Listed::joined).map(MachinePort.Listed::address);
+    return listed.stream()
+        .filter(MachineDirectory.Listed::joined)
+        .map(MachineDirectory.Listed::address);
   }
 }

@@ -8,6 +8,8 @@ import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Family;
 import org.alphadelta.core.codec.Field;
+import org.alphadelta.journal.JournalRecord;
+import org.alphadelta.node.health.MachineReport;
 import org.alphadelta.protocol.wire.ListenAddress;
 
 /**
@@ -27,7 +29,7 @@ public record MachineMessage(@Field(1) ListenAddress from, @Field(2) Content con
   static final int MAX_VOTERS = 512;
 
   public sealed interface Content
-      permits MachineView, SeenVotes, RequestPart, ExecuteRequest, Reply {
+      permits MachineView, SeenVotes, RequestPart, ExecuteRequest, Reply, OfSibling {
     Family<Content> FAMILY =
         Family.of(Content.class)
             .with(2, MachineView.class)
@@ -37,7 +39,44 @@ public record MachineMessage(@Field(1) ListenAddress from, @Field(2) Content con
             .with(6, ExecuteRequest.class)
             .with(7, RequestDeclined.class)
             .with(8, RequestAnswered.class)
+            .with(9, SiblingStatus.class)
+            .with(10, ReadJournal.class)
+            .with(11, JournalPart.class)
             .build();
+  }
+
+  /** A message between machines that are all active. */
+  public sealed interface OfSibling extends Content {}
+
+  /** The heartbeat. {@code joined} is as in {@link MachineDirectory.Listed}. */
+  public record SiblingStatus(@Field(1) boolean joined, @Field(2) MachineReport report)
+      implements OfSibling {}
+
+  /**
+   * Asks for an encoded {@link JournalExcerpt} from {@code offset} on. Without a stream, it asks
+   * for the streams' names.
+   */
+  public record ReadJournal(
+      @Field(1) long id,
+      @Field(2) String stream,
+      @Field(3) long from,
+      @Field(4) int limit,
+      @Field(5) int offset)
+      implements OfSibling {}
+
+  /** Answers {@link ReadJournal}. A part of {@link #PART_BYTES} is followed by another. */
+  public record JournalPart(
+      @Field(1) long id, @Field(2) boolean failed, @Field(value = 3, max = PART_BYTES) Bytes bytes)
+      implements OfSibling {}
+
+  /** The names of a journal's streams, or consecutive records of one. */
+  @Encoded(maxBytes = JournalExcerpt.MAX_EXCERPT_BYTES)
+  public record JournalExcerpt(
+      @Field(value = 1, max = MAX_ITEMS) List<String> streams,
+      @Field(value = 2, max = MAX_ITEMS) List<JournalRecord> records)
+      implements Canonical {
+    static final int MAX_ITEMS = 1_000;
+    static final int MAX_EXCERPT_BYTES = JournalRecord.MAX_PAYLOAD + PART_BYTES;
   }
 
   /** The votes that the holder has seen on a chain, from {@code height} down. */

@@ -55,6 +55,7 @@ public final class Machines implements AutoCloseable {
       case MachineMessage.RequestPart part -> inbox.onRequestPart(message.from(), part);
       case MachineMessage.ExecuteRequest execute -> inbox.onExecuteRequest(message.from(), execute);
       case MachineMessage.Reply reply -> route.onReply(reply);
+      case MachineMessage.OfSibling ofOtherDesign -> {}
     }
   }
 

@@ -51,13 +51,13 @@ public final class Membership implements MachineLink {
   private static final Duration ENDING = Duration.ofSeconds(10);
 
   private final MembershipSettings settings;
-  private final MachinePort machine;
+  private final MachineDirectory machine;
   private final ActorSystemSetup setup;
   private Optional<Thread> thread = Optional.empty();
   private volatile Optional<ActorSystem<MachineMessage>> current = Optional.empty();
   private List<ListenAddress> asked = List.of();
 
-  Membership(MembershipSettings settings, ActorSystemSetup setup, MachinePort machine) {
+  Membership(MembershipSettings settings, ActorSystemSetup setup, MachineDirectory machine) {
     this.settings = settings;
     this.machine = machine;
     this.setup = setup;
@@ -65,7 +65,7 @@ public final class Membership implements MachineLink {
 
   /** {@code setup} must contain the serializers and a {@link ClusterTls.Identity}. */
   public static MachineLink createLink(
-      MembershipSettings settings, ActorSystemSetup setup, MachinePort machine) {
+      MembershipSettings settings, ActorSystemSetup setup, MachineDirectory machine) {
     return new Membership(settings, setup, machine);
   }
 
@@ -93,9 +93,12 @@ public final class Membership implements MachineLink {
         try {
           runActorSystem(receiver);
           LogCode.CLUSTER_MEMBERSHIP.log(
-              "this machine has dropped out of its cluster and joins it again. That is usual after another machine has failed, and does not affect signing: the database decides who signs");
-        } catch (RuntimeException | ExecutionException e) {
-          LogCode.CLUSTER_MEMBERSHIP.log("cannot join the other machines: " + e.getMessage());
+              "this machine has dropped out of its cluster and joins it again. That is usual after another machine has failed, and does not affect signing");
+        } catch (InterruptedException closed) {
+          throw closed;
+        } catch (Exception e) { // Akka also throws checked exceptions that it does not declare
+          LogCode.CLUSTER_MEMBERSHIP.log(
+              "cannot join the other machines, which does not affect signing: " + e.getMessage());
           Thread.sleep(AFTER_FAILURE);
         }
       }
@@ -120,7 +123,8 @@ public final class Membership implements MachineLink {
       maintainMembership(system);
     } finally {
       current = Optional.empty();
-      machine.publishOwnEntry(new MachinePort.Listed(toListenAddress(system.address()), false));
+      machine.publishOwnEntry(
+          new MachineDirectory.Listed(toListenAddress(system.address()), false));
       terminate(system, ENDING);
     }
   }
@@ -154,8 +158,8 @@ public final class Membership implements MachineLink {
     ListenAddress self = toListenAddress(system.address());
     asked = List.of();
     while (!cluster.isTerminated() && !health.mustRejoin()) {
-      Set<ListenAddress> members = joinedMembers(cluster);
-      machine.publishOwnEntry(new MachinePort.Listed(self, !members.isEmpty()));
+      Set<ListenAddress> members = members();
+      machine.publishOwnEntry(new MachineDirectory.Listed(self, !members.isEmpty()));
       JoinRule rule = new JoinRule(self, machine.runningMachines());
       if (cluster.state().members().isEmpty()) {
         joinIfSeedsChanged(cluster, rule.seeds());
@@ -176,6 +180,11 @@ public final class Membership implements MachineLink {
           .manager()
           .tell(new JoinSeedNodes(seeds.stream().map(Membership::toAkkaAddress).toList()));
     }
+  }
+
+  /** Returns the members of this machine's Akka cluster, or none unless it reaches them all. */
+  Set<ListenAddress> members() {
+    return current.map(system -> joinedMembers(Cluster.get(system))).orElse(Set.of());
   }
 
   /** A machine that was removed during a pause still thinks itself Up, but reaches nobody. */

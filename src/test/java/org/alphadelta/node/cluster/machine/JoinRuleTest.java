@@ -17,7 +17,7 @@ class JoinRuleTest {
     return new JoinRule(
         self,
         running.stream()
-            .map(at -> new MachinePort.Listed(at, List.of(joined).contains(at)))
+            .map(at -> new MachineDirectory.Listed(at, List.of(joined).contains(at)))
             .toList());
   }
 

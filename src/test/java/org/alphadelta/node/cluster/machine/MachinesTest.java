@@ -54,7 +54,7 @@ class MachinesTest {
   private static final Duration TIME_TO_BEGIN = Duration.ofSeconds(10);
 
   private final AtomicLong nanos = new AtomicLong();
-  private final Map<String, MachinePort.Listed> database = new ConcurrentHashMap<>();
+  private final Map<String, MachineDirectory.Listed> database = new ConcurrentHashMap<>();
   private final Map<ListenAddress, Consumer<MachineMessage>> receivers = new ConcurrentHashMap<>();
   private final List<AdminRequest> executed = new CopyOnWriteArrayList<>();
   private volatile Predicate<Content> drops = content -> false;
@@ -72,7 +72,7 @@ class MachinesTest {
     Host(String name) {
       address = new ListenAddress(name, 1);
       machine = new FakeMachine(name, database);
-      machine.publishOwnEntry(new MachinePort.Listed(address, false));
+      machine.publishOwnEntry(new MachineDirectory.Listed(address, false));
       machines = new Machines(this, machine, votes, nanos::get);
     }
 

@@ -15,7 +15,9 @@ class MembershipHealthTest {
   private static JoinRule rule(ListenAddress self, boolean lowJoined, boolean highJoined) {
     return new JoinRule(
         self,
-        List.of(new MachinePort.Listed(LOW, lowJoined), new MachinePort.Listed(HIGH, highJoined)));
+        List.of(
+            new MachineDirectory.Listed(LOW, lowJoined),
+            new MachineDirectory.Listed(HIGH, highJoined)));
   }
 
   private boolean isLostAfter(int looks, JoinRule rule, ListenAddress... roster) {
@@ -34,7 +36,8 @@ class MembershipHealthTest {
 
   @Test
   void aJoinThatIsNeverAnsweredIsGivenUpUnlessNobodyElseRuns() {
-    assertThat(isLostAfter(1_000, new JoinRule(LOW, List.of(new MachinePort.Listed(LOW, false)))))
+    assertThat(
+            isLostAfter(1_000, new JoinRule(LOW, List.of(new MachineDirectory.Listed(LOW, false)))))
         .isFalse();
     assertThat(isLostAfter(MembershipHealth.POLLS_OUTSIDE - 1, rule(LOW, false, true))).isFalse();
     assertThat(isLostAfter(1, rule(LOW, false, true))).isTrue();

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.crypto.KeyPair;
@@ -46,7 +47,7 @@ class MembershipTest {
   }
 
   private FakeMachine start(
-      String name, int host, KeyPair own, Map<String, MachinePort.Listed> database) {
+      String name, int host, KeyPair own, Map<String, MachineDirectory.Listed> database) {
     FakeMachine started = new FakeMachine(name, database);
     running.add(
         new Machines(
@@ -54,7 +55,7 @@ class MembershipTest {
                 new MembershipSettings(address(host).host(), port, 0),
                 ActorSystemSetup.create(
                     AdnSerialization.ofMessages(),
-                    new ClusterTls.Identity(NodeTls.of(own), own.publicKey())),
+                    new ClusterTls.Identity(NodeTls.of(own), Set.of(own.publicKey()))),
                 started),
             started,
             new RecentVotes(),
@@ -69,7 +70,7 @@ class MembershipTest {
 
   @Test
   void machinesWithTheClusterKeyFindEachOtherAtAnyAddress() {
-    Map<String, MachinePort.Listed> database = new ConcurrentHashMap<>();
+    Map<String, MachineDirectory.Listed> database = new ConcurrentHashMap<>();
     FakeMachine first = start("m1", 2, key, database);
     FakeMachine second = start("m2", 3, key, database);
     awaitRoster(first, "m2");
@@ -87,8 +88,8 @@ class MembershipTest {
     running.removeLast().close();
     FakeMachine moved = start("m2", 4, key, database);
     // Its address is the lowest, so it founds a cluster of its own when m1 does not admit it.
-    Map<String, MachinePort.Listed> guessed = new ConcurrentHashMap<>();
-    guessed.put("m1", new MachinePort.Listed(address(2), false));
+    Map<String, MachineDirectory.Listed> guessed = new ConcurrentHashMap<>();
+    guessed.put("m1", new MachineDirectory.Listed(address(2), false));
     FakeMachine outsider = start("m3", 1, KeyPair.generate(new SecureRandom()), guessed);
 
     awaitRoster(moved, "m1");

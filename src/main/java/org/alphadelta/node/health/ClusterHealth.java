@@ -1,0 +1,123 @@
+package org.alphadelta.node.health;
+
+import static com.google.common.base.Strings.lenientFormat;
+import static java.util.stream.Collectors.joining;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.alphadelta.core.Labeled;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.condition.Condition;
+import org.alphadelta.core.condition.ConditionCode;
+
+/**
+ * Whether a validator of several machines signs, and whether it survives the loss of each. It has
+ * no addresses, because it is public.
+ *
+ * @param self the name of the machine that has this view
+ */
+public record ClusterHealth(String self, List<Machine> machines) {
+  public ClusterHealth {
+    machines = List.copyOf(machines);
+  }
+
+  /** An answer that does not guess about a machine that is silent. */
+  public enum Verdict implements Labeled {
+    YES,
+    NO,
+    UNKNOWN
+  }
+
+  /** {@code height} is that of the Alpha of {@code pair}. */
+  public record Machine(
+      String name, MachineState state, Optional<GenesisPairId> pair, long height) {}
+
+  /** Compares the reports. A machine cannot know by itself that its validator has moved on. */
+  static ClusterHealth of(String self, Map<String, MachineReport> reports) {
+    Optional<GenesisPairId> newest =
+        reports.values().stream()
+            .filter(one -> one.knownState() != MachineState.NO_MEMBER)
+            .flatMap(one -> one.pair().stream())
+            .max(GenesisPairId.BY_SUCCESSION);
+    List<Machine> machines = new ArrayList<>();
+    reports.forEach(
+        (name, report) -> {
+          boolean isElsewhere =
+              report.pair().isPresent() && newest.isPresent() && !report.pair().equals(newest);
+          machines.add(
+              new Machine(
+                  name,
+                  isElsewhere ? MachineState.OTHER_CHAINS : report.knownState(),
+                  report.pair(),
+                  report.height()));
+        });
+    return new ClusterHealth(self, machines);
+  }
+
+  public Verdict signs() {
+    if (countReady() > 0) {
+      return Verdict.YES;
+    }
+    return machines.stream().allMatch(one -> one.state().preventsSigning())
+        ? Verdict.NO
+        : Verdict.UNKNOWN;
+  }
+
+  public Verdict survivesLossOf(Machine lost) {
+    List<MachineState> rest =
+        machines.stream().filter(one -> !one.equals(lost)).map(Machine::state).toList();
+    if (rest.contains(MachineState.READY)) {
+      return Verdict.YES;
+    }
+    return rest.contains(MachineState.UNKNOWN) ? Verdict.UNKNOWN : Verdict.NO;
+  }
+
+  /** Returns whether the validator survives the loss of any one machine. */
+  public Verdict redundant() {
+    List<Verdict> each = machines.stream().map(this::survivesLossOf).toList();
+    return Stream.of(Verdict.NO, Verdict.UNKNOWN)
+        .filter(each::contains)
+        .findFirst()
+        .orElse(Verdict.YES);
+  }
+
+  private long countReady() {
+    return machines.stream().filter(one -> one.state() == MachineState.READY).count();
+  }
+
+  /** Returns the verdicts and their reasons in one line, without a full stop. */
+  public String sentence() {
+    String verdict =
+        switch (signs()) {
+          case NO -> "the validator does not sign";
+          case UNKNOWN -> "it is unknown whether the validator signs";
+          case YES ->
+              machines.stream()
+                  .filter(one -> survivesLossOf(one) != Verdict.YES)
+                  .findFirst()
+                  .map(
+                      last ->
+                          lenientFormat(
+                              "the validator signs, but %s not survive the loss of %s",
+                              redundant() == Verdict.NO ? "would" : "may", last.name()))
+                  .orElse("the validator signs, and survives the loss of any one machine");
+        };
+    return verdict
+        + machines.stream()
+            .filter(one -> one.state() != MachineState.READY)
+            .map(one -> "; " + one.name() + " " + one.state().phrase())
+            .collect(joining());
+  }
+
+  /** If no machine is ready, this machine's other conditions give the cause. */
+  Optional<Condition> detectLostRedundancy(long nowMillis) {
+    return countReady() == 1
+        ? Optional.of(
+            Condition.of(ConditionCode.REDUNDANCY_LOST, Condition.NODE, nowMillis, sentence())
+                .with("machines", machines.size()))
+        : Optional.empty();
+  }
+}

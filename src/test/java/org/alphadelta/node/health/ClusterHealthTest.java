@@ -1,0 +1,102 @@
+package org.alphadelta.node.health;
+
+import static org.alphadelta.Records.with;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.Sha256;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.core.condition.ConditionCode;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ClusterHealthTest {
+  private static final Hash HASH = Hash.of(new byte[Hash.LENGTH]);
+  private long nowNanos;
+  private final MachineReports reports =
+      new MachineReports("m1", List.of("m1", "m2"), () -> nowNanos);
+
+  private static MachineReport report(String state, NetworkId network) {
+    return new MachineReport(
+        state, Optional.of(new GenesisPairId(network, 0, HASH, Sha256.plain(Bytes.EMPTY))), 7);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "SIGNER_AWAY, NO_SIGNER",
+    "SIGNER_REFUSES, REFUSED",
+    "CLOCK_WRONG, WRONG_CLOCK",
+    "NODE_BEHIND, BEHIND",
+    "NO_COMMITTEE_PEERS, TOO_FEW_PEERS",
+    "NODE_STUCK, STUCK",
+    "GENESIS_MISSING, JOINING",
+    "CHAIN_STALLED, STALLED",
+    "DISK_LOW, READY",
+    "REDUNDANCY_LOST, READY"
+  })
+  void aMachineCountsOnlyIfItCouldSignAlone(ConditionCode cause, MachineState expected) {
+    assertThat(MachineState.of(SampleFacts.causing(cause))).isEqualTo(expected);
+  }
+
+  @Test
+  void aMachineThatTrailsItsPeersDoesNotCount() {
+    var lag =
+        new HealthSnapshot.CatchUp(
+            MachineState.MAX_LAG_BLOCKS + 1, Optional.empty(), Optional.empty());
+    assertThat(
+            MachineState.of(
+                with(
+                    SampleFacts.HEALTHY,
+                    "chains",
+                    List.of(with(SampleFacts.ALPHA, "catchUp", lag)))))
+        .isEqualTo(MachineState.BEHIND);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "ready, ready, YES, YES, false",
+    "ready, behind, YES, NO, true",
+    "ready, unknown, YES, UNKNOWN, true",
+    "ready, of-a-later-release, YES, UNKNOWN, true",
+    "no-signer, ready, YES, NO, true",
+    "no-signer, unknown, UNKNOWN, NO, false",
+    "no-signer, wrong-clock, UNKNOWN, NO, false",
+    "no-signer, no-signer, NO, NO, false"
+  })
+  void theVerdictsDoNotGuess(
+      String own,
+      String other,
+      ClusterHealth.Verdict signs,
+      ClusterHealth.Verdict redundant,
+      boolean warns) {
+    reports.recordOwn(report(own, NetworkId.TESTNET));
+    reports.record("m2", report(other, NetworkId.TESTNET));
+
+    assertThat(reports.health().signs()).isEqualTo(signs);
+    assertThat(reports.health().redundant()).isEqualTo(redundant);
+    assertThat(reports.health().detectLostRedundancy(0).isPresent()).isEqualTo(warns);
+  }
+
+  @Test
+  void aMachineOnEarlierChainsDoesNotCount() {
+    reports.recordOwn(report("ready", NetworkId.TESTNET));
+    reports.record("m2", report("ready", NetworkId.MAINNET));
+
+    assertThat(reports.health().machines())
+        .map(ClusterHealth.Machine::state)
+        .containsExactly(MachineState.OTHER_CHAINS, MachineState.READY);
+  }
+
+  @Test
+  void aHungNodeDoesNotRepeatItsLastReport() {
+    reports.recordOwn(report("ready", NetworkId.TESTNET));
+    nowNanos += MachineReports.LIFETIME.plusMillis(1).toNanos();
+
+    assertThat(reports.own()).isEqualTo(MachineReport.UNKNOWN);
+  }
+}
