@@ -108,7 +108,7 @@ final class GovernorCodecs {
                   "governor.yes-dismissed.1",
                   YesDismissed.class,
                   e ->
-                      "The signer's operator dismissed this validator's Yes on proposal "
+                      "The signer dismissed this validator's Yes on proposal "
                           + e.proposal().brief()
                           + ", which was never signed."),
               new EventCodec<>(

@@ -3,6 +3,7 @@ package org.alphadelta.signer;
 import java.util.ArrayList;
 import java.util.List;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.GenesisHeader;
 import org.alphadelta.core.codec.Encoded;
@@ -13,7 +14,7 @@ import org.alphadelta.protocol.genesis.UpgradeCertificate;
 /**
  * The messages with which a node brings genesis blocks and upgrade certificates to its signer. The
  * node polls with {@link Poll}, and sends what the {@link Inventory} lacks. The signer verifies
- * every file.
+ * every file. A machine that has missed an upgrade gets those files back with {@link Fetch}.
  */
 public sealed interface FileMessage extends SignerMessage {
   /** The size limit of a file in bytes. Every valid certificate and genesis is smaller. */
@@ -81,6 +82,25 @@ public sealed interface FileMessage extends SignerMessage {
         pieces.add(new Piece(isCertificate, at, file.slice(at, end), end == file.length()));
       }
       return pieces;
+    }
+  }
+
+  /**
+   * Asks for a part of a file. The answer is a {@link Piece}. A file that the signer lacks is
+   * empty.
+   *
+   * @param isCertificate whether to send the certificate that upgrades the chain, or else its
+   *     genesis
+   * @param offset in bytes
+   */
+  @Encoded(name = "signer fetch")
+  record Fetch(@Field(1) boolean isCertificate, @Field(2) Hash genesis, @Field(3) int offset)
+      implements FileMessage {
+    /** Returns the requested part of a file. */
+    public Piece cutFrom(Bytes file) {
+      int from = Math.clamp(offset, 0, file.length());
+      int end = Math.min(file.length(), from + PIECE_BYTES);
+      return new Piece(isCertificate, from, file.slice(from, end), end == file.length());
     }
   }
 

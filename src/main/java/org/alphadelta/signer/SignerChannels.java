@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.MonotonicClock;
@@ -34,11 +35,20 @@ public final class SignerChannels {
      * @throws SignerUnavailable if the request was not sent
      */
     CompletableFuture<SignerMessage> ask(SignerMessage request);
+
+    /** Returns false for a signer that is older than {@link SignerMessage#REVISION}. */
+    default boolean reportsDecisions() {
+      return true;
+    }
   }
+
+  /** A signer of 0.4.0 revokes nothing. With this code, it says that it has signed no Yes. */
+  private static final String YES_UNSIGNED = "signer-yes-open";
 
   private final Supplier<Optional<? extends Session>> session;
   private final MonotonicClock clock;
   private final Map<ChainId, ChainChannel> channels = new ConcurrentHashMap<>();
+  private volatile List<MissedUpgrade> missed = List.of();
 
   /** Creates an empty set. {@code session} supplies the current connection, if there is one. */
   public SignerChannels(Supplier<Optional<? extends Session>> session, MonotonicClock clock) {
@@ -109,37 +119,59 @@ public final class SignerChannels {
   }
 
   /**
-   * Asks the signer whether its operator has dismissed a Yes that was never signed. The result is
-   * empty if so, and otherwise says why the Yes stands. It never fails.
+   * Makes the signer drop a Yes that it has not signed, and returns the reason if a Yes may stand.
+   * The result fails if the signer is away or busy.
    *
    * @param createdAtHeight the height of the block that holds the proposal or validator change
    */
-  public CompletableFuture<Optional<String>> askWhyYesVoteNotDismissed(
+  public CompletableFuture<Optional<Rejection>> revokeYes(
       ChainId chain, Hash proposal, long createdAtHeight) {
-    Optional<String> away =
-        Optional.of(
-            "The remote signer does not say whether it has signed it. Check that 'adn signer serve' runs.");
+    return ask(open -> open.ask(new SignerMessage.RevokeYes(chain, proposal, createdAtHeight)))
+        .thenApply(SignerMessage.Refused.class::cast)
+        .thenApply(
+            answer ->
+                switch (answer.code()) {
+                  case SignerMessage.Refused.REVOKED, YES_UNSIGNED -> Optional.empty();
+                  case SignerMessage.Refused.BUSY -> throw new SignerUnavailable(answer.text());
+                  default ->
+                      Optional.of(Rejection.of(answer.code(), Printable.escapeLine(answer.text())));
+                });
+  }
+
+  /** Asks what the validator has decided. The result fails if the signer is away or busy. */
+  public CompletableFuture<SignerMessage.Decisions> fetchDecisions(
+      ChainId chain, List<Hash> proposals) {
+    return ask(open ->
+            open.reportsDecisions()
+                ? open.ask(new SignerMessage.AskDecisions(chain, proposals))
+                : CompletableFuture.completedFuture(SignerMessage.Decisions.NONE))
+        .thenApply(SignerMessage.Decisions.class::cast);
+  }
+
+  /** Returns whether a signer is connected from which the node will learn of an approval. */
+  public boolean reportsDecisions() {
+    return session.get().filter(Session::reportsDecisions).isPresent();
+  }
+
+  private CompletableFuture<SignerMessage> ask(
+      Function<Session, CompletableFuture<SignerMessage>> request) {
     try {
-      return session
-          .get()
-          .map(
-              open ->
-                  open.ask(new SignerMessage.AskDismissal(chain, proposal, createdAtHeight))
-                      .handle(
-                          (answer, lost) ->
-                              answer instanceof SignerMessage.Refused(String code, String text)
-                                  ? reasonUnlessDismissed(code, text)
-                                  : away))
-          .orElseGet(() -> CompletableFuture.completedFuture(away));
-    } catch (SignerUnavailable overloaded) {
-      return CompletableFuture.completedFuture(away);
+      return request.apply(
+          session
+              .get()
+              .orElseThrow(() -> new SignerUnavailable("The remote signer is not connected.")));
+    } catch (SignerUnavailable notSent) {
+      return CompletableFuture.failedFuture(notSent);
     }
   }
 
-  private static Optional<String> reasonUnlessDismissed(String code, String text) {
-    return code.equals(SignerMessage.Refused.DISMISSED)
-        ? Optional.empty()
-        : Optional.of(Printable.escapeLine(text));
+  /** Returns the upgrades that the signer has followed and this home has not, oldest first. */
+  public List<MissedUpgrade> missedUpgrades() {
+    return missed;
+  }
+
+  public void setMissedUpgrades(List<MissedUpgrade> upgrades) {
+    missed = List.copyOf(upgrades);
   }
 
   /** Shows the signer the blocks with which the validator has left chains, unless it has them. */

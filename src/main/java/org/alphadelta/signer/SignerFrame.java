@@ -8,7 +8,8 @@ import org.alphadelta.core.codec.Field;
 /**
  * One message on the connection between a node and its signer.
  *
- * @param id chosen by the node for a request, and repeated in the answer; 0 for a hello
+ * @param id chosen by the node for a request, and repeated in the answer; {@link
+ *     SignerMessage#REVISION} for a hello
  */
 @Encoded(maxBytes = SignerFrame.MAX_BYTES)
 public record SignerFrame(@Field(1) long id, @Field(2) SignerMessage message) implements Canonical {

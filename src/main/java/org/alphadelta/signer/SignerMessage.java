@@ -18,12 +18,14 @@ import org.alphadelta.core.codec.Field;
 import org.alphadelta.protocol.consensus.message.OwnMessage;
 import org.alphadelta.protocol.consensus.signing.SignRecord;
 import org.alphadelta.protocol.consensus.signing.SignRequest;
+import org.alphadelta.protocol.governance.Ballot;
 import org.alphadelta.protocol.ledger.proof.CommitteeChange;
 
 /**
  * A message between a node and its remote signer. The node sends {@link Sign}, {@link
- * SignConsensus}, {@link Recall}, {@link AskDismissal} and {@link Ping}. The signer answers each of
- * them once, and may answer any with {@link Refused}. Every request may safely be repeated.
+ * SignConsensus}, {@link Recall}, {@link RevokeYes}, {@link AskDecisions} and {@link Ping}. The
+ * signer answers each of them once, and may answer any with {@link Refused}. Every request may
+ * safely be repeated.
  */
 public sealed interface SignerMessage extends Canonical
     permits FileMessage,
@@ -33,12 +35,21 @@ public sealed interface SignerMessage extends Canonical
         SignerMessage.SignConsensus,
         SignerMessage.Recall,
         SignerMessage.State,
-        SignerMessage.AskDismissal,
+        SignerMessage.RevokeYes,
+        SignerMessage.AskDecisions,
+        SignerMessage.Decisions,
         SignerMessage.Ping,
         SignerMessage.Pong,
         SignerMessage.Refused {
   /** The version of this protocol. A node closes a connection whose hello names another. */
   int VERSION = 2;
+
+  /**
+   * The frame id of a hello, which tells the node that the signer knows {@link AskDecisions} and
+   * {@link FileMessage.Fetch}. A signer of 0.4.0 sends 0, and would close the connection on those.
+   * Its nodes ignore the id.
+   */
+  long REVISION = 1;
 
   int MAX_KEYS = 256;
 
@@ -56,15 +67,19 @@ public sealed interface SignerMessage extends Canonical
           .with(8, Ping.class)
           .with(9, Pong.class)
           .with(10, Refused.class)
-          .with(12, AskDismissal.class)
+          .with(12, RevokeYes.class)
+          .with(13, AskDecisions.class)
+          .with(14, Decisions.class)
           .with(20, FileMessage.Poll.class)
           .with(21, FileMessage.Inventory.class)
           .with(22, FileMessage.Piece.class)
           .with(23, FileMessage.Taken.class)
+          .with(24, FileMessage.Fetch.class)
           .build();
 
   /**
-   * The signer's first message, with the request id 0. It is sent again when a key is added.
+   * The signer's first message, with the id {@link #REVISION}. It is sent again when a key is
+   * added.
    *
    * @param keys the validator's keys, oldest first; the first is its identity
    */
@@ -139,16 +154,59 @@ public sealed interface SignerMessage extends Canonical
   record State(@Field(1) SignRecord record, @Field(2) int epoch) implements SignerMessage {}
 
   /**
-   * Asks whether the operator has dismissed a Yes that was never signed. The answer is {@link
-   * Refused}, with the code {@link Refused#DISMISSED} if so.
+   * Says that the operator has typed a No or an Abstain. The signer drops the request and the
+   * approval of a Yes that it has not signed. The answer is {@link Refused}, with the code {@link
+   * Refused#REVOKED} if no Yes remains.
    *
    * @param proposal the id of an upgrade proposal or of a validator change
    * @param createdAtHeight the height of the block that holds the proposal. No Yes is older.
    */
-  @Encoded(name = "signer ask dismissal")
-  record AskDismissal(
-      @Field(1) ChainId chain, @Field(2) Hash proposal, @Field(3) long createdAtHeight)
+  @Encoded(name = "signer revoke yes")
+  record RevokeYes(@Field(1) ChainId chain, @Field(2) Hash proposal, @Field(3) long createdAtHeight)
       implements SignerMessage {}
+
+  /**
+   * Asks what the validator has decided on a chain. The answer is {@link Decisions}.
+   *
+   * @param proposals the ids of upgrade proposals or validator changes
+   */
+  @Encoded(name = "signer ask decisions", maxBytes = SignerFrame.MAX_BYTES)
+  record AskDecisions(
+      @Field(1) ChainId chain, @Field(value = 2, max = Decisions.MAX_VOTES) List<Hash> proposals)
+      implements SignerMessage {
+    public AskDecisions {
+      proposals = List.copyOf(proposals);
+    }
+  }
+
+  /**
+   * A vote that the signer signs with any sequence number, and that every machine should send.
+   *
+   * @param isSigned false for a Yes that is only approved, and can still be revoked
+   */
+  @Encoded(name = "signer standing vote")
+  record StandingVote(@Field(1) Hash proposal, @Field(2) Ballot ballot, @Field(3) boolean isSigned)
+      implements Canonical {}
+
+  /**
+   * What the validator has decided on a chain, through any of its machines.
+   *
+   * @param finalHeight the newest block that the signer knows to be final
+   * @param hasLeft whether the validator has a last signable height there
+   */
+  @Encoded(name = "signer decisions", maxBytes = SignerFrame.MAX_BYTES)
+  record Decisions(
+      @Field(value = 1, max = MAX_VOTES) List<StandingVote> votes,
+      @Field(2) long finalHeight,
+      @Field(3) boolean hasLeft)
+      implements SignerMessage {
+    public static final int MAX_VOTES = 1024;
+    public static final Decisions NONE = new Decisions(List.of(), 0, false);
+
+    public Decisions {
+      votes = List.copyOf(votes);
+    }
+  }
 
   /**
    * Shows that the node is alive. The answer is {@link Pong}. A node sends it about once a second;
@@ -188,8 +246,8 @@ public sealed interface SignerMessage extends Canonical
     /** The code of a request that succeeds once the signer's operator has approved it. */
     public static final String NEEDS_APPROVAL = SignerRefused.NEEDS_APPROVAL;
 
-    /** The code of a Yes that the signer's operator has dismissed. */
-    public static final String DISMISSED = "signer-dismissed";
+    /** The code that confirms a {@link RevokeYes}. Nodes of 0.4.0 know it by this text. */
+    public static final String REVOKED = "signer-dismissed";
 
     /** The code of a request that may succeed later: a queue is full. */
     public static final String BUSY = "signer-busy";

@@ -85,14 +85,11 @@ public final class SignerApprove extends AdnCommand {
         certificateFile.isPresent()
             ? Optional.of(readVerifiedCertificate(home, certificateFile.get()))
             : Optional.empty();
-    Optional<Permission> dismissed =
-        id.map(SignerApprovals::parseId).flatMap(approvals::findDismissed);
     Permission permission =
         genesis.isPresent()
             ? permissionForGenesis(home, genesis.get())
             : certificate
                 .map(Permission::forCertificate)
-                .or(() -> dismissed)
                 .orElseGet(
                     () -> SignerApprovals.requirePendingRequest(approvals, id.orElseThrow()));
     // The signer has checked this for its own requests, with the certificate that the node showed.
@@ -109,8 +106,7 @@ public final class SignerApprove extends AdnCommand {
                     .forEach(line -> printNote(known.nameFullAddressesIn(line))));
     confirmation.warnAndConfirm(
         shell(), "You are approving: " + known.nameFullAddressesIn(permission.sentence()));
-    String expires =
-        SignerApprovals.formatTime(approvals.approve(permission, validity, dismissed.isPresent()));
+    String expires = SignerApprovals.formatTime(approvals.approve(permission, validity));
     certificate.ifPresent(approvals::storeCertificate);
     print(
         "approved " + permission.id().hex() + " until " + expires,

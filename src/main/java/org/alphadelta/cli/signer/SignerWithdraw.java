@@ -14,7 +14,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "withdraw",
     description =
-        "Withdraw an unused approval of a remote signer, or dismiss a request. A dismissed request returns if the node asks again. A dismissed Yes stays refused until you approve it, and the validator may vote No instead.",
+        "Withdraw an unused approval of a remote signer, or dismiss a request. A dismissed request returns if the node asks again.",
     footer = "  adn signer withdraw ID --home signer1")
 public final class SignerWithdraw extends AdnCommand {
   @Mixin private final SignerHomeOption directory = new SignerHomeOption();

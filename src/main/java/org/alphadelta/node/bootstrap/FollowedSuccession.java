@@ -148,6 +148,13 @@ final class FollowedSuccession {
     return joined;
   }
 
+  /** Returns whether stored certificates lead from the pin file to a pair. */
+  boolean isProven(GenesisPairId pair) {
+    return truncateToStored(environment.trust().get().upgradesFromPinnedGeneration())
+        .findPrefixTo(pair)
+        .isPresent();
+  }
+
   boolean isJoinedGeneration(GenesisPair pair) {
     return joined.newestPins().matchesGeneration(pair.id());
   }

@@ -9,6 +9,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.alphadelta.core.Cid;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.log.LogCode;
@@ -21,19 +23,26 @@ import org.alphadelta.node.bootstrap.GenesisFetcher.Links;
 import org.alphadelta.node.bootstrap.GenesisFetcher.NeedsPeers;
 import org.alphadelta.node.bootstrap.GenesisFetcher.Notification;
 import org.alphadelta.node.bootstrap.GenesisFetcher.Verified;
+import org.alphadelta.node.home.MainnetHandover;
 import org.alphadelta.node.p2p.PeerConnection;
 import org.alphadelta.node.p2p.Recipient;
 import org.alphadelta.node.p2p.mesh.Peers;
 import org.alphadelta.node.runtime.NodeEnvironment;
+import org.alphadelta.node.runtime.RequestDeadline;
 import org.alphadelta.protocol.genesis.DoubleAttestation;
 import org.alphadelta.protocol.genesis.GenesisEvent;
 import org.alphadelta.protocol.genesis.GenesisPair;
 import org.alphadelta.protocol.genesis.GenesisState;
 import org.alphadelta.protocol.genesis.SignedAttestation;
 import org.alphadelta.protocol.genesis.Succession;
+import org.alphadelta.protocol.genesis.UpgradeCertificates;
 import org.alphadelta.protocol.wire.Destination;
 import org.alphadelta.protocol.wire.GenesisMessage;
+import org.alphadelta.signer.MissedUpgrade;
 import org.alphadelta.storage.chain.ChainDirectory;
+import org.alphadelta.storage.disk.Disk;
+import org.alphadelta.storage.disk.HomeLayout;
+import org.alphadelta.storage.signing.SigningOrigin;
 
 /**
  * The state machine with which a node obtains its genesis and its initial chain state. It runs
@@ -58,7 +67,7 @@ import org.alphadelta.storage.chain.ChainDirectory;
  *
  * <p>In any phase but Starting and Stopped, upgrade certificates may lead to another generation.
  * The next phase is Done if the node already runs that generation or a later one, and otherwise
- * Searching.
+ * Searching. A node without chains goes to Stopped if its signer has moved to mainnet.
  */
 final class GenesisBootstrap {
   /** The events to journal, and the action to run once they are durable. */
@@ -144,6 +153,8 @@ final class GenesisBootstrap {
     return switch (command) {
       case GenesisFetcher.Begin begin -> startFromCache(journal);
       case GenesisFetcher.TickDue due -> tick(journal);
+      case GenesisFetcher.FollowSigner(MissedUpgrade upgrade) ->
+          Step.run(() -> storeMissedUpgrade(upgrade));
       case GenesisFetcher.Reconsider changed -> reselectGeneration(journal);
       case GenesisFetcher.Event(PeerConnection.Event event) -> Step.run(() -> onEvent(event));
       case GenesisFetcher.Checked(CheckedAttestations checked) ->
@@ -217,6 +228,43 @@ final class GenesisBootstrap {
       if (lacks.isEmpty()) {
         startHistoryPoll(awaiting.genesis());
       }
+    }
+  }
+
+  /**
+   * Stores the files with which open source chains carry out the upgrade. A home without chains has
+   * nothing to leave, and could not fetch the mainnet genesis from peers.
+   */
+  private void storeMissedUpgrade(MissedUpgrade upgrade) {
+    GenesisPair target = upgrade.target();
+    Disk disk = environment.disk();
+    HomeLayout home = environment.home();
+    if (environment
+        .pins()
+        .isBeforePinnedGeneration(UpgradeCertificates.source(upgrade.certificate()))) {
+      return;
+    }
+    if (!succession.isProven(target.id())) {
+      links.genesisStore().tell(new GenesisStore.Certified(List.of(upgrade.certificate())));
+    } else if (running.isPresent() || disk.exists(home.currentPairFile())) {
+      Stream.of(target.alpha(), target.delta())
+          .filter(genesis -> !disk.exists(home.parameters(new Cid(genesis.header().parameters()))))
+          .map(
+              genesis ->
+                  new GenesisStore.Pin(
+                      genesis.parameters().canonical(),
+                      RequestDeadline.NEVER,
+                      context.getSystem().ignoreRef()))
+          .forEach(links.genesisStore()::tell);
+    } else if (target.id().network() == MainnetHandover.TARGET
+        && upgrade.isSourceClosed()
+        && !(phase instanceof Starting || phase instanceof Stopped)) {
+      var unused =
+          new SigningOrigin(disk, home, environment.keys().orElseThrow().identity())
+              .tryInitializeNodeStates(target.id(), true);
+      MainnetHandover.moveEmptyHome(disk, home, target);
+      phase = new Stopped();
+      links.node().tell(new GenesisFetcher.HandedOver(upgrade.certificate().proposal()));
     }
   }
 

@@ -7,6 +7,7 @@ import akka.actor.typed.javadsl.TimerScheduler;
 import akka.persistence.typed.javadsl.Effect;
 import java.util.List;
 import java.util.Optional;
+import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
@@ -30,6 +31,7 @@ import org.alphadelta.protocol.genesis.GenesisState;
 import org.alphadelta.protocol.genesis.Inheritance;
 import org.alphadelta.protocol.genesis.Pins;
 import org.alphadelta.protocol.genesis.SignedAttestation;
+import org.alphadelta.signer.MissedUpgrade;
 import org.alphadelta.storage.chain.records.Retention;
 
 /**
@@ -82,6 +84,9 @@ public final class GenesisFetcher
 
   /** Names what an imported genesis lacks to prove its upgrade; empty once that is proven. */
   record Upgraded(Optional<String> lacks) implements Command {}
+
+  /** The validator has followed this upgrade without this machine. Repeated while that is so. */
+  public record FollowSigner(MissedUpgrade upgrade) implements Command {}
 
   record Begin() implements Command {}
 
@@ -140,6 +145,9 @@ public final class GenesisFetcher
    * accepted or signed earlier. The node must exit with code 10 (safety stop).
    */
   public record Contradicted(String reason) implements Notification {}
+
+  /** This home had no chains, and now has those of mainnet, which another build must start. */
+  public record HandedOver(Hash proposal) implements Notification {}
 
   /** The actors that the fetcher talks to. */
   public record Links(

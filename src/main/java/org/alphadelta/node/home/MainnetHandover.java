@@ -372,6 +372,19 @@ public record MainnetHandover(Disk disk, HomeLayout home, SignatureVerifier veri
     }
   }
 
+  /** Makes a home without chains a mainnet home. It must have the certificates that lead there. */
+  public static void moveEmptyHome(Disk disk, HomeLayout home, GenesisPair mainnet) {
+    endAdminTokensOfEarlierNetwork(disk, home);
+    // A start takes chains without an anchor for a home that has lost its journal.
+    if (disk.list(home.journal()).isEmpty() && !disk.exists(home.journalAnchor())) {
+      JournalAnchorFile.create(disk, home, JournalAnchor.EMPTY.canonical()).close();
+    }
+    new GenesisCache(disk, home, cached -> Optional.empty())
+        .write(new CachedGenesis(mainnet, List.of()));
+    new ChainDirectory(disk, home, mainnet.id()).createIfAbsent(mainnet);
+    new ChainPointer(disk, home).pointAt(mainnet.id());
+  }
+
   /** Lets the archive node tell clients which of their transactions the upgrade has dropped. */
   private void archiveMempool(ChainId chain) {
     if (disk.exists(home.mempool(chain))) {

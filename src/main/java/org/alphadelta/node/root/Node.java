@@ -40,6 +40,7 @@ import org.alphadelta.node.runtime.Term;
 import org.alphadelta.node.runtime.Watchdog;
 import org.alphadelta.protocol.genesis.ClusterLine;
 import org.alphadelta.protocol.genesis.UpgradeCertificate;
+import org.alphadelta.signer.SignerChannels;
 import org.alphadelta.storage.disk.Underway;
 
 /**
@@ -231,6 +232,10 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
     switch (command) {
       case Asked(NodeQueries.Evaluate due) -> {
         setup.follow().cluster().ifPresent(this::adoptClusterUpgradeCertificates);
+        SignerChannels.of(setup.environment().keys()).stream()
+            .flatMap(signer -> signer.missedUpgrades().stream())
+            .map(GenesisFetcher.FollowSigner::new)
+            .forEach(children.fetcher()::tell);
         duties.tick();
         queries.answer(due);
       }
@@ -307,6 +312,8 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
         board.onSnapshotSearchEnded();
         launcher.onSnapshotSearchEnded();
       }
+      case GenesisFetcher.HandedOver(Hash proposal) ->
+          MainnetHandoverExit.schedule(getContext(), setup, children.peers(), proposal);
       case GenesisFetcher.AttestedTwice twice -> board.onDoubleAttestations(twice.evidence());
 
       case GenesisFetcher.Contradicted contradicted ->

@@ -30,8 +30,9 @@ import org.alphadelta.node.runtime.NodeEnvironment;
 import org.alphadelta.node.runtime.RequestDeadline;
 import org.alphadelta.protocol.governance.Ballot;
 import org.alphadelta.protocol.governance.ChangeProposal;
+import org.alphadelta.protocol.governance.ChangeRules;
 import org.alphadelta.protocol.governance.GovernanceContext;
-import org.alphadelta.protocol.governance.GovernanceRejections;
+import org.alphadelta.protocol.governance.GovernanceOutcome;
 import org.alphadelta.protocol.governance.GovernanceState;
 import org.alphadelta.protocol.governance.ValidatorChange;
 import org.alphadelta.protocol.governance.ValidatorChanges;
@@ -44,7 +45,7 @@ import org.alphadelta.protocol.governance.governor.ChangeEvent.RequestAbandoned;
 import org.alphadelta.protocol.governance.governor.ChangeVoterState;
 import org.alphadelta.protocol.ledger.ChainHead;
 import org.alphadelta.protocol.ledger.transaction.Payload;
-import org.alphadelta.signer.SignerChannels;
+import org.alphadelta.signer.SignerMessage;
 
 /**
  * Takes part in validator changes for this node. It journals each step of every change once. It
@@ -52,6 +53,9 @@ import org.alphadelta.signer.SignerChannels;
  * No until they are on chain or impossible. On a newcomer, it confirms that the node is in sync. On
  * a validator, it confirms a proposed version of the rules if this build has it. Confirmations are
  * not journaled, so an older build never resends one. {@link ChangeVoterState} has the rules.
+ *
+ * <p>With a remote signer, {@link SignerVotes} casts the votes, and they are journaled when a block
+ * counts them.
  */
 public final class ChangeVoter
     extends JournaledBehavior<ChangeVoter.Command, ChangeEvent, ChangeVoterState> {
@@ -93,13 +97,8 @@ public final class ChangeVoter
       Payload payload, Own abandoned, CommandResult result, ActorRef<CommandResult> replyTo)
       implements Command {}
 
-  /**
-   * The remote signer has answered for the unsent Yes that bars the operator's vote.
-   *
-   * @param whyYesStands empty if the signer has dismissed the Yes
-   */
-  private record SignerAnswered(Vote vote, Hash chain, Optional<String> whyYesStands)
-      implements Command {}
+  /** The remote signer has reported the decisions on the open changes. */
+  private record SignerAnswered(SignerMessage.Decisions decisions) implements Command {}
 
   /** The first attempt needs nothing further from this actor. */
   private record Sent(Payload payload) implements Command {}
@@ -126,6 +125,7 @@ public final class ChangeVoter
 
   private final ActorContext<Command> context;
   private final NodeEnvironment environment;
+  private final Optional<SignerVotes<Command>> signer;
 
   /** For each Alpha chain, the newest changes whose steps are all in the journal. */
   private final BoundedMap<Hash, ValidatorChanges> handled = new BoundedMap<>(MAX_CHAINS);
@@ -151,6 +151,7 @@ public final class ChangeVoter
       ActorContext<Command> context, NodeEnvironment environment, Journaling journaling) {
     super(initialState(), journaling);
     this.context = context;
+    this.signer = SignerVotes.of(context, environment);
     this.environment = environment;
   }
 
@@ -168,7 +169,10 @@ public final class ChangeVoter
       case Observe observe -> onAlphaHead(journal, observe);
       case Propose propose -> proposeChange(journal, propose);
       case Vote vote -> castVote(journal, vote);
-      case SignerAnswered answered -> onSignerAnswered(journal, answered);
+      case SignerAnswered answered -> {
+        running.ifPresent(alpha -> sendStandingVotes(alpha, answered.decisions()));
+        yield Effect().none();
+      }
       case Refused refused -> onRefused(journal, refused);
       case Sent(Payload payload) -> {
         unanswered.remove(payload);
@@ -277,17 +281,21 @@ public final class ChangeVoter
         checkDeadline(vote.deadline())
             .or(() -> state.checkMaySend(cast, nextBlockContext(alpha.head()), alpha.state()))
             .or(vote::objection);
-    Optional<SignerChannels> signer = SignerChannels.of(environment.keys());
-    if (signer.isPresent()
-        && refused.filter(ChangeVoterState.StillSending.class::isInstance).isPresent()) {
-      long created = alpha.state().changes().get(vote.change()).orElseThrow().createdAtHeight();
-      context.pipeToSelf(
-          signer.get().askWhyYesVoteNotDismissed(alpha.head().chain(), vote.change(), created),
-          (why, failure) -> new SignerAnswered(vote, alpha.chain(), why));
-      return Effect().none();
-    }
     if (refused.isPresent()) {
       return reply(vote.replyTo(), new CommandResult.Refused(refused.get()));
+    }
+    if (signer.isPresent()) {
+      ChangeProposal change = alpha.state().changes().get(cast.id()).orElseThrow();
+      var typed =
+          new SignerVotes.Typed(
+              alpha.head().chain(),
+              cast.id(),
+              change.createdAtHeight(),
+              cast.ballot(),
+              !isYes && !change.proposer().equals(cast.voter()),
+              Optional.empty());
+      signer.get().cast(typed, alpha.pair(), submissionOf(payload), vote.replyTo());
+      return Effect().none();
     }
     return persist(
         journal,
@@ -305,25 +313,20 @@ public final class ChangeVoter
         });
   }
 
-  private Effect<HashLinked<ChangeEvent>, Journaled<ChangeEvent, ChangeVoterState>>
-      onSignerAnswered(Journaled<ChangeEvent, ChangeVoterState> journal, SignerAnswered answered) {
-    Vote vote = answered.vote();
-    if (answered.whyYesStands().isPresent()) {
-      return reply(
-          vote.replyTo(),
-          new CommandResult.Refused(
-              GovernanceRejections.yesCannotBeRevoked(answered.whyYesStands().get())));
+  private void sendStandingVotes(Running alpha, SignerMessage.Decisions decisions) {
+    for (SignerMessage.StandingVote vote : decisions.votes()) {
+      Payload payload = new Payload.VoteOnChange(vote.proposal(), vote.ballot());
+      if (sent.isSendDue(payload, alpha.head().height())
+          && ChangeRules.vote(
+                  nextBlockContext(alpha.head()),
+                  alpha.state(),
+                  ownKey().orElseThrow(),
+                  vote.proposal(),
+                  vote.ballot())
+              instanceof GovernanceOutcome.Accepted) {
+        resend(alpha, payload);
+      }
     }
-    List<ChangeEvent> events =
-        journal.state().isSendingYes(vote.change())
-            ? List.of(
-                new BallotAbandoned(
-                    answered.chain(),
-                    vote.change(),
-                    "The signer's operator has dismissed this Yes."))
-            : List.of();
-    ActorRef<Command> self = context.getSelf();
-    return persist(journal, events, after -> self.tell(vote));
   }
 
   /** An operator who is told of a refusal must be able to rely on it, so it is journaled first. */
@@ -378,6 +381,12 @@ public final class ChangeVoter
 
   /** Sends what is not on chain yet. Only a node that has caught up can know what that is. */
   private void sendDueTransactions(ChangeVoterState state, Running alpha) {
+    signer.ifPresent(
+        remote ->
+            remote.poll(
+                alpha.head().chain(),
+                alpha.state().changes().openChanges().stream().map(ChangeProposal::id).toList(),
+                SignerAnswered::new));
     List<Payload> due = new ArrayList<>();
     state.requests().stream()
         .filter(own -> own.chain().equals(alpha.chain()))
@@ -417,8 +426,9 @@ public final class ChangeVoter
   }
 
   private ChangeVoterState withOwnDecisions(ChangeVoterState state) {
-    return state.withOnlyDecisionsOf(
-        key -> environment.keys().filter(own -> own.holds(key)).isPresent());
+    // With a remote signer, a journaled vote neither stands nor bars another.
+    return (signer.isPresent() ? state.withoutBallots() : state)
+        .withOnlyDecisionsOf(key -> environment.keys().filter(own -> own.holds(key)).isPresent());
   }
 
   private Optional<PublicKey> ownKey() {

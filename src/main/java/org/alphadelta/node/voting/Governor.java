@@ -50,7 +50,7 @@ import org.alphadelta.protocol.governance.governor.GovernorDecision;
 import org.alphadelta.protocol.governance.governor.GovernorEvent;
 import org.alphadelta.protocol.governance.governor.GovernorState;
 import org.alphadelta.protocol.ledger.transaction.Payload;
-import org.alphadelta.signer.SignerChannels;
+import org.alphadelta.signer.SignerMessage;
 
 /**
  * Takes part in on-chain governance for this node. It journals proposals and votes, fetches and
@@ -80,16 +80,10 @@ public final class Governor
   /** The genesis pairs that this node serves, with their attestations. Sent after each change. */
   public record Served(Map<GenesisPairId, ServedGenesis> pairs) implements Command {}
 
-  /**
-   * The remote signer has answered for the unsent Yes that bars the operator's vote.
-   *
-   * @param whyYesStands empty if the signer has dismissed the Yes
-   */
-  private record SignerAnswered(
-      Cast cast, GovernorCommand.DismissYes dismiss, Optional<String> whyYesStands)
-      implements Command {}
+  /** The remote signer has reported the decisions on the open proposals of an Alpha chain. */
+  private record SignerAnswered(Hash chain, SignerMessage.Decisions decisions) implements Command {}
 
-  /** The mempool or the signer has answered for a No or an Abstain. */
+  /** The mempool or the key has answered for a No or an Abstain. */
   private record Attempted(Hash chain, Cast cast, Optional<CommandResult.Refused> refusal)
       implements Command {}
 
@@ -141,6 +135,7 @@ public final class Governor
   private final NodeEnvironment environment;
   private final GovernorDuties duties;
   private final FollowUpEvents followUps;
+  private final Optional<SignerVotes<Command>> signer;
 
   /** The newest state of each local Alpha chain, least recently updated first. */
   private final BoundedMap<Hash, Observe> chains = new BoundedMap<>(MAX_CHAINS);
@@ -203,6 +198,7 @@ public final class Governor
                       case GenesisStore.Obstacles found -> new Obstructed(found.byProposal());
                     }));
     this.environment = environment;
+    this.signer = SignerVotes.of(context, environment);
     this.followUps = new FollowUpEvents(environment);
   }
 
@@ -266,7 +262,7 @@ public final class Governor
             snapshot.height(),
             snapshot.state(),
             snapshot.committees()),
-        after -> duties.resendVotesAndNotifyActors(after, observed),
+        after -> performDuties(after, observed),
         refused -> {});
   }
 
@@ -274,7 +270,9 @@ public final class Governor
       Journaled<GovernorEvent, GovernorState> journal,
       Cast cast,
       Consumer<Rejection> whenPostponed) {
-    GovernorState state = withOwnDecisions(journal.state());
+    // With a remote signer, a journaled vote neither stands nor bars another.
+    GovernorState state =
+        withOwnDecisions(journal.state()).withOnlyDecisions(any -> signer.isEmpty());
     Optional<Signer> self = environment.validator();
     Optional<Observe> chain = chainOf(cast.proposal());
     if (self.isPresent() && tryAnswerRepeatedVote(state, chain, cast)) {
@@ -311,6 +309,14 @@ public final class Governor
             Optional.ofNullable(obstacles().get(cast.proposal())),
             attestations.checkSufficient(snapshot));
     return switch (state.decide(vote)) {
+      case GovernorDecision.Decided(List<GovernorEvent> events) when signer.isPresent() ->
+          persistWithDerivedEvents(
+              journal,
+              new GovernorDecision.Decided(
+                  events.stream()
+                      .filter(event -> !(event instanceof GovernorEvent.VoteCast))
+                      .toList()),
+              after -> castAtSigner(chain.get(), cast, Optional.empty()));
       case GovernorDecision.Decided decided ->
           persistWithDerivedEvents(journal, decided, after -> sendVote(chain.get(), cast));
       case GovernorDecision.Postponed(Rejection missing) -> {
@@ -321,9 +327,7 @@ public final class Governor
         if (why instanceof GovernanceRejections.GenesisNotRebuilt) {
           duties.fetchParameterFiles(snapshot, cast.proposal());
         }
-        if (!tryAskSignerWhetherYesDismissed(state, snapshot, voter, cast)) {
-          refuseVote(cast, why);
-        }
+        refuseVote(cast, why);
         yield Effect().none();
       }
     };
@@ -346,7 +350,14 @@ public final class Governor
                         || state.ownVote(cast.proposal()).stream()
                             .allMatch(own -> own.ballot() == vote.ballot()));
     if (counted.isPresent()) {
-      cast.replyTo().tell(new CommandResult.Accepted(counted.get().transaction()));
+      CommandResult answer = new CommandResult.Accepted(counted.get().transaction());
+      if (signer.isEmpty() || cast.ballot() == Ballot.YES) {
+        cast.replyTo().tell(answer);
+      } else if (chain.isPresent() && !cast.deadline().hasPassed()) {
+        castAtSigner(chain.get(), cast, Optional.of(answer)); // it may hold a later vote
+      } else {
+        return false;
+      }
     } else if (cast.ballot() != Ballot.YES
         || !state.hasVotedYes(cast.proposal(), duties.ownKeys())) {
       return false;
@@ -413,41 +424,62 @@ public final class Governor
         .publicKey();
   }
 
-  /**
-   * Asks the remote signer whether it has dismissed the Yes that bars a vote.
-   *
-   * @return false if there is no unsent Yes
-   */
-  private boolean tryAskSignerWhetherYesDismissed(
-      GovernorState state, GovernanceSnapshot snapshot, PublicKey voter, Cast cast) {
-    Optional<SignerChannels> signer = SignerChannels.of(environment.keys());
-    if (signer.isEmpty() || !hasUnsentYes(state, snapshot, voter, cast.proposal())) {
-      return false;
+  private void castAtSigner(Observe chain, Cast cast, Optional<CommandResult> counted) {
+    GovernanceSnapshot snapshot = chain.snapshot();
+    var typed =
+        new SignerVotes.Typed(
+            snapshot.pair().chain(ChainKind.ALPHA),
+            cast.proposal(),
+            snapshot.state().proposal(cast.proposal()).orElseThrow().createdAtHeight(),
+            cast.ballot(),
+            cast.ballot() != Ballot.YES,
+            counted);
+    Payload vote = new Payload.CastVote(cast.proposal(), cast.ballot());
+    signer
+        .orElseThrow()
+        .cast(
+            typed,
+            chain.replyTo(),
+            mempool -> new Submission(vote, Optional.of(mempool)),
+            cast.replyTo());
+  }
+
+  private void performDuties(GovernorState state, Observe chain) {
+    GovernanceSnapshot snapshot = chain.snapshot();
+    if (signer.isPresent()) {
+      signer
+          .get()
+          .poll(
+              snapshot.pair().chain(ChainKind.ALPHA),
+              snapshot.state().openProposals().stream().map(Proposal::id).toList(),
+              decisions -> new SignerAnswered(snapshot.alphaGenesisHash(), decisions));
+    } else if (environment.validator().isPresent()) {
+      duties.resendJournaledDecisions(state, chain, voterOn(snapshot));
     }
-    var dismiss =
-        new GovernorCommand.DismissYes(snapshot.alphaGenesisHash(), voter, cast.proposal());
-    long created = snapshot.state().proposal(cast.proposal()).orElseThrow().createdAtHeight();
-    context.pipeToSelf(
-        signer
-            .get()
-            .askWhyYesVoteNotDismissed(
-                snapshot.pair().chain(ChainKind.ALPHA), cast.proposal(), created),
-        (why, failure) -> new SignerAnswered(cast, dismiss, why));
-    return true;
+    duties.notifyActors(state, snapshot);
   }
 
   private Effect<HashLinked<GovernorEvent>, Journaled<GovernorEvent, GovernorState>>
       onSignerAnswered(Journaled<GovernorEvent, GovernorState> journal, SignerAnswered answered) {
-    Cast cast = answered.cast();
-    if (answered.whyYesStands().isPresent()) {
-      refuseVote(cast, GovernanceRejections.yesCannotBeRevoked(answered.whyYesStands().get()));
+    Optional<Observe> chain = chains.get(answered.chain());
+    if (chain.isEmpty()) {
       return Effect().none();
     }
-    return decideAndPersist(
+    PublicKey self = voterOn(chain.get().snapshot());
+    GovernorState state = withOwnDecisions(journal.state());
+    List<GovernorEvent> events = new ArrayList<>();
+    for (SignerMessage.StandingVote vote : answered.decisions().votes()) {
+      var signed =
+          new GovernorCommand.RecordSignedVote(
+              answered.chain(), self, vote.proposal(), vote.ballot());
+      if (vote.isSigned() && state.decide(signed) instanceof GovernorDecision.Decided decided) {
+        events.addAll(decided.events());
+      }
+    }
+    return persistWithDerivedEvents(
         journal,
-        answered.dismiss(),
-        after -> selfRef.tell(cast),
-        refused -> refuseVote(cast, refused));
+        new GovernorDecision.Decided(events),
+        after -> duties.resendSignersDecisions(after, chain.get(), self, answered.decisions()));
   }
 
   /** Returns whether a Yes is in the journal, but not on the chain yet. */
@@ -526,7 +558,7 @@ public final class Governor
         new GovernorCommand.PinParameters(
             asking.get().alphaGenesisHash(), stored.cid(), stored.size()),
         after -> {
-          chains.values().forEach(chain -> duties.resendVotesAndNotifyActors(after, chain));
+          chains.values().forEach(chain -> performDuties(after, chain));
           retryYesIfReady(after);
         },
         refused -> {});

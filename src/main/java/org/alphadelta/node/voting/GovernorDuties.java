@@ -20,12 +20,15 @@ import org.alphadelta.node.runtime.NodeEnvironment;
 import org.alphadelta.node.voting.Governor.Links;
 import org.alphadelta.node.voting.Governor.Observe;
 import org.alphadelta.protocol.governance.ChangeProposal;
+import org.alphadelta.protocol.governance.Governance;
+import org.alphadelta.protocol.governance.GovernanceOutcome;
 import org.alphadelta.protocol.governance.GovernanceSnapshot;
 import org.alphadelta.protocol.governance.Proposal;
 import org.alphadelta.protocol.governance.ProposalStatus;
 import org.alphadelta.protocol.governance.ProposalTerms;
 import org.alphadelta.protocol.governance.governor.GovernorState;
 import org.alphadelta.protocol.ledger.transaction.Payload;
+import org.alphadelta.signer.SignerMessage;
 
 /**
  * Performs the side effects of the {@link Governor}'s journaled decisions. It fetches parameter
@@ -63,15 +66,17 @@ final class GovernorDuties {
   }
 
   /**
-   * Reacts to a new state of an Alpha chain. On a validator, sends its governance transactions that
-   * are not on chain yet, and tells the upgrade actor which proposals it supports.
+   * Reports a new committee, and tells the upgrade actor which proposals this validator supports.
    */
-  void resendVotesAndNotifyActors(GovernorState state, Observe chain) {
-    reportCommitteeChange(chain.snapshot());
-    environment
-        .validatorIn(chain.snapshot().sourceCommittee())
-        .or(environment::validator)
-        .ifPresent(self -> resendVotesAndPrepareUpgrades(state, chain, self.publicKey()));
+  void notifyActors(GovernorState state, GovernanceSnapshot chain) {
+    reportCommitteeChange(chain);
+    Optional<Signer> self =
+        environment.validatorIn(chain.sourceCommittee()).or(environment::validator);
+    if (self.isPresent() && links.upgrade().isPresent()) {
+      new PendingUpgrades(state, chain, self.get().publicKey())
+          .buildUpgradeCommands()
+          .forEach(links.upgrade().get()::tell);
+    }
   }
 
   private void reportCommitteeChange(GovernanceSnapshot chain) {
@@ -148,30 +153,49 @@ final class GovernorDuties {
     links.genesisStore().tell(new GenesisStore.Fetch(cid, parameters.narrow()));
   }
 
-  private void resendVotesAndPrepareUpgrades(GovernorState state, Observe chain, PublicKey self) {
+  /** Sends the Yes votes and readiness reports of a local key that are not on chain yet. */
+  void resendJournaledDecisions(GovernorState state, Observe chain, PublicKey self) {
     GovernanceSnapshot snapshot = chain.snapshot();
     state
         .yesVotesToSend(snapshot.alphaGenesisHash(), snapshot.state(), self, snapshot.height() + 1)
         .forEach(vote -> sendIfDue(chain, new Payload.CastVote(vote.proposal(), vote.ballot())));
+    resendReadiness(state, chain, self, snapshot.height() + 1);
+  }
+
+  /**
+   * Sends the votes that stand at a remote signer, and the readiness reports. The signer's height
+   * keeps a machine that is catching up from asking for signatures whose time has passed.
+   */
+  void resendSignersDecisions(
+      GovernorState state, Observe chain, PublicKey self, SignerMessage.Decisions decisions) {
+    GovernanceSnapshot snapshot = chain.snapshot();
+    long next = Math.max(snapshot.height(), decisions.finalHeight()) + 1;
+    for (SignerMessage.StandingVote vote : decisions.votes()) {
+      Hash id = vote.proposal();
+      if (Governance.vote(
+                  snapshot.nextBlockContext(), snapshot.state(), self, id, vote.ballot(), id)
+              instanceof GovernanceOutcome.Accepted
+          && next <= snapshot.state().proposal(id).orElseThrow().votingEndsHeight()) {
+        sendIfDue(chain, new Payload.CastVote(id, vote.ballot()));
+      }
+    }
+    resendReadiness(state, chain, self, next);
+  }
+
+  private void resendReadiness(GovernorState state, Observe chain, PublicKey self, long height) {
+    GovernanceSnapshot snapshot = chain.snapshot();
     state
         .readinessToSend(
             snapshot.alphaGenesisHash(),
             snapshot.state(),
             self,
-            snapshot.height() + 1,
+            height,
             snapshot.parameters().freeze())
         .forEach(
             ready ->
                 sendIfDue(
                     chain,
                     new Payload.AttestReadiness(ready.proposal(), ready.alpha(), ready.delta())));
-    links
-        .upgrade()
-        .ifPresent(
-            upgrade ->
-                new PendingUpgrades(state, snapshot, self)
-                    .buildUpgradeCommands()
-                    .forEach(upgrade::tell));
   }
 
   private void sendIfDue(Observe chain, Payload payload) {

@@ -34,7 +34,7 @@ final class OperatorAnswers {
   /**
    * Longer than the admin port waits, so that a refusal is never lost while the operator listens.
    */
-  private static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(30);
+  static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(30);
 
   /** The most characters of a refusal in the journal. A remote signer may have written it. */
   private static final int MAX_REASON = 400;
@@ -106,7 +106,7 @@ final class OperatorAnswers {
     return Ascii.truncate(describe(refused), MAX_REASON, "...");
   }
 
-  private static String describeObstacle(CommandResult.Refused refused) {
+  static String describeObstacle(CommandResult.Refused refused) {
     if (DUPLICATES.contains(refused.code())
         || refused.code().equals(GovernanceRejections.YES_IS_FINAL)) {
       return BLOCK;

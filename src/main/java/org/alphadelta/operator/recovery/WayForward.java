@@ -9,7 +9,6 @@ import java.util.Optional;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
-import org.alphadelta.journal.JournalAnchor;
 import org.alphadelta.node.home.MainnetHandover;
 import org.alphadelta.operator.client.NodeHttpClient;
 import org.alphadelta.operator.client.RemoteGenesis;
@@ -19,15 +18,12 @@ import org.alphadelta.protocol.genesis.PairStatus;
 import org.alphadelta.protocol.genesis.UpgradeCertificate;
 import org.alphadelta.protocol.genesis.UpgradeCertificates;
 import org.alphadelta.protocol.governance.Progression;
-import org.alphadelta.storage.chain.ChainDirectory;
-import org.alphadelta.storage.chain.ChainPointer;
 import org.alphadelta.storage.disk.Disk;
 import org.alphadelta.storage.disk.HomeLayout;
 import org.alphadelta.storage.genesis.CachedGenesis;
 import org.alphadelta.storage.genesis.CertificateStore;
 import org.alphadelta.storage.genesis.GenesisCache;
 import org.alphadelta.storage.genesis.ParameterStore;
-import org.alphadelta.storage.signing.JournalAnchorFile;
 import org.alphadelta.storage.signing.Recovery;
 
 /**
@@ -140,15 +136,7 @@ final class WayForward {
     }
     GenesisCache cache = new GenesisCache(disk, home, cached -> Optional.empty());
     if (movesHomeToMainnet()) {
-      GenesisPair mainnet = heights.pair();
-      MainnetHandover.endAdminTokensOfEarlierNetwork(disk, home);
-      // A start takes chains without an anchor for a home that has lost its journal.
-      if (disk.list(home.journal()).isEmpty() && !disk.exists(home.journalAnchor())) {
-        JournalAnchorFile.create(disk, home, JournalAnchor.EMPTY.canonical()).close();
-      }
-      cache.write(new CachedGenesis(mainnet, List.of()));
-      new ChainDirectory(disk, home, mainnet.id()).createIfAbsent(mainnet);
-      new ChainPointer(disk, home).pointAt(mainnet.id());
+      MainnetHandover.moveEmptyHome(disk, home, heights.pair());
     } else if (!disk.exists(home.genesisCache())) {
       // The home could not join new chains that still lack this governor's attestation.
       heights

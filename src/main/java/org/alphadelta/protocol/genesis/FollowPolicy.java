@@ -16,8 +16,8 @@ import org.alphadelta.protocol.ledger.ChainHead;
  *
  * <p>A node follows every upgrade, with three exceptions. A validator that did not vote Yes stays.
  * So does a node whose operator has set {@code adn.genesis.follow = chain}, and one whose build
- * cannot run the new network. A Yes and {@code adn upgrade follow} each override these. A recovery
- * on later chains overrides the first.
+ * cannot run the new network. A Yes and {@code adn upgrade follow} each override these, on all
+ * machines of a validator. A recovery on later chains overrides the first.
  *
  * @param keys the keys of this node's validator, whether or not it may sign now
  * @param current the verified pair to which the node has moved last, if any
@@ -115,6 +115,17 @@ public record FollowPolicy(
    */
   public boolean skipsClosingBlock(UpgradeCertificate upgrade, OpenSource source) {
     return mustLeaveAfterRecovery(upgrade, source) && source.isStuck();
+  }
+
+  /**
+   * Returns whether a machine now follows an upgrade that its validator's signer has followed. No
+   * setting keeps it back. As after a recovery, it first reads the source chains while peers supply
+   * them.
+   */
+  public boolean followsSigner(UpgradeCertificate upgrade, OpenSource source) {
+    return !rule.isArchive()
+        && statusOf(UpgradeCertificates.source(upgrade)) != PairStatus.LEFT
+        && (source.isStuck() || source.continuesPastSplit());
   }
 
   private boolean mustLeaveAfterRecovery(UpgradeCertificate upgrade, OpenSource source) {

@@ -212,14 +212,6 @@ public final class GovernanceRejections {
             + " now.");
   }
 
-  /**
-   * Refuses another vote after a Yes that a remote signer has not dismissed. {@code why} is a
-   * sentence.
-   */
-  public static Rejection yesCannotBeRevoked(String why) {
-    return Rejection.of(YES_IS_FINAL, "This validator has already decided to vote yes. " + why);
-  }
-
   static Rejection sameBallot(Ballot ballot) {
     return Rejection.of(
         SAME_BALLOT,

@@ -29,6 +29,7 @@ import org.alphadelta.protocol.genesis.UpgradeCertificate;
 import org.alphadelta.protocol.genesis.UpgradeCertificates;
 import org.alphadelta.signer.ChainList;
 import org.alphadelta.signer.FileMessage;
+import org.alphadelta.signer.SignerChannels;
 import org.alphadelta.signer.SignerMessage;
 import org.alphadelta.storage.chain.ChainDirectory;
 import org.alphadelta.storage.disk.Disk;
@@ -43,7 +44,8 @@ import org.alphadelta.storage.genesis.CertificateStore;
  * failover or a handover.
  *
  * <p>A certificate is sent only if this node has gone on to its target chains or later ones. The
- * operator of a validator that stays on the source chains is therefore asked nothing.
+ * operator of a validator that stays on the source chains is therefore asked nothing. If the signer
+ * is ahead instead, the {@link UpgradeFetcher} brings its files.
  */
 final class FileSender {
   private static final Duration POLL = Duration.ofMillis(500);
@@ -59,12 +61,14 @@ final class FileSender {
 
   private final Disk disk = new ReadOnlyDisk();
   private final HomeLayout home;
+  private final SignerChannels channels;
   private final BlockingQueue<Shown> shown = new ArrayBlockingQueue<>(1);
 
   /** The ids of the home's pairs, by directory name. */
   private final Map<String, GenesisPairId> stored = new ConcurrentHashMap<>();
 
-  FileSender(HomeLayout home) {
+  FileSender(HomeLayout home, SignerChannels channels) {
+    this.channels = channels;
     this.home = home;
   }
 
@@ -109,6 +113,7 @@ final class FileSender {
           readWantedGeneses(due.isEmpty() ? inventory : fetchInventory(session), extra)) {
         isComplete &= send(session, FileMessage.Piece.of(genesis));
       }
+      new UpgradeFetcher(session, channels).publishMissedUpgrades(inventory, findNewestPair(extra));
       return isComplete;
     } catch (SignerUnavailable | CompletionException away) {
       return false;
@@ -141,12 +146,15 @@ final class FileSender {
     return true;
   }
 
+  private Optional<GenesisPairId> findNewestPair(Optional<GenesisPair> extra) {
+    return Stream.concat(readStoredPairIds(), extra.map(GenesisPair::id).stream())
+        .max(GenesisPairId.BY_SUCCESSION);
+  }
+
   private List<UpgradeCertificate> certificatesToSend(
       ChainList served, Optional<GenesisPair> extra) {
     Optional<GenesisPairId> goal =
-        Stream.concat(readStoredPairIds(), extra.map(GenesisPair::id).stream())
-            .max(GenesisPairId.BY_SUCCESSION)
-            .filter(newest -> !served.hasPairOrLater(newest));
+        findNewestPair(extra).filter(newest -> !served.hasPairOrLater(newest));
     if (goal.isEmpty()) {
       return List.of();
     }

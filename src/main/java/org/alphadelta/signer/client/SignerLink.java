@@ -74,7 +74,7 @@ public final class SignerLink implements AutoCloseable {
   public SignerLink(HomeLayout home, List<PublicKey> known, NodeTls tls, PublicKey linkKey)
       throws IOException {
     this.home = home;
-    this.files = new FileSender(home);
+    this.files = new FileSender(home, channels);
     this.keys = new ValidatorKeys(known.stream().map(key -> new RemoteKey(key, this)).toList());
     this.port = new SignerPort(tls, linkKey, this::onConnected);
     keys.setRotation(this::requireUnusedKey);

@@ -36,6 +36,7 @@ final class SignerSession implements SignerChannels.Session {
   private final Map<Long, Open> open = new ConcurrentHashMap<>();
   private final AtomicLong lastId = new AtomicLong();
   private final AtomicReference<@Nullable String> ended = new AtomicReference<>();
+  private volatile long revision;
 
   SignerSession(SignerConnection connection) {
     this.connection = connection;
@@ -67,12 +68,18 @@ final class SignerSession implements SignerChannels.Session {
     return ask(request, MAX_OPEN);
   }
 
+  @Override
+  public boolean reportsDecisions() {
+    return revision >= SignerMessage.REVISION;
+  }
+
   /** Reads until the connection ends, and returns the reason. */
   String readUntilClosed(Hellos hellos) {
     try {
       while (true) {
         SignerFrame frame = connection.read();
         if (frame.message() instanceof SignerMessage.Hello hello) {
+          revision = frame.id();
           hellos.accept(hello);
         } else {
           Optional.ofNullable(open.remove(frame.id()))

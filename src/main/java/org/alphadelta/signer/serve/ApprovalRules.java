@@ -14,7 +14,6 @@ import org.alphadelta.signer.SignerMessage;
  * <ul>
  *   <li>A node's request awaits the operator, who approves or dismisses it.
  *   <li>An approval can be withdrawn until the signer uses it.
- *   <li>A dismissed Yes stays refused until it is approved.
  *   <li>A Yes whose approval was used counts as signed for ever.
  * </ul>
  */
@@ -46,10 +45,6 @@ final class ApprovalRules {
     return listApproved().stream().filter(one -> one.permission().id().equals(id)).findFirst();
   }
 
-  boolean isDismissed(Hash yes) {
-    return find(state.validator().dismissed(), yes).isPresent();
-  }
-
   /** Returns whether the signer may have signed a Yes. */
   boolean isSigned(Hash yes) {
     return find(state.validator().signed(), yes).isPresent();
@@ -58,6 +53,10 @@ final class ApprovalRules {
   /** Keeps a request, and returns the refusal that names it. A full list drops its oldest. */
   Rejection requestApproval(Permission permission, RefusalLog refusals) {
     Hash id = permission.id();
+    // A request that 0.4.0 has stored lacks its vote.
+    find(listPending(), id)
+        .filter(old -> old.vote().isEmpty() && permission.vote().isPresent())
+        .ifPresent(this::dropRequest);
     if (find(listPending(), id).isEmpty()) {
       if (listPending().size() >= SignerMessage.MAX_AWAITING) {
         dropRequest(listPending().getFirst());
@@ -87,7 +86,7 @@ final class ApprovalRules {
     state.edit(
         next -> {
           next.requests.remove(id);
-          next.dismissed.remove(id);
+
           next.approvals.put(id, new Approved(permission, expires.toEpochMilli(), isUsed));
         });
   }
@@ -99,9 +98,7 @@ final class ApprovalRules {
     if (findApproved(id).isPresent() || isSigned(id)) {
       return false;
     }
-    if (request.isAnyYes()) {
-      state.edit(next -> next.dismissed.put(id, request));
-    }
+
     log(SignerLog.Event.DISMISSED, request);
     return true;
   }
@@ -130,26 +127,6 @@ final class ApprovalRules {
     state.validator().approvals().stream()
         .filter(approval -> !approval.isInForce(now))
         .forEach(approval -> removeApproval(approval.permission(), SignerLog.Event.EXPIRED));
-  }
-
-  /**
-   * Tells a node whether it may give up a Yes. Returns a refusal with the code {@link
-   * SignerMessage.Refused#DISMISSED}, or else why the Yes stands.
-   */
-  Rejection lookUpYesVoteStatus(SignerMessage.AskDismissal asked) {
-    Hash id = Permission.yesId(asked.chain(), asked.proposal());
-    if (isSigned(id)) {
-      return SignerRejections.yesSigned();
-    }
-    if (!state.validator().served().chains().contains(asked.chain())
-        || state.validator().remembered().stream()
-            .noneMatch(
-                since ->
-                    since.chain().equals(asked.chain())
-                        && since.height() < asked.createdAtHeight())) {
-      return SignerRejections.yesPredatesSignerHistory();
-    }
-    return isDismissed(id) ? SignerRejections.dismissed(id) : SignerRejections.yesNotDismissed(id);
   }
 
   private void log(SignerLog.Event event, Permission permission) {

@@ -38,11 +38,6 @@ public final class Approvals {
     return ApprovalRules.find(listPending(), id);
   }
 
-  /** Returns the Yes with this id, if the operator has dismissed it and not approved it since. */
-  public Optional<Permission> findDismissed(Hash id) {
-    return ApprovalRules.find(store.readValidator().dismissed(), id);
-  }
-
   /** Returns the approvals in force. */
   public List<Approved> listApproved() {
     return store.readValidator().approvals().stream()
@@ -59,16 +54,17 @@ public final class Approvals {
    * Approves a permission, and returns when the approval expires. The log comes first, so that no
    * crash hides an approval from it.
    *
-   * @param overridesDismissal whether the operator has seen that this Yes is dismissed. If not, a
-   *     dismissal makes this fail with exit code 3.
+   * <p>Fails with exit code 3 for a Yes whose request is gone, because a No may have revoked it.
    */
-  public Instant approve(Permission permission, Duration lifetime, boolean overridesDismissal) {
+  public Instant approve(Permission permission, Duration lifetime) {
     Instant expires = home.clock().instant().plus(lifetime);
     AtomicBoolean isLogged = new AtomicBoolean();
     boolean isApproved =
         decide(
             rules -> {
-              if (rules.isDismissed(permission.id()) && !overridesDismissal) {
+              if (permission.isAnyYes()
+                  && ApprovalRules.find(rules.listPending(), permission.id()).isEmpty()
+                  && rules.findApproved(permission.id()).isEmpty()) {
                 return false;
               }
               if (!isLogged.getAndSet(true)) {
@@ -79,7 +75,7 @@ public final class Approvals {
             });
     if (!isApproved) {
       throw OperatorError.no(
-          "Somebody has dismissed this Yes meanwhile. To approve it anyway, repeat the command.");
+          "Somebody has withdrawn this Yes or voted otherwise meanwhile. To approve it anyway, first vote Yes again.");
     }
     return expires;
   }
@@ -90,8 +86,8 @@ public final class Approvals {
   }
 
   /**
-   * Forgets a request, and a node may ask again. A Yes stays refused until it is approved. Fails
-   * with exit code 3 if it has been approved meanwhile, or is a Yes that was signed earlier.
+   * Forgets a request, and a node may ask again. Fails with exit code 3 if it has been approved
+   * meanwhile, or is a Yes that was signed earlier.
    */
   public void dismiss(Permission request) {
     if (!decide(rules -> rules.tryDismiss(request))) {

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
@@ -147,6 +148,11 @@ public final class ChainAdmission {
     if (refusal.isPresent() || chains.list().hasPairOrLater(target)) {
       return refusal;
     }
+    // The machine that has sent it may die before the approval, and its siblings may need it later.
+    Hash upgraded = certificate.source().hash();
+    if (source.isPresent() && home.certificates().read(upgraded).isEmpty()) {
+      home.certificates().write(upgraded, certificate);
+    }
     return startServingIfApproved(
         target,
         // Only the source's guard can tell that the certificate belongs to this validator's chains.
@@ -245,7 +251,15 @@ public final class ChainAdmission {
     if (permission.chains().isPresent() && permission.upgrade().isEmpty()) {
       return verifyAndServeIfApproved(permission.chains().get());
     }
-    Optional<UpgradeCertificate> attached = home.certificates().read(permission.id());
+    Optional<UpgradeCertificate> attached =
+        home.certificates()
+            .read(permission.id())
+            .or(
+                () ->
+                    permission
+                        .upgrade()
+                        .filter(any -> !permission.isUpgradeYes())
+                        .flatMap(upgrade -> home.certificates().read(upgrade.source().genesis())));
     return attached.isPresent() ? verifyAndServeIfApproved(attached.get()) : Optional.empty();
   }
 

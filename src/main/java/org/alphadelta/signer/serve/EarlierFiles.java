@@ -70,8 +70,6 @@ final class EarlierFiles {
     readIntact(home, "requests", Permission.CODEC)
         .limit(SignerMessage.MAX_AWAITING)
         .forEach(one -> next.requests.put(one.id(), one));
-    readIntact(home, "dismissed", Permission.CODEC)
-        .forEach(one -> next.dismissed.put(one.id(), one));
     readIntact(home, "approved", Approved.CODEC)
         .forEach(one -> next.approvals.put(one.permission().id(), one));
     readIntact(home, "used", Approved.CODEC)
@@ -89,15 +87,16 @@ final class EarlierFiles {
                     .orElseGet(() -> damagedYes(id)))
         .filter(Permission::isAnyYes)
         .forEach(yes -> next.signed.put(yes.id(), yes));
-    // An approval could race a dismissal there, and won.
-    next.dismissed
-        .keySet()
-        .removeIf(id -> next.approvals.containsKey(id) || next.signed.containsKey(id));
   }
 
   private static Permission damagedYes(Hash id) {
     return new Permission(
-        id, "A Yes whose file was damaged.", Optional.empty(), Optional.empty(), true);
+        id,
+        "A Yes whose file was damaged.",
+        Optional.empty(),
+        Optional.empty(),
+        true,
+        Optional.empty());
   }
 
   /** Skips damaged files, for folders in which a missing file allows no signature. */

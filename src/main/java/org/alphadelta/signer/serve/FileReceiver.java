@@ -20,6 +20,7 @@ final class FileReceiver {
   SignerMessage answer(FileMessage request) {
     return switch (request) {
       case FileMessage.Poll poll -> service.applyApprovalsAndListMissingFiles();
+      case FileMessage.Fetch fetch -> service.readPiece(fetch);
       case FileMessage.Piece piece -> appendPieceAndDeliverIfLast(piece);
       case FileMessage.Inventory answer -> SignerMessage.Refused.of(SignerRejections.malformed());
       case FileMessage.Taken answer -> SignerMessage.Refused.of(SignerRejections.malformed());

@@ -42,6 +42,10 @@ public final class GenesisCopies {
     return findPair(id.alpha(), List.of(id.delta()));
   }
 
+  Optional<Genesis> find(Hash genesis) {
+    return files.read(genesis);
+  }
+
   boolean has(Hash genesis) {
     return files.has(genesis);
   }

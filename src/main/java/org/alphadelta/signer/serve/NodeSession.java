@@ -77,7 +77,7 @@ final class NodeSession {
   /** Serves until the connection has ended and all work is done, and returns the reason. */
   IOException run() throws InterruptedException {
     SignerMessage.Hello said = service.hello();
-    send(0, said);
+    send(SignerMessage.REVISION, said);
     List<Thread> threads = new ArrayList<>();
     threads.add(startThread("signer-read", this::dispatchRequests));
     threads.add(
@@ -93,7 +93,7 @@ final class NodeSession {
             "signer-operations", () -> answerQueuedUntilDisconnected(operations, OPERATION_PAUSE)));
     while (!threads.getFirst().join(POLL)) {
       SignerMessage.Hello now = service.hello();
-      if (!now.equals(said) && introductions.offer(new Job(0, () -> now))) {
+      if (!now.equals(said) && introductions.offer(new Job(SignerMessage.REVISION, () -> now))) {
         said = now;
       }
       // A reader that waits to write to a frozen node would never notice that node's silence.
@@ -158,11 +158,13 @@ final class NodeSession {
                 queueOf(recall.genesis().kind()),
                 id,
                 () -> service.syncCommitteeAndReturnState(recall));
-        case SignerMessage.AskDismissal ask ->
-            enqueue(operations, id, () -> service.onAskDismissal(ask));
+        case SignerMessage.AskDecisions ask ->
+            enqueue(operations, id, () -> service.reportDecisions(ask));
+        case SignerMessage.RevokeYes ask -> enqueue(operations, id, () -> service.revokeYes(ask));
         case FileMessage request -> enqueue(operations, id, () -> files.answer(request));
         case SignerMessage.Hello answer -> disconnectOnNonRequest();
         case SignerMessage.Signed answer -> disconnectOnNonRequest();
+        case SignerMessage.Decisions answer -> disconnectOnNonRequest();
         case SignerMessage.State answer -> disconnectOnNonRequest();
         case SignerMessage.Pong answer -> disconnectOnNonRequest();
         case SignerMessage.Refused answer -> disconnectOnNonRequest();

@@ -16,6 +16,7 @@ import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Field;
 import org.alphadelta.protocol.genesis.UpgradeCertificate;
 import org.alphadelta.protocol.genesis.UpgradeCertificates;
+import org.alphadelta.protocol.governance.Ballot;
 import org.alphadelta.protocol.governance.ProposalTerms;
 import org.alphadelta.protocol.governance.Rationale;
 import org.alphadelta.protocol.ledger.transaction.Payload;
@@ -30,6 +31,7 @@ import org.alphadelta.signer.SignerFrame;
  * @param chains for a genesis or a certificate: the chains on which the signer may begin to sign
  * @param upgrade for a Yes on an upgrade, or a certificate: its proposal
  * @param forChange whether it allows a Yes on a validator change
+ * @param vote for any vote. Release 0.4.0 did not record it.
  */
 @Encoded(name = "signer permission", maxBytes = SignerFrame.MAX_BYTES)
 public record Permission(
@@ -37,13 +39,23 @@ public record Permission(
     @Field(2) String sentence,
     @Field(3) Optional<GenesisPairId> chains,
     @Field(4) Optional<ShownUpgrade> upgrade,
-    @Field(5) boolean forChange)
+    @Field(5) boolean forChange,
+    @Field(6) Optional<Vote> vote)
     implements Canonical {
   static final Codec<Permission> CODEC = Codec.of(Permission.class);
 
+  /**
+   * A vote on an upgrade or a validator change, with whichever sequence number.
+   *
+   * @param subject the id of a Yes on the same proposal
+   */
+  @Encoded(name = "signer vote")
+  public record Vote(@Field(1) Hash subject, @Field(2) Ballot ballot, @Field(3) boolean isOnChange)
+      implements Canonical {}
+
   private Permission(
       Hash id, String sentence, Optional<GenesisPairId> chains, Optional<ShownUpgrade> upgrade) {
-    this(id, sentence, chains, upgrade, false);
+    this(id, sentence, chains, upgrade, false, Optional.empty());
   }
 
   /** Allows the attestation of a genesis, and votes and block proposals on its two chains. */
@@ -111,7 +123,8 @@ public record Permission(
 
   /** Allows a Yes on a validator change with any sequence number. A chain counts it only once. */
   static Permission forChangeYes(ChainId chain, Hash change, String sentence) {
-    return new Permission(yesId(chain, change), sentence, Optional.empty(), Optional.empty(), true);
+    return new Permission(
+        yesId(chain, change), sentence, Optional.empty(), Optional.empty(), true, Optional.empty());
   }
 
   static Permission forReadiness(ChainId source, Payload.AttestReadiness ready) {
@@ -131,6 +144,10 @@ public record Permission(
   /** Returns whether this allows a Yes on an upgrade or on a validator change. */
   public boolean isAnyYes() {
     return isUpgradeYes() || forChange;
+  }
+
+  Permission with(Vote cast) {
+    return new Permission(id, sentence, chains, upgrade, forChange, Optional.of(cast));
   }
 
   boolean isUpgradeYes() {

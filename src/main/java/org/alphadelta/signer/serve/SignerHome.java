@@ -75,7 +75,10 @@ public record SignerHome(Disk disk, Path root, InstantSource clock) {
     return FileStateStore.besideSigner(this).readValidator();
   }
 
-  /** Returns the upgrade certificates that the operator has brought, by their approvals' ids. */
+  /**
+   * Returns the upgrade certificates that the operator has brought, by their approvals' ids, and
+   * those that have split a served chain, by its genesis hash.
+   */
   HashedFiles<UpgradeCertificate> certificates() {
     return new HashedFiles<>(this, "certificates", UpgradeCertificate.CODEC);
   }

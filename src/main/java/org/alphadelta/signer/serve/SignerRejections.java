@@ -12,6 +12,7 @@ import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.protocol.consensus.message.Position;
 import org.alphadelta.protocol.consensus.signing.SignRecord;
 import org.alphadelta.protocol.genesis.Attestation;
+import org.alphadelta.protocol.governance.ChangeRejections;
 import org.alphadelta.protocol.governance.GovernanceRejections;
 import org.alphadelta.protocol.wire.Endpoint;
 import org.alphadelta.signer.SignerMessage;
@@ -87,20 +88,14 @@ final class SignerRejections {
             + "'. Then try again.");
   }
 
-  static Rejection dismissed(Hash yes) {
-    return Rejection.of(
-        SignerMessage.Refused.DISMISSED,
-        "The signer's operator has dismissed this Yes. Vote No, or run 'adn signer approve "
-            + yes.hex()
-            + "' on the signer's host.");
+  static Rejection yesRevoked() {
+    return Rejection.of(SignerMessage.Refused.REVOKED, "The signer holds no Yes on this proposal.");
   }
 
-  static Rejection yesNotDismissed(Hash yes) {
+  static Rejection noSigned() {
     return Rejection.of(
-        "signer-yes-open",
-        "The signer has not refused that Yes. On its host, run 'adn signer withdraw "
-            + yes.hex()
-            + "' until it says dismissed. Then try again.");
+        ChangeRejections.ALREADY_VOTED,
+        "The signer has signed a No on this change, which is final.");
   }
 
   static Rejection yesSigned() {
@@ -112,7 +107,7 @@ final class SignerRejections {
   static Rejection yesPredatesSignerHistory() {
     return Rejection.of(
         GovernanceRejections.YES_IS_FINAL,
-        "The signer was set up or recovered after this proposal was made, so it cannot rule out that the Yes was signed.");
+        "The signer was set up or recovered after this proposal was made, so it cannot rule out that a Yes was signed. To withhold your support, cast no vote.");
   }
 
   static Rejection busy() {

@@ -180,12 +180,15 @@ record SigningPolicy(
       case Payload.WithdrawProposal withdraw ->
           approvalNeededForExactBytes(tx, "Withdraw proposal " + withdraw.proposal().hex());
       case Payload.CastVote vote ->
-          vote.ballot() == Ballot.YES
-              ? classifyUpgradeYes(tx.chain(), vote.proposal(), shown)
-              : needApprovalOrRefuseAfterYes(
-                  tx,
-                  vote.proposal(),
-                  "Vote " + vote.ballot() + " on proposal " + vote.proposal().hex());
+          withVote(
+              new Permission.Vote(
+                  Permission.yesId(tx.chain(), vote.proposal()), vote.ballot(), false),
+              vote.ballot() == Ballot.YES
+                  ? classifyUpgradeYes(tx.chain(), vote.proposal(), shown)
+                  : needApprovalOrRefuseAfterYes(
+                      tx,
+                      vote.proposal(),
+                      "Vote " + vote.ballot() + " on proposal " + vote.proposal().hex()));
       case Payload.ProposeChange(ValidatorChange.Rotate rotate) ->
           rotate.validator().equals(tx.sender())
               ? new Ruling.Rotation(tx.chain(), tx.sender(), rotate.application().key())
@@ -193,7 +196,10 @@ record SigningPolicy(
       case Payload.AttestReadiness ready -> classifyReadiness(tx.chain(), ready);
       case Payload.ProposeChange propose ->
           approvalNeededForExactBytes(tx, "Propose to " + describe(tx.chain(), propose.change()));
-      case Payload.VoteOnChange vote -> classifyVoteOnChange(tx, vote, shown);
+      case Payload.VoteOnChange vote ->
+          withVote(
+              new Permission.Vote(Permission.yesId(tx.chain(), vote.change()), vote.ballot(), true),
+              classifyVoteOnChange(tx, vote, shown));
       case Payload.ConfirmSync confirm -> refuseUnlessServed(tx.chain(), new Ruling.Unattended());
     };
   }
@@ -243,6 +249,12 @@ record SigningPolicy(
             "%s, on %s, as transaction %s of %s.",
             action, tx.chain(), tx.sequence(), new Address(tx.chain().network(), tx.sender()));
     return new Ruling.Attended(Permission.forExactBytes(tx.signingBytes(), sentence));
+  }
+
+  private static Ruling withVote(Permission.Vote vote, Ruling ruling) {
+    return ruling instanceof Ruling.Attended(Permission permission)
+        ? new Ruling.Attended(permission.with(vote))
+        : ruling;
   }
 
   private Ruling needApprovalOrRefuseAfterYes(Transaction tx, Hash proposal, String action) {

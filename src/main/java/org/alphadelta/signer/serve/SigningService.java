@@ -22,8 +22,10 @@ import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisHeader;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.protocol.consensus.message.ConsensusRejections;
 import org.alphadelta.protocol.consensus.message.Position;
+import org.alphadelta.protocol.consensus.signing.SignRecord;
 import org.alphadelta.protocol.genesis.Attestation;
 import org.alphadelta.protocol.genesis.Genesis;
 import org.alphadelta.protocol.genesis.SignedAttestation;
@@ -42,11 +44,12 @@ public final class SigningService implements AutoCloseable {
   private static final int MAX_REVIEWS = 4;
 
   /**
-   * A request for approval is recorded with its own text. The other codes mean that another node of
-   * the validator was faster, which can happen at every height.
+   * A request for approval is recorded with its own text, and a revocation is no refusal. The other
+   * codes mean that another node of the validator was faster, which can happen at every height.
    */
   private static final Set<String> UNLOGGED =
       Set.of(
+          SignerMessage.Refused.REVOKED,
           SignerMessage.Refused.NEEDS_APPROVAL,
           ConsensusRejections.belowWatermark(Position.NONE, Position.NONE).code(),
           ConsensusRejections.conflictsWithSignedMessage(Position.NONE).code());
@@ -126,14 +129,26 @@ public final class SigningService implements AutoCloseable {
                 .orElseGet(() -> SignerMessage.Refused.of(decision.chains.whyNotServed(chain))));
   }
 
-  SignerMessage onAskDismissal(SignerMessage.AskDismissal asked) {
+  SignerMessage reportDecisions(SignerMessage.AskDecisions asked) {
+    return answer(decision -> decision.report(asked));
+  }
+
+  /** Returns a local copy of a public file, which the node verifies. */
+  FileMessage.Piece readPiece(FileMessage.Fetch asked) {
+    synchronized (copies) {
+      Optional<? extends Canonical> file =
+          asked.isCertificate()
+              ? home.certificates().read(asked.genesis())
+              : copies.find(asked.genesis());
+      return asked.cutFrom(file.map(Canonical::canonical).orElse(Bytes.EMPTY));
+    }
+  }
+
+  SignerMessage revokeYes(SignerMessage.RevokeYes asked) {
     return answer(
         decision ->
             SignerMessage.Refused.of(
-                decision
-                    .chains
-                    .suspension()
-                    .orElseGet(() -> decision.approvals.lookUpYesVoteStatus(asked))));
+                decision.chains.suspension().orElseGet(() -> decision.votes.revokeYes(asked))));
   }
 
   /** A pong only informs, so its read is not confirmed. */
@@ -256,12 +271,14 @@ public final class SigningService implements AutoCloseable {
     private final StateTransaction state;
     private final ServedChains chains;
     private final ApprovalRules approvals;
+    private final VoteRules votes;
     private final ChainAdmission admission;
 
     Decision(StateTransaction state, Runnable onRollback) {
       this.state = state;
       this.chains = new ServedChains(state, keys, founders, onRollback);
       this.approvals = new ApprovalRules(state, home);
+      this.votes = new VoteRules(state, approvals);
       this.admission =
           new ChainAdmission(
               home, network, chains, approvals, refusals, SigningService.this::verifyOnce);
@@ -311,13 +328,27 @@ public final class SigningService implements AutoCloseable {
       if (chains.suspension().isPresent()) {
         return SignerMessage.Refused.of(chains.suspension().orElseThrow());
       }
+      if (permission.vote().isPresent()) {
+        return votes
+            .recordOrRefuse(permission, refusals)
+            .<SignerMessage>map(SignerMessage.Refused::of)
+            .orElseGet(() -> new SignerMessage.Signed(key.sign(request.message())));
+      }
       if (approvals.tryUse(permission.id())) {
         return new SignerMessage.Signed(key.sign(request.message()));
       }
-      return SignerMessage.Refused.of(
-          approvals.isDismissed(permission.id())
-              ? SignerRejections.dismissed(permission.id())
-              : approvals.requestApproval(permission, refusals));
+      return SignerMessage.Refused.of(approvals.requestApproval(permission, refusals));
+    }
+
+    SignerMessage report(SignerMessage.AskDecisions asked) {
+      Optional<SignRecord> record = chains.findGuard(asked.chain()).map(ChainGuard::signingState);
+      return new SignerMessage.Decisions(
+          asked.proposals().stream()
+              .distinct()
+              .flatMap(id -> votes.findStandingVote(asked.chain(), id).stream())
+              .toList(),
+          record.map(one -> one.memory().finalHeight()).orElse(0L),
+          record.flatMap(SignRecord::lastHeight).isPresent());
     }
 
     /** A validator attests one genesis per network and generation, whichever key it uses. */

@@ -36,8 +36,8 @@ import org.alphadelta.storage.signing.SigningHistory;
  * @param stopped whether the validator has stopped for a relaunch
  * @param chains the chains that have a state
  * @param requests what nodes have asked for, and the operator has not decided
- * @param dismissed each Yes that the operator has refused, and has not approved since
- * @param signed each Yes that may have been signed. It outlasts its approval.
+ * @param signed each Yes that may have been signed, and each No or Abstain that no vote has
+ *     replaced. They outlast their approvals.
  */
 @Encoded(name = "signer validator state", maxBytes = ValidatorState.MAX_BYTES)
 public record ValidatorState(
@@ -51,8 +51,7 @@ public record ValidatorState(
     @Field(value = 8, max = MAX_ENTRIES) List<SignedAttestation> attestations,
     @Field(value = 9, max = SignerMessage.MAX_AWAITING) List<Permission> requests,
     @Field(value = 10, max = MAX_ENTRIES) List<Approved> approvals,
-    @Field(value = 11, max = MAX_ENTRIES) List<Permission> dismissed,
-    @Field(value = 12, max = MAX_ENTRIES) List<Permission> signed)
+    @Field(value = 11, max = MAX_ENTRIES) List<Permission> signed)
     implements Canonical {
   static final int MAX_BYTES = 64 << 20;
 
@@ -77,7 +76,6 @@ public record ValidatorState(
     attestations = List.copyOf(attestations);
     requests = List.copyOf(requests);
     approvals = List.copyOf(approvals);
-    dismissed = List.copyOf(dismissed);
     signed = List.copyOf(signed);
   }
 
@@ -89,7 +87,6 @@ public record ValidatorState(
         List.of(),
         Optional.empty(),
         false,
-        List.of(),
         List.of(),
         List.of(),
         List.of(),
@@ -169,7 +166,6 @@ public record ValidatorState(
         List.copyOf(next.attestations),
         List.copyOf(next.requests.values()),
         List.copyOf(next.approvals.values()),
-        List.copyOf(next.dismissed.values()),
         List.copyOf(next.signed.values()));
   }
 
@@ -184,7 +180,6 @@ public record ValidatorState(
     final Set<SignedAttestation> attestations;
     final Map<Hash, Permission> requests = new LinkedHashMap<>();
     final Map<Hash, Approved> approvals = new LinkedHashMap<>();
-    final Map<Hash, Permission> dismissed = new LinkedHashMap<>();
     final Map<Hash, Permission> signed = new LinkedHashMap<>();
 
     private Draft(ValidatorState from) {
@@ -197,7 +192,6 @@ public record ValidatorState(
       from.remembered.forEach(one -> remembered.put(one.chain(), one));
       from.requests.forEach(one -> requests.put(one.id(), one));
       from.approvals.forEach(one -> approvals.put(one.permission().id(), one));
-      from.dismissed.forEach(one -> dismissed.put(one.id(), one));
       from.signed.forEach(one -> signed.put(one.id(), one));
     }
   }

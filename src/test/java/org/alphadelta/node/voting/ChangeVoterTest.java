@@ -32,6 +32,7 @@ import org.alphadelta.protocol.governance.governor.ChangeVoterState;
 import org.alphadelta.protocol.ledger.ChainHead;
 import org.alphadelta.protocol.ledger.TestChains;
 import org.alphadelta.protocol.ledger.transaction.Payload;
+import org.alphadelta.signer.SignerMessage;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -241,31 +242,30 @@ class ChangeVoterTest extends RestartedActorTest {
   }
 
   @Test
-  void aYesBarsANoUntilTheSignerHasDismissedIt() {
+  void withARemoteSignerAJournaledYesIsNotSentAndBarsNoNo() {
     ChangeProposal open = proposed(2, REMOVE);
     observe(CAUGHT_UP);
     changeVoter.tell(
         new ChangeVoter.Vote(
             open.id(), Ballot.YES, Optional.empty(), RequestDeadline.NEVER, operator.getRef()));
     submitted();
-    DismissingKey key = new DismissingKey(v(1));
+    ScriptedKey key = new ScriptedKey(v(1));
     self = key;
     restart();
-    observe(BEHIND);
+    observe(CAUGHT_UP);
     ChangeVoter.Vote no =
         new ChangeVoter.Vote(
             open.id(), Ballot.NO, Optional.empty(), RequestDeadline.NEVER, operator.getRef());
     changeVoter.tell(no);
-    assertThat(operator.expectMessageClass(CommandResult.Refused.class).code())
-        .isEqualTo("yes-is-final");
-
-    key.dismiss();
-    changeVoter.tell(no);
 
     assertThat(submitted().draft().payload())
         .isEqualTo(new Payload.VoteOnChange(open.id(), Ballot.NO));
-    assertThat(kinds())
-        .containsExactly("ChangeProposed", "BallotCast", "BallotAbandoned", "BallotCast");
+    assertThat(kinds()).containsExactly("ChangeProposed", "BallotCast");
+
+    key.votes().add(new SignerMessage.StandingVote(open.id(), Ballot.NO, true));
+    observe(CAUGHT_UP);
+    assertThat(submitted().draft().payload())
+        .isEqualTo(new Payload.VoteOnChange(open.id(), Ballot.NO));
   }
 
   @Test

@@ -44,6 +44,7 @@ import org.alphadelta.protocol.governance.GovernanceSnapshot;
 import org.alphadelta.protocol.governance.governor.GovernorEvent;
 import org.alphadelta.protocol.ledger.TestChains;
 import org.alphadelta.protocol.ledger.transaction.Payload;
+import org.alphadelta.signer.SignerMessage;
 import org.alphadelta.storage.genesis.ParameterStore;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -485,21 +486,28 @@ class GovernorTest extends RestartedActorTest {
   }
 
   @Test
-  void aYesBarsANoUntilTheSignerHasDismissedIt() {
+  void withARemoteSignerAJournaledYesIsNotSentAndBarsNoNo() {
     decideYes();
-    DismissingKey key = new DismissingKey(Actors.v(SELF));
+    ScriptedKey key = new ScriptedKey(Actors.v(SELF));
     environment = environment.withKeys(Optional.of(ValidatorKeys.of(key)));
     restart();
     observe();
-    assertThat(refusal(proposal, Ballot.NO).code()).isEqualTo("yes-is-final");
-
-    key.dismiss();
     cast(proposal, Ballot.NO);
+    var typed = (Submission) ActorSystemRun.awaitMessage(told, Submission.class::isInstance);
+    assertThat(typed.payload()).isEqualTo(new Payload.CastVote(proposal, Ballot.NO));
+    assertThat(actors.journal(Streams.GOVERNOR))
+        .filteredOn(GovernorEvent.VoteCast.class::isInstance)
+        .hasSize(1);
 
-    assertThat(
-            ((Submission) ActorSystemRun.awaitMessage(told, Submission.class::isInstance))
-                .payload())
-        .isEqualTo(new Payload.CastVote(proposal, Ballot.NO));
+    // The signer has signed, but its answer is lost.
+    key.votes().add(new SignerMessage.StandingVote(proposal, Ballot.NO, true));
+    typed.replyTo().orElseThrow().tell(CommandResult.notReady("The connection has ended."));
+    assertThat(ActorSystemRun.awaitMessage(told, CommandResult.class::isInstance))
+        .isInstanceOf(CommandResult.Recorded.class);
+    observe();
+
+    assertThat(ActorSystemRun.awaitMessage(told, Submission.class::isInstance))
+        .isEqualTo(new Submission(typed.payload(), Optional.empty()));
     assertThat(actors.journal(Streams.GOVERNOR))
         .contains(new GovernorEvent.YesDismissed(SOURCE.alpha().hash(), proposal));
   }

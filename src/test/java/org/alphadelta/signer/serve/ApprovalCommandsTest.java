@@ -63,9 +63,9 @@ class ApprovalCommandsTest {
         .contains("refused")
         .endsWith("approved", "withdrawn");
 
-    // The node has asked again, so the same command now refuses that request.
+    // The node has asked again, so the same command now drops that request.
     assertThat(cli.type("signer withdraw %s --home %s", id, home).out()).startsWith("dismissed");
-    assertThat(new Approvals(signer.home).findDismissed(Hash.ofHex(id))).isPresent();
+    assertThat(new Approvals(signer.home).listPending()).isEmpty();
   }
 
   @Test

@@ -157,6 +157,6 @@ class FileStateStoreTest extends StateStoreContract {
   }
 
   private void approveFromCommand() {
-    new Approvals(home()).approve(Permission.forGenesis(SOURCE.id()), SignerStage.LIFETIME, false);
+    new Approvals(home()).approve(Permission.forGenesis(SOURCE.id()), SignerStage.LIFETIME);
   }
 }

@@ -75,7 +75,7 @@ class HostileNodeTest {
     home = SignerHome.of(directory);
     create();
     service = open();
-    approvals.approve(Permission.forGenesis(PAIR.id()), SignerStage.LIFETIME, false);
+    approvals.approve(Permission.forGenesis(PAIR.id()), SignerStage.LIFETIME);
     service.applyApprovalsAndListMissingFiles();
     service.syncCommitteeAndReturnState(
         new SignerMessage.Recall(PAIR.alpha().header(), FOUNDERS, List.of(), Optional.empty()));

@@ -123,7 +123,7 @@ final class SignerStage implements AutoCloseable {
   }
 
   Hash approve(Permission permission) throws IOException {
-    approvals.approve(permission, LIFETIME, true);
+    approvals.approve(permission, LIFETIME);
     service.applyApprovalsAndListMissingFiles();
     return permission.id();
   }

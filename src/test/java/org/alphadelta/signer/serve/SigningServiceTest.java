@@ -118,9 +118,17 @@ class SigningServiceTest {
     assertThat(signer.answer(wanted)).isEqualTo(ASKS);
     signer.approveTheOnlyRequest();
 
-    assertThat(signer.answer(wanted)).isEqualTo(DONE);
-    assertThat(signer.answer(transaction(1, payloads.getFirst()))).isEqualTo(ASKS);
+    Sign later = transaction(1, payloads.getFirst());
+    assertThat(signer.answer(later)).isEqualTo(ASKS);
     assertThat(signer.answer(transaction(0, payloads.getLast()))).isEqualTo(ASKS);
+    assertThat(signer.answer(wanted)).isEqualTo(DONE);
+
+    // Only a vote stands once it is signed; see VoteRulesTest.
+    boolean isVote =
+        payloads.getFirst() instanceof Payload.CastVote
+            || payloads.getFirst() instanceof Payload.VoteOnChange;
+    assertThat(signer.answer(later)).isEqualTo(isVote ? DONE : ASKS);
+    assertThat(signer.answer(transaction(0, payloads.getLast()))).isNotEqualTo(DONE);
   }
 
   @Test

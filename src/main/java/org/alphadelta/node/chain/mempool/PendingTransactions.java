@@ -16,12 +16,14 @@ import org.alphadelta.core.Rejection;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.crypto.ValidatorKeys;
 import org.alphadelta.node.chain.ChainEnvironment;
 import org.alphadelta.node.chain.ChainSettings;
 import org.alphadelta.node.metrics.GaugeShare;
 import org.alphadelta.node.metrics.MempoolMetrics;
 import org.alphadelta.node.metrics.MempoolMetrics.Origin;
 import org.alphadelta.node.runtime.Term;
+import org.alphadelta.protocol.governance.Ballot;
 import org.alphadelta.protocol.ledger.BlockContext;
 import org.alphadelta.protocol.ledger.pool.DropReasons;
 import org.alphadelta.protocol.ledger.pool.FullPool;
@@ -33,6 +35,7 @@ import org.alphadelta.protocol.ledger.pool.TransactionPool.Source;
 import org.alphadelta.protocol.ledger.pool.TransactionTracker;
 import org.alphadelta.protocol.ledger.state.Account;
 import org.alphadelta.protocol.ledger.state.ChainState;
+import org.alphadelta.protocol.ledger.transaction.Payload;
 import org.alphadelta.protocol.ledger.transaction.SignedTransaction;
 import org.alphadelta.protocol.ledger.transaction.Transaction;
 import org.alphadelta.storage.chain.MempoolFile;
@@ -69,6 +72,7 @@ final class PendingTransactions implements AutoCloseable {
    */
   private long overdueAtMillis = Long.MIN_VALUE;
 
+  private final boolean hasRemoteSigner;
   private final MempoolFile file;
   private final ChainId chain;
   private final ChainKind kind;
@@ -100,6 +104,7 @@ final class PendingTransactions implements AutoCloseable {
             environment.node().home().mempool(chain),
             wallClock,
             SLACK_RECORDS);
+    this.hasRemoteSigner = environment.node().keys().filter(ValidatorKeys::areRemote).isPresent();
     restore(file.readAndRepair(warning), state, environment::holdsKey);
   }
 
@@ -161,6 +166,13 @@ final class PendingTransactions implements AutoCloseable {
 
   private void restore(TransactionFate.Pending before, ChainState state, Predicate<PublicKey> own) {
     Transaction transaction = before.transaction().transaction();
+    if (hasRemoteSigner
+        && own.test(transaction.sender())
+        && transaction.payload() instanceof Payload.CastVote vote
+        && vote.ballot() != Ballot.YES) {
+      return; // Another machine may have replaced this vote. If it still stands, it is signed
+      // again.
+    }
     Source source =
         own.test(transaction.sender()) ? Mempool.OWN : selectSourceWithRoom(before.transaction());
     Check check = pool.add(before.transaction(), source, verifier);

@@ -20,6 +20,7 @@ import org.alphadelta.protocol.genesis.FollowPolicy;
 import org.alphadelta.protocol.genesis.Trust;
 import org.alphadelta.protocol.genesis.UpgradeCertificate;
 import org.alphadelta.protocol.genesis.UpgradeCertificates;
+import org.alphadelta.signer.MissedUpgrade;
 
 /**
  * The work of one {@link Term} on a {@link ChainPair}: its engines, last signable heights and
@@ -257,8 +258,18 @@ final class PairTerm {
             rules.state().alphaLastSignableHeight().isPresent(),
             rules.hasSplit(ChainKind.ALPHA) && !rules.endsAtSplit(),
             quietPolls >= DISABLED_PATIENCE_POLLS);
-    boolean skipsClosingBlock = policy.skipsClosingBlock(upgrade, source);
-    if (policy.followsAfterRecovery(upgrade, source)) {
+    Optional<MissedUpgrade> missed =
+        watermarks.signer().stream()
+            .flatMap(signer -> signer.missedUpgrades().stream())
+            .filter(
+                one ->
+                    one.certificate().activation().equals(upgrade.activation())
+                        && policy.followsSigner(upgrade, source))
+            .findFirst();
+    boolean skipsClosingBlock =
+        policy.skipsClosingBlock(upgrade, source)
+            || (source.isStuck() && missed.filter(MissedUpgrade::isSourceClosed).isPresent());
+    if (missed.isPresent() || policy.followsAfterRecovery(upgrade, source)) {
       reports.requestUpgradeWithoutYesVote(upgrade);
     }
     if (skipsClosingBlock && views.get(ChainKind.DELTA).isEmpty()) {

@@ -54,12 +54,8 @@ public record ChangeVoterState(
   /** The code of the refusal of a command while an earlier one is still being sent. */
   public static final String STILL_SENDING = "still-sending";
 
-  /** Only an unsent command is in the way, which a remote signer may have dismissed. */
-  public record StillSending(String found) implements Rejection {
-    @Override
-    public String code() {
-      return STILL_SENDING;
-    }
+  public ChangeVoterState withoutBallots() {
+    return with(requests, TreePMap.empty());
   }
 
   public ChangeVoterState withEvent(ChangeEvent event) {
@@ -227,7 +223,8 @@ public record ChangeVoterState(
   }
 
   private static Rejection stillSending(String what) {
-    return new StillSending(
+    return Rejection.of(
+        STILL_SENDING,
         "This validator is still sending " + what + ". Wait until a block includes it.");
   }
 

@@ -43,10 +43,9 @@ public sealed interface GovernorCommand {
       Optional<Rejection> uncertifiable)
       implements GovernorCommand {}
 
-  /**
-   * Reports that the remote signer has durably refused this validator's Yes, and never signed it.
-   */
-  record DismissYes(Hash chain, PublicKey self, Hash proposal) implements GovernorCommand {}
+  /** Reports the last vote that the remote signer has signed, for whichever machine. */
+  record RecordSignedVote(Hash chain, PublicKey self, Hash proposal, Ballot ballot)
+      implements GovernorCommand {}
 
   /**
    * Asks this validator to report on chain that it is ready for an upgrade, by publishing the

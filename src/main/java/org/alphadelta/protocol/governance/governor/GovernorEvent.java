@@ -136,8 +136,8 @@ public sealed interface GovernorEvent extends Canonical {
       implements Own {}
 
   /**
-   * This validator decided to vote on an upgrade proposal. The vote is sent as a transaction only
-   * after this event is in the journal.
+   * This validator decided to vote on an upgrade proposal. With a local key, the vote is sent only
+   * after this event is in the journal. With a remote signer, the event follows the signature.
    */
   record VoteCast(
       @Field(1) Hash chain,
@@ -156,8 +156,8 @@ public sealed interface GovernorEvent extends Canonical {
       implements Own {}
 
   /**
-   * The remote signer has confirmed that its operator dismissed this validator's Yes, and that it
-   * never signed it. The Yes no longer bars another vote.
+   * The remote signer has signed another vote in place of a Yes that was journaled before its
+   * signature, as releases up to 0.4.0 did.
    */
   record YesDismissed(@Field(1) Hash chain, @Field(2) Hash proposal) implements Own {}
 

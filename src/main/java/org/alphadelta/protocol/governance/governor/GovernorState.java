@@ -48,11 +48,12 @@ import org.pcollections.TreePMap;
  *   <li>Vote, or change a No or Abstain as often as the chain allows, until voting ends.
  *   <li>Vote Yes, which is final. The node must first have generated the new Alpha and Delta
  *       genesis blocks from local parameter files, with the expected hashes.
- *   <li>Give up a Yes that is not on chain, if the remote signer has dismissed it without signing
- *       it.
  *   <li>Report readiness, once. Its Yes must be on chain, and the deadline (the freeze height) must
  *       not have passed.
  * </ul>
+ *
+ * <p>With a local key, a vote is decided by its event. With a remote signer, the event only records
+ * what the signer has signed.
  */
 public final class GovernorState {
   public static final GovernorState EMPTY =
@@ -136,7 +137,7 @@ public final class GovernorState {
       case GovernorCommand.Observe observe ->
           new Decided(GovernanceDiff.eventsSince(journaledState(observe.chain()), observe));
       case GovernorCommand.CastVote vote -> castVote(vote);
-      case GovernorCommand.DismissYes dismiss -> dropYesRefusedBySigner(dismiss);
+      case GovernorCommand.RecordSignedVote signed -> recordSignedVote(signed);
       case GovernorCommand.AttestReadiness attest -> attestReadiness(attest);
       case GovernorCommand.PinParameters pin -> recordParameterFileStored(pin);
       case GovernorCommand.RecordRebuild rebuild -> recordRebuiltGenesisHashes(rebuild);
@@ -188,8 +189,7 @@ public final class GovernorState {
    * height that can include them.
    *
    * <p>A No or an Abstain is never signed again. This journal may be an old copy, whose vote the
-   * operator has since replaced. That cannot happen to a Yes, which is final unless a remote signer
-   * has dismissed it, and then that signer refuses it.
+   * operator has since replaced. That cannot happen to a Yes, which is final.
    */
   public List<VoteCast> yesVotesToSend(
       Hash chain, GovernanceState state, PublicKey self, long height) {
@@ -269,16 +269,19 @@ public final class GovernorState {
     return new Decided(events);
   }
 
-  private GovernorDecision dropYesRefusedBySigner(GovernorCommand.DismissYes c) {
-    if (journaledState(c.chain())
-        .vote(c.proposal(), c.self())
-        .filter(counted -> counted.ballot() == Ballot.YES)
-        .isPresent()) {
-      return new Refused(GovernanceRejections.yesCannotBeRevoked("A block holds it."));
+  /** A Yes is recorded once this machine has rebuilt the genesis too, as verifiers expect. */
+  private GovernorDecision recordSignedVote(GovernorCommand.RecordSignedVote c) {
+    Optional<Ballot> before = ownVote(c.proposal()).map(VoteCast::ballot);
+    if (before.equals(Optional.of(c.ballot()))
+        || findOpenProposal(journaledState(c.chain()), c.proposal()).isEmpty()
+        || (c.ballot() == Ballot.YES
+            && findRebuiltGenesis(c.proposal()).filter(GenesisRebuilt::matches).isEmpty())) {
+      return new Decided(List.of());
     }
-    return ownVote(c.proposal()).filter(own -> own.ballot() == Ballot.YES).isPresent()
-        ? decisionOf(new YesDismissed(c.chain(), c.proposal()))
-        : new Decided(List.of());
+    VoteCast cast = new VoteCast(c.chain(), c.proposal(), c.ballot(), Optional.of(c.self()));
+    return before.equals(Optional.of(Ballot.YES))
+        ? new Decided(List.of(new YesDismissed(c.chain(), c.proposal()), cast))
+        : decisionOf(cast);
   }
 
   private GovernorDecision attestReadiness(GovernorCommand.AttestReadiness c) {

@@ -15,7 +15,9 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.alphadelta.Records;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainParameters;
+import org.alphadelta.core.crypto.ValidatorKeys;
 import org.alphadelta.node.chain.ChainEnvironment;
 import org.alphadelta.node.chain.ChainSettings;
 import org.alphadelta.node.chain.ledger.TroubleProbe;
@@ -29,8 +31,10 @@ import org.alphadelta.node.runtime.CommandResult;
 import org.alphadelta.node.runtime.FakePeer;
 import org.alphadelta.node.runtime.NodeEnvironment;
 import org.alphadelta.node.runtime.Pairs;
+import org.alphadelta.node.voting.ScriptedKey;
 import org.alphadelta.protocol.genesis.GenesisPair;
 import org.alphadelta.protocol.governance.Actors;
+import org.alphadelta.protocol.governance.Ballot;
 import org.alphadelta.protocol.ledger.BlockContext;
 import org.alphadelta.protocol.ledger.TestChains;
 import org.alphadelta.protocol.ledger.block.Block;
@@ -39,7 +43,9 @@ import org.alphadelta.protocol.ledger.pool.FullPool;
 import org.alphadelta.protocol.ledger.pool.Share;
 import org.alphadelta.protocol.ledger.pool.TransactionFate;
 import org.alphadelta.protocol.ledger.pool.TransactionTracker;
+import org.alphadelta.protocol.ledger.transaction.Payload;
 import org.alphadelta.protocol.ledger.transaction.SignedTransaction;
+import org.alphadelta.protocol.ledger.transaction.Transaction;
 import org.alphadelta.protocol.wire.PeerClass;
 import org.alphadelta.protocol.wire.PeerMessage.TransactionGossip;
 import org.junit.jupiter.api.BeforeEach;
@@ -59,6 +65,7 @@ class TransactionDeliveryTest extends ActorSystemTest {
 
   private final TestChains chains = Pairs.chains(SOURCE);
   private final AtomicLong nanos = new AtomicLong();
+  private Optional<ValidatorKeys> keys = Optional.empty();
   private int capacity = 1_000;
   private final TroubleProbe trouble = new TroubleProbe();
   private ActorRef<Mempool.Command> mempool;
@@ -71,7 +78,7 @@ class TransactionDeliveryTest extends ActorSystemTest {
   }
 
   private void start() {
-    NodeEnvironment node = Pairs.machine(home, Pairs.pins(SOURCE), Optional.empty());
+    NodeEnvironment node = Pairs.machine(home, Pairs.pins(SOURCE), Optional.empty()).withKeys(keys);
     ChainSettings settings =
         Pairs.settings(
             Actors.v(1), capacity, () -> Instant.EPOCH.plusNanos(nanos.get()), nanos::get);
@@ -782,5 +789,25 @@ class TransactionDeliveryTest extends ActorSystemTest {
     assertThat(reads(first)).containsExactly(pay(2, 0));
     first.hangsUp();
     validator(1, "second").hearsNothing();
+  }
+
+  @Test
+  void aNodeWithARemoteSignerRestoresNoVoteThatMayHaveBeenReplaced() {
+    Hash proposal =
+        Pairs.propose(chains, 1, Pairs.terms(SOURCE, Pairs.successor(SOURCE, 3, 1000), 40));
+    advance();
+    SignedTransaction no =
+        SignedTransaction.sign(
+            new Transaction(
+                chains.alpha.chain(), Actors.v(2), 0, new Payload.CastVote(proposal, Ballot.NO)),
+            Actors.pair(2));
+    post(no);
+    restartAfter(Duration.ZERO);
+    assertThat(fate(no)).isEqualTo("pending");
+
+    keys = Optional.of(ValidatorKeys.of(new ScriptedKey(Actors.v(2))));
+    restartAfter(Duration.ZERO);
+
+    assertThat(fate(no)).isNotEqualTo("pending");
   }
 }

@@ -215,18 +215,18 @@ class GovernorStateTest {
     assertThat(ballotsThatOldCopiesSend()).isEmpty();
   }
 
-  /** The signer refuses that Yes; see {@code DismissalsTest}. */
   @Test
-  void anOldCopyOfTheJournalAsksTheSignerAgainForADismissedYes() {
+  void aSignedYesIsJournaledOnceAndOnlyAfterTheRebuild() {
     observe();
-    prepare();
-    take(decideVote(Ballot.YES));
-    take(state.decide(new GovernorCommand.DismissYes(CHAIN, v(2), id)));
-    take(decideVote(Ballot.NO));
-    polls.vote(v(2), id, Ballot.NO);
+    var signed = new GovernorCommand.RecordSignedVote(CHAIN, v(2), id, Ballot.YES);
+    take(state.decide(signed));
+    assertThat(state.ownVote(id)).isEmpty();
 
-    assertThat(state.yesVotesToSend(CHAIN, polls.state, v(2), 11)).isEmpty();
-    assertThat(ballotsThatOldCopiesSend()).containsExactly(Ballot.YES);
+    prepare();
+    take(state.decide(signed));
+    take(state.decide(signed));
+
+    assertThat(journal).filteredOn(GovernorEvent.VoteCast.class::isInstance).hasSize(1);
   }
 
   private List<Ballot> ballotsThatOldCopiesSend() {

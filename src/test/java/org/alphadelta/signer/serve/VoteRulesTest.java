@@ -10,25 +10,27 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.protocol.consensus.message.Position;
 import org.alphadelta.protocol.consensus.message.SigningStep;
 import org.alphadelta.protocol.governance.Ballot;
+import org.alphadelta.protocol.governance.ChangeRejections;
 import org.alphadelta.protocol.governance.GovernanceRejections;
 import org.alphadelta.protocol.ledger.transaction.Payload;
 import org.alphadelta.signer.SignerMessage;
 import org.alphadelta.storage.signing.Recovery;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-class DismissalsTest {
-  private static final String DISMISSED = SignerMessage.Refused.DISMISSED;
+class VoteRulesTest {
+  private static final String REVOKED = SignerMessage.Refused.REVOKED;
   private static final String FINAL = GovernanceRejections.YES_IS_FINAL;
   private static final Hash PROPOSAL = SignerStage.terms(TARGET).id(ALPHA, FIRST, 0);
   private static final long CREATED = 5;
@@ -64,29 +66,73 @@ class DismissalsTest {
     return stage.approvals.listPending().getFirst();
   }
 
-  private String verdict(long created) {
+  private String revokeYes(long created) {
     return ((SignerMessage.Refused)
-            stage.service.onAskDismissal(new SignerMessage.AskDismissal(ALPHA, PROPOSAL, created)))
+            stage.service.revokeYes(new SignerMessage.RevokeYes(ALPHA, PROPOSAL, created)))
         .code();
   }
 
   @ParameterizedTest
   @EnumSource
-  void aDismissedYesStaysRefusedUntilItIsApproved(Subject subject) throws IOException {
+  void aNoRevokesTheRequestAndTheApprovalOfAYes(Subject subject) throws IOException {
     Permission yes = requestYes(subject);
-    assertThat(verdict(CREATED)).isNotEqualTo(DISMISSED);
+    assertThat(standing()).isEmpty();
+    assertThat(revokeYes(CREATED)).isEqualTo(REVOKED);
+    assertThatThrownBy(() -> stage.approve(yes)).isInstanceOf(OperatorError.class);
 
-    stage.approvals.dismiss(yes);
-    assertThat(stage.prevote(SignerStage.SOURCE.alpha(), Optional.empty())).isEqualTo(DONE);
+    stage.approve(requestYes(subject));
+    assertThat(standing()).containsExactly(Ballot.YES);
+    assertThat(revokeYes(CREATED)).isEqualTo(REVOKED);
     stage.restart();
-    assertThat(verdict(1)).isEqualTo(DISMISSED);
-    assertThat(stage.answer(subject.vote(1, Ballot.YES))).isEqualTo(DISMISSED);
-    assertThat(stage.approvals.listPending()).isEmpty();
-    assertThat(stage.answer(subject.vote(1, Ballot.NO))).isEqualTo(ASKS);
 
-    stage.approve(yes);
-    assertThat(verdict(CREATED)).isNotEqualTo(DISMISSED);
-    assertThat(stage.answer(subject.vote(1, Ballot.YES))).isEqualTo(DONE);
+    assertThat(standing()).isEmpty();
+    assertThat(stage.answer(subject.vote(0, Ballot.YES))).isEqualTo(ASKS);
+  }
+
+  /** A node of 0.4.0 asks for no revocation, unless its own journal has the Yes. */
+  @ParameterizedTest
+  @EnumSource
+  void theSignatureOfANoRevokesAYesToo(Subject subject) throws IOException {
+    stage.approve(requestYes(subject));
+
+    approveAndSign(subject.vote(0, Ballot.NO));
+
+    assertThat(standing()).containsExactly(Ballot.NO);
+    assertThat(stage.answer(subject.vote(1, Ballot.YES)))
+        .isEqualTo(subject == Subject.UPGRADE ? ASKS : ChangeRejections.ALREADY_VOTED);
+  }
+
+  @Test
+  void onlyTheLastVoteIsSignedAgain() throws IOException {
+    approveAndSign(Subject.UPGRADE.vote(0, Ballot.NO));
+    approveAndSign(Subject.UPGRADE.vote(0, Ballot.ABSTAIN));
+
+    assertThat(stage.answer(Subject.UPGRADE.vote(1, Ballot.ABSTAIN))).isEqualTo(DONE);
+    assertThat(stage.answer(Subject.UPGRADE.vote(0, Ballot.NO))).isEqualTo(ASKS);
+    assertThat(standing()).containsExactly(Ballot.ABSTAIN);
+
+    approveAndSign(Subject.UPGRADE.vote(1, Ballot.YES));
+    assertThat(standing()).containsExactly(Ballot.YES);
+    assertThat(stage.answer(Subject.UPGRADE.vote(1, Ballot.ABSTAIN))).isEqualTo(FINAL);
+  }
+
+  @Test
+  void anApprovedYesOnAChangeAllowsNoYesOnAnUpgrade() throws IOException {
+    stage.approve(requestYes(Subject.CHANGE));
+
+    assertThat(stage.answer(Subject.UPGRADE.vote(0, Ballot.YES))).isEqualTo("signer-malformed");
+  }
+
+  private void approveAndSign(SignerMessage.Sign vote) throws IOException {
+    assertThat(stage.answer(vote)).isEqualTo(ASKS);
+    stage.approve(stage.approvals.listPending().getLast());
+    assertThat(stage.answer(vote)).isEqualTo(DONE);
+  }
+
+  private List<Ballot> standing() {
+    var asked = new SignerMessage.AskDecisions(ALPHA, List.of(PROPOSAL));
+    return ((SignerMessage.Decisions) stage.service.reportDecisions(asked))
+        .votes().stream().map(SignerMessage.StandingVote::ballot).toList();
   }
 
   @ParameterizedTest
@@ -99,7 +145,7 @@ class DismissalsTest {
     stage.service.applyApprovalsAndListMissingFiles();
 
     assertThatThrownBy(() -> stage.approvals.dismiss(yes)).isInstanceOf(OperatorError.class);
-    assertThat(verdict(CREATED)).isEqualTo(FINAL);
+    assertThat(revokeYes(CREATED)).isEqualTo(FINAL);
     assertThat(stage.answer(subject.vote(0, Ballot.NO))).isEqualTo(FINAL);
   }
 
@@ -110,7 +156,7 @@ class DismissalsTest {
     stage.approve(yes);
     assertThatThrownBy(() -> stage.approvals.dismiss(yes)).isInstanceOf(OperatorError.class);
 
-    assertThat(verdict(CREATED)).isNotEqualTo(DISMISSED);
+    assertThat(standing()).containsExactly(Ballot.YES);
   }
 
   /** The directory is a copy from before the proposal, so the Yes may have been signed since. */
@@ -121,7 +167,7 @@ class DismissalsTest {
         Recovery.beforeAnyUpgrade(Map.of(ALPHA, new Position(CREATED, 0, SigningStep.NONE))));
     stage.approvals.dismiss(requestYes(subject));
 
-    assertThat(verdict(CREATED)).isEqualTo(FINAL);
-    assertThat(verdict(CREATED + 1)).isEqualTo(DISMISSED);
+    assertThat(revokeYes(CREATED)).isEqualTo(FINAL);
+    assertThat(revokeYes(CREATED + 1)).isEqualTo(REVOKED);
   }
 }

@@ -3,7 +3,7 @@ package org.alphadelta.node.voting;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.RemoteSigner;
@@ -11,21 +11,21 @@ import org.alphadelta.core.Signature;
 import org.alphadelta.signer.SignerChannels;
 import org.alphadelta.signer.SignerMessage;
 
-/** A key at a remote signer that answers every question about a Yes with the same code. */
-record DismissingKey(PublicKey publicKey, AtomicReference<String> code)
+/** A key at a remote signer that revokes every Yes, and reports these votes. */
+public record ScriptedKey(PublicKey publicKey, List<SignerMessage.StandingVote> votes)
     implements RemoteSigner, SignerChannels.Key {
-  DismissingKey(PublicKey publicKey) {
-    this(publicKey, new AtomicReference<>("signer-yes-open"));
-  }
-
-  void dismiss() {
-    code.set(SignerMessage.Refused.DISMISSED);
+  public ScriptedKey(PublicKey publicKey) {
+    this(publicKey, new CopyOnWriteArrayList<>());
   }
 
   @Override
   public SignerChannels channels() {
     SignerChannels.Session session =
-        asked -> CompletableFuture.completedFuture(new SignerMessage.Refused(code.get(), "No."));
+        asked ->
+            CompletableFuture.completedFuture(
+                asked instanceof SignerMessage.AskDecisions
+                    ? new SignerMessage.Decisions(votes, 0, false)
+                    : new SignerMessage.Refused(SignerMessage.Refused.REVOKED, "No Yes."));
     return new SignerChannels(() -> Optional.of(session), () -> 0);
   }
 
