@@ -4,19 +4,19 @@ EXTENDS Swap, Witnesses
 
 \* These nodes lag and crash. The others do their work at once, in a fixed order.
 CONSTANT Unreliable
-ASSUME 1 \in Unreliable
+ASSUME 1 \in Unreliable /\ Siblings \subseteq {11}
 
 Either(first, second) == IF ENABLED first THEN first ELSE second
 Promptly(v, otherwise) ==
-    IF v \in Unreliable THEN otherwise ELSE
+    IF v \notin Nodes \ Unreliable THEN otherwise ELSE
     Either(Sync(v, "alpha"), Either(Sync(v, "delta"),
     Either(Mark(v, "alpha"), Either(Mark(v, "delta"),
     Either(Inherit(v, "alpha"), Either(Inherit(v, "delta"),
     Either(Step(v), Either(Close(v), otherwise))))))))
 
 BoundedNext ==
-    Promptly(3, Promptly(2,
-        Consensus({Byzantine}) \/ \E v \in Unreliable : Work(v) \/ Crash(v)))
+    Promptly(11, Promptly(3, Promptly(2,
+        Consensus({Byzantine}) \/ \E v \in Unreliable : Work(v) \/ Crash(v))))
 
 PaidIn(h) == /\ h \in 1..Tip(carrier)
              /\ At(carrier, h).accounts # At(carrier, h - 1).accounts

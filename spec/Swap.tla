@@ -8,6 +8,7 @@
 EXTENDS Committees, Sequences
 
 CONSTANTS
+    Siblings,  \* Further machines of validator 1, each with its own disk.
     Outcomes,  \* The possible sets of Yes voters.
     Carriers,  \* The chains on which a transfer may be in flight.
     Anchors    \* The Alpha heights to which Delta blocks may refer.
@@ -21,6 +22,11 @@ VARIABLES
     node,     \* The state of each honest node.
     last      \* The last action. Only the replay reads it.
 vars == <<yes, carrier, source, target, node>>
+
+\* A validator signs if any of its machines would. A remote signer only refuses more.
+Nodes      == Honest \cup Siblings
+Owner(v)   == IF v \in Siblings THEN 1 ELSE v
+KeysAt(vs) == KeysOf({Owner(v) : v \in vs})
 
 Chains == {"alpha", "delta"}
 None   == <<>>
@@ -67,12 +73,12 @@ NewNode ==
      accounts |-> [c \in Chains |-> None],     \* What it has inherited.
      orders   |-> {}]                          \* What the swap has told it to do.
 
-HasLeft(v, c) == v \in yes /\ node[v].head[c] >= Split(c)
+HasLeft(v, c) == Owner(v) \in yes /\ node[v].head[c] >= Split(c)
 
 \* The node would sign height h of a source chain (PairLifecycle, SignRecord).
 Signs(v, c, h) ==
     /\ h = node[v].head[c] + 1
-    /\ Keys(v) \cap At(c, h - 1).next # {}
+    /\ Keys(Owner(v)) \cap At(c, h - 1).next # {}
     /\ h <= node[v].mark[c]
 
 \* An order to start a target chain waits for Alpha's mark (DeferredUpgradeCommands).
@@ -120,7 +126,7 @@ Step(v) ==
     LET from == node[v].step
         to   == Steps[Rank[from] + 1]
     IN  /\ from # "completed"
-        /\ from = "none"          => v \in yes /\ Tip("alpha") >= Activation
+        /\ from = "none"          => Owner(v) \in yes /\ Tip("alpha") >= Activation
         /\ from = "alpha_started" => Runs(v, "alpha") /\ target["alpha"] # None
         /\ from = "delta_started" => Runs(v, "delta") /\ target["delta"] # None
         /\ Become(v, [node[v] EXCEPT !.files  = IF to = "alpha_started" THEN Files ELSE @,
@@ -163,9 +169,9 @@ ValidAnchors ==
 
 Extend(c, anchor, next, helpers) ==
     LET parent  == At(c, Tip(c))
-        signers == {v \in Honest : /\ Signs(v, c, Tip(c) + 1)
-                                   /\ c = "delta" => anchor <= node[v].head["alpha"]}
-    IN  /\ Quorum(KeysOf(signers \cup helpers), parent.next)
+        signers == {v \in Nodes : /\ Signs(v, c, Tip(c) + 1)
+                                  /\ c = "delta" => anchor <= node[v].head["alpha"]}
+    IN  /\ Quorum(KeysAt(signers \cup helpers), parent.next)
         /\ \E pays \in {FALSE, c = carrier} :
               LET accounts == IF pays THEN Pay(parent.accounts) ELSE parent.accounts
               IN  /\ source' = [source EXCEPT ![c] = Append(@, Block(anchor, next, accounts))]
@@ -184,9 +190,9 @@ DeltaBlock(helpers) ==
 \* Block 1 names the inherited accounts, so its signers must have the same ones.
 TargetBlock(c, helpers) ==
     /\ target[c] = None
-    /\ \E accounts \in {node[v].accounts[c] : v \in Honest} \ {None} :
-          LET signers == {v \in Honest : Runs(v, c) /\ node[v].accounts[c] = accounts}
-          IN  /\ Quorum(KeysOf(signers \cup helpers), Voters)
+    /\ \E accounts \in {node[v].accounts[c] : v \in Nodes} \ {None} :
+          LET signers == {v \in Nodes : Runs(v, c) /\ node[v].accounts[c] = accounts}
+          IN  /\ Quorum(KeysAt(signers \cup helpers), Voters)
               /\ target' = [target EXCEPT ![c] = IF c = carrier THEN Pay(accounts) ELSE accounts]
               /\ last' = [action |-> "TargetBlock", chain |-> c, signers |-> signers]
     /\ UNCHANGED <<yes, carrier, source, node>>
@@ -200,20 +206,20 @@ Init ==
     /\ source = [alpha |-> <<Block(1, Voters, Genesis), Block(2, Voters, Genesis)>>,
                  delta |-> <<>>]
     /\ target = [c \in Chains |-> None]
-    /\ node = [v \in Honest |-> NewNode]
+    /\ node = [v \in Nodes |-> NewNode]
     /\ last = [action |-> "Init"]
 
-Next == Consensus({Byzantine}) \/ \E v \in Honest : Work(v) \/ Crash(v)
+Next == Consensus({Byzantine}) \/ \E v \in Nodes : Work(v) \/ Crash(v)
 
 \* The honest nodes do not all rest for ever while they could go on by themselves.
-Fairness == WF_vars((\E v \in Honest : Work(v)) \/ Consensus({}))
+Fairness == WF_vars((\E v \in Nodes : Work(v)) \/ Consensus({}))
 
 Spec == Init /\ [][Next]_<<vars, last>> /\ Fairness
 
 -----------------------------------------------------------------------------
 (* Properties.                                                              *)
 
-Movers == yes \cap Honest
+Movers == {v \in Nodes : Owner(v) \in yes}
 
 \* No honest Yes voter signs Alpha above the activation block, or Delta above
 \* the closing block.
@@ -223,15 +229,15 @@ NoSignatureAfterSplit ==
 
 \* Its signing states forbid that too, whatever blocks it is shown later.
 MarksComeFirst ==
-    \A v \in Honest :
-        /\ Started(v, "alpha") => v \in yes /\ node[v].mark["alpha"] <= Activation
+    \A v \in Nodes :
+        /\ Started(v, "alpha") => Owner(v) \in yes /\ node[v].mark["alpha"] <= Activation
         /\ node[v].closed => \A c \in Chains : node[v].mark[c] <= Split(c)
 
 \* Everybody inherits the transfers up to the split, and no later ones. The
 \* supply is kept, and the payee gets the credit once, wherever the transfer was.
 EveryCreditOnce ==
     \A c \in Chains :
-        /\ \A v \in Honest : node[v].accounts[c] # None =>
+        /\ \A v \in Nodes : node[v].accounts[c] # None =>
               Split(c) # Never /\ node[v].accounts[c] = At(c, Split(c)).accounts
         /\ target[c] # None =>
               /\ target[c].payer + target[c].payee = Genesis.payer
@@ -242,7 +248,7 @@ EveryCreditOnce ==
 (* not imply that quorum, because it counts a Byzantine Yes (README.md).    *)
 Done == \A v \in Movers :
            /\ node[v].closed
-           /\ Quorum(KeysOf(Movers), Voters) => node[v].step = "completed"
+           /\ Quorum(KeysAt(Movers), Voters) => node[v].step = "completed"
 
 \* The upgrade is certain from the first state on.
 UpgradeCompletes == <>[]Done

@@ -39,7 +39,15 @@ class LargeSpecTest {
     ANY_CHANGE_PROVES_ACCOUNTS("Swap", "EveryCreditOnce", "At(c, h).anchor = Activation", "TRUE"),
     SEQUENCE_NOT_CHECKED("Swap", "EveryCreditOnce", "a.sequence # 0", "FALSE"),
     LEAVES_DELTA_EARLY("Swap", "UpgradeCompletes", "IF ClosedElsewhere(v)", "IF TRUE"),
-    RESTART_FORGETS_ORDERS("Swap", "UpgradeCompletes", "Orders(n.step)", "{}");
+    RESTART_FORGETS_ORDERS("Swap", "UpgradeCompletes", "Orders(n.step)", "{}"),
+    NO_AFTER_SIGNED_YES("Machines", "LastWordHolds", "signer.signed # \"yes\"", "TRUE"),
+    RECOVERED_SIGNER_GUESSES(
+        "Machines", "LastWordHolds", "# \"yes\" /\\ signer.knows", "# \"yes\""),
+    APPROVAL_IS_JOURNALED(
+        "Machines", "JournalsFollowSigner", "THEN @ ELSE signer.signed", "THEN @ ELSE Standing"),
+    LATE_MACHINE_NEEDS_PEERS("Machines", "EachMachineFollows", "\\/ signer.moved", ""),
+    HANDOVER_BEFORE_CLOSING(
+        "Machines", "DeltaCanClose", "\"leaving\" /\\ phase = \"closed\"", "\"leaving\"");
 
     final String module;
     final String property;
@@ -57,7 +65,7 @@ class LargeSpecTest {
   @TempDir Path scratch;
 
   @ParameterizedTest
-  @CsvSource({"Voting, Large", "Swap, Large", "Swap, Pairs"})
+  @CsvSource({"Voting, Large", "Swap, Large", "Swap, Pairs", "Swap, Siblings"})
   void allPropertiesHold(String module, String size) throws Exception {
     new Tlc(scratch, module, size).check();
   }
@@ -80,7 +88,7 @@ class LargeSpecTest {
     Tlc tlc =
         new Tlc(scratch, "Swap", "Small")
             .edit("Outcomes = {{1, 2, 3}}", "Outcomes = {{1, 2, 4}}")
-            .edit("Quorum(KeysOf(Movers), Voters)", "TRUE");
+            .edit("Quorum(KeysAt(Movers), Voters)", "TRUE");
 
     assertThat(tlc.violations("UpgradeCompletes")).containsExactly(NEVER_COMPLETES);
   }

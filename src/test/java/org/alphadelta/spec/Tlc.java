@@ -36,14 +36,17 @@ final class Tlc {
   private final String module;
   private final String config;
 
+  /** The module that TLC starts with. Only a model with bounds or goals has one of its own. */
+  private final String root;
+
   /** Chooses a model, such as {@code VotingSmall.cfg}, by its module and size. */
   Tlc(Path scratch, String module, String size) throws IOException {
     this.scratch = Files.createTempDirectory(scratch, "tlc");
     this.module = module;
+    this.root = Files.exists(Path.of("spec", "MC" + module + ".tla")) ? "MC" + module : module;
     this.config = module + size + ".cfg";
     for (String name :
-        List.of(
-            config, module + ".tla", "MC" + module + ".tla", "Committees.tla", "Witnesses.tla")) {
+        List.of(config, module + ".tla", root + ".tla", "Committees.tla", "Witnesses.tla")) {
       files.put(name, Files.readString(Path.of("spec", name)));
     }
   }
@@ -147,8 +150,7 @@ final class Tlc {
             "-Djava.io.tmpdir=" + scratch);
     java.command().addAll(0, List.of("nice", "-n", "19"));
     Collections.addAll(java.command(), options);
-    Collections.addAll(
-        java.command(), "-workers", "1", "-fp", "0", "-config", config, "MC" + module);
+    Collections.addAll(java.command(), "-workers", "1", "-fp", "0", "-config", config, root);
     Process tlc = java.directory(scratch.toFile()).redirectErrorStream(true).start();
     try {
       return new String(tlc.getInputStream().readNBytes(MAX_OUTPUT_BYTES), UTF_8);
