@@ -51,20 +51,24 @@ public final class ChainAdmission {
   private final RefusalLog refusals;
   private final Function<UpgradeCertificate, Optional<Rejection>> verifier;
 
-  /** {@code verifier} returns the result of {@link #verify}, which it may remember. */
-  ChainAdmission(
+  /**
+   * The parts of a signer that outlast a transaction.
+   *
+   * @param verifier returns the result of {@link #verify}, which it may remember
+   */
+  record Host(
       SignerHome home,
       NetworkId network,
-      ServedChains chains,
-      ApprovalRules approvals,
       RefusalLog refusals,
-      Function<UpgradeCertificate, Optional<Rejection>> verifier) {
-    this.home = home;
-    this.network = network;
+      Function<UpgradeCertificate, Optional<Rejection>> verifier) {}
+
+  ChainAdmission(Host host, ServedChains chains, ApprovalRules approvals) {
+    this.home = host.home();
+    this.network = host.network();
     this.chains = chains;
     this.approvals = approvals;
-    this.refusals = refusals;
-    this.verifier = verifier;
+    this.refusals = host.refusals();
+    this.verifier = host.verifier();
   }
 
   /**

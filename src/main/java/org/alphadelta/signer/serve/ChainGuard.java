@@ -38,12 +38,17 @@ import org.alphadelta.signer.SignerMessage;
 public final class ChainGuard {
 
   /**
-   * What the signer knows about keys beyond this chain.
+   * What the signer knows about keys beyond this chain's state.
    *
    * @param isOwn says whether a key is one of the validator's
    * @param hasLeftLater says whether a key has left the committee of a later generation
+   * @param founders keeps verified first committees. It need not be stored, because a node shows
+   *     them on each connection.
    */
-  public record Keys(Predicate<PublicKey> isOwn, Predicate<PublicKey> hasLeftLater) {}
+  public record Keys(
+      Predicate<PublicKey> isOwn,
+      Predicate<PublicKey> hasLeftLater,
+      Map<ChainId, Committee> founders) {}
 
   private final Consumer<GuardState> onChange;
   private final Map<ChainId, Committee> founders;
@@ -58,21 +63,18 @@ public final class ChainGuard {
    * Begins with a chain's current state.
    *
    * @param onChange receives each new state
-   * @param founders keeps verified first committees. It need not be stored, because a node shows
-   *     them on each connection.
    * @param onRollback receives the refusal of a request that proves the state to be behind, before
    *     that is returned. It must durably end all signing.
    */
   public ChainGuard(
       GuardState state,
       Consumer<GuardState> onChange,
-      Map<ChainId, Committee> founders,
       Keys keys,
       SignatureVerifier verifier,
       Consumer<Rejection> onRollback) {
     this.onChange = onChange;
     this.onRollback = onRollback;
-    this.founders = founders;
+    this.founders = keys.founders();
     this.isOwn = keys.isOwn();
     this.hasLeftLater = keys.hasLeftLater();
     this.record = state.record();

@@ -81,8 +81,8 @@ final class ServedChains {
     return new ChainGuard(
         found,
         this::put,
-        founders,
-        new ChainGuard.Keys(this::isOwn, key -> hasKeyLeftLaterCommittee(found.chain(), key)),
+        new ChainGuard.Keys(
+            this::isOwn, key -> hasKeyLeftLaterCommittee(found.chain(), key), founders),
         Ed25519.verifier(),
         this::suspendAllSigning);
   }

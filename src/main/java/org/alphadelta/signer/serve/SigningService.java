@@ -281,7 +281,9 @@ public final class SigningService implements AutoCloseable {
       this.votes = new VoteRules(state, approvals);
       this.admission =
           new ChainAdmission(
-              home, network, chains, approvals, refusals, SigningService.this::verifyOnce);
+              new ChainAdmission.Host(home, network, refusals, SigningService.this::verifyOnce),
+              chains,
+              approvals);
     }
 
     SignerMessage sign(SignerMessage.Sign request, Signer key) {

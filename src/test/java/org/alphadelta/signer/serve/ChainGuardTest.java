@@ -83,8 +83,7 @@ class ChainGuardTest {
                     new GuardState(
                         SignRecord.initial(genesis.chain(), validator), Optional.empty())),
             files::write,
-            new HashMap<>(),
-            new ChainGuard.Keys(committee(1, 5)::contains, key -> false),
+            new ChainGuard.Keys(committee(1, 5)::contains, key -> false, new HashMap<>()),
             EngineStage.VERIFIER,
             rollbacks::add);
     assertThat(show()).isEqualTo(DONE);

@@ -74,8 +74,7 @@ final class SimSigner {
           new ChainGuard(
               files.read().orElseThrow(),
               files::write,
-              new HashMap<>(),
-              new ChainGuard.Keys(node::hasKey, key -> false),
+              new ChainGuard.Keys(node::hasKey, key -> false, new HashMap<>()),
               world.cache,
               this::failIfHonest);
       guards.put(name, guard);
