@@ -142,6 +142,7 @@ class HistoryFileTest {
             new Event.ArchiveExited("v1", 137),
             new Event.TallyServed(
                 "v1", ALPHA, 1, B, new Tally(new Votes(3, 2, 1), new Votes(0, 1, 0), 2)),
+            new Event.VoteTyped("v1", B, true, false),
             new Event.LinksListed("v1", List.of("s1")),
             new Event.WritesLost(
                 "v1", false, List.of(new Event.WritesLost.Write("v1/journal", "2 batches"))),

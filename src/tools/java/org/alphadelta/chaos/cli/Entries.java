@@ -92,6 +92,9 @@ final class Entries {
     } else if (entry.needs().contains(Need.OPERATIONS)) {
       lines.add("operations = [{ does = rotate, node = v1 }]");
     }
+    if (entry.name().equals(HostFault.WIPE.label())) {
+      lines.addAll(List.of("network.active-clusters = [v3]", "operations = [{ does = wait }]"));
+    }
     if (entry.needs().contains(Need.JOINER)) {
       lines.add("joiners = [j1]");
     }

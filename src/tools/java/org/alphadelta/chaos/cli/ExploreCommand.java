@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.history.HistoryJson;
 import org.alphadelta.chaos.history.Verdict;
@@ -86,7 +87,7 @@ public final class ExploreCommand extends SearchCommand {
       names = "--clusters",
       paramLabel = "WHICH",
       description =
-          "Which drawn scenarios have a clustered validator: all, some or none (default: some, which is every third). They need PostgreSQL.")
+          "Which drawn scenarios have a clustered validator: all, some or none (default: some). All of these need PostgreSQL, but 'some' also draws active clusters, which do not.")
   private Optional<String> clusters = Optional.empty();
 
   @Option(
@@ -99,6 +100,12 @@ public final class ExploreCommand extends SearchCommand {
       description =
           "Draw only short scenarios in which a validator loses its disk or is restored around the handover to mainnet.")
   private boolean handovers;
+
+  @Option(
+      names = "--active-clusters",
+      description =
+          "Draw only short scenarios in which validators run on several machines through one signer.")
+  private boolean activeClusters;
 
   @Option(
       names = "--keep-going",
@@ -162,6 +169,10 @@ public final class ExploreCommand extends SearchCommand {
     require(
         clusters() != FeatureGuide.Clusters.ALL || Postgres.programs().isPresent(),
         "--clusters all needs PostgreSQL. Install the Debian package postgresql.");
+    require(
+        !activeClusters
+            || (mode != Mode.ENGINE && name.isEmpty() && !handovers && clusters.isEmpty()),
+        "--active-clusters needs whole nodes, and neither a file, --handovers nor --clusters.");
     Optional<Scenario> given = source.map(file -> catalog.read(file, Set.of(mode)));
     RunDirectory directory = createRunDirectory("explored");
     int atOnce = Math.min(jobs.orElseGet(Simulators::maxWorkers), runs.orElse(Integer.MAX_VALUE));
@@ -217,13 +228,14 @@ public final class ExploreCommand extends SearchCommand {
       return Explorer.Guide.ofSeeds(
           seed, one -> OperationsGenerator.drawAroundHandover(catalog.names(), one));
     }
+    Predicate<Scenario> canRun =
+        scenario -> (!powerCuts || cutsPower(scenario)) && runner.accepts(scenario);
+    if (activeClusters) {
+      return Explorer.Guide.ofSeeds(
+          seed, one -> OperationsGenerator.drawWithActiveClusters(catalog.names(), one, canRun));
+    }
     if (mode != Mode.ENGINE) {
-      FeatureGuide scenarios =
-          new FeatureGuide(
-              catalog.names(),
-              scenario -> (!powerCuts || cutsPower(scenario)) && runner.accepts(scenario),
-              seed,
-              clusters());
+      FeatureGuide scenarios = new FeatureGuide(catalog.names(), canRun, seed, clusters());
       if (Postgres.programs().isEmpty() && clusters() == FeatureGuide.Clusters.SOME) {
         progress.printNote(
             "Scenarios with a cluster are skipped. To run them, install the Debian package postgresql.");

@@ -152,6 +152,13 @@ public sealed interface Event {
   record BlockShown(String node, ChainName chain, Hash block, Optional<Block> body)
       implements Event {}
 
+  /**
+   * The operator of an active cluster votes on an upgrade.
+   *
+   * @param isCast false before the command, and true once it has succeeded and needs no approval
+   */
+  record VoteTyped(String node, Hash proposal, boolean agrees, boolean isCast) implements Event {}
+
   /** A joiner has accepted a genesis. */
   record GenesisAccepted(String node, GenesisPairId pair) implements Event {}
 

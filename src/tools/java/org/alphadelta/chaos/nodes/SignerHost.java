@@ -229,7 +229,7 @@ public final class SignerHost {
     saveKeys();
   }
 
-  void approve(String request) {
+  public void approve(String request) {
     run.terminal().type("signer approve %s --home %s --yes", request, home);
   }
 

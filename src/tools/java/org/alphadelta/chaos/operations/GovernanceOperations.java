@@ -536,6 +536,11 @@ final class GovernanceOperations {
     driver.runInParallel(
         voters,
         node -> {
+          if (run.scenario().hasSiblings(node)) {
+            new ClusterVote(run, driver, node, proposal.id(), isOver)
+                .cast(yes.contains(node), upgrade.arguments());
+            return;
+          }
           boolean isCast = false;
           while (!isCast && !isOver.getAsBoolean()) {
             isCast = tryCastVote(node, id, yes.contains(node), isOver);

@@ -12,6 +12,7 @@ import org.alphadelta.chaos.scenario.Dice;
 import org.alphadelta.chaos.scenario.Drawable;
 import org.alphadelta.chaos.scenario.Drawing;
 import org.alphadelta.chaos.scenario.Forecast;
+import org.alphadelta.chaos.scenario.OperationCall;
 import org.alphadelta.chaos.scenario.OperationOutcome;
 import org.alphadelta.chaos.scenario.OperationType;
 import org.alphadelta.chaos.scenario.Parameter;
@@ -72,8 +73,19 @@ abstract class ProposingOperation extends OperationType implements Operation, Dr
         Parameter.optional(
             "min-public",
             Parameter.Type.NUMBER,
-            "How many public validators must be ready. The default is 0."));
+            "How many public validators must be ready. The default is 0."),
+        ClusterVote.CONFLICTING,
+        ClusterVote.KILL_AT);
     this.awaitsDecision = awaitsDecision;
+  }
+
+  @Override
+  public Optional<String> findMistake(Arguments given, Stage first, List<OperationCall> earlier) {
+    return unless(
+        !first.committee().signers().activeClusters().isEmpty()
+            || (!given.flag(ClusterVote.CONFLICTING.name())
+                && given.text(ClusterVote.KILL_AT.name()).isEmpty()),
+        "'conflicting-votes' and 'kill-at' need several machines. Add 'network.active-clusters = [v1]'.");
   }
 
   @Override
@@ -147,6 +159,15 @@ abstract class ProposingOperation extends OperationType implements Operation, Dr
             new TreeMap<>(
                 Maps.transformValues(
                     Maps.filterValues(lists, nodes -> !nodes.isEmpty()), Arguments.Words::new)));
+    if (!now.committee().signers().activeClusters().isEmpty()) {
+      named = drawing.maybeSet(2, ClusterVote.CONFLICTING.name(), named);
+      if (dice.oneIn(2)) {
+        named =
+            named.with(
+                ClusterVote.KILL_AT.name(),
+                new Arguments.Text(dice.among(ClusterVote.KILL_AT.choices())));
+      }
+    }
     return named
         .with(
             "target",

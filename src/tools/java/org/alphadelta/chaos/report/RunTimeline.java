@@ -157,6 +157,7 @@ final class RunTimeline implements Consumer<Entry> {
       case Event.ArchiveExited e -> {}
       case Event.TallyServed e -> {}
       case Event.LinksListed e -> {}
+      case Event.VoteTyped e -> {}
       case Event.FilesVerified e -> {}
       case Event.OutputSought e -> {}
       case Event.MalformedAnswered e -> {}

@@ -37,7 +37,10 @@ public record Drawing(
                 now.places().keySet().stream(),
                 Stream.concat(
                         now.places().keySet().stream()
-                            .filter(node -> now.remains(node) || now.isClustered(node)),
+                            .filter(
+                                node ->
+                                    now.remains(node)
+                                        || now.committee().allClusters().contains(node)),
                         operations.stream().map(OperationCall::node))
                     .flatMap(node -> Stream.of(node, node)))
             .filter(

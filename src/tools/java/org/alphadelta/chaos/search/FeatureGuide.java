@@ -37,7 +37,7 @@ public final class FeatureGuide implements Explorer.Guide {
   /** Which scenarios have a clustered validator. */
   public enum Clusters implements Labeled {
     ALL,
-    /** Every third scenario. */
+    /** Every third scenario has a cluster with a database, and every sixth has active clusters. */
     SOME,
     NONE
   }
@@ -168,6 +168,10 @@ public final class FeatureGuide implements Explorer.Guide {
       if (canRun.test(rivals)) {
         return List.of(registerTrial(rivals));
       }
+    }
+    if (clusters == Clusters.SOME && begun % 6 == 4) {
+      return List.of(
+          registerTrial(OperationsGenerator.drawWithActiveClusters(catalog, dice.seed(), canRun)));
     }
     List<Scenario> scenarios =
         Stream.generate(() -> OperationsGenerator.draw(catalog, dice.seed(), hasCluster))

@@ -28,6 +28,7 @@ import org.alphadelta.chaos.scenario.OperationCall;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Request;
 import org.alphadelta.chaos.scenario.Rule;
+import org.alphadelta.chaos.scenario.SafetyMargin;
 import org.alphadelta.chaos.scenario.Span;
 import org.alphadelta.chaos.scenario.Stage;
 import org.alphadelta.chaos.scenario.Trigger;
@@ -89,6 +90,21 @@ record OperationFaults(
                   HostFault.POWER_LOSS_AT_SYNC))
           .toList();
 
+  private static final List<HostFault> OF_MACHINES =
+      List.of(
+          HostFault.KILL,
+          HostFault.KILL,
+          HostFault.PAUSE,
+          HostFault.WIPE,
+          HostFault.WIPE,
+          HostFault.SLOW_FSYNC,
+          HostFault.HUNG_DISK,
+          HostFault.CLOCK_JUMP,
+          HostFault.SIGNER_CUT,
+          HostFault.MACHINES_CUT,
+          HostFault.KILL_AT_SYNC,
+          HostFault.POWER_LOSS);
+
   /** The commands with which an operation writes to its node's disk, and can meet a power cut. */
   private static final Map<String, List<String>> WRITING_COMMANDS =
       Map.of(
@@ -134,6 +150,11 @@ record OperationFaults(
         for (String node : model.running().stream().filter(model::isClustered).toList()) {
           rules.addAll(drawClusterFaults(node, operation));
         }
+        model.running().stream()
+            .filter(
+                node ->
+                    model.committee().isActiveCluster(node) && !takesMachineAway(operation, node))
+            .forEach(node -> rules.add(drawMachineFault(node, operation)));
       }
     }
     return rules.stream()
@@ -259,6 +280,62 @@ record OperationFaults(
         : rule;
   }
 
+  private static boolean takesMachineAway(OperationCall operation, String node) {
+    return operation.hasRequest(Request.Restart.class)
+        || (operation.node().equals(node)
+            && operation.is("drop-chains", "fail-over", "hijack", "lose-disk", "move", "restore"));
+  }
+
+  /** Draws a fault of one machine of an active cluster. It may miss a whole upgrade. */
+  private RuleDraft drawMachineFault(String node, OperationCall operation) {
+    Stage after = operation.expectedAfter(model);
+    List<String> machines = model.deployment().machinesOf(node, model.committee());
+    String machine = dice.among(machines);
+    boolean moves = after.older().size() > model.older().size() && after.signing().contains(node);
+    if (moves && dice.oneIn(4)) {
+      return new RuleDraft(HostFault.KILL).onNode(machine);
+    }
+    RuleDraft fault =
+        model.deployment().relays() && dice.oneIn(2)
+            ? drawLinkFault(machine)
+            : drawFaultOfHost(node, machine);
+    fault.lasting(dice.millis(1000, 9000));
+    return moves && !dice.oneIn(3)
+        ? fault.at(Trigger.atStep(drawUpgradeStep(operation, after)).by(Optional.of(machine)))
+        : fault;
+  }
+
+  private RuleDraft drawLinkFault(String machine) {
+    if (dice.oneIn(3)) {
+      return new RuleDraft(NetworkFault.DELAY)
+          .with(dice.oneIn(2) ? "from" : "to", List.of(machine))
+          .with("by", dice.millis(200, 3000));
+    }
+    List<String> others =
+        model.running().stream()
+            .flatMap(node -> model.deployment().machinesOf(node, model.committee()).stream())
+            .filter(other -> !other.equals(machine))
+            .toList();
+    return new RuleDraft(NetworkFault.PARTITION)
+        .with("sides", new Arguments.Sides(List.of(List.of(machine), dice.properSubset(others))));
+  }
+
+  /** The forecast counts on the old blocks of a first machine, so only operations take its disk. */
+  private RuleDraft drawFaultOfHost(String node, String machine) {
+    boolean mayWipe =
+        !machine.equals(node)
+            && new SafetyMargin(model, Set.copyOf(byzantine)).canRecoverFromDiskLoss(node);
+    HostFault kind =
+        dice.among(OF_MACHINES.stream().filter(one -> mayWipe || one != HostFault.WIPE).toList());
+    RuleDraft fault = new RuleDraft(kind).onNode(machine);
+    return switch (kind) {
+      case CLOCK_JUMP ->
+          fault.with("by", Duration.ofSeconds(dice.among(List.of(-3600, -20, 20, 3600))));
+      case KILL_AT_SYNC -> fault.with("sync", new Arguments.Amount(dice.between(1, 60)));
+      default -> fault;
+    };
+  }
+
   /**
    * Draws up to two faults of a cluster. A new database server may need the report of every
    * machine, so none comes while operators stop machines for good or replace homes. A rollback
@@ -268,11 +345,7 @@ record OperationFaults(
   private List<RuleDraft> drawClusterFaults(String node, OperationCall operation) {
     Stage after = operation.expectedAfter(model);
     boolean moves = after.older().size() > model.older().size() && after.signing().contains(node);
-    boolean takesMachineAway =
-        operation.is("drop-chains", "fail-over", "hijack", "lose-disk", "move", "restore");
-    if (operation.hasRequest(Request.Restart.class)
-        || (operation.node().equals(node) && takesMachineAway)
-        || (!moves && dice.oneIn(3))) {
+    if (takesMachineAway(operation, node) || (!moves && dice.oneIn(3))) {
       return List.of();
     }
     boolean mayEnd =

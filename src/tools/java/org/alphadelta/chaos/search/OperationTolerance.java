@@ -63,7 +63,10 @@ final class OperationTolerance {
   private static boolean hasSourcesForPrunedClusters(SafetyMargin margin) {
     Stage stage = margin.stage();
     return stage.running().stream()
-        .filter(node -> stage.isClustered(node) && stage.deployment().pruned().contains(node))
+        .filter(
+            node ->
+                stage.committee().allClusters().contains(node)
+                    && stage.deployment().pruned().contains(node))
         .allMatch(node -> margin.hasPeerServingAllBlocks(node, stage.pairOf(node)));
   }
 }

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.scenario.Arguments;
@@ -92,6 +93,7 @@ public final class OperationsGenerator {
   private enum Kind {
     ANY(List.of(1, 2, 3, 4, 4, 4, 4, 4, 5, 5, 6, 7), 4, 9),
     CLUSTERED(List.of(1, 2, 2, 3, 3, 4, 4, 4, 4, 5), 4, 6),
+    ACTIVE(List.of(2, 2, 3, 3, 3, 3, 4, 4, 4), 2, 4),
     /** Only a committee of up to three always needs a lost vote for the closing block. */
     HANDOVER(List.of(2, 2, 3, 3, 4, 4), 3, 3);
 
@@ -125,7 +127,7 @@ public final class OperationsGenerator {
         dice.oneIn(12)
             ? List.of(OUTSIDER)
             : dice.sample(dice.between(0, Tolerance.maxFaulty(founders.size())), founders);
-    hasFaults = hasCluster || !dice.oneIn(3);
+    hasFaults = hasCluster || kind == Kind.ACTIVE || !dice.oneIn(3);
   }
 
   /**
@@ -150,6 +152,22 @@ public final class OperationsGenerator {
                         i ->
                             losesVoterOfMainnet(
                                 one.operations().get(i), one.expectedStageAfter(i))))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  /**
+   * Returns a short scenario with one or two active clusters, and a fault of one of their machines.
+   */
+  public static Scenario drawWithActiveClusters(
+      Catalog catalog, long seed, Predicate<Scenario> canRun) {
+    return drawAll(catalog, seed, Kind.ACTIVE)
+        .filter(
+            one ->
+                one.faults().stream()
+                    .flatMap(rule -> rule.node().stream())
+                    .anyMatch(one::hasSiblings))
+        .filter(canRun)
         .findFirst()
         .orElseThrow();
   }
@@ -193,7 +211,7 @@ public final class OperationsGenerator {
     }
     OperationCall drill = OperationCall.of("drill", Arguments.NONE);
     if (kind != Kind.HANDOVER
-        && dice.oneIn(hasCluster ? 5 : 2)
+        && dice.oneIn(kind == Kind.ANY ? 2 : 5)
         && OperationTolerance.canSurvive(now, drill)) {
       operations.add(drill);
     }
@@ -264,7 +282,7 @@ public final class OperationsGenerator {
     if (last.arguments().flag("admin")) {
       return drawOperations(named("fail-over", "wait"), model, false).limit(4).toList();
     }
-    List<String> clustered = model.committee().clustered();
+    List<String> clustered = model.committee().allClusters();
     if (!clustered.isEmpty()
         && model.forecast().proposals() == 0
         && !model.forecast().trades()
@@ -317,7 +335,7 @@ public final class OperationsGenerator {
   private Stage drawFirstStage(List<String> settings) {
     List<String> special =
         dice.sample(2, founders.stream().filter(node -> !byzantine.contains(node)).toList());
-    boolean real = dice.oneIn(10);
+    boolean real = dice.oneIn(10) && kind != Kind.ACTIVE;
     List<String> clustered =
         hasCluster ? dice.sample(founders.size() < 4 && dice.oneIn(6) ? 2 : 1, special) : List.of();
     int governors = dice.oneIn(2) ? founders.size() : dice.between(1, founders.size());
@@ -335,7 +353,7 @@ public final class OperationsGenerator {
                                 (special.contains(node) || byzantine.contains(node))
                                     && dice.oneIn(3))
                         .toList(),
-                    List.of(),
+                    kind == Kind.ACTIVE ? dice.sample(dice.oneIn(4) ? 2 : 1, special) : List.of(),
                     Scenario.Signers.NONE.distance()));
     SortedMap<String, List<String>> sentries = new TreeMap<>();
     if (dice.oneIn(4)) {
@@ -353,7 +371,7 @@ public final class OperationsGenerator {
             Deployment.DEFAULT.linkDelay(),
             real ? dice.chooseEach(2, special) : List.of(),
             pruned,
-            hasCluster && dice.oneIn(4) ? 3 : Deployment.DEFAULT.machines(),
+            !network.allClusters().isEmpty() && dice.oneIn(4) ? 3 : Deployment.DEFAULT.machines(),
             archives,
             settings,
             new TreeMap<>(Map.of("voting-period", votingPeriod())),

@@ -34,6 +34,7 @@ import org.alphadelta.chaos.check.governance.DepartedKeysSilent;
 import org.alphadelta.chaos.check.governance.ExpectedOutcomes;
 import org.alphadelta.chaos.check.governance.GovernanceRules;
 import org.alphadelta.chaos.check.governance.OneDecisionPerProposal;
+import org.alphadelta.chaos.check.governance.OneVoice;
 import org.alphadelta.chaos.check.governance.OperationsSucceed;
 import org.alphadelta.chaos.check.governance.RelaunchRules;
 import org.alphadelta.chaos.check.governance.RightGenesis;
@@ -166,6 +167,7 @@ public final class Checker implements Consumer<Entry> {
         new CreditedOnce(),
         new RightGenesis(),
         new OneDecisionPerProposal(),
+        new OneVoice(),
         governance,
         new TrueTallies(governance),
         new EachPair(pair -> new CommitteeModel()),
