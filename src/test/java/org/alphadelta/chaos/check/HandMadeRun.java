@@ -102,6 +102,7 @@ public final class HandMadeRun {
   private List<OperationCall> operations = List.of();
   Deployment deployment = Deployment.DEFAULT;
   public List<String> clustered = List.of();
+  List<String> activeClusters = List.of();
   private boolean relays = true;
   private long millis;
 
@@ -148,7 +149,7 @@ public final class HandMadeRun {
     return (chain.pair() == PairName.SOURCE ? SOURCE : target).of(chain.kind());
   }
 
-  private Signature sign(String node, Bytes message) {
+  Signature sign(String node, Bytes message) {
     return cache.cachingSigner(KEYS.get(NAMES.indexOf(node))).sign(message);
   }
 
@@ -405,7 +406,7 @@ public final class HandMadeRun {
             Duration.ofMillis(INTERVAL_MILLIS),
             Duration.ofMillis(INTERVAL_MILLIS),
             OptionalLong.of(GATE),
-            Scenario.Signers.NONE),
+            new Scenario.Signers(List.of(), activeClusters, Scenario.Signers.NONE.distance())),
         0,
         Defaults.WORKLOAD,
         rules,

@@ -198,6 +198,7 @@ class ScenarioReaderTest {
           faults = [{ does = drop, chain = new-alpha }]                 | upgrade
           faults = [{ does = drop }, { does = delay, name = drop }]     | name
           faults = [{ does = kill, node = v1, at.change = 1 }]          | operations
+          network.active-clusters = [v1]                                | operations
           expect.sometimes = [frok]                                     | fork
           include "other.conf"                                          | include
           include url("http://127.0.0.1:1/x")                           | include

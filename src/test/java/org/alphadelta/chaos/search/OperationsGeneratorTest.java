@@ -7,6 +7,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.alphadelta.ShortRun;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class OperationsGeneratorTest {
   private static final ChaosCatalog CATALOG = ChaosCatalog.builtIn();
@@ -120,6 +122,44 @@ class OperationsGeneratorTest {
     for (String moment : List.of("proposed", "at-activation", "mainnet")) {
       assertThat(drawn).contains(moment + " + lose-disk", moment + " + restore");
     }
+  }
+
+  @Test
+  @Tag("slow")
+  void drawsActiveClustersInPairsAndBehindSentries() {
+    List<Scenario> drawn =
+        IntStream.range(0, 40)
+            .mapToObj(
+                seed ->
+                    OperationsGenerator.drawWithActiveClusters(CATALOG.names(), seed, any -> true))
+            .toList();
+    for (Scenario scenario : drawn) {
+      assertThat(read(ScenarioWriter.write(scenario))).isEqualTo(scenario);
+      assertThat(NetworkRun.refusals(scenario)).isEmpty();
+      assertThat(Tolerance.isTolerable(scenario)).isTrue();
+    }
+    assertThat(drawn)
+        .allMatch(one -> one.network().clustered().isEmpty())
+        .anyMatch(one -> one.network().allClusters().size() == 2)
+        .anyMatch(one -> one.deployment().sentries().keySet().stream().anyMatch(one::hasSiblings));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "database-cut, node=v1",
+        "kill, node=v1, machine=holder",
+        "signer-kill, node=v1b",
+        "wipe, node=v2"
+      })
+  void refusesFaultsThatDoNotFitTheKindOfValidator(String fault) {
+    assertThat(
+            NetworkRun.refusals(
+                read(
+                    "network {active-clusters=v1, remote-signers=v2}, operations=[{does=wait}], faults=[{does="
+                        + fault
+                        + "}]")))
+        .hasSize(1);
   }
 
   private static Scenario read(String text) {
