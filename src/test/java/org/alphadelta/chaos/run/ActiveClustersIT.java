@@ -20,6 +20,11 @@ class ActiveClustersIT {
   }
 
   @Test
+  void aBadMachineWinsNoPositionThatItSpoils() {
+    ChaosRun.file(Path.of("src/test/scenarios/active-clusters/bad-machine.conf")).assertValid();
+  }
+
+  @Test
   void aMachineThatMissesTheVoteAndTheHandoverSignsOnMainnet() {
     ChaosRun.file(Path.of("src/test/scenarios/active-clusters/asleep-until-mainnet.conf"))
         .assertValid();

@@ -211,7 +211,12 @@ class ScriptedFaultsIT {
         FOUR + SIGNER, "lost-disk", 0, "v1: missed", "v1: recovered node-behind; *: margin-lost"),
 
     // The machines of a cluster
-    WIPE(TWO + "network.active-clusters = [v1]\n", "wipe, node = v1b", 6, "", "v1b: node-behind"),
+    WIPE(
+        TWO + "network.active-clusters = [v1]\n",
+        "wipe, node = v1b",
+        20,
+        "v1: redundancy-lost",
+        "v1b: node-behind"),
     HOLDER_KILL(
         ALONE + CLUSTER,
         "kill, node = v1, machine = holder",

@@ -3,12 +3,14 @@ package org.alphadelta.chaos.operations;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.check.Liveness;
 import org.alphadelta.chaos.clients.Clients;
 import org.alphadelta.chaos.clients.Trading;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.nodes.Narrator;
+import org.alphadelta.chaos.nodes.NodeHome;
 import org.alphadelta.chaos.nodes.NotDone;
 import org.alphadelta.chaos.nodes.OperatorDriver;
 import org.alphadelta.chaos.nodes.RunContext;
@@ -16,9 +18,12 @@ import org.alphadelta.chaos.nodes.Scene;
 import org.alphadelta.chaos.scenario.OperationCall;
 import org.alphadelta.chaos.scenario.OperationOutcome;
 import org.alphadelta.chaos.scenario.Stage;
+import org.alphadelta.core.ExitCode;
 import org.alphadelta.harness.MissionFailed;
+import org.alphadelta.harness.Terminal;
 import org.alphadelta.harness.Waiting;
 import org.alphadelta.harness.simulator.Simulation;
+import org.alphadelta.node.api.json.NodeApi.StatusJson;
 
 /**
  * Carries out the operations of a scenario, one after the other, on a thread of its own. An
@@ -84,6 +89,46 @@ public final class OperationRunner {
       Waiting.until(ALARM_DELAY, ALARM_POLL, driver::hasAlarm);
     }
     Waiting.until(Liveness.PATIENCE.plus(ALARM_DELAY), ALARM_POLL, () -> !driver.hasAlarm());
+    Stage now = driver.stage();
+    now.running().stream()
+        .filter(
+            node ->
+                run.scenario().hasSiblings(node)
+                    && driver.isMember(node)
+                    && driver.hasQuorumWithout(now.pairOf(node), ""))
+        .flatMap(node -> driver.machines(node).stream())
+        .forEach(this::checkClusterIsWhole);
+  }
+
+  private void checkClusterIsWhole(NodeHome machine) {
+    Supplier<Terminal.Outcome> status = () -> driver.type(machine, "cluster status");
+    if (scene.callOnHistoryThread(() -> run.facts().liveness().owesProgress(machine.name()))) {
+      boolean isWhole =
+          Waiting.until(
+              Liveness.PATIENCE,
+              ALARM_POLL,
+              () ->
+                  machine
+                          .member()
+                          .status()
+                          .flatMap(StatusJson::cluster)
+                          .filter(
+                              health ->
+                                  health.machines().stream()
+                                          .filter(one -> one.state().equals("ready"))
+                                          .count()
+                                      == run.scenario().deployment().machines())
+                          .isPresent()
+                      && status.get().exitCode() == ExitCode.DONE);
+      operator.check(
+          machine.name(),
+          "cluster.whole",
+          isWhole,
+          isWhole
+              ? ""
+              : "it does not see all its machines ready: "
+                  + status.get().out().strip().replaceAll("\\s+", " "));
+    }
   }
 
   /** Only a {@link MissionFailed} of a command or a wait can be a node's fault. */
