@@ -2,6 +2,7 @@ package org.alphadelta.app;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
@@ -17,6 +18,7 @@ import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.condition.ConditionCode;
+import org.alphadelta.harness.AdminOrders;
 import org.alphadelta.harness.Directories;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
@@ -88,6 +90,13 @@ class LostQuorumIT {
           .isEqualTo(rent.path("transaction"));
       assertThat(pay(joiner, pins, "delta", 7_000, "car").path("transaction"))
           .isEqualTo(car.path("transaction"));
+      LiveMember relaunched = LiveMember.in(directory.resolve("alice-service"));
+      assertThatThrownBy(
+              () ->
+                  relaunched
+                      .adminClient()
+                      .post("/v1/admin/transfers", AdminOrders.next("alpha", PAYEE, 1)))
+          .hasMessageContaining("unsafe-to-repeat");
       assertThat(pay(alice, pins, "delta", 5, "fuel").path("sequence").asLong()).isEqualTo(1);
       assertThat(balances(alice, pins, List.of(PAYEE))).containsExactly("100", "7005");
       cli.type("account show %s --node %s --pins %s", PAYEE, url(alice), oldPins)

@@ -17,6 +17,7 @@ import org.alphadelta.ExampleWallet;
 import org.alphadelta.NodeJs;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.core.chain.Role;
+import org.alphadelta.harness.AdminOrders;
 import org.alphadelta.node.api.GeneratedClient;
 import org.alphadelta.node.api.SampleRequests;
 import org.alphadelta.node.api.json.Json;
@@ -196,8 +197,8 @@ class RestExamplesIT {
       client.readEverySchema();
       admin.readEverySchema();
 
-      Map<String, String> order =
-          Map.of("chain", "alpha", "to", validator.address(), "amount", "17", "memo", "c3bc");
+      Map<String, Object> order = AdminOrders.next("alpha", validator.address(), 17);
+      order.put("memo", "c3bc");
       String id = admin.post("/v1/admin/transfers", "TransferRequest", order).path("id").asText();
       validator.included(id);
       JsonNode paid = client.get("/network/alpha/transaction/" + id).at("/transaction/payload");

@@ -58,10 +58,14 @@ public final class TransferLoad implements AutoCloseable {
   private static boolean transfer(LiveMember from, LiveMember to, ChainKind kind) {
     try {
       JsonNode admin = from.readAdminFile();
+      Map<String, Object> order = AdminOrders.next(kind.label(), to.address(), 1);
+      order.put("from", from.address());
+      order.put("max_fee", "1000000");
+      order.put(
+          "genesis_hash",
+          from.node().get("/network/genesis/hash?chain=" + kind).path("genesis_hash").asText());
       NodeHttpClient.forAdminPort(admin.path("port").asInt(), admin.path("token").asText())
-          .post(
-              "/v1/admin/transfers",
-              Map.of("chain", kind, "to", to.address(), "amount", "1", "max_fee", "1000000"));
+          .post("/v1/admin/transfers", order);
       return true;
     } catch (UncheckedIOException | OperatorError down) {
       return false;

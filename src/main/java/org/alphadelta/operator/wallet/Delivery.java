@@ -7,6 +7,7 @@ import java.util.Optional;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.Quantities;
+import org.alphadelta.core.chain.Address;
 import org.alphadelta.node.api.json.ChainApi.TransactionJson;
 import org.alphadelta.node.api.json.ChainApi.TransactionStatus;
 import org.alphadelta.node.api.json.ChainApi.TransactionStatusJson;
@@ -194,7 +195,9 @@ public record Delivery(OutcomeProver prover, Payer payer, boolean waits, Operato
   /** No node need remember the transaction, so the advice carries all of it. */
   private static String describeNextStep(OutcomeProver prover, Transaction sent) {
     return OutcomeProver.idempotencyNonce(sent).isPresent()
-        ? "Repeat the command, through any node. Its idempotency key pays at most once."
+        ? "Repeat the command, through any node. Its idempotency key pays at most once from "
+            + new Address(sent.chain().network(), sent.sender())
+            + "."
         : "It may be paid, now or later, so do not pay again. Find out with: adn tx show --wait --node URL "
             + (prover.chains().hasPinFile() ? "--pins FILE " : "")
             + sent.canonical().hex();

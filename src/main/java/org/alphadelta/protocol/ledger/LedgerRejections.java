@@ -146,7 +146,7 @@ public final class LedgerRejections {
         SEQUENCE_TAKEN,
         "Another transaction of this sender with sequence "
             + sequence
-            + " is already in the mempool. Use the next free sequence number.");
+            + " is already in the mempool. Use the next free sequence number only if no node has received this transaction before.");
   }
 
   // Invalid blocks.

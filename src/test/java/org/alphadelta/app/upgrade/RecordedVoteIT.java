@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.Records;
@@ -17,6 +16,7 @@ import org.alphadelta.app.Adn;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.codec.Codec;
+import org.alphadelta.harness.AdminOrders;
 import org.alphadelta.harness.ChainTiming;
 import org.alphadelta.harness.Directories;
 import org.alphadelta.harness.LiveMember;
@@ -125,11 +125,11 @@ class RecordedVoteIT {
 
   private static void fillMempool(LiveMember payer, LiveMember payee) {
     NodeHttpClient admin = payer.adminClient();
-    Map<String, String> transfer = Map.of("chain", "alpha", "to", payee.key().hex(), "amount", "1");
+
     assertThatThrownBy(
             () -> {
               for (int i = 0; i <= 1_000; i++) {
-                admin.post("/v1/admin/transfers", transfer);
+                admin.post("/v1/admin/transfers", AdminOrders.next("alpha", payee.key().hex(), 1));
               }
             })
         .isInstanceOf(OperatorError.class)

@@ -40,7 +40,9 @@ class AdminDoorTest {
   private static final Address PAYEE =
       new Address(SmallWorld.NETWORK, node.world.key(6).publicKey());
   private static final String PAYMENT =
-      "{\"chain\":\"alpha\",\"to\":\"" + PAYEE + "\",\"amount\":\"7\"}";
+      "{\"chain\":\"alpha\",\"to\":\""
+          + PAYEE
+          + "\",\"amount\":\"7\",\"idempotent\":true,\"nonce\":\"0f0f0f0f0f0f0f0f0f0f0f0f0f0f0f0f\"}";
 
   private final List<Socket> sockets = new ArrayList<>();
 

@@ -111,7 +111,7 @@ class AdminServerTest {
     }
     assertThat(servers.node.commands)
         .hasSize(2)
-        .containsOnly("transfer 7 on delta to " + recipient);
+        .containsOnly("transfer 7 on delta to " + recipient + " from " + world.key(6).publicKey());
   }
 
   @Test
@@ -157,6 +157,7 @@ class AdminServerTest {
     "idempotency_key, 17, malformed-body",
     "amount, 9, malformed-body",
     "idempotent, true, malformed-nonce",
+    "idempotent, false, unsafe-to-repeat",
     "sequence, -1, malformed-sequence",
     "max_fee, -1, malformed-max-fee",
     "last_valid_height, 1.5, malformed-last-valid-height"
@@ -164,7 +165,18 @@ class AdminServerTest {
   void signsNoTransferWithAFieldThatItCannotHonour(String field, String value, String code) {
     String rest = "7,\"%s\":%s".formatted(field, value);
     rejectsAMalformedRequest(
-        "/v1/admin/transfers", transfer("alpha", world.key(6).publicKey().hex(), rest), code);
+        "/v1/admin/transfers", bareTransfer("alpha", world.key(6).publicKey().hex(), rest), code);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"from", "sequence", "max_fee", "genesis_hash"})
+  void refusesAnOrderThatLeavesAFieldToTheNode(String field) {
+    var key = world.key(6).publicKey();
+    var whole =
+        RequestApi.TransferRequestJson.of(
+            world.transfer.transaction().chain(), key, 0, new Payload.TransferPublic(key, 7));
+    String order = Json.write(whole).utf8().replaceFirst(",\\s*\"" + field + "\"[^,}]*", "");
+    rejectsAMalformedRequest("/v1/admin/transfers", order, "unsafe-to-repeat");
   }
 
   @Test
@@ -250,6 +262,11 @@ class AdminServerTest {
   }
 
   private static String transfer(String chain, String to, String amount) {
+    return bareTransfer(
+        chain, to, amount + ",\"idempotent\":true,\"nonce\":\"0f0f0f0f0f0f0f0f0f0f0f0f0f0f0f0f\"");
+  }
+
+  private static String bareTransfer(String chain, String to, String amount) {
     return "{\"chain\":\"" + chain + "\",\"to\":\"" + to + "\",\"amount\":" + amount + "}";
   }
 

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.harness.AdminOrders;
 import org.alphadelta.node.api.json.Json;
 import org.alphadelta.node.api.json.RequestApi.BatchRequestJson;
 import org.alphadelta.protocol.governance.Actors;
@@ -111,7 +111,7 @@ class AfterSplitTest {
         TestChains.sign(view.head(), Actors.pair(4), TestChains.pay(Actors.v(1), 1));
     servers.node.fates = List.of(new TransactionFate.Pending(signed.id(), signed, 1000));
     byte[] batch = Json.write(new BatchRequestJson(List.of(signed.canonical()))).toArray();
-    var transfer = Map.of("chain", "alpha", "to", Actors.v(1).hex(), "amount", "1");
+    var transfer = AdminOrders.next("alpha", Actors.v(1).hex(), 1);
     assertThat(
             List.of(
                 servers.post(

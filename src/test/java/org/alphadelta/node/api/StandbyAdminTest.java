@@ -19,6 +19,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.harness.AdminOrders;
 import org.alphadelta.node.api.http.Answer;
 import org.alphadelta.node.api.http.HttpGateway;
 import org.alphadelta.node.api.http.HttpOperation;
@@ -83,7 +84,7 @@ class StandbyAdminTest {
       case "castVote" -> Json.write(Map.of("proposal", "ab".repeat(32), "ballot", "no"));
       case "submitProposal" ->
           Json.write(Map.of("terms", holder.world.proposal.terms().canonical()));
-      case "transfer" -> Json.write(Map.of("chain", "delta", "to", "ab".repeat(32), "amount", "7"));
+      case "transfer" -> Json.write(AdminOrders.next("delta", "ab".repeat(32), 7));
       case "followUpgrade" -> new Samples(1).of(UpgradeCertificate.class).canonical();
       case "proposeValidatorChange" -> Json.write(Map.of("kind", "remove"));
       case "voteOnValidatorChange" -> Json.write(Map.of("ballot", "no"));
@@ -222,8 +223,7 @@ class StandbyAdminTest {
     String to = signed.transaction().sender().hex();
     onStandby(
         holders::handleForwarded,
-        client ->
-            client.post("/v1/admin/transfers", Map.of("chain", "delta", "to", to, "amount", "7")));
+        client -> client.post("/v1/admin/transfers", AdminOrders.next("delta", to, 7)));
 
     assertThat(standby.commands).containsExactly("broadcast " + signed.id());
   }

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import java.io.IOException;
 import java.util.Arrays;
-import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.harness.AdminOrders;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.ProposedUpgrade;
 import org.alphadelta.harness.Simulated;
@@ -56,9 +56,7 @@ class AdminPaymentsIT extends OnSimulatedCluster {
   private void orderPayment(LiveMember machine) {
     machine
         .adminClient()
-        .postAndReturnId(
-            "/v1/admin/transfers",
-            Map.of("chain", "alpha", "to", m1.address().toString(), "amount", "1"));
+        .postAndReturnId("/v1/admin/transfers", AdminOrders.next("alpha", m1.address(), 1));
   }
 
   /** While the outbox only waits for the seat's session, the request is that of another thread. */

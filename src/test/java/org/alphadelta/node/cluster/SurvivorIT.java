@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -19,6 +18,7 @@ import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.crypto.KeyPair;
+import org.alphadelta.harness.AdminOrders;
 import org.alphadelta.harness.ChainProbe;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.Simulated;
@@ -206,8 +206,7 @@ class SurvivorIT extends OnSimulatedCluster {
         CompletableFuture.supplyAsync(() -> adn(m1, "cluster seat move m2"));
     long accepted = 0;
     while (!move.isDone()) {
-      admin.post(
-          "/v1/admin/transfers", Map.of("chain", "alpha", "to", m1.address(), "amount", "1"));
+      admin.post("/v1/admin/transfers", AdminOrders.next("alpha", m1.address(), 1));
       accepted++;
       pass(PAUSE_MILLIS * 5);
     }

@@ -34,7 +34,8 @@ import org.alphadelta.protocol.ledger.state.Receipt;
 
 /**
  * Orders payments from a validator's account on the admin ports of all its machines, as a payout
- * script would. Every other order has an idempotency key, and is sent twice.
+ * script would. Every other order has an idempotency key, and is sent twice. The others name all
+ * fields of their transaction.
  *
  * <p>Unlike {@code adn tx transfer --wait}, it never sends an accepted order again. It relies on
  * the node's promise to pay what it has answered with status 202 (ADR 169), and records that answer
@@ -44,6 +45,7 @@ import org.alphadelta.protocol.ledger.state.Receipt;
  */
 public final class Payroll implements AutoCloseable {
   private static final Duration PAUSE = Duration.ofMillis(500);
+  private static final long MAX_FEE = 1_000_000;
 
   private final RunContext run;
   private final OperatorDriver driver;
@@ -161,14 +163,16 @@ public final class Payroll implements AutoCloseable {
 
   private void send(PaymentOrder order, NodeHome machine) {
     NodeHttpClient admin;
+    TransferRequestJson request;
     try {
+      request = toRequest(order, machine.member().node());
       admin = machine.member().adminClient();
-    } catch (UncheckedIOException down) {
+    } catch (UncheckedIOException | OperatorError down) {
       return;
     }
     long payment = cashier.recordPaymentStarted(machine.name(), order);
     try {
-      Hash id = admin.postAndReturnId("/v1/admin/transfers", toRequest(order));
+      Hash id = admin.postAndReturnId("/v1/admin/transfers", request);
       accepted.put(payment, id);
       cashier.record(new Event.PaymentEnded(payment, ExitCode.DONE, Optional.of(id)));
     } catch (OperatorError failure) {
@@ -182,8 +186,12 @@ public final class Payroll implements AutoCloseable {
     }
   }
 
-  /** Leaves the sequence number and the fee to the node. */
-  private static TransferRequestJson toRequest(PaymentOrder order) {
+  /** An idempotent order leaves the sequence number and the fee to the node. */
+  private static TransferRequestJson toRequest(PaymentOrder order, NodeHttpClient node) {
+    boolean isExact = order.key().isEmpty();
+    String account = "/network/" + order.chain() + "/mempool/account/" + order.sender().hex();
+    String genesis =
+        node.get("/network/genesis/hash?chain=" + order.chain()).path("genesis_hash").asText();
     return new TransferRequestJson(
         order.chain(),
         order.recipient().hex(),
@@ -193,9 +201,9 @@ public final class Payroll implements AutoCloseable {
         order.key().map(Receipt::nonceOf),
         /* lastValidHeight= */ Optional.empty(),
         Optional.of(order.key().isPresent()),
-        /* maxFee= */ Optional.empty(),
-        /* sequence= */ Optional.empty(),
-        /* genesisHash= */ Optional.empty());
+        isExact ? Optional.of(MAX_FEE) : Optional.empty(),
+        isExact ? Optional.of(node.get(account).path("next_sequence").asLong()) : Optional.empty(),
+        Optional.of(Hash.ofHex(genesis)));
   }
 
   @Override

@@ -56,9 +56,7 @@ sealed interface AdminCommand {
 
     @Override
     public String adviceIfUnknown() {
-      return terms.idempotent()
-          ? "Repeat it with the same idempotency key, which pays at most once."
-          : "It has no idempotency key, so a new request may pay twice. Check the account's history.";
+      return "Send the same order again, unchanged, to any machine of this validator. It pays at most once.";
     }
   }
 

@@ -11,7 +11,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
-import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.log.LogLevels;
@@ -20,7 +19,6 @@ import org.alphadelta.node.api.http.Answer;
 import org.alphadelta.node.api.http.Call;
 import org.alphadelta.node.api.http.Forwarding;
 import org.alphadelta.node.api.http.HttpOperation;
-import org.alphadelta.node.api.http.Problem;
 import org.alphadelta.node.api.http.Status;
 import org.alphadelta.node.api.json.AccessApi.Scope;
 import org.alphadelta.node.api.json.JournalApi.RecordsJson;
@@ -38,10 +36,8 @@ import org.alphadelta.node.api.routes.ChainRoutes;
 import org.alphadelta.node.api.routes.JournalPage;
 import org.alphadelta.node.api.routes.NodeClient;
 import org.alphadelta.node.api.routes.NodeResponses;
-import org.alphadelta.node.chain.ledger.LedgerView;
 import org.alphadelta.node.cluster.machine.HolderPort;
 import org.alphadelta.node.root.NodePort;
-import org.alphadelta.node.root.PairSelector;
 import org.alphadelta.node.runtime.CommandResult;
 import org.alphadelta.node.runtime.RequestDeadline;
 import org.alphadelta.protocol.genesis.GenesisParameters;
@@ -49,7 +45,6 @@ import org.alphadelta.protocol.genesis.UpgradeCertificate;
 import org.alphadelta.protocol.governance.ProposalTerms;
 import org.alphadelta.protocol.ledger.transaction.Draft;
 import org.alphadelta.protocol.ledger.transaction.Payload;
-import org.alphadelta.protocol.ledger.transaction.Payload.TransferPublic;
 
 /**
  * The routes of the admin port, through which the operator makes the node sign transactions with
@@ -135,6 +130,7 @@ public record AdminRoutes(NodePort node, Optional<HolderPort> holder, AccessRout
 
   /** Returns the routes that need the validator's keys or state. They run on this node. */
   private List<AdminRoute> validatorRoutes() {
+    AdminPayments payments = new AdminPayments(node);
     List<AdminRoute> routes =
         List.of(
             change(
@@ -163,10 +159,14 @@ public record AdminRoutes(NodePort node, Optional<HolderPort> holder, AccessRout
                     signAndSubmit(new Payload.WithdrawProposal(withdrawal.id()), deadline)),
             change(
                 Scope.PAY,
-                post("transfer", "/transfers", "Transfer credits", SMALL)
+                post(
+                        "transfer",
+                        "/transfers",
+                        "Transfer credits, with an order that is idempotent or names from, sequence, max_fee and genesis_hash",
+                        SMALL)
                     .withRequestType(TransferRequestJson.class),
-                this::parseTransfer,
-                this::signAndSubmitTransfer),
+                payments::parseOrder,
+                payments::pay),
             change(
                 Scope.GOVERN,
                 post(
@@ -257,23 +257,6 @@ public record AdminRoutes(NodePort node, Optional<HolderPort> holder, AccessRout
         call.queryFlag("skip_closing"));
   }
 
-  private AdminCommand.Transfer parseTransfer(Call call) {
-    TransferRequestJson transfer = call.parseBody(TransferRequestJson.class);
-    Optional<PublicKey> sender =
-        transfer.from().map(text -> Call.parseKey("from", node.network(), text));
-    Optional<Long> sequence =
-        transfer.sequence().map(number -> requireAtLeast(0, "sequence", number));
-    TransferPublic terms = parsePayload(transfer);
-    return new AdminCommand.Transfer(
-        transfer.chain(),
-        new Address(node.network(), terms.recipient()),
-        terms,
-        transfer.maxFee().isPresent(),
-        sender,
-        sequence,
-        transfer.genesisHash());
-  }
-
   private Answer castVote(AdminCommand.CastVote vote, RequestDeadline deadline) {
     CommandResult result = await(node.castVote(vote.id(), vote.ballot(), deadline));
     Optional<Address> voter =
@@ -293,61 +276,6 @@ public record AdminRoutes(NodePort node, Optional<HolderPort> holder, AccessRout
 
   private static Answer awaitResponse(CompletionStage<CommandResult> result) {
     return ChainRoutes.toResponse(await(result), any -> false);
-  }
-
-  private Answer signAndSubmitTransfer(AdminCommand.Transfer transfer, RequestDeadline deadline) {
-    TransferPublic terms = transfer.terms();
-    TransferPublic priced =
-        transfer.hasMaxFee()
-            ? terms
-            : await(node.view(PairSelector.RUNNING, transfer.chain()))
-                .map(view -> terms.withMaxFee(fee(terms, view)))
-                .orElse(terms);
-    Draft draft = new Draft(transfer.genesis(), transfer.sender(), transfer.sequence(), priced);
-    return ChainRoutes.toResponse(
-        await(node.signAndSubmit(transfer.chain(), draft, deadline)),
-        id -> isTransactionAfterSplit(transfer.chain(), id));
-  }
-
-  private static long fee(TransferPublic transfer, LedgerView view) {
-    return transfer.fee(
-        view.parameters(), view.state().findAccount(transfer.recipient()).isEmpty());
-  }
-
-  /** Asks no actor, because the answer to an accepted transfer must not fail. */
-  private boolean isTransactionAfterSplit(ChainKind kind, Hash id) {
-    return node.feed().chains().reversed().stream()
-        .filter(chain -> chain.wasCurrent() && chain.view().chain().kind() == kind)
-        .limit(1)
-        .anyMatch(chain -> chain.view().wasNotIncludedBySplit(id));
-  }
-
-  private TransferPublic parsePayload(TransferRequestJson transfer) {
-    long amount = requireAtLeast(1, "amount", transfer.amount());
-    PublicKey recipient = Call.parseKey("to", node.network(), transfer.to());
-    Bytes memo = transfer.memo().orElse(Bytes.EMPTY);
-    if (memo.length() > TransferPublic.MAX_MEMO_BYTES) {
-      throw Problem.malformed(
-              "memo",
-              memo.length() + " bytes",
-              "at most " + TransferPublic.MAX_MEMO_BYTES + " bytes")
-          .toException();
-    }
-    Bytes nonce = transfer.nonce().orElse(Bytes.EMPTY);
-    boolean idempotent = transfer.idempotent().orElse(false);
-    if ((idempotent || !nonce.isEmpty()) && nonce.length() != TransferPublic.NONCE_BYTES) {
-      throw Problem.malformed(
-              "nonce", nonce.length() + " bytes", TransferPublic.NONCE_BYTES + " bytes")
-          .toException();
-    }
-    long lastValidHeight =
-        requireAtLeast(0, "last_valid_height", transfer.lastValidHeight().orElse(0L));
-    long maxFee = requireAtLeast(0, "max_fee", transfer.maxFee().orElse(0L));
-    return new TransferPublic(recipient, amount, memo, nonce, lastValidHeight, idempotent, maxFee);
-  }
-
-  private static long requireAtLeast(long least, String name, long value) {
-    return Call.parseNumber(name, Long.toString(value), least, Long.MAX_VALUE);
   }
 
   private Answer serveStatus(Call call) {

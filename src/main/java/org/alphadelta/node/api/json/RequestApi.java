@@ -62,7 +62,9 @@ public interface RequestApi {
 
   /**
    * Asks the node to sign and submit a transfer. {@code to} is an address or a hexadecimal key. So
-   * is {@code from}, which chooses another of the validator's keys than the current one.
+   * is {@code from}, which chooses another of the validator's keys than the current one. The
+   * request must be {@code idempotent}, or have {@code from}, {@code sequence}, {@code maxFee} and
+   * {@code genesisHash}.
    *
    * @param maxFee the highest fee to accept, in credits; by default, the fee at the next height
    * @param sequence by default, the number after the sender's pending transactions

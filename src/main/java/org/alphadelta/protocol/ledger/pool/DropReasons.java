@@ -42,7 +42,7 @@ public final class DropReasons {
       Rejection.of(
           "chain-left",
           "This node has left the transaction's chain in an upgrade, or that chain has ended. The"
-              + " transaction is not valid on the new chain; sign a new one there.");
+              + " transaction is not valid on the new chain. Sign a new one only when the old chain has ended without it.");
 
   static final Rejection NOT_COVERED =
       Rejection.of(
