@@ -15,12 +15,16 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.harness.ChainProbe;
 import org.alphadelta.harness.HomeSetup;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.Simulated;
 import org.alphadelta.harness.Waiting;
 import org.alphadelta.node.api.json.NodeApi;
+import org.alphadelta.protocol.governance.Actors;
+import org.alphadelta.protocol.ledger.TestChains;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -65,6 +69,26 @@ class MachineLinksIT {
     long later = machines.getFirst().newestHeight();
     await("blocks", () -> machines.getFirst().newestHeight() > later + 2);
     awaitAllLinks();
+  }
+
+  @Test
+  void theOnlyValidatorProposesATransferOfAMachineThatCannot() throws IOException {
+    LiveNetwork network = LiveNetwork.found(directory, 1, 1_000, List.of(Actors.v(1)));
+    LiveCluster cluster = LiveCluster.form(network, network.members().getFirst(), 2);
+    cluster.machines().forEach(network::start);
+    LiveMember loser = cluster.machine(1);
+    await("blocks", () -> loser.newestHeight() > 3);
+    var alpha = new ChainProbe(cluster.machine(0).node(), network.pair().chain(ChainKind.ALPHA));
+    network.simulated(loser).setSyncsHanging(file -> file.toString().contains("chains"));
+    await("its lag", () -> alpha.height() > loser.newestHeight() + 2);
+
+    var transfer =
+        TestChains.sign(alpha.chain(), Actors.pair(1), 0, TestChains.pay(Actors.v(2), 1));
+    loser
+        .node()
+        .post("/network/transaction/broadcast", "application/octet-stream", transfer.canonical());
+
+    await("the transfer", () -> alpha.account(Actors.v(2)).value().isPresent());
   }
 
   private LiveNetwork start(int hidden) throws IOException {
