@@ -114,7 +114,7 @@ class DecisionsIT {
                 Terminal.words(
                     "proposal remove-validator %s --home %s",
                     others.getLast().key().hex(), others.getFirst().home()))
-            .findPath("proposal_id")
+            .findPath("change_id")
             .asText();
     long proposed = first.newestHeight();
     await("the change", () -> second.newestHeight() > proposed + 2);
