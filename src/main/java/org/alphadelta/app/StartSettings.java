@@ -20,6 +20,7 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.crypto.KeyPair;
 import org.alphadelta.core.crypto.NodeTls;
+import org.alphadelta.core.log.LogCode;
 import org.alphadelta.node.cluster.machine.ClusterTls;
 import org.alphadelta.node.cluster.machine.Membership;
 import org.alphadelta.node.cluster.machine.MembershipSettings;
@@ -81,6 +82,11 @@ record StartSettings(CliContext context, NodeConfig config, KeyPair nodeKey) {
   /** Prepares the contact with this machine's siblings. It opens no port, and resolves no name. */
   Siblings siblings(NodeTls tls) {
     MachineAddress own = config.requireOwnMachine();
+    if (!own.nodeKey().equals(nodeKey.publicKey())) {
+      LogCode.CLUSTER_MEMBERSHIP.log(
+          "adn.cluster.addresses lists another node key for {}, so the siblings will refuse this node. Restore that machine's keys/, or use 'adn cluster add --replace'.",
+          own.name());
+    }
     int dialed = own.address().port();
     int bound = config.settings().get(ClusterKeys.PORT);
     MembershipSettings membership =

@@ -19,6 +19,7 @@ import org.alphadelta.node.config.ConfigException;
 import org.alphadelta.node.config.MachineAddress;
 import org.alphadelta.node.config.NodeConfig;
 import org.alphadelta.operator.access.HomeFiles;
+import org.alphadelta.operator.access.SharedRecords;
 import org.alphadelta.operator.cluster.ClusterSetup;
 import org.alphadelta.storage.disk.HomeLayout;
 import picocli.CommandLine.Command;
@@ -55,6 +56,9 @@ final class LeaveCommand extends AdnCommand {
     NodeConfig config = HomeFiles.loadConfig(existing, context());
     if (config.hasSiblings() || machine.isPresent()) {
       return removeSiblings(new ClusterSetup(config, context()));
+    }
+    if (!config.isClustered() && !SharedRecords.isClustered(existing)) {
+      throw OperatorError.usage(existing + " is not part of a cluster, so it has none to leave.");
     }
     Database database = Database.ofValidator(config);
     ValidatorId validator = HomeFiles.readValidatorId(config);

@@ -33,14 +33,14 @@ public final class ClusterKeys {
           "adn.cluster.host",
           "127.0.0.1",
           ValueFormat.host(),
-          "Address at which the other machines reach this one.");
+          "Address at which the other machines reach this one. Its entry in adn.cluster.addresses, if any, takes precedence.");
   public static final Setting<Integer> PORT =
       KEYS.add(
           "adn.cluster.port",
           "0",
           ValueFormat.port(),
           "TCP port for the other machines, protected by mutual TLS. 0 "
-              + "picks any free port. A validator on one machine does not open it.");
+              + "means the port in adn.cluster.addresses, or else any free port. A validator on one machine does not open it.");
   public static final Setting<Integer> ADVERTISED_PORT =
       KEYS.add(
           "adn.cluster.advertised-port",
