@@ -33,6 +33,7 @@ import org.alphadelta.node.config.EditedConfig;
 import org.alphadelta.node.config.MachineAddress;
 import org.alphadelta.node.config.Setting;
 import org.alphadelta.storage.disk.HomeLayout;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -159,6 +160,7 @@ class ClusterLifeIT {
   }
 
   @Test
+  @Tag("full")
   @NotInMainnetBuild
   void theClusterReachesMainnetAndReplacesAMachineThere() throws IOException {
     form(NetworkId.TESTNET, 2);
