@@ -157,7 +157,7 @@ class SeededNodeBugsTest {
         "if (!BUG) @",
         trial(ScenarioSource.shipped("kills-under-load").text())),
     RECOVERY_BARS_ALL_CHAINS(
-        "storage.signing.SigningOrigin",
+        "storage.signing.SigningHistory",
         "all.putIfAbsent(chain, Position.SIGNING_DISABLED)",
         "{ if (BUG) all.put(chain, Position.SIGNING_DISABLED); else @; }",
         trial("operations = [{ does = backup, node = v2 }, { does = restore, node = v2 }]")),
