@@ -3,6 +3,7 @@ package org.alphadelta.chaos.clients;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,6 +28,7 @@ import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.harness.SignerSetup;
 import org.alphadelta.harness.Waiting;
 import org.alphadelta.node.api.json.RequestApi.TransferRequestJson;
 import org.alphadelta.operator.client.NodeHttpClient;
@@ -78,15 +80,19 @@ public final class Payroll implements AutoCloseable {
     Stage now = driver.stage();
     if (!now.signing().contains(node)
         || !run.homes().roster().isHonest(node)
-        || now.hasSigner(node)
+        || (now.hasSigner(node) && !run.scenario().hasSiblings(node))
         || !now.hasQuorum()
         || !now.open().isEmpty()
-        || hasPaymentLosingRule(node, number)) {
+        || (hasPaymentLosingRule(node, number) && !run.scenario().hasSiblings(node))) {
       run.reportProgress(node + " cannot promise payments now, so its admin port gets no orders");
       return;
     }
     isOrdering = true;
     isWatching = true;
+    if (run.scenario().hasSiblings(node)) {
+      clients.add(run.loop().runInBackground("payroll", () -> repeatPaymentsUntilStopped(node)));
+      return;
+    }
     for (NodeHome machine : driver.machines(node)) {
       clients.add(run.loop().runInBackground("payroll", () -> sendPaymentsUntilStopped(machine)));
     }
@@ -146,15 +152,72 @@ public final class Payroll implements AutoCloseable {
   }
 
   /** Each order has its own amount, by which the checker finds its transfers. */
-  private void sendPaymentsUntilStopped(NodeHome machine) {
-    NodeHome validator = run.homes().node(run.scenario().nodeOf(machine.name()));
+  private PaymentOrder createOrder(NodeHome machine) {
+    long number = orders.incrementAndGet();
+    Optional<String> key = number % 2 == 0 ? Optional.of("payroll-" + number) : Optional.empty();
+    return new PaymentOrder(
+        ChainKind.ALPHA, machine.node().key(), Trader.STEADY.key(), number, key);
+  }
+
+  /**
+   * Sends each order unchanged to all machines of an active cluster, twice over, whatever they
+   * answer. The history has it once, so a second transfer is a violation. Status 202 speaks only
+   * for one machine, so only a block ends the order.
+   */
+  private void repeatPaymentsUntilStopped(String node) {
+    List<NodeHome> machines = new ArrayList<>(driver.machines(node));
     while (isOrdering) {
-      long number = orders.incrementAndGet();
-      Optional<String> key = number % 2 == 0 ? Optional.of("payroll-" + number) : Optional.empty();
-      var order =
-          new PaymentOrder(
-              ChainKind.ALPHA, validator.node().key(), Trader.STEADY.key(), number, key);
-      for (int sent = 0; sent < (key.isPresent() ? 2 : 1) && isOrdering; sent++) {
+      PaymentOrder order = createOrder(machines.getFirst());
+      Collections.rotate(machines, order.key().isPresent() ? 1 : 0);
+      TransferRequestJson request;
+      try {
+        request = toRequest(order, machines.getFirst().member().node());
+      } catch (OperatorError down) {
+        Waiting.until(PAUSE, PAUSE, () -> false);
+        continue;
+      }
+      long payment = cashier.recordPaymentStarted(machines.getFirst().name(), order);
+      List<Hash> ids = new ArrayList<>();
+      for (int round = 0; round < 2; round++) {
+        machines.forEach(machine -> postWithApproval(request, machine, true).ifPresent(ids::add));
+        Waiting.until(PAUSE, PAUSE, () -> false);
+      }
+      Optional<Hash> paid = ids.stream().filter(inBlocks::contains).findFirst();
+      if (paid.isPresent()) {
+        cashier.record(new Event.PaymentEnded(payment, ExitCode.DONE, paid));
+      }
+    }
+  }
+
+  private Optional<Hash> postWithApproval(
+      TransferRequestJson request, NodeHome machine, boolean mayApprove) {
+    try {
+      NodeHttpClient admin = machine.member().adminClient();
+      try {
+        return Optional.of(admin.postAndReturnId("/v1/admin/transfers", request));
+      } finally {
+        admin.shutdown();
+      }
+    } catch (UncheckedIOException down) {
+      return Optional.empty();
+    } catch (OperatorError refusal) {
+      Optional<String> asked = SignerSetup.findRequestId(String.join(" ", refusal.lines()));
+      if (asked.isEmpty() || !mayApprove) {
+        return Optional.empty();
+      }
+      driver
+          .services()
+          .signer(run.scenario().nodeOf(machine.name()))
+          .orElseThrow()
+          .approve(asked.get());
+      return postWithApproval(request, machine, false);
+    }
+  }
+
+  private void sendPaymentsUntilStopped(NodeHome machine) {
+    while (isOrdering) {
+      PaymentOrder order = createOrder(machine);
+      for (int sent = 0; sent < (order.key().isPresent() ? 2 : 1) && isOrdering; sent++) {
         send(order, machine);
         Waiting.until(PAUSE, PAUSE, () -> false);
       }
