@@ -1,14 +1,15 @@
 package org.alphadelta.node.chain.consensus;
 
-import java.util.HashSet;
+import com.google.common.collect.LinkedHashMultiset;
+import com.google.common.collect.Multiset;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
-import java.util.Set;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.node.config.MachineAddress;
 import org.alphadelta.protocol.consensus.engine.ValueIdCheck;
 import org.alphadelta.protocol.ledger.BlockExecutor;
 import org.alphadelta.protocol.ledger.block.Block;
@@ -23,13 +24,13 @@ public final class HeldBlocks implements ValueIdCheck {
   /** The ledger keeps the same objects. */
   static final int MAX_BLOCKS = BlockExecutor.MAX_BLOCKS;
 
-  private record Held(Block block, Bytes body, Set<PublicKey> served) {}
+  private record Held(Block block, Bytes body, Multiset<PublicKey> served) {}
 
   private final SequencedMap<Hash, Held> held = new LinkedHashMap<>();
 
   /** Keeps a block that matches its header. {@code body} is its encoding. */
   void add(Block block, Bytes body) {
-    held.putIfAbsent(block.hash(), new Held(block, body, new HashSet<>()));
+    held.putIfAbsent(block.hash(), new Held(block, body, LinkedHashMultiset.create()));
     if (held.size() > MAX_BLOCKS) {
       held.pollFirstEntry();
     }
@@ -65,9 +66,11 @@ public final class HeldBlocks implements ValueIdCheck {
     return Optional.ofNullable(held.get(value)).map(Held::block);
   }
 
-  /** Returns a block's transactions at a member's first request, and none after that. */
-  List<SignedTransaction> serveTransactionsOnce(Hash value, PublicKey member) {
+  /** Returns a block's transactions once for each machine that a member may have, and then none. */
+  List<SignedTransaction> serveTransactions(Hash value, PublicKey member) {
     Held known = held.get(value);
-    return known != null && known.served().add(member) ? known.block().transactions() : List.of();
+    return known != null && known.served().add(member, 1) < MachineAddress.MAX_MACHINES
+        ? known.block().transactions()
+        : List.of();
   }
 }

@@ -256,8 +256,7 @@ final class TermEngine {
             || bodies.held().get(request.value()).isPresent()
             || engine.holdsBody(request.value())) {
           from.send(
-              request.answer(
-                  bodies.held().serveTransactionsOnce(request.value(), keys.getFirst())));
+              request.answer(bodies.held().serveTransactions(request.value(), keys.getFirst())));
         }
       }
       case CompactMessage.MissingResponse response ->

@@ -23,11 +23,13 @@ class HeldBlocksTest {
   }
 
   @Test
-  void servesEachMemberOnce() {
+  void servesAMemberOnceForEachMachineThatItMayHave() {
     held.add(block, block.canonical());
-    assertThat(held.serveTransactionsOnce(block.hash(), Actors.v(2))).hasSize(2);
-    assertThat(held.serveTransactionsOnce(block.hash(), Actors.v(2))).isEmpty();
-    assertThat(held.serveTransactionsOnce(block.hash(), Actors.v(3))).hasSize(2);
+    for (int machine = 0; machine < 3; machine++) {
+      assertThat(held.serveTransactions(block.hash(), Actors.v(2))).hasSize(2);
+    }
+    assertThat(held.serveTransactions(block.hash(), Actors.v(2))).isEmpty();
+    assertThat(held.serveTransactions(block.hash(), Actors.v(3))).hasSize(2);
   }
 
   @Test
