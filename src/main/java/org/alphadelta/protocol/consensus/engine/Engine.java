@@ -313,7 +313,7 @@ public final class Engine {
       runner.applyInput(height, new DriverInput.Act(false));
       broadcastHeightQuery(height);
     } else {
-      if (self.isPresent() && !signer.get().needsPolling() && silent.markKeepAliveSentIfDue()) {
+      if (self.isPresent() && !signer.get().isHeldUp() && silent.markKeepAliveSentIfDue()) {
         broadcastHeightQuery(height);
       }
       height.enterBlockIntervalPause();

@@ -57,6 +57,10 @@ final class RemoteSigning implements SigningOwner {
 
   private long height;
   private boolean mustRecall = true;
+
+  /** Whether a request has failed since the last recall. */
+  private boolean hasFailed;
+
   private boolean mustRestore;
   private boolean isMember;
   private boolean signed;
@@ -149,6 +153,11 @@ final class RemoteSigning implements SigningOwner {
   }
 
   @Override
+  public boolean isHeldUp() {
+    return hasFailed || !open.isEmpty();
+  }
+
+  @Override
   public boolean needsPolling() {
     return isRecallDue() || recall.isPresent() || !open.isEmpty();
   }
@@ -204,6 +213,7 @@ final class RemoteSigning implements SigningOwner {
       // A machine that is always second need not repeat its sibling's exchange of votes (rule 25).
       signed |= known.flatMap(before -> state.get().last().filter(before::contradicts)).isPresent();
       known = state;
+      hasFailed = false;
       lastBefore.ifPresent(
           this::reconcileSeenSignature); // the signer may have been rolled back meanwhile
       recalled = state.get().memory();
@@ -252,6 +262,7 @@ final class RemoteSigning implements SigningOwner {
   }
 
   private void abandonOpenRequests() {
+    hasFailed = true;
     open.clear();
     recall = Optional.empty();
     mustRecall = true;

@@ -91,6 +91,11 @@ public sealed interface SigningOwner permits MessageSigner, RemoteSigning {
     return Optional.empty();
   }
 
+  /** Returns whether a remote signer is away, refuses, or owes a signature. */
+  default boolean isHeldUp() {
+    return false;
+  }
+
   /** Returns whether {@link #pollReplies} must be called again, even if nothing else happens. */
   default boolean needsPolling() {
     return false;

@@ -205,6 +205,14 @@ class RemoteSigningTest {
   }
 
   @Test
+  void asksItsSiblingsAgainInAStalledRound() {
+    loseTheProposalToASibling();
+
+    assertThat(stage.hearsVotes(PREVOTE, 3, NIL, 2).askedFor(A)).isEmpty();
+    assertThat(stage.elapses(TimeoutKind.REPAIR, 3).askedFor(A)).containsExactly(stage.keys.get(3));
+  }
+
+  @Test
   void reportsNoGapWhereASiblingHasVoted() {
     lockOnA();
     state = state.withSigned(new OwnMessage.OfVote(stage.vote(PREVOTE, 8, 0, VALUE, 3)));
@@ -213,6 +221,18 @@ class RemoteSigningTest {
 
     assertThat(answered()).extracting(Vote::height).containsExactly(9L);
     assertThat(stage.current().voteGaps().orElseThrow().poll()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"PROMPT", "AWAY"})
+  void aNodeThatHasSyncedShowsThatItIsBackIfItsSignerAnswers(Mood now) {
+    lockOnA();
+    mood = now;
+
+    stage.startAt(5, stage.committee, 0).startAt(9, stage.committee, 1_000);
+
+    assertThat(stage.broadcasts().contains(new ConsensusMessage.HeightQuery(9)))
+        .isEqualTo(now == Mood.PROMPT);
   }
 
   @Test
