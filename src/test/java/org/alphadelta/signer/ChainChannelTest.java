@@ -11,13 +11,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Rejection;
+import org.alphadelta.core.Sha256;
 import org.alphadelta.core.Signature;
 import org.alphadelta.core.SignerRefused;
 import org.alphadelta.core.SignerUnavailable;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.node.runtime.Pairs;
+import org.alphadelta.protocol.consensus.message.CommitCertificate;
 import org.alphadelta.protocol.consensus.message.OwnMessage;
 import org.alphadelta.protocol.consensus.message.Vote;
 import org.alphadelta.protocol.consensus.message.VoteType;
@@ -119,6 +122,31 @@ class ChainChannelTest {
       answer.complete(new SignerMessage.State(FRESH.withSigned(PREVOTE.message()), 0));
       assertThat(reply.poll()).isPresent();
     }
+  }
+
+  @Test
+  void aHeightThatASiblingHasShownToBeFinalIsALostRace() {
+    connect();
+    recall();
+    refusePrevote();
+    var commit = CommitCertificate.of(1, 0, Sha256.plain(Bytes.EMPTY), List.of());
+    SignerChannel.Reply<SignRecord> reply = channel.requestSigningState(Optional.empty());
+    answer.complete(new SignerMessage.State(FRESH.with(FRESH.memory().forHeightAfter(commit)), 0));
+    assertThat(reply.poll()).isPresent();
+
+    refusePrevote();
+
+    assertThat(channels.refusal()).isEmpty();
+  }
+
+  @Test
+  void aRefusedRecallIsNoLostRace() {
+    connect();
+    SignerChannel.Reply<SignRecord> reply = channel.requestSigningState(Optional.empty());
+    answer.complete(new SignerMessage.Refused("no", "No."));
+
+    assertThatThrownBy(reply::poll).isInstanceOf(SignerRefused.class);
+    assertThat(channels.refusal()).isPresent();
   }
 
   @Test

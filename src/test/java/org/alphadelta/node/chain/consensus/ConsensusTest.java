@@ -79,6 +79,7 @@ class ConsensusTest extends ActorSystemTest {
   private final HeldBlocks held = new HeldBlocks();
   private final ProcessorDemand demand = new ProcessorDemand(() -> 0);
   private final NodeMetrics metrics = new NodeMetrics();
+  private boolean hasSiblings;
   private TestProbe<ChainLedger.Command> ledger;
   private TestProbe<Mempool.Command> mempool;
   private TestProbe<Consensus.Notification> pair;
@@ -119,7 +120,7 @@ class ConsensusTest extends ActorSystemTest {
             new SignatureTally(metrics.chains(), engine.chain(), self.publicKey()::equals),
             new RoundTimer(metrics.chains(), ChainKind.ALPHA, MonotonicClock.system()),
             false,
-            false,
+            hasSiblings,
             signState::close);
     consensus = actors.kit.spawn(Consensus.create(ChainKind.ALPHA, demand, pair.getRef()));
     consensus.tell(new Consensus.Begin(() -> setup));
@@ -308,6 +309,19 @@ class ConsensusTest extends ActorSystemTest {
     consensus.tell(new Consensus.Start(height + 1, FOUR));
     assertThat(proposer.says(request).hears(CompactMessage.MissingResponse.class).transactions())
         .containsExactly(all.getLast());
+  }
+
+  @Test
+  void aMachineWithoutTheBlockLeavesTheAnswerToItsSiblings() throws Exception {
+    hasSiblings = true;
+    spawn(home.resolve("machine"), Timeouts.STANDARD, new MemberHeights(() -> 0));
+    Block block = SampleBlocks.block(1, Actors.v(1), SampleBlocks.transfers(1));
+    PartialBlock lacking = PartialBlock.of(SampleBlocks.compact(block), List.of());
+
+    FakePeer member =
+        member(2).connects().says(CompactMessage.MissingRequest.of(ChainKind.ALPHA, lacking));
+
+    assertThat(member.next()).isInstanceOf(Peer.Handled.class);
   }
 
   private static Optional<Bytes> proposedBlock(FakePeer peer) {

@@ -212,9 +212,11 @@ class RemoteSigningTest {
     assertThat(stage.elapses(TimeoutKind.REPAIR, 3).askedFor(A)).containsExactly(stage.keys.get(3));
   }
 
-  @Test
-  void reportsNoGapWhereASiblingHasVoted() {
+  @ParameterizedTest
+  @ValueSource(longs = {1, 8})
+  void reportsNoGapWhereASiblingHasVoted(long previous) {
     lockOnA();
+    stage.start(previous);
     state = state.withSigned(new OwnMessage.OfVote(stage.vote(PREVOTE, 8, 0, VALUE, 3)));
 
     stage.start(9).hearsProposal(0, BODY_A);

@@ -211,10 +211,22 @@ class SilentProposerTest {
     SignedVote forged =
         new SignedVote(voteAt(height - 1).vote().vote(), voteAt(1).vote().signature());
 
+    assertThat(stage.hears(0, voteAt(height - 2)).effects()).isEmpty();
     assertThat(stage.hears(0, new ConsensusMessage.VoteMessage(forged)).effects()).isEmpty();
     assertThat(stage.hears(0, voteAt(height)).effects())
         .contains(new Effect.Send(stage.peer(3), voteAt(height)));
     assertThat(stage.hears(0, voteAt(height + 1)).effects()).isEmpty();
+  }
+
+  @Test
+  void forgetsTheClosedConnectionOfASibling() {
+    shareSigner();
+    missTurn();
+    stage.hears(3, new ConsensusMessage.HeightQuery(height));
+
+    stage.on(new EngineInput.ForgetPeer(stage.peer(3).name()));
+
+    assertThat(stage.hears(0, voteAt(height)).effects()).noneMatch(Effect.Send.class::isInstance);
   }
 
   /** Restarts with a remote signer that signs everything, and waits until 0 counts as silent. */
