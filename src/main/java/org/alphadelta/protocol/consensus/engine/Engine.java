@@ -470,7 +470,6 @@ public final class Engine {
     if (height.isInPhase(HeightState.Phase.ACTING)) {
       OwnMessages.rebroadcastEffectsWithoutBody(height).forEach(runner::emit);
       height.driver.neededUnvalidatedBlocks().forEach(height::recordMissingBlock);
-      height.recordMissingOwnProposal();
       height.requests.forgetSiblingsAsked();
     }
     broadcastHeightQuery(height);
