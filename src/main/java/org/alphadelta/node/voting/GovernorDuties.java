@@ -32,9 +32,9 @@ import org.alphadelta.signer.SignerMessage;
 
 /**
  * Performs the side effects of the {@link Governor}'s journaled decisions. It fetches parameter
- * files (the inputs of a proposed genesis). It resends this validator's Yes votes and readiness
- * statements (confirmations of the new genesis hashes) until a block includes them. It tells the
- * upgrade actor which proposals this validator supports.
+ * files (the inputs of a proposed genesis). It resends this validator's standing votes and
+ * readiness statements (confirmations of the new genesis hashes) until a block includes them. It
+ * tells the upgrade actor which proposals this validator supports.
  */
 final class GovernorDuties {
   private final Links links;

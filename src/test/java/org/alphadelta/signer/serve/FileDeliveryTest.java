@@ -13,6 +13,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import org.alphadelta.core.Signer;
@@ -23,6 +24,8 @@ import org.alphadelta.core.crypto.NodeTls;
 import org.alphadelta.harness.Waiting;
 import org.alphadelta.protocol.governance.Actors;
 import org.alphadelta.protocol.wire.ListenAddress;
+import org.alphadelta.signer.MissedUpgrade;
+import org.alphadelta.signer.SignerChannels;
 import org.alphadelta.signer.client.SignerLink;
 import org.alphadelta.storage.chain.ChainDirectory;
 import org.alphadelta.storage.disk.Disk;
@@ -79,6 +82,12 @@ class FileDeliveryTest {
         await(() -> !attests(slot, key) && !signer.approvals.listPending().isEmpty());
         signer.approveTheOnlyRequest();
         await(() -> attests(slot, key));
+
+        // The home is now behind its signer, and the source Delta may still need its vote.
+        SignerChannels channels = SignerChannels.of(Optional.of(link.keys())).orElseThrow();
+        await(() -> !channels.missedUpgrades().isEmpty());
+        assertThat(channels.missedUpgrades())
+            .containsExactly(new MissedUpgrade(CERTIFICATE, TARGET, false));
       }
     }
     assertThat(failure).isNotDone();

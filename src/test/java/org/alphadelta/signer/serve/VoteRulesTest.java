@@ -123,6 +123,28 @@ class VoteRulesTest {
     assertThat(stage.answer(Subject.UPGRADE.vote(0, Ballot.YES))).isEqualTo("signer-malformed");
   }
 
+  @Test
+  void aYesOfThePreviousReleaseStandsOnlyAfterItIsTypedAgain() throws IOException {
+    Permission old = Permission.forChangeYes(ALPHA, PROPOSAL, "Vote yes.");
+    Runnable storeOldRequest =
+        () ->
+            StateTransaction.runCommand(
+                FileStateStore.besideSigner(stage.home),
+                state -> {
+                  state.edit(next -> next.requests.put(old.id(), old));
+                  return old;
+                });
+    storeOldRequest.run();
+    stage.approve(old);
+    assertThat(standing()).isEmpty();
+
+    stage.approvals.withdraw(old.id());
+    storeOldRequest.run();
+    stage.approve(requestYes(Subject.CHANGE));
+
+    assertThat(standing()).containsExactly(Ballot.YES);
+  }
+
   private void approveAndSign(SignerMessage.Sign vote) throws IOException {
     assertThat(stage.answer(vote)).isEqualTo(ASKS);
     stage.approve(stage.approvals.listPending().getLast());
