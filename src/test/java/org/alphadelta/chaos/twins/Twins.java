@@ -117,7 +117,8 @@ final class Twins {
     this.checker =
         new SingleHeightChecker(world.chain, world.committee, world.honest, proposers, world.cache);
     EngineConfig config =
-        new EngineConfig(world.chain, any -> Timeouts.STANDARD, proposers, 0, Timeouts.STANDARD);
+        new EngineConfig(
+            world.chain, any -> Timeouts.STANDARD, proposers, 0, Timeouts.STANDARD, false);
     for (int i = 0; i < TwinSchedule.NODES; i++) {
       Signer signer = world.signers.get(i);
       MemoryPorts ports = new MemoryPorts(world.chain, signer.publicKey());

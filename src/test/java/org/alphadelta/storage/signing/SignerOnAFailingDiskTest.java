@@ -101,7 +101,7 @@ class SignerOnAFailingDiskTest {
       engine =
           new Engine(
               new EngineConfig(
-                  CHAIN, any -> Timeouts.STANDARD, Proposers.ROTATING, 0, Timeouts.STANDARD),
+                  CHAIN, any -> Timeouts.STANDARD, Proposers.ROTATING, 0, Timeouts.STANDARD, false),
               new Engine.Storage(
                   log,
                   new FileSignState(disk, HOME, CHAIN, new ValidatorId(KEY.publicKey())),

@@ -165,7 +165,6 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
       SignatureTally signatures,
       RoundTimer rounds,
       boolean holdsSeat,
-      boolean hasSiblings,
       Runnable closeFiles) {}
 
   private final ChainKind kind;

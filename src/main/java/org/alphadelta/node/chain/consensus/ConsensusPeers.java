@@ -118,17 +118,15 @@ final class ConsensusPeers {
     return validators;
   }
 
-  /** Returns whether this validator and the members that answer promptly are a quorum. */
+  /** Returns whether a quorum answers promptly, or a sibling does, which passes proposals on. */
   boolean reachesQuorumPromptly(Committee committee, PublicKey self) {
-    long reached =
-        committee.keys().stream()
-            .filter(
-                key ->
-                    key.equals(self)
-                        || connectionsOf(key).stream()
-                            .anyMatch(peer -> peer.standing().roundTrip().isPrompt()))
-            .count();
-    return Quorum.isConsensusQuorum(reached, committee.size());
+    return answersPromptly(self)
+        || Quorum.isConsensusQuorum(
+            1 + committee.keys().stream().filter(this::answersPromptly).count(), committee.size());
+  }
+
+  private boolean answersPromptly(PublicKey member) {
+    return connectionsOf(member).stream().anyMatch(peer -> peer.standing().roundTrip().isPrompt());
   }
 
   /** Returns the connection of a peer, or empty if it has closed. */

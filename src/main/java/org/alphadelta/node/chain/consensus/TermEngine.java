@@ -80,7 +80,6 @@ final class TermEngine {
   private final ActorRef<ChainLedger.Answer> answers;
   private final ActorRef<Mempool.Matched> matched;
   private final Runnable closeFiles;
-  private final boolean hasSiblings;
   private long firstHeight;
   private long working;
 
@@ -100,7 +99,6 @@ final class TermEngine {
       ConsensusPeers peers,
       ActorRef<Notification> pair) {
     this.closeFiles = setup.closeFiles();
-    this.hasSiblings = setup.hasSiblings();
     this.engine = setup.engine();
     this.signer = setup.signer();
     this.kind = engine.chain().kind();
@@ -174,7 +172,7 @@ final class TermEngine {
   private void onLedgerAnswer(ChainLedger.Answer answer) {
     switch (answer) {
       case ChainLedger.Built built -> {
-        long delayMillis = hasSiblings ? proposalDelayMillis(built) : 0;
+        long delayMillis = engine.hasSiblings() ? proposalDelayMillis(built) : 0;
         if (delayMillis > 0) {
           timers.startSingleTimer(
               Consensus.ProposalDue.class,
@@ -252,7 +250,7 @@ final class TermEngine {
       case CompactMessage.CompactBody body -> rebuilder.onCompactBlock(keys, body.block());
       case CompactMessage.MissingRequest request -> {
         // All machines of a validator are asked. An empty answer would spoil a sibling's good one.
-        if (!hasSiblings
+        if (!engine.hasSiblings()
             || bodies.held().get(request.value()).isPresent()
             || engine.holdsBody(request.value())) {
           from.send(

@@ -282,7 +282,6 @@ record OpenChain(
           new SignatureTally(metrics, chain, environment::holdsKey),
           new RoundTimer(metrics, chain.kind(), environment.monotonicClock()),
           term.tenure().isPresent(),
-          environment.settings().hasSiblings(),
           () -> {
             try {
               log.close();
@@ -325,7 +324,8 @@ record OpenChain(
                   .timeouts(chain.kind(), committee.parametersOr(genesis.parameters().chain())),
           Proposers.ROTATING,
           genesis.header().initialBlocksWithoutInterval(),
-          environment.settings().timeouts());
+          environment.settings().timeouts(),
+          environment.settings().hasSiblings());
     }
 
     private FileSignState signState(ChainId chain, NodeEnvironment signing) {

@@ -176,11 +176,11 @@ final class DriverRunner {
     }
   }
 
-  /** Ends the wait for a proposal that too many others have given up (consensus rule 37). */
+  /** Ends the wait for a proposal that others have given up (consensus rule 37). */
   void skipProposerIfRoundGivenUp(HeightState height) {
     Timeout timeout = new Timeout(height.number, height.currentRound(), TimeoutKind.PROPOSE);
-    if (height.driver.awaitsTimeout(timeout)
-        && silent.isRoundGivenUp(height, timeout.round())
+    if (config.hasSiblings()
+        && height.driver.awaitsTimeout(timeout)
         && silent.shouldSkipProposer(height, timeout.round())) {
       startRoundTimer(height, timeout);
     }

@@ -84,7 +84,7 @@ public final class Engine {
         keys.map(
             held -> SigningOwner.of(config.chain(), held, storage.signState(), storage.signer()));
     MessageProofs proofs = new MessageProofs(config.chain(), verifier);
-    this.silent = new SilentMembers(proofs, storage.signer().isPresent());
+    this.silent = new SilentMembers(proofs, config.hasSiblings());
     this.runner = new DriverRunner(config, storage, signer, silent);
     this.replay = new Replay(storage.log(), signer, runner, proofs);
     this.validator = new MessageValidator(runner, config, verifier, names, signer);
@@ -127,6 +127,10 @@ public final class Engine {
    */
   public void setOwnMessageSender(Consumer<Effect.Broadcast> sender) {
     runner.setOwnMessageSender(sender);
+  }
+
+  public boolean hasSiblings() {
+    return config.hasSiblings();
   }
 
   public ChainId chain() {
@@ -256,7 +260,7 @@ public final class Engine {
       }
       case EngineInput.Receive in -> {
         reportDepartedSigners(in.message());
-        silent.onMessage(in).forEach(runner::emit);
+        silent.onMessage(in);
         onMessage(in);
       }
       case EngineInput.SeeOwn in -> {
@@ -268,7 +272,6 @@ public final class Engine {
           current.ifPresent(height -> onPeerConnected(height, in.peer()));
       case EngineInput.ForgetPeer in -> {
         nextHeight.forgetPeer(in.name());
-        silent.forgetPeer(in.name());
         current.ifPresent(height -> height.forgetPeer(in.name()));
       }
       case EngineInput.AskSigner in -> {} // every input ends with that

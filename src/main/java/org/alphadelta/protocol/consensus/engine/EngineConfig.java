@@ -13,13 +13,15 @@ import org.alphadelta.protocol.consensus.round.Timeouts;
  *     interval
  * @param quickBlocks the number of first heights that have no block interval (consensus rule 30)
  * @param quickTimeouts the timeouts of those heights
+ * @param hasSiblings whether other machines run this validator too (consensus rule 37)
  */
 public record EngineConfig(
     ChainId chain,
     Function<Committee, Timeouts> timeouts,
     Proposers proposers,
     long quickBlocks,
-    Timeouts quickTimeouts) {
+    Timeouts quickTimeouts,
+    boolean hasSiblings) {
 
   boolean skipsBlockInterval(long height) {
     return height <= quickBlocks;

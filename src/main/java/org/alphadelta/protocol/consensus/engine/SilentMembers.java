@@ -1,11 +1,8 @@
 package org.alphadelta.protocol.consensus.engine;
 
-import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Quorum;
@@ -27,11 +24,6 @@ import org.alphadelta.protocol.consensus.round.VoteKeeper;
  * </ul>
  *
  * <p>The last two count only for a recent height, and once per height, so replays have no effect.
- *
- * <p>A remote signer may serve other machines, and signs the first prevote that it is asked for.
- * This machine's own deafness must not become the validator's nil vote. So it also needs to have
- * seen a quorum prevote nil in the member's last turn, and the machines show each other the votes
- * with which such a member returns (consensus rule 37).
  */
 final class SilentMembers {
   private static final int SILENT_HEIGHTS = 2;
@@ -61,30 +53,22 @@ final class SilentMembers {
 
     private Optional<LateVote> unverified = Optional.empty();
 
-    /** The height of the member's last turn to propose, if a quorum has prevoted nil there. */
-    private Optional<Long> missedTurn = Optional.empty();
-
     private Signs(Period seen) {
       this.seen = seen;
     }
   }
 
   private final MessageProofs proofs;
+  private final boolean hasSiblings;
   private final SortedMap<PublicKey, Signs> members = new TreeMap<>();
-  private final boolean sharesSigner;
-
-  /** The connections to the other machines of this validator. */
-  private final SortedSet<PeerIdentity> siblings = new TreeSet<>();
-
-  private Optional<PublicKey> self = Optional.empty();
   private Period current = new Period(0);
   private long startMillis;
 
   /** When this validator last gave a sign of life itself. */
   private Period spoke = current;
 
-  SilentMembers(MessageProofs proofs, boolean sharesSigner) {
-    this.sharesSigner = sharesSigner;
+  SilentMembers(MessageProofs proofs, boolean hasSiblings) {
+    this.hasSiblings = hasSiblings;
     this.proofs = proofs;
   }
 
@@ -94,8 +78,6 @@ final class SilentMembers {
         .filter(height -> height.number + 1 == next.height())
         .filter(height -> height.decision.isPresent() || !height.own.isEmpty())
         .ifPresentOrElse(this::recordVoters, members::clear);
-    previous.ifPresent(this::recordTurns);
-    self = previous.flatMap(height -> height.driver.setup.self());
     startMillis = next.nowMillis();
     current.endMillis = startMillis;
     members.keySet().removeIf(key -> !next.committee().contains(key));
@@ -111,21 +93,6 @@ final class SilentMembers {
     return new Signs(before);
   }
 
-  private void recordTurns(HeightState height) {
-    int last = Math.min(height.currentRound(), height.committee.size() - 1);
-    for (int round = 0; round <= last; round++) {
-      Signs signs = members.get(height.driver.proposer(round));
-      if (signs != null) {
-        signs.missedTurn =
-            isMissedTurn(height, round) ? Optional.of(height.number) : Optional.empty();
-      }
-    }
-  }
-
-  private static boolean isMissedTurn(HeightState height, int round) {
-    return height.driver.votes.hasQuorumFor(VoteType.PREVOTE, round, Optional.empty());
-  }
-
   private void recordVoters(HeightState height) {
     if (!height.own.isEmpty()) {
       spoke = current;
@@ -139,74 +106,42 @@ final class SilentMembers {
         });
   }
 
-  /** Notes an unverified message of any height, and returns what to pass on to siblings. */
-  List<Effect.Send> onMessage(EngineInput.Receive in) {
+  /** Notes an unverified message of any height. */
+  void onMessage(EngineInput.Receive in) {
     Optional<PublicKey> sender = in.peer().validator();
-    boolean isSibling = sharesSigner && self.isPresent() && sender.equals(self);
-    if (isSibling) {
-      siblings.add(in.peer());
-    }
+    Signs signs = sender.map(members::get).orElse(null);
     long named = in.message().height();
-    if (in.message() instanceof ConsensusMessage.HeightQuery) {
-      sender.flatMap(key -> raiseNamedHeight(key, named)).ifPresent(signs -> signs.seen = current);
-    } else if (in.message() instanceof ConsensusMessage.VoteMessage(SignedVote signed)
-        && (isSibling || sender.equals(Optional.of(signed.vote().validator())))) {
-      Optional<Signs> voter = raiseNamedHeight(signed.vote().validator(), named);
-      voter.ifPresent(signs -> signs.unverified = Optional.of(new LateVote(signed, current)));
-      if (!isSibling
-          && !siblings.isEmpty()
-          && voter.filter(signs -> provesReturn(signs, signed)).isPresent()) {
-        return siblings.stream().map(to -> new Effect.Send(to, in.message())).toList();
-      }
+    if (signs == null || named <= signs.named || Math.abs(named - current.height) > MAX_BEHIND) {
+      return;
     }
-    return List.of();
-  }
-
-  /** Returns a member's signs, if a message for this height is a new one. */
-  private Optional<Signs> raiseNamedHeight(PublicKey member, long named) {
-    Optional<Signs> found =
-        Optional.ofNullable(members.get(member))
-            .filter(signs -> named > signs.named && Math.abs(named - current.height) <= MAX_BEHIND);
-    found.ifPresent(signs -> signs.named = named);
-    return found;
-  }
-
-  /** A sibling would disconnect this node for a forged vote, or one from outside the committee. */
-  private boolean provesReturn(Signs signs, SignedVote signed) {
-    long height = signed.vote().height();
-    return signs
-            .missedTurn
-            .filter(missed -> missed <= height && height <= current.height)
-            .isPresent()
-        && proofs.hasValidSignature(signed);
-  }
-
-  void forgetPeer(String name) {
-    siblings.removeIf(peer -> peer.name().equals(name));
+    if (in.message() instanceof ConsensusMessage.HeightQuery) {
+      signs.named = named;
+      signs.seen = current;
+    } else if (in.message() instanceof ConsensusMessage.VoteMessage(SignedVote signed)
+        && sender.equals(Optional.of(signed.vote().validator()))) {
+      signs.named = named;
+      signs.unverified = Optional.of(new LateVote(signed, current));
+    }
   }
 
   /** Returns whether this validator should not wait for the proposer of a round. */
   boolean shouldSkipProposer(HeightState height, int round) {
     PublicKey proposer = height.driver.proposer(round);
     return round < height.committee.toleratedFaults()
-        && height.driver.setup.self().filter(own -> !own.equals(proposer)).isPresent()
+        && height.driver.setup.self().filter(self -> !self.equals(proposer)).isPresent()
         && height.driver.proposals.inRound(round).isEmpty()
         && !hasVoted(height.driver.votes, proposer)
-        && (isRoundGivenUp(height, round)
-            || Optional.ofNullable(members.get(proposer))
-                .filter(signs -> !sharesSigner || signs.missedTurn.isPresent())
-                .filter(this::isSilent)
-                .isPresent());
+        && (hasSiblings ? haveOthersGivenUp(height, round) : isSilent(proposer));
   }
 
   /**
-   * Returns whether a machine that shares its signer may follow those who have prevoted nil. They
-   * are so many that no block can get a polka.
+   * One machine's deafness must not become its validator's nil vote, so it is never the first to
+   * give up (consensus rule 37). After nil prevotes from over a third, no block can get a polka.
    */
-  boolean isRoundGivenUp(HeightState height, int round) {
-    return sharesSigner
-        && Quorum.exceedsOneThird(
-            height.driver.votes.tally(VoteType.PREVOTE, round).nil(), height.committee.size());
+  private boolean haveOthersGivenUp(HeightState height, int round) {
+    long nil = height.driver.votes.tally(VoteType.PREVOTE, round).nil();
+    return Quorum.exceedsOneThird(nil, height.committee.size())
+        || (nil > 0 && isSilent(height.driver.proposer(round)));
   }
 
   /** Returns whether no round before this one has waited for its proposer. */
@@ -228,7 +163,11 @@ final class SilentMembers {
     return due;
   }
 
-  private boolean isSilent(Signs signs) {
+  private boolean isSilent(PublicKey member) {
+    Signs signs = members.get(member);
+    if (signs == null) {
+      return false;
+    }
     if (isLongAgo(signs.seen)) {
       signs
           .unverified

@@ -103,7 +103,12 @@ class ConsensusTest extends ActorSystemTest {
     Engine engine =
         new Engine(
             new EngineConfig(
-                PAIR.id().chain(ChainKind.ALPHA), any -> timeouts, Proposers.ROTATING, 0, timeouts),
+                PAIR.id().chain(ChainKind.ALPHA),
+                any -> timeouts,
+                Proposers.ROTATING,
+                0,
+                timeouts,
+                hasSiblings),
             new Engine.Storage(
                 FileConsensusLog.open(disk, layout.consensusLog(PAIR.id(), ChainKind.ALPHA)),
                 signState,
@@ -120,7 +125,6 @@ class ConsensusTest extends ActorSystemTest {
             new SignatureTally(metrics.chains(), engine.chain(), self.publicKey()::equals),
             new RoundTimer(metrics.chains(), ChainKind.ALPHA, MonotonicClock.system()),
             false,
-            hasSiblings,
             signState::close);
     consensus = actors.kit.spawn(Consensus.create(ChainKind.ALPHA, demand, pair.getRef()));
     consensus.tell(new Consensus.Begin(() -> setup));

@@ -66,6 +66,7 @@ public final class EngineStage {
   private Engine engine;
   private List<Effect> effects = List.of();
   private boolean failing;
+  private boolean hasSiblings;
   private int durableAtSignature;
 
   /**
@@ -105,13 +106,19 @@ public final class EngineStage {
             any -> timeouts,
             (h, r, c) -> c.keys().get(r % c.size()),
             quickBlocks,
-            Timeouts.STANDARD);
+            Timeouts.STANDARD,
+            hasSiblings);
     return new Engine(
         config,
         new Engine.Storage(new Log(), new State(), remote),
         (key, message, signature) -> verified.add(key) && VERIFIER.verify(key, message, signature),
         (value, body) -> Sha256.plain(body).equals(value),
         Optional.of(held));
+  }
+
+  EngineStage withSiblings() {
+    hasSiblings = true;
+    return restart();
   }
 
   /** Restarts the validator with its key at this signer, or at none. */

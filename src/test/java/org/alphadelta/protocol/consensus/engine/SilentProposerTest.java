@@ -9,17 +9,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.core.Hash;
-import org.alphadelta.core.Signature;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.protocol.consensus.message.ConsensusMessage;
-import org.alphadelta.protocol.consensus.message.OwnMessage;
 import org.alphadelta.protocol.consensus.message.SignedVote;
 import org.alphadelta.protocol.consensus.message.Vote;
 import org.alphadelta.protocol.consensus.round.TimeoutKind;
 import org.alphadelta.protocol.consensus.round.Timeouts;
-import org.alphadelta.protocol.consensus.signing.SignRecord;
-import org.alphadelta.protocol.consensus.signing.SignRequest;
-import org.alphadelta.protocol.consensus.signing.SignerChannel;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -171,95 +166,26 @@ class SilentProposerTest {
   }
 
   @Test
-  void aMachineThatSharesItsSignerSkipsOnlyAProposerThatAQuorumHasMissed() {
-    shareSigner();
+  void aMachineWithSiblingsIsNeverTheFirstToSkip() {
+    stage.withSiblings().ready();
+    pass(5, 1_000);
     assertThat(timers(TimeoutKind.PROPOSE)).containsExactly(FULL);
+    stage.hearsVotes(PREVOTE, 0, Optional.of(A), 1);
+    assertThat(timers(TimeoutKind.PROPOSE)).isEmpty();
 
-    missTurn();
+    stage.hearsVotes(PREVOTE, 0, NIL, 2);
+
     assertThat(timers(TimeoutKind.PROPOSE)).containsExactly(0L);
-
-    pass(1, 1_000);
-    assertThat(timers(TimeoutKind.PROPOSE)).containsExactly(FULL);
   }
 
   @Test
-  void aMachineThatSharesItsSignerFollowsMoreThanAThirdToNil() {
-    shareSigner();
+  void aMachineThatHasJustStartedFollowsOnlyMoreThanAThirdToNil() {
+    stage.withSiblings().ready();
 
     stage.hearsVotes(PREVOTE, 0, NIL, 1);
     assertThat(timers(TimeoutKind.PROPOSE)).isEmpty();
     stage.hearsVotes(PREVOTE, 0, NIL, 2);
     assertThat(timers(TimeoutKind.PROPOSE)).containsExactly(0L);
-  }
-
-  @Test
-  void aProposerThatASiblingHearsIsAwaited() {
-    shareSigner();
-    missTurn();
-
-    stage.hears(3, voteAt(height - 1));
-    missTurn();
-
-    assertThat(timers(TimeoutKind.PROPOSE)).containsExactly(FULL);
-  }
-
-  @Test
-  void showsItsSiblingsOnlyGenuineVotesOfAReturningProposer() {
-    shareSigner();
-    missTurn();
-    stage.hears(3, new ConsensusMessage.HeightQuery(height));
-    SignedVote forged =
-        new SignedVote(voteAt(height - 1).vote().vote(), voteAt(1).vote().signature());
-
-    assertThat(stage.hears(0, voteAt(height - 2)).effects()).isEmpty();
-    assertThat(stage.hears(0, new ConsensusMessage.VoteMessage(forged)).effects()).isEmpty();
-    assertThat(stage.hears(0, voteAt(height)).effects())
-        .contains(new Effect.Send(stage.peer(3), voteAt(height)));
-    assertThat(stage.hears(0, voteAt(height + 1)).effects()).isEmpty();
-  }
-
-  @Test
-  void forgetsTheClosedConnectionOfASibling() {
-    shareSigner();
-    missTurn();
-    stage.hears(3, new ConsensusMessage.HeightQuery(height));
-
-    stage.on(new EngineInput.ForgetPeer(stage.peer(3).name()));
-
-    assertThat(stage.hears(0, voteAt(height)).effects()).noneMatch(Effect.Send.class::isInstance);
-  }
-
-  /** Restarts with a remote signer that signs everything, and waits until 0 counts as silent. */
-  private void shareSigner() {
-    SignRecord fresh = stage.record();
-    SignerChannel signer =
-        new SignerChannel() {
-          @Override
-          public Reply<SignRecord> requestSigningState(Optional<OwnMessage> seen) {
-            return () -> Optional.of(fresh);
-          }
-
-          @Override
-          public Reply<Signature> requestSignature(SignRequest request) {
-            return () ->
-                Optional.of(
-                    EngineStage.sign(
-                        stage.keys.get(3), request.message().signingBytes(EngineStage.CHAIN)));
-          }
-
-          @Override
-          public void reportChainLeft() {}
-        };
-    stage.signingWith(Optional.of(signer)).ready();
-    pass(3, 1_000);
-  }
-
-  private void missTurn() {
-    stage
-        .elapses(TimeoutKind.PROPOSE, 0)
-        .elapses(TimeoutKind.PROPOSE, 0)
-        .hearsVotes(PREVOTE, 0, NIL, 1, 2);
-    pass(1, 1_000);
   }
 
   private ConsensusMessage.VoteMessage voteAt(long of) {
