@@ -12,10 +12,13 @@ import org.alphadelta.cli.Table;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.node.api.json.GenesisApi.PairJson;
 import org.alphadelta.node.api.json.GovernanceApi.ProposalJson;
 import org.alphadelta.node.api.json.GovernanceApi.TallyJson;
+import org.alphadelta.node.api.json.NodeApi.ConditionJson;
+import org.alphadelta.node.api.json.NodeApi.StatusJson;
 import org.alphadelta.node.api.json.NodeApi.UpgradeJson;
 import org.alphadelta.node.api.json.NodeApi.UpgradesJson;
 import org.alphadelta.node.config.ConfigException;
@@ -96,6 +99,7 @@ final class UpgradeStatusCommand extends AdnCommand {
           boolean isDone = isDone(json, node.get());
           // This comes second, because a rejection makes an earlier upgrade count as done.
           awaited.ifPresent(proposal -> requireNotFailed(proposal, node.get()));
+          requireNotLeftBehind(node.get());
           return isDone;
         },
         upgrades::get,
@@ -128,27 +132,47 @@ final class UpgradeStatusCommand extends AdnCommand {
     }
   }
 
-  /** While a proposal is open, a completed upgrade is an earlier one. */
+  /** While a proposal is open or approved, a completed upgrade is an earlier one. */
   private static boolean isDone(UpgradesJson json, NodeHttpClient node) {
     String step = json.upgrades().isEmpty() ? "" : json.upgrades().getFirst().step();
     return step.equals(UpgradeStep.HANDED_OVER.label())
-        || (step.equals(UpgradeStep.COMPLETED.label()) && findOpenProposal(node).isEmpty());
+        || (step.equals(UpgradeStep.COMPLETED.label()) && !mayUpgrade(fetchProposals(node)));
   }
 
   /** Fails if a proposal has ended without an upgrade, and no rival is open or approved. */
   private static void requireNotFailed(Hash proposal, NodeHttpClient node) {
     List<ProposalJson> all = fetchProposals(node);
-    boolean mayUpgrade =
-        all.stream()
-            .map(ProposalJson::status)
-            .anyMatch(status -> status == ProposalStatus.OPEN || status == ProposalStatus.APPROVED);
-    if (!mayUpgrade && all.stream().anyMatch(one -> one.proposalId().equals(proposal))) {
+    if (!mayUpgrade(all) && all.stream().anyMatch(one -> one.proposalId().equals(proposal))) {
       throw OperatorError.no(
           "Proposal "
               + proposal.brief()
               + " has ended without an upgrade. 'adn proposal tally "
               + proposal.brief()
               + "' says why.");
+    }
+  }
+
+  private static boolean mayUpgrade(List<ProposalJson> all) {
+    return all.stream()
+        .map(ProposalJson::status)
+        .anyMatch(status -> status == ProposalStatus.OPEN || status == ProposalStatus.APPROVED);
+  }
+
+  /** Fails if the network has upgraded, and the node does not follow by itself. */
+  private static void requireNotLeftBehind(NodeHttpClient node) {
+    for (ConditionJson condition : fetchConditions(node)) {
+      if (condition.code().equals(ConditionCode.LEFT_BEHIND.label())
+          || condition.code().equals(ConditionCode.STAYING_BEHIND.label())) {
+        throw OperatorError.no(condition.sentence() + ". " + condition.nextStep());
+      }
+    }
+  }
+
+  private static List<ConditionJson> fetchConditions(NodeHttpClient node) {
+    try {
+      return node.get("/v1/node/status", StatusJson.class).conditions();
+    } catch (OperatorError handingOver) {
+      return List.of();
     }
   }
 
