@@ -44,6 +44,7 @@ import org.alphadelta.protocol.governance.governor.ChangeEvent.Own;
 import org.alphadelta.protocol.governance.governor.ChangeEvent.RequestAbandoned;
 import org.alphadelta.protocol.governance.governor.ChangeVoterState;
 import org.alphadelta.protocol.ledger.ChainHead;
+import org.alphadelta.protocol.ledger.transaction.Draft;
 import org.alphadelta.protocol.ledger.transaction.Payload;
 import org.alphadelta.signer.SignerMessage;
 
@@ -292,9 +293,17 @@ public final class ChangeVoter
               cast.id(),
               change.createdAtHeight(),
               cast.ballot(),
-              !isYes && !change.proposer().equals(cast.voter()),
+              change.proposer().equals(cast.voter()),
               Optional.empty());
-      signer.get().cast(typed, alpha.pair(), submissionOf(payload), vote.replyTo());
+      signer
+          .get()
+          .cast(
+              typed,
+              alpha.pair(),
+              mempool ->
+                  new ChainPair.Submit(
+                      ChainKind.ALPHA, Draft.of(payload), vote.deadline(), Optional.of(mempool)),
+              vote.replyTo());
       return Effect().none();
     }
     return persist(

@@ -432,7 +432,7 @@ public final class Governor
             cast.proposal(),
             snapshot.state().proposal(cast.proposal()).orElseThrow().createdAtHeight(),
             cast.ballot(),
-            cast.ballot() != Ballot.YES,
+            /* mayFollowYes= */ false,
             counted);
     Payload vote = new Payload.CastVote(cast.proposal(), cast.ballot());
     signer
@@ -440,7 +440,7 @@ public final class Governor
         .cast(
             typed,
             chain.replyTo(),
-            mempool -> new Submission(vote, Optional.of(mempool)),
+            mempool -> new Submission(vote, cast.deadline(), Optional.of(mempool)),
             cast.replyTo());
   }
 

@@ -69,7 +69,7 @@ final class SignerVotes<C> {
   /**
    * A vote that the operator has typed, and that has passed the node's checks.
    *
-   * @param revokesYes whether it cannot follow a Yes. A proposer's withdrawal of a change can.
+   * @param mayFollowYes whether a signed Yes is no obstacle, as for the proposer of a change
    * @param counted the answer if a block already holds the same ballot
    */
   record Typed(
@@ -77,7 +77,7 @@ final class SignerVotes<C> {
       Hash proposal,
       long createdAtHeight,
       Ballot ballot,
-      boolean revokesYes,
+      boolean mayFollowYes,
       Optional<CommandResult> counted) {}
 
   /** Takes a vote to the signer. If its outcome is unknown, the operator's request times out. */
@@ -106,13 +106,14 @@ final class SignerVotes<C> {
   /** A repeated No revokes a Yes too, and is signed again if another vote has followed it. */
   private CompletableFuture<Optional<CommandResult>> findEarlyAnswer(Typed vote) {
     CompletableFuture<Optional<Rejection>> revoked =
-        vote.revokesYes()
+        vote.ballot() != Ballot.YES
             ? signer.revokeYes(vote.chain(), vote.proposal(), vote.createdAtHeight())
             : CompletableFuture.completedFuture(Optional.empty());
     return revoked.thenCombine(
         fetchStandingBallot(vote),
         (yes, standing) ->
-            yes.<CommandResult>map(CommandResult.Refused::new)
+            yes.filter(any -> !vote.mayFollowYes())
+                .<CommandResult>map(CommandResult.Refused::new)
                 .or(
                     () ->
                         vote.counted()

@@ -59,6 +59,7 @@ public final class StateMaintenance {
               next -> {
                 next.history = history;
                 next.rollback = Optional.empty();
+                VoteRules.forgetRevocableVotes(next);
               });
           for (CommitteeChange last : committees) {
             state

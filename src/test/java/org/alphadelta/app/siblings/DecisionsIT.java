@@ -2,16 +2,19 @@ package org.alphadelta.app.siblings;
 
 import static org.alphadelta.harness.ProposedUpgrade.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.harness.AdminOrders;
 import org.alphadelta.harness.ChainTiming;
 import org.alphadelta.harness.Directories;
 import org.alphadelta.harness.LiveMember;
@@ -45,6 +48,10 @@ class DecisionsIT {
     start(NetworkId.TESTNET, 2, 3);
     LiveMember late = cluster.machine(2);
     network.kill(late);
+    Map<String, Object> order = AdminOrders.next("delta", others.getFirst().key().hex(), 1);
+    assertThatThrownBy(() -> pay(first, order));
+    approveTheRequest();
+    pay(first, order);
     propose();
     upgrade.vote(first, "yes");
     network.kill(first);
@@ -62,6 +69,9 @@ class DecisionsIT {
       network.start(machine);
       handOver(machine);
       awaitTargetBlocks(machine);
+      for (LiveMember asked : List.of(previous, machine)) {
+        assertThatThrownBy(() -> pay(asked, order)).hasMessageContaining("nonce-used");
+      }
       network.stop(List.of(previous));
       awaitTargetBlocks(machine); // the chain needs this validator
       previous = machine;
@@ -87,6 +97,8 @@ class DecisionsIT {
 
     upgrade.approve(others);
     await("the split", () -> first.newestHeight() > upgrade.activation() + 3);
+    assertThat(cli.type("upgrade status --watch --home %s", second.home()).complaint())
+        .contains("adn upgrade follow");
     cli.type("upgrade follow --yes --timeout 3s --home %s", first.home());
     network.kill(first);
     approveTheRequest();
@@ -130,6 +142,44 @@ class DecisionsIT {
                     .filter(event -> event.manifest().contains("change-effective"))
                     .count()
                 == 2);
+  }
+
+  @Test
+  void aWithdrawalRevokesAnUnsignedYesAndMayFollowASignedOne() throws IOException {
+    start(NetworkId.DEVNET, 2, 2);
+    String change = proposeChange();
+    cli.adn("proposal vote %s yes --yes --home %s", change, first.home());
+    String yes = requests().getFirst();
+    cli.type("proposal vote %s no --yes --home %s", change, second.home());
+    assertThat(requests()).doesNotContain(yes);
+
+    cluster.signer().run("withdraw", requests().getFirst());
+    cli.adn("proposal vote %s yes --yes --home %s", change, first.home());
+    approveTheRequest();
+    await("the Yes", () -> second.has("validators", "ballot-counted"));
+    cli.type("proposal vote %s no --yes --home %s", change, second.home());
+    approveTheRequest();
+    cli.adn("proposal vote %s no --yes --home %s", change, second.home());
+    await("the withdrawal", () -> first.has("validators", "change-closed"));
+  }
+
+  private static void pay(LiveMember machine, Map<String, Object> order) {
+    machine.adminClient().post("/v1/admin/transfers", order);
+  }
+
+  private String proposeChange() {
+    String command = "proposal remove-validator %s --home %s";
+    String key = others.getLast().key().hex();
+    cli.type(command, key, first.home());
+    approveTheRequest();
+    String change = cli.adn(command, key, first.home()).findPath("change_id").asText();
+    awaitBlocks(second);
+    return change;
+  }
+
+  private void awaitBlocks(LiveMember machine) {
+    long before = others.getFirst().newestHeight();
+    await("blocks at " + machine.name(), () -> machine.newestHeight() > before + 2);
   }
 
   private void start(NetworkId id, int validators, int machines) throws IOException {

@@ -268,6 +268,20 @@ class ChangeVoterTest extends RestartedActorTest {
         .isEqualTo(new Payload.VoteOnChange(open.id(), Ballot.NO));
   }
 
+  /** A Yes that has hung must not reach the signer after a No on another machine. */
+  @Test
+  void withARemoteSignerATypedYesKeepsItsDeadline() {
+    self = new ScriptedKey(v(1));
+    restart();
+    Hash id = proposed(2, REMOVE).id();
+    observe(CAUGHT_UP);
+    RequestDeadline deadline = RequestDeadline.after(Duration.ofHours(1));
+    changeVoter.tell(
+        new ChangeVoter.Vote(id, Ballot.YES, Optional.empty(), deadline, operator.getRef()));
+
+    assertThat(submitted().deadline()).isEqualTo(deadline);
+  }
+
   @Test
   void confirmsOnlyItsOwnApplicationAndOnlyWhenCaughtUp() {
     self = Actors.pair(8);

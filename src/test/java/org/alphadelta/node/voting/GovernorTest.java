@@ -492,8 +492,10 @@ class GovernorTest extends RestartedActorTest {
     environment = environment.withKeys(Optional.of(ValidatorKeys.of(key)));
     restart();
     observe();
-    cast(proposal, Ballot.NO);
+    RequestDeadline deadline = RequestDeadline.after(Duration.ofHours(1));
+    governor.tell(new Governor.Cast(proposal, Ballot.NO, deadline, operator()));
     var typed = (Submission) ActorSystemRun.awaitMessage(told, Submission.class::isInstance);
+    assertThat(typed.deadline()).isEqualTo(deadline);
     assertThat(typed.payload()).isEqualTo(new Payload.CastVote(proposal, Ballot.NO));
     assertThat(actors.journal(Streams.GOVERNOR))
         .filteredOn(GovernorEvent.VoteCast.class::isInstance)

@@ -181,6 +181,23 @@ class VoteRulesTest {
     assertThat(standing()).containsExactly(Ballot.YES);
   }
 
+  /** The directory is an old copy, and the operator may have voted otherwise since. */
+  @ParameterizedTest
+  @EnumSource
+  void onlyASignedYesStandsAfterARecovery(Ballot ballot) throws IOException {
+    SignerMessage.Sign vote = Subject.UPGRADE.vote(0, ballot);
+    Recovery recovery =
+        Recovery.beforeAnyUpgrade(Map.of(ALPHA, new Position(CREATED, 0, SigningStep.NONE)));
+    stage.approve(vote);
+    stage.recover(recovery);
+    assertThat(standing()).isEmpty();
+
+    approveAndSign(vote);
+    stage.recover(recovery);
+    assertThat(standing()).isEqualTo(ballot == Ballot.YES ? List.of(ballot) : List.of());
+    assertThat(stage.answer(vote)).isEqualTo(ballot == Ballot.YES ? DONE : ASKS);
+  }
+
   /** The directory is a copy from before the proposal, so the Yes may have been signed since. */
   @ParameterizedTest
   @EnumSource

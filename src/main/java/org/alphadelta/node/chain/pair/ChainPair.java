@@ -363,7 +363,10 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
       ActorRef<Submission> submissions =
           getContext()
               .messageAdapter(
-                  Submission.class, s -> new Submit(ChainKind.ALPHA, s.payload(), s.replyTo()));
+                  Submission.class,
+                  s ->
+                      new Submit(
+                          ChainKind.ALPHA, Draft.of(s.payload()), s.deadline(), s.replyTo()));
       PairReports reports = new PairReports(id, attach.links(), submissions);
       term = Optional.of(new PairTerm(attach.term(), reports, chains, views));
       state = state.withTermAttached();
