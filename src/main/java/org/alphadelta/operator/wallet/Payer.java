@@ -1,6 +1,7 @@
 package org.alphadelta.operator.wallet;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.node.api.json.RequestApi.TransferRequestJson;
@@ -41,15 +42,21 @@ public sealed interface Payer {
     }
   }
 
-  /** Has the operator's own node sign. Its refusals are believed, because it could sign anyway. */
-  record Validator(NodeLink admin, PublicKey key, List<PublicKey> keys, boolean needsApproval)
+  /**
+   * Has the operator's own node sign. Its refusals are believed, because it could sign anyway.
+   *
+   * @param namesKey false leaves the key to the node, which refuses if the validator has had
+   *     another
+   */
+  record Validator(
+      NodeLink admin, PublicKey key, List<PublicKey> keys, boolean needsApproval, boolean namesKey)
       implements Payer {
     @Override
     public void send(Transaction transaction) {
       var request =
           TransferRequestJson.of(
               transaction.chain(),
-              key,
+              Optional.of(key).filter(any -> namesKey),
               transaction.sequence(),
               (TransferPublic) transaction.payload());
       admin.sendRequest(node -> node.postAndReturnId("/v1/admin/transfers", request));

@@ -65,23 +65,31 @@ public final class ValidatorPayers {
           admin,
           named,
           held,
-          admin.client().get("/v1/admin/home", AccessApi.HomeFactsJson.class).remoteSigner());
+          admin.client().get("/v1/admin/home", AccessApi.HomeFactsJson.class).remoteSigner(),
+          /* namesKey= */ true);
     }
     NodeConfig config = HomeFiles.loadConfig(HomeFiles.requireHome(home), context);
     List<PublicKey> own =
         named.isEmpty() || payload.idempotent() ? HomeFiles.readPublicKeys(config) : List.of();
-    return createPayerFactory(admin, named, own, config.hasRemoteSigner());
+    // With a remote signer, an attempt of an earlier key may wait unseen on another machine.
+    boolean namesKey = from.isPresent() || !payload.idempotent() || !config.hasRemoteSigner();
+    return createPayerFactory(admin, named, own, config.hasRemoteSigner(), namesKey);
   }
 
   private static Function<ProvenChains, Payer> createPayerFactory(
-      NodeLink admin, Optional<PublicKey> named, List<PublicKey> own, boolean hasRemoteSigner) {
+      NodeLink admin,
+      Optional<PublicKey> named,
+      List<PublicKey> own,
+      boolean hasRemoteSigner,
+      boolean namesKey) {
     return chains -> {
       PublicKey sender = named.orElseGet(() -> findCurrentKey(own, chains.node()));
       return new Payer.Validator(
           admin,
           sender,
           Stream.concat(Stream.of(sender), own.stream()).distinct().toList(),
-          hasRemoteSigner);
+          hasRemoteSigner,
+          namesKey);
     };
   }
 

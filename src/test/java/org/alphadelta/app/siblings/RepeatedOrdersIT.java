@@ -4,7 +4,9 @@ import static org.alphadelta.harness.ProposedUpgrade.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -12,16 +14,20 @@ import java.util.function.Supplier;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.harness.AdminOrders;
 import org.alphadelta.harness.ChainProbe;
 import org.alphadelta.harness.ChainTiming;
 import org.alphadelta.harness.Directories;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
+import org.alphadelta.harness.OperatorCommands;
 import org.alphadelta.harness.ProposedUpgrade;
 import org.alphadelta.harness.SignerSetup;
 import org.alphadelta.harness.Simulated;
+import org.alphadelta.harness.Terminal;
 import org.alphadelta.protocol.governance.Actors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -34,6 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Simulated
 class RepeatedOrdersIT {
   private static final PublicKey PAYEE = Actors.v(9);
+  private static final ChainTiming TIMING = new ChainTiming(1_000, 20);
   private static final String ACCEPTED = "accepted";
 
   @TempDir private Path directory;
@@ -91,6 +98,31 @@ class RepeatedOrdersIT {
   }
 
   @Test
+  void theCommandDoesNotChooseTheNextKeyEither() throws IOException {
+    LiveCluster cluster = start(1);
+    LiveMember first = cluster.machine(0);
+    Path second = cluster.machine(1).home();
+    String next = cluster.signer().run("add-key").findPath("key").asText();
+    String transfer = "tx transfer --chain delta --to %s --amount %s --timeout 20s --home %s ";
+    String keyed = transfer + "--idempotency-key rent";
+    Address payee = new Address(NetworkId.DEVNET, PAYEE);
+    Address successor = new Address(NetworkId.DEVNET, PublicKey.ofHex(next));
+    assertThat(type(cluster, transfer + "--wait", successor, 9_000, second)).isEqualTo(ACCEPTED);
+    cluster.network().simulated(first).setSyncsHanging(file -> file.toString().contains("outbox"));
+    assertThat(type(cluster, keyed, payee, 1, first.home())).contains("Repeat the command");
+    assertThat(type(cluster, "validator rotate-key --yes --wait --home %s", second))
+        .isEqualTo(ACCEPTED);
+
+    String repeated = type(cluster, keyed, payee, 1, second);
+    repairDiskAndExpect(cluster, 1);
+    assertThat(repeated).contains("unsafe-to-repeat", "--from");
+    assertThat(type(cluster, keyed, payee, 1, second)).isEqualTo(ACCEPTED);
+    assertThat(type(cluster, keyed + "2 --from %s", payee, 10, second, successor))
+        .isEqualTo(ACCEPTED);
+    repairDiskAndExpect(cluster, 11);
+  }
+
+  @Test
   @Tag("full")
   void anOrderIsPaidOnceIfTwoMachinesGetItOrOneIsKilledOrWiped() throws IOException {
     LiveCluster cluster = start(3);
@@ -138,6 +170,90 @@ class RepeatedOrdersIT {
     assertThat(send(node, keyed)).contains(inherits ? "nonce-used" : "unsafe-to-repeat");
     keyed.put("genesis_hash", network.pair().delta());
     assertThat(send(node, keyed)).contains("wrong-chain");
+  }
+
+  @Test
+  @Tag("full")
+  void aKeyThatAnUpgradeHasReplacedIsNotGuessed() throws IOException {
+    LiveNetwork network = LiveNetwork.found(directory, 4, TIMING);
+    LiveMember old = network.members().getLast();
+    LiveMember next = network.createNewcomer("next");
+    network.members().forEach(network::start);
+    network.start(next);
+    Map<String, Object> keyed = payAndFund(old, next);
+    List<LiveMember> governors = new ArrayList<>(network.members());
+    governors.set(3, next);
+    ProposedUpgrade.submit(network, network.pair(), TIMING, governors, TIMING.inheritingOptions())
+        .approve(governors.subList(0, 3));
+    await("the upgrade", () -> next.status().filter(now -> now.generation() == 1).isPresent());
+    await("blocks", () -> next.newestHeight() > 3);
+
+    assertThat(send(next, keyed)).contains("unsafe-to-repeat");
+  }
+
+  @Test
+  @Tag("full")
+  void anUpgradeDoesNotHideARelaunch() throws IOException {
+    LiveNetwork network = LiveNetwork.found(directory, 1, TIMING);
+    LiveMember old = network.members().getFirst();
+    Terminal cli = Terminal.open(directory.resolve("commands.sh"), command -> {});
+    Path home = directory.resolve("next");
+    cli.adn(
+        "init --network devnet --home %s --p2p-port %s --rest-port %s --admin-port 0",
+        home, old.p2pPort(), old.restPort());
+    LiveMember next = LiveMember.in(home);
+    network.start(old);
+    Map<String, Object> keyed = payAndFund(old, next);
+    network.stop(List.of(old));
+    relaunch(cli, old.home(), home);
+    network.start(next);
+    await("blocks", () -> next.height(ChainKind.DELTA) > 1);
+    String id =
+        cli.adn(
+                "upgrade propose --yes --wait --inherit-accounts --activation-height %s --home %s",
+                TIMING.activationHeight(next.newestHeight()), home)
+            .path("proposal_id")
+            .asText();
+    cli.adn("proposal vote %s yes --yes --home %s", id, home);
+    await("the upgrade", next::hasUpgraded);
+    network.stop(List.of(next));
+    network.start(next);
+    await("its chains", () -> next.newestHeight() > 0);
+
+    assertThat(send(next, keyed)).contains("unsafe-to-repeat");
+  }
+
+  private void relaunch(Terminal cli, Path old, Path home) throws IOException {
+    Path stop = directory.resolve("stop");
+    Path application = directory.resolve("application.json");
+    Path genesis = directory.resolve("relaunched");
+    List<String> lines = new ArrayList<>(List.of("network = devnet", "governors = alice"));
+    cli.type("signer stop --yes --home %s --out %s", old, stop)
+        .orThrow()
+        .out()
+        .lines()
+        .filter(line -> line.strip().startsWith("restart."))
+        .forEach(lines::add);
+    Path founding = Files.write(directory.resolve("founding.txt"), lines);
+    cli.adn(
+        "validator apply --founding %s --name alice --home %s --stopped %s --out %s",
+        founding, home, stop, application);
+    cli.adn(
+        "genesis found %s %s --yes --stopped %s --old-home %s --old-pins %s --home %s --out %s",
+        founding, application, stop, old, directory.resolve("genesis/pins.json"), home, genesis);
+    cli.adn(
+        "genesis import %s --pins %s --home %s",
+        genesis.resolve("genesis.pair"), genesis.resolve("pins.json"), home);
+  }
+
+  /** Returns an order that the old key has paid, and that the next key could afford. */
+  private static Map<String, Object> payAndFund(LiveMember old, LiveMember next) {
+    await("blocks", () -> old.height(ChainKind.DELTA) > 1);
+    Map<String, Object> keyed = keyedOrder(1);
+    assertThat(send(old, AdminOrders.next("alpha", next.validatorKeys().publicKey().hex(), 9_000)))
+        .isEqualTo(ACCEPTED);
+    await("the receipt", () -> send(old, keyed).contains("nonce-used"));
+    return keyed;
   }
 
   private LiveCluster start(int validators) throws IOException {
@@ -190,6 +306,11 @@ class RepeatedOrdersIT {
 
   private static String order(LiveCluster cluster, int machine, Map<String, Object> order) {
     return approving(cluster, () -> send(cluster.machine(machine), order));
+  }
+
+  private static String type(LiveCluster cluster, String command, Object... values) {
+    return approving(
+        cluster, () -> outcomeOf(() -> OperatorCommands.json(Terminal.words(command, values))));
   }
 
   private static String approving(LiveCluster cluster, Supplier<String> request) {

@@ -146,7 +146,7 @@ class AdminServerTest {
             0);
     isAccepted(
         "/v1/admin/transfers",
-        Json.write(RequestApi.TransferRequestJson.of(chain, key, 0, payload)).utf8());
+        Json.write(RequestApi.TransferRequestJson.of(chain, Optional.of(key), 0, payload)).utf8());
     assertThat(servers.node.lastDraft)
         .isEqualTo(
             new Draft(Optional.of(chain.genesis()), Optional.of(key), Optional.of(0L), payload));
@@ -174,7 +174,10 @@ class AdminServerTest {
     var key = world.key(6).publicKey();
     var whole =
         RequestApi.TransferRequestJson.of(
-            world.transfer.transaction().chain(), key, 0, new Payload.TransferPublic(key, 7));
+            world.transfer.transaction().chain(),
+            Optional.of(key),
+            0,
+            new Payload.TransferPublic(key, 7));
     String order = Json.write(whole).utf8().replaceFirst(",\\s*\"" + field + "\"[^,}]*", "");
     rejectsAMalformedRequest("/v1/admin/transfers", order, "unsafe-to-repeat");
   }

@@ -116,7 +116,7 @@ record AdminPayments(NodePort node) {
       return CommandResult.notReady(
           "This node has no validator key, or its remote signer has not connected yet.");
     }
-    Hash genesis = order.genesis().orElseGet(() -> requireAllReceipts(view));
+    Hash genesis = order.genesis().orElseGet(() -> requireAllReceipts(view, sender.get()));
     TransferPublic terms =
         order.hasMaxFee() ? order.terms() : order.terms().withMaxFee(fee(order.terms(), view));
     if (order.sequence().isPresent() && genesis.equals(view.chain().genesis())) {
@@ -148,46 +148,61 @@ record AdminPayments(NodePort node) {
     PublicKey first = view.nextCommittee().id(keys.get().all().getFirst().publicKey()).firstKey();
     if (!first.equals(current)) {
       throw unsafe(
-          "This validator has changed its key, and each key could pay this order once. Add \"from\": %s for a new order, or %s for one that was sent before the change.",
+          "This validator has changed its key, and each key could pay this order once. Add \"from\" (in a command, --from): %s for a new order, or %s if any machine may have taken it before.",
           new Address(node.network(), current), new Address(node.network(), first));
     }
     return Optional.of(current);
   }
 
   /**
-   * Returns a chain's genesis hash. Refuses the order unless it has the receipts of all earlier
-   * chains.
+   * Returns a chain's genesis hash. Refuses the order unless the sender's receipts go back to the
+   * founding of the network. A relaunch is no founding: it gives every validator a new key.
    */
-  private Hash requireAllReceipts(LedgerView view) {
-    GenesisHeader oldest = view.genesis().header();
-    if (oldest.inheritsAccounts()) {
-      oldest =
-          await(node.genesis())
-              .filter(served -> served.pair().id().chain(view.chain().kind()).equals(view.chain()))
-              .map(AdminPayments::findOriginOfAccounts)
-              .orElse(oldest);
-    }
-    // A relaunch keeps the receipts, but gives every validator a new key.
-    boolean isRelaunch =
-        view.genesis().parameters().stored().flatMap(AccountsRoot::restart).isPresent();
-    if (isRelaunch || oldest.predecessor().isPresent()) {
+  private Hash requireAllReceipts(LedgerView view, PublicKey sender) {
+    GenesisHeader origin = findOriginOfReceipts(view, sender);
+    if (origin.predecessor().isPresent() || isKnownRelaunch(origin)) {
       throw unsafe(
-          "The node cannot tell whether an earlier chain has paid this order. Add \"genesis_hash\": %s for a new order. If the order was sent before this chain began, first look for its receipt on the earlier chain.",
+          "The node cannot tell whether an earlier chain or key has paid this order. Add \"genesis_hash\": %s for a new order. If the order was sent before this chain began, first look for its receipt on the earlier chain.",
           view.chain().genesis().hex());
     }
     return view.chain().genesis();
   }
 
-  /** Follows the known upgrades back for as long as they have inherited the accounts. */
-  private static GenesisHeader findOriginOfAccounts(ServedGenesis served) {
-    GenesisHeader origin = served.pair().alpha().header();
-    for (UpgradeCertificate upgrade : Succession.oldestFirst(served.certificates()).reversed()) {
+  /** Follows the known upgrades back for as long as they have kept the accounts and the sender. */
+  private GenesisHeader findOriginOfReceipts(LedgerView view, PublicKey sender) {
+    GenesisHeader origin = view.genesis().header();
+    if (!origin.inheritsAccounts()) {
+      return origin;
+    }
+    List<UpgradeCertificate> known =
+        await(node.genesis()).map(ServedGenesis::certificates).orElse(List.of());
+    for (UpgradeCertificate upgrade : Succession.oldestFirst(known).reversed()) {
       if (origin.inheritsAccounts()
-          && origin.predecessor().equals(Optional.of(upgrade.source().hash()))) {
+          && origin.predecessor().equals(Optional.of(upgrade.source().hash()))
+          && !mayHideEarlierKey(upgrade, sender)) {
         origin = upgrade.source();
       }
     }
     return origin;
+  }
+
+  /** A key that an upgrade brings in, or gives a new identity, may have replaced another. */
+  private static boolean mayHideEarlierKey(UpgradeCertificate upgrade, PublicKey key) {
+    return upgrade
+        .terms()
+        .successor()
+        .member(key)
+        .filter(member -> upgrade.committee().key(member.id()).isEmpty())
+        .isPresent();
+  }
+
+  /** Only its parameters show a relaunch, so the node must still have that chain. */
+  private boolean isKnownRelaunch(GenesisHeader genesis) {
+    var pair = new PairSelector(Optional.of(genesis.network()), Optional.of(genesis.generation()));
+    return await(node.view(pair, genesis.kind()))
+        .flatMap(view -> view.genesis().parameters().stored())
+        .flatMap(AccountsRoot::restart)
+        .isPresent();
   }
 
   private static ProblemException unsafe(String advice, Object... values) {

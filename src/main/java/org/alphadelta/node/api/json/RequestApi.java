@@ -84,13 +84,13 @@ public interface RequestApi {
       Optional<Hash> genesisHash) {
     /** Asks for exactly one transaction, however often it is sent. */
     public static TransferRequestJson of(
-        ChainId chain, PublicKey sender, long sequence, Payload.TransferPublic transfer) {
+        ChainId chain, Optional<PublicKey> sender, long sequence, Payload.TransferPublic transfer) {
       var json = ChainApi.TransferJson.of(chain.network(), transfer);
       return new TransferRequestJson(
           chain.kind(),
           json.recipient().toString(),
           json.amount(),
-          Optional.of(sender.hex()),
+          sender.map(PublicKey::hex),
           json.memo(),
           json.nonce(),
           json.lastValidHeight(),
