@@ -73,7 +73,10 @@ class WallClockTest {
           Map.entry("org.alphadelta.harness.SimulatedDatabase", "the clock of a simulated server"),
           Map.entry("org.alphadelta.harness.played.PlayedChain", "the time of a block"),
           Map.entry(
-              "org.alphadelta.storage.signing.SigningOrigin", "the date of a recovery, for people"),
+              "org.alphadelta.storage.signing.SigningHistory",
+              "the date of a recovery, for people"),
+          Map.entry("org.alphadelta.signer.serve.ApprovalRules", "whether an approval has expired"),
+          Map.entry("org.alphadelta.signer.serve.EarlierFiles", "the same for those of 0.4.0"),
           Map.entry("org.alphadelta.node.cluster.SharedHome", "the same in a cluster"),
           Map.entry("org.alphadelta.node.cluster.Migration", "the date of a move, for people"),
           Map.entry(
