@@ -27,6 +27,7 @@ import org.alphadelta.node.p2p.socket.SharedFrame;
 import org.alphadelta.node.p2p.socket.Silence;
 import org.alphadelta.node.p2p.socket.TlsRecords;
 import org.alphadelta.node.p2p.tunnel.Tunnels;
+import org.alphadelta.node.runtime.BoundedMap;
 import org.alphadelta.node.runtime.LocalMessage;
 import org.alphadelta.node.runtime.WithTimers;
 import org.alphadelta.protocol.wire.CompactMessage;
@@ -65,6 +66,9 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
    * the message was delivered with.
    */
   public record Handled(long delivery) implements Command {}
+
+  /** Pings the peer. {@code answered} runs when its pong arrives, which may be never. */
+  record Probe(Runnable answered) implements Command {}
 
   /** Sends a goodbye and closes the connection. */
   public record Close(GoodbyeReason reason, String text) implements Command {}
@@ -137,6 +141,14 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
    * peers.
    */
   private static final Duration HANDLING_TIME = Duration.ofMinutes(1);
+
+  /** Alpha and Delta each need only their newest probe. */
+  private static final int MAX_PROBES = 8;
+
+  private final BoundedMap<Long, Runnable> probes = new BoundedMap<>(MAX_PROBES);
+
+  /** Counts down, so that it never meets the nonces of {@link RoundTrip}. */
+  private long probeNonce = Long.MAX_VALUE;
 
   private final PeerSettings settings;
   private final PeerHandshake handshake;
@@ -271,6 +283,10 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
         return closeSocketAndDrain("other peers need its memory");
       }
       case Send send -> sendUnlessIntercepted(send.frame(), send.written().orElse(() -> {}));
+      case Probe(Runnable answered) -> {
+        probes.put(--probeNonce, answered);
+        send(new PeerMessage.Ping(probeNonce));
+      }
       case Transmit transmit -> send(transmit.frame(), transmit.written());
       case Deliver deliver -> reader.injectMessage(deliver.message());
       case Route to -> {
@@ -387,6 +403,8 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
         send(new PeerMessage.Pong(ping.nonce()));
       } else if (message instanceof PeerMessage.Pong pong) {
         other.connection().ifPresent(c -> c.standing().roundTrip().onPong(pong));
+        probes.get(pong.nonce()).ifPresent(Runnable::run);
+        probes.remove(pong.nonce());
       } else if (message instanceof TunnelMessage.Routes routes) {
         PeerClassification standing = other.connection().orElseThrow().standing();
         memory.addBuffered(routes.retainedHeapBytes() - standing.routes().retainedHeapBytes());

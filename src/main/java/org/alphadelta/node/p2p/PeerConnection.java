@@ -157,6 +157,11 @@ public record PeerConnection(
     peer.tell(new Peer.Send(new SharedFrame(message), Optional.of(written)));
   }
 
+  /** Pings the peer. {@code answered} runs at most once, on another thread, and must not block. */
+  public void ping(Runnable answered) {
+    peer.tell(new Peer.Probe(answered));
+  }
+
   /** Sends a message to several peers and encodes it only once. */
   public static void broadcast(Collection<PeerConnection> to, PeerMessage message) {
     broadcast(to, new SharedFrame(message));

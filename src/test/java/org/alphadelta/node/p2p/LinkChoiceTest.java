@@ -69,16 +69,6 @@ class LinkChoiceTest {
   }
 
   @Test
-  void aLinkIsPromptOnlyWhileItsPongsComeWithinATick() {
-    run(4, 0);
-    assertThat(trip.isPrompt()).isTrue();
-    run(3, 1);
-    assertThat(trip.isPrompt()).isFalse();
-    run(4, 0);
-    assertThat(trip.isPrompt()).isTrue();
-  }
-
-  @Test
   void aWorkingLinkStaysAlthoughAPingIsLost() {
     run(4, 1);
     pings.clear();

@@ -112,7 +112,10 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
 
   record SignerDue() implements Input {}
 
-  record ProposalDue(ChainLedger.Built built) implements Input {}
+  record ProposalDue() implements Input {}
+
+  /** A member has answered the ping that precedes a proposal. */
+  record PingAnswered(ProposalHold hold, PublicKey member, long sentMillis) implements Input {}
 
   record Elapsed(Timeout timeout) implements Input {}
 

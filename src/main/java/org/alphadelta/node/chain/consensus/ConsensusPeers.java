@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.core.Quorum;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.node.p2p.PeerConnection;
@@ -118,15 +118,11 @@ final class ConsensusPeers {
     return validators;
   }
 
-  /** Returns whether a quorum answers promptly, or a sibling does, which passes proposals on. */
-  boolean reachesQuorumPromptly(Committee committee, PublicKey self) {
-    return answersPromptly(self)
-        || Quorum.isConsensusQuorum(
-            1 + committee.keys().stream().filter(this::answersPromptly).count(), committee.size());
-  }
-
-  private boolean answersPromptly(PublicKey member) {
-    return connectionsOf(member).stream().anyMatch(peer -> peer.standing().roundTrip().isPrompt());
+  /** Pings all machines of all members. {@code answered} runs on other threads. */
+  void pingMembers(Committee committee, Consumer<PublicKey> answered) {
+    for (PeerConnection peer : connections.values()) {
+      peer.keyIn(committee).ifPresent(member -> peer.ping(() -> answered.accept(member)));
+    }
   }
 
   /** Returns the connection of a peer, or empty if it has closed. */

@@ -64,6 +64,7 @@ import org.alphadelta.signer.ChainChannel;
  * {@link Consensus}.
  */
 final class TermEngine {
+  private record HeldProposal(ChainLedger.Built built, ProposalHold hold) {}
 
   private final ChainKind kind;
   private final Engine engine;
@@ -80,8 +81,10 @@ final class TermEngine {
   private final ActorRef<ChainLedger.Answer> answers;
   private final ActorRef<Mempool.Matched> matched;
   private final Runnable closeFiles;
+  private final ActorRef<Command> self;
   private long firstHeight;
   private long working;
+  private Optional<HeldProposal> heldProposal = Optional.empty();
 
   /** Whether the block that was requested last may wait for transactions. */
   private boolean mayWait;
@@ -113,7 +116,7 @@ final class TermEngine {
     this.gathered = context.messageAdapter(Mempool.Gathered.class, Gathered::new);
     this.matched = context.messageAdapter(Mempool.Matched.class, Matched::new);
     this.answers = context.messageAdapter(ChainLedger.Answer.class, Answered::new);
-    ActorRef<Command> self = context.getSelf();
+    this.self = context.getSelf();
     signer.ifPresent(channel -> channel.setReplyListener(() -> self.tell(new SignerDue())));
     engine.setOwnMessageSender(this::perform);
   }
@@ -130,7 +133,11 @@ final class TermEngine {
       }
       case Matched(Mempool.Matched(PartialBlock block)) -> rebuilder.onMempoolMatched(block);
       case Answered(ChainLedger.Answer answer) -> onLedgerAnswer(answer);
-      case Consensus.ProposalDue due -> propose(due.built());
+      case Consensus.ProposalDue due -> heldProposal.ifPresent(held -> propose(held.built()));
+      case Consensus.PingAnswered(ProposalHold hold, PublicKey member, long sentMillis) -> {
+        hold.recordAnswer(member, blocks.heights().nowMillis() - sentMillis);
+        proposeIfReleased();
+      }
       case Membership membership -> runEngine(membership.keys());
       case SignerDue due -> runEngine(new EngineInput.AskSigner());
       case Elapsed elapsed -> runEngine(new EngineInput.Elapse(elapsed.timeout()));
@@ -159,6 +166,7 @@ final class TermEngine {
       firstHeight = working == 0 ? start.height() : firstHeight;
       working = start.height();
       committee = start.committee();
+      heldProposal = Optional.empty();
       bodies.sender().onHeightEnded();
       bodies.held().startHeight(working);
       rebuilder.startHeight(working);
@@ -172,12 +180,8 @@ final class TermEngine {
   private void onLedgerAnswer(ChainLedger.Answer answer) {
     switch (answer) {
       case ChainLedger.Built built -> {
-        long delayMillis = engine.hasSiblings() ? proposalDelayMillis(built) : 0;
-        if (delayMillis > 0) {
-          timers.startSingleTimer(
-              Consensus.ProposalDue.class,
-              new Consensus.ProposalDue(built),
-              Duration.ofMillis(delayMillis));
+        if (engine.hasSiblings()) {
+          holdProposal(built);
         } else {
           propose(built);
         }
@@ -186,15 +190,29 @@ final class TermEngine {
     }
   }
 
-  private long proposalDelayMillis(ChainLedger.Built built) {
+  private void holdProposal(ChainLedger.Built built) {
+    long nowMillis = blocks.heights().nowMillis();
     long ageMillis = blocks.heights().headAgeMillis(engine.chain(), built.height() - 1);
-    return ProposalDelay.millis(
-        built.afterParentMillis().orElse(ageMillis) - ageMillis,
-        peers.reachesQuorumPromptly(committee, built.block().header().proposer()),
-        mayWait ? built.emptyBlockInterval().toMillis() - ageMillis : 0);
+    long idleMillis = mayWait ? built.emptyBlockInterval().toMillis() - ageMillis : 0;
+    var hold =
+        new ProposalHold(
+            committee.size(),
+            built.block().header().proposer(),
+            built.afterParentMillis().orElse(ageMillis) - ageMillis);
+    heldProposal = Optional.of(new HeldProposal(built, hold));
+    timers.startSingleTimer(
+        new Consensus.ProposalDue(), Duration.ofMillis(hold.deadlineMillis(idleMillis)));
+    peers.pingMembers(
+        committee, member -> self.tell(new Consensus.PingAnswered(hold, member, nowMillis)));
+    proposeIfReleased();
+  }
+
+  private void proposeIfReleased() {
+    heldProposal.filter(held -> held.hold().isReleased()).ifPresent(held -> propose(held.built()));
   }
 
   private void propose(ChainLedger.Built built) {
+    heldProposal = Optional.empty();
     bodies.held().add(built.block(), built.body());
     runEngine(
         new EngineInput.ValueBuilt(

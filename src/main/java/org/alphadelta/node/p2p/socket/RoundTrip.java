@@ -46,7 +46,6 @@ public final class RoundTrip {
   private volatile long ticks;
   private volatile long slowTicks;
   private volatile int score;
-  private volatile long promptFromTick;
   private final AtomicInteger inheritedScore = new AtomicInteger();
   private long answered;
   private long bytes;
@@ -59,9 +58,6 @@ public final class RoundTrip {
   public Optional<PeerMessage.Ping> tick(Silence silence) {
     long now = ticks + 1;
     ticks = now;
-    if (oldestPingAgeTicks() > 0) {
-      promptFromTick = now + 2 * TICKS_BETWEEN_PINGS;
-    }
     if (!silence.isProbablyDead()) {
       boolean late =
           oldestPingAgeTicks()
@@ -117,11 +113,6 @@ public final class RoundTrip {
    */
   public boolean isOverdue(long patienceTicks) {
     return oldestPingAgeTicks() >= patienceTicks + Math.min(patienceTicks, trafficAllowanceTicks());
-  }
-
-  /** Returns whether the last two pings were each answered within a tick. */
-  public boolean isPrompt() {
-    return ticks >= promptFromTick;
   }
 
   public boolean isSlow() {

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.function.IntFunction;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.core.chain.Committee;
 import org.alphadelta.node.p2p.Peer;
 import org.alphadelta.node.runtime.FakePeer;
 import org.alphadelta.node.runtime.Pairs;
@@ -15,24 +14,8 @@ import org.alphadelta.protocol.consensus.message.ConsensusMessage;
 import org.alphadelta.protocol.genesis.GenesisPair;
 import org.alphadelta.protocol.governance.Actors;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 class ConsensusPeersTest {
-  @ParameterizedTest
-  @CsvSource({"2, 2, false", "2, 3, true", "1, 1, true"})
-  void reachesAQuorumDirectlyOrThroughASibling(int one, int other, boolean reaches) {
-    Committee four = Actors.committee(4, 0);
-    var peers = new ConsensusPeers(ChainKind.ALPHA);
-    for (int member : List.of(one, other)) {
-      peers.onPeerConnected(
-          FakePeer.ofMember(
-              TestInbox.<Peer.Command>create().getRef(), member, Pairs.testnet(four, 1000)));
-    }
-
-    assertThat(peers.reachesQuorumPromptly(four, Actors.v(1))).isEqualTo(reaches);
-  }
-
   @Test
   void allPeersThatRequestABlockShareOneFrame() {
     GenesisPair pair = Pairs.testnet(Actors.committee(4, 0), 1000);
