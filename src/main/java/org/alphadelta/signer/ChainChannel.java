@@ -140,6 +140,16 @@ public final class ChainChannel implements SignerChannel {
   }
 
   @Override
+  public Reply<Position> requestWatermark() {
+    Reply<SignerMessage.State> reply =
+        sendRequest(
+            new SignerMessage.Recall(genesis, founders, List.of(), Optional.empty()),
+            Position.NONE,
+            SignerMessage.State.class);
+    return () -> reply.poll().map(answer -> answer.record().watermark());
+  }
+
+  @Override
   public Reply<Signature> requestSignature(SignRequest request) {
     long height = request.position().height();
     Optional<CertifiedHeader> parent =

@@ -220,7 +220,7 @@ final class ReplayedNode {
 
   private SigningOwner owner(ChainId chain) {
     return owners.computeIfAbsent(
-        chain, id -> SigningOwner.of(id, keys, signState(id), Optional.empty()));
+        chain, id -> SigningOwner.of(id, keys, signState(id), Optional.empty(), false));
   }
 
   private FileSignState signState(ChainId chain) {

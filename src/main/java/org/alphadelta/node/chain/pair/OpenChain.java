@@ -302,7 +302,9 @@ record OpenChain(
       try {
         if (term.keys().isPresent() && state.exists()) {
           var signer = openSignerChannel(open, term.environment()).map(SignerChannel.class::cast);
-          SigningOwner.of(chain, term.keys().get(), state, signer).forbidSigningAbove(height);
+          SigningOwner.of(
+                  chain, term.keys().get(), state, signer, environment.settings().hasSiblings())
+              .forbidSigningAbove(height);
         }
       } finally {
         state.close();

@@ -82,7 +82,13 @@ public final class Engine {
     this.nextHeight = new NextHeightBuffer(config.proposers());
     this.signer =
         keys.map(
-            held -> SigningOwner.of(config.chain(), held, storage.signState(), storage.signer()));
+            held ->
+                SigningOwner.of(
+                    config.chain(),
+                    held,
+                    storage.signState(),
+                    storage.signer(),
+                    config.hasSiblings()));
     MessageProofs proofs = new MessageProofs(config.chain(), verifier);
     this.silent = new SilentMembers(proofs, config.hasSiblings());
     this.runner = new DriverRunner(config, storage, signer, silent);
@@ -316,7 +322,7 @@ public final class Engine {
       runner.applyInput(height, new DriverInput.Act(false));
       broadcastHeightQuery(height);
     } else {
-      if (self.isPresent() && !signer.get().isHeldUp() && silent.markKeepAliveSentIfDue()) {
+      if (self.isPresent() && !signer.get().needsPolling() && silent.markKeepAliveSentIfDue()) {
         broadcastHeightQuery(height);
       }
       height.enterBlockIntervalPause();

@@ -26,7 +26,7 @@ public final class MessageSigner implements SigningOwner {
   private final ChainId chain;
   private final ValidatorKeys keys;
   private final SignState state;
-  private final VoteGaps gaps = new VoteGaps();
+  private final VoteGaps gaps = new VoteGaps(/* hasSiblings= */ false);
   private Optional<SignRecord> record = Optional.empty();
   private boolean signed;
 

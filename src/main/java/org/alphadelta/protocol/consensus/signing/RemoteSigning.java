@@ -29,7 +29,11 @@ final class RemoteSigning implements SigningOwner {
   /** A request is given up when the node is more than this many rounds ahead of it. */
   private static final int MAX_ROUNDS_LATE = 8;
 
-  private record Open(SignRequest request, SignerChannel.Reply<Signature> reply) {}
+  /** {@code before} is the watermark just before the request, if that may end a gap. */
+  private record Open(
+      SignRequest request,
+      Optional<SignerChannel.Reply<Position>> before,
+      SignerChannel.Reply<Signature> reply) {}
 
   private record Recall(Optional<OwnMessage> shown, SignerChannel.Reply<SignRecord> reply) {}
 
@@ -39,7 +43,8 @@ final class RemoteSigning implements SigningOwner {
   private final MessageSigner stub;
 
   private final SignerChannel channel;
-  private final VoteGaps gaps = new VoteGaps();
+  private final VoteGaps gaps;
+  private final boolean hasSiblings;
 
   /** The requests of the current height, at most three per round. */
   private final NavigableMap<Position, SignRequest> due = new TreeMap<>();
@@ -57,15 +62,13 @@ final class RemoteSigning implements SigningOwner {
 
   private long height;
   private boolean mustRecall = true;
-
-  /** Whether a request has failed since the last recall. */
-  private boolean hasFailed;
-
   private boolean mustRestore;
   private boolean isMember;
   private boolean signed;
 
-  RemoteSigning(MessageSigner stub, SignerChannel channel) {
+  RemoteSigning(MessageSigner stub, SignerChannel channel, boolean hasSiblings) {
+    this.hasSiblings = hasSiblings;
+    this.gaps = new VoteGaps(hasSiblings);
     this.stub = stub;
     this.channel = channel;
   }
@@ -93,8 +96,6 @@ final class RemoteSigning implements SigningOwner {
         .ifPresent(this::reconcileSeenSignature); // from the time before the signer
     stub.updateAndStoreRecord(SignRecord::toRemoteSignerStub);
     logged.forEach(this::reconcileSeenSignature);
-    // Only the signer knows whether another machine has voted where this one has not.
-    mustRecall |= isMember && (next > height + 1 || (due.isEmpty() && asked.height() < height));
     height = next;
     due.clear();
     gaps.setQueuedHeight(0);
@@ -153,11 +154,6 @@ final class RemoteSigning implements SigningOwner {
   }
 
   @Override
-  public boolean isHeldUp() {
-    return hasFailed || !open.isEmpty();
-  }
-
-  @Override
   public boolean needsPolling() {
     return isRecallDue() || recall.isPresent() || !open.isEmpty();
   }
@@ -194,7 +190,12 @@ final class RemoteSigning implements SigningOwner {
       if (signature.isEmpty()) {
         return;
       }
-      OwnMessage message = open.removeFirst().request().toSignedMessage(signature.get());
+      Open answered = open.removeFirst();
+      OwnMessage message = answered.request().toSignedMessage(signature.get());
+      answered
+          .before()
+          .flatMap(SignerChannel.Reply::poll)
+          .ifPresent(watermark -> gaps.onWatermarkJumped(watermark, message.position()));
       known = known.map(record -> record.withSigned(message));
       signed = true;
       gaps.onSigned(message);
@@ -213,7 +214,6 @@ final class RemoteSigning implements SigningOwner {
       // A machine that is always second need not repeat its sibling's exchange of votes (rule 25).
       signed |= known.flatMap(before -> state.get().last().filter(before::contradicts)).isPresent();
       known = state;
-      hasFailed = false;
       lastBefore.ifPresent(
           this::reconcileSeenSignature); // the signer may have been rolled back meanwhile
       recalled = state.get().memory();
@@ -237,7 +237,11 @@ final class RemoteSigning implements SigningOwner {
         continue;
       }
       SignRequest request = toNilIfLocked(wanted);
-      open.addLast(new Open(request, channel.requestSignature(request)));
+      Optional<SignerChannel.Reply<Position>> before =
+          hasSiblings && asked.height() + 1 < request.position().height()
+              ? Optional.of(channel.requestWatermark())
+              : Optional.empty();
+      open.addLast(new Open(request, before, channel.requestSignature(request)));
       asked = request.position();
       gaps.onSignatureRequested(asked.height());
     }
@@ -262,7 +266,6 @@ final class RemoteSigning implements SigningOwner {
   }
 
   private void abandonOpenRequests() {
-    hasFailed = true;
     open.clear();
     recall = Optional.empty();
     mustRecall = true;

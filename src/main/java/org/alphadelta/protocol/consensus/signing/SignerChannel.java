@@ -3,6 +3,7 @@ package org.alphadelta.protocol.consensus.signing;
 import java.util.Optional;
 import org.alphadelta.core.Signature;
 import org.alphadelta.protocol.consensus.message.OwnMessage;
+import org.alphadelta.protocol.consensus.message.Position;
 
 /**
  * The connection of one chain to a remote signer. No call waits for the signer, which handles the
@@ -28,6 +29,13 @@ public interface SignerChannel {
    * @throws SignerUnavailable if the request was not sent
    */
   Reply<SignRecord> requestSigningState(Optional<OwnMessage> seen);
+
+  /**
+   * Asks how far the validator has signed. This does not count as a request for the signing state.
+   *
+   * @throws SignerUnavailable if the request was not sent
+   */
+  Reply<Position> requestWatermark();
 
   /**
    * Asks for a signature. The block before the request's height must be stored.

@@ -33,9 +33,13 @@ public sealed interface SigningOwner permits MessageSigner, RemoteSigning {
    * Returns the remote signer if there is one, and otherwise the owner that stores {@code state}.
    */
   static SigningOwner of(
-      ChainId chain, ValidatorKeys keys, SignState state, Optional<SignerChannel> signer) {
+      ChainId chain,
+      ValidatorKeys keys,
+      SignState state,
+      Optional<SignerChannel> signer,
+      boolean hasSiblings) {
     MessageSigner local = new MessageSigner(chain, keys, state);
-    return signer.isPresent() ? new RemoteSigning(local, signer.get()) : local;
+    return signer.isPresent() ? new RemoteSigning(local, signer.get(), hasSiblings) : local;
   }
 
   boolean holdsKey(PublicKey key);
@@ -89,11 +93,6 @@ public sealed interface SigningOwner permits MessageSigner, RemoteSigning {
    */
   default Optional<HeightMemory> pollReplies() {
     return Optional.empty();
-  }
-
-  /** Returns whether a remote signer is away, refuses, or owes a signature. */
-  default boolean isHeldUp() {
-    return false;
   }
 
   /** Returns whether {@link #pollReplies} must be called again, even if nothing else happens. */

@@ -11,6 +11,9 @@ import org.alphadelta.protocol.consensus.message.SigningStep;
  * Finds the heights of one chain at which the validator has certainly signed no vote. It starts
  * from the signing state, so the first gap reaches back to an earlier process or another machine.
  * Signing never depends on this class.
+ *
+ * <p>A sibling may vote at any height above the watermark, without this machine's knowledge. With
+ * siblings, a gap is therefore reported only by the machine whose request ends it.
  */
 public final class VoteGaps {
   private static final int MAX_UNTAKEN = 64;
@@ -24,6 +27,7 @@ public final class VoteGaps {
   }
 
   private final Queue<Gap> untaken = EvictingQueue.create(MAX_UNTAKEN);
+  private final boolean hasSiblings;
   private boolean isKnown;
 
   private long voted;
@@ -38,6 +42,17 @@ public final class VoteGaps {
 
   private long queued;
   private Gap open = Gap.WITHDRAWN;
+
+  VoteGaps(boolean hasSiblings) {
+    this.hasSiblings = hasSiblings;
+  }
+
+  /** Takes the watermarks just before and just after one request of a machine with siblings. */
+  void onWatermarkJumped(Position from, Position to) {
+    if (from.height() + 1 < to.height()) {
+      untaken.add(new Gap(from.height() + 1, to.height() - 1, true));
+    }
+  }
 
   /** Takes the owner's signing state, which answers all requests so far. */
   void onStateLoaded(SignRecord state) {
@@ -76,7 +91,7 @@ public final class VoteGaps {
   }
 
   void onSigned(OwnMessage message) {
-    if (message instanceof OwnMessage.OfVote) {
+    if (!hasSiblings && message instanceof OwnMessage.OfVote) {
       long height = message.position().height();
       long first = Math.max(voted, hidden) + 1;
       if (first < height) {
@@ -133,7 +148,7 @@ public final class VoteGaps {
   public Optional<Gap> poll() {
     long first = Math.max(voted, Math.max(hidden, requested)) + 1;
     long last = Math.min(lastHeight, queued > 0 ? Math.min(settled, queued - 1) : settled);
-    if (isKnown && first <= last && last > open.last()) {
+    if (!hasSiblings && isKnown && first <= last && last > open.last()) {
       open = new Gap(first, last, last == lastHeight);
       untaken.add(open);
     }

@@ -33,6 +33,7 @@ import org.alphadelta.protocol.consensus.message.ConsensusMessage;
 import org.alphadelta.protocol.consensus.message.ConsensusRejections;
 import org.alphadelta.protocol.consensus.message.OwnMessage;
 import org.alphadelta.protocol.consensus.message.PolkaCertificate;
+import org.alphadelta.protocol.consensus.message.Position;
 import org.alphadelta.protocol.consensus.message.SignedVote;
 import org.alphadelta.protocol.consensus.message.Vote;
 import org.alphadelta.protocol.consensus.message.VoteSignature;
@@ -44,6 +45,7 @@ import org.alphadelta.protocol.consensus.signing.HeightMemory;
 import org.alphadelta.protocol.consensus.signing.SignRecord;
 import org.alphadelta.protocol.consensus.signing.SignRequest;
 import org.alphadelta.protocol.consensus.signing.SignerChannel;
+import org.alphadelta.protocol.consensus.signing.VoteGaps;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -101,6 +103,12 @@ class RemoteSigningTest {
         }
         return mood != Mood.SLOW ? Optional.of(signature) : Optional.empty();
       };
+    }
+
+    @Override
+    public Reply<Position> requestWatermark() {
+      Position watermark = state.watermark();
+      return () -> Optional.of(watermark);
     }
 
     @Override
@@ -213,28 +221,22 @@ class RemoteSigningTest {
   }
 
   @ParameterizedTest
-  @ValueSource(longs = {1, 8})
-  void reportsNoGapWhereASiblingHasVoted(long previous) {
+  @ValueSource(longs = {5, 8})
+  void reportsOnlyTheHeightsAtWhichNoSiblingHasVotedHoweverLate(long voted) {
+    stage.withSiblings();
     lockOnA();
-    stage.start(previous);
-    state = state.withSigned(new OwnMessage.OfVote(stage.vote(PREVOTE, 8, 0, VALUE, 3)));
+    VoteGaps gaps = stage.start(9).current().voteGaps().orElseThrow();
+    gaps.onHeightFinished(8);
+    answered();
+    assertThat(gaps.poll()).isEmpty();
+    state = state.withSigned(new OwnMessage.OfVote(stage.vote(PREVOTE, voted, 0, VALUE, 3)));
 
-    stage.start(9).hearsProposal(0, BODY_A);
+    stage.hearsProposal(0, BODY_A);
+    answered();
 
-    assertThat(answered()).extracting(Vote::height).containsExactly(9L);
-    assertThat(stage.current().voteGaps().orElseThrow().poll()).isEmpty();
-  }
-
-  @ParameterizedTest
-  @EnumSource(names = {"PROMPT", "AWAY"})
-  void aNodeThatHasSyncedShowsThatItIsBackIfItsSignerAnswers(Mood now) {
-    lockOnA();
-    mood = now;
-
-    stage.startAt(5, stage.committee, 0).startAt(9, stage.committee, 1_000);
-
-    assertThat(stage.broadcasts().contains(new ConsensusMessage.HeightQuery(9)))
-        .isEqualTo(now == Mood.PROMPT);
+    assertThat(gaps.poll())
+        .isEqualTo(voted < 8 ? Optional.of(new VoteGaps.Gap(6, 8, true)) : Optional.empty());
+    assertThat(gaps.poll()).isEmpty();
   }
 
   @Test

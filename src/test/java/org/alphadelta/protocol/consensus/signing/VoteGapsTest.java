@@ -45,7 +45,7 @@ class VoteGapsTest {
       a safety stop | state=4 block=8 stop=0 block=9 | 5-8? withdrawn
       """)
   void reportsOnlyHeightsThatWereCertainlyNotSigned(String name, String script, String expected) {
-    VoteGaps gaps = new VoteGaps();
+    VoteGaps gaps = new VoteGaps(/* hasSiblings= */ false);
     List<String> found = new ArrayList<>();
     for (String step : Splitter.on(' ').split(script)) {
       List<String> words = Splitter.on('=').splitToList(step);
