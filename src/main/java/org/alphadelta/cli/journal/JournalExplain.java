@@ -22,6 +22,8 @@ import org.alphadelta.journal.inspect.explain.Question;
 import org.alphadelta.journal.inspect.explain.Story;
 import org.alphadelta.node.api.json.JournalViewApi.MissedReportJson;
 import org.alphadelta.node.api.json.Json;
+import org.alphadelta.node.config.ClusterKeys;
+import org.alphadelta.node.config.ConfigLoader;
 import org.alphadelta.operator.access.HomeFiles;
 import org.alphadelta.operator.forensics.FollowedJournal;
 import org.alphadelta.operator.forensics.Journal;
@@ -140,12 +142,22 @@ final class JournalExplain extends AdnCommand {
     return exitCode;
   }
 
+  private boolean hasSiblings(Path home) {
+    return !ConfigLoader.readOneOrDefault(
+            new HomeLayout(home), context().shell().environment(), ClusterKeys.ADDRESSES)
+        .isEmpty();
+  }
+
   private void printAnswer(Optional<Path> directory) {
     Optional<String> id = words.isEmpty() ? Optional.empty() : Optional.of(String.join(" ", words));
     Question question =
         new Question(topic, topic == Question.Topic.VALIDATOR ? id.map(this::resolveKeyHex) : id);
     if (topic == Question.Topic.MISSED) {
       printMissedHeightIncidents();
+      if (journals.size() == 1 && directory.filter(this::hasSiblings).isPresent()) {
+        printNote(
+            "note: the other machines may have recorded further missed heights. Add --cluster.");
+      }
       return;
     }
     if (since.isPresent() || until.isPresent()) {

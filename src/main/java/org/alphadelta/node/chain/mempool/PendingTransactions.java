@@ -170,8 +170,8 @@ final class PendingTransactions implements AutoCloseable {
         && own.test(transaction.sender())
         && transaction.payload() instanceof Payload.CastVote vote
         && vote.ballot() != Ballot.YES) {
-      return; // Another machine may have replaced this vote. If it still stands, it is signed
-      // again.
+      // Another machine may have replaced this vote. If it stands, it is signed again.
+      return;
     }
     Source source =
         own.test(transaction.sender()) ? Mempool.OWN : selectSourceWithRoom(before.transaction());
