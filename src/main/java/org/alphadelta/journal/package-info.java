@@ -14,7 +14,7 @@
  * journal before the node signs anything. {@code adn journal} reads, verifies and explains the same
  * records ({@code docs/monitoring/reading-the-journal.md}).
  *
- * <p>The API reads a {@code node/root/JournalView}. In a cluster that is {@code
+ * <p>The API reads a {@code node/root/JournalView}. In a PostgreSQL cluster that is {@code
  * node/cluster/JournalTail}, which follows the database on every machine, and {@code
  * node/cluster/JournalCopier} adds each standby's own streams. A client's cursor holds a {@code
  * journal/Bookmark} for each stream, which names its history.
