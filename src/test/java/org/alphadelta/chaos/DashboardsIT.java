@@ -57,14 +57,19 @@ class DashboardsIT {
     assertThat(findColour(panel, shown)).isEqualTo(colour);
   }
 
-  /** A machine is its validator's letter. In a cluster, 1 or 0 says whether it claims the seat. */
+  /**
+   * A machine is its validator's letter. In a cluster, 1 or 0 says whether it claims the seat. A
+   * higher number is the size of its active cluster.
+   */
   @ParameterizedTest
   @CsvSource({
     "a1 a0 b1 b0 c, 1, green",
     "a1 a1 b1, 2, red",
     "a1 b0 b0, 0, red",
     "a1 a0 a, 2, red",
-    "a a, 2, red"
+    "a a, 2, red",
+    "a3 a3 a3 b2, 1, green",
+    "a2 a2 a, 2, red"
   })
   void onlyOneSigningMachineForEachValidatorIsGreen(String machines, int shown, String colour)
       throws IOException {
@@ -94,7 +99,8 @@ class DashboardsIT {
     for (int node = 0; node < all.length; node++) {
       addSeries("validator_info", node, "validator='" + all[node].charAt(0) + "'", 1);
       if (all[node].length() > 1) {
-        addSeries("seat_held", node, "", Integer.parseInt(all[node].substring(1)));
+        int number = Integer.parseInt(all[node].substring(1));
+        addSeries(number > 1 ? "cluster_machines" : "seat_held", node, "", number);
       }
     }
   }

@@ -27,7 +27,7 @@ public final class ClusterKeys {
           "adn.cluster.machines",
           "3",
           ValueFormat.integer(2, 9),
-          "Number of machines in the clustered validator. Use the same value on each.");
+          "Number of machines in a PostgreSQL cluster. Use the same value on each.");
   public static final Setting<String> HOST =
       KEYS.add(
           "adn.cluster.host",

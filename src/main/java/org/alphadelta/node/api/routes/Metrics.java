@@ -77,6 +77,10 @@ final class Metrics {
               NodeStatus::evidence),
           DISK_FREE,
           new PerNode(
+              "adn_cluster_machines",
+              "Number of machines that are configured for this node's active cluster, or 0",
+              s -> s.cluster().map(one -> one.machines().size()).orElse(0)),
+          new PerNode(
               "adn_governors",
               "Number of governors in the committee of the next Alpha block",
               s -> s.changes().governors()),

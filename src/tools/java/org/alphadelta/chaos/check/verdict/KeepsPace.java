@@ -131,6 +131,8 @@ final class KeepsPace extends NamedProperty {
     List<String> lines = List.copyOf(flaws.values());
     if (!lines.isEmpty()) {
       findings.violation(lines.getFirst(), lines.subList(1, lines.size()), expected.node());
+    } else if (onsets.isEmpty()) {
+      findings.unknown("No fault has begun, so there is no pace to compare.", expected.node());
     } else if (chains.isEmpty()
         || !chains.keySet().stream().map(ChainName::kind).allMatch(usualMillis::containsKey)) {
       findings.unknown(
