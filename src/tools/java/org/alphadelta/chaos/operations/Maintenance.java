@@ -22,6 +22,7 @@ import org.alphadelta.chaos.nodes.NotDone;
 import org.alphadelta.chaos.nodes.OperatorDriver;
 import org.alphadelta.chaos.nodes.RunContext;
 import org.alphadelta.chaos.nodes.SignerHost;
+import org.alphadelta.chaos.nodes.SupervisedNode;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Stage;
@@ -416,7 +417,23 @@ record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
 
   private void wipeAndRecoverSigner(SignerHost host) {
     host.wipeAndRestoreKeys();
+    if (activeCluster().isPresent() && driver.stage().network(currentPair()) == NetworkId.MAINNET) {
+      driver.machines(run.scenario().nodeOf(node.name())).forEach(this::pinMainnet);
+    }
     recoverSigningState(host, this::currentPair);
+  }
+
+  /**
+   * A new signer cannot lead a machine without chains to mainnet (docs/tasks/active-cluster.md).
+   */
+  private void pinMainnet(NodeHome machine) {
+    boolean runsOtherBuild = machine.requiredBuildNetwork() != NetworkId.MAINNET;
+    run.homes().copyPins(machine, run.homes().pinFile(currentPair()));
+    run.terminal().configure(machine.path(), List.of("adn.network = mainnet"));
+    if (runsOtherBuild && machine.member().status().isPresent()) {
+      driver.signalAndAwaitExit(machine, SupervisedNode::stop);
+      driver.start(machine);
+    }
   }
 
   private void recoverSigningState(SignerHost host, Supplier<PairName> pair) {
