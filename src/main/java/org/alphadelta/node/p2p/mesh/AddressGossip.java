@@ -18,7 +18,6 @@ import org.alphadelta.node.p2p.PeerConnection;
 import org.alphadelta.node.p2p.budget.AddressRange;
 import org.alphadelta.node.runtime.RateLimiter;
 import org.alphadelta.node.runtime.SignatureChecks;
-import org.alphadelta.protocol.wire.Endpoint;
 import org.alphadelta.protocol.wire.GenesisMessage;
 import org.alphadelta.protocol.wire.GoodbyeReason;
 import org.alphadelta.protocol.wire.PeerClass;
@@ -35,8 +34,8 @@ import org.alphadelta.protocol.wire.SignedEndpoint;
 final class AddressGossip {
   static final Duration PACE = Duration.ofSeconds(10);
 
-  /** Enough for a start, in which each machine signs again for each sentry that it meets. */
-  static final int BURST = ConnectionSlots.MACHINES * (1 + Endpoint.MAX_SENTRIES);
+  /** Enough for a start, in which a validator signs again for each sentry that it meets. */
+  static final int BURST = 8;
 
   private final AddressBook book;
   private final OwnEndpoints own;
