@@ -67,8 +67,6 @@
     <scala.binary>2.13</scala.binary>
     <scala.version>2.13.18</scala.version>
     <akka.version>2.8.5</akka.version>
-    <flyway.version>13.15.0</flyway.version>
-    <postgresql.version>42.7.15</postgresql.version>
     <leveldbjni.version>1.8</leveldbjni.version>
     <leveldb.version>0.12</leveldb.version>
     <snappy.version>0.5</snappy.version>
@@ -121,13 +119,6 @@
         <version>${junit.version}</version>
         <type>pom</type>
         <scope>import</scope>
-      </dependency>
-      <dependency>
-        <!-- The PostgreSQL driver's annotations. The compiler warns where it cannot read them. -->
-        <groupId>org.checkerframework</groupId>
-        <artifactId>checker-qual</artifactId>
-        <version>3.55.1</version>
-        <scope>compile</scope>
       </dependency>
       <!-- Overrides: several libraries ask for different versions of these. -->
       <dependency>
@@ -261,24 +252,6 @@
       <groupId>org.eclipse.jetty</groupId>
       <artifactId>jetty-util</artifactId>
       <version>${jetty.version}</version>
-    </dependency>
-
-    <!-- One validator on several machines; a node on one machine loads none of this. -->
-    <dependency>
-      <groupId>org.postgresql</groupId>
-      <artifactId>postgresql</artifactId>
-      <version>${postgresql.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>org.flywaydb</groupId>
-      <artifactId>flyway-core</artifactId>
-      <version>${flyway.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>org.flywaydb</groupId>
-      <artifactId>flyway-database-postgresql</artifactId>
-      <version>${flyway.version}</version>
-      <scope>runtime</scope>
     </dependency>
 
     <!-- Bytes. -->
@@ -1058,8 +1031,6 @@
                 <dependency>com.typesafe.akka:akka-slf4j_${scala.binary}</dependency>
                 <!-- Served to browsers by the web console. -->
                 <dependency>org.webjars.npm:*</dependency>
-                <!-- Found by Flyway. -->
-                <dependency>org.flywaydb:flyway-database-postgresql</dependency>
                 <!-- Found by the JUnit platform: they run the tests. -->
                 <dependency>org.junit.jupiter:junit-jupiter-engine</dependency>
                 <dependency>com.tngtech.archunit:archunit-junit5-engine</dependency>

@@ -11,13 +11,10 @@
   <!-- Each code of docs/reference/log-codes.md has a logger below "adn". These are written whatever ADN_LOG is. -->
   <logger name="adn.node.listening" level="INFO"/>
   <logger name="adn.node.stopped" level="INFO"/>
-  <logger name="adn.seat" level="INFO"/>
 
   <logger name="akka" level="WARN"/>
   <!-- It logs thousands of lines a second when file descriptors run out. The node logs that once a minute instead. -->
   <logger name="akka.io.TcpListener" level="OFF"/>
-  <!-- 'adn cluster schema' reports the result of a migration itself. -->
-  <logger name="org.flywaydb" level="OFF"/>
   <!-- Any HTTP client can make Jetty log a warning. The node logs the HTTP failures that matter. -->
   <logger name="org.eclipse.jetty" level="ERROR"/>
   <logger name="com.tngtech.archunit" level="WARN"/>

@@ -5,7 +5,6 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.alphadelta.cli.VotePreflight;
-import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.journal.EventCodec;
 import org.alphadelta.journal.inspect.verify.SemanticCheck;
@@ -49,14 +48,5 @@ public final class Upgrades {
   public static UpgradeProtocol.Upgrades upgradeActorFactory(
       Journaling journaling, Predicate<NetworkId> runs) {
     return (node, machine) -> Optional.empty();
-  }
-
-  static UpgradeProtocol.Upgrades standbyUpgradeActorFactory(
-      UpgradeProtocol.Holder holder, Predicate<NetworkId> runs) {
-    return (node, environment) -> Optional.empty();
-  }
-
-  static boolean hasCompleted(List<Journaled<?, ?>> journal, GenesisPairId target) {
-    return false;
   }
 }

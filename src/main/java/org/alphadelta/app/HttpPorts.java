@@ -15,7 +15,6 @@ import org.alphadelta.node.api.admin.AccessRoutes;
 import org.alphadelta.node.api.admin.AdminTokens;
 import org.alphadelta.node.api.http.HttpPort;
 import org.alphadelta.node.api.json.AccessApi;
-import org.alphadelta.node.cluster.machine.HolderPort;
 import org.alphadelta.node.config.ClusterKeys;
 import org.alphadelta.node.config.ConfigKeys;
 import org.alphadelta.node.config.NodeConfig;
@@ -36,15 +35,9 @@ record HttpPorts(
     HomeLayout home,
     NodeShutdown shutdown,
     HttpPort.Binder<?> binder) {
-  /** The address of the public port, and the routes of the admin port. */
-  record Opened(ListenAddress rest, AdminServer admin) {}
 
-  /** Opens both ports. In a cluster, all requests for the validator go through {@code holder}. */
-  Opened open(
-      ActorSystem<Node.Command> system,
-      LiveNode node,
-      Optional<HolderPort> holder,
-      RestSettings settings) {
+  /** Opens both ports, and returns the address of the public one. */
+  ListenAddress open(ActorSystem<Node.Command> system, LiveNode node, RestSettings settings) {
     HttpPort rest =
         new RestServer(node, context.codecs(), context.checks(), settings)
             .listen(binder, config.rest().host(), config.rest().port());
@@ -52,11 +45,10 @@ record HttpPorts(
     String token = Secrets.register(AdminTokens.generateToken());
     URI url = config.rest().localUrl(rest.port());
     Optional<Hash> certificate = settings.tls().map(PemTls::fingerprint);
-    String machine = holder.isPresent() ? config.settings().get(ClusterKeys.MACHINE) : "";
+    String machine = config.settings().get(ClusterKeys.MACHINE);
     AdminServer routes =
         new AdminServer(
             node,
-            holder,
             new AccessRoutes(
                 new AdminTokens(token, machine, home.adminTokens()),
                 new AccessApi.HomeFactsJson(url.toString(), certificate, config.hasRemoteSigner()),
@@ -69,6 +61,6 @@ record HttpPorts(
       throw new DiskFailure("write", home.adminFile(), e);
     }
     rest.serve(); // last, so that the command line works as soon as the public port responds
-    return new Opened(new ListenAddress(config.rest().host(), rest.port()), routes);
+    return new ListenAddress(config.rest().host(), rest.port());
   }
 }

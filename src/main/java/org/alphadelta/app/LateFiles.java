@@ -10,8 +10,6 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
-import org.alphadelta.node.cluster.ClusterSettings;
-import org.alphadelta.node.config.ClusterKeys;
 import org.alphadelta.node.config.NodeConfig;
 import org.alphadelta.storage.disk.HomeLayout;
 import org.alphadelta.storage.disk.HomeLock;
@@ -59,19 +57,6 @@ final class LateFiles {
     List<Path> secrets = new ArrayList<>(List.of(config.passphraseFile(), config.nodeKeyFile()));
     if (config.hasRemoteSigner()) {
       secrets.add(config.validatorFile());
-    }
-    if (config.isClustered()) {
-      // A handover that was interrupted while it left the cluster may have retired the key already.
-      if (Files.notExists(home.retiredClusterKey())) {
-        secrets.add(home.clusterKey());
-      }
-      if (config.settings().get(ClusterKeys.DATABASE_TLS)) {
-        secrets.add(ClusterSettings.authorityFile(home));
-      }
-      // The default file is optional, because a database may need no password.
-      if (!config.settings().entry(ClusterKeys.DATABASE_PASSWORD_FILE).origin().equals("default")) {
-        secrets.add(home.root().resolve(config.settings().get(ClusterKeys.DATABASE_PASSWORD_FILE)));
-      }
     }
     for (Path secret : secrets) {
       if (Files.notExists(secret)) {

@@ -18,7 +18,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.core.ExitCode;
@@ -45,7 +44,7 @@ import org.alphadelta.node.api.http.BindFailure;
 import org.alphadelta.node.api.http.HttpServer;
 import org.alphadelta.node.chain.ChainSettings;
 import org.alphadelta.node.chain.monitor.MemberHeights;
-import org.alphadelta.node.cluster.machine.Siblings;
+import org.alphadelta.node.cluster.Siblings;
 import org.alphadelta.node.config.ConfigKeys;
 import org.alphadelta.node.config.IpfsKeys;
 import org.alphadelta.node.config.NodeConfig;
@@ -74,6 +73,7 @@ import org.alphadelta.node.runtime.Watchdog;
 import org.alphadelta.operator.access.OperatorErrors;
 import org.alphadelta.protocol.genesis.FollowRule;
 import org.alphadelta.protocol.genesis.Pins;
+import org.alphadelta.protocol.wire.ListenAddress;
 import org.alphadelta.storage.chain.ChainDirectory;
 import org.alphadelta.storage.disk.AtomicFile;
 import org.alphadelta.storage.disk.Disk;
@@ -101,7 +101,6 @@ final class NodeProcess {
   private final StartSettings settings;
   private final Optional<ValidatorKeys> validator;
   private final Optional<ValidatorId> self;
-  private final Optional<ClusterWiring> cluster;
   private final HomeLayout home;
   private final FreeSpaceCheck freeSpace;
   private final Disk disk;
@@ -149,24 +148,19 @@ final class NodeProcess {
   /**
    * Prepares a node without starting it.
    *
-   * @param upgrades creates the actor that carries out upgrades, or follows them on a standby
+   * @param upgrades creates the actor that carries out upgrades
    */
   NodeProcess(
       Definition definition,
       Keys keys,
-      Optional<ClusterWiring> cluster,
       NodeWiring wiring,
       Function<Journaling, UpgradeProtocol.Upgrades> upgrades) {
     this.context = definition.context();
     this.upgrades = upgrades;
-    this.cluster = cluster;
     this.metrics = definition.metrics();
     this.watchdog = definition.watchdog();
     this.disk = new TimedDisk(wiring.disk(), metrics.disk(), MonotonicClock.system());
-    this.home =
-        cluster.isPresent()
-            ? definition.config().home().machineLayout()
-            : definition.config().home();
+    this.home = definition.config().home();
     this.verifier = new VerifiedSignatures(wiring.verifier());
     this.wiring = wiring;
     this.clock = wiring.clock();
@@ -193,31 +187,23 @@ final class NodeProcess {
   }
 
   /**
-   * Runs the node until it stops, and returns the exit code.
+   * Runs the node until it is told to stop, and returns the exit code.
    *
    * @param recovered descriptions of the incomplete writes that the start-up check removed after a
    *     crash
+   * @throws OperatorError with the code and the reason of any other stop
    */
   int run(List<PublicText> recovered) throws IOException {
     try (Watchdog running = watchdog.start(clock)) {
-      return exitCodeOrThrow(runToEnd(recovered));
+      Stop why = runToEnd(recovered);
+      if (why.exitCode() != ExitCode.DONE) {
+        throw new OperatorError(why.exitCode(), why.formatLine());
+      }
+      return ExitCode.DONE;
     }
   }
 
-  /**
-   * Returns the exit code of a node that was told to stop.
-   *
-   * @throws OperatorError with the code and the reason of any other stop
-   */
-  static int exitCodeOrThrow(Stop why) {
-    if (why.exitCode() != ExitCode.DONE) {
-      throw new OperatorError(why.exitCode(), why.formatLine());
-    }
-    return ExitCode.DONE;
-  }
-
-  /** Runs the node like {@link #run}, but returns the reason for stopping. */
-  Stop runToEnd(List<PublicText> recovered) throws IOException {
+  private Stop runToEnd(List<PublicText> recovered) throws IOException {
     Optional<String> smallHeap = StartSettings.heapShare(config).checkHeapSize();
     if (smallHeap.isPresent()) {
       return new Stop(ExitCode.USAGE, smallHeap.get());
@@ -334,8 +320,7 @@ final class NodeProcess {
    * once space is freed.
    */
   private Stop withFullDiskCauseIfAny(Stop why) {
-    // With UNREACHABLE, the full disk is that of a clustered validator's database.
-    if (why.exitCode() == ExitCode.DONE || why.exitCode() == ExitCode.UNREACHABLE) {
+    if (why.exitCode() == ExitCode.DONE) {
       return why;
     }
     return freeSpace
@@ -418,19 +403,13 @@ final class NodeProcess {
                 Stream.of(home, home.archive())
                     .flatMap(place -> ChainDirectory.readDroppedPairs(disk, place).stream())
                     .toList(),
-                cluster.map(ClusterWiring::journal).orElse(UnaryOperator.identity()),
                 siblings.map(Siblings::journals)));
-    HttpPorts.Opened ports =
+    ListenAddress rest =
         new HttpPorts(context, config, home, shutdown, wiring.http())
-            .open(system, node, cluster.map(ClusterWiring::holder), restSettings);
+            .open(system, node, restSettings);
     ProcessLog.logListening(
-        network, peers.listen(), config.rest().scheme() + ports.rest(), restSettings.hasConsole());
+        network, peers.listen(), config.rest().scheme() + rest, restSettings.hasConsole());
     siblings.ifPresent(contact -> contact.start(node.journal()));
-    cluster.ifPresent(
-        links ->
-            links
-                .opened()
-                .accept(new ClusterWiring.OpenNode(system, setup, ports.admin(), shutdown)));
   }
 
   /**
@@ -485,28 +464,18 @@ final class NodeProcess {
             .with(budget)
             .with(metrics)
             .with(IpfsKeys.gateways(config.settings(), context.shell().environment()));
-    // A cluster's machine keeps its own records in follower/, which has no keys.
-    List<PublicKey> own =
-        self.isPresent() ? config.home().validatorKeyFiles().readPublicKeys() : List.of();
+    List<PublicKey> own = self.isPresent() ? home.validatorKeyFiles().readPublicKeys() : List.of();
     var names = new AtomicReference<>(ValidatorNames.NONE.withOwn(own));
     Journaling journaling =
         new Journaling(context.codecs(), clock, anchor, states)
             .withBlockTimesFrom(environment.stores())
-            .withListener(
-                new JournalLog(
-                    context.codecs(),
-                    () -> network,
-                    names::get,
-                    cluster.isPresent()
-                        ? JournalLog.createDuplicateFilter(context.codecs())
-                        : record -> true));
+            .withListener(new JournalLog(context.codecs(), () -> network, names::get));
     return new NodeSetup(
         environment,
         new FollowRule(
             config.settings().get(ConfigKeys.GENESIS_FOLLOW) == NodeConfig.Follow.SUCCESSION,
             self,
             context::canRun,
-            cluster.map(ClusterWiring::line),
             isArchive),
         peers,
         new ChainSettings(
@@ -520,20 +489,13 @@ final class NodeProcess {
             nodeKey.publicKey(),
             clock,
             MonotonicClock.system(),
-            cluster
-                .map(ClusterWiring::heights)
-                .orElseGet(() -> new MemberHeights(MonotonicClock.system())),
+            new MemberHeights(MonotonicClock.system()),
             config.hasSiblings()),
         new Term(
-            cluster.isPresent() ? environment.withKeys(Optional.empty()) : environment,
-            journaling,
-            upgrades.apply(journaling),
-            Optional.empty(),
-            shutdown::begin),
+            environment, journaling, upgrades.apply(journaling), Optional.empty(), shutdown::begin),
         context.build().kind().label(),
         context.build().version(),
         new NodeStart(settings.digest(), settings::storeAndListChangedKeys, recovered),
-        () -> cluster.map(links -> links.seat().get()),
         machines,
         space::volumes,
         watchdog,

@@ -27,12 +27,7 @@ final class NodeShutdown {
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
   private static final Duration JOURNAL_TIMEOUT = Duration.ofSeconds(2);
 
-  /** A little longer than a holder waits for its term, so that it can still give the seat up. */
-  private static final Duration SEAT_TIMEOUT = Duration.ofMillis(2_500);
-
   private final CompletableFuture<Stop> reason = new CompletableFuture<>();
-  private volatile CompletableFuture<Done> termEnded =
-      CompletableFuture.completedFuture(Done.getInstance());
 
   private final Supplier<Stop> explained;
 
@@ -46,11 +41,6 @@ final class NodeShutdown {
     return new Stop(
         ExitCode.DONE,
         StopSignal.received().map(StopSignal::describeStop).orElse(PublicText.of("told to stop")));
-  }
-
-  /** Gives a holder a moment to end its term before the stop is journaled. */
-  void delayUntil(CompletableFuture<Done> end) {
-    termEnded = end;
   }
 
   void begin(int exitCode, String why) {
@@ -85,12 +75,7 @@ final class NodeShutdown {
     phases.addTask(
         CoordinatedShutdown.PhaseBeforeServiceUnbind(),
         "journal-the-end",
-        () ->
-            termEnded
-                .copy()
-                .completeOnTimeout(
-                    Done.getInstance(), SEAT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
-                .thenCompose(done -> journalStopReason(system)));
+        () -> journalStopReason(system));
     phases.addTask(
         CoordinatedShutdown.PhaseActorSystemTerminate(),
         "reason-to-end",

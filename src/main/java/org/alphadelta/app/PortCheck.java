@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.node.api.http.BindFailure;
-import org.alphadelta.node.config.ClusterKeys;
 import org.alphadelta.node.config.ConfigKeys;
 import org.alphadelta.node.config.NodeConfig;
 import org.alphadelta.node.config.Setting;
@@ -33,10 +32,6 @@ final class PortCheck {
     requireBindable(ConfigKeys.REST_PORT, config.rest().host(), config.rest().port(), wait);
     requireBindable(
         ConfigKeys.ADMIN_PORT, LOOPBACK, config.settings().get(ConfigKeys.ADMIN_PORT), wait);
-    if (config.isClustered()) {
-      String host = config.settings().get(ClusterKeys.HOST);
-      requireBindable(ClusterKeys.PORT, host, config.settings().get(ClusterKeys.PORT), wait);
-    }
   }
 
   static void requireBindable(Setting<Integer> key, String host, int port, StartupWait wait) {

@@ -5,11 +5,7 @@ import static com.google.common.base.Strings.lenientFormat;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
-import com.google.common.base.Throwables;
-import com.google.common.util.concurrent.Uninterruptibles;
 import java.io.IOException;
-import java.sql.SQLException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,10 +23,6 @@ import org.alphadelta.core.crypto.KeyPair;
 import org.alphadelta.core.log.LogAppender;
 import org.alphadelta.core.log.LogCode;
 import org.alphadelta.node.api.RestSettings;
-import org.alphadelta.node.cluster.ClusterKey;
-import org.alphadelta.node.cluster.ClusterSettings;
-import org.alphadelta.node.cluster.Database;
-import org.alphadelta.node.cluster.Migration;
 import org.alphadelta.node.config.BuildInfo;
 import org.alphadelta.node.config.ClusterKeys;
 import org.alphadelta.node.config.ConfigException;
@@ -44,7 +36,6 @@ import org.alphadelta.node.home.StartCheck;
 import org.alphadelta.node.runtime.UpgradeProtocol;
 import org.alphadelta.operator.access.HomeFiles;
 import org.alphadelta.operator.access.OperatorErrors;
-import org.alphadelta.operator.access.SharedRecords;
 import org.alphadelta.protocol.genesis.GenesisPair;
 import org.alphadelta.protocol.genesis.Pins;
 import org.alphadelta.storage.chain.ChainDirectory;
@@ -142,12 +133,11 @@ final class StartCommand extends AdnCommand {
   }
 
   /**
-   * Gives a failing disk the exit code that it has in a running node. A wrong path, a full disk and
-   * a cluster's database keep theirs.
+   * Gives a failing disk the exit code that it has in a running node. A wrong path and a full disk
+   * keep theirs.
    */
   static RuntimeException toSafetyStopIfDiskFault(DiskFailure failure) {
-    if (OperatorErrors.of(failure).exitCode() != ExitCode.FAILURE
-        || Throwables.getCausalChain(failure).stream().anyMatch(SQLException.class::isInstance)) {
+    if (OperatorErrors.of(failure).exitCode() != ExitCode.FAILURE) {
       return failure;
     }
     return OperatorError.safetyStop(
@@ -212,7 +202,7 @@ final class StartCommand extends AdnCommand {
   }
 
   private static void requireValidCluster(NodeConfig config) {
-    if (config.hasSiblings()) {
+    if (config.hasSiblings() || !config.settings().get(ClusterKeys.MACHINE).isEmpty()) {
       config.requireOwnMachine();
     }
   }
@@ -238,14 +228,7 @@ final class StartCommand extends AdnCommand {
     }
     LateFiles.requireSecrets(config);
     awaitDiskSpaceIfRequested(config, existing);
-    if (config.isClustered()
-        && mainnet.filter(mainnetHandover(existing)::hasChainsToArchive).isPresent()) {
-      try (HomeLock lock = HomeFiles.lock(existing)) {
-        HomeEngine.loadAndRecordLevelDbEngine(disk, config);
-      }
-      leaveCluster(config);
-    }
-    return runNode(HomeFiles.loadConfig(existing, context()));
+    return runNode(config);
   }
 
   private void restoreLostPointer(HomeLayout existing) throws IOException {
@@ -274,15 +257,6 @@ final class StartCommand extends AdnCommand {
     Pins pinned = HomeFiles.readPins(config);
     try (HomeLock lock = HomeFiles.lock(existing)) {
       HomeEngine.loadAndRecordLevelDbEngine(disk, config);
-      if (config.isClustered()) {
-
-        return runClusteredNode(
-            config,
-            MainnetHandover.findMainnetPair(disk, existing)
-                .map(pair -> mainnetHandover(existing).derivePins(pinned, pair))
-                .orElse(pinned));
-      }
-      requireUnclusteredHome(existing);
       LateFiles.requireChainsVolumeMounted(existing);
       List<PublicText> recovered = checkAndRepairHome(existing);
       Optional<GenesisPairId> mainnet = MainnetHandover.findMainnetPair(disk, existing);
@@ -306,71 +280,10 @@ final class StartCommand extends AdnCommand {
         return new NodeProcess(
                 new NodeProcess.Definition(context(), config, pins),
                 new NodeProcess.Keys(nodeKey, source.keys()),
-                Optional.empty(),
                 wiring,
                 journaling -> Upgrades.upgradeActorFactory(journaling, context()::canRun))
             .run(recovered);
       }
-    }
-  }
-
-  /**
-   * Refuses to start a standalone node in a home directory that belongs to a clustered validator.
-   * The validator's latest signing state is in the shared database, so a node that used only local
-   * files could double-sign.
-   */
-  private void requireUnclusteredHome(HomeLayout home) {
-    if (SharedRecords.isClustered(home)) {
-      throw OperatorError.safetyStop(
-          ClusterKeys.MACHINE.key()
-              + " is not set, but "
-              + home.root()
-              + " belongs to a clustered validator, and running it alone could sign twice. "
-              + "Run 'adn cluster init' until it succeeds; see docs/tasks/run-a-clustered-validator.md.");
-    }
-  }
-
-  /**
-   * Turns a validator that runs on several machines back into a single-machine validator. This is
-   * needed after an upgrade to mainnet, because the mainnet build of adn reads only local files.
-   * The journal and the record of what the validator last signed move from the shared database into
-   * this home directory. The first machine to do this becomes the validator's only machine, and the
-   * others never sign again.
-   */
-  private void leaveCluster(NodeConfig config) throws IOException, KeyFileException {
-    Migration migration =
-        new Migration(
-            config.home(),
-            new Database(ClusterSettings.of(config), ClusterKey.lazyReader(config)),
-            HomeFiles.readValidatorId(config));
-    while (!tryLeaveCluster(migration)) {
-      Uninterruptibles.sleepUninterruptibly(Duration.ofSeconds(1));
-    }
-    LogCode.CLUSTER_LEFT.log(
-        "the validator now runs on this machine alone. To cluster it again, run "
-            + "'adn cluster init' with a new database.");
-  }
-
-  /** Returns false during an outage of the database, which every start of a machine waits out. */
-  private static boolean tryLeaveCluster(Migration migration) throws IOException {
-    try {
-      migration.moveIntoHome();
-      return true;
-    } catch (OperatorError e) {
-      if (e.exitCode() != ExitCode.UNREACHABLE) {
-        throw e;
-      }
-      LogCode.NODE_WAITING.log("waiting for the database to leave the cluster: {}", e.getMessage());
-      return false;
-    }
-  }
-
-  private int runClusteredNode(NodeConfig config, Pins pins)
-      throws IOException, ConfigException, KeyFileException {
-    KeyPair nodeKey = HomeFiles.readNodeKey(config);
-    try (KeySource source = KeySource.open(config, nodeKey)) {
-      return ClusteredNode.run(
-          context(), config, pins, new NodeProcess.Keys(nodeKey, source.keys()), wiring);
     }
   }
 
@@ -420,7 +333,6 @@ final class StartCommand extends AdnCommand {
       return new NodeProcess(
               new NodeProcess.Definition(context(), config, pins, true),
               new NodeProcess.Keys(KeyPair.generate(shell().random()), Optional.empty()),
-              Optional.empty(),
               wiring,
               journaling ->
                   (node, environment) -> earlier.map(first -> archiveUpgradeStub(served, node)))

@@ -21,10 +21,10 @@ import org.alphadelta.core.Sha256;
 import org.alphadelta.core.crypto.KeyPair;
 import org.alphadelta.core.crypto.NodeTls;
 import org.alphadelta.core.log.LogCode;
-import org.alphadelta.node.cluster.machine.ClusterTls;
-import org.alphadelta.node.cluster.machine.Membership;
-import org.alphadelta.node.cluster.machine.MembershipSettings;
-import org.alphadelta.node.cluster.machine.Siblings;
+import org.alphadelta.node.cluster.ClusterTls;
+import org.alphadelta.node.cluster.Membership;
+import org.alphadelta.node.cluster.MembershipSettings;
+import org.alphadelta.node.cluster.Siblings;
 import org.alphadelta.node.config.ClusterKeys;
 import org.alphadelta.node.config.ConfigKeys;
 import org.alphadelta.node.config.MachineAddress;
@@ -134,8 +134,6 @@ record StartSettings(CliContext context, NodeConfig config, KeyPair nodeKey) {
     values.put("akka.persistence.journal.leveldb.dir", home.journal().toString());
     values.put(
         "akka.persistence.journal.leveldb.native", LevelEngine.current() == LevelEngine.NATIVE);
-    // A clustered machine has its own shutdown hook, which waits for a gap between votes.
-    values.put("akka.coordinated-shutdown.run-by-jvm-shutdown-hook", !config.isClustered());
     return ActorSystemSetup.create(
         bootstrap(values, UsedLibraries.OF_NODE), AdnSerialization.ofEvents(context.codecs()));
   }

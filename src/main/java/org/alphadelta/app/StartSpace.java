@@ -36,9 +36,7 @@ final class StartSpace {
   /** A merge writes no more than it reads, so a small volume for signing/ needs nothing extra. */
   private static long measureCompactionReserveMib(HomeLayout home, Path volume) {
     long bytes =
-        Stream.concat(
-                new HomeView(home).databases().stream(),
-                Stream.of(home.journal(), home.machineLayout().journal()))
+        Stream.concat(new HomeView(home).databases().stream(), Stream.of(home.journal()))
             .distinct()
             .filter(Files::isDirectory)
             .filter(database -> Volumes.volumeId(database).equals(Volumes.volumeId(volume)))

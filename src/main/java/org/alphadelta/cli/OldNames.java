@@ -19,7 +19,13 @@ public final class OldNames {
           "proposal draft",
           "Use 'adn upgrade propose', which takes --params DIR too, and writes files with --out DIR.",
           "cluster trust-records",
-          "Run it with adn 0.4.0, and then update.");
+          "Run it with adn 0.4.0, and then update.",
+          "cluster schema",
+          "A cluster needs no database any more. Form it with 'adn cluster init'.",
+          "cluster seat",
+          "All machines of a cluster sign, so just stop the one that you want to work on. 'adn cluster status' says whether that is safe.",
+          "cluster recover",
+          "Use 'adn signer recover' after the signing state was lost.");
 
   private OldNames() {}
 

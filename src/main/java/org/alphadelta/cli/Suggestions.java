@@ -20,12 +20,7 @@ final class Suggestions {
 
   /** Commands that cannot be undone, although they do not ask for confirmation. */
   private static final Set<String> FINAL_WITHOUT_ASKING =
-      Set.of(
-          "adn tx transfer",
-          "adn tx send",
-          "adn token revoke",
-          "adn signer withdraw",
-          "adn cluster schema");
+      Set.of("adn tx transfer", "adn tx send", "adn token revoke", "adn signer withdraw");
 
   private Suggestions() {}
 

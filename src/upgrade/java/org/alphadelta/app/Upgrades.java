@@ -7,7 +7,6 @@ import java.util.function.Supplier;
 import org.alphadelta.cli.VotePreflight;
 import org.alphadelta.cli.swap.HomePreflight;
 import org.alphadelta.cli.swap.UpgradeCommand;
-import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.crypto.Ed25519;
 import org.alphadelta.journal.EventCodec;
@@ -17,7 +16,6 @@ import org.alphadelta.node.runtime.Journaled;
 import org.alphadelta.node.runtime.Journaling;
 import org.alphadelta.node.runtime.UpgradeProtocol;
 import org.alphadelta.node.swap.ChainSwap;
-import org.alphadelta.node.swap.StandbySwap;
 import org.alphadelta.node.swap.SuccessionCheck;
 import org.alphadelta.node.swap.SwapCodecs;
 
@@ -71,16 +69,5 @@ public final class Upgrades {
       Journaling journaling, Predicate<NetworkId> runs) {
     return (node, environment) ->
         Optional.of(ChainSwap.create(node, environment, journaling, runs));
-  }
-
-  /** Returns the factory of a standby's upgrade actor. */
-  static UpgradeProtocol.Upgrades standbyUpgradeActorFactory(
-      UpgradeProtocol.Holder holder, Predicate<NetworkId> runs) {
-    return (node, environment) -> Optional.of(StandbySwap.create(node, environment, holder, runs));
-  }
-
-  /** Returns whether a validator's journal has the whole upgrade to a pair. */
-  static boolean hasCompleted(List<Journaled<?, ?>> journal, GenesisPairId target) {
-    return StandbySwap.hasCompleted(journal, target);
   }
 }

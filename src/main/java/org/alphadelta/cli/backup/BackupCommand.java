@@ -13,7 +13,6 @@ import org.alphadelta.core.crypto.SyncedFiles;
 import org.alphadelta.journal.inspect.verify.JournalVerifier;
 import org.alphadelta.operator.access.HomeFiles;
 import org.alphadelta.operator.access.ScratchFolder;
-import org.alphadelta.operator.access.SharedRecords;
 import org.alphadelta.operator.backup.HomeCheck;
 import org.alphadelta.operator.backup.MoveTicket;
 import org.alphadelta.operator.backup.RestoreTarget;
@@ -86,7 +85,6 @@ public final class BackupCommand extends CommandGroup {
       HomeLayout layout = new HomeLayout(home.path());
       HomeFiles.requireAccess(layout.root());
       RestoreTarget.requireHomeOrNew(layout);
-      SharedRecords.requireNotClustered(layout);
       SyncedFiles.createPrivateDirectory(layout.root());
       try (HomeLock lock = HomeLock.acquire(layout)) {
         record Report(String ticket) {}

@@ -23,7 +23,6 @@ import org.alphadelta.node.config.NodeConfig;
 import org.alphadelta.operator.access.AdminAccess;
 import org.alphadelta.operator.access.HomeFiles;
 import org.alphadelta.operator.access.ScratchFolder;
-import org.alphadelta.operator.access.SharedRecords;
 import org.alphadelta.operator.backup.Backup;
 import org.alphadelta.operator.backup.BackupManifest;
 import org.alphadelta.operator.backup.MoveTicket;
@@ -91,18 +90,13 @@ final class BackupCreate extends AdnCommand {
             Instant.now().truncatedTo(ChronoUnit.SECONDS).toString(),
             HomeFiles.readCurrentNetwork(config),
             SignStates.findValidator(existing),
-            SharedRecords.isClustered(existing),
             config.hasRemoteSigner(),
             moveTo.map(MoveTicket::parse).map(MoveTicket::text));
     Backup backup =
         new Backup(new FileDisk(), existing, origin, BackupCommand.createHomeCheck(context()));
     if (moveTo.isEmpty()) {
       askNodeToJournalBackup(existing);
-      writeAndReport(
-          backup,
-          origin.clustered()
-              ? "The validator's journal and signing state are in its database. Back that up too."
-              : "");
+      writeAndReport(backup, "");
       return ExitCode.DONE;
     }
     try (HomeLock lock = HomeFiles.lock(existing)) {

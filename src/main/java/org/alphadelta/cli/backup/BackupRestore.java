@@ -16,7 +16,6 @@ import org.alphadelta.core.crypto.SyncedFiles;
 import org.alphadelta.node.config.ConfigException;
 import org.alphadelta.operator.access.HomeFiles;
 import org.alphadelta.operator.access.ScratchFolder;
-import org.alphadelta.operator.access.SharedRecords;
 import org.alphadelta.operator.backup.Restore;
 import org.alphadelta.operator.backup.RestoreTarget;
 import org.alphadelta.operator.backup.StoredBackup;
@@ -110,8 +109,7 @@ final class BackupRestore extends AdnCommand {
             layout,
             layout.exists()
                 ? Optional.of(HomeFiles.loadConfig(layout, context()).network())
-                : Optional.empty(),
-            SharedRecords.isClustered(layout));
+                : Optional.empty());
     try (ScratchFolder scratch = new ScratchFolder(Files.createTempDirectory("adn"))) {
       return Restore.plan(new FileDisk(), backup, to, scratch.path(), Instant.now());
     }

@@ -7,22 +7,18 @@ import org.alphadelta.protocol.wire.ListenAddress;
 import picocli.CommandLine.Command;
 
 /**
- * {@code adn cluster}: manages a clustered validator, which runs on several machines that share a
- * remote signer or a database.
+ * {@code adn cluster}: manages a clustered validator, which runs on several machines at the same
+ * time.
  */
 @Command(
     name = "cluster",
     subcommands = {
-      SchemaCommand.class,
       ClusterInitCommand.class,
       AddCommand.class,
       ClusterStatusCommand.class,
-      SeatCommand.class,
-      LeaveCommand.class,
-      RecoverCommand.class
+      LeaveCommand.class
     },
-    description =
-        "Run one validator on several machines that share a remote signer, or a PostgreSQL database.",
+    description = "Run one validator on several machines that share a remote signer.",
     footer = "  adn cluster status --home node1")
 public final class ClusterCommand extends CommandGroup {
   static ListenAddress parseAddress(String option, String text) {

@@ -1,7 +1,6 @@
 package org.alphadelta.cli.cluster;
 
 import java.io.IOException;
-import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,9 +12,6 @@ import org.alphadelta.core.OperatorError;
 import org.alphadelta.node.api.json.Json;
 import org.alphadelta.node.api.json.NodeApi;
 import org.alphadelta.node.api.json.NodeApi.StatusJson;
-import org.alphadelta.node.cluster.Database;
-import org.alphadelta.node.cluster.Overview;
-import org.alphadelta.node.config.ClusterKeys;
 import org.alphadelta.node.config.ConfigException;
 import org.alphadelta.node.config.MachineAddress;
 import org.alphadelta.node.config.NodeConfig;
@@ -30,8 +26,7 @@ import picocli.CommandLine.Mixin;
     name = "status",
     description =
         "For a validator that runs on several machines, show whether it signs, and whether it survives the loss of each machine. "
-            + "Exits with 3 unless both are certain, and with 5 if this machine's node does not answer. "
-            + "With a database, it also shows the last takeovers, and exits with 3 for any machine that is down or for failovers that are not synchronous as declared, and with 5 if the database is unreachable.",
+            + "Exits with 3 unless both are certain, and with 5 if this machine's node does not answer.",
     footer = "  adn cluster status --home node1")
 final class ClusterStatusCommand extends AdnCommand {
   private static final Duration PATIENCE = Duration.ofSeconds(10);
@@ -44,9 +39,6 @@ final class ClusterStatusCommand extends AdnCommand {
       return printHealth(askNode());
     }
     NodeConfig config = HomeFiles.loadConfig(home.requireHome(), context());
-    if (config.isClustered()) {
-      return printDatabaseView(config);
-    }
     config.requireOwnMachine();
     NodeApi.ClusterHealthJson health = askNode();
     if (!Json.mapList(health.machines(), NodeApi.MachineHealthJson::name)
@@ -97,35 +89,5 @@ final class ClusterStatusCommand extends AdnCommand {
     return health.redundant().equals(ClusterHealth.Verdict.YES.label())
         ? ExitCode.DONE
         : ExitCode.NO;
-  }
-
-  private int printDatabaseView(NodeConfig config) {
-    Overview overview = readOverview(config);
-    int unseen =
-        Math.max(0, config.settings().get(ClusterKeys.MACHINES) - overview.machines().size());
-    boolean asynchronous =
-        config.settings().get(ClusterKeys.SYNCHRONOUS_FAILOVER)
-            && overview.replication().setting().isEmpty();
-    ClusterReport report = new ClusterReport(overview, unseen, asynchronous);
-    print(report.lines(), report.toJson());
-    return report.verdict() == ClusterReport.Verdict.IN_ORDER ? ExitCode.DONE : ExitCode.NO;
-  }
-
-  private static Overview readOverview(NodeConfig config) {
-    try {
-      Database database = Database.ofValidator(config);
-      try {
-        return database.readOverview();
-      } catch (SQLException e) {
-        throw database.toOperatorError(e);
-      }
-    } catch (OperatorError failure) {
-      if (failure.exitCode() != ExitCode.UNREACHABLE) {
-        throw failure;
-      }
-      throw new OperatorError(
-          ExitCode.UNREACHABLE,
-          ClusterReport.describeDatabaseOutage(String.join(" ", failure.lines())));
-    }
   }
 }

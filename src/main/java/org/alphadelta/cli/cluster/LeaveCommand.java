@@ -7,21 +7,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.cli.AdnCommand;
-import org.alphadelta.cli.ConfirmOption;
 import org.alphadelta.cli.HomeOption;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
-import org.alphadelta.core.ValidatorId;
-import org.alphadelta.core.crypto.KeyFileException;
-import org.alphadelta.node.cluster.Database;
-import org.alphadelta.node.cluster.Migration;
 import org.alphadelta.node.config.ConfigException;
 import org.alphadelta.node.config.MachineAddress;
 import org.alphadelta.node.config.NodeConfig;
 import org.alphadelta.operator.access.HomeFiles;
-import org.alphadelta.operator.access.SharedRecords;
 import org.alphadelta.operator.cluster.ClusterSetup;
-import org.alphadelta.storage.disk.HomeLayout;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -33,45 +26,25 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "leave",
     description =
-        "Remove a machine from this home's cluster, or make this machine the validator's only one. "
-            + "With a database, its signing state (the record that prevents double "
-            + "signing) and event journal move from the database into this home. Stop all machines first. "
-            + "The others can never sign again.",
+        "Remove a machine from this home's cluster, or make this machine the validator's only one.",
     footer = "  adn cluster leave --home node1")
 final class LeaveCommand extends AdnCommand {
   @Mixin private final HomeOption home = new HomeOption();
 
-  @Mixin private final ConfirmOption confirmation = new ConfirmOption();
-
   @Parameters(
       arity = "0..1",
       paramLabel = "MACHINE",
-      description =
-          "The machine that leaves (default: all others). Not for a cluster with a database.")
+      description = "The machine that leaves (default: all others).")
   private Optional<String> machine = Optional.empty();
 
   @Override
-  protected int run() throws IOException, ConfigException, KeyFileException {
-    HomeLayout existing = home.requireHome();
-    NodeConfig config = HomeFiles.loadConfig(existing, context());
-    if (config.hasSiblings() || machine.isPresent()) {
-      return removeSiblings(new ClusterSetup(config, context()));
+  protected int run() throws IOException, ConfigException {
+    NodeConfig config = HomeFiles.loadConfig(home.requireHome(), context());
+    if (!config.hasSiblings()) {
+      throw OperatorError.usage(
+          config.home() + " is not part of a cluster, so it has none to leave.");
     }
-    if (!config.isClustered() && !SharedRecords.isClustered(existing)) {
-      throw OperatorError.usage(existing + " is not part of a cluster, so it has none to leave.");
-    }
-    Database database = Database.ofValidator(config);
-    ValidatorId validator = HomeFiles.readValidatorId(config);
-    confirmation.warnAndConfirm(
-        shell(),
-        "This machine will be the validator's only one. The other machines and this database can never sign for it again.");
-    new Migration(existing, database, validator).moveIntoHome();
-    record Report(ValidatorId validator) {}
-    print("validator " + validator.hex() + " is now stored in " + existing, new Report(validator));
-    return ExitCode.DONE;
-  }
-
-  private int removeSiblings(ClusterSetup setup) throws IOException {
+    ClusterSetup setup = new ClusterSetup(config, context());
     List<MachineAddress> siblings = setup.config().siblings();
     List<MachineAddress> gone =
         machine.map(name -> setup.findSibling(name).stream().toList()).orElse(siblings);

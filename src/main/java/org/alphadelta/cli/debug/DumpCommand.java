@@ -41,11 +41,12 @@ import org.alphadelta.core.crypto.SyncedFiles;
 import org.alphadelta.core.log.RecentLog;
 import org.alphadelta.node.api.json.AccessApi;
 import org.alphadelta.node.api.json.AccessApi.Scope;
+import org.alphadelta.node.config.ClusterKeys;
+import org.alphadelta.node.config.ConfigLoader;
 import org.alphadelta.operator.access.AdminAccess;
 import org.alphadelta.operator.access.HomeFiles;
 import org.alphadelta.operator.access.OperatorErrors;
 import org.alphadelta.operator.access.ScratchFolder;
-import org.alphadelta.operator.access.SharedRecords;
 import org.alphadelta.operator.client.NodeHttpClient;
 import org.alphadelta.operator.forensics.DumpedJournal;
 import org.alphadelta.storage.disk.AtomicFile;
@@ -60,15 +61,15 @@ import picocli.CommandLine.ParentCommand;
 
 /**
  * {@code adn debug dump}: writes one archive for a bug report. Each part has a time limit, and one
- * that fails is left out, because the node, its disk or its database may hang. The only files that
- * are copied from the home are logs and the masked settings, so no secret can come along.
+ * that fails is left out, because the node or its disk may hang. The only files that are copied
+ * from the home are logs and the masked settings, so no secret can come along.
  */
 @Command(
     name = "dump",
     description =
         "Write a ZIP archive for a bug report, from a running, stuck or stopped node. It has the version, status, "
             + "settings, recent log, thread stacks, consensus logs and the signed journal. It has no private key, passphrase, "
-            + "password or token, but it shows paths, and the addresses of this machine, its peers, its signer and its database.",
+            + "password or token, but it shows paths, and the addresses of this machine, its peers and its signer.",
     footer = "  adn debug dump --home node1 --out dump.zip")
 final class DumpCommand extends AdnCommand {
   private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(12);
@@ -237,7 +238,6 @@ final class DumpCommand extends AdnCommand {
   }
 
   private void collectFromHome(HomeLayout home, Path folder) throws InterruptedException {
-    boolean isMachine = SharedRecords.isClustered(home);
     String at = "--home=" + home;
     tryCollectPart(folder.resolve("threads.txt"), to -> dumpThreads(home, to));
     tryCollectPart(folder.resolve("version.txt"), commandOutputPart("version", "--verbose"));
@@ -254,9 +254,10 @@ final class DumpCommand extends AdnCommand {
     }
     tryCollectPart(folder.resolve("log.txt"), to -> writeLog(RecentLog.read(home.recentLog()), to));
     tryCollectPart(folder.resolve("consensus"), to -> copyConsensusLogs(home, to));
-    DumpedJournal.Writer journal = new DumpedJournal.Writer(home, context());
+    DumpedJournal.Writer journal = new DumpedJournal.Writer(home);
     Path exports = folder.resolve(DumpedJournal.FOLDER);
-    if (isMachine) {
+    if (!ConfigLoader.readOneOrDefault(home, shell().environment(), ClusterKeys.ADDRESSES)
+        .isEmpty()) {
       tryCollectPart(folder.resolve("cluster.txt"), commandOutputPart("cluster", "status", at));
     }
     collectJournalAndNames(journal, exports);

@@ -52,10 +52,7 @@ final class JournalReader {
         : HomeJournal.openPossiblyIncomplete(home.orElseThrow(), context);
   }
 
-  /**
-   * Returns the node directory given with {@code --home}, if any. It is returned even if the node
-   * keeps its journal in a database instead of that directory.
-   */
+  /** Returns the node directory given with {@code --home}, if any. */
   Optional<HomeLayout> home() {
     return home.map(HomeFiles::requireHome);
   }

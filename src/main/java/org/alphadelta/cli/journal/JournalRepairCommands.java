@@ -17,7 +17,6 @@ import org.alphadelta.journal.inspect.read.StoredJournalAnchor;
 import org.alphadelta.node.api.json.Json;
 import org.alphadelta.node.home.JournalRepair;
 import org.alphadelta.operator.access.HomeFiles;
-import org.alphadelta.operator.access.SharedRecords;
 import org.alphadelta.storage.disk.FileDisk;
 import org.alphadelta.storage.disk.HomeLayout;
 import org.alphadelta.storage.disk.HomeLock;
@@ -65,7 +64,6 @@ final class JournalRepairCommands {
     @Override
     protected int run() {
       HomeLayout layout = home.requireHome();
-      SharedRecords.requireNotClustered(layout);
       JournalAnchor anchor = accept ? confirmAndReset(layout) : readAnchor(layout);
       Map<String, List<Link>> json = Map.of("streams", toJson(anchor.newest()));
       print(
@@ -116,7 +114,6 @@ final class JournalRepairCommands {
     @Override
     protected int run() {
       HomeLayout layout = home.requireHome();
-      SharedRecords.requireNotClustered(layout);
       try (HomeLock lock = HomeFiles.lock(home.requireHome())) {
         confirmation.warnAndConfirm(
             shell(),

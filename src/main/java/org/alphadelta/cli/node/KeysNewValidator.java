@@ -43,9 +43,9 @@ final class KeysNewValidator extends AdnCommand {
   @SuppressWarnings("try") // the lock is only held
   protected int run() throws KeyFileException, ConfigException, IOException {
     NodeConfig config = HomeFiles.loadConfig(home.requireHome(), context());
-    if (config.isClustered() || config.hasRemoteSigner()) {
+    if (config.hasRemoteSigner()) {
       throw OperatorError.no(
-          "This home shares its key with a cluster or a remote signer. Create a new home with 'adn init'.");
+          "This home shares its key with a remote signer. Create a new home with 'adn init'.");
     }
     List<Path> present = new ValidatorKeyFiles(config.validatorFile()).listExistingFiles();
     if (!present.isEmpty()) {

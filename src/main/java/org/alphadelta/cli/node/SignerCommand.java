@@ -24,7 +24,6 @@ import org.alphadelta.node.api.json.Json;
 import org.alphadelta.node.config.ConfigException;
 import org.alphadelta.node.config.NodeConfig;
 import org.alphadelta.operator.access.HomeFiles;
-import org.alphadelta.operator.access.SharedRecords;
 import org.alphadelta.signer.serve.SignerHome;
 import org.alphadelta.signer.serve.ValidatorState;
 import org.alphadelta.storage.disk.HomeLayout;
@@ -89,15 +88,11 @@ public final class SignerCommand extends CommandGroup {
       record Report(String owner, @JsonUnwrapped Record signed) {}
       NodeConfig config = HomeFiles.loadConfig(home.requireHome(), context());
       HomeLayout layout = config.home();
-      SigningReport report =
-          new SigningReport(
-              SharedRecords.readSigningState(
-                  config.home(), context(), SignerCommand::listSigningEntries));
+      SigningReport report = new SigningReport(listSigningEntries(layout));
       SigningHold.of(layout).reason().ifPresent(reason -> printNote("note: " + reason));
       HomeFiles.findSigningOrigin(config)
           .ifPresent(origin -> printRecoveryAdviceIfNeeded(layout, origin.readHistory()));
-      String owner =
-          config.hasRemoteSigner() ? "signer" : config.isClustered() ? "database" : "home";
+      String owner = config.hasRemoteSigner() ? "signer" : "home";
       Table table = new Table().row("owner", "the " + owner + " has the signing state");
       print(report.addRowsTo(table), new Report(owner, report.toJson()));
       return report.hasDamage() ? ExitCode.SAFETY_STOP : ExitCode.DONE;

@@ -28,7 +28,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "recover",
     description =
-        "Let a validator sign again after its signing state was lost or restored. Give a stopped signer's directory, a stopped node's home, or any machine of a PostgreSQL cluster. The heights come from other nodes and are verified from the pin file.",
+        "Let a validator sign again after its signing state was lost or restored. Give a stopped signer's directory or a stopped node's home. The heights come from other nodes and are verified from the pin file.",
     footer = {
       "  adn signer recover --home node1 --node http://10.0.0.2:4180",
       "  adn signer recover --home signer1 --node http://10.0.0.2:4180 --pins pins.json"

@@ -34,15 +34,8 @@ final class StatusText {
     text.row("genesis", describeGenesis(status.genesis()));
     text.row(
         "validator",
-        status
-            .validator()
-            .map(key -> key.address().toString())
-            .orElse(
-                status.seat().isPresent()
-                    ? "standby of a clustered validator"
-                    : "none (observer)"));
+        status.validator().map(key -> key.address().toString()).orElse("none (observer)"));
     text.row("node key", status.nodeKey().hex());
-    status.seat().ifPresent(seat -> text.row("seat", seat.sentence()));
     status.cluster().ifPresent(cluster -> text.row("cluster", cluster.sentence()));
     text.row("peers", status.peers() + formatListIfAny(", STALE: ", status.stalePeers()));
     status

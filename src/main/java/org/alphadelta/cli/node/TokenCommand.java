@@ -90,7 +90,7 @@ public final class TokenCommand extends CommandGroup {
         split = ",",
         paramLabel = "SCOPE",
         description =
-            "What the token may do: read, pay (transfers), operate (log levels, backups, dumps, the seat, retrying an upgrade) or govern (proposals, votes, keys, membership). Every token may read. Default: all four.")
+            "What the token may do: read, pay (transfers), operate (log levels, backups, dumps, retrying an upgrade) or govern (proposals, votes, keys, membership). Every token may read. Default: all four.")
     private List<String> scopes = new ArrayList<>();
 
     @Option(names = "--read-only", description = "The same as --scope read.")

@@ -106,10 +106,7 @@ public abstract class ProposalRequest extends GovernanceCommand {
         () -> link.sendRequest(node -> node.getIfFound(path, TransactionStatusJson.class)));
   }
 
-  /**
-   * Polls until the node knows a transaction, which a standby machine does only from the block. The
-   * wait outlasts a restart.
-   */
+  /** Polls until the node knows a transaction. The wait outlasts a restart. */
   static TransactionStatusJson awaitTransactionStatus(
       Hash id,
       boolean needsBlock,

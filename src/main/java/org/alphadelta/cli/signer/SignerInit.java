@@ -30,7 +30,6 @@ import org.alphadelta.node.config.ConfigException;
 import org.alphadelta.node.config.NodeConfig;
 import org.alphadelta.operator.access.HomeFiles;
 import org.alphadelta.operator.access.KeyLoader;
-import org.alphadelta.operator.access.SharedRecords;
 import org.alphadelta.operator.backup.SignStates;
 import org.alphadelta.signer.serve.HeldKey;
 import org.alphadelta.signer.serve.SignerHome;
@@ -197,11 +196,6 @@ public final class SignerInit extends AdnCommand {
   }
 
   private List<SigningFolder.Entry> requireMovableState(NodeConfig node, HomeLayout layout) {
-    if (SharedRecords.isClustered(layout)) {
-      throw OperatorError.usage(
-          layout.root()
-              + " belongs to a clustered validator, whose signing state is in the database. Run 'adn cluster leave' first.");
-    }
     if (HomeFiles.readCurrentNetwork(node) != network.id()) {
       throw OperatorError.usage(
           "--network",

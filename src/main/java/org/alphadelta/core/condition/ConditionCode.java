@@ -24,20 +24,6 @@ public enum ConditionCode implements Labeled {
       "resources",
       "A disk of this node has not responded for 5 s, or one of its actors for 20 s.",
       "Check the disk that it names. If it names an actor, run 'adn debug dump' and restart the node."),
-  DATABASE_FORGED(
-      CRITICAL,
-      0,
-      3,
-      "forged-records",
-      "The database of a clustered validator has a file or a journal record that none of its machines wrote. No machine acts on it.",
-      "Change the database's passwords, and remove the row or restore a backup."),
-  DATABASE_TROUBLE(
-      CRITICAL,
-      3,
-      3,
-      "database",
-      "The database of a clustered validator does not respond, or does not allow signing.",
-      "Run 'adn cluster status', and check the database server."),
   KEY_STOLEN(
       CRITICAL,
       3,
@@ -108,7 +94,7 @@ public enum ConditionCode implements Labeled {
       5,
       3,
       "not-signing",
-      "This validator is in the committee but cannot sign: its key file is missing, its watermark was raised, it has signed above its node's height, or none of its machines holds the seat.",
+      "This validator is in the committee but cannot sign: its key file is missing, its watermark was raised, or it has signed above its node's height.",
       "Run 'adn signer status', and check this machine's load, clock and peers."),
   NO_RECENT_VOTE(
       CRITICAL,
@@ -305,27 +291,6 @@ public enum ConditionCode implements Labeled {
       "lost-redundancy",
       "Only one machine of this validator is known to be ready, so its loss may stop the signing.",
       "Run 'adn cluster status', and start or repair the machine that it names. Until then, restart no other machine."),
-  CANNOT_TAKE_OVER(
-      WARNING,
-      5,
-      3,
-      "not-signing",
-      "This standby machine of a clustered validator lacks the key that the committee names, cannot use the remote signer, or cannot replay the journal.",
-      "Copy the key to this machine and restart it, or repair the signer or the journal. 'adn cluster status' shows which machines are ready."),
-  STANDBY_UNREADY(
-      WARNING,
-      10,
-      3,
-      "not-signing",
-      "This machine holds the seat, but another machine of its validator is down or not ready to take over. The database keeps only the newest 100 blocks of each chain for that machine.",
-      "Run 'adn cluster status', which gives the reason. Start or repair the machine, or remove it from the cluster."),
-  DATABASE_ASYNCHRONOUS(
-      WARNING,
-      3,
-      3,
-      "database",
-      "A clustered validator relies on synchronous failovers, but its database's commits wait for no standby.",
-      "Configure a synchronous standby, or set adn.cluster.database.synchronous-failover to false."),
   PREFLIGHT_FAILED(
       WARNING,
       0,
@@ -453,13 +418,6 @@ public enum ConditionCode implements Labeled {
       "resources",
       "For at least 2 s in a row, a disk had calls that took 250 ms or more.",
       "Check the disk that it names, and what else uses that disk."),
-  DATABASE_SLOW(
-      WARNING,
-      0,
-      0,
-      "database",
-      "The holder of a cluster's seat waited at least 2 s for one call of its database.",
-      "Check the database server, its synchronous standby, and the path to it."),
   ACTOR_SLOW(
       INFO,
       0,
@@ -473,19 +431,12 @@ public enum ConditionCode implements Labeled {
       0,
       "peers",
       "Other validators have been silent for 2 s, and those that this validator still hears are no quorum.",
-      "Check this machine's network, and that the other validators are running."),
-  NO_SEAT(
-      INFO,
-      0,
-      0,
-      "not-signing",
-      "This machine of a clustered validator does not hold the seat. That is normal for a standby.",
-      "'adn cluster status' shows which machine signs.");
+      "Check this machine's network, and that the other validators are running.");
 
-  private static final Set<ConditionCode> JOURNAL_ONLY = EnumSet.range(NODE_PAUSED, NO_SEAT);
+  private static final Set<ConditionCode> JOURNAL_ONLY = EnumSet.range(NODE_PAUSED, QUORUM_UNHEARD);
 
   private static final Set<ConditionCode> JOURNALED_AT_ONCE =
-      EnumSet.of(DATABASE_TROUBLE, SIGNER_AWAY, SIGNER_REFUSES);
+      EnumSet.of(SIGNER_AWAY, SIGNER_REFUSES);
 
   private final Severity severity;
   private final int startSeconds;

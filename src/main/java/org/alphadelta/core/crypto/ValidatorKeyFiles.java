@@ -22,7 +22,6 @@ import org.alphadelta.core.Rejection;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.SignerRefused;
 import org.alphadelta.core.ValidatorId;
-import org.alphadelta.core.chain.Committee;
 
 /**
  * The key files of one validator. The first key is {@code keys/validator.key}, and is never
@@ -158,14 +157,13 @@ public record ValidatorKeyFiles(Path first) {
    * Reads the keys for a node's start, and completes their list. Their {@link
    * ValidatorKeys#rotation} stores the next key.
    *
-   * @param random generates next keys; empty on a machine of a clustered validator, whose operator
-   *     must put the same next key on every machine
+   * @param random generates next keys
    * @param replace replaces a file atomically and durably, or throws an {@link
    *     UncheckedIOException}
    * @throws KeyFileException if any of the files cannot be read
    */
   public ValidatorKeys load(
-      Path passphraseFile, Optional<SecureRandom> random, BiConsumer<Path, Bytes> replace)
+      Path passphraseFile, SecureRandom random, BiConsumer<Path, Bytes> replace)
       throws KeyFileException {
     ValidatorKeys keys = new ValidatorKeys(read(Passphrase.read(passphraseFile)));
     try {
@@ -178,25 +176,10 @@ public record ValidatorKeyFiles(Path first) {
     return keys;
   }
 
-  /** Adds the keys that these committees name, if their files have appeared since {@link #load}. */
-  public void loadOwnKeysNamedByCommittees(
-      ValidatorKeys keys, List<Committee> committees, Path passphraseFile) throws KeyFileException {
-    for (Committee committee : committees) {
-      Optional<PublicKey> lacking = keys.keyIn(committee).filter(key -> !keys.holds(key));
-      if (lacking.isPresent()) {
-        for (Path file : listRotatedFiles(keys.identity())) {
-          if (KeyFile.readPublicKey(file).equals(lacking)) {
-            keys.add(KeyFile.read(file, Passphrase.read(passphraseFile)));
-          }
-        }
-      }
-    }
-  }
-
   private Signer prepareNextKey(
       ValidatorKeys keys,
       Path passphraseFile,
-      Optional<SecureRandom> random,
+      SecureRandom random,
       BiConsumer<Path, Bytes> replace) {
     synchronized (keys.rotation()) {
       try {
@@ -213,8 +196,7 @@ public record ValidatorKeyFiles(Path first) {
   }
 
   /** Reads the newest file if it has appeared since the start, and otherwise writes another. */
-  private KeyPair readOrCreateNextKey(
-      ValidatorKeys keys, Path passphraseFile, Optional<SecureRandom> random)
+  private KeyPair readOrCreateNextKey(ValidatorKeys keys, Path passphraseFile, SecureRandom random)
       throws KeyFileException, IOException {
     Passphrase passphrase = Passphrase.read(passphraseFile);
     NavigableMap<Integer, Path> files = listByRotationNumber(keys.identity());
@@ -226,21 +208,11 @@ public record ValidatorKeyFiles(Path first) {
     }
     String name =
         fileNamePrefix(keys.identity()) + (files.isEmpty() ? 1 : files.lastKey() + 1) + ".key";
-    if (random.isEmpty()) {
-      throw new SignerRefused(
-          Rejection.of(
-              "rotation-needs-key",
-              "Every machine of a clustered validator needs the new key first. Run 'adn keys generate "
-                  + first.resolveSibling(name)
-                  + " --passphrase-file "
-                  + passphraseFile
-                  + "', copy that file into keys/ on the other machines and restart them. Then repeat this command."));
-    }
     if (files.isEmpty()) {
       KeyFile.read(first, passphrase); // a passphrase that has changed would lock the new key away
     }
-    KeyPair key = KeyPair.generate(random.get());
-    KeyFile.write(writableDirectory().resolve(name), key, passphrase, random.get());
+    KeyPair key = KeyPair.generate(random);
+    KeyFile.write(writableDirectory().resolve(name), key, passphrase, random);
     return key;
   }
 

@@ -108,7 +108,7 @@ public final class LogAppender extends UnsynchronizedAppenderBase<ILoggingEvent>
 
   @Override
   protected void append(ILoggingEvent event) {
-    if (LogContent.isLibraryDebugLine(event) || LogContent.isLibraryReportOfSeatLoss(event)) {
+    if (LogContent.isLibraryDebugLine(event)) {
       return;
     }
     LogContent entry = LogContent.of(event);

@@ -38,7 +38,7 @@ public enum LogCode {
   NODE_STARTED(INFO, ALL, "The journal has been replayed. Says how the previous run ended."),
   NODE_LISTENING(INFO, ALL, "The ports are open. Gives their addresses."),
   NODE_JAVA_SIGNATURES(WARN, FEW, "The native Ed25519 library cannot be loaded."),
-  NODE_WAITING(WARN, FEW, "The start waits for a port, the home's lock, disk space or a database."),
+  NODE_WAITING(WARN, FEW, "The start waits for a port, the home's lock or disk space."),
   NODE_STOPPING(INFO, ALL, "The process has received a signal to stop. Names the signal."),
   NODE_STOPPED(INFO, ALL, "The node has stopped as planned. Gives the reason."),
   NODE_FAILED(ERROR, ALL, "The node cannot start or continue, and exits. Gives the next step."),
@@ -231,23 +231,7 @@ public enum LogCode {
       ERROR,
       MANY,
       "In the signer's log: it has seen a signature that it has forgotten, and needs 'adn signer recover'."),
-  SEAT_TAKEN(INFO, MANY, "This machine holds the seat, and signs."),
-  SEAT_CAN_VOTE(
-      INFO, MANY, "The new holder has the other validators' votes, and can vote on Alpha."),
-  SEAT_LEAVING(INFO, MANY, "This machine stops signing, to hand the seat over."),
-  SEAT_GIVEN_UP(INFO, MANY, "This machine has given up the seat."),
-  SEAT_LOST(WARN, MANY, "This machine has lost the seat. Gives the reason."),
-  SEAT_NOT_TAKEN(WARN, MANY, "This machine has tried to take the seat, and failed."),
-  SEAT_MOVED(
-      INFO,
-      MANY,
-      "This machine has moved the seat to a machine that has the key or the remote signer."),
-  SEAT_JOURNAL_NOT_COPIED(
-      WARN, FEW, "This machine's own journal events do not reach the database."),
-  SEAT_SIGNATURES_CHECKED(WARN, MANY, "The database may have lost signatures, and was corrected."),
   CLUSTER_MEMBERSHIP(WARN, MANY, "This machine has trouble joining the other machines."),
-  CLUSTER_DATABASE(WARN, MANY, "The database has failed, recovered or changed its timeline."),
-  CLUSTER_LEFT(WARN, FEW, "After a handover, the validator runs on this machine alone."),
 
   // The log itself
   LOG_LEVEL_CHANGED(WARN, MANY, "The operator has changed a log level."),

@@ -29,19 +29,14 @@ record LogContent(
   static final int MAX_TEXT_CHARS = 2000;
   static final int MAX_TRACE_LINES = 100;
 
-  private static final String SEAT_LOST = "org.alphadelta.node.cluster.SeatLost";
-
   /**
-   * Failures of a disk or a database are not bugs, so they get no stack trace. They are named as
+   * Failures of a disk or of LevelDB are not bugs, so they get no stack trace. They are named as
    * text because their packages are in higher layers.
    */
   private static final List<String> EXPECTED_FAILURES =
       List.of(
-          "java.sql.",
-          "org.postgresql.",
           "org.iq80.leveldb.DBException",
           "org.fusesource.leveldbjni.internal.NativeDB$DBException",
-          SEAT_LOST,
           "org.alphadelta.journal.JournalDamage",
           "org.alphadelta.storage.disk.DiskFailure",
           "org.alphadelta.storage.disk.StoreDamage");
@@ -62,7 +57,7 @@ record LogContent(
     }
     List<IThrowableProxy> causes = causes(event);
     IThrowableProxy expected =
-        causes.stream().filter(LogContent::isDiskOrDatabaseFailure).findFirst().orElse(null);
+        causes.stream().filter(LogContent::isStorageFailure).findFirst().orElse(null);
     if (expected != null) {
       String why = Objects.requireNonNullElse(expected.getMessage(), expected.getClassName());
       message = message.contains(why) ? message : message + " (" + why + ")";
@@ -78,19 +73,6 @@ record LogContent(
       causes.add(at);
     }
     return causes;
-  }
-
-  /**
-   * Returns whether Akka reports an actor that has failed at a cluster's database. That only costs
-   * the seat, and {@link LogCode#SEAT_LOST} gives the reason.
-   */
-  static boolean isLibraryReportOfSeatLoss(ILoggingEvent event) {
-    List<String> causes = causes(event).stream().map(IThrowableProxy::getClassName).toList();
-    boolean isOfSharedJournal =
-        causes.stream().anyMatch(name -> name.startsWith("akka.persistence."))
-            && causes.stream().anyMatch(name -> name.matches("(java.sql|org.postgresql)[.].*"));
-    return (causes.contains(SEAT_LOST) || isOfSharedJournal)
-        && LogCode.ofLogger(event.getLoggerName()) == LogCode.LIBRARY_MESSAGE;
   }
 
   /**
@@ -114,7 +96,7 @@ record LogContent(
     return value instanceof Integer || value instanceof Long || value instanceof Boolean;
   }
 
-  private static boolean isDiskOrDatabaseFailure(IThrowableProxy failure) {
+  private static boolean isStorageFailure(IThrowableProxy failure) {
     return EXPECTED_FAILURES.stream().anyMatch(failure.getClassName()::startsWith);
   }
 

@@ -24,7 +24,6 @@ final class FollowedSuccession {
   private final FollowRule rule;
   private Succession proven;
   private Succession joined;
-  private GenesisState journal = GenesisState.EMPTY;
 
   FollowedSuccession(NodeEnvironment environment, FollowRule rule) {
     this.environment = environment;
@@ -37,8 +36,7 @@ final class FollowedSuccession {
    * Returns whether this node should now join another generation. That is an earlier one if a
    * certificate has been ruled out or disputed.
    */
-  boolean reselectGenerationToJoin(GenesisState now) {
-    journal = now;
+  boolean reselectGenerationToJoin() {
     proven = truncateToStored(environment.trust().get().upgradesFromPinnedGeneration());
     Optional<GenesisPairId> before = joined.newestPair();
     Optional<GenesisPairId> current =
@@ -46,11 +44,8 @@ final class FollowedSuccession {
     Succession next =
         environment
             .followPolicy(rule, current)
-            .upgradesToJoin(
-                proven, pair -> performsUpgradeOf(pair) && !isBeforeHomesFirstPair(pair));
-    // A cluster's machine gives up its search if it has carried out the upgrade meanwhile.
-    if (rule.cluster().isPresent()
-        || next.certificates().size() >= joined.certificates().size()
+            .upgradesToJoin(proven, pair -> hasSignState(pair) && !isBeforeHomesFirstPair(pair));
+    if (next.certificates().size() >= joined.certificates().size()
         || !proven.certificates().containsAll(joined.certificates())) {
       joined = next;
     }
@@ -59,13 +54,13 @@ final class FollowedSuccession {
 
   /**
    * Returns whether this home's first chains are later than a pair, and its validator has moved to
-   * them. A cluster's machine that was added after an upgrade needs no earlier genesis.
+   * them. A home that was set up after an upgrade needs no earlier genesis.
    */
   private boolean isBeforeHomesFirstPair(GenesisPairId pair) {
     return provenPairs()
         .filter(this::isInHome)
         .findFirst()
-        .filter(first -> first.isLaterThan(pair) && performsUpgradeOf(first))
+        .filter(first -> first.isLaterThan(pair) && hasSignState(first))
         .isPresent();
   }
 
@@ -109,24 +104,6 @@ final class FollowedSuccession {
       }
     }
     return Optional.empty();
-  }
-
-  /**
-   * Returns whether this node would carry out its validator's upgrade of a pair step by step. A
-   * cluster's machine does so, unless it has missed an upgrade and must fetch a later genesis.
-   */
-  private boolean performsUpgradeOf(GenesisPairId pair) {
-    return rule.cluster().isEmpty()
-        ? hasSignState(pair)
-        : (isInHome(pair) || isJoinedByFetchingGenesis(pair))
-            && provenPairs()
-                .filter(one -> one.isLaterThan(pair))
-                .noneMatch(this::isJoinedByFetchingGenesis);
-  }
-
-  private boolean isJoinedByFetchingGenesis(GenesisPairId pair) {
-    return journal.hasAccepted(pair)
-        || (!isInHome(pair) && rule.cluster().orElseThrow().hasMovedTo(pair));
   }
 
   private boolean hasSignState(GenesisPairId pair) {

@@ -133,12 +133,7 @@ final class GenesisBootstrap {
     this.links = links;
     this.environment = joiner.environment();
     this.succession = new FollowedSuccession(environment, joiner.rule());
-    // In a cluster, HolderGenesis does the part that needs the keys.
-    this.acceptance =
-        new GenesisAcceptance(
-            joiner.rule().cluster().isEmpty()
-                ? environment
-                : environment.withKeys(Optional.empty()));
+    this.acceptance = new GenesisAcceptance(environment);
     this.search = new GenesisSearch(environment.pins());
     this.state =
         new AwaitedState(
@@ -189,7 +184,7 @@ final class GenesisBootstrap {
                 environment
                     .trust()
                     .updateAndSave(known -> known.withAcceptedGenesis(event.pair())));
-    succession.reselectGenerationToJoin(journal);
+    succession.reselectGenerationToJoin();
     search.startSearch(succession.joinedSuccession());
     publishEvidence(journal);
     return switch (new CachedGenesisCheck(environment, succession).readAndVerify(journal)) {
@@ -353,7 +348,7 @@ final class GenesisBootstrap {
 
   private Step onHistoryPolled(GenesisState journal, Verified genesis) {
     phase = new Searching();
-    if (succession.reselectGenerationToJoin(journal)) {
+    if (succession.reselectGenerationToJoin()) {
       return Step.run(this::switchGeneration);
     }
     return environment.trust().get().findDispute(genesis.pair().id()).isEmpty()
@@ -413,7 +408,7 @@ final class GenesisBootstrap {
   private Step reselectGeneration(GenesisState journal) {
     if (phase instanceof Starting
         || phase instanceof Stopped
-        || !succession.reselectGenerationToJoin(journal)) {
+        || !succession.reselectGenerationToJoin()) {
       return Step.NONE;
     }
     // A search for a later genesis may have begun in place of the cached one.

@@ -1,5 +1,6 @@
 package org.alphadelta.node.config;
 
+import com.google.common.collect.Maps;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigObject;
@@ -17,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import org.alphadelta.storage.disk.FormatFile;
 import org.alphadelta.storage.disk.HomeLayout;
 
 /**
@@ -137,7 +139,15 @@ public final class ConfigLoader {
     if (!problems.isEmpty()) {
       throw new ConfigException(problems);
     }
-    return new NodeConfig(home, settings);
+    NodeConfig config = new NodeConfig(home, settings);
+    if (raw.containsKey(ClusterKeys.RETIRED_SERVERS)
+        && !settings.get(ClusterKeys.MACHINE).isEmpty()
+        && !config.hasSiblings()) {
+      throw FormatFile.databaseClusterError(
+          home.root(),
+          ClusterKeys.MACHINE.key() + " and " + ClusterKeys.RETIRED_SERVERS + " are set");
+    }
+    return config;
   }
 
   private void collectFromFile(Path file, Map<String, Raw> raw) {
@@ -178,7 +188,7 @@ public final class ConfigLoader {
       String key = prefix + entry.getKey();
       ConfigValue value = entry.getValue();
       String origin = formatOrigin(value.origin());
-      if (isKnown(key)) {
+      if (isKnown(key) || ClusterKeys.RETIRED.contains(key)) {
         raw.put(key, new Raw(unwrap(value), value.render(ConfigRenderOptions.concise()), origin));
       } else if (isSection(key)) {
         if (value instanceof ConfigObject section) {
@@ -198,12 +208,14 @@ public final class ConfigLoader {
   private void collectFromEnvironment(Map<String, String> environment, Map<String, Raw> raw) {
     Map<String, String> keys = new TreeMap<>();
     known.forEach(setting -> keys.put(setting.environmentVariable(), setting.key()));
+    Map<String, String> retired =
+        Maps.uniqueIndex(ClusterKeys.RETIRED, Setting::environmentVariableOf);
     for (Map.Entry<String, String> variable : new TreeMap<>(environment).entrySet()) {
       String name = variable.getKey();
       if (ServiceLinks.isInjected(name, variable.getValue())) {
         continue;
       }
-      String key = keys.get(name);
+      String key = keys.getOrDefault(name, retired.get(name));
       if (key != null) {
         raw.put(
             key,

@@ -86,13 +86,6 @@ public final class EditedConfig {
     return withValues(String.join("\n", others), values);
   }
 
-  /** Returns the text with a key commented out, so that its default applies. */
-  public static String commentOutKey(String text, String unset) {
-    return text.lines()
-        .map(line -> parseKey(line).equals(unset) && !line.startsWith("#") ? "#" + line : line)
-        .reduce("", (before, line) -> before + line + "\n");
-  }
-
   private static String formatLine(String key, String value) {
     return key + " = " + ConfigUtil.quoteString(value);
   }

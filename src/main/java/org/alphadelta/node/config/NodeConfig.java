@@ -53,11 +53,6 @@ public record NodeConfig(HomeLayout home, Settings settings) {
         settings.get(ConfigKeys.TIMEOUT_GROWTH).toMillis());
   }
 
-  /** Returns whether this node is one machine of a cluster that shares a PostgreSQL database. */
-  public boolean isClustered() {
-    return !settings.get(ClusterKeys.MACHINE).isEmpty() && !hasSiblings();
-  }
-
   /** Returns whether other machines, its siblings, run this node's validator at the same time. */
   public boolean hasSiblings() {
     return !machines().isEmpty();

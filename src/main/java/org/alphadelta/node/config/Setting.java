@@ -27,6 +27,10 @@ public record Setting<T>(
    * adn.rest.port}.
    */
   public String environmentVariable() {
+    return environmentVariableOf(key);
+  }
+
+  static String environmentVariableOf(String key) {
     return key.replace('.', '_').replace('-', '_').toUpperCase(Locale.ROOT);
   }
 

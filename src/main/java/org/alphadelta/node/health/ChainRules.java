@@ -197,13 +197,9 @@ final class ChainRules {
     return others.size() > 1 && absentValidators(chain.liveness()).containsAll(others);
   }
 
-  /**
-   * A node that does not vote may never have had a connection to a working validator. A former
-   * holder of the seat has also lost its tunnels.
-   */
+  /** A node that does not vote may never have had a connection to a working validator. */
   private static List<PublicKey> blamableValidators(HealthSnapshot facts, Chain chain) {
-    if (areAllOtherValidatorsAbsent(facts, chain)
-        || (facts.seat().isPresent() && chain.signing().isEmpty())) {
+    if (areAllOtherValidatorsAbsent(facts, chain)) {
       return List.of();
     }
     Liveness now = chain.liveness();

@@ -66,11 +66,6 @@ public final class ConditionRules {
   static List<Condition> detectJournalOnlyConditions(HealthSnapshot facts) {
     List<Condition> found = new ArrayList<>();
     long now = facts.nowMillis();
-    if (facts.seat().filter(seat -> !seat.heldHere()).isPresent()) {
-      found.add(
-          Condition.of(
-              ConditionCode.NO_SEAT, Condition.NODE, now, "this machine does not hold the seat"));
-    }
 
     if (facts.machine().whyMessagesAreUnread().isEmpty()) {
       facts

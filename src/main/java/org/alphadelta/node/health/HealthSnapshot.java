@@ -27,12 +27,11 @@ import org.alphadelta.protocol.ledger.sync.BlockSync;
  * Everything that the conditions depend on, at one moment.
  *
  * @param nowMillis this machine's clock, in milliseconds since 1970
- * @param self this node's validator, also on a standby machine; empty on an observer
+ * @param self this node's validator; empty on an observer
  * @param search present while the node runs no chain and needs its peers for a genesis
  * @param changes present once the current Alpha is open
  * @param awaited the current chain that lacks its inherited accounts
  * @param offenders the validators against which evidence was found recently
- * @param seat present on a machine of a clustered validator
  * @param cluster present on a machine with siblings
  */
 public record HealthSnapshot(
@@ -48,7 +47,6 @@ public record HealthSnapshot(
     Optional<AwaitedAccounts> awaited,
     List<PublicKey> offenders,
     Machine machine,
-    Optional<Seat> seat,
     Optional<ClusterHealth> cluster) {
 
   /** Returns a future height of Alpha with its estimated time. */
@@ -312,23 +310,4 @@ public record HealthSnapshot(
   public record Usage(long used, long limit) {
     public static final Usage UNKNOWN = new Usage(0, 0);
   }
-
-  /**
-   * Whether any machine holds the seat, and why the database does not allow signing.
-   *
-   * @param asynchronous a sentence if the database contradicts a declaration of synchronous
-   *     failovers
-   * @param heldHere whether this machine holds the seat
-   * @param obstacle why this machine's keys cannot sign
-   * @param forgery a sentence about a row of the database that no machine of the validator wrote
-   * @param unreadyStandbys on the holder, a sentence about the machines that could not take over
-   */
-  public record Seat(
-      boolean held,
-      Optional<String> trouble,
-      Optional<String> asynchronous,
-      boolean heldHere,
-      Optional<String> obstacle,
-      Optional<String> forgery,
-      Optional<String> unreadyStandbys) {}
 }

@@ -3,7 +3,6 @@ package org.alphadelta.node.health;
 import static org.alphadelta.core.condition.ConditionCode.BLOCKS_PRUNED;
 import static org.alphadelta.core.condition.ConditionCode.CHAIN_BARRED;
 import static org.alphadelta.core.condition.ConditionCode.CHAIN_STALLED;
-import static org.alphadelta.core.condition.ConditionCode.DATABASE_TROUBLE;
 import static org.alphadelta.core.condition.ConditionCode.GENESIS_MISSING;
 import static org.alphadelta.core.condition.ConditionCode.HISTORIES_DIFFER;
 import static org.alphadelta.core.condition.ConditionCode.INHERITANCE_AWAITED;
@@ -61,8 +60,6 @@ final class InhibitionRules {
               LINK_SLOW,
               NEW_QUORUM_MISSING,
               NODE_BEHIND),
-          rule(DATABASE_TROUBLE, NOT_SIGNING, NO_RECENT_VOTE, NO_COMMITTEE_PEERS),
-          ownMissingVoteExplainsStallRule(DATABASE_TROUBLE),
           rule(CHAIN_BARRED, SIGNER_REFUSES),
           ownMissingVoteExplainsStallRule(CHAIN_BARRED),
           rule(

@@ -3,11 +3,9 @@ package org.alphadelta.node.health;
 import static com.google.common.base.Strings.lenientFormat;
 import static org.alphadelta.core.condition.Condition.NODE;
 import static org.alphadelta.core.condition.ConditionCode.CLOCK_WRONG;
-import static org.alphadelta.core.condition.ConditionCode.DATABASE_TROUBLE;
 import static org.alphadelta.core.condition.ConditionCode.DISK_LOW;
 import static org.alphadelta.core.condition.ConditionCode.FILE_DESCRIPTORS_LOW;
 import static org.alphadelta.core.condition.ConditionCode.HEAP_LOW;
-import static org.alphadelta.core.condition.ConditionCode.NOT_SIGNING;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +21,7 @@ import org.alphadelta.protocol.ledger.BlockAge;
 import org.alphadelta.protocol.ledger.BlockExecutor;
 import org.alphadelta.storage.disk.FreeSpaceCheck;
 
-/** The conditions of the machine: its disks, heap, file descriptors, clock, database and signer. */
+/** The conditions of the machine: its disks, heap, file descriptors, clock and signer. */
 public final class MachineRules {
   private static final int LOW_PERCENT = 90;
   private static final int ENOUGH_PERCENT = 80;
@@ -65,23 +63,6 @@ public final class MachineRules {
     detectClockSkew(facts).ifPresent(found::add);
     detectFutureBlock(facts).ifPresent(found::add);
     facts.cluster().flatMap(cluster -> cluster.detectLostRedundancy(now)).ifPresent(found::add);
-    facts.seat().flatMap(seat -> detectSeatProblem(seat, now)).ifPresent(found::add);
-    facts.seat().flatMap(seat -> detectSigningObstacle(seat, now)).ifPresent(found::add);
-    facts
-        .seat()
-        .flatMap(HealthSnapshot.Seat::asynchronous)
-        .map(sentence -> Condition.of(ConditionCode.DATABASE_ASYNCHRONOUS, NODE, now, sentence))
-        .ifPresent(found::add);
-    facts
-        .seat()
-        .flatMap(HealthSnapshot.Seat::forgery)
-        .map(sentence -> Condition.of(ConditionCode.DATABASE_FORGED, NODE, now, sentence))
-        .ifPresent(found::add);
-    facts
-        .seat()
-        .flatMap(HealthSnapshot.Seat::unreadyStandbys)
-        .map(sentence -> Condition.of(ConditionCode.STANDBY_UNREADY, NODE, now, sentence))
-        .ifPresent(found::add);
     facts
         .machine()
         .signer()
@@ -184,21 +165,5 @@ public final class MachineRules {
                             + Durations.format(-elapsed)
                             + " in the future, so its age is unknown")
                     .with("ahead_seconds", -elapsed / 1000));
-  }
-
-  private static Optional<Condition> detectSeatProblem(HealthSnapshot.Seat seat, long now) {
-    if (seat.trouble().isPresent()) {
-      String sentence = "this machine cannot sign: " + seat.trouble().get();
-      return Optional.of(Condition.of(DATABASE_TROUBLE, NODE, now, sentence));
-    }
-    String vacant = "no machine of this validator holds the seat; see 'adn cluster status'";
-    return seat.held()
-        ? Optional.empty()
-        : Optional.of(Condition.of(NOT_SIGNING, NODE, now, vacant));
-  }
-
-  private static Optional<Condition> detectSigningObstacle(HealthSnapshot.Seat seat, long now) {
-    ConditionCode code = seat.heldHere() ? NOT_SIGNING : ConditionCode.CANNOT_TAKE_OVER;
-    return seat.obstacle().map(why -> Condition.of(code, NODE, now, why));
   }
 }

@@ -38,11 +38,7 @@ final class PeerRules {
             detectJoinProblem(facts),
             detectMissingAttestations(facts),
             detectConflictingUpgradeCertificate(facts),
-            // A standby does not connect as a member. Its readiness says whether it has enough
-            // peers.
-            detectUnreachableQuorum(facts)
-                .or(() -> detectMissingLinks(facts))
-                .filter(any -> facts.seat().map(HealthSnapshot.Seat::heldHere).orElse(true)),
+            detectUnreachableQuorum(facts).or(() -> detectMissingLinks(facts)),
             detectSentryDown(facts),
             detectSlowLinks(facts),
             detectValidatorsOverResourceQuota(facts),

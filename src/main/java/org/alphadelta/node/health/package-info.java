@@ -16,8 +16,8 @@
  *
  * <p>Each disk call, and each message of the chains' actors, is a {@code storage/disk/Underway}
  * while it lasts. {@code node/runtime/Watchdog} samples them on its own thread. One that does not
- * end raises a condition, costs a cluster's seat, and finally fails {@code /livez}. Wrap work that
- * grows with the data in {@code Underway.beginLongWork}.
+ * end raises a condition, and finally fails {@code /livez}. Wrap work that grows with the data in
+ * {@code Underway.beginLongWork}.
  *
  * <p>None of these outputs can make consensus wait:
  *

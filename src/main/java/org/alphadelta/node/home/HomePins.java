@@ -118,7 +118,7 @@ public final class HomePins {
   }
 
   private Stream<UpgradeCertificate> certificates() {
-    return Stream.of(home, home.machineLayout(), home.archive())
+    return Stream.of(home, home.archive())
         .flatMap(layout -> new CertificateStore(DISK, layout).readAll().stream());
   }
 

@@ -165,9 +165,7 @@ public record LeftChains(Disk disk, HomeLayout home) {
     for (ChainKind kind : ChainKind.values()) {
       new FileTree(disk, pair.place().mempool(pair.id().chain(kind))).delete();
       new FileTree(disk, pair.place().archivedStoreCopy(pair.id(), kind)).delete();
-      // A cluster's consensus log is in its database. Only the log of the standby role is local.
-      HomeLayout own = disk.exists(home.clusterKey()) ? pair.place().machineLayout() : pair.place();
-      new FileTree(disk, own.consensusLog(pair.id(), kind)).delete();
+      new FileTree(disk, pair.place().consensusLog(pair.id(), kind)).delete();
     }
     stores(pair).forEach(FileTree::delete);
   }

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.alphadelta.core.PublicText;
 import org.alphadelta.journal.EventCodecs;
-import org.alphadelta.journal.inspect.read.RecordSource;
 import org.alphadelta.journal.inspect.verify.FileCheck;
 import org.alphadelta.storage.chain.HomeView;
 import org.alphadelta.storage.disk.Disk;
@@ -17,7 +16,6 @@ import org.alphadelta.storage.disk.Quarantine;
 import org.alphadelta.storage.disk.StoreDamage;
 import org.alphadelta.storage.leveldb.LevelFiles;
 import org.alphadelta.storage.leveldb.OtherPrograms;
-import org.alphadelta.storage.signing.SigningCheck;
 
 /**
  * Checks a home before the node opens any file for writing, because LevelDB silently drops data
@@ -72,21 +70,6 @@ public final class StartCheck {
       }
     }
     return List.copyOf(lines);
-  }
-
-  /**
-   * Checks the signing files and the journal with which a cluster's machine is about to sign. The
-   * node may be running, because this uses no LevelDB. Returns one log line for each repair.
-   */
-  public static List<PublicText> runForSeatTakeover(
-      Disk disk, HomeLayout home, RecordSource journal) {
-    Consumer<StoreDamage> stop =
-        damage -> {
-          throw new LeftChains(disk, home).withDropAdvice(damage);
-        };
-    List<LevelFiles.Torn> torn = SigningCheck.runForSeatTakeover(home, stop);
-    FileCheck.compareSharedJournalWithAnchor(home, journal, stop);
-    return torn.stream().map(one -> quarantineTornWrite(disk, home, one)).toList();
   }
 
   private static PublicText quarantineTornWrite(Disk disk, HomeLayout home, LevelFiles.Torn torn) {

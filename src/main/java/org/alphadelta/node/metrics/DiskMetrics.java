@@ -35,7 +35,7 @@ public final class DiskMetrics {
     syncs =
         create.histogram(
             "adn_fsync_duration_seconds",
-            "Time to make a write durable. For blocks it includes the write, and on a clustered validator the database",
+            "Time to make a write durable. For blocks it includes the write",
             "store",
             SECONDS);
     for (Store store : Store.values()) {

@@ -11,7 +11,7 @@ import java.lang.management.ManagementFactory;
 
 /**
  * The registry of a node's counters and histograms. A process has one, so they keep counting across
- * an upgrade and a change of the seat. Thread-safe.
+ * an upgrade. Thread-safe.
  */
 public final class NodeMetrics {
   private final PrometheusRegistry registry = new PrometheusRegistry();

@@ -4,16 +4,12 @@ import akka.actor.typed.ActorRef;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.core.Durations;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.chain.ValidatorNames;
 import org.alphadelta.core.condition.Condition;
-import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.core.condition.Severity;
 import org.alphadelta.core.log.LogCode;
 import org.alphadelta.core.log.LogLine;
@@ -46,8 +42,6 @@ final class ConditionWatch {
   private final MonotonicClock clock;
   private final InstantSource wall;
   private final Watchdog watchdog;
-  private final Map<String, Observed<NodeEvent>> lasting = new LinkedHashMap<>();
-  private Optional<Backlog> validator = Optional.empty();
   private boolean hasDisk = true;
 
   /**
@@ -85,23 +79,6 @@ final class ConditionWatch {
     return duties;
   }
 
-  /** While this machine holds the seat, its conditions are the validator's too. */
-  void setValidatorJournal(Optional<ActorRef<NodeJournal.Command>> journal) {
-    validator =
-        journal.map(to -> new Backlog(to, new ArrayList<>(withoutNoSeatEvents(lasting.values()))));
-  }
-
-  /** A new holder may not have evaluated the end of its {@code no-seat} yet. */
-  private static List<Observed<NodeEvent>> withoutNoSeatEvents(
-      Collection<Observed<NodeEvent>> events) {
-    return events.stream()
-        .filter(
-            one ->
-                !(one.event() instanceof NodeEvent.OfCondition of
-                    && of.code().equals(ConditionCode.NO_SEAT.label())))
-        .toList();
-  }
-
   Observed<NodeEvent> stampWithCurrentTime(NodeEvent event) {
     return new Observed<>(event, wall.millis());
   }
@@ -134,11 +111,8 @@ final class ConditionWatch {
     if (hasDisk != hadDisk) {
       audit.tell(new AuditWriter.SetPaused(!hasDisk));
     }
-    boolean hasDatabase = hasRoom && facts.seat().flatMap(HealthSnapshot.Seat::trouble).isEmpty();
     machine.addAndFlushIfWritable(events, hasDisk);
-    validator.ifPresent(
-        shared -> shared.addAndFlushIfWritable(withoutNoSeatEvents(events), hasDatabase));
-    duties.setJournalWritable(validator.isPresent() ? hasDatabase : hasDisk);
+    duties.setJournalWritable(hasDisk);
     List<Condition> active = tracker.active();
     feed.updateConditions(active, facts.nowMillis());
     return active;
@@ -159,11 +133,6 @@ final class ConditionWatch {
       log(change, names);
       NodeEvent.OfCondition event = toEvent(change);
       events.add(new Observed<>(event, Math.max(0, change.atMillis())));
-      switch (change) {
-        case Started started -> lasting.put(event.key(), events.getLast());
-        case Changed changed -> {}
-        case Ended ended -> lasting.remove(event.key());
-      }
     }
     return events;
   }

@@ -12,7 +12,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
@@ -61,23 +60,17 @@ public final class LiveNode implements NodePort {
   private final ActorSystem<Node.Command> system;
   private final Supplier<NetworkId> network;
   private final Node.Services services;
-  private final JournalView shown;
   private final Optional<SiblingJournals> siblings;
   private final JournalQueries journal;
   private final ParameterStore parameters;
   private final ArchivedChains archive;
   private final List<GenesisPairId> dropped;
 
-  /**
-   * The files that requests read without an actor.
-   *
-   * @param journal takes the journal that this node writes, and returns the one to show
-   */
+  /** The files that requests read without an actor. */
   public record Stores(
       ParameterStore parameters,
       ArchivedChains archive,
       List<GenesisPairId> dropped,
-      UnaryOperator<JournalView> journal,
       Optional<SiblingJournals> siblings) {}
 
   public LiveNode(
@@ -95,7 +88,6 @@ public final class LiveNode implements NodePort {
     this.services = services;
 
     this.journal = new JournalQueries(system, states);
-    this.shown = stores.journal().apply(journal);
   }
 
   @Override
@@ -285,7 +277,7 @@ public final class LiveNode implements NodePort {
 
   @Override
   public JournalView journal() {
-    return shown;
+    return journal;
   }
 
   @Override
@@ -299,9 +291,8 @@ public final class LiveNode implements NodePort {
   }
 
   @Override
-  public CompletionStage<Boolean> appendAudit(List<AdminEvent> events, boolean asHolder) {
-    return ask(
-        replyTo -> new NodeQueries.AskAudit(new AuditWriter.Append(events, replyTo), asHolder));
+  public CompletionStage<Boolean> appendAudit(List<AdminEvent> events) {
+    return ask(replyTo -> new NodeQueries.AskAudit(new AuditWriter.Append(events, replyTo)));
   }
 
   @Override

@@ -13,7 +13,6 @@ import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.persistence.Persistence;
 import com.typesafe.config.ConfigFactory;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.alphadelta.core.ExitCode;
@@ -38,8 +37,6 @@ import org.alphadelta.node.runtime.ProcessorDemand;
 import org.alphadelta.node.runtime.Stop;
 import org.alphadelta.node.runtime.Term;
 import org.alphadelta.node.runtime.Watchdog;
-import org.alphadelta.protocol.genesis.ClusterLine;
-import org.alphadelta.protocol.genesis.UpgradeCertificate;
 import org.alphadelta.signer.SignerChannels;
 import org.alphadelta.storage.disk.Underway;
 
@@ -131,7 +128,6 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
   private final DutyWatch duties;
   private final Runnable unsubscribe;
   private String loggedProgress = "";
-  private List<UpgradeCertificate> ofCluster = List.of();
   private boolean failed;
 
   /**
@@ -231,7 +227,6 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
   private Behavior<Command> handle(Command command) {
     switch (command) {
       case Asked(NodeQueries.Evaluate due) -> {
-        setup.follow().cluster().ifPresent(this::adoptClusterUpgradeCertificates);
         SignerChannels.of(setup.environment().keys()).stream()
             .flatMap(signer -> signer.missedUpgrades().stream())
             .map(GenesisFetcher.FollowSigner::new)
@@ -287,16 +282,6 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
       case ClosingFound(Hash source) -> launcher.migrators().notifySourceClosed(source);
     }
     return this;
-  }
-
-  /** A standby's peers may lack the certificates, as sentries with a newer pin file do. */
-  private void adoptClusterUpgradeCertificates(ClusterLine cluster) {
-    if (!ofCluster.equals(cluster.certificates())) {
-      ofCluster = cluster.certificates();
-      children.genesisStore().tell(new GenesisStore.Certified(ofCluster));
-    }
-    children.fetcher().tell(new GenesisFetcher.Reconsider());
-    terms.runningTerm().ifPresent(RunningTerm::repeatUpgradeIfDatabaseLostIt);
   }
 
   private void onFetcher(GenesisFetcher.Notification notification) {

@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.core.PublicText;
 import org.alphadelta.core.RemoteSigner;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.ChainId;
@@ -85,22 +84,6 @@ final class NodeFacts {
         signer,
         setup.watchdog().worstHang(),
         setup.watchdog().detectRecentProcessPause());
-  }
-
-  Optional<HealthSnapshot.Seat> seatHealth() {
-    return setup
-        .seat()
-        .get()
-        .map(
-            seat ->
-                new HealthSnapshot.Seat(
-                    seat.holder().isPresent(),
-                    seat.trouble().map(PublicText::toString),
-                    seat.asynchronous() ? Optional.of(SeatStatus.ASYNCHRONOUS) : Optional.empty(),
-                    seat.isHeldHere(),
-                    seat.obstacle(),
-                    seat.forgery(),
-                    seat.describeUnreadyStandbys()));
   }
 
   HealthSnapshot.Peers peerHealth(Peers.Connections connections, Optional<GenesisPairId> current) {

@@ -55,12 +55,12 @@ record NodeHistory(
 
   /**
    * Describes how the node's previous run ended: with an exit code and a reason, or without a
-   * journaled stop. The journal of a validator that has left its cluster ends with its last
-   * holder's term.
+   * journaled stop. A journal that release 0.4.0 has taken out of a cluster may end with the loss
+   * of the seat.
    *
    * @param since what has been done to the home since then
    */
-  String describeLastStop(boolean isClustered, List<HomeEvent> since) {
+  String describeLastStop(List<HomeEvent> since) {
     if (since.stream().anyMatch(HomeEvent.Restored.class::isInstance)) {
       return NodeEvent.NodeStarted.UNKNOWN + ", because the home was restored from a backup";
     } else if (since.stream().anyMatch(HomeEvent::mayHaveLostEvents)) {
@@ -72,7 +72,7 @@ record NodeHistory(
     if (last.get() instanceof NodeEvent.NodeStopped stopped) {
       return "exit code " + stopped.exitCode() + ", " + stopped.reason();
     }
-    if (!isClustered && last.get() instanceof NodeEvent.SeatLost lost) {
+    if (last.get() instanceof NodeEvent.SeatLost lost) {
       return "machine " + lost.machine() + " left the seat (" + lost.reason() + ")";
     }
     return NodeEvent.NodeStarted.NO_END;

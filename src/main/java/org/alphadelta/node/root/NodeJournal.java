@@ -210,7 +210,7 @@ final class NodeJournal extends JournaledBehavior<NodeJournal.Command, NodeEvent
             setup.build(),
             setup.version(),
             setup.start().configuration(),
-            history.describeLastStop(setup.follow().cluster().isPresent(), news),
+            history.describeLastStop(news),
             recovered.stream().map(PublicText::toString).toList(),
             changed);
     return history.home().startEvents(start);

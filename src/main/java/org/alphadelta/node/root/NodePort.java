@@ -57,7 +57,7 @@ public interface NodePort {
   /** Returns the disk or actor that does not respond, if any. It waits for neither. */
   Optional<Hang> findHang();
 
-  /** Returns the keys of this node's validator, also on a standby; empty on an observer. */
+  /** Returns the keys of this node's validator; empty on an observer. */
   Optional<ValidatorKeys> keys();
 
   /** Returns the operator's names for validators. They are not for the public port. */
@@ -161,10 +161,8 @@ public interface NodePort {
   /**
    * Journals admin requests, and returns whether they are durable. Otherwise they may be written
    * later.
-   *
-   * @param asHolder whether they go to a clustered validator's journal, in place of the machine's
    */
-  CompletionStage<Boolean> appendAudit(List<AdminEvent> events, boolean asHolder);
+  CompletionStage<Boolean> appendAudit(List<AdminEvent> events);
 
   /** Returns whether the store to which this node writes its events answers. */
   CompletionStage<Boolean> isJournalResponsive();

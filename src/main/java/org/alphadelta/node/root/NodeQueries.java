@@ -48,7 +48,7 @@ record NodeQueries(
 
   record AskStatus(ActorRef<NodeStatus> replyTo) implements Query {}
 
-  record AskAudit(AuditWriter.Append append, boolean asHolder) implements Query {}
+  record AskAudit(AuditWriter.Append append) implements Query {}
 
   record AskGenesis(ActorRef<Optional<ServedGenesis>> replyTo) implements Query {}
 
@@ -104,14 +104,6 @@ record NodeQueries(
 
   private static final Duration ASK_TIMEOUT = Duration.ofSeconds(3);
 
-  private void onAskAudit(AskAudit ask) {
-    Optional<ActorRef<AuditWriter.Command>> writer =
-        ask.asHolder()
-            ? terms.runningTerm().flatMap(term -> term.actors().audit())
-            : Optional.of(children.audit());
-    writer.ifPresentOrElse(to -> to.tell(ask.append()), () -> ask.append().replyTo().tell(false));
-  }
-
   void answer(Query query) {
     switch (query) {
       case AskStatus ask -> askPeersThenEvaluateConditions(Optional.of(ask.replyTo()));
@@ -122,7 +114,7 @@ record NodeQueries(
       case PeersAre are -> evaluateConditionsAndReplyStatus(are);
       case AskEvidence ask -> ask.replyTo().tell(board.offences());
       case AskPairs ask -> ask.replyTo().tell(pairs.currentAndEarlierPairs());
-      case AskAudit ask -> onAskAudit(ask);
+      case AskAudit ask -> children.audit().tell(ask.append());
       case AskGenesis ask -> onAskGenesis(ask);
       case AskView request -> onAskView(request);
       case Broadcast broadcast -> onBroadcast(broadcast);

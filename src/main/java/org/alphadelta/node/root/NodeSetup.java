@@ -22,7 +22,6 @@ import org.alphadelta.protocol.genesis.FollowRule;
  * The settings and dependencies with which a node starts.
  *
  * @param firstTerm also has the machine's own journal, which lasts through all terms
- * @param seat is empty unless the node is a cluster's machine
  * @param machines is empty unless the node has siblings
  * @param volumes returns the last measurement without waiting for a disk
  * @param names the operator's names for validators; the node adds the keys that its chains name
@@ -39,7 +38,6 @@ public record NodeSetup(
     String build,
     String version,
     NodeStart start,
-    Supplier<Optional<SeatStatus>> seat,
     Optional<MachineReports> machines,
     Supplier<List<HealthSnapshot.Volume>> volumes,
     Watchdog watchdog,

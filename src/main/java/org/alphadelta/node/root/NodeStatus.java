@@ -37,7 +37,6 @@ import org.alphadelta.protocol.wire.Scope;
  * @param offenders the validators that committed those offences
  * @param divergent the Yes voters on open proposals that computed an unexpected genesis hash
  * @param conditions what the operator should know or do, the most urgent first; none if healthy
- * @param seat the state of the seat (the right to sign), for a clustered validator
  * @param cluster present on a machine with siblings
  */
 public record NodeStatus(
@@ -61,7 +60,6 @@ public record NodeStatus(
     List<ValidatorId> divergent,
     long diskFreeBytes,
     List<Condition> conditions,
-    Optional<SeatStatus> seat,
     Optional<ClusterHealth> cluster) {
   public NodeStatus {
     chains = List.copyOf(chains);

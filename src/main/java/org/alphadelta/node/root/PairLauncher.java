@@ -147,8 +147,7 @@ final class PairLauncher {
     gate = change.apply(gate);
     if (gate.isOpen() && pairs.current().isEmpty()) {
       StartGate.Start start =
-          gateWithCurrentPairFromDisk()
-              .chooseStart(ChainDirectory.readAllPairs(environment.disk(), environment.home()));
+          gate.chooseStart(ChainDirectory.readAllPairs(environment.disk(), environment.home()));
       if (!needsSnapshot(start)) {
         startChains(start);
       } else if (gate.verified().isPresent()) {
@@ -160,22 +159,6 @@ final class PairLauncher {
           .filter(verified -> !pairs.contains(verified.pair().id()))
           .ifPresent(this::followUpgrade);
     }
-  }
-
-  /**
-   * A cluster's machine starts without its database, so only its files show the upgrades that it
-   * has followed.
-   */
-  private StartGate gateWithCurrentPairFromDisk() {
-    GenesisPairId known =
-        gate.upgraded().orElseGet(() -> gate.verified().orElseThrow().pair().id());
-    Optional<GenesisPairId> later =
-        setup
-            .follow()
-            .cluster()
-            .flatMap(any -> new ChainPointer(environment.disk(), environment.home()).read())
-            .filter(pair -> pair.isLaterThan(known) && setup.follow().runs().test(pair.network()));
-    return later.isPresent() ? gate.withUpgradeRecovered(later) : gate;
   }
 
   /**

@@ -14,7 +14,6 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.journal.NodeEvent;
 import org.alphadelta.node.bootstrap.GenesisStore;
-import org.alphadelta.node.bootstrap.HolderGenesis;
 import org.alphadelta.node.chain.pair.ChainPair;
 import org.alphadelta.node.chain.pair.EvidenceKeeper;
 import org.alphadelta.node.chain.pair.RoutineBlocks;
@@ -26,10 +25,7 @@ import org.alphadelta.node.voting.CertificateAssembler;
 import org.alphadelta.node.voting.ChangeVoter;
 import org.alphadelta.node.voting.Governor;
 import org.alphadelta.node.voting.Ratifier;
-import org.alphadelta.protocol.genesis.FollowPolicy;
 import org.alphadelta.protocol.genesis.GenesisPair;
-import org.alphadelta.protocol.genesis.UpgradeCertificate;
-import org.alphadelta.protocol.genesis.UpgradeCertificates;
 import org.alphadelta.storage.signing.SigningOrigin;
 
 /**
@@ -89,10 +85,6 @@ final class RunningTerm {
   /** Call this when a genesis, its attestations, the certificates or the keys have changed. */
   void onGenesisChanged() {
     actors.governor().tell(new Governor.Served(machine.board().servedGenesis()));
-    actors
-        .genesis()
-        .ifPresent(
-            to -> launcher.gate().verified().map(HolderGenesis.Offer::new).ifPresent(to::tell));
   }
 
   void onNotification(LocalMessage notification) {
@@ -105,16 +97,6 @@ final class RunningTerm {
           launcher.updateGateAndLaunchIfOpen(StartGate::withRatifierRecovered);
       case EvidenceKeeper.Notification kept -> machine.board().onEvidence(kept);
       case UpgradeProtocol.Notification order -> onUpgrade(order);
-      case HolderGenesis.Accepted(GenesisPairId pair, var attested) -> {
-        attested.ifPresent(
-            genesis ->
-                machine
-                    .children()
-                    .genesisStore()
-                    .tell(new GenesisStore.Hold(genesis.pair(), genesis.attestations())));
-        recordPairReachedByJournal(ChainKind.ALPHA, pair);
-        recordPairReachedByJournal(ChainKind.DELTA, pair);
-      }
       case GenesisStore.Stored file -> actors.retryUpgrade(UpgradeProtocol.Occasion.PARAMETERS);
       case ChainPair.AlphaLastHeightStored marked ->
           deferred.onLastSignableHeightStored(marked.pair());
@@ -210,30 +192,6 @@ final class RunningTerm {
     unreported.ifPresent(actors.changeVoter()::tell);
     unreported = Optional.empty();
     return actors;
-  }
-
-  /** Repeats an upgrade that a restored database has lost, if the {@link FollowPolicy} says so. */
-  void repeatUpgradeIfDatabaseLostIt() {
-    NodeEnvironment own = term.environment();
-    FollowPolicy policy = own.followPolicy(machine.setup().follow(), pairs.current());
-    var traces =
-        new FollowPolicy.Traces(
-            Optional.ofNullable(reached.get(ChainKind.ALPHA)),
-            pairs::isRetired,
-            pairs::contains,
-            pair -> own.disk().exists(own.home().genesis(pair)),
-            this::hasSignStates);
-    for (UpgradeCertificate upgrade :
-        own.trust().get().upgradesFromPinnedGeneration().certificates()) {
-      FollowPolicy.Recall recall = policy.decideRepeatOfLostUpgrade(upgrade, traces);
-      if (recall != FollowPolicy.Recall.NONE) {
-        GenesisPairId source = UpgradeCertificates.source(upgrade);
-        boolean hasStayed = recall == FollowPolicy.Recall.AS_REMAINING;
-        actors
-            .upgrade()
-            .ifPresent(to -> to.tell(new UpgradeProtocol.Activate(source, upgrade, hasStayed)));
-      }
-    }
   }
 
   private void onUpgrade(UpgradeProtocol.Notification notification) {

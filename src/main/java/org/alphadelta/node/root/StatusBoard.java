@@ -26,7 +26,6 @@ import org.alphadelta.journal.Streams;
 import org.alphadelta.node.bootstrap.GenesisFetcher;
 import org.alphadelta.node.bootstrap.GenesisStore;
 import org.alphadelta.node.bootstrap.ServedGenesis;
-import org.alphadelta.node.chain.monitor.Activity;
 import org.alphadelta.node.chain.pair.ChainPair;
 import org.alphadelta.node.chain.pair.EvidenceKeeper;
 import org.alphadelta.node.health.AwaitedAccounts;
@@ -292,7 +291,6 @@ final class StatusBoard {
         current.map(awaited::get),
         offenders.expireAndList(),
         facts.machineHealth(),
-        facts.seatHealth(),
         setup.machines().map(MachineReports::health));
   }
 
@@ -411,7 +409,6 @@ final class StatusBoard {
         setup.volumes().get().stream().mapToLong(HealthSnapshot.Volume::freeMib).min().orElse(0)
             << 20,
         conditions,
-        setup.seat().get(),
         setup.machines().map(MachineReports::health));
   }
 
@@ -434,21 +431,17 @@ final class StatusBoard {
 
   private ChainProgress progress(ChainPair.Advanced chain) {
     Committee next = chain.view().head().committee();
-    // A chain whose disk hangs cannot report that the machine has lost its seat.
-    Activity activity =
-        facts.signer().isPresent() ? chain.activity() : chain.activity().withoutKey();
     return new ChainProgress(
         chain.pair(),
         chain.kind(),
         chain.view().height(),
         chain.view().headHash(),
         chain.view().head().chain().genesis(),
-        facts
-            .signingKeyIn(next)
-            .or(() -> facts.seatHealth().flatMap(standby -> facts.ownKey(next)))
-            .flatMap(next::role),
-        activity.orStalledOrSyncing(
-            chain.liveness().stalled(), chain.freshness().isBehind(chain.clockAheadMillis())),
+        facts.signingKeyIn(next).flatMap(next::role),
+        chain
+            .activity()
+            .orStalledOrSyncing(
+                chain.liveness().stalled(), chain.freshness().isBehind(chain.clockAheadMillis())),
         chain.disabled(),
         chain.round(),
         chain.view().signedHeight(),

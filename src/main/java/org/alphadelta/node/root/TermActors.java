@@ -13,7 +13,6 @@ import java.util.stream.Stream;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.node.bootstrap.GenesisStore;
-import org.alphadelta.node.bootstrap.HolderGenesis;
 import org.alphadelta.node.chain.pair.EvidenceKeeper;
 import org.alphadelta.node.chain.pair.TermWiring;
 import org.alphadelta.node.p2p.mesh.Peers;
@@ -42,7 +41,6 @@ record TermActors(
     ActorRef<CertificateAssembler.Command> assembler,
     Optional<ActorRef<UpgradeProtocol.Command>> upgrade,
     Map<ChainKind, ActorRef<EvidenceKeeper.Command>> evidence,
-    Optional<ActorRef<HolderGenesis.Offer>> genesis,
     Optional<ActorRef<NodeJournal.Command>> journal,
     Optional<ActorRef<AuditWriter.Command>> audit) {
 
@@ -53,17 +51,6 @@ record TermActors(
       Term term,
       ActorRef<GenesisStore.Command> store) {
     NodeEnvironment environment = term.environment();
-    Optional<ActorRef<HolderGenesis.Offer>> genesis =
-        term.tenure()
-            .map(
-                held ->
-                    spawnOnDiskDispatcher(
-                        node,
-                        HolderGenesis.create(
-                            term,
-                            setup.follow(),
-                            notificationAdapter(node, HolderGenesis.Accepted.class)),
-                        "holder-genesis"));
     Optional<ActorRef<UpgradeProtocol.Command>> upgrade =
         term.upgrades()
             .behavior(notificationAdapter(node, UpgradeProtocol.Notification.class), environment)
@@ -94,7 +81,6 @@ record TermActors(
         assembler,
         upgrade,
         Maps.toMap(List.of(ChainKind.values()), kind -> spawnEvidenceKeeper(node, term, kind)),
-        genesis,
         term.tenure()
             .map(
                 held ->
@@ -137,7 +123,6 @@ record TermActors(
             Stream.of(governor, ratifier, changeVoter, assembler),
             upgrade.stream(),
             evidence.values().stream(),
-            genesis.stream(),
             journal.stream(),
             audit.stream())
         .toList();

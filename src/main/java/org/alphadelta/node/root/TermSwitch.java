@@ -57,7 +57,6 @@ final class TermSwitch {
     RunningTerm next = new RunningTerm(machine, term);
     running = Optional.of(next);
     actors.addAll(next.actors().all());
-    conditions.setValidatorJournal(next.actors().journal());
     conditions
         .duties()
         .beginTerm(term, next.actors().journal().orElse(machine.children().journal()));
@@ -74,7 +73,6 @@ final class TermSwitch {
   private void stopTermActors(RunningTerm last, Node.EndTerm end) {
 
     machine.board().resetForNewTerm(Optional.empty());
-    conditions.setValidatorJournal(Optional.empty());
     conditions.duties().endTerm(end.isFenced());
     ActorRef<Done> detached =
         machine.node().messageAdapter(Done.class, done -> new Node.Detached());

@@ -15,7 +15,7 @@ public record Hang(Underway.Kind kind, String part, int seconds, Level level) {
   public enum Level {
     /** Long enough to explain a stall, but no fault yet. */
     SLOW,
-    /** The node reports a condition, and should not hold a cluster's seat. */
+    /** The node reports a condition. */
     STUCK,
     /** The process should be restarted. */
     DEAD
@@ -32,7 +32,6 @@ public record Hang(Underway.Kind kind, String part, int seconds, Level level) {
   private ConditionCode classifySlowness() {
     return switch (kind) {
       case DISK -> ConditionCode.DISK_SLOW;
-      case REMOTE -> ConditionCode.DATABASE_SLOW;
       case ACTOR, LONG_WORK -> ConditionCode.ACTOR_SLOW;
     };
   }

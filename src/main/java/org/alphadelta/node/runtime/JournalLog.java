@@ -1,13 +1,9 @@
 package org.alphadelta.node.runtime;
 
-import com.google.common.cache.CacheBuilder;
-import java.util.Collections;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.ValidatorNames;
@@ -15,7 +11,6 @@ import org.alphadelta.core.log.LogCode;
 import org.alphadelta.core.log.LogLine;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.JournalRecord;
-import org.alphadelta.journal.Streams;
 
 /**
  * Logs each new journal record with the sentence that {@code adn journal show} shows for it. This
@@ -24,13 +19,9 @@ import org.alphadelta.journal.Streams;
  *
  * @param network the network that the node runs now, which determines the form of addresses
  * @param names replace the addresses of validators
- * @param isNews chooses the records to log
  */
 public record JournalLog(
-    EventCodecs codecs,
-    Supplier<NetworkId> network,
-    Supplier<ValidatorNames> names,
-    Predicate<JournalRecord> isNews)
+    EventCodecs codecs, Supplier<NetworkId> network, Supplier<ValidatorNames> names)
     implements Consumer<JournalRecord> {
   /** The areas of the log that are not named like their journal stream. */
   private static final Map<String, String> AREAS =
@@ -38,29 +29,6 @@ public record JournalLog(
 
   /** The stop is logged where it happens, because the journal may be what has failed. */
   private static final Set<LogCode> LOGGED_ELSEWHERE = Set.of(LogCode.NODE_STOPPED);
-
-  private static final int MAX_REMEMBERED = 1_000;
-
-  /**
-   * Returns a filter for a cluster's machine, which records many facts both in its own journal and
-   * in the validator's. Only the validator's has the steps of an upgrade, so a repeated step is
-   * news.
-   */
-  public static Predicate<JournalRecord> createDuplicateFilter(EventCodecs codecs) {
-    Set<List<?>> logged =
-        Collections.newSetFromMap(
-            CacheBuilder.newBuilder()
-                .concurrencyLevel(1)
-                .maximumSize(MAX_REMEMBERED)
-                .<List<?>, Boolean>build()
-                .asMap());
-    return record ->
-        record.stream().equals(Streams.SUCCESSION)
-            || logged.add(
-                codeOf(record.manifest()).equals(Optional.of(LogCode.NODE_STARTED))
-                    ? List.of(record.manifest())
-                    : List.of(record.correlation(), codecs.describe(record)));
-  }
 
   /**
    * Returns the code of an event type such as {@code governor.vote-cast.1}, if it is logged here.
@@ -73,9 +41,7 @@ public record JournalLog(
 
   @Override
   public void accept(JournalRecord record) {
-    codeOf(record.manifest())
-        .filter(code -> isNews.test(record))
-        .ifPresent(code -> log(code, record));
+    codeOf(record.manifest()).ifPresent(code -> log(code, record));
   }
 
   private void log(LogCode code, JournalRecord record) {

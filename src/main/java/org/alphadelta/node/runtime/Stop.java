@@ -2,9 +2,6 @@ package org.alphadelta.node.runtime;
 
 import akka.persistence.typed.internal.JournalFailureException;
 import com.google.common.base.Throwables;
-import java.sql.SQLException;
-import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.PublicText;
@@ -23,7 +20,6 @@ public record Stop(int exitCode, PublicText why) {
   private static PublicText describeExitCode(int exitCode) {
     return switch (exitCode) {
       case ExitCode.USAGE -> PublicText.of("the configuration is wrong");
-      case ExitCode.UNREACHABLE -> PublicText.of("the database is not usable");
       case ExitCode.SAFETY_STOP -> PublicText.of("it would be unsafe to continue");
       case ExitCode.WRONG_BUILD -> PublicText.of("it needs another release or build of adn");
       case ExitCode.NO_ROOM -> PublicText.of("the disk is full");
@@ -44,20 +40,14 @@ public record Stop(int exitCode, PublicText why) {
 
   /**
    * Maps an actor's failure to an exit code. Only adn's own exceptions and a failed journal are
-   * safety stops. An unreachable database or a lost seat explains any failure that it has caused.
-   * Neither is a sign of damaged data, so a restart is safe.
+   * safety stops.
    *
    * @param who the name of an actor or another part of the node, which is public
    */
   public static Stop of(String who, Throwable failure) {
-    List<Stop> known =
-        Throwables.getCausalChain(failure).stream()
-            .flatMap(at -> fromKnownFailure(who, at).stream())
-            .toList();
-    return known.stream()
-        .filter(stop -> stop.exitCode() == ExitCode.UNREACHABLE)
+    return Throwables.getCausalChain(failure).stream()
+        .flatMap(at -> fromKnownFailure(who, at).stream())
         .findFirst()
-        .or(() -> known.stream().findFirst())
         .orElseGet(
             () ->
                 new Stop(
@@ -74,13 +64,6 @@ public record Stop(int exitCode, PublicText why) {
               ExitCode.SAFETY_STOP,
               who,
               PublicText.of("the journal has failed").withDetails(journal));
-      // The message of a failed batch has the whole statement, with its values.
-      case SQLException sql ->
-          attributedTo(
-              ExitCode.UNREACHABLE,
-              who,
-              describeExitCode(ExitCode.UNREACHABLE)
-                  .withDetails(Objects.requireNonNullElse(sql.getNextException(), sql)));
       default -> Optional.empty();
     };
   }

@@ -4,8 +4,6 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Labeled;
@@ -200,15 +198,6 @@ public final class UpgradeProtocol {
 
   /** Tells the node to exit with code 20, so that the mainnet build can continue the upgrade. */
   public record HandOver(Hash proposal) implements Notification {}
-
-  /**
-   * Connects a standby's upgrade actor with its cluster. Neither part blocks.
-   *
-   * @param journal supplies the states of the validator's streams, as far as they have been read
-   * @param unready takes the reason why this machine could not continue the holder's upgrade
-   */
-  public record Holder(
-      Supplier<List<Journaled<?, ?>>> journal, Consumer<Optional<String>> unready) {}
 
   /**
    * Creates the upgrade actor of this build. Implementations journal under the persistence id

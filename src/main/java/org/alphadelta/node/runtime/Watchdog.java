@@ -102,7 +102,7 @@ public final class Watchdog implements Vitals, AutoCloseable {
               @Override
               public Behavior<T> aroundReceive(
                   TypedActorContext<T> context, T message, ReceiveTarget<T> target) {
-                try (Underway handling = Underway.beginMessageHandling(name)) {
+                try (Underway handling = Underway.beginActorWork(name)) {
                   return target.apply(context, message);
                 }
               }
@@ -206,10 +206,9 @@ public final class Watchdog implements Vitals, AutoCloseable {
     List<Underway> open = operations.get();
     List<Kind> lasting = open.stream().filter(ages::containsKey).map(Underway::kind).toList();
     boolean isBusy = lasting.contains(Kind.LONG_WORK);
-    boolean excusesActors = isBusy || lasting.contains(Kind.REMOTE);
     Map<Underway, Integer> next = new LinkedHashMap<>();
     for (Underway one : open) {
-      int step = one.kind() == Kind.ACTOR && excusesActors ? 0 : 1;
+      int step = one.kind() == Kind.ACTOR && isBusy ? 0 : 1;
       next.put(one, one.takeProgressFlag() ? 0 : ages.getOrDefault(one, -1) + step);
     }
     ages = next;
@@ -248,7 +247,6 @@ public final class Watchdog implements Vitals, AutoCloseable {
     soundDiskSeconds = call.isPresent() ? 0 : IntMath.saturatedAdd(soundDiskSeconds, 1);
     return call.map(
             one -> new Hang(one.kind(), describeComponent(one), slowDiskSeconds, Hang.Level.SLOW))
-        .or(() -> findLongestHang(Kind.REMOTE, PATIENT_SECONDS))
         .or(
             () ->
                 actor.map(
@@ -286,8 +284,6 @@ public final class Watchdog implements Vitals, AutoCloseable {
       return "the actor " + operation.subject();
     } else if (operation.kind() == Kind.LONG_WORK) {
       return operation.subject();
-    } else if (operation.kind() == Kind.REMOTE) {
-      return "the database";
     }
     Path path = Path.of(operation.subject());
     return path.startsWith(home) && !path.equals(home)

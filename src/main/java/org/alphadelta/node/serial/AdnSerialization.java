@@ -5,7 +5,7 @@ import akka.serialization.SerializerDetails;
 import java.util.List;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.HashLinked;
-import org.alphadelta.node.cluster.machine.MachineMessage;
+import org.alphadelta.node.cluster.MachineMessage;
 
 /**
  * Registers adn's serializers with an actor system. {@code adn-serialization.conf} turns Java

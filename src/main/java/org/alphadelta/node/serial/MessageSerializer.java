@@ -4,7 +4,7 @@ import akka.serialization.SerializerWithStringManifest;
 import java.io.NotSerializableException;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.codec.Codec;
-import org.alphadelta.node.cluster.machine.MachineMessage;
+import org.alphadelta.node.cluster.MachineMessage;
 
 /** Serializes each {@link MachineMessage} as protobuf. */
 public final class MessageSerializer extends SerializerWithStringManifest {

@@ -171,10 +171,7 @@ public final class HomeFiles {
   /** Returns the origin of the signing state, or empty unless this home is its owner. */
   public static Optional<SigningOrigin> findSigningOrigin(NodeConfig config) {
     HomeLayout home = config.home();
-    boolean owns =
-        config.role() == NodeConfig.NodeRole.VALIDATOR
-            && !config.hasRemoteSigner()
-            && !config.isClustered();
+    boolean owns = config.role() == NodeConfig.NodeRole.VALIDATOR && !config.hasRemoteSigner();
     return home.validatorId()
         .filter(any -> owns)
         .map(id -> new SigningOrigin(new FileDisk(), home, id));
@@ -205,7 +202,7 @@ public final class HomeFiles {
         .validatorKeyFiles()
         .load(
             config.passphraseFile(),
-            config.isClustered() ? Optional.empty() : Optional.of(new SecureRandom()),
+            new SecureRandom(),
             (file, list) -> AtomicFile.ownerOnly(file).replace(list));
   }
 

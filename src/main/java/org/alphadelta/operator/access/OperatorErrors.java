@@ -9,7 +9,6 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -33,8 +32,7 @@ public final class OperatorErrors {
   /** Returns exit code 12 for a local write that has found no room. */
   private static Optional<OperatorError> findFullDiskError(Throwable failure) {
     List<Throwable> causes = Throwables.getCausalChain(failure);
-    if (failure instanceof OperatorError
-        || causes.stream().anyMatch(SQLException.class::isInstance)) {
+    if (failure instanceof OperatorError) {
       return Optional.empty();
     }
     return causes.stream()

@@ -24,9 +24,4 @@ public final class SignerTarget {
         .filter(any -> config.hasRemoteSigner())
         .map(key -> key.hex() + "@" + address);
   }
-
-  public static String formatDialAdvice(String target) {
-    return "The signer must dial every machine. Start 'adn signer serve' with this one too: --node "
-        + target;
-  }
 }

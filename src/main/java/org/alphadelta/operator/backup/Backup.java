@@ -56,10 +56,6 @@ public record Backup(Disk disk, HomeLayout home, BackupManifest.Origin origin, H
    */
   public void requireMovable() {
     SigningHold hold = new SigningHold(disk, home);
-    if (origin.clustered()) {
-      throw OperatorError.usage(
-          home.root() + " belongs to a clustered validator. Add a machine with 'adn cluster add'.");
-    }
     if (origin.validator().isEmpty()) {
       throw OperatorError.usage(home.root() + " has no validator to move. Leave out --move-to.");
     }

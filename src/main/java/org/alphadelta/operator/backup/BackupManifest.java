@@ -30,7 +30,6 @@ public record BackupManifest(int format, Origin origin, List<Chain> chains, int 
    * @param created the time in ISO 8601, such as {@code 2026-12-26T18:40:00Z}
    * @param network the network that the home runs. Up to 0.4.0, it was that of its configuration.
    * @param validator the validator's public key; empty for an observer
-   * @param clustered whether the home is one machine of a clustered validator
    * @param remoteSigner whether a remote signer owns the signing state
    * @param moveTo the ticket of the home to which the validator moves; empty in an ordinary backup
    */
@@ -38,7 +37,6 @@ public record BackupManifest(int format, Origin origin, List<Chain> chains, int 
       String created,
       NetworkId network,
       Optional<ValidatorId> validator,
-      boolean clustered,
       boolean remoteSigner,
       Optional<String> moveTo) {
     public Origin {
@@ -47,7 +45,7 @@ public record BackupManifest(int format, Origin origin, List<Chain> chains, int 
 
     /** Returns whether the home's own files decide what a validator key may sign. */
     boolean hasLocalSigningState() {
-      return validator.isPresent() && !clustered && !remoteSigner;
+      return validator.isPresent() && !remoteSigner;
     }
   }
 

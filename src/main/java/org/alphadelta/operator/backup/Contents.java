@@ -35,8 +35,8 @@ final class Contents {
   private static final int MAX_DEPTH = 8;
   private static final Pattern FILE =
       Pattern.compile(
-          "(archive/|follower/)?("
-              + "config/([^/]+\\.conf|pins\\.json|database-ca\\.pem)"
+          "(archive/)?("
+              + "config/([^/]+\\.conf|pins\\.json)"
               + "|signing/(journal\\.(anchor|pending)|origin|stopped|[^/]+\\.(state|slot)|certificates/[^/]+)"
               + "|(journal|mempool|params|state)/[^/]+"
               + "|chains/(current|[^/]+/(genesis\\.pair|attestations|dropped))"
@@ -90,7 +90,7 @@ final class Contents {
 
   /** Returns all allowed files of a home, sorted. */
   static List<String> listFiles(Path home) {
-    return Stream.of(List.of("format", "signing", "follower"), DATA, List.of("config"))
+    return Stream.of(List.of("format", "signing"), DATA, List.of("config"))
         .flatMap(List::stream)
         .flatMap(top -> listFilesBelow(home, top).stream())
         .sorted()

@@ -41,10 +41,7 @@ public record HomeCheck(JournalVerifier verifier) {
     List<Finding> found = new ArrayList<>();
     try {
       runStartCheck(new FileDisk(), copy, origin);
-      found.addAll(
-          origin.clustered()
-              ? checkClusterMachine(copy.machineLayout(), isVouchedFor)
-              : checkStandaloneHome(copy, isVouchedFor));
+      found.addAll(checkHome(copy, isVouchedFor));
       // A mainnet node never writes to its archive, so nothing else would notice damage there.
       new HomeView(copy.archive())
           .stores()
@@ -60,8 +57,8 @@ public record HomeCheck(JournalVerifier verifier) {
    * Fails with exit code 11, like a start, if a newer version has written to the journal of a sound
    * copy. The message names {@code backup}.
    */
-  void requireKnownJournalEventTypes(HomeLayout copy, BackupManifest.Origin origin, Path backup) {
-    FileCheck files = new FileCheck(origin.clustered() ? copy.machineLayout() : copy, damage -> {});
+  void requireKnownJournalEventTypes(HomeLayout copy, Path backup) {
+    FileCheck files = new FileCheck(copy, damage -> {});
     HomeFormat.requireKnownEventTypes(
         new HomeLayout(backup), files.checkJournalForStart(), verifier.codecs());
   }
@@ -81,7 +78,7 @@ public record HomeCheck(JournalVerifier verifier) {
 
   /** Runs the start check, which needs the validator's key file to miss a signing state. */
   static void runStartCheck(Disk disk, HomeLayout home, BackupManifest.Origin origin) {
-    StartCheck.run(disk, origin.clustered() ? home.machineLayout() : home);
+    StartCheck.run(disk, home);
     if (!origin.hasLocalSigningState()) {
       return;
     }
@@ -95,17 +92,7 @@ public record HomeCheck(JournalVerifier verifier) {
     }
   }
 
-  /** A machine's own journal need not mention the chains that an upgrade has started. */
-  private static List<Finding> checkClusterMachine(
-      HomeLayout follower, Predicate<Path> isVouchedFor) {
-    List<Finding> found = new ArrayList<>(FileCheck.checkStoppedHome(follower, isVouchedFor));
-    if (StoppedJournal.read(follower) instanceof StoppedJournal.Read(StoppedJournal journal)) {
-      found.addAll(journal.findFileAndAnchorProblems(follower));
-    }
-    return found;
-  }
-
-  private List<Finding> checkStandaloneHome(HomeLayout home, Predicate<Path> isVouchedFor) {
+  private List<Finding> checkHome(HomeLayout home, Predicate<Path> isVouchedFor) {
     List<Finding> found = new ArrayList<>(FileCheck.checkStoppedHome(home, isVouchedFor));
     if (!(StoppedJournal.read(home) instanceof StoppedJournal.Read(StoppedJournal journal))) {
       return found;

@@ -50,16 +50,8 @@ record OnlineCopy(HomeLayout from, HomeLayout to, BackupManifest.Origin origin, 
 
   /** Brings the copy up to date. */
   void syncCopyWithHome() throws IOException {
-    if (origin.clustered()) {
-      new FileDisk().mkdirs(to.machineLayout().records());
-      copyJournal(from.machineLayout(), to.machineLayout());
-      mirrorFiles("follower/signing/certificates");
-      mirrorFiles("follower/genesis.cache");
-      mirrorFiles("signing/certificates");
-    } else {
-      copyJournal(from, to);
-      mirrorFiles("signing");
-    }
+    copyJournal(from, to);
+    mirrorFiles("signing");
     for (String entry : List.of("upgrade-info.json", "chains", "genesis.cache", "config")) {
       mirrorFiles(entry);
     }
@@ -126,14 +118,10 @@ record OnlineCopy(HomeLayout from, HomeLayout to, BackupManifest.Origin origin, 
     }
   }
 
-  /**
-   * Leaves out what other steps write. A machine's consensus logs are left out too, because they
-   * are outdated copies of its database.
-   */
+  /** Leaves out what other steps write. */
   private boolean needsNoSpecialCopyStep(String file) {
     return !file.matches("(archive/)?(journal/.*|chains/.*/blocks/.*|signing/journal\\.anchor)")
-        && !file.equals("signing/origin")
-        && !(origin.clustered() && file.endsWith("/consensus.log"));
+        && !file.equals("signing/origin");
   }
 
   /** A file that the node's configuration does not include may hold another program's secrets. */

@@ -50,7 +50,7 @@ public final class Restore {
   /** The files with which a plan compares the destination's configuration and pin file. */
   private static final Pattern IDENTIFIES_CHAINS =
       Pattern.compile(
-          "(config|params|(follower/)?signing/certificates)/.*|chains/(current|[^/]+/genesis\\.pair)");
+          "(config|params|signing/certificates)/.*|chains/(current|[^/]+/genesis\\.pair)");
 
   /** The line in the marker once the old data is safe. Any data is then from this restore. */
   private static final String WRITING = "writing";
@@ -61,7 +61,7 @@ public final class Restore {
     MOVED,
     /** The validator signs nothing until it has been recovered. */
     HELD,
-    /** The home is an observer, or a database or a remote signer decides what it may sign. */
+    /** The home is an observer, or a remote signer decides what it may sign. */
     READY
   }
 
@@ -189,15 +189,8 @@ public final class Restore {
   }
 
   private List<Path> listExistingData() {
-    HomeLayout follower = home.machineLayout();
     return Stream.concat(
-            Contents.DATA.stream().map(home.root()::resolve),
-            Stream.of(
-                home.journalAnchor(),
-                follower.journal(),
-                follower.journalAnchor(),
-                follower.laterGenesisCache(),
-                follower.certificates()))
+            Contents.DATA.stream().map(home.root()::resolve), Stream.of(home.journalAnchor()))
         .filter(path -> new FileTree(disk, path).containsAnyFile())
         .toList();
   }
@@ -245,14 +238,9 @@ public final class Restore {
     }
   }
 
-  /** The backup of a cluster's machine has only that machine's own journal. */
-  private HomeLayout layoutOfJournal() {
-    return backup.manifest().origin().clustered() ? home.machineLayout() : home;
-  }
-
   private List<HashChain> readJournalEnds() {
     try {
-      return new JournalRepair(disk, layoutOfJournal())
+      return new JournalRepair(disk, home)
           .readKnownStreamEnds().stream().filter(end -> Streams.isKnown(end.stream())).toList();
     } catch (DiskFailure | StoreDamage unreadable) {
       return List.of(); // that may be the reason for the restore
@@ -262,7 +250,7 @@ public final class Restore {
   private void writePendingRestoreEvent(RestoreNote note) {
     long millis = Math.max(note.beganMillis(), now.toEpochMilli());
     long made = Instant.parse(backup.manifest().origin().created()).toEpochMilli();
-    new PendingEvents(disk, layoutOfJournal())
+    new PendingEvents(disk, home)
         .add(
             outcome() == Outcome.MOVED
                 ? new HomeEvent.Moved(millis, HomeEvent.Moved.HOME, "")
@@ -275,9 +263,6 @@ public final class Restore {
     boolean repeated = hasAlreadyQuarantinedOldData();
     if (!repeated) {
       hold.restoringMarker().set(note.toLines());
-    }
-    if (backup.manifest().origin().clustered()) {
-      disk.mkdirs(home.machineLayout().records());
     }
     new FileTree(disk, home.signingOriginFile()).delete();
     for (Path old : listExistingData()) {

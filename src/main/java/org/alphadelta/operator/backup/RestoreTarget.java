@@ -35,9 +35,8 @@ import org.alphadelta.storage.signing.SigningHold;
  * configuration, or be a whole home.
  *
  * @param network the network in its configuration, if it has one
- * @param isMachine whether it belongs to a clustered validator
  */
-public record RestoreTarget(HomeLayout home, Optional<NetworkId> network, boolean isMachine) {
+public record RestoreTarget(HomeLayout home, Optional<NetworkId> network) {
   private static final Set<String> BEFORE_DATA =
       Set.of(
           "keys",
@@ -107,9 +106,6 @@ public record RestoreTarget(HomeLayout home, Optional<NetworkId> network, boolea
               + home.pins()
               + ", and repeat the command.");
     }
-    if (isMachine && !origin.clustered()) {
-      throw mismatchError("belongs to a clustered validator, but the backup to a single machine");
-    }
     requireBackupCoversLocalChains(manifest, saved);
   }
 
@@ -132,9 +128,6 @@ public record RestoreTarget(HomeLayout home, Optional<NetworkId> network, boolea
     SignStates.readAll(saved).values().forEach(state -> known.add(state.chain().genesis()));
     List<ChainId> own = new ArrayList<>();
     SignStates.readAll(home).values().forEach(state -> own.add(state.chain()));
-    if (manifest.origin().clustered() && !own.isEmpty()) {
-      throw mismatchError("holds signing states, which need the consensus logs that are there now");
-    }
     GenesisFiles.read(new ReadOnlyDisk(), home)
         .pairs()
         .forEach(pair -> own.add(pair.pair().chain(ChainKind.ALPHA)));

@@ -101,6 +101,9 @@ public final class StoredBackup {
       if (format > 0) {
         FormatFile.requireReadable(directory, format);
       }
+      if (json.path("origin").path("clustered").asBoolean()) {
+        throw FormatFile.databaseClusterError(directory, "it is the backup of such a machine");
+      }
       return Json.read(json, BackupManifest.class);
     } catch (IllegalArgumentException e) {
       throw invalidBackupError(directory, "its manifest is malformed");
@@ -178,7 +181,7 @@ public final class StoredBackup {
     if (!findings.stream().allMatch(HomeCheck::isInconclusive)) {
       throw invalidBackupError(HomeCheck.describeFinding(findings.getFirst(), copy));
     }
-    check.requireKnownJournalEventTypes(copy, manifest.origin(), directory);
+    check.requireKnownJournalEventTypes(copy, directory);
     requireValidCommitSignatures(copy);
     return findings.stream().map(finding -> HomeCheck.describeFinding(finding, copy)).toList();
   }

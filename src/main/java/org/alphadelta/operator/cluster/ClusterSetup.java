@@ -67,10 +67,6 @@ public record ClusterSetup(NodeConfig config, CommandContext context) {
    */
   public NodeConfig form(String name, ListenAddress listen, Optional<String> linkKey)
       throws IOException, ConfigException, KeyFileException {
-    if (config.isClustered()) {
-      throw OperatorError.usage(
-          config.home() + " belongs to a cluster with a database. Run 'adn cluster leave' first.");
-    }
     MachineAddress own = describeMachine(name, HomeFiles.readNodeKey(config).publicKey(), listen);
     if (!config.siblings().isEmpty() && !config.requireOwnMachine().equals(own)) {
       throw OperatorError.usage(

@@ -272,9 +272,9 @@ public final class DumpedJournal implements RecordSource {
     /** Whether all that could be reached is exported, and is undamaged. */
     private volatile boolean isSound;
 
-    /** Reads a home and its database, without asking its node. */
-    public Writer(HomeLayout home, CommandContext context) {
-      this.opener = () -> HomeJournal.openWithoutNode(home, context);
+    /** Reads a home, without asking its node. */
+    public Writer(HomeLayout home) {
+      this.opener = () -> HomeJournal.openWithoutNode(home);
     }
 
     /** Reads through a node's admin port. */

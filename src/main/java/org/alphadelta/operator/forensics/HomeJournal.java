@@ -9,14 +9,10 @@ import java.util.Optional;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.journal.JournalDamage;
-import org.alphadelta.journal.JournalUnavailable;
-import org.alphadelta.journal.Streams;
 import org.alphadelta.journal.inspect.read.Finding;
 import org.alphadelta.journal.inspect.read.JournalAnchorFindings;
 import org.alphadelta.journal.inspect.read.RecordSource;
 import org.alphadelta.journal.inspect.read.StoppedJournal;
-import org.alphadelta.node.cluster.DatabaseRecords;
-import org.alphadelta.node.config.ClusterKeys;
 import org.alphadelta.node.config.ConfigException;
 import org.alphadelta.node.config.MachineAddress;
 import org.alphadelta.node.config.NodeConfig;
@@ -25,16 +21,14 @@ import org.alphadelta.operator.access.CommandContext;
 import org.alphadelta.operator.access.HomeFiles;
 import org.alphadelta.operator.access.NameLookup;
 import org.alphadelta.operator.access.OperatorErrors;
-import org.alphadelta.operator.access.SharedRecords;
 import org.alphadelta.operator.client.AdminFile;
 import org.alphadelta.storage.disk.HomeLayout;
 import org.alphadelta.storage.disk.ReadOnlyDisk;
 import org.alphadelta.storage.disk.StoreDamage;
 
 /**
- * Opens the journal of a home (ADR 176). A stopped node's journal is read from its files, a running
- * node's through its admin port, and a clustered validator's from its database. If the node or the
- * database fails, the files remain.
+ * Opens the journal of a home (ADR 176). A stopped node's journal is read from its files, and a
+ * running node's through its admin port. If the node fails, the files remain.
  */
 public final class HomeJournal {
   /** How long a node may take to list its streams before its files are read instead. */
@@ -42,22 +36,13 @@ public final class HomeJournal {
 
   private HomeJournal() {}
 
-  /** Returns all of the validator's streams, or fails. */
+  /** Returns the whole journal, or fails. */
   static Journal openCompleteOrFail(Path directory, CommandContext context) throws IOException {
     if (AdminAccess.hasOnlyTokenAccess(directory, context.shell())) {
-      Journal served = openPossiblyIncomplete(directory, context);
-      if (served.lacking().isPresent()) {
-        throw new OperatorError(ExitCode.UNREACHABLE, new JournalUnavailable().kind().toString());
-      }
-      return served;
+      return openPossiblyIncomplete(directory, context);
     }
     HomeLayout home = requireHome(directory);
-    Optional<NodeConfig> cluster = SharedRecords.findClusterConfig(home, context);
-    Journal journal =
-        cluster.isPresent()
-            ? openDatabase(home, cluster.get(), context)
-            : openUnclustered(home, () -> openViaAdminPort(home, context, RemoteRecords.PATIENCE));
-    return journal.withNames(() -> NameLookup.readFromHome(home));
+    return open(home, () -> openViaAdminPort(home, context, RemoteRecords.PATIENCE));
   }
 
   /** Returns the events that can be reached. {@link Journal#lacking} names the others. */
@@ -67,7 +52,7 @@ public final class HomeJournal {
       return Journal.ofNode(AdminAccess.discoverPublicClient(directory, context.shell()));
     }
     HomeLayout home = requireHome(directory);
-    return open(home, context, () -> openViaAdminPortOrFiles(home, context));
+    return open(home, () -> openViaAdminPortOrFiles(home, context));
   }
 
   /**
@@ -80,10 +65,6 @@ public final class HomeJournal {
       config = HomeFiles.loadConfig(requireHome(directory), context);
     } catch (ConfigException wrong) {
       throw OperatorErrors.of(wrong);
-    }
-    if (config.isClustered()) {
-      throw OperatorError.usage(
-          "The database has the events of all machines. Leave out --cluster.");
     }
     List<JournalSource> sources = new ArrayList<>();
     sources.add(
@@ -114,18 +95,12 @@ public final class HomeJournal {
   }
 
   /** Like {@link #openPossiblyIncomplete}, but never asks the node, which may be stuck. */
-  static Journal openWithoutNode(HomeLayout home, CommandContext context) throws IOException {
-    return open(home, context, () -> readFiles(home));
+  static Journal openWithoutNode(HomeLayout home) throws IOException {
+    return open(home, () -> readFiles(home));
   }
 
-  private static Journal open(
-      HomeLayout home, CommandContext context, JournalSource.Opener ifRunning) throws IOException {
-    Optional<NodeConfig> cluster = SharedRecords.findClusterConfig(home, context);
-    Journal journal =
-        cluster.isPresent()
-            ? openClusterMachine(home, cluster.get(), context)
-            : openUnclustered(home, ifRunning);
-    return journal.withNames(() -> NameLookup.readFromHome(home));
+  private static Journal open(HomeLayout home, JournalSource.Opener ifRunning) throws IOException {
+    return openStoppedOr(home, ifRunning).withNames(() -> NameLookup.readFromHome(home));
   }
 
   /** For a reader of the journal, damage is a verdict and no safety stop. */
@@ -138,7 +113,7 @@ public final class HomeJournal {
     }
   }
 
-  private static Journal openUnclustered(HomeLayout home, JournalSource.Opener ifRunning)
+  private static Journal openStoppedOr(HomeLayout home, JournalSource.Opener ifRunning)
       throws IOException {
     return switch (StoppedJournal.read(home)) {
       case StoppedJournal.Read(StoppedJournal journal) ->
@@ -147,45 +122,6 @@ public final class HomeJournal {
       case StoppedJournal.InUse inUse -> ifRunning.open();
       case StoppedJournal.Missing missing -> emptyDamagedJournalOrThrow(home, missing);
     };
-  }
-
-  private static Journal openDatabase(HomeLayout home, NodeConfig config, CommandContext context)
-      throws IOException {
-    JournalAnchorFindings.Comparison anchor =
-        SharedRecords.readSigningState(
-            home, context, JournalAnchorFindings::readAnchorForComparison);
-    RecordSource source = DatabaseRecords.openJournal(config);
-    return new Journal(source, anchor.compareWith(source), Optional.empty(), true);
-  }
-
-  private static Journal openClusterMachine(
-      HomeLayout home, NodeConfig config, CommandContext context) throws IOException {
-    if (!hasFiles(home.machineLayout())) {
-      return openDatabase(home, config, context);
-    }
-    Journal own = openUnclustered(home.machineLayout(), () -> readFiles(home.machineLayout()));
-    List<Finding> findings = new ArrayList<>(own.findings());
-    RecordSource shared = RecordSource.of(List.of());
-    try {
-      Journal database = openDatabase(home, config, context);
-      shared = database.source();
-      findings.addAll(database.findings());
-    } catch (OperatorError failure) {
-      if (!own.source().streams().contains(Streams.NODE)) {
-        throw failure;
-      }
-      // An outage needs no more words, but a wrong password or a forged row does.
-      if (failure.exitCode() != ExitCode.UNREACHABLE) {
-        boolean isForged = failure.exitCode() == ExitCode.SAFETY_STOP;
-        findings.add(
-            Finding.of(
-                isForged ? Finding.Kind.WRONG : Finding.Kind.UNKNOWN,
-                String.join(" ", failure.lines())));
-      }
-    }
-    String machine = config.settings().get(ClusterKeys.MACHINE);
-    return new Journal(
-        new MachineRecords(shared, own.source(), machine), findings, Optional.empty(), true);
   }
 
   /** The anchor is read first, so that it cannot name records that are newer than those read. */

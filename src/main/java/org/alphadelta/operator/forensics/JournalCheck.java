@@ -24,7 +24,6 @@ import org.alphadelta.operator.access.CommandContext;
 import org.alphadelta.operator.access.ProgressDisplay;
 import org.alphadelta.protocol.genesis.Pins;
 import org.alphadelta.storage.disk.HomeLayout;
-import org.alphadelta.storage.disk.HomeLock;
 import org.alphadelta.storage.disk.ReadOnlyDisk;
 
 /** Chooses and runs the checks that fit a journal's source: a home, a node, an export or a dump. */
@@ -79,7 +78,7 @@ public final class JournalCheck {
   /**
    * Verifies a journal and its home, and also reports {@code more}.
    *
-   * @param named the home that the operator has named, even if its journal is in a database
+   * @param named the home that the operator has named
    */
   static VerificationReport verify(
       Journal journal, List<Finding> more, Optional<HomeLayout> named, CommandContext context) {
@@ -90,11 +89,8 @@ public final class JournalCheck {
     var verifier = new JournalVerifier(context.codecs(), Ed25519.verifier(), checks);
     List<Finding> known = new ArrayList<>(journal.findings());
     known.addAll(more);
-    named
-        .map(own -> journal.home().orElse(own.machineLayout()))
-        .ifPresent(own -> known.addAll(findUnjournaledRestores(own)));
+    journal.home().ifPresent(own -> known.addAll(findUnjournaledRestores(own)));
     if (journal.home().isEmpty()) {
-      named.ifPresent(machine -> known.addAll(checkMachineFiles(machine)));
       return verifier.verify(journal.source(), known);
     }
     journal.lacking().ifPresent(line -> known.add(Finding.of(Finding.Kind.UNKNOWN, line)));
@@ -133,17 +129,5 @@ public final class JournalCheck {
                         0,
                         HomeCodecs.describeEvent(event)))
             .toList();
-  }
-
-  /**
-   * Checks the local files on one machine of a validator that runs on several machines. Only the
-   * machine's own files are checked. Its local copies of the signing state are skipped, because
-   * they may be out of date.
-   */
-  private static List<Finding> checkMachineFiles(HomeLayout machine) {
-    HomeLayout own = machine.machineLayout();
-    return HomeLock.findHolder(own).isPresent()
-        ? FileCheck.checkRunningHome(own)
-        : FileCheck.checkStoppedHome(own);
   }
 }

@@ -23,7 +23,6 @@ import org.alphadelta.operator.access.HomeFiles;
 import org.alphadelta.operator.access.InputFile;
 import org.alphadelta.operator.access.OperatorShell;
 import org.alphadelta.operator.access.ProgressDisplay;
-import org.alphadelta.operator.access.SharedRecords;
 import org.alphadelta.operator.client.WrongPins;
 import org.alphadelta.protocol.genesis.AccountsRoot;
 import org.alphadelta.protocol.genesis.GenesisGenerator;
@@ -108,8 +107,7 @@ public final class GenesisImporter {
         HomeFiles.createFile(
             existing.pins(), PinFile.format(pins.withGenesisIfAbsent(pair.id())), false);
       }
-      // Only the database knows what a clustered validator has signed.
-      Optional<ValidatorId> signer = validator.filter(key -> !SharedRecords.isClustered(existing));
+      Optional<ValidatorId> signer = validator;
       if (signer.isPresent() && !tryCreateSignStates(config, pair.id(), signer.get())) {
         signer = Optional.empty();
       }

@@ -19,7 +19,6 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.crypto.MissingKey;
 import org.alphadelta.core.crypto.ValidatorKeys;
-import org.alphadelta.node.cluster.PausedDatabase;
 import org.alphadelta.node.config.ConfigException;
 import org.alphadelta.node.config.ConfigKeys;
 import org.alphadelta.node.config.NodeConfig;
@@ -55,7 +54,7 @@ public final class SignerRecovery {
   /**
    * The operator's choices.
    *
-   * @param home a stopped signer's directory, a stopped node's home, or any machine of a cluster
+   * @param home a stopped signer's directory, or a stopped node's home
    * @param nodes the public ports of other nodes, which are not trusted
    * @param pins the pin file from which their answers are verified; empty for that of the home
    * @param patience how long to watch the chains at most
@@ -119,15 +118,7 @@ public final class SignerRecovery {
           List.of(),
           "Nothing is needed here, because the remote signer owns the signing state. If the signer has lost it, run this command on the signer's directory.");
     }
-    if (!config.isClustered()) {
-      return runRequestedRecovery(StateOwner.of(config.home()), Optional.of(config));
-    }
-    Optional<PausedDatabase> paused = PausedDatabase.detect(config);
-    return paused.isPresent()
-        ? runRequestedRecovery(StateOwner.of(config, paused.get()), Optional.empty())
-        : new Result(
-            List.of(),
-            "Nothing is needed, because the database is not known to have lost a signature. If you have restored it, run 'adn cluster recover --restored' first.");
+    return runRequestedRecovery(StateOwner.of(config.home()), Optional.of(config));
   }
 
   /** {@code node} is present if the owner is the home of a node. */
@@ -246,7 +237,6 @@ public final class SignerRecovery {
             node.settings().get(ConfigKeys.GENESIS_FOLLOW) == NodeConfig.Follow.SUCCESSION,
             Optional.of(owner.origin().validator()),
             context::canRun,
-            Optional.empty(),
             false),
         Optional.of(new ValidatorKeys(owner.keys().stream().map(MissingKey::new).toList())),
         pins,

@@ -1,8 +1,6 @@
 package org.alphadelta.operator.recovery;
 
 import java.io.Closeable;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,12 +12,7 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.node.cluster.DatabaseRecords;
-import org.alphadelta.node.cluster.PausedDatabase;
-import org.alphadelta.node.config.NodeConfig;
 import org.alphadelta.operator.access.HomeFiles;
-import org.alphadelta.operator.access.ScratchFolder;
-import org.alphadelta.operator.access.SharedRecords;
 import org.alphadelta.operator.backup.SignStates;
 import org.alphadelta.protocol.consensus.message.Position;
 import org.alphadelta.protocol.consensus.message.SigningStep;
@@ -52,8 +45,8 @@ sealed interface StateOwner extends Closeable {
   Position CHAIN_START = new Position(1, 0, SigningStep.NONE);
 
   /**
-   * Returns the origin of the owner's files, or of a copy of the database's. That of a signer only
-   * names its directory and its validator.
+   * Returns the origin of the owner's files. That of a signer only names its directory and its
+   * validator.
    */
   SigningOrigin origin();
 
@@ -139,24 +132,11 @@ sealed interface StateOwner extends Closeable {
   }
 
   static StateOwner of(HomeLayout home) {
-    SharedRecords.requireNotClustered(home);
     SigningHold.of(home).requireNotRetired();
     return new InHome(
         new SigningOrigin(new FileDisk(), home, requireValidatorId(home)),
         readPublicKeys(home),
         HomeFiles.lock(home));
-  }
-
-  static StateOwner of(NodeConfig machine, PausedDatabase database) throws IOException {
-    ValidatorId validator = requireValidatorId(machine.home());
-    ScratchFolder scratch = new ScratchFolder(Files.createTempDirectory("adn"));
-    HomeLayout copy = new HomeLayout(scratch.path());
-    DatabaseRecords.copySigningFiles(machine, copy);
-    return new InDatabase(
-        database,
-        new SigningOrigin(new FileDisk(), copy, validator),
-        readPublicKeys(machine.home()),
-        scratch);
   }
 
   private static ValidatorId requireValidatorId(HomeLayout home) {
@@ -214,22 +194,7 @@ sealed interface StateOwner extends Closeable {
     }
   }
 
-  /** The database of a cluster whose machines have the keys. */
-  record InDatabase(
-      PausedDatabase database, SigningOrigin origin, List<PublicKey> keys, ScratchFolder scratch)
-      implements StateOwner {
-    @Override
-    public void applyRecovery(Recovery recovery) {
-      database.applyRecoveryAndWaiveReports(origin, recovery);
-    }
-
-    @Override
-    public void close() throws IOException {
-      scratch.close();
-    }
-  }
-
-  /** The home of a single machine that has the keys. */
+  /** The home of a node that has the keys. */
   record InHome(SigningOrigin origin, List<PublicKey> keys, HomeLock lock) implements StateOwner {
     /** A home that signs on its own account no longer awaits a move. */
     @Override

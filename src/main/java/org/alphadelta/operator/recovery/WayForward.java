@@ -111,7 +111,7 @@ final class WayForward {
     }
     return List.of(
         lenientFormat(
-            "if this validator's node starts on earlier chains and stays there, run 'adn upgrade follow --node %s' on it. In a PostgreSQL cluster, that is the machine that holds the seat.",
+            "if this validator's node starts on earlier chains and stays there, run 'adn upgrade follow --node %s' on it.",
             heights.firstUsableNode()));
   }
 

@@ -25,7 +25,6 @@ import org.alphadelta.node.config.NodeConfig;
 import org.alphadelta.operator.access.CommandContext;
 import org.alphadelta.operator.access.HomeFiles;
 import org.alphadelta.operator.access.KeyLoader;
-import org.alphadelta.operator.access.SharedRecords;
 import org.alphadelta.operator.backup.SignStates;
 import org.alphadelta.protocol.consensus.signing.SignRecord;
 import org.alphadelta.protocol.genesis.StopReport;
@@ -72,7 +71,7 @@ public final class FinalStop {
 
   /**
    * Stops the signing of a node's home or a signer's directory. This may be repeated. Fails with
-   * exit code 10 while its process runs, and with 2 for a machine of a cluster.
+   * exit code 10 while its process runs.
    */
   public Result stopSigningAndBuildReport(Path directory)
       throws IOException, ConfigException, KeyFileException {
@@ -114,10 +113,6 @@ public final class FinalStop {
 
   private Result stopSigningInNodeHome(NodeConfig config) throws IOException, KeyFileException {
     HomeLayout layout = config.home();
-    if (SharedRecords.isClustered(layout)) {
-      throw OperatorError.usage(
-          "Other machines of this cluster could still sign. Stop them all, run 'adn cluster leave' here, and repeat this command.");
-    }
     HomeLock lock = HomeFiles.lock(config.home());
     try (lock) {
       List<GenesisPairId> pairs =

@@ -42,29 +42,6 @@ public record FollowPolicy(
       boolean continuesPastSplit,
       boolean isStuck) {}
 
-  /**
-   * The traces that an upgrade may have left on a machine. The predicates may read the disk.
-   *
-   * @param journaled the newest pair whose Alpha the validator's journal has reached
-   * @param isRetired tests whether a journaled step has taken the machine off a pair
-   * @param isOpen tests whether the machine has a pair's chains open
-   * @param hasGenesis tests whether the machine stores a pair's genesis
-   * @param hasSignStates tests whether the validator has signing states for a pair
-   */
-  public record Traces(
-      Optional<GenesisPairId> journaled,
-      Predicate<GenesisPairId> isRetired,
-      Predicate<GenesisPairId> isOpen,
-      Predicate<GenesisPairId> hasGenesis,
-      Predicate<GenesisPairId> hasSignStates) {}
-
-  /** Whether a validator repeats an upgrade that its journal has lost, and in which role. */
-  public enum Recall {
-    NONE,
-    AS_YES_VOTER,
-    AS_REMAINING
-  }
-
   public PairStatus statusOf(GenesisPairId pair) {
     return PairStatus.of(pair, current);
   }
@@ -135,43 +112,13 @@ public record FollowPolicy(
 
   /**
    * Returns whether this remaining validator's last signable height on the source Alpha shows that
-   * its operator has chosen to follow an upgrade. A cluster's restored journal may have lost that
-   * choice.
+   * its operator has chosen to follow an upgrade. A restored journal may have lost that choice.
    */
   public boolean followsByEarlierChoice(UpgradeCertificate upgrade, OpenSource source) {
     return !source.isRetired()
         && statusOf(UpgradeCertificates.source(upgrade)) != PairStatus.LEFT
         && holdsKeyIn(upgrade.stayers())
         && source.lastSignableHeight().equals(Optional.of(upgrade.activation().height()));
-  }
-
-  /**
-   * Decides whether to repeat an upgrade that a restored database has lost, where no open chain
-   * would lead to it.
-   */
-  public Recall decideRepeatOfLostUpgrade(UpgradeCertificate upgrade, Traces traces) {
-    GenesisPairId source = UpgradeCertificates.source(upgrade);
-    boolean hasStayed = holdsKeyIn(upgrade.stayers());
-    boolean isRetired = traces.isRetired().test(source);
-    boolean isJournalBehind =
-        traces.journaled().equals(Optional.of(source))
-            && (isRetired || statusOf(source) == PairStatus.LEFT);
-    if (!isJournalBehind || !holdsKeyIn(upgrade.committee())) {
-      return Recall.NONE;
-    }
-    boolean isOpen = traces.isOpen().test(source);
-    if (!hasStayed) {
-      // Open source chains lead a Yes voter to the upgrade, but its machine may have dropped them.
-      return !isOpen && traces.hasGenesis().test(source) ? Recall.AS_YES_VOTER : Recall.NONE;
-    }
-    // A machine that lacked the remaining validator's key may have followed by itself. So a
-    // journaled step or a
-    // new signing state must show the operator's choice.
-    boolean wasChosen =
-        isRetired || traces.hasSignStates().test(UpgradeCertificates.successor(upgrade.terms()));
-    return wasChosen && (isOpen || traces.hasGenesis().test(source))
-        ? Recall.AS_REMAINING
-        : Recall.NONE;
   }
 
   /**
@@ -215,13 +162,12 @@ public record FollowPolicy(
 
   /**
    * An operator who recovers a remaining validator into an empty home chooses its chains by naming
-   * their nodes. A cluster's machine likewise joins the chains to which its validator has moved
-   * without it.
+   * their nodes.
    */
   private boolean hasSignStateOnlyAfterUpgrade(
       List<UpgradeCertificate> rest, Predicate<GenesisPairId> works) {
     UpgradeCertificate first = rest.getFirst();
-    return (staysOnSource(first) || rule.cluster().isPresent())
+    return staysOnSource(first)
         && rule.runs().test(first.terms().targetNetwork())
         && !works.test(UpgradeCertificates.source(first))
         && rest.stream().map(one -> UpgradeCertificates.successor(one.terms())).anyMatch(works);
@@ -252,15 +198,11 @@ public record FollowPolicy(
 
   /**
    * A replaced validator shares its identity with its replacement, so the identity counts only
-   * where the keys are unknown: on a cluster's machine, which may lack a rotated key, and until a
-   * remote signer has named them.
+   * where the keys are unknown, which is until a remote signer has named them.
    */
   private boolean staysOnSource(GenesisPairId source, Committee remaining) {
-    boolean mayLackKey = rule.cluster().filter(line -> !line.isReplaced()).isPresent();
     boolean areKeysUnknown =
-        keys.map(
-                own -> (own.mayBeIncomplete() || mayLackKey) && statusOf(source) != PairStatus.LEFT)
-            .orElse(true);
+        keys.map(own -> own.mayBeIncomplete() && statusOf(source) != PairStatus.LEFT).orElse(true);
     return holdsKeyIn(remaining) || (areKeysUnknown && rule.isValidatorIn(remaining));
   }
 

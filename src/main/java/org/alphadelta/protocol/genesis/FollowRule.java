@@ -13,14 +13,12 @@ import org.alphadelta.core.chain.NetworkId;
  * @param follows whether the operator allows following upgrades ({@code adn.genesis.follow})
  * @param validator this node's validator, if any
  * @param runs tests whether this build can run a network
- * @param cluster is present on a cluster's machine
  * @param isArchive whether this process only serves chains that its home has left
  */
 public record FollowRule(
     boolean follows,
     Optional<ValidatorId> validator,
     Predicate<NetworkId> runs,
-    Optional<ClusterLine> cluster,
     boolean isArchive) {
 
   /** Returns whether the committee has this node's validator, with whichever key. */

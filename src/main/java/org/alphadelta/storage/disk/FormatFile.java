@@ -3,7 +3,9 @@ package org.alphadelta.storage.disk;
 import static com.google.common.base.Strings.lenientFormat;
 
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Digits;
@@ -35,12 +37,25 @@ public record FormatFile(HomeLayout home) {
   private static final int MAX_BYTES = 4096;
 
   /**
+   * Release 0.4.0 creates these when a home joins a cluster, and removes them when it leaves. In
+   * between, the home's signing states are outdated copies, with which it could sign twice.
+   */
+  private static final List<String> DATABASE_CLUSTER_MARKERS =
+      List.of("follower", "keys/cluster.key");
+
+  /**
    * Returns the directory's format if this build reads it, and writes nothing.
    *
-   * @throws OperatorError with exit code 11 if it is too old or too new
+   * @throws OperatorError with exit code 11 if it is too old or too new, or belongs to a cluster of
+   *     release 0.4.0
    * @throws StoreDamage if the file does not hold a number
    */
   public int requireReadable() {
+    for (String marker : DATABASE_CLUSTER_MARKERS) {
+      if (Files.exists(home.root().resolve(marker), LinkOption.NOFOLLOW_LINKS)) {
+        throw databaseClusterError(home.root(), "it has " + marker);
+      }
+    }
     // A node that starts meanwhile writes the file before its data, so look for the file again.
     if (Files.notExists(home.formatFile()) && hasData() && Files.notExists(home.formatFile())) {
       throw otherVersionError(home.root(), "an older", "it has data but no file 'format'");
@@ -100,6 +115,15 @@ public record FormatFile(HomeLayout home) {
   /** Returns the error (exit code 11) for a directory with other signs of a newer version. */
   public OperatorError newerVersionError(String evidence) {
     return otherVersionError(home.root(), "a newer", evidence);
+  }
+
+  /** Returns the error (exit code 11) for a home or a backup of a cluster of release 0.4.0. */
+  public static OperatorError databaseClusterError(Path subject, String evidence) {
+    return new OperatorError(
+        ExitCode.WRONG_BUILD,
+        lenientFormat(
+            "%s belongs to a cluster on PostgreSQL, which this version of adn does not run: %s. Nothing was changed. Stop all machines, and run 'adn cluster leave' with adn 0.4.0 on the one that held the seat. Then update that machine, and form the cluster again with 'adn cluster init'; see docs/reference/formats.md.",
+            subject, evidence));
   }
 
   private boolean hasData() {

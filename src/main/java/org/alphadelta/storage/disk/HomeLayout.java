@@ -13,30 +13,11 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.crypto.ValidatorKeyFiles;
 
-/**
- * The paths of a node's files in its home directory.
- *
- * @param records the directory that holds the validator key, signing states, consensus logs and
- *     journal. This is normally {@code root}. A standby machine of a validator that runs on several
- *     machines uses a subdirectory instead (see {@link #machineLayout}).
- */
-public record HomeLayout(Path root, Path records) {
+/** The paths of a node's files in its home directory. */
+public record HomeLayout(Path root) {
 
   public HomeLayout {
     root = root.toAbsolutePath().normalize();
-    records = records.toAbsolutePath().normalize();
-  }
-
-  public HomeLayout(Path root) {
-    this(root, root);
-  }
-
-  /**
-   * Returns the layout of a clustered machine's own records, which it keeps as a holder too. This
-   * layout shares the home's block stores, but has a separate journal and no validator key.
-   */
-  public HomeLayout machineLayout() {
-    return new HomeLayout(root, root.resolve("follower"));
   }
 
   /** Returns whether {@code adn init} has initialized this directory. */
@@ -86,18 +67,8 @@ public record HomeLayout(Path root, Path records) {
     return keys().resolve("node.key");
   }
 
-  /** Returns the key that the machines of a clustered validator share. Only their homes have it. */
-  public Path clusterKey() {
-    return keys().resolve("cluster.key");
-  }
-
-  /** Returns where the cluster key is kept after the validator has left its cluster. */
-  public Path retiredClusterKey() {
-    return keys().resolve("cluster.key.retired");
-  }
-
   public Path validatorKey() {
-    return records.resolve("keys").resolve("validator.key");
+    return keys().resolve("validator.key");
   }
 
   /** Returns the files of the validator's first key and of its later ones. */
@@ -168,11 +139,7 @@ public record HomeLayout(Path root, Path records) {
   }
 
   public Path consensusLog(GenesisPairId pair, ChainKind kind) {
-    return records
-        .resolve("chains")
-        .resolve(pair.directory())
-        .resolve(kind.label())
-        .resolve("consensus.log");
+    return chain(pair, kind).resolve("consensus.log");
   }
 
   public Path mempools() {
@@ -227,7 +194,7 @@ public record HomeLayout(Path root, Path records) {
    * deleted.
    */
   public Path signing() {
-    return records.resolve("signing");
+    return root.resolve("signing");
   }
 
   /**
@@ -260,7 +227,7 @@ public record HomeLayout(Path root, Path records) {
   }
 
   public Path journal() {
-    return records.resolve("journal");
+    return root.resolve("journal");
   }
 
   /**
@@ -294,17 +261,6 @@ public record HomeLayout(Path root, Path records) {
 
   public Path genesisCache() {
     return root.resolve("genesis.cache");
-  }
-
-  /**
-   * Returns the file to which a newly accepted genesis is written if {@link #genesisCache} already
-   * exists. Normally this is the same path, so the old genesis is overwritten. The path differs
-   * only on a standby machine of a validator that runs on several machines. That machine must keep
-   * the first genesis, because it replays the validator's upgrades from there if it takes over
-   * signing.
-   */
-  public Path laterGenesisCache() {
-    return records.resolve("genesis.cache");
   }
 
   public Path quarantine() {

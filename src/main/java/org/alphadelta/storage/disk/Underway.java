@@ -25,9 +25,7 @@ public final class Underway implements AutoCloseable {
      * Work that takes as long as the data is large. Actors may have to wait for it. It must show
      * {@link Underway#reportProgress}.
      */
-    LONG_WORK,
-    /** A wait for another process, which is not this node's fault. */
-    REMOTE
+    LONG_WORK
   }
 
   /** A height takes several syncs in a row, so calls of this length can already cost one. */
@@ -55,9 +53,6 @@ public final class Underway implements AutoCloseable {
   private final long beganNanos;
   private volatile boolean progressed;
 
-  /** The thread that handles a {@link #beginMessageHandling}. */
-  private volatile Optional<Thread> handler = Optional.empty();
-
   private Underway(Kind kind, String subject) {
     this.kind = kind;
     this.subject = subject;
@@ -77,15 +72,6 @@ public final class Underway implements AutoCloseable {
 
   public static Underway beginActorWork(String name) {
     return begin(Kind.ACTOR, name);
-  }
-
-  /**
-   * Like {@link #beginActorWork}, for work on this thread. Each of its remote calls is progress.
-   */
-  public static Underway beginMessageHandling(String actor) {
-    Underway handling = beginActorWork(actor);
-    handling.handler = Optional.of(Thread.currentThread());
-    return handling;
   }
 
   /** Begins long work on this thread. {@code what} is the subject of a public sentence. */
@@ -110,15 +96,6 @@ public final class Underway implements AutoCloseable {
       progressed = false;
     }
     return was;
-  }
-
-  public static Underway beginRemoteCall() {
-    for (Underway one : TABLE.get().open().values()) {
-      if (one.handler.filter(Thread.currentThread()::equals).isPresent()) {
-        one.progressed = true;
-      }
-    }
-    return begin(Kind.REMOTE, "");
   }
 
   /** Returns the operations of this process, the oldest first. */

@@ -52,9 +52,7 @@ public final class Volumes {
     }
     folders.addAll(List.of(home.mempools(), home.parameters(), home.state(), home.quarantine()));
 
-    for (HomeLayout own : List.of(new HomeLayout(home.root()), home.machineLayout())) {
-      folders.addAll(List.of(own.records(), own.signing(), own.certificates(), own.journal()));
-    }
+    folders.addAll(List.of(home.root(), home.signing(), home.certificates(), home.journal()));
     return folders.stream().distinct().toList();
   }
 

@@ -54,8 +54,7 @@ public final class GenesisCache {
   }
 
   public void write(CachedGenesis genesis) {
-    Path path = disk.exists(home.genesisCache()) ? home.laterGenesisCache() : home.genesisCache();
-    new CheckedFile(disk, path, CachedGenesis.MAX_BYTES).replace(genesis.canonical());
+    file().replace(genesis.canonical());
   }
 
   /** Returns the cached genesis if the file is intact. It neither verifies nor changes anything. */
@@ -66,9 +65,7 @@ public final class GenesisCache {
   }
 
   private CheckedFile file() {
-    boolean later = disk.exists(home.laterGenesisCache());
-    return new CheckedFile(
-        disk, later ? home.laterGenesisCache() : home.genesisCache(), CachedGenesis.MAX_BYTES);
+    return new CheckedFile(disk, home.genesisCache(), CachedGenesis.MAX_BYTES);
   }
 
   private Reading verifyOrQuarantine(Bytes content) {

@@ -80,40 +80,6 @@ public final class SigningCheck {
     new SigningCheck(home, found).checkAllButLogs(genesis);
   }
 
-  /**
-   * Like {@link #run}, for a cluster's machine that takes the seat while its node runs. It reads no
-   * block store, so the engines must compare these files with the blocks. It ignores chains without
-   * signing states.
-   */
-  public static List<LevelFiles.Torn> runForSeatTakeover(
-      HomeLayout home, Consumer<StoreDamage> found) {
-    SigningCheck check = new SigningCheck(home, found);
-    List<SignRecord> all = check.checkAndReadStates();
-    // A genesis can be large, and is needed only to tell whether this validator is a governor.
-    if (all.stream().anyMatch(check::mayLackAttestation)) {
-      GenesisFiles genesis = GenesisFiles.read(check.disk, home);
-      genesis
-          .current()
-          .ifPresent(current -> check.reportMissingAttestations(current, genesis, all));
-    }
-    List<SignRecord> records = check.withoutLostKeys(all);
-    for (SignRecord alpha : records) {
-      ChainId chain = alpha.chain();
-      for (SignRecord delta : records) {
-        if (chain.kind() == ChainKind.ALPHA
-            && delta.chain().kind() == ChainKind.DELTA
-            && chain.network() == delta.chain().network()
-            && chain.generation() == delta.chain().generation()) {
-          check.checkLogsForSeatTakeover(
-              new GenesisPairId(
-                  chain.network(), chain.generation(), chain.genesis(), delta.chain().genesis()),
-              List.of(alpha, delta));
-        }
-      }
-    }
-    return List.copyOf(check.torn);
-  }
-
   private boolean mayLackAttestation(SignRecord record) {
     ChainId chain = record.chain();
     return chain.kind() == ChainKind.ALPHA
@@ -123,32 +89,14 @@ public final class SigningCheck {
             .noneMatch(disk::exists);
   }
 
-  private void checkLogsForSeatTakeover(GenesisPairId pair, List<SignRecord> states) {
-    // The log of a left pair is copied only if its directory exists, which may have come later.
-    boolean isLeft = states.stream().anyMatch(state -> state.lastHeight().isPresent());
-    for (SignRecord state : states) {
-      Path log = home.consensusLog(pair, state.chain().kind());
-      if (disk.exists(isLeft ? log : home.genesis(pair))
-          && !disk.exists(home.droppedMarker(pair))) {
-        runAndReportDamage(() -> checkLog(log, List.of(state), (height, count) -> {}));
-      }
-    }
-  }
-
   private List<SignRecord> checkAllButLogs(GenesisFiles genesis) {
     List<SignRecord> records = checkAndReadStates();
     genesis.pairs().stream()
         .map(GenesisSummary::pair)
-        .filter(pair -> !isStandbyOnly(pair))
         .flatMap(pair -> new SigningFolder(home).findMissingStates(pair).stream())
         .forEach(lacking -> found.accept(lacking.damage()));
     genesis.current().ifPresent(current -> reportMissingAttestations(current, genesis, records));
     return withoutLostKeys(records);
-  }
-
-  private boolean isStandbyOnly(GenesisPairId pair) {
-    return disk.exists(home.clusterKey())
-        && !origin.contains(SigningHistory.startedLine(pair.chain(ChainKind.DELTA)));
   }
 
   /** Checks each file of {@code signing/} by itself, and returns the signing states. */
@@ -238,15 +186,12 @@ public final class SigningCheck {
 
   /**
    * Returns whether a governor with this signing state must have its attestation file. It writes
-   * the file before it signs a block, and a single machine even before it opens the chains. The
-   * machines of a cluster open them as standbys first. A remote signer keeps the attestation
-   * itself, and the node asks for it again. A recovery may create the chains before the first
-   * start.
+   * the file before it opens the chains. A remote signer keeps the attestation itself, and the node
+   * asks for it again. A recovery may create the chains before the first start.
    */
   private boolean mustHaveAttested(SignRecord record) {
     return record.last().isPresent()
         || !(record.isWatermarkRaisedByOperator()
-            || disk.exists(home.clusterKey())
             || home.validatorKeyFiles().listExistingFiles().isEmpty());
   }
 

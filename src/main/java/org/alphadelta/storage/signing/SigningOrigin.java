@@ -193,11 +193,10 @@ public record SigningOrigin(Disk disk, HomeLayout home, ValidatorId validator) {
 
   /**
    * Returns whether the home's chains show that a pair has had signing states, which an old copy of
-   * {@code signing/} would not list. They show nothing in a cluster, whose machines also follow
-   * chains without signing.
+   * {@code signing/} would not list.
    */
   public boolean mustHaveStates(GenesisPairId pair) {
-    return !disk.exists(home.clusterKey()) && new ChainDirectory(disk, home, pair).exists();
+    return new ChainDirectory(disk, home, pair).exists();
   }
 
   public boolean hasStates(GenesisPairId pair) {

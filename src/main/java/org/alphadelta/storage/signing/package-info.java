@@ -8,17 +8,14 @@
  * <h2>The signing state</h2>
  *
  * <p>The signing state prevents double signing, and has one owner: the remote signer if there is
- * one, else the cluster's database, else the home. A missing state never means that nothing was
- * signed, unless {@code storage/signing/SigningOrigin} says that the key or the chain is new. In
- * every other case, {@code adn signer recover} asks the chains how far they are ({@code
- * cli/node/SignerRecover}). It covers one chain pair, and disables signing on all others but those
- * of later upgrades. {@code protocol/consensus/signing/DisabledReason} says why a validator never
- * signs on a chain again. A restored node leaves such chains without their last blocks if {@code
+ * one, else the home. A missing state never means that nothing was signed, unless {@code
+ * storage/signing/SigningOrigin} says that the key or the chain is new. In every other case, {@code
+ * adn signer recover} asks the chains how far they are ({@code cli/node/SignerRecover}). It covers
+ * one chain pair, and disables signing on all others but those of later upgrades. {@code
+ * protocol/consensus/signing/DisabledReason} says why a validator never signs on a chain again. A
+ * restored node leaves such chains without their last blocks if {@code
  * protocol/genesis/FollowPolicy} says so, and the recovery gives its home the files for that
  * ({@code operator/recovery/WayForward}).
- *
- * <p>The signing files are open only during a {@code node/runtime/Term} that has keys. Each term
- * reads them anew.
  */
 @NullMarked
 package org.alphadelta.storage.signing;

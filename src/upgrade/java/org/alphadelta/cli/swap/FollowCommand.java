@@ -122,7 +122,7 @@ final class FollowCommand extends AdnCommand {
       return ExitCode.DONE;
     }
     NodeHttpClient admin = AdminAccess.adminClient(existing.root(), shell());
-    StatusJson status = fetchHolderStatus(admin);
+    StatusJson status = admin.get(STATUS, StatusJson.class);
     GenesisPairId current =
         status
             .pair()
@@ -141,7 +141,6 @@ final class FollowCommand extends AdnCommand {
     requireNodeCanRun(missed, status);
     boolean handedOver = Progression.isNeverUpgraded(last.network());
     if (handedOver) {
-      requireSeatHeldIfClustered(admin.get(STATUS, StatusJson.class));
       requireMainnetCanStart(existing);
     }
     if (!config.settings().get(ConfigKeys.P2P_GUARDED_PEERS).isEmpty()) {
@@ -234,25 +233,6 @@ final class FollowCommand extends AdnCommand {
     }
   }
 
-  /** Returns the status of the node that carries out upgrades. In a cluster, that is the holder. */
-  private static StatusJson fetchHolderStatus(NodeHttpClient admin) {
-    StatusJson own = admin.get(STATUS, StatusJson.class);
-    return own.seat().isPresent() ? admin.get("/v1/admin/holder/status", StatusJson.class) : own;
-  }
-
-  private static void requireSeatHeldIfClustered(StatusJson status) {
-    status
-        .seat()
-        .filter(seat -> !seat.held())
-        .ifPresent(
-            seat -> {
-              throw OperatorError.no(
-                  "A handover to mainnet ends the cluster. Stop the standbys, and run the command on the machine that holds the seat"
-                      + seat.holder().map(name -> ", which is " + name).orElse("")
-                      + ".");
-            });
-  }
-
   /** Returns the proven upgrades from the current chains on, oldest first. */
   private List<UpgradeCertificate> findMissedUpgrades(NodeConfig config, GenesisPairId current)
       throws IOException, ConfigException {
@@ -343,8 +323,8 @@ final class FollowCommand extends AdnCommand {
   }
 
   /**
-   * Gives the node the choice, and waits by reading its status. A restart or a takeover forgets the
-   * choice until it is journaled, so the choice is sent again if the status suggests one.
+   * Gives the node the choice, and waits by reading its status. A restart forgets the choice until
+   * it is journaled, so the choice is sent again if the status suggests one.
    */
   private void followAndAwaitUpgrade(UpgradeCertificate upgrade, NodeHttpClient admin)
       throws InterruptedException {
@@ -359,9 +339,9 @@ final class FollowCommand extends AdnCommand {
     int idlePolls = 0;
     Optional<List<Long>> heights = Optional.empty();
     boolean isAccepted = false;
-    Optional<Long> epoch = Optional.empty();
     do {
-      Optional<StatusJson> now = deadline.tryRequest(() -> Optional.of(fetchHolderStatus(admin)));
+      Optional<StatusJson> now =
+          deadline.tryRequest(() -> Optional.of(admin.get(STATUS, StatusJson.class)));
       if (isHandover
           ? findMainnetPair().isPresent()
           : now.flatMap(StatusJson::pair)
@@ -390,9 +370,7 @@ final class FollowCommand extends AdnCommand {
         printNote(
             "Waiting for the signer. Its operator must approve the certificate that 'adn signer approvals' lists.");
       }
-      Optional<Long> epochNow = now.flatMap(StatusJson::seat).map(seat -> seat.epoch());
-      isAccepted &= now.isPresent() && epochNow.equals(epoch);
-      epoch = epochNow;
+      isAccepted &= now.isPresent();
       Optional<List<Long>> heightsNow =
           now.map(one -> Json.mapList(one.chains(), ChainStatusJson::height));
       idlePolls = heightsNow.equals(heights) ? idlePolls + 1 : 0;

@@ -30,7 +30,6 @@ import org.alphadelta.node.swap.Obstacle;
 import org.alphadelta.node.swap.Upgrade;
 import org.alphadelta.node.swap.UpgradeStatusText;
 import org.alphadelta.operator.access.HomeFiles;
-import org.alphadelta.operator.access.SharedRecords;
 import org.alphadelta.operator.client.NodeHttpClient;
 import org.alphadelta.operator.client.Watch;
 import org.alphadelta.operator.forensics.Journal;
@@ -65,13 +64,10 @@ final class UpgradeStatusCommand extends AdnCommand {
         home.isPresent()
             ? NodeOption.findRunningNode(home.get(), context())
             : Optional.of(where.publicClient(context()));
-    // A machine of a cluster may not be the one that upgrades, so its database knows better.
-    boolean readsJournal =
-        home.isPresent()
-            && (node.isEmpty()
-                || SharedRecords.findClusterConfig(home.get(), context()).isPresent());
     Optional<Journal> journal =
-        readsJournal ? Optional.of(Journal.ofHome(home.get().root(), context())) : Optional.empty();
+        node.isEmpty()
+            ? Optional.of(Journal.ofHome(home.get().root(), context()))
+            : Optional.empty();
     Supplier<UpgradesJson> upgrades =
         () ->
             journal

@@ -71,8 +71,7 @@ final class IncidentJoiner {
   private final Set<Hash> toldRecords = new HashSet<>();
 
   private IncidentJoiner(List<ObservedJournal> journals) {
-    // The machines of a cluster have copies of each other's streams, which may lack the newest
-    // ends.
+    // Two copies of a journal, such as a dump and its home, may differ in their newest ends.
     Map<Hash, Observation> distinct = new LinkedHashMap<>();
     for (ObservedJournal journal : journals) {
       byOrigin.put(journal.origin(), journal);
@@ -242,7 +241,7 @@ final class IncidentJoiner {
   private static String describeObservingNodes(List<Observation> group) {
     String places =
         group.stream()
-            .map(Observation::describeObservingNode)
+            .map(Observation::origin)
             .filter(place -> !place.isEmpty())
             .distinct()
             .sorted()
@@ -357,8 +356,7 @@ final class IncidentJoiner {
         Comparator.comparing((Observation one) -> !canAffectIncidentSubject(draft, one))
             .thenComparing(Observation::role);
     for (Observation one : beside.stream().sorted(order).toList()) {
-      if (kinds.add(List.of(one.describeObservingNode(), one.label()))
-          || one.role() != Observation.Role.CONTEXT) {
+      if (kinds.add(List.of(one.origin(), one.label())) || one.role() != Observation.Role.CONTEXT) {
         kept.add(one);
       }
     }

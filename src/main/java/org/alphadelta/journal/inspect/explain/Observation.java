@@ -2,16 +2,14 @@ package org.alphadelta.journal.inspect.explain;
 
 import com.google.common.collect.Range;
 import java.util.List;
-import java.util.Optional;
 import org.alphadelta.core.Durations;
 import org.alphadelta.core.Hash;
 import org.alphadelta.journal.EventId;
 
 /**
- * Something that a node has recorded about itself, such as a condition, a stop or a takeover.
+ * Something that a node has recorded about itself, such as a condition or a stop.
  *
  * @param origin the name of the journal; empty if only one is read
- * @param machine the machine of a cluster that has observed it
  * @param label a condition's code, or a word such as {@code stopped}
  * @param earliestMillis the beginning of {@code span}, or earlier for what is noticed late. For
  *     example, only the next start shows a kill, which may lie anywhere after the last record.
@@ -20,7 +18,6 @@ import org.alphadelta.journal.EventId;
  */
 public record Observation(
     String origin,
-    Optional<String> machine,
     String label,
     Role role,
     TimeSpan span,
@@ -34,7 +31,7 @@ public record Observation(
     FAULT,
     /** It can keep a validator from voting, but also occurs in normal operation, like a stop. */
     OBSTACLE,
-    /** It is an incident, but explains no gap, like a fault of a standby. */
+    /** It is an incident, but explains no gap, like a jump of the clock. */
     NOTABLE,
     /** It may be a mere effect of the gap. */
     CONTEXT;
@@ -48,17 +45,6 @@ public record Observation(
     }
   }
 
-  /** Returns the journal's name and the machine, as far as they are needed. */
-  String describeObservingNode() {
-    return machine
-        .map(
-            name ->
-                origin.isEmpty() || origin.equals(name)
-                    ? "machine " + name
-                    : "machine " + name + " of " + origin)
-        .orElse(origin);
-  }
-
   /** Like {@link TimeSpan#affectedBlockTimeRange}, from {@link #earliestMillis} on. */
   Range<Long> widestAffectedTimeRange() {
     return new TimeSpan(earliestMillis, span.untilMillis()).affectedBlockTimeRange();
@@ -67,7 +53,7 @@ public record Observation(
   /** Returns a few words, such as "node-paused on v2 for 57 s". */
   String brief() {
     return label
-        + (describeObservingNode().isEmpty() ? "" : " on " + describeObservingNode())
+        + (origin.isEmpty() ? "" : " on " + origin)
         + (span.isOpen() || span.lengthMillis() < 1_000
             ? ""
             : " for " + Durations.format(span.lengthMillis()));
@@ -75,17 +61,12 @@ public record Observation(
 
   public Story.Sentence sentence() {
     return new Story.Sentence(
-        span
-            + (describeObservingNode().isEmpty() ? "" : ", on " + describeObservingNode())
-            + ": "
-            + text,
-        events);
+        span + (origin.isEmpty() ? "" : ", on " + origin) + ": " + text, events);
   }
 
   Observation endingAt(long millis, String remark, EventId end) {
     return new Observation(
         origin,
-        machine,
         label,
         role,
         new TimeSpan(span.fromMillis(), millis),
@@ -97,28 +78,6 @@ public record Observation(
 
   Observation withEarliestMillis(long millis) {
     return new Observation(
-        origin,
-        machine,
-        label,
-        role,
-        span,
-        Math.min(millis, span.fromMillis()),
-        text,
-        events,
-        link);
-  }
-
-  /** Returns this observation as one of a machine that was not expected to sign. */
-  Observation downgradeForStandby() {
-    return new Observation(
-        origin,
-        machine,
-        label,
-        role.isIncident() ? Role.NOTABLE : Role.CONTEXT,
-        span,
-        earliestMillis,
-        text,
-        events,
-        link);
+        origin, label, role, span, Math.min(millis, span.fromMillis()), text, events, link);
   }
 }

@@ -1,20 +1,15 @@
 package org.alphadelta.journal.inspect.explain;
 
 import com.google.common.collect.Maps;
-import com.google.common.collect.TreeMultimap;
 import com.google.common.math.LongMath;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Labeled;
 import org.alphadelta.core.chain.Address;
@@ -49,11 +44,8 @@ public final class ObservedJournal {
           ConditionCode.NODE_SUSPENDED,
           ConditionCode.NODE_STUCK,
           ConditionCode.DISK_SLOW,
-          ConditionCode.DATABASE_SLOW,
           ConditionCode.ACTOR_SLOW,
           ConditionCode.CLOCK_WRONG,
-          ConditionCode.DATABASE_TROUBLE,
-          ConditionCode.DATABASE_FORGED,
           ConditionCode.SIGNER_AWAY,
           ConditionCode.SIGNER_REFUSES,
           ConditionCode.NOT_SIGNING,
@@ -102,20 +94,9 @@ public final class ObservedJournal {
   private final EventCodecs codecs;
   private final boolean knowsMisses;
 
-  /**
-   * The conditions in the machines' streams, of which the validator's stream has shorter copies.
-   */
-  private final Set<NodeEvent> ofMachines = new HashSet<>();
-
-  private final NavigableMap<Long, NodeEvent.SeatTaken> takeoversByTime = new TreeMap<>();
-
-  /** When each machine made records in the validator's stream. */
-  private final TreeMultimap<String, Long> timesAsHolder = TreeMultimap.create();
-
   /** When the validator got its signing state for each Alpha chain. */
   private final Map<ChainId, Long> joinedMillis = new LinkedHashMap<>();
 
-  private final Map<Long, Entry> seatLossesByEpoch = new HashMap<>();
   private Optional<Address> validator = Optional.empty();
   private long beginsMillis;
   private long endsMillis;
@@ -127,42 +108,27 @@ public final class ObservedJournal {
   }
 
   /**
-   * Reads the stream {@code node}, that of each machine of a cluster, and the steps of upgrades.
+   * Reads the stream {@code node}, and the steps of upgrades.
    *
    * @param origin the journal's name among several, or else empty
    * @param maxEvents how many of the newest events of each stream are read
    */
   public static ObservedJournal read(
       String origin, RecordSource source, EventCodecs codecs, long maxEvents) {
-    List<String> streams = source.allStreams();
+    List<String> streams = source.streams();
     ObservedJournal journal = new ObservedJournal(origin, codecs, streams.contains(Streams.NODE));
-    for (String stream : streams) {
-      if (Streams.isOfMachine(stream) && Streams.withoutMachine(stream).equals(Streams.NODE)) {
-        journal.new NodeStream(stream).read(source, maxEvents);
-      }
-    }
     if (journal.knowsMisses) {
-      journal.new NodeStream(Streams.NODE).read(source, maxEvents);
+      journal.new NodeStream().read(source, maxEvents);
     } else {
       journal.unrecorded.add(
           Incident.ofUnrecordedPeriod(
               origin,
               new TimeSpan(journal.beginsMillis, TimeSpan.OPEN),
-              source.hasOnlyMachineStreams()
-                  ? "only the machine's own events could be read. A cluster records missed heights in its database."
-                  : "the stream 'node' could not be read.",
+              "the stream 'node' could not be read.",
               List.of()));
     }
     if (streams.contains(Streams.SUCCESSION)) {
       journal.addUpgradeObservations(source, maxEvents);
-    }
-    journal.observations.replaceAll(journal::clampToLastKnownAlive);
-    journal.observations.replaceAll(
-        one -> journal.wasOnStandby(one) ? one.downgradeForStandby() : one);
-    journal.addIncidentIfSeatVacant();
-    if (journal.knowsMisses) { // the takeovers say who held the seat
-      journal.observations.removeIf(
-          one -> one.label().equals(ConditionCode.NO_SEAT.label()) && journal.wasOnStandby(one));
     }
     return journal;
   }
@@ -228,7 +194,6 @@ public final class ObservedJournal {
             Optional.of(
                 new Observation(
                     origin,
-                    Optional.empty(),
                     "upgrade",
                     Role.OBSTACLE,
                     new TimeSpan(millis, TimeSpan.OPEN),
@@ -245,43 +210,6 @@ public final class ObservedJournal {
     open.ifPresent(observations::add);
   }
 
-  /** A machine that was killed had still run at its last record as the holder. */
-  private Observation clampToLastKnownAlive(Observation one) {
-    return one.machine()
-        .map(name -> timesAsHolder.get(name).lower(one.span().fromMillis()))
-        .filter(alive -> alive > one.earliestMillis())
-        .map(one::withEarliestMillis)
-        .orElse(one);
-  }
-
-  /** A machine counts as the holder from its takeover until the next one. */
-  private boolean wasOnStandby(Observation one) {
-    Long before = takeoversByTime.floorKey(one.earliestMillis());
-    return one.machine().isPresent()
-        && before != null
-        && takeoversByTime.subMap(before, true, one.span().untilMillis(), true).values().stream()
-            .noneMatch(taken -> taken.machine().equals(one.machine().get()));
-  }
-
-  /** Only a holder records missed heights, so machines that run without one know of none yet. */
-  private void addIncidentIfSeatVacant() {
-    Entry loss =
-        takeoversByTime.isEmpty()
-            ? null
-            : seatLossesByEpoch.get(takeoversByTime.lastEntry().getValue().epoch());
-    if (loss != null
-        && observations.stream()
-            .anyMatch(
-                one -> one.span().isOpen() && one.label().equals(ConditionCode.NO_SEAT.label()))) {
-      unrecorded.add(
-          Incident.ofUnrecordedPeriod(
-              origin,
-              new TimeSpan(loss.millis(), TimeSpan.OPEN),
-              "no machine has taken the seat. Only the next holder can tell which heights were missed.",
-              List.of(loss.id())));
-    }
-  }
-
   private static Role classify(ConditionCode code) {
     if (OBSTACLES.contains(code)) {
       return code == ConditionCode.ACTOR_SLOW ? Role.OBSTACLE : Role.FAULT;
@@ -289,38 +217,26 @@ public final class ObservedJournal {
     return code == ConditionCode.CLOCK_JUMPED ? Role.NOTABLE : Role.CONTEXT;
   }
 
-  /** Reads the validator's stream, or that of a machine. A run of the former is a holder's term. */
+  /** Reads the stream {@code node}. */
   private final class NodeStream {
-    private final String name;
     private final Map<String, Observation> conditions = new LinkedHashMap<>();
-    private Optional<String> machine = Optional.empty();
     private Optional<Observation> stop = Optional.empty();
-    private Optional<Entry> start = Optional.empty();
     private Optional<Story.Sentence> unread = Optional.empty();
 
     /** The last record, apart from those that a new run writes before its start. */
     private Optional<Entry> last = Optional.empty();
 
-    /** Whether a start has come, and no takeover since. */
-    private boolean awaitsFirstSeat;
-
-    private NodeStream(String name) {
-      this.name = name;
-      if (Streams.isOfMachine(name)) {
-        machine = Optional.of(name.substring(name.indexOf('@') + 1));
-      }
-    }
-
     private void read(RecordSource source, long maxEvents) {
-      long older = countEventsToSkip(source, name, maxEvents);
+      long older = countEventsToSkip(source, Streams.NODE, maxEvents);
       if (older > 0) {
         unread =
             Optional.of(
                 new Story.Sentence(
                     "only 'adn journal explain missed' reads these older events.",
-                    List.of(new EventId(name, older))));
+                    List.of(new EventId(Streams.NODE, older))));
       }
-      Timeline.forwardFrom(source, Map.of(name, older), Map.of()).forEachRemaining(this::readItem);
+      Timeline.forwardFrom(source, Map.of(Streams.NODE, older), Map.of())
+          .forEachRemaining(this::readItem);
       endsMillis = Math.max(endsMillis, lastAliveMillis());
       closeUnreadPeriodAsUnrecorded(TimeSpan.OPEN);
 
@@ -348,9 +264,6 @@ public final class ObservedJournal {
         }
         if (!(event instanceof HomeEvent)) {
           last = Optional.of(entry);
-          if (!Streams.isOfMachine(name)) {
-            machine.ifPresent(holder -> timesAsHolder.put(holder, record.timeMillis()));
-          }
         }
       }
     }
@@ -376,13 +289,13 @@ public final class ObservedJournal {
           }
         }
         case NodeEvent.NodeStarted started -> onNodeStarted(started, entry);
-        case NodeEvent.SeatTaken taken -> onSeatTaken(taken, entry);
+        case NodeEvent.SeatTaken taken -> closePreviousRunObservations(entry, "");
         case NodeEvent.NodeStopped stopped ->
             openDowntimeObservation(
                 "stopped",
                 codecs.severity(entry.record()) == Severity.INFO ? Role.OBSTACLE : Role.FAULT,
                 entry);
-        case NodeEvent.SeatLost lost -> onSeatLost(lost, entry);
+        case NodeEvent.SeatLost lost -> openDowntimeObservation("seat-lost", Role.OBSTACLE, entry);
         case NodeEvent.ConditionStarted started -> onConditionStarted(started, entry);
         case NodeEvent.ConditionEnded ended -> onConditionEnded(ended, entry);
         case NodeEvent.ConditionChanged changed -> {}
@@ -456,9 +369,6 @@ public final class ObservedJournal {
     }
 
     private void onNodeStarted(NodeEvent.NodeStarted started, Entry entry) {
-      if (!Streams.isOfMachine(name)) {
-        machine = Optional.empty();
-      }
       String repairs =
           started.recovered().isEmpty()
               ? ""
@@ -482,21 +392,6 @@ public final class ObservedJournal {
                 + ".");
       }
       closePreviousRunObservations(entry, repairs);
-      awaitsFirstSeat = true;
-    }
-
-    private void onSeatTaken(NodeEvent.SeatTaken taken, Entry entry) {
-      machine = Optional.empty();
-      if (stop.isPresent()) {
-        observations.add(
-            newObservation("takeover", Role.NOTABLE, entry, entry.millis(), entry.sentence()));
-      } else if (!awaitsFirstSeat) {
-        addUncleanStopObservation("takeover", entry, entry.sentence());
-      }
-      closePreviousRunObservations(entry, "");
-      awaitsFirstSeat = false;
-      machine = Optional.of(taken.machine());
-      takeoversByTime.put(entry.millis(), taken);
     }
 
     private void addUncleanStopObservation(String label, Entry next, String text) {
@@ -509,18 +404,6 @@ public final class ObservedJournal {
       last.ifPresent(this::closeOpenConditionsAt);
       stop.ifPresent(since -> observations.add(since.endingAt(entry.millis(), remark, entry.id())));
       stop = Optional.empty();
-      start = Optional.of(entry);
-    }
-
-    /** A machine runs on without the seat. It records the loss even if the database cannot. */
-    private void onSeatLost(NodeEvent.SeatLost lost, Entry entry) {
-      seatLossesByEpoch.put(lost.epoch(), entry);
-      if (Streams.isOfMachine(name)) {
-        observations.add(
-            newObservation("seat-lost", Role.CONTEXT, entry, entry.millis(), entry.sentence()));
-      } else {
-        openDowntimeObservation("seat-lost", Role.OBSTACLE, entry);
-      }
     }
 
     private void openDowntimeObservation(String label, Role role, Entry entry) {
@@ -529,11 +412,6 @@ public final class ObservedJournal {
     }
 
     private void onConditionStarted(NodeEvent.ConditionStarted started, Entry entry) {
-      if (Streams.isOfMachine(name)) {
-        ofMachines.add(started);
-      } else if (ofMachines.contains(started)) {
-        return;
-      }
       Optional<ConditionCode> code = Labeled.of(ConditionCode.class, started.code());
       if (code.equals(Optional.of(ConditionCode.EVIDENCE_FOUND))) {
         // The condition lasts for a day, but the offence does not.
@@ -574,7 +452,6 @@ public final class ObservedJournal {
         String label, Role role, Entry entry, long untilMillis, String text) {
       return new Observation(
           origin,
-          machine,
           label,
           role,
           new TimeSpan(entry.millis(), untilMillis),
@@ -593,12 +470,9 @@ public final class ObservedJournal {
       unread = Optional.empty();
     }
 
-    /** A machine's stream has no missed heights that it could lose. */
     private void addUnrecordedPeriod(long from, long until, String why, EventId event) {
-      if (!Streams.isOfMachine(name)) {
-        unrecorded.add(
-            Incident.ofUnrecordedPeriod(origin, new TimeSpan(from, until), why, List.of(event)));
-      }
+      unrecorded.add(
+          Incident.ofUnrecordedPeriod(origin, new TimeSpan(from, until), why, List.of(event)));
     }
   }
 }

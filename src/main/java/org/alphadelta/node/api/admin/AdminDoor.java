@@ -16,7 +16,6 @@ import org.alphadelta.journal.AdminEvent.AdminOutcome;
 import org.alphadelta.journal.AdminEvent.AdminRequested;
 import org.alphadelta.node.api.http.Answer;
 import org.alphadelta.node.api.http.Call;
-import org.alphadelta.node.api.http.HttpGateway;
 import org.alphadelta.node.api.http.HttpOperation;
 import org.alphadelta.node.api.http.Problem;
 import org.alphadelta.node.api.http.ProblemException;
@@ -133,21 +132,9 @@ final class AdminDoor {
     boolean isDurable =
         tryJournalDurably(
             List.of(request), actsFirst ? Duration.ZERO : call.deadline().remaining());
-    Answer answer =
-        isDurable || actsFirst
-            ? execute(call, parsed)
-            : journalUnavailable("The request cannot be journaled, so nothing was done.");
-    // An application is a signature that leaves in the answer. A holder's write fails once its
-    // term has ended, so only a durable outcome shows that it was signed within the term.
-    boolean holdsSignature =
-        command instanceof AdminCommand.SignApplication && answer.status() == Status.ACCEPTED;
-    boolean isOutcomeDurable =
-        tryJournalDurably(
-            List.of(buildOutcomeEvent(request, answer)),
-            holdsSignature ? HttpGateway.TIME_TO_BEGIN : OUTCOME_TIMEOUT);
-    return holdsSignature && !isOutcomeDurable
-        ? journalUnavailable("The application cannot be journaled, so it is withheld.")
-        : answer;
+    Answer answer = isDurable || actsFirst ? execute(call, parsed) : journalUnavailable();
+    tryJournalDurably(List.of(buildOutcomeEvent(request, answer)), OUTCOME_TIMEOUT);
+    return answer;
   }
 
   private static Answer execute(Call call, AdminRoute.Parsed parsed) {
@@ -232,8 +219,9 @@ final class AdminDoor {
     }
   }
 
-  private static Answer journalUnavailable(String consequence) {
-    String detail = consequence + " See 'adn status', and try again.";
+  private static Answer journalUnavailable() {
+    String detail =
+        "The request cannot be journaled, so nothing was done. See 'adn status', and try again.";
     return Problem.of(Status.UNAVAILABLE, "journal-unavailable", detail, "").toAnswer();
   }
 

@@ -17,9 +17,7 @@ import org.alphadelta.core.log.LogLevels;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.node.api.http.Answer;
 import org.alphadelta.node.api.http.Call;
-import org.alphadelta.node.api.http.Forwarding;
 import org.alphadelta.node.api.http.HttpOperation;
-import org.alphadelta.node.api.http.Status;
 import org.alphadelta.node.api.json.AccessApi.Scope;
 import org.alphadelta.node.api.json.JournalApi.RecordsJson;
 import org.alphadelta.node.api.json.JournalApi.StreamsJson;
@@ -27,7 +25,6 @@ import org.alphadelta.node.api.json.Json;
 import org.alphadelta.node.api.json.NodeApi.PeersJson;
 import org.alphadelta.node.api.json.NodeApi.StatusJson;
 import org.alphadelta.node.api.json.RequestApi.AcceptedJson;
-import org.alphadelta.node.api.json.RequestApi.ProblemJson;
 import org.alphadelta.node.api.json.RequestApi.ProposalRequestJson;
 import org.alphadelta.node.api.json.RequestApi.RecordedVoteJson;
 import org.alphadelta.node.api.json.RequestApi.TransferRequestJson;
@@ -36,7 +33,6 @@ import org.alphadelta.node.api.routes.ChainRoutes;
 import org.alphadelta.node.api.routes.JournalPage;
 import org.alphadelta.node.api.routes.NodeClient;
 import org.alphadelta.node.api.routes.NodeResponses;
-import org.alphadelta.node.cluster.machine.HolderPort;
 import org.alphadelta.node.root.NodePort;
 import org.alphadelta.node.runtime.CommandResult;
 import org.alphadelta.node.runtime.RequestDeadline;
@@ -48,11 +44,9 @@ import org.alphadelta.protocol.ledger.transaction.Payload;
 
 /**
  * The routes of the admin port, through which the operator makes the node sign transactions with
- * its validator key. Each route belongs either to the validator or to this machine.
- *
- * @param holder present in a cluster, where it takes all requests for the validator
+ * its validator key.
  */
-public record AdminRoutes(NodePort node, Optional<HolderPort> holder, AccessRoutes access) {
+public record AdminRoutes(NodePort node, AccessRoutes access) {
 
   private static final String MACHINE_QUERY =
       "The name of another machine of this validator, to read its journal instead.";
@@ -66,69 +60,18 @@ public record AdminRoutes(NodePort node, Optional<HolderPort> holder, AccessRout
   private static final HttpOperation.Body CERTIFICATE =
       new HttpOperation.Body(List.of(ChainRoutes.BINARY), UpgradeCertificate.MAX_BYTES);
 
-  /** Returns the operations of this machine's port, which journal in this machine's journal. */
   public List<HttpOperation> endpoints() {
     List<AdminRoute> routes = new ArrayList<>(validatorRoutes());
-    holder.ifPresent(to -> routes.replaceAll(route -> withForwarding(to, route)));
     routes.addAll(machineRoutes());
     routes.addAll(new LogRoutes(LogLevels.ofProcess()).routes());
     routes.addAll(access.routes());
-    AdminDoor door =
-        new AdminDoor(events -> node.appendAudit(events, false), access.tokens().refusals());
+    AdminDoor door = new AdminDoor(node::appendAudit, access.tokens().refusals());
     List<HttpOperation> all = new ArrayList<>(Json.mapList(routes, door::toGuardedOperation));
     all.add(OpenApi.adminEndpoint(List.copyOf(all), door));
     return all;
   }
 
-  /** Returns the operations of a cluster's holder, which journal in the validator's journal. */
-  public List<HttpOperation> holderEndpoints() {
-    AdminDoor door = new AdminDoor(events -> node.appendAudit(events, true), new ScopeRefusals());
-    return Json.mapList(validatorRoutes(), door::toGuardedOperation);
-  }
-
-  private static AdminRoute withForwarding(HolderPort to, AdminRoute route) {
-    return switch (route) {
-      case AdminRoute.Query query ->
-          new AdminRoute.Query(
-              query.scope(),
-              query.operation().withHandler(call -> Forwarding.forwardToHolder(to, call)));
-      case AdminRoute.Change change ->
-          new AdminRoute.Change(
-              change.scope(),
-              change.operation(),
-              call -> {
-                AdminRoute.Parsed here = change.parser().apply(call);
-                return new AdminRoute.Parsed(
-                    here.command(), () -> withVerdict(change, forward(to, here, call)));
-              });
-    };
-  }
-
-  /** Decodes the holder's answer, so that this machine can journal the outcome too. */
-  private static Answer withVerdict(AdminRoute route, Answer ofHolder) {
-    Class<?> type =
-        ofHolder.status() == Status.ACCEPTED
-            ? route.operation().contract().responses().getFirst()
-            : ProblemJson.class;
-    try {
-      return ofHolder.withVerdict(Json.read(ofHolder.body().utf8(), type));
-    } catch (Json.MalformedException ofAnotherRelease) {
-      return ofHolder;
-    }
-  }
-
-  /** A parameter file also stays here, so that its only copy is not lost with the holder. */
-  private static Answer forward(HolderPort to, AdminRoute.Parsed here, Call call) {
-    if (here.command() instanceof AdminCommand.PinParameters) {
-      Answer stored = here.action().get();
-      if (stored.status() != Status.ACCEPTED) {
-        return stored;
-      }
-    }
-    return Forwarding.forwardToHolder(to, call);
-  }
-
-  /** Returns the routes that need the validator's keys or state. They run on this node. */
+  /** Returns the routes that need the validator's keys or state. */
   private List<AdminRoute> validatorRoutes() {
     AdminPayments payments = new AdminPayments(node);
     List<AdminRoute> routes =
@@ -199,13 +142,8 @@ public record AdminRoutes(NodePort node, Optional<HolderPort> holder, AccessRout
                 AdminRoutes::parseFollow,
                 (follow, deadline) ->
                     awaitResponse(
-                        node.followUpgrade(follow.certificate(), follow.skipsClosing(), deadline))),
-            readOnly(
-                HttpOperation.get(
-                        "/v1/admin/holder/status",
-                        "Get the status of the machine that signs",
-                        this::serveStatus)
-                    .withOperationId("getHolderStatus", StatusJson.class)));
+                        node.followUpgrade(
+                            follow.certificate(), follow.skipsClosing(), deadline))));
     return Stream.concat(
             routes.stream(), new ValidatorAdminRoutes(new NodeClient(node)).routes().stream())
         .toList();

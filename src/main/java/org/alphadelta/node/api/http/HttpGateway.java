@@ -40,9 +40,7 @@ public final class HttpGateway {
   /** A whole 503 response, for a connection that is closed to make room. */
   static final Bytes BUSY_RESPONSE = encodeRawResponse(BUSY.toAnswer());
 
-  /**
-   * An admin request is begun within this time of its arrival, or never. It outlasts a takeover.
-   */
+  /** An admin request is begun within this time of its arrival, or never. */
   public static final Duration TIME_TO_BEGIN = Duration.ofSeconds(10);
 
   /** Reading requests gets this many times less time than working on them. */

@@ -18,7 +18,7 @@ public interface AccessApi {
     READ,
     /** Transfers from the validator's accounts. */
     PAY,
-    /** Log levels, backups, dumps, the seat of a cluster, and retrying a blocked upgrade. */
+    /** Log levels, backups, dumps, and retrying a blocked upgrade. */
     OPERATE,
     /** Proposals, votes, following an upgrade, and the validator's keys and membership. */
     GOVERN,

@@ -145,10 +145,9 @@ public interface JournalViewApi {
 
   record ObservationJson(
       @JsonPropertyDescription(
-              "A condition's code, or a word such as `stopped`, `unclean-restart` or `takeover`.")
+              "A condition's code, or a word such as `stopped` or `unclean-restart`.")
           String label,
       @JsonPropertyDescription("The journal's name among several, or else empty.") String origin,
-      Optional<String> machine,
       TimeSpanJson span,
       @JsonPropertyDescription("Whether it can keep the journal's validator from voting.")
           boolean obstacle,
@@ -158,7 +157,6 @@ public interface JournalViewApi {
       return new ObservationJson(
           one.label(),
           one.origin(),
-          one.machine(),
           TimeSpanJson.of(one.span()),
           one.role().canPreventVoting(),
           one.sentence().text(),
@@ -168,7 +166,7 @@ public interface JournalViewApi {
 
   record IncidentJson(
       @JsonPropertyDescription(
-              "`missed`, `stalled`, `interrupted` (a fault or takeover beside no recorded gap), `unrecorded` (the journal cannot know) or `absent` (another validator).")
+              "`missed`, `stalled`, `interrupted` (a fault beside no recorded gap), `unrecorded` (the journal cannot know) or `absent` (another validator).")
           String kind,
       Optional<Address> validator,
       @Numeric long fromMillis,

@@ -42,8 +42,7 @@ public interface NodeApi {
    *     validator's address or else by its node key; on the admin port, by its host and port
    * @param evidence the number of stored proofs of misbehaviour
    * @param conditions what the operator should know or do, the most urgent first; empty if healthy
-   * @param seat says which machine signs; present only in a cluster with a database
-   * @param cluster present only in a cluster whose machines are all active
+   * @param cluster present only on a machine of a cluster
    */
   record StatusJson(
       NetworkId network,
@@ -65,7 +64,6 @@ public interface NodeApi {
       int evidence,
       List<Address> offenders,
       List<ConditionJson> conditions,
-      @JsonInclude(NON_ABSENT) Optional<SeatJson> seat,
       @JsonInclude(NON_ABSENT) Optional<ClusterHealthJson> cluster) {
     /**
      * Returns the status of the node's current Alpha or Delta chain, or empty if the node has not
@@ -147,47 +145,8 @@ public interface NodeApi {
    */
   record ScheduledJson(long activationHeight, boolean stale, boolean activated) {}
 
-  /**
-   * Says which machine signs for a validator that runs on several machines. Only one machine at a
-   * time has the right to sign, which is called the seat. {@code holder} names the machine that has
-   * it.
-   *
-   * @param machines the number of running machines
-   * @param members all known machines; empty while the database does not respond
-   * @param signedMillisAgo the age of the validator's last signature, read once a second
-   */
-  record SeatJson(
-      String machine,
-      Optional<String> holder,
-      boolean held,
-      long epoch,
-      int machines,
-      String sentence,
-      List<MachineJson> members,
-      @Numeric Optional<Long> signedMillisAgo) {}
-
-  /**
-   * One machine of a clustered validator.
-   *
-   * @param ready whether it runs and reports nothing that keeps it from signing
-   * @param blocksBehind how far it is behind the signing machine
-   */
-  record MachineJson(
-      String name,
-      boolean running,
-      boolean ready,
-      long blocksBehind,
-      @JsonInclude(NON_ABSENT) Optional<String> whyNotReady) {}
-
-  /**
-   * A clustered validator as one machine sees it, with the latest takeovers first. All fields are
-   * empty on any other node. A cluster without a database has only {@code health}.
-   */
-  record ClusterJson(
-      Optional<SeatJson> seat,
-      Optional<DatabaseJson> database,
-      List<TakeoverJson> takeovers,
-      @JsonInclude(NON_ABSENT) Optional<ClusterHealthJson> health) {}
+  /** A clustered validator as one machine sees it. {@code health} is absent on any other node. */
+  record ClusterJson(@JsonInclude(NON_ABSENT) Optional<ClusterHealthJson> health) {}
 
   /**
    * A cluster whose machines are all active, as one of them sees it.
@@ -219,28 +178,6 @@ public interface NodeApi {
       Optional<PairJson> pair,
       Optional<Long> alphaHeight,
       String survivesLoss) {}
-
-  /**
-   * A cluster's database.
-   *
-   * @param inOrder whether it responds and allows signing; if not, the seat's sentence says why
-   * @param asynchronous whether failovers are declared synchronous, but commits wait for no standby
-   */
-  record DatabaseJson(boolean inOrder, @Numeric long answerMillis, boolean asynchronous) {}
-
-  /**
-   * A machine has taken the seat.
-   *
-   * @param timeMillis by the database's clock
-   * @param missedHeights the Alpha heights that passed without the validator's vote, if known
-   */
-  record TakeoverJson(
-      long epoch,
-      String machine,
-      Optional<String> previous,
-      String reason,
-      @Numeric long timeMillis,
-      Optional<Long> missedHeights) {}
 
   record PeersJson(List<PeerJson> peers) {}
 

@@ -15,7 +15,6 @@ import org.alphadelta.node.api.json.NodeApi.ReadyJson;
 import org.alphadelta.node.chain.monitor.Freshness;
 import org.alphadelta.node.root.NodeStatus;
 import org.alphadelta.node.root.NodeStatus.ChainProgress;
-import org.alphadelta.node.root.SeatStatus;
 
 /**
  * Answers {@code /readyz}: whether a load balancer should send clients to this node. Unlike a
@@ -39,7 +38,6 @@ final class Health {
                 checkUpgradeNotBlocked(status),
                 checkMempool(status),
                 new CheckJson("journal", journalAnswered, journalAnswered ? "ok" : "no response")));
-    status.seat().map(Health::checkClusterHasSigner).ifPresent(checks::add);
     status.conditions().stream()
         .filter(one -> one.code() == ConditionCode.NODE_STUCK)
         .forEach(one -> checks.add(new CheckJson("responsive", false, one.sentence())));
@@ -52,13 +50,6 @@ final class Health {
                 ? Optional.of(NodeResponses.conditions(status).conditions())
                 : Optional.empty());
     return Answer.of(ready ? Status.OK : Status.UNAVAILABLE, Answer.JSON, Json.write(json));
-  }
-
-  private static CheckJson checkClusterHasSigner(SeatStatus seat) {
-    return new CheckJson(
-        "seat",
-        seat.hasWorkingHolder() && seat.obstacle().isEmpty(),
-        seat.sentence() + seat.obstacle().map(why -> "; " + why).orElse(""));
   }
 
   /**

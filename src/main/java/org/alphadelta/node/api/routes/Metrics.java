@@ -3,8 +3,6 @@ package org.alphadelta.node.api.routes;
 import com.google.common.collect.Lists;
 import io.prometheus.metrics.config.EscapingScheme;
 import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
-import io.prometheus.metrics.model.snapshots.CounterSnapshot;
-import io.prometheus.metrics.model.snapshots.CounterSnapshot.CounterDataPointSnapshot;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapshot;
 import io.prometheus.metrics.model.snapshots.InfoSnapshot;
@@ -35,7 +33,6 @@ import org.alphadelta.node.api.http.Status;
 import org.alphadelta.node.root.NodePhase;
 import org.alphadelta.node.root.NodeStatus;
 import org.alphadelta.node.root.NodeStatus.ChainProgress;
-import org.alphadelta.node.root.SeatStatus;
 import org.alphadelta.node.runtime.UpgradeStep;
 import org.alphadelta.protocol.consensus.signing.DisabledReason;
 import org.alphadelta.protocol.ledger.BlockAge;
@@ -257,37 +254,7 @@ final class Metrics {
                 .toList(),
             one -> labels(one.getKey()).add("reason", one.getValue().label()),
             one -> one.getKey().disabled().equals(Optional.of(one.getValue())) ? 1 : 0));
-    status.seat().map(Metrics::seatMetrics).ifPresent(all::addAll);
     return new MetricSnapshots(all);
-  }
-
-  private static List<MetricSnapshot> seatMetrics(SeatStatus seat) {
-    return List.of(
-        gauge(
-            "adn_seat_epoch",
-            "Number of times the seat (the right to sign) was acquired or released",
-            seat.epoch()),
-        gauge(
-            "adn_seat_held",
-            "1 if this machine signs for the validator",
-            seat.isHeldHere() ? 1 : 0),
-        CounterSnapshot.builder()
-            .name("adn_seat_takeovers")
-            .help("Number of times this process acquired the right to sign")
-            .dataPoint(CounterDataPointSnapshot.builder().value(seat.takeovers()).build())
-            .build(),
-        gauge(
-            "adn_database_in_order",
-            "1 if the validator's database responds and allows signing",
-            seat.trouble().isEmpty() ? 1 : 0),
-        gauge(
-            "adn_database_answer_seconds",
-            "Latency of the latest database request",
-            seat.answerMillis() / 1000.0),
-        gauge(
-            "adn_database_machines",
-            "Number of the validator's machines that are running",
-            seat.machines()));
   }
 
   private static Labels labels(ChainProgress chain) {

@@ -7,9 +7,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.core.PublicText;
 import org.alphadelta.core.Rejection;
-import org.alphadelta.core.Secrets;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
@@ -26,21 +24,17 @@ import org.alphadelta.node.api.json.NodeApi.ChainStatusJson;
 import org.alphadelta.node.api.json.NodeApi.ClusterJson;
 import org.alphadelta.node.api.json.NodeApi.ConditionJson;
 import org.alphadelta.node.api.json.NodeApi.ConditionsJson;
-import org.alphadelta.node.api.json.NodeApi.DatabaseJson;
 import org.alphadelta.node.api.json.NodeApi.EvidenceJson;
 import org.alphadelta.node.api.json.NodeApi.GenesisStatusJson;
 import org.alphadelta.node.api.json.NodeApi.IdentityJson;
 import org.alphadelta.node.api.json.NodeApi.LivenessJson;
-import org.alphadelta.node.api.json.NodeApi.MachineJson;
 import org.alphadelta.node.api.json.NodeApi.MissingJson;
 import org.alphadelta.node.api.json.NodeApi.OffenceJson;
 import org.alphadelta.node.api.json.NodeApi.PeerJson;
 import org.alphadelta.node.api.json.NodeApi.PeersJson;
 import org.alphadelta.node.api.json.NodeApi.ScheduledJson;
-import org.alphadelta.node.api.json.NodeApi.SeatJson;
 import org.alphadelta.node.api.json.NodeApi.SignedJson;
 import org.alphadelta.node.api.json.NodeApi.StatusJson;
-import org.alphadelta.node.api.json.NodeApi.TakeoverJson;
 import org.alphadelta.node.api.json.NodeApi.UpgradeJson;
 import org.alphadelta.node.api.json.NodeApi.UpgradesJson;
 import org.alphadelta.node.api.json.NodeApi.VersionJson;
@@ -49,7 +43,6 @@ import org.alphadelta.node.chain.monitor.Liveness;
 import org.alphadelta.node.health.ClusterHealth;
 import org.alphadelta.node.root.NodePort.Offence;
 import org.alphadelta.node.root.NodeStatus;
-import org.alphadelta.node.root.SeatStatus;
 import org.alphadelta.protocol.consensus.message.Evidence;
 import org.alphadelta.protocol.consensus.message.SignedProposal;
 import org.alphadelta.protocol.consensus.message.SignedVote;
@@ -71,19 +64,17 @@ public final class NodeResponses {
     return new VersionJson(s.version(), s.build(), Runtime.version().toString(), heapBytes);
   }
 
-  /** Returns the status for the public port, which never shows where a peer or the database is. */
+  /** Returns the status for the public port, which never shows where a peer is. */
   static StatusJson status(NodeStatus s) {
-    return status(s, peer -> formatPeer(s.network(), peer), PublicText::toString);
+    return status(s, peer -> formatPeer(s.network(), peer));
   }
 
   public static StatusJson adminStatus(NodeStatus s) {
-    return status(s, NodeStatus.ConnectedPeer::address, text -> Secrets.mask(text.detailed()));
+    return status(s, NodeStatus.ConnectedPeer::address);
   }
 
   private static StatusJson status(
-      NodeStatus s,
-      Function<NodeStatus.ConnectedPeer, String> peerName,
-      Function<PublicText, String> wording) {
+      NodeStatus s, Function<NodeStatus.ConnectedPeer, String> peerName) {
     NodeStatus.GenesisProgress g = s.genesis();
     String source = g.source().map(GenesisSource::label).orElse("none");
     return new StatusJson(
@@ -109,7 +100,6 @@ public final class NodeResponses {
         s.evidence(),
         Json.mapList(s.offenders(), key -> new Address(s.network(), key)),
         conditions(s).conditions(),
-        s.seat().map(seat -> seat(seat, wording)),
         s.cluster().map(NodeResponses::clusterHealth));
   }
 
@@ -119,21 +109,7 @@ public final class NodeResponses {
   }
 
   static ClusterJson cluster(NodeStatus status) {
-    Optional<SeatStatus> seat = status.seat();
-    return new ClusterJson(
-        seat.map(s -> seat(s, PublicText::toString)),
-        seat.map(s -> new DatabaseJson(s.trouble().isEmpty(), s.answerMillis(), s.asynchronous())),
-        Json.mapList(
-            seat.map(s -> s.roster().takeovers()).orElse(List.of()),
-            t ->
-                new TakeoverJson(
-                    t.epoch(),
-                    t.machine(),
-                    t.previous(),
-                    t.reason(),
-                    t.timeMillis(),
-                    t.missedHeights())),
-        status.cluster().map(NodeResponses::clusterHealth));
+    return new ClusterJson(status.cluster().map(NodeResponses::clusterHealth));
   }
 
   private static NodeApi.ClusterHealthJson clusterHealth(ClusterHealth cluster) {
@@ -153,22 +129,6 @@ public final class NodeResponses {
                     one.pair().isPresent() ? Optional.of(one.height()) : Optional.empty(),
                     cluster.survivesLossOf(one).label())),
         List.of("remote signer"));
-  }
-
-  private static SeatJson seat(SeatStatus s, Function<PublicText, String> wording) {
-    return new SeatJson(
-        s.machine(),
-        s.holder(),
-        s.isHeldHere(),
-        s.epoch(),
-        s.machines(),
-        wording.apply(s.sentence()),
-        Json.mapList(
-            s.roster().members(),
-            m ->
-                new MachineJson(
-                    m.name(), m.running(), m.ready(), m.blocksBehind(), m.whyNotReady())),
-        s.roster().signedMillisAgo());
   }
 
   private static ChainStatusJson chain(NodeStatus.ChainProgress c) {

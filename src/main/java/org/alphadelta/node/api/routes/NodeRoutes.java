@@ -46,9 +46,7 @@ public record NodeRoutes(NodePort node) {
         statusRoute("/v1/node/peers", "List the connected peers", NodeResponses::peers)
             .withOperationId("listPeers", PeersJson.class),
         statusRoute(
-                "/v1/cluster",
-                "Get the machines and takeovers of a clustered validator",
-                NodeResponses::cluster)
+                "/v1/cluster", "Get the machines of a clustered validator", NodeResponses::cluster)
             .withOperationId("getCluster", ClusterJson.class),
         HttpOperation.get(
                 "/v1/evidence", "List the evidence of validator misbehaviour", this::serveEvidence)

@@ -167,7 +167,6 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
       Bodies bodies,
       SignatureTally signatures,
       RoundTimer rounds,
-      boolean holdsSeat,
       Runnable closeFiles) {}
 
   private final ChainKind kind;

@@ -89,9 +89,6 @@ final class TermEngine {
   /** Whether the block that was requested last may wait for transactions. */
   private boolean mayWait;
 
-  /** Whether this is Alpha on a cluster's holder, and no vote has been possible yet. */
-  private boolean takingOver;
-
   /** The committee of the height {@link #working}. */
   private Committee committee = Committee.EMPTY;
 
@@ -110,7 +107,6 @@ final class TermEngine {
     this.peers = peers;
     this.signatures = setup.signatures();
     this.rounds = setup.rounds();
-    this.takingOver = setup.holdsSeat() && kind == ChainKind.ALPHA;
     this.pair = pair;
     this.timers = timers;
     this.gathered = context.messageAdapter(Mempool.Gathered.class, Gathered::new);
@@ -359,12 +355,6 @@ final class TermEngine {
   }
 
   private void onEngineView(Engine.View view) {
-    if (takingOver && engine.canVote()) {
-      takingOver = false;
-      LogCode.SEAT_CAN_VOTE
-          .with("height", view.height())
-          .log("this machine can vote on Alpha from height {}", view.height());
-    }
     rounds.recordDurationIfRoundEnded(view);
     peers.reserveMemoryForProposer(view.height(), view.round().orElse(0), committee);
   }

@@ -281,7 +281,6 @@ record OpenChain(
           new Consensus.Bodies(held, new CompactSender(), metrics),
           new SignatureTally(metrics, chain, environment::holdsKey),
           new RoundTimer(metrics, chain.kind(), environment.monotonicClock()),
-          term.tenure().isPresent(),
           () -> {
             try {
               log.close();
