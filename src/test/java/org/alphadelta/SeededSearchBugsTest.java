@@ -208,16 +208,16 @@ class SeededSearchBugsTest {
         bug(
             "TERM_PAIR_GRANTED_EARLY",
             "node.root.UpgradeOrdersTest#aHolderWorksOnlyOnTheOpenChainsThatItsJournalHasReached",
-            edit("node.root.RunningTerm", "|| !mayRun(ChainKind.ALPHA, id)", "")),
+            edit("node.root.ValidatorRouter", "|| !mayRun(ChainKind.ALPHA, id)", "")),
         bug(
             "TERM_DELTA_GRANTED_EARLY",
             "node.root.UpgradeOrdersTest#aHolderWorksOnlyOnTheOpenChainsThatItsJournalHasReached",
-            edit("node.root.RunningTerm", "mayRun(ChainKind.DELTA, id)", "true")),
+            edit("node.root.ValidatorRouter", "mayRun(ChainKind.DELTA, id)", "true")),
         bug(
             "TERM_START_BEFORE_CATCH_UP",
             "node.chain.pair.PairTermTest#aHolderCatchesUpBeforeItReportsAndComparesItsOwnVotes",
             edit(
-                "node.chain.pair.PairTerm",
+                "node.chain.pair.PairSigning",
                 "phases.put(kind, Phase.CATCHING_UP);",
                 "onCaughtUp(kind);")));
   }

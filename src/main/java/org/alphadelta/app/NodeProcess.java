@@ -67,7 +67,6 @@ import org.alphadelta.node.runtime.ProposalBudget;
 import org.alphadelta.node.runtime.Replies;
 import org.alphadelta.node.runtime.Stop;
 import org.alphadelta.node.runtime.StreamStates;
-import org.alphadelta.node.runtime.Term;
 import org.alphadelta.node.runtime.UpgradeProtocol;
 import org.alphadelta.node.runtime.Watchdog;
 import org.alphadelta.operator.access.OperatorErrors;
@@ -491,8 +490,8 @@ final class NodeProcess {
             MonotonicClock.system(),
             new MemberHeights(MonotonicClock.system()),
             config.hasSiblings()),
-        new Term(
-            environment, journaling, upgrades.apply(journaling), Optional.empty(), shutdown::begin),
+        journaling,
+        upgrades.apply(journaling),
         context.build().kind().label(),
         context.build().version(),
         new NodeStart(settings.digest(), settings::storeAndListChangedKeys, recovered),

@@ -96,8 +96,8 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
       implements Command {
 
     /**
-     * Adds the proposals that the sender cannot know yet. A new term's journal may be far behind,
-     * and catches up one pair at a time.
+     * Adds the proposals that the sender cannot know yet. A restored journal may be far behind, and
+     * catches up one pair at a time.
      */
     Track mergeWithEarlier(Track before) {
       Set<Cid> allApproved = ImmutableSet.copyOf(Sets.union(before.approved, approved));
@@ -156,9 +156,6 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
 
   /** The certificates of a peer that has refused this node's handshake. */
   private record Refused(List<UpgradeCertificate> certificates) implements Command {}
-
-  /** A subscriber has stopped, because its term has ended. */
-  private record Gone(ActorRef<?> subscriber) implements Command {}
 
   private record FetchDue() implements Command {}
 
@@ -342,19 +339,13 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
       }
       case Track track -> runAndReconcileFiles(() -> files.replaceTrackedProposals(track));
       case Fetch fetch -> {
-        watch(fetch.replyTo());
         runAndReconcileFiles(() -> files.markRequired(fetch.cid(), fetch.replyTo()));
-      }
-      case Gone(ActorRef<?> gone) -> {
-        certificateFollowers.remove(gone);
-        files.removeRequester(gone);
       }
       case Keep keep -> files.registerStoredFiles(keep.pinned());
       case FetchState(StateFetcher.Command wanted) -> fetcher.tell(wanted);
       case AccountsChecked(StateFetcher.Checked result) ->
           runAndReconcileFiles(() -> files.onAccountsChecked(result));
       case FollowCertificates follow -> {
-        watch(follow.replyTo());
         certificateFollowers.add(follow.replyTo());
         follow.replyTo().tell(new CertificatesHeld(certificates.storedCertificates()));
       }
@@ -383,10 +374,6 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
           gateways.onReport(report).ifPresent(this::onGatewayFile);
     }
     return this;
-  }
-
-  private void watch(ActorRef<?> actor) {
-    getContext().watchWith(actor, new Gone(actor));
   }
 
   private void onEvent(PeerConnection.Event event) {

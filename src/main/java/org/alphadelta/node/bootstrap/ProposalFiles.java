@@ -95,9 +95,6 @@ final class ProposalFiles {
 
   void replaceTrackedProposals(GenesisStore.Track list) {
     GenesisStore.Track next = tracked.map(list::mergeWithEarlier).orElse(list);
-    if (tracked.filter(last -> last.replyTo().equals(next.replyTo())).isEmpty()) {
-      obstacles = Map.of(); // a new governor knows of none
-    }
     Set<Cid> named = new HashSet<>(next.approved());
     next.open().forEach(proposal -> named.addAll(proposal.files()));
     for (Cid cid : journaled) {
@@ -120,11 +117,6 @@ final class ProposalFiles {
     required.computeIfAbsent(cid, key -> new LinkedHashSet<>()).add(requester);
     Optional.ofNullable(stored.remove(cid)).flatMap(Summary::accounts).ifPresent(checked::remove);
     requests.removeIf(other -> other.equals(cid) && files.exists(cid));
-  }
-
-  /** Forgets an actor that has stopped. Its files are still fetched, for its successor. */
-  void removeRequester(ActorRef<?> requester) {
-    required.values().forEach(waiting -> waiting.remove(requester));
   }
 
   /** Registers the files that were stored before this process started, with their sizes. */

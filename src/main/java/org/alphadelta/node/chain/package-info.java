@@ -55,10 +55,10 @@
  * <h2>Terms</h2>
  *
  * <p>A {@code ChainPair} and its actors outlive every {@code node/runtime/Term}. {@code
- * node/chain/pair/PairState} lists the pair's transitions, and {@code node/chain/pair/PairTerm}
+ * node/chain/pair/PairState} lists the pair's transitions, and {@code node/chain/pair/PairSigning}
  * those of one term's work on it. {@code Consensus} signs only through the term's {@code
- * node/chain/consensus/TermEngine}. It accepts messages only from the chain's validators, and from
- * keys that left in its upgrade.
+ * node/chain/consensus/EngineRunner}. It accepts messages only from the chain's validators, and
+ * from keys that left in its upgrade.
  */
 @NullMarked
 package org.alphadelta.node.chain;

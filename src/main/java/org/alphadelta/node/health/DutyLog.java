@@ -16,9 +16,9 @@ import org.alphadelta.node.health.DutyTracker.Stretch;
 import org.alphadelta.node.runtime.RateLimiter;
 
 /**
- * Turns one term's stretches into events, without the heights that the journal already has.
- * Stretches that come too often are summed up, for each chain and validator, so that no validator
- * can displace the events of another.
+ * Turns stretches into events, without the heights that the journal already has. Stretches that
+ * come too often are summed up, for each chain and validator, so that no validator can displace the
+ * events of another.
  */
 public final class DutyLog {
   static final int MISS_BURST = 20;
@@ -77,14 +77,14 @@ public final class DutyLog {
     return events;
   }
 
-  /** Returns the sums that still wait, because the term ends. */
+  /** Returns the sums that still wait, because the node stops. */
   public List<DutyEvent> drain() {
     List<DutyEvent> rest = sums.values().stream().map(this::toEvent).toList();
     sums.clear();
     return rest;
   }
 
-  /** The signing state shows a stretch again if the previous term ended before it did. */
+  /** The signing state shows a stretch again if the previous run ended before it did. */
   private Stretch withoutRecordedHeights(Stretch own) {
     long first = Math.max(own.first(), recorded.getOrDefault(own.chain(), 0L) + 1);
     return new Stretch(

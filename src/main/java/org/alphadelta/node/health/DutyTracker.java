@@ -22,8 +22,8 @@ import org.alphadelta.core.chain.Member;
 import org.alphadelta.protocol.consensus.signing.VoteGaps;
 
 /**
- * Decides when one term's missed heights, and the absences of other validators, are due for the
- * journal. A stretch is due when it ends, and at growing intervals while it lasts. Times are in
+ * Decides when this validator's missed heights, and the absences of other validators, are due for
+ * the journal. A stretch is due when it ends, and at growing intervals while it lasts. Times are in
  * monotonic milliseconds.
  */
 public final class DutyTracker {
@@ -177,7 +177,7 @@ public final class DutyTracker {
     queueMatchingReports((key, open) -> open.rescheduleReportIfDue(nowMillis));
   }
 
-  /** Ends the stretches of some chains, because the term or those chains end. */
+  /** Ends the stretches of some chains, because the node stops or those chains end. */
   public void closeAndQueueOpenGaps(Predicate<ChainId> chains) {
     queueMatchingReports((key, open) -> chains.test(key.chain()));
     Stream.of(misses, absences)

@@ -142,11 +142,6 @@ public final class Dialing {
     return Set.copyOf(ownSinceMillis.keySet());
   }
 
-  public void forgetFailures() {
-    backoffs.clear();
-    refusals.clear();
-  }
-
   public void recordFailure(Attempt attempt, long nowMillis) {
     int failures = backoffs.get(attempt).map(last -> last.failures() + 1).orElse(0);
     forgetOldRefusals(nowMillis);

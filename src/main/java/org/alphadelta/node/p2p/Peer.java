@@ -572,7 +572,7 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
 
   /**
    * An open connection's actor stops only with the node. The goodbye is written without waiting, so
-   * that no peer can delay a stop or the handoff of a cluster's seat. A busy socket may lose it.
+   * that no peer can delay a stop . A busy socket may lose it.
    */
   private void sendShutdownGoodbye() {
     if (!closing && hungUp.isEmpty() && other.connection().isPresent()) {

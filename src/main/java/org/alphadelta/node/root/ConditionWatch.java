@@ -35,7 +35,7 @@ final class ConditionWatch {
   static final Duration INTERVAL = Duration.ofSeconds(1);
 
   private final ConditionTracker tracker = new ConditionTracker();
-  private final Backlog machine;
+  private final ActorRef<NodeJournal.Command> journal;
   private final ActorRef<AuditWriter.Command> audit;
   private final NodeFeed feed;
   private final DutyWatch duties;
@@ -45,20 +45,10 @@ final class ConditionWatch {
   private boolean hasDisk = true;
 
   /**
-   * The events that wait until a journal can be written, because a report must not cause a failed
-   * write. The node or its term ends soon if that time does not come, and the tracker limits their
-   * rate.
+   * The events that wait until the journal can be written, because a report must not cause a failed
+   * write. The node ends soon if that time does not come, and the tracker limits their rate.
    */
-  private record Backlog(
-      ActorRef<NodeJournal.Command> journal, List<Observed<NodeEvent>> unwritten) {
-    void addAndFlushIfWritable(List<Observed<NodeEvent>> events, boolean canWrite) {
-      unwritten.addAll(events);
-      if (canWrite && !unwritten.isEmpty()) {
-        journal.tell(new NodeJournal.Happened(List.copyOf(unwritten)));
-        unwritten.clear();
-      }
-    }
-  }
+  private final List<Observed<NodeEvent>> unwritten = new ArrayList<>();
 
   ConditionWatch(
       NodeSetup setup,
@@ -67,10 +57,10 @@ final class ConditionWatch {
       NodeFeed feed) {
     this.audit = audit;
     this.feed = feed;
-    this.duties = new DutyWatch(setup);
-    this.machine = new Backlog(journal, new ArrayList<>());
+    this.duties = new DutyWatch(setup, journal);
+    this.journal = journal;
     this.clock = setup.peers().ticks();
-    this.wall = setup.firstTerm().journaling().clock();
+    this.wall = setup.journaling().clock();
     this.watchdog = setup.watchdog();
   }
 
@@ -83,26 +73,28 @@ final class ConditionWatch {
     return new Observed<>(event, wall.millis());
   }
 
-  /** Writes an event to this machine's own journal, after the conditions that still wait. */
-  void writeToMachineJournal(Observed<NodeEvent> event) {
-    machine.addAndFlushIfWritable(List.of(event), /* canWrite= */ true);
-  }
-
   /**
    * Writes all that still waits, because the trouble that has held it back may be why the node
    * stops.
    */
   void flushBeforeStop(ValidatorNames names) {
     watchdog.queueOngoingSlownessAsCondition();
-    machine.addAndFlushIfWritable(
-        logAndCreateEvents(drainWatchdogConditions(), names), /* canWrite= */ true);
+    unwritten.addAll(logAndCreateEvents(drainWatchdogConditions(), names));
+    flush();
+  }
+
+  private void flush() {
+    if (!unwritten.isEmpty()) {
+      journal.tell(new NodeJournal.Happened(List.copyOf(unwritten)));
+      unwritten.clear();
+    }
   }
 
   /** Evaluates the facts, and returns the active conditions. */
   List<Condition> evaluateAndReport(HealthSnapshot facts, ValidatorNames names) {
     List<Change> changes = drainWatchdogConditions();
     changes.addAll(tracker.evaluateAndListChanges(facts, clock.millis()));
-    List<Observed<NodeEvent>> events = logAndCreateEvents(changes, names);
+    unwritten.addAll(logAndCreateEvents(changes, names));
     boolean hasRoom =
         facts.machine().volumes().stream()
             .allMatch(volume -> volume.freeMib() >= FreeSpaceCheck.FLOOR_MIB);
@@ -111,7 +103,9 @@ final class ConditionWatch {
     if (hasDisk != hadDisk) {
       audit.tell(new AuditWriter.SetPaused(!hasDisk));
     }
-    machine.addAndFlushIfWritable(events, hasDisk);
+    if (hasDisk) {
+      flush();
+    }
     duties.setJournalWritable(hasDisk);
     List<Condition> active = tracker.active();
     feed.updateConditions(active, facts.nowMillis());

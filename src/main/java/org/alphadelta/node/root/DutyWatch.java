@@ -12,12 +12,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.crypto.ValidatorKeys;
 import org.alphadelta.node.chain.monitor.Activity;
 import org.alphadelta.node.chain.pair.ChainPair;
 import org.alphadelta.node.health.DutyTracker;
 import org.alphadelta.node.metrics.RecentVotes;
 import org.alphadelta.node.metrics.SignatureTally;
-import org.alphadelta.node.runtime.Term;
 
 /**
  * Feeds a {@link DutyTracker} with the votes that this node signs and sees, and sends its stretches
@@ -35,28 +35,24 @@ final class DutyWatch {
 
   private final Map<ChainId, Long> judged = new HashMap<>();
   private final Deque<Map<ChainId, Long>> recentHeights = new ArrayDeque<>();
-  private DutyTracker tracker = new DutyTracker(key -> false);
+  private final DutyTracker tracker;
 
-  private Optional<ActorRef<NodeJournal.Command>> journal = Optional.empty();
+  /** Empty on a node without keys, and once the node stops. */
+  private Optional<ActorRef<NodeJournal.Command>> journal;
+
   private long ticks;
   private boolean canWrite = true;
 
-  DutyWatch(NodeSetup setup) {
+  DutyWatch(NodeSetup setup, ActorRef<NodeJournal.Command> journal) {
+    Optional<ValidatorKeys> keys = setup.environment().keys();
     this.setup = setup;
+    this.journal = keys.map(any -> journal);
+    this.tracker = new DutyTracker(key -> keys.filter(own -> own.holds(key)).isPresent());
   }
 
-  void beginTerm(Term term, ActorRef<NodeJournal.Command> to) {
-    journal = term.keys().map(any -> to);
-    tracker = new DutyTracker(key -> term.keys().filter(own -> own.holds(key)).isPresent());
-    chains.forEach((chain, last) -> judged.put(chain, last.view().height()));
-  }
-
-  /** Reports the open stretches. After a fenced term, the next holder finds its misses again. */
-  void endTerm(boolean isFenced) {
+  /** Reports the open stretches. */
+  void flushBeforeStop() {
     tracker.closeAndQueueOpenGaps(chain -> true);
-    if (isFenced) {
-      journal = Optional.empty();
-    }
     journalDueMissedHeights(false);
     journal = Optional.empty();
   }

@@ -9,8 +9,8 @@ import org.alphadelta.core.crypto.ValidatorKeys;
 import org.alphadelta.journal.Dated;
 import org.alphadelta.journal.HomeEvent;
 import org.alphadelta.journal.NodeEvent;
+import org.alphadelta.node.runtime.NodeEnvironment;
 import org.alphadelta.node.runtime.PendingEvents;
-import org.alphadelta.node.runtime.Term;
 import org.alphadelta.storage.disk.Disk;
 import org.alphadelta.storage.disk.HomeLayout;
 import org.alphadelta.storage.disk.ReadOnlyDisk;
@@ -29,12 +29,12 @@ record HomeHistory(Optional<String> release, List<HomeEvent> events) {
         : this;
   }
 
-  /** Returns what commands have done to a term's files and the journal lacks, oldest first. */
-  List<HomeEvent> readUnjournaledEvents(Term term) {
-    HomeLayout home = term.environment().home();
+  /** Returns what commands have done to the home and the journal lacks, oldest first. */
+  List<HomeEvent> readUnjournaledEvents(NodeEnvironment node) {
+    HomeLayout home = node.home();
     Disk disk = new ReadOnlyDisk();
     Stream<HomeEvent> recovery =
-        term.keys().stream()
+        node.keys().stream()
             .filter(keys -> !(keys.current() instanceof RemoteSigner))
             .flatMap(
                 keys ->
@@ -50,11 +50,9 @@ record HomeHistory(Optional<String> release, List<HomeEvent> events) {
         .toList();
   }
 
-  /**
-   * Returns the last recovery that the term's remote signer has reported, if the journal lacks it.
-   */
-  List<HomeEvent> unjournaledSignerEvents(Term term) {
-    return term.keys().map(ValidatorKeys::current).orElse(null) instanceof RemoteSigner signer
+  /** Returns the last recovery that the remote signer has reported, if the journal lacks it. */
+  List<HomeEvent> unjournaledSignerEvents(NodeEnvironment node) {
+    return node.keys().map(ValidatorKeys::current).orElse(null) instanceof RemoteSigner signer
         ? recoveryEvent(signer.lastRecoveryTimeMillis())
             .filter(event -> !events.contains(event))
             .toList()

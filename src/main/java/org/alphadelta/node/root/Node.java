@@ -35,7 +35,6 @@ import org.alphadelta.node.p2p.mesh.Peers;
 import org.alphadelta.node.runtime.LocalMessage;
 import org.alphadelta.node.runtime.ProcessorDemand;
 import org.alphadelta.node.runtime.Stop;
-import org.alphadelta.node.runtime.Term;
 import org.alphadelta.node.runtime.Watchdog;
 import org.alphadelta.signer.SignerChannels;
 import org.alphadelta.storage.disk.Underway;
@@ -46,8 +45,8 @@ import org.alphadelta.storage.disk.Underway;
  * earlier chain pairs.
  *
  * <p>{@link StartGate} lists the conditions for the start, and {@link NodePhase} lists the phases
- * and their transitions. {@link TermSwitch} runs the actors that decide for the validator. When a
- * child actor fails, the node stops with the matching exit code.
+ * and their transitions. {@link ValidatorRouter} connects the chains with the actors that decide
+ * for the validator. When a child actor fails, the node stops with the matching exit code.
  */
 public final class Node extends AbstractOnMessageBehavior<Node.Command> {
 
@@ -77,21 +76,7 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
 
   private record FromPeers(PeerChange change) implements Command {}
 
-  /** Send this only when {@link EndTerm} has finished. */
-  public record BeginTerm(Term term) implements Command {}
-
-  /**
-   * Ends the running term, if any. {@code then} runs in this actor once nothing of it can write any
-   * more.
-   *
-   * @param isFenced whether the seat is already lost, so that its journal would refuse the reason
-   */
-  public record EndTerm(PublicText reason, boolean isFenced, Runnable then) implements Command {}
-
-  /** A pair has closed the signing files of the last term. */
-  record Detached() implements Command {}
-
-  record FromTerm(LocalMessage notification) implements Command {}
+  record FromValidator(LocalMessage notification) implements Command {}
 
   record FromFetcher(GenesisFetcher.Notification notification) implements Command {}
 
@@ -123,7 +108,7 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
   private final NodeFeed feed = new NodeFeed();
   private final NodeQueries queries;
   private final PairLauncher launcher;
-  private final TermSwitch terms;
+  private final ValidatorRouter validator;
   private final ConditionWatch conditions;
   private final DutyWatch duties;
   private final Runnable unsubscribe;
@@ -161,11 +146,8 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
     this.conditions = new ConditionWatch(setup, children.journal(), children.audit(), feed);
     this.duties = conditions.duties();
     this.launcher = new PairLauncher(context, setup, children, pairs);
-    this.terms =
-        new TermSwitch(
-            new RunningTerm.Machine(context, setup, children, pairs, launcher, board), conditions);
-    this.queries = new NodeQueries(context, children, terms, pairs, board, conditions);
-    terms.begin(setup.firstTerm());
+    this.validator = new ValidatorRouter(context, setup, children, launcher, board);
+    this.queries = new NodeQueries(context, children, validator, pairs, board, conditions);
     ActorRef<Command> self = context.getSelf();
     this.unsubscribe = setup.environment().addKeyChangeListener(() -> self.tell(new KeysChanged()));
     this.nextEvaluation = Underway.beginActorWork("node");
@@ -186,7 +168,7 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
                   ExitCode.FAILURE,
                   PublicText.of("an actor stopped unexpectedly")
                       .withDetails(name + " stopped unexpectedly"));
-      return terms.tryHandleActorStop(gone.getRef(), why) ? this : stopOnFailure(why);
+      return stopOnFailure(why);
     }
     return Behaviors.unhandled();
   }
@@ -209,11 +191,7 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
       nextEvaluation = Underway.beginActorWork("node");
     }
     boolean question =
-        command instanceof Asked
-            || command instanceof AskServices
-            || command instanceof Ending
-            || command instanceof EndTerm
-            || command instanceof Detached;
+        command instanceof Asked || command instanceof AskServices || command instanceof Ending;
     if (failed && (!question || command instanceof Asked(NodeQueries.Evaluate due))) {
       return this;
     }
@@ -250,7 +228,7 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
                       setup.environment().keys(),
                       setup.names()::get));
       case Ending(Stop why, ActorRef<Done> replyTo) -> {
-        duties.endTerm(false);
+        duties.flushBeforeStop();
         conditions.flushBeforeStop(board.names());
         var stop = new NodeEvent.NodeStopped(why.exitCode(), why.why().toString());
         children
@@ -262,14 +240,10 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
         new PeerLog(board.network(), board.names()).log(change);
         feed.peers().add(change);
       }
-      case BeginTerm(Term term) -> terms.begin(term);
-      case EndTerm end -> terms.end(end);
-      case Detached pair -> terms.onPairDetached();
-      case FromTerm from ->
-          terms.runningTerm().ifPresent(term -> term.onNotification(from.notification()));
+      case FromValidator from -> validator.onNotification(from.notification());
       case KeysChanged changed -> {
         children.fetcher().tell(new GenesisFetcher.Reconsider());
-        terms.runningTerm().ifPresent(RunningTerm::onGenesisChanged);
+        validator.onGenesisChanged();
       }
       case FromFetcher from -> onFetcher(from.notification());
 
@@ -307,7 +281,7 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
               .accept(
                   new Stop(ExitCode.SAFETY_STOP, CONTRADICTED.withDetails(contradicted.reason())));
     }
-    terms.runningTerm().ifPresent(RunningTerm::runDeferredCommandsAndAttachPairs);
+    validator.runDeferredCommands();
   }
 
   private void onFetchProgress(GenesisFetcher.Progress progress) {
@@ -324,14 +298,14 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
   private void onGenesisVerified(GenesisFetcher.Verified now) {
     board.onGenesisVerified(now);
     launcher.updateGateAndLaunchIfOpen(gate -> gate.withVerifiedGenesis(now));
-    terms.runningTerm().ifPresent(RunningTerm::onGenesisChanged);
+    validator.onGenesisChanged();
   }
 
   private void onGenesisStore(GenesisStore.Notification notification) {
     switch (notification) {
       case GenesisStore.Serving now -> {
         board.setServedGenesis(now);
-        terms.runningTerm().ifPresent(RunningTerm::onGenesisChanged);
+        validator.onGenesisChanged();
       }
       case GenesisStore.Contested(Rejection difference) -> board.onGenesisContested(difference);
       case GenesisStore.Awaiting(Optional<String> what) -> board.setJoinObstacle(what);
@@ -350,23 +324,18 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
         duties.onChainAdvanced(advanced);
         launcher.migrators().onChainAdvanced(advanced);
         boolean isCurrent = pairs.current().filter(advanced.pair()::equals).isPresent();
-        terms
-            .runningTerm()
-            .filter(any -> advanced.isAttached())
-            .ifPresent(term -> term.onChainAdvanced(advanced, isCurrent));
+        validator.onChainAdvanced(advanced, isCurrent);
         feed.onChainAdvanced(advanced.pair(), advanced.view(), isCurrent);
       }
-      case ChainPair.AlphaLastHeightStored marked ->
-          terms.runningTerm().ifPresent(term -> term.onNotification(marked));
+      case ChainPair.AlphaLastHeightStored marked -> validator.onNotification(marked);
       case ChainPair.Inherited(var pair, var proof, var replyTo) -> {
         setup.environment().stores().recordProvenBlockTime(proof.header());
         var event = NodeEvent.AccountsInherited.of(pair, proof);
         children.journal().tell(new NodeJournal.Inherited(event, replyTo));
-        pairs.recordInheritance(pair, event);
-        terms.runningTerm().ifPresent(term -> term.journalInheritance(pair, event));
       }
       case ChainPair.Unvoted unvoted -> duties.onUnvoted(unvoted);
       case ChainPair.Closed closed -> pairs.markClosed(closed.pair());
+      case ChainPair.Failed failure -> setup.stop().accept(failure.why());
       case ChainPair.RulesUnknown unknown ->
           setup.stop().accept(new Stop(ExitCode.WRONG_BUILD, unknown.reason()));
       case ChainPair.Unsafe(GenesisPairId pair, String reason) ->

@@ -10,17 +10,17 @@ import org.alphadelta.node.chain.mempool.OpenRelays;
 import org.alphadelta.node.p2p.mesh.Peers;
 import org.alphadelta.node.runtime.AuditWriter;
 import org.alphadelta.node.runtime.NodeEnvironment;
-import org.alphadelta.node.runtime.Term;
 import org.alphadelta.node.runtime.Watchdog;
 
-/** The child actors that live as long as the node, whichever chains and terms it runs. */
+/** The child actors that serve the whole node, whichever chains it runs. */
 record NodeChildren(
     ActorRef<NodeJournal.Command> journal,
     ActorRef<AuditWriter.Command> audit,
     ActorRef<GenesisStore.Command> genesisStore,
     ActorRef<GenesisFetcher.Command> fetcher,
     ActorRef<Peers.Command> peers,
-    OpenRelays relays) {
+    OpenRelays relays,
+    ValidatorActors validator) {
   /** Starts and watches all children. */
   static NodeChildren spawn(ActorContext<Node.Command> node, NodeSetup setup) {
     NodeEnvironment environment = setup.environment();
@@ -45,25 +45,27 @@ record NodeChildren(
                 setup.follow(),
                 GenesisFetcher.Start.of(setup.chains().retention()),
                 setup.peers().peers().size()),
-            setup.firstTerm().journaling(),
+            setup.journaling(),
             new GenesisFetcher.Links(
                 node.messageAdapter(GenesisFetcher.Notification.class, Node.FromFetcher::new),
                 peers,
                 genesisStore));
     return new NodeChildren(
-        spawnOnDiskDispatcher(node, NodeJournal.create(setup, setup.firstTerm()), "node-journal"),
-        spawnAudit(node, setup.firstTerm(), "audit"),
+        spawnOnDiskDispatcher(node, NodeJournal.create(setup), "node-journal"),
+        spawnAudit(node, setup),
         genesisStore,
         spawnOnDiskDispatcher(node, fetcher, "genesis"),
         peers,
-        new OpenRelays());
+        new OpenRelays(),
+        ValidatorActors.spawn(node, setup, genesisStore));
   }
 
   /**
-   * Starts and watches an audit's writer. It never blocks, so it need not wait for a disk thread.
+   * Starts and watches the audit's writer. It never blocks, so it need not wait for a disk thread.
    */
-  static ActorRef<AuditWriter.Command> spawnAudit(ActorContext<?> node, Term term, String name) {
-    ActorRef<AuditWriter.Command> writer = node.spawn(AuditWriter.create(term.journaling()), name);
+  private static ActorRef<AuditWriter.Command> spawnAudit(ActorContext<?> node, NodeSetup setup) {
+    ActorRef<AuditWriter.Command> writer =
+        node.spawn(AuditWriter.create(setup.journaling()), "audit");
     node.watch(writer);
     return writer;
   }

@@ -26,11 +26,9 @@ import org.alphadelta.node.p2p.PeerConnection;
 import org.alphadelta.node.p2p.mesh.Peers;
 import org.alphadelta.node.p2p.tunnel.Neighbor;
 import org.alphadelta.protocol.governance.Approval;
-import org.alphadelta.protocol.governance.ChangeProposal;
 import org.alphadelta.protocol.governance.GovernanceState;
 import org.alphadelta.protocol.governance.Proposal;
 import org.alphadelta.protocol.governance.Tally;
-import org.alphadelta.protocol.governance.ValidatorChange;
 import org.alphadelta.protocol.ledger.ChainHead;
 import org.alphadelta.signer.SignerChannels;
 
@@ -41,20 +39,17 @@ import org.alphadelta.signer.SignerChannels;
 final class NodeFacts {
   private final NodeSetup setup;
   private final Map<ChainId, CatchUpMeter> meters = new HashMap<>();
-  private Optional<ValidatorKeys> keys = Optional.empty();
+  private final Optional<ValidatorKeys> keys;
   private HealthSnapshot.Usage heap = HealthSnapshot.Usage.UNKNOWN;
   private HealthSnapshot.Usage descriptors = HealthSnapshot.Usage.UNKNOWN;
 
   NodeFacts(NodeSetup setup) {
     this.setup = setup;
+    this.keys = setup.environment().keys();
   }
 
-  void setKeys(Optional<ValidatorKeys> ofTerm) {
-    keys = ofTerm;
-  }
-
-  /** Returns the validator's current key, if this node may sign now. */
-  Optional<Signer> signer() {
+  /** Returns the validator's current key, or empty on an observer. */
+  private Optional<Signer> signer() {
     return keys.map(ValidatorKeys::current);
   }
 
@@ -65,7 +60,7 @@ final class NodeFacts {
   }
 
   long nowMillis() {
-    return setup.firstTerm().journaling().clock().millis();
+    return setup.journaling().clock().millis();
   }
 
   HealthSnapshot.Machine machineHealth() {
@@ -185,33 +180,9 @@ final class NodeFacts {
     return keys.flatMap(own -> own.findSignerIn(committee)).map(Signer::publicKey);
   }
 
-  /** Returns the current key of this node's validator. A standby machine takes it from Alpha. */
-  Optional<PublicKey> currentValidatorKey(Optional<ChainHead> alpha) {
-    return signer()
-        .map(Signer::publicKey)
-        .or(() -> ownKey(alpha.map(ChainHead::committee).orElse(Committee.EMPTY)));
-  }
-
-  /** A successor inherits the identity, but its key is not this validator's. */
-  Optional<PublicKey> ownKey(Committee committee) {
-    return setup
-        .currentNames()
-        .ownKey(setup.chains().heights().isValidatorKeyReplaced() ? Committee.EMPTY : committee);
-  }
-
-  /**
-   * Notes whether a replacement has ended the home's newest key, or a key that it has rotated to.
-   */
-  void markReplacedIfKeyEnded(ChainHead alpha) {
-    var changes = alpha.state().governance().changes();
-    Optional<ChangeProposal> end =
-        setup.currentNames().ownKey(Committee.EMPTY).flatMap(changes::findChangeThatRemoved);
-    while (end.isPresent() && end.get().change() instanceof ValidatorChange.Rotate rotation) {
-      end = changes.findChangeThatRemoved(rotation.application().key());
-    }
-    if (end.isPresent() && end.get().change() instanceof ValidatorChange.Replace) {
-      setup.chains().heights().markValidatorKeyReplaced();
-    }
+  /** Returns the current key of this node's validator. */
+  Optional<PublicKey> currentValidatorKey() {
+    return signer().map(Signer::publicKey);
   }
 
   private HealthSnapshot.CatchUp measureCatchUp(ChainHead head, long lag) {
@@ -263,7 +234,7 @@ final class NodeFacts {
             alpha.committeeBeforeSplit(),
             alpha.parameters().freeze(),
             alpha.height()),
-        currentValidatorKey(Optional.of(alpha))
+        currentValidatorKey()
             .filter(alpha.committee()::contains)
             .filter(self -> state.vote(proposal.id(), self).isEmpty())
             .isPresent(),

@@ -24,7 +24,6 @@ import org.alphadelta.node.runtime.JournaledBehavior;
 import org.alphadelta.node.runtime.LocalMessage;
 import org.alphadelta.node.runtime.Observed;
 import org.alphadelta.node.runtime.PendingEvents;
-import org.alphadelta.node.runtime.Term;
 import org.alphadelta.node.runtime.WithTimers;
 import org.alphadelta.storage.disk.DiskFailure;
 import org.alphadelta.storage.signing.SigningFolder;
@@ -33,9 +32,6 @@ import org.alphadelta.storage.signing.SigningFolder;
  * Journals each start and stop of the node, its conditions, inherited accounts, and changes to the
  * files in {@code signing/}, which prevent double signing. It polls that directory, so it also sees
  * changes that an operator made while the node was stopped.
- *
- * <p>The holder of a cluster's seat has a second one, for the validator's journal. That one records
- * the start and the end of its term in place of the node's.
  */
 final class NodeJournal extends JournaledBehavior<NodeJournal.Command, NodeEvent, NodeHistory> {
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(10);
@@ -48,7 +44,7 @@ final class NodeJournal extends JournaledBehavior<NodeJournal.Command, NodeEvent
    */
   private record Poll() implements Command {}
 
-  /** Conditions have started, changed or ended, or the seat is lost. */
+  /** Conditions have started, changed or ended. */
   record Happened(List<Observed<NodeEvent>> events) implements Command {}
 
   /** Journals a chain's inherited accounts, unless that is done, and then lets the chain run. */
@@ -58,16 +54,10 @@ final class NodeJournal extends JournaledBehavior<NodeJournal.Command, NodeEvent
   /** The process is about to exit. The reply is sent once the stop is journaled. */
   record Ending(Observed<NodeEvent> stop, ActorRef<Done> replyTo) implements Command {}
 
-  /** The holder gives up the seat. The actor stops once that is journaled. */
-  record Leaving(Observed<NodeEvent> loss) implements Command {}
-
   /** Heights that this validator or another has missed. */
   record Stretches(List<DutyTracker.Stretch> due) implements Command {}
 
-  private record Left() implements Command {}
-
   private final ActorContext<Command> context;
-  private final Term term;
   private final NodeSetup setup;
   private final SigningFolder signing;
   private boolean cleared;
@@ -80,18 +70,16 @@ final class NodeJournal extends JournaledBehavior<NodeJournal.Command, NodeEvent
     return Journaled.initialState(Streams.NODE, NodeHistory.EMPTY, NodeHistory::withEvent);
   }
 
-  /** Creates the actor for the journal and the signing files of a term. */
-  static Behavior<Command> create(NodeSetup setup, Term term) {
-    return WithTimers.setup((context, timers) -> new NodeJournal(context, timers, setup, term));
+  static Behavior<Command> create(NodeSetup setup) {
+    return WithTimers.setup((context, timers) -> new NodeJournal(context, timers, setup));
   }
 
   private NodeJournal(
-      ActorContext<Command> context, TimerScheduler<Command> timers, NodeSetup setup, Term term) {
-    super(initialState(), term.journaling());
-    this.term = term;
+      ActorContext<Command> context, TimerScheduler<Command> timers, NodeSetup setup) {
+    super(initialState(), setup.journaling());
     this.context = context;
     this.setup = setup;
-    this.signing = new SigningFolder(term.environment().home());
+    this.signing = new SigningFolder(setup.environment().home());
     timers.startTimerWithFixedDelay(new Poll(), POLL_INTERVAL);
   }
 
@@ -134,13 +122,6 @@ final class NodeJournal extends JournaledBehavior<NodeJournal.Command, NodeEvent
         }
         yield persistObserved(journal, events, after -> {});
       }
-      case Leaving leaving -> {
-        events.addAll(stampWithCurrentTime(duties.orElseThrow().drain()));
-        ended = true;
-        events.add(leaving.loss());
-        yield persistObserved(journal, events, after -> context.getSelf().tell(new Left()));
-      }
-      case Left left -> Effect().stop();
       case Ending ending -> {
         if (!ended) {
           ended = true;
@@ -153,7 +134,7 @@ final class NodeJournal extends JournaledBehavior<NodeJournal.Command, NodeEvent
   }
 
   private List<Observed<NodeEvent>> stampWithCurrentTime(List<? extends NodeEvent> events) {
-    return Observed.allAt(events, term.journaling().clock().millis());
+    return Observed.allAt(events, setup.journaling().clock().millis());
   }
 
   private long blockMillis(ChainId chain, long height) {
@@ -170,23 +151,15 @@ final class NodeJournal extends JournaledBehavior<NodeJournal.Command, NodeEvent
     if (!started) {
       started = true;
       if (history.last().isEmpty()) {
-        events.add(new NodeEvent.JournalBegan(term.journaling().states().previousJournalEnds()));
+        events.add(new NodeEvent.JournalBegan(setup.journaling().states().previousJournalEnds()));
       }
-      List<HomeEvent> news = history.home().readUnjournaledEvents(term);
+      List<HomeEvent> news = history.home().readUnjournaledEvents(setup.environment());
       events.addAll(news);
-      if (term.tenure().isEmpty()) {
-        events.addAll(
-            startEvents(
-                history, news, setup.start().recovered(), setup.start().changedSettings().get()));
-      } else if (history.last().map(NodeEvent.NodeStopped.class::isInstance).orElse(true)) {
-        events.addAll(
-            startEvents(history, news, List.of(), List.of())); // nothing else may follow a stop
-      }
-      term.tenure().ifPresent(tenure -> events.add(tenure.taken()));
+      events.addAll(history.home().startEvents(startEvent(history, news)));
       events.addAll(history.endEventsForOpenConditions());
       duties = Optional.of(new DutyLog(history.missed(), this::blockMillis));
     }
-    events.addAll(history.home().unjournaledSignerEvents(term));
+    events.addAll(history.home().unjournaledSignerEvents(setup.environment()));
     events.addAll(history.unjournaledSignStateEvents(signing.readEntries()));
     return events;
   }
@@ -194,8 +167,7 @@ final class NodeJournal extends JournaledBehavior<NodeJournal.Command, NodeEvent
   private void clearPendingEventsFileOnce() {
     if (!cleared && !ended) {
       try {
-        new PendingEvents(term.environment().disk(), term.environment().home())
-            .clear(term.tenure().isPresent());
+        new PendingEvents(setup.environment().disk(), setup.environment().home()).clear();
         cleared = true;
       } catch (DiskFailure failure) {
         // The next poll tries again. The journal has the events, so they are not repeated.
@@ -203,16 +175,13 @@ final class NodeJournal extends JournaledBehavior<NodeJournal.Command, NodeEvent
     }
   }
 
-  private List<NodeEvent> startEvents(
-      NodeHistory history, List<HomeEvent> news, List<PublicText> recovered, List<String> changed) {
-    var start =
-        new NodeEvent.NodeStarted(
-            setup.build(),
-            setup.version(),
-            setup.start().configuration(),
-            history.describeLastStop(news),
-            recovered.stream().map(PublicText::toString).toList(),
-            changed);
-    return history.home().startEvents(start);
+  private NodeEvent.NodeStarted startEvent(NodeHistory history, List<HomeEvent> news) {
+    return new NodeEvent.NodeStarted(
+        setup.build(),
+        setup.version(),
+        setup.start().configuration(),
+        history.describeLastStop(news),
+        setup.start().recovered().stream().map(PublicText::toString).toList(),
+        setup.start().changedSettings().get());
   }
 }

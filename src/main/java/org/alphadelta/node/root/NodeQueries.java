@@ -39,7 +39,7 @@ import org.alphadelta.protocol.ledger.transaction.SignedTransaction;
 record NodeQueries(
     ActorContext<Node.Command> node,
     NodeChildren children,
-    TermSwitch terms,
+    ValidatorRouter validator,
     OpenPairs pairs,
     StatusBoard board,
     ConditionWatch conditions) {
@@ -62,8 +62,8 @@ record NodeQueries(
   record Broadcast(SignedTransaction transaction, boolean isLocal, ActorRef<CommandResult> replyTo)
       implements Query {}
 
-  /** A request that only the actors of a term can carry out. */
-  sealed interface OfTerm extends Query {
+  /** A request that makes the validator act. */
+  sealed interface OfValidator extends Query {
     RequestDeadline deadline();
 
     ActorRef<CommandResult> replyTo();
@@ -71,28 +71,28 @@ record NodeQueries(
 
   record Cast(
       Hash proposal, Ballot ballot, RequestDeadline deadline, ActorRef<CommandResult> replyTo)
-      implements OfTerm {}
+      implements OfValidator {}
 
   record Submit(
       ChainKind kind, Draft draft, RequestDeadline deadline, ActorRef<CommandResult> replyTo)
-      implements OfTerm {}
+      implements OfValidator {}
 
   record DecideChange(
       Payload payload,
       Optional<Rejection> objection,
       RequestDeadline deadline,
       ActorRef<CommandResult> replyTo)
-      implements OfTerm {}
+      implements OfValidator {}
 
   record RetryUpgrade(RequestDeadline deadline, ActorRef<CommandResult> replyTo)
-      implements OfTerm {}
+      implements OfValidator {}
 
   record FollowUpgrade(
       UpgradeCertificate certificate,
       boolean skipsClosing,
       RequestDeadline deadline,
       ActorRef<CommandResult> replyTo)
-      implements OfTerm {}
+      implements OfValidator {}
 
   /** The root actor's own periodic request to evaluate the conditions. It gets no reply. */
   record Evaluate() implements Query {}
@@ -118,26 +118,19 @@ record NodeQueries(
       case AskGenesis ask -> onAskGenesis(ask);
       case AskView request -> onAskView(request);
       case Broadcast broadcast -> onBroadcast(broadcast);
-      case OfTerm request when request.deadline().hasPassed() ->
+      case OfValidator request when request.deadline().hasPassed() ->
           request.replyTo().tell(CommandResult.TOO_LATE);
-      case OfTerm request ->
-          terms
-              .runningTerm()
-              .ifPresentOrElse(
-                  term -> answer(request, term.sendLatestHeadAndReturnActors()),
-                  () ->
-                      request
-                          .replyTo()
-                          .tell(CommandResult.notReady("The seat is changing hands. Try again.")));
+      case OfValidator request -> answer(request, validator.sendLatestHeadAndReturnActors());
     }
   }
 
-  private void answer(OfTerm request, TermActors term) {
+  private void answer(OfValidator request, ValidatorActors actors) {
     switch (request) {
       case Cast(Hash proposal, Ballot ballot, var deadline, var replyTo) ->
-          term.governor().tell(new Governor.Cast(proposal, ballot, deadline, replyTo));
+          actors.governor().tell(new Governor.Cast(proposal, ballot, deadline, replyTo));
       case DecideChange(Payload payload, var objection, var deadline, var replyTo) ->
-          term.changeVoter()
+          actors
+              .changeVoter()
               .tell(
                   payload instanceof Payload.VoteOnChange vote
                       ? new ChangeVoter.Vote(
@@ -148,8 +141,8 @@ record NodeQueries(
                           deadline,
                           replyTo));
       case Submit submit -> onSubmit(submit);
-      case FollowUpgrade follow -> followUpgrade(follow, term);
-      case RetryUpgrade retry -> retry.replyTo().tell(retryUpgrade(term));
+      case FollowUpgrade follow -> followUpgrade(follow, actors);
+      case RetryUpgrade retry -> retry.replyTo().tell(retryUpgrade(actors));
     }
   }
 
@@ -209,9 +202,9 @@ record NodeQueries(
   }
 
   /** Upgrades are followed one at a time, so each must begin on the current chains. */
-  private void followUpgrade(FollowUpgrade follow, TermActors term) {
+  private void followUpgrade(FollowUpgrade follow, ValidatorActors actors) {
     Hash source = follow.certificate().source().hash();
-    if (term.upgrade().isEmpty()) {
+    if (actors.upgrade().isEmpty()) {
       follow
           .replyTo()
           .tell(
@@ -223,7 +216,8 @@ record NodeQueries(
           .replyTo()
           .tell(CommandResult.notReady("The node does not run the source chains of this upgrade."));
     } else {
-      term.assembler()
+      actors
+          .assembler()
           .tell(
               new CertificateAssembler.Follow(
                   follow.certificate(), follow.deadline(), follow.replyTo()));
@@ -234,9 +228,9 @@ record NodeQueries(
     }
   }
 
-  private CommandResult retryUpgrade(TermActors term) {
+  private CommandResult retryUpgrade(ValidatorActors actors) {
     Optional<Hash> proposal = board.shownUpgradeId();
-    return proposal.isPresent() && term.retryUpgrade(UpgradeProtocol.Occasion.OPERATOR)
+    return proposal.isPresent() && actors.retryUpgrade(UpgradeProtocol.Occasion.OPERATOR)
         ? new CommandResult.Accepted(proposal.get())
         : new CommandResult.Refused(
             Rejection.of("no-upgrade", "This node has no upgrade to retry."));

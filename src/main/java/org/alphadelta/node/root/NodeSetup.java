@@ -12,16 +12,17 @@ import org.alphadelta.node.chain.ChainSettings;
 import org.alphadelta.node.health.HealthSnapshot;
 import org.alphadelta.node.health.MachineReports;
 import org.alphadelta.node.p2p.PeerSettings;
+import org.alphadelta.node.runtime.Journaling;
 import org.alphadelta.node.runtime.NodeEnvironment;
 import org.alphadelta.node.runtime.Stop;
-import org.alphadelta.node.runtime.Term;
+import org.alphadelta.node.runtime.UpgradeProtocol;
 import org.alphadelta.node.runtime.Watchdog;
 import org.alphadelta.protocol.genesis.FollowRule;
 
 /**
  * The settings and dependencies with which a node starts.
  *
- * @param firstTerm also has the machine's own journal, which lasts through all terms
+ * @param upgrades creates the actor that carries out upgrades
  * @param machines is empty unless the node has siblings
  * @param volumes returns the last measurement without waiting for a disk
  * @param names the operator's names for validators; the node adds the keys that its chains name
@@ -34,7 +35,8 @@ public record NodeSetup(
     FollowRule follow,
     PeerSettings peers,
     ChainSettings chains,
-    Term firstTerm,
+    Journaling journaling,
+    UpgradeProtocol.Upgrades upgrades,
     String build,
     String version,
     NodeStart start,

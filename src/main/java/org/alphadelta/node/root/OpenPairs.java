@@ -1,8 +1,6 @@
 package org.alphadelta.node.root;
 
 import akka.actor.typed.ActorRef;
-import com.google.common.collect.ArrayListMultimap;
-import com.google.common.collect.ListMultimap;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -10,11 +8,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiConsumer;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.GenesisPairId;
-import org.alphadelta.journal.NodeEvent;
 import org.alphadelta.node.chain.pair.ChainPair;
 import org.alphadelta.protocol.genesis.PairStatus;
 
@@ -29,8 +25,6 @@ final class OpenPairs {
   private final Map<GenesisPairId, OpenPair> pairs = new LinkedHashMap<>();
   private final Map<GenesisPairId, ChainPair.LeaveAlpha> retired = new LinkedHashMap<>();
   private final Set<GenesisPairId> withDelta = new HashSet<>();
-  private final ListMultimap<GenesisPairId, NodeEvent.AccountsInherited> inheritances =
-      ArrayListMultimap.create();
 
   /** The HTTP ports read this too. */
   private volatile Optional<GenesisPairId> current = Optional.empty();
@@ -41,7 +35,6 @@ final class OpenPairs {
 
   void add(GenesisPairId id, ActorRef<ChainPair.Command> ref) {
     pairs.put(id, new OpenPair(id, ref, false));
-    Optional.ofNullable(retired.get(id)).ifPresent(ref::tell);
     if (withDelta.contains(id)) {
       ref.tell(new ChainPair.StartDelta());
     }
@@ -53,20 +46,9 @@ final class OpenPairs {
     findActor(id).ifPresent(pair -> pair.tell(new ChainPair.StartDelta()));
   }
 
-  void recordInheritance(GenesisPairId id, NodeEvent.AccountsInherited event) {
-    inheritances.put(id, event);
-  }
-
-  List<NodeEvent.AccountsInherited> inheritances(GenesisPairId id) {
-    return inheritances.get(id);
-  }
-
-  void forEach(BiConsumer<GenesisPairId, ActorRef<ChainPair.Command>> action) {
-    pairs.forEach((id, open) -> action.accept(id, open.ref()));
-  }
-
-  boolean isRetired(GenesisPairId id) {
-    return retired.containsKey(id);
+  /** Returns the height of an earlier {@link #orderLeaveAtActivation}. */
+  Optional<Long> findLastAlphaHeight(GenesisPairId id) {
+    return Optional.ofNullable(retired.get(id)).map(ChainPair.LeaveAlpha::height);
   }
 
   /**

@@ -18,6 +18,7 @@ import org.alphadelta.node.chain.pair.PairWiring;
 import org.alphadelta.node.p2p.mesh.Peers;
 import org.alphadelta.node.runtime.NodeEnvironment;
 import org.alphadelta.node.runtime.Stop;
+import org.alphadelta.node.voting.CertificateAssembler;
 import org.alphadelta.protocol.genesis.FollowPolicy;
 import org.alphadelta.protocol.genesis.GenesisPair;
 import org.alphadelta.protocol.genesis.PairStatus;
@@ -60,11 +61,11 @@ final class PairLauncher {
     this.migrators =
         new StateMigrators(
             node, new ChainEnvironment(environment, setup.chains()), children.fetcher(), pairs);
-    this.gate = StartGate.closed(true);
+    this.gate = StartGate.closed(children.validator().upgrade().isPresent());
   }
 
-  StartGate gate() {
-    return gate;
+  OpenPairs pairs() {
+    return pairs;
   }
 
   StateMigrators migrators() {
@@ -249,11 +250,13 @@ final class PairLauncher {
             ChainPair.create(
                 pair,
                 followPolicy(),
+                pairs.findLastAlphaHeight(id),
                 new ChainEnvironment(environment, setup.chains()),
                 new PairWiring(
                     node.messageAdapter(ChainPair.Notification.class, Node.FromPair::new),
                     children.peers(),
-                    children.relays())),
+                    children.relays(),
+                    children.validator().buildWiring(children.peers()))),
             "pair-" + id.directory(),
             DispatcherSelector.fromConfig("adn-agreement-dispatcher"));
     node.watch(ref);
@@ -261,6 +264,7 @@ final class PairLauncher {
       pairs.startDelta(id);
     }
     pairs.add(id, ref);
+    children.validator().assembler().tell(new CertificateAssembler.Opened(id, ref));
     migrators.onPairOpened(pair);
   }
 

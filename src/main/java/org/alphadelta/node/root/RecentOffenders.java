@@ -35,11 +35,6 @@ final class RecentOffenders {
     }
   }
 
-  /** Notes that the next report of a stream is a replay, perhaps of another journal. */
-  void expectReplay(String stream) {
-    known.remove(stream);
-  }
-
   List<PublicKey> expireAndList() {
     foundMillis.values().removeIf(found -> clock.millis() - found > RECENT.toMillis());
     return List.copyOf(foundMillis.keySet());

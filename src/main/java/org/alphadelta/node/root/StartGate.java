@@ -12,7 +12,7 @@ import org.alphadelta.protocol.genesis.SignedAttestation;
 
 /**
  * Decides when a node may start its chains, and which chain pair it runs. The start is allowed once
- * all of the following have happened, in any order, and stays allowed for the term:
+ * all of the following have happened, in any order:
  *
  * <ul>
  *   <li>The {@code Governor} actor has replayed its journal.
@@ -59,11 +59,6 @@ record StartGate(
    */
   static StartGate closed(boolean withUpgrade) {
     return new StartGate(false, false, !withUpgrade, Optional.empty(), Optional.empty());
-  }
-
-  /** The actors of each term replay their journal before they are attached to the chains. */
-  StartGate forNewTerm(boolean withUpgrade) {
-    return new StartGate(false, false, !withUpgrade, Optional.empty(), verified);
   }
 
   StartGate withGovernorRecovered() {

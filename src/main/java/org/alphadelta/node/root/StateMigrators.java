@@ -91,10 +91,6 @@ final class StateMigrators {
   /** Delta's accounts prove that the source Delta has closed, even if this node has missed that. */
   void onProgress(StateMigrator.Progress progress) {
     pairs.findActor(progress.pair().id()).ifPresent(to -> to.tell(new ChainPair.AccountsReady()));
-    progress
-        .awaited()
-        .ifPresent(
-            awaited -> environment.settings().heights().markWaitingForAccounts(awaited.chain()));
     if (progress.awaited().isEmpty()) {
       waiting.remove(sourceGenesisHash(progress.pair()));
       notifySourceClosed(sourceGenesisHash(progress.pair()));

@@ -11,7 +11,6 @@ import java.util.stream.Stream;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
-import org.alphadelta.core.Signer;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
@@ -21,7 +20,6 @@ import org.alphadelta.core.chain.Member;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.ValidatorNames;
 import org.alphadelta.core.condition.Condition;
-import org.alphadelta.core.crypto.ValidatorKeys;
 import org.alphadelta.journal.Streams;
 import org.alphadelta.node.bootstrap.GenesisFetcher;
 import org.alphadelta.node.bootstrap.GenesisStore;
@@ -140,9 +138,6 @@ final class StatusBoard {
   void onChainAdvanced(ChainPair.Advanced advanced) {
     ChainPair.Advanced before = chains.put(advanced.pair().chain(advanced.kind()), advanced);
     ChainHead head = advanced.view().head();
-    if (advanced.kind() == ChainKind.ALPHA) {
-      facts.markReplacedIfKeyEnded(head);
-    }
     if (advanced.kind() == ChainKind.ALPHA
         && (before == null || !before.view().head().committee().equals(head.committee()))) {
       long known = before == null ? 0 : before.view().height();
@@ -189,14 +184,6 @@ final class StatusBoard {
             .toList();
   }
 
-  /** Forgets the reports of the last term's actors. Their successors report only changes. */
-  void resetForNewTerm(Optional<ValidatorKeys> keys) {
-    facts.setKeys(keys);
-    aboutProposals = List.of();
-    foreseen.clear();
-    evidence.keySet().forEach(kind -> offenders.expectReplay(Streams.evidence(kind)));
-  }
-
   void setUpgradeObstacles(UpgradeProtocol.Foreseen now) {
     foreseen.put(now.source(), now.obstacles());
   }
@@ -231,16 +218,7 @@ final class StatusBoard {
   }
 
   void onEvidence(EvidenceKeeper.Notification notification) {
-    // The next term's journal may lack the evidence for an alarm that this machine still raises.
-    List<PublicKey> alarming = new ArrayList<>(offenders.expireAndList());
-    notification.evidence().forEach(one -> alarming.remove(one.offender()));
-    evidence.merge(
-        notification.kind(),
-        notification.evidence(),
-        (before, now) ->
-            Stream.concat(
-                    before.stream().filter(one -> alarming.contains(one.offender())), now.stream())
-                .toList());
+    evidence.put(notification.kind(), notification.evidence());
     offenders.recordOffences(
         Streams.evidence(notification.kind()),
         notification.evidence().stream()
@@ -275,7 +253,7 @@ final class StatusBoard {
     return new HealthSnapshot(
         facts.nowMillis(),
         current.map(GenesisPairId::network).orElse(pins.network()),
-        facts.currentValidatorKey(alphaHead(current)),
+        facts.currentValidatorKey(),
         current.isEmpty() && searching
             ? Optional.of(
                 new HealthSnapshot.Search(sought, genesis.have(), genesis.sentence(), unpinned))
@@ -353,7 +331,7 @@ final class StatusBoard {
             .flatMap(UpgradeProgress::target)
             .filter(target -> current.filter(target::isLaterThan).isPresent())
             .isPresent();
-    Optional<PublicKey> self = facts.currentValidatorKey(alpha);
+    Optional<PublicKey> self = facts.currentValidatorKey();
     if (hasBegun || setup.follow().isArchive()) {
       return Optional.empty();
     }
@@ -377,7 +355,7 @@ final class StatusBoard {
   }
 
   NodeStatus buildStatus(Optional<GenesisPairId> current, List<Condition> conditions) {
-    Optional<PublicKey> self = facts.signer().map(Signer::publicKey);
+    Optional<PublicKey> self = facts.currentValidatorKey();
     boolean hasSplit = alphaHead(current).filter(head -> head.split().isPresent()).isPresent();
     return new NodeStatus(
         current.map(GenesisPairId::network).orElse(setup.environment().pins().network()),
@@ -386,7 +364,7 @@ final class StatusBoard {
         setup.version(),
         setup.peers().nodeKey(),
         self,
-        facts.currentValidatorKey(alphaHead(current)).map(key -> identity(key, current)),
+        facts.currentValidatorKey().map(key -> identity(key, current)),
         phase(current),
         current,
         genesis,

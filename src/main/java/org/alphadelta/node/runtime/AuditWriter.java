@@ -50,9 +50,6 @@ public final class AuditWriter extends AbstractOnMessageBehavior<AuditWriter.Com
   /** Events wait while the disk is nearly full or hangs, because a failed write stops the node. */
   public record SetPaused(boolean isPaused) implements Command {}
 
-  /** Writes the waiting events, and then stops the actor. */
-  public record Close() implements Command {}
-
   private record FromPlugin(JournalProtocol.Response response) implements Command {}
 
   /**
@@ -68,7 +65,6 @@ public final class AuditWriter extends AbstractOnMessageBehavior<AuditWriter.Com
   }
 
   private final Journaling journaling;
-  private final String persistenceId;
   private final akka.actor.ActorRef plugin;
   private final akka.actor.ActorRef responses;
   private final HashChain anchored;
@@ -81,7 +77,6 @@ public final class AuditWriter extends AbstractOnMessageBehavior<AuditWriter.Com
   private final List<JournalRecord> confirmed = new ArrayList<>();
   private boolean isRecovered;
   private boolean isPaused;
-  private boolean isClosing;
 
   public static Behavior<Command> create(Journaling journaling) {
     return Behaviors.setup(context -> new AuditWriter(context, journaling));
@@ -90,17 +85,14 @@ public final class AuditWriter extends AbstractOnMessageBehavior<AuditWriter.Com
   private AuditWriter(ActorContext<Command> context, Journaling journaling) {
     super(context);
     this.journaling = journaling;
-    this.persistenceId = Streams.AUDIT + journaling.place().idSuffix();
-    this.plugin =
-        Persistence.get(context.getSystem())
-            .journalFor(journaling.place().plugin(), ConfigFactory.empty());
+    this.plugin = Persistence.get(context.getSystem()).journalFor("", ConfigFactory.empty());
     this.responses =
         Adapter.toClassic(context.messageAdapter(JournalProtocol.Response.class, FromPlugin::new));
     this.anchored = journaling.states().registerStream(Streams.AUDIT);
     long from = Math.max(1, anchored.sequence());
     plugin.tell(
         new JournalProtocol.ReplayMessages(
-            from, Long.MAX_VALUE, Long.MAX_VALUE, persistenceId, responses),
+            from, Long.MAX_VALUE, Long.MAX_VALUE, Streams.AUDIT, responses),
         responses);
   }
 
@@ -109,14 +101,12 @@ public final class AuditWriter extends AbstractOnMessageBehavior<AuditWriter.Com
     switch (command) {
       case Append append -> enqueue(append);
       case SetPaused set -> isPaused = set.isPaused();
-      case Close close -> isClosing = true;
       case FromPlugin from -> onResponse(from.response());
     }
     if (isRecovered && writing.isEmpty() && !isPaused && !waiting.events().isEmpty()) {
       startWrite();
     }
-    boolean isDone = writing.isEmpty() && waiting.events().isEmpty();
-    return isClosing && isDone ? Behaviors.stopped() : this;
+    return this;
   }
 
   private void enqueue(Append append) {
@@ -192,7 +182,7 @@ public final class AuditWriter extends AbstractOnMessageBehavior<AuditWriter.Com
           at.buildNextRecord(arrival.event(), journaling.codecs(), arrival.millis());
       at = at.withRecord(next);
       records.add(
-          PersistentRepr.apply(next, at.sequence(), persistenceId, "", false, responses, ""));
+          PersistentRepr.apply(next, at.sequence(), Streams.AUDIT, "", false, responses, ""));
     }
     List<PersistentEnvelope> write =
         List.of(new AtomicWrite(CollectionConverters.asScala(records).toList()));

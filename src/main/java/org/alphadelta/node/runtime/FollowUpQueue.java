@@ -27,9 +27,9 @@ import org.jspecify.annotations.Nullable;
  * own threads submits is a follow-up. It wakes nobody, because that thread is about to be free. One
  * thread therefore takes a small block through the relay, the mempool, the ledger and consensus.
  *
- * <p>A large block, a disk or the database may hold that thread up. The next task from outside then
- * wakes a thread for each waiting task. A message for an actor that waits here already is no new
- * task, so one sleeping thread also looks once a second.
+ * <p>A large block or a disk may hold that thread up. The next task from outside then wakes a
+ * thread for each waiting task. A message for an actor that waits here already is no new task, so
+ * one sleeping thread also looks once a second.
  */
 public final class FollowUpQueue extends ForwardingBlockingQueue<Runnable> {
 

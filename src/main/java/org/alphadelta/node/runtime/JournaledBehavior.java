@@ -35,7 +35,7 @@ public abstract class JournaledBehavior<C, E extends Canonical, S>
 
   /** Creates the behavior. {@code empty} is the state before the first event of the stream. */
   protected JournaledBehavior(Journaled<E, S> empty, Journaling journaling) {
-    super(PersistenceId.ofUniqueId(empty.chain().stream() + journaling.place().idSuffix()));
+    super(PersistenceId.ofUniqueId(empty.chain().stream()));
     this.empty = empty;
     this.journaling = journaling;
     this.anchored = journaling.states().registerStream(empty.chain().stream());
@@ -82,11 +82,6 @@ public abstract class JournaledBehavior<C, E extends Canonical, S>
   private void updateAnchorAndStreamState(Journaled<E, S> journal) {
     journaling.anchor().accept(journal.chain());
     journaling.states().put(journal);
-  }
-
-  @Override
-  public final String journalPluginId() {
-    return journaling.place().plugin();
   }
 
   @Override

@@ -24,30 +24,19 @@ public record Journaling(
     Causes causes,
     StreamStates states,
     Consumer<JournalRecord> listener,
-    Place place,
     OpenStores blocks) {
-  /** Where streams are stored: an Akka journal plugin, and a suffix for its persistence ids. */
-  public record Place(String plugin, String idSuffix) {
-    /** The actor system's default journal, which is in LevelDB. */
-    public static final Place LOCAL = new Place("", "");
-  }
 
   public Journaling(
       EventCodecs codecs, InstantSource clock, Consumer<HashChain> anchor, StreamStates states) {
-    this(codecs, clock, anchor, new Causes(), states, record -> {}, Place.LOCAL, new OpenStores());
+    this(codecs, clock, anchor, new Causes(), states, record -> {}, new OpenStores());
   }
 
   /** Returns a copy that also passes each new record to {@code more}. */
   public Journaling withListener(Consumer<JournalRecord> more) {
-    return new Journaling(
-        codecs, clock, anchor, causes, states, listener.andThen(more), place, blocks);
-  }
-
-  public Journaling withPlace(Place other) {
-    return new Journaling(codecs, clock, anchor, causes, states, listener, other, blocks);
+    return new Journaling(codecs, clock, anchor, causes, states, listener.andThen(more), blocks);
   }
 
   public Journaling withBlockTimesFrom(OpenStores stores) {
-    return new Journaling(codecs, clock, anchor, causes, states, listener, place, stores);
+    return new Journaling(codecs, clock, anchor, causes, states, listener, stores);
   }
 }

@@ -21,8 +21,7 @@ import org.alphadelta.storage.genesis.TrustStore;
  *
  * @param verifier verifies signatures and caches the valid signatures
  * @param checks verifies the signatures of gossiped data on a background thread
- * @param keys the validator's keys, or empty if this node is not a validator. Only those of a
- *     {@link Term} may sign.
+ * @param keys the validator's keys, or empty if this node is not a validator.
  * @param trust the pin file, and all that this node has verified from it
  * @param budget limits the resources that an upgrade proposal may use
  * @param gateways supply the parameter files that peers do not
@@ -85,12 +84,6 @@ public record NodeEnvironment(
   /** Like {@link ValidatorKeys#addListener}, also for a node without keys. */
   public Runnable addKeyChangeListener(Runnable listener) {
     return keys.map(held -> held.addListener(listener)).orElse(() -> {});
-  }
-
-  /** Returns a copy that keeps its signing files elsewhere. */
-  public NodeEnvironment withHome(Disk otherDisk, HomeLayout otherHome) {
-    return new NodeEnvironment(
-        otherDisk, otherHome, verifier, checks, keys, trust, budget, metrics, gateways, stores);
   }
 
   public NodeEnvironment withKeys(Optional<ValidatorKeys> other) {

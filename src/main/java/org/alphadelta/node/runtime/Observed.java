@@ -5,7 +5,7 @@ import org.alphadelta.core.codec.Canonical;
 
 /**
  * An event with the time for its record. That is when the node observed it, however long the event
- * then waits for a disk or a database.
+ * then waits for a disk.
  *
  * @param atMillis milliseconds since 1970 on this machine's clock
  */

@@ -19,9 +19,9 @@ import org.alphadelta.storage.disk.HomeLayout;
 import org.alphadelta.storage.disk.ReadOnlyDisk;
 
 /**
- * The file {@code signing/journal.pending}, in which a command leaves events for the next start or
- * term to journal. A cluster's database shares it like its neighbors. The node empties the file
- * afterwards, and skips the events that its journal has, so no crash loses or repeats one.
+ * The file {@code signing/journal.pending}, in which a command leaves events for the next start to
+ * journal. The node empties the file afterwards, and skips the events that its journal has, so no
+ * crash loses or repeats one.
  */
 public record PendingEvents(Disk disk, HomeLayout home) {
   private static final int MAX_EVENTS = 64;
@@ -72,13 +72,10 @@ public record PendingEvents(Disk disk, HomeLayout home) {
             .collect(Collectors.joining()));
   }
 
-  /** Forgets the events, which must be journaled. A shared file cannot be deleted. */
-  public void clear(boolean isShared) {
-    AtomicFile file = new AtomicFile(disk, home.pendingEvents());
-    if (isShared && !readAll().isEmpty()) {
-      file.replace(Bytes.utf8("\n"));
-    } else if (!isShared && disk.exists(file.path())) {
-      file.delete();
+  /** Forgets the events, which must be journaled. */
+  public void clear() {
+    if (disk.exists(home.pendingEvents())) {
+      new AtomicFile(disk, home.pendingEvents()).delete();
     }
   }
 }

@@ -23,7 +23,6 @@ import org.alphadelta.core.Rejection;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
-import org.alphadelta.core.crypto.ValidatorKeys;
 import org.alphadelta.journal.HashLinked;
 import org.alphadelta.journal.Streams;
 import org.alphadelta.node.bootstrap.GenesisStore;
@@ -119,8 +118,6 @@ public final class Governor
    * The actors that the governor talks to. {@code upgrade} is empty in a build without upgrade
    * code.
    *
-   * @param ours the keys of the node's validator, even in a term that may not sign. The genesis
-   *     store needs to know their Yes votes.
    * @param isJournalOwn tests by an Alpha genesis hash whether the decisions on that chain that
    *     name no validator are this validator's
    */
@@ -128,7 +125,6 @@ public final class Governor
       ActorRef<Notification> node,
       ActorRef<GenesisStore.Command> genesisStore,
       Optional<ActorRef<UpgradeProtocol.Command>> upgrade,
-      Optional<ValidatorKeys> ours,
       Predicate<Hash> isJournalOwn) {}
 
   private final Links links;

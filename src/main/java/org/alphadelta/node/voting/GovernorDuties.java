@@ -143,7 +143,7 @@ final class GovernorDuties {
   }
 
   List<PublicKey> ownKeys() {
-    return links.ours().stream()
+    return environment.keys().stream()
         .flatMap(keys -> keys.all().stream())
         .map(Signer::publicKey)
         .toList();

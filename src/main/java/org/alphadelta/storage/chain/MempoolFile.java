@@ -96,7 +96,7 @@ public final class MempoolFile implements AutoCloseable {
               + " is torn or damaged at byte "
               + at
               + ". The transactions after that are lost; clients must send them again.");
-      replace(fates); // a file in a cluster's database cannot be truncated
+      replace(fates);
     }
     return fates;
   }

@@ -257,8 +257,7 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
 
   private void recordMemberClock(
       PublicKey validator, PublicKey node, PeerMessage.ChainStatus status) {
-    // A standby must judge its clock by the same validators as its holder does.
-    // That of a sole validator has only the holder.
+    // Siblings do not count, unless they are all that the only validator has.
     boolean isOwn = head.committee().size() > 1 && own.test(validator);
     if (head.kind() == ChainKind.ALPHA && status.clockMillis() > 0 && !isOwn) {
       memberClocks.recordClock(
@@ -271,16 +270,12 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
     PeerMessage message = received.message();
     if (message instanceof PeerMessage.ChainStatus status) {
       sync.onHeightClaimed(connection, status.height());
-      // A standby machine opens no tunnels, but would reach these members once it signs.
-      connection
-          .guardedMembers()
-          .forEach(member -> heights.recordAnnouncedHeight(head.chain(), member, status.height()));
       connection
           .keyIn(head.committee())
           .ifPresent(
               member -> {
                 recordMemberClock(member, connection.nodeKey(), status);
-                heights.recordAnnouncedHeight(head.chain(), member, status.height());
+                heights.recordAnnouncement(head.chain(), member);
               });
       if (status.height() > head.nextHeight()) {
         requestBlocksIfDue();
@@ -361,7 +356,6 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
 
   private void recordHeadInMemberHeights() {
     heights.recordStoredBlock(head.chain(), head.committee(), head.height());
-    heights.setBlockInterval(head.chain(), head.parameters().blockIntervalMillis());
   }
 
   private void setHeadIfNewer(ChainHead newer) {

@@ -24,7 +24,6 @@ import org.alphadelta.node.metrics.SignatureTally;
 import org.alphadelta.node.p2p.PeerConnection;
 import org.alphadelta.node.runtime.LocalMessage;
 import org.alphadelta.node.runtime.ProcessorDemand;
-import org.alphadelta.node.runtime.Stop;
 import org.alphadelta.node.runtime.WithTimers;
 import org.alphadelta.protocol.consensus.engine.Engine;
 import org.alphadelta.protocol.consensus.engine.EngineInput;
@@ -36,16 +35,14 @@ import org.alphadelta.protocol.wire.PeerMessage;
 import org.alphadelta.signer.ChainChannel;
 
 /**
- * Runs the consensus {@link Engine} of one chain. The actor and its connections last as long as the
- * chain runs, but each term has its own {@link TermEngine}.
+ * Runs the consensus {@link Engine} of one chain. The actor keeps the connections, and {@link
+ * EngineRunner} does the rest.
  *
  * <pre>
- * no engine     -> idle      {@link Begin}
  * idle          -> deciding  {@link Start} names a higher height
  * deciding      -> idle      the engine decides a block, or sync delivers it ({@link Settled})
  * any           -> left      the height of {@link StopAfter} is passed; nothing more is signed
  * any           -> halted    the engine demands a {@link SafetyStop}
- * any           -> no engine {@link End}, or an exception ({@link Failed})
  * </pre>
  *
  * <p>The Tendermint steps within a height are in the package {@code consensus.round}.
@@ -54,13 +51,7 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
 
   public sealed interface Command extends LocalMessage {}
 
-  /** Creates a term's engine. {@code opening} opens its files, inside this actor. */
-  public record Begin(Supplier<Setup> opening) implements Command {}
-
-  /** Discards the engine, if there is one. {@code then} runs when its files are closed. */
-  public record End(Runnable then) implements Command {}
-
-  /** A command that is dropped while there is no engine. */
+  /** A command for the {@link EngineRunner}. */
   sealed interface Input extends Command {}
 
   /** Starts consensus on a height. The previous block has been executed and stored. */
@@ -138,8 +129,6 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
 
   public record Unvoted(ChainKind kind, VoteGaps.Gap gap) implements Notification {}
 
-  public record Failed(Stop why) implements Notification {}
-
   /** Signing is no longer safe. The engine ignores all further input. */
   public record SafetyStop(ChainKind kind, String reason, boolean isOfStorage)
       implements Notification {}
@@ -148,8 +137,7 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
    * The actors that consensus needs for blocks. The ledger builds, validates and stores blocks, and
    * the mempool supplies their transactions.
    *
-   * @param heights knows how long a machine that has just taken a cluster's seat has had the newest
-   *     block
+   * @param heights knows how long this node has had the newest block
    */
   public record Blocks(
       ActorRef<ChainLedger.Command> ledger,
@@ -169,17 +157,18 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
       RoundTimer rounds,
       Runnable closeFiles) {}
 
-  private final ChainKind kind;
-  private final ActorRef<Notification> pair;
-  private final TimerScheduler<Command> timers;
   private final ProcessorDemand demand;
   private final ConsensusPeers peers;
-  private Optional<TermEngine> engine = Optional.empty();
+  private final EngineRunner engine;
 
+  /** Creates the actor. {@code opening} opens the signing files, inside this actor. */
   public static Behavior<Command> create(
-      ChainKind kind, ProcessorDemand demand, ActorRef<Notification> pair) {
+      ChainKind kind,
+      ProcessorDemand demand,
+      Supplier<Setup> opening,
+      ActorRef<Notification> pair) {
     return WithTimers.setup(
-        (context, timers) -> new Consensus(context, timers, kind, demand, pair));
+        (context, timers) -> new Consensus(context, timers, kind, demand, opening, pair));
   }
 
   private Consensus(
@@ -187,13 +176,12 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
       TimerScheduler<Command> timers,
       ChainKind kind,
       ProcessorDemand demand,
+      Supplier<Setup> opening,
       ActorRef<Notification> pair) {
     super(context);
-    this.kind = kind;
-    this.pair = pair;
-    this.timers = timers;
     this.demand = demand;
     this.peers = new ConsensusPeers(kind);
+    this.engine = new EngineRunner(context, timers, opening.get(), peers, pair);
   }
 
   @Override
@@ -204,52 +192,18 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
 
   private void handle(Command command) {
     switch (command) {
-      case Begin begin -> runOrFailTerm(() -> startEngine(begin.opening().get()));
-      case End(Runnable then) -> {
-        stopEngine();
-        then.run();
-      }
-      case Input input -> runOrFailTerm(() -> engine.ifPresent(now -> now.handle(input)));
+      case Input input -> engine.handle(input);
       case Event(PeerConnection.Event event) -> onEvent(event);
-      case AskProgress ask -> {
-        Set<PublicKey> heard = peers.drainSenders();
-        ask.replyTo()
-            .tell(
-                engine
-                    .map(now -> now.sampleProgress(heard))
-                    .orElseGet(() -> new Progress(0, heard, List.of(), 0, Set.of())));
-      }
+      case AskProgress ask -> ask.replyTo().tell(engine.sampleProgress(peers.drainSenders()));
     }
   }
 
   @Override
   public Behavior<Command> onSignal(Signal signal) {
     if (signal instanceof PostStop) {
-      engine.ifPresent(TermEngine::close);
+      engine.close();
     }
     return Behaviors.unhandled();
-  }
-
-  private void startEngine(Setup setup) {
-    engine = Optional.of(new TermEngine(getContext(), timers, setup, peers, pair));
-  }
-
-  private void stopEngine() {
-    Optional<TermEngine> old = engine;
-    engine = Optional.empty();
-    timers.cancelAll();
-    peers.clearMemoryReservations();
-    runOrFailTerm(() -> old.ifPresent(TermEngine::close));
-  }
-
-  /** An engine's failure belongs to its term, which may only have lost a cluster's seat. */
-  private void runOrFailTerm(Runnable work) {
-    try {
-      work.run();
-    } catch (RuntimeException failure) {
-      pair.tell(new Failed(Stop.of("consensus-" + kind.label(), failure)));
-      stopEngine();
-    }
   }
 
   private void onEvent(PeerConnection.Event event) {
@@ -262,7 +216,7 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
         }
       }
     }
-    runOrFailTerm(() -> engine.ifPresent(now -> now.onEvent(event)));
+    engine.onEvent(event);
     if (event instanceof PeerConnection.Received received) {
       received.acknowledge();
     }

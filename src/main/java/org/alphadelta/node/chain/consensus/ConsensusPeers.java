@@ -82,11 +82,6 @@ final class ConsensusPeers {
     return connectionsOf(holder);
   }
 
-  void clearMemoryReservations() {
-    awaitedHeight = 0;
-    setAwaitedSenders(List.of());
-  }
-
   private void setAwaitedSenders(List<PublicKey> senders) {
     awaited = senders;
     connections.values().forEach(this::setWhetherBlockIsAwaited);

@@ -35,7 +35,6 @@ import org.alphadelta.node.metrics.RecentVotes;
 import org.alphadelta.node.runtime.LocalMessage;
 import org.alphadelta.node.runtime.OpenStores;
 import org.alphadelta.node.runtime.ProcessorDemand;
-import org.alphadelta.node.runtime.Stop;
 import org.alphadelta.node.runtime.WithTimers;
 import org.alphadelta.protocol.consensus.message.CommitCertificate;
 import org.alphadelta.protocol.consensus.message.SignedVote;
@@ -55,7 +54,6 @@ import org.alphadelta.protocol.ledger.SyncRule;
 import org.alphadelta.protocol.ledger.block.Block;
 import org.alphadelta.protocol.ledger.block.BlockBatch;
 import org.alphadelta.protocol.ledger.block.CertifiedBlock;
-import org.alphadelta.protocol.ledger.block.SharedBlocks;
 import org.alphadelta.protocol.ledger.proof.History;
 import org.alphadelta.protocol.ledger.transaction.SignedTransaction;
 import org.alphadelta.storage.genesis.TrustStore;
@@ -119,15 +117,6 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
   /** The chain head after a {@link Take}. It is unchanged if the batch cannot be applied yet. */
   public record Taken(ChainHead head) implements LocalMessage {}
 
-  /**
-   * Applies the blocks that a cluster's other machines have shared, and shares the head and all
-   * later blocks. {@link CaughtUp} follows the last {@link Advanced}.
-   */
-  public record CatchUp(SharedBlocks blocks) implements Command {}
-
-  /** Ends the sharing, and runs {@code then}. */
-  public record StopSharing(Runnable then) implements Command {}
-
   private record RetryDue() implements Command {}
 
   /** Continues verifying the transaction signatures of a proposed block. */
@@ -185,13 +174,6 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
   /** This build lacks the version of the rules for the next block. The chain cannot go on. */
   public record RulesUnknown(String reason) implements Notification {}
 
-  public record CaughtUp(ChainKind kind) implements Notification {}
-
-  /**
-   * The ledger goes on without sharing. It says so before it reports a block that is not shared.
-   */
-  public record SharingFailed(Stop why) implements Notification {}
-
   /** A reader on any thread has found damage in the block store. The node must stop. */
   public record Damaged(String reason) implements Notification {}
 
@@ -242,7 +224,6 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
   /** The consensus actor, which receives the results of validation. */
   private Optional<ActorRef<Answer>> consensus = Optional.empty();
 
-  private SharedBlocks shared = SharedBlocks.NONE;
   private ChainHead head;
   private List<SignedVote> signed = List.of();
 
@@ -310,11 +291,6 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
       case Take(BlockBatch batch, ActorRef<Taken> replyTo) -> {
         executeAndCommitBatch(batch);
         replyTo.tell(new Taken(head));
-      }
-      case CatchUp(SharedBlocks blocks) -> catchUpAndStartSharing(blocks);
-      case StopSharing(Runnable then) -> {
-        shared = SharedBlocks.NONE;
-        then.run();
       }
       case AlphaAdvanced advanced -> validatePostponedBlocks();
       case ClockCompared compared -> pair.tell(compared);
@@ -454,45 +430,6 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
     }
   }
 
-  /** Shared blocks are validated like those of a peer. */
-  private void catchUpAndStartSharing(SharedBlocks blocks) {
-    for (long before = -1; head.height() > before; ) {
-      before = head.height();
-      if (stopIfRulesUnknown()) {
-        return;
-      }
-      Optional<BlockBatch> next;
-      try {
-        next = blocks.batch(head.chain(), head.nextHeight());
-      } catch (RuntimeException failure) {
-        onSharingFailed(failure);
-        return;
-      }
-      if (next.isPresent()
-          && Ledger.apply(head, next.get(), alpha, verifier)
-              instanceof LedgerStep.Applied applied) {
-        commitBatch(applied, List.of());
-      }
-    }
-    shared = blocks;
-    // This machine may have the only copy, and must not sign on top of it and then fail.
-    store.certifiedBlock(head.height()).map(BlockBatch::of).ifPresent(this::shareWithCluster);
-    pair.tell(new CaughtUp(kind()));
-  }
-
-  private void shareWithCluster(BlockBatch batch) {
-    try {
-      shared.share(head.chain(), batch);
-    } catch (RuntimeException failure) {
-      onSharingFailed(failure);
-    }
-  }
-
-  private void onSharingFailed(RuntimeException failure) {
-    shared = SharedBlocks.NONE;
-    pair.tell(new SharingFailed(Stop.of("ledger-" + kind().label(), failure)));
-  }
-
   private void commitBatch(LedgerStep.Applied applied, List<SignedVote> shown) {
     BlockBatch batch = applied.batch();
     for (Block block : batch.blocks()) {
@@ -501,7 +438,6 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
       }
     }
     List<PublicKey> signers = LivenessTracker.signers(batch, head.committee());
-    shareWithCluster(batch);
     storeBatch(applied);
     batch.blocks().forEach(block -> stores.recordBlockTime(head.chain(), block.header()));
     if (batch.last().block().header().changesCommittee() || batch.height() == 1) {

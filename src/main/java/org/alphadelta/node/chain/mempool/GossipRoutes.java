@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -13,6 +14,7 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.crypto.ValidatorKeys;
 import org.alphadelta.node.p2p.PeerConnection;
 import org.alphadelta.node.runtime.BoundedMap;
 import org.alphadelta.protocol.ledger.pool.TransactionPool.Source;
@@ -45,17 +47,13 @@ final class GossipRoutes {
   private final BoundedMap<PublicKey, Integer> moves = new BoundedMap<>(MAX_MOVED_SENDERS);
   private Predicate<PublicKey> proposes = key -> true;
   private final Predicate<PublicKey> isOwnKey;
-  private boolean signs;
+  private final boolean signs;
 
   /** Creates the routes. {@code peers} is a live view of the open connections. */
-  GossipRoutes(Collection<PeerConnection> peers, Predicate<PublicKey> isOwnKey) {
-    this.isOwnKey = isOwnKey;
+  GossipRoutes(Collection<PeerConnection> peers, Optional<ValidatorKeys> keys) {
+    this.signs = keys.isPresent();
+    this.isOwnKey = key -> keys.filter(own -> own.holds(key)).isPresent();
     this.peers = peers;
-  }
-
-  /** Sets whether this node's term has keys. Peers take a standby for an observer. */
-  void setSigning(boolean now) {
-    signs = now;
   }
 
   void setProposers(Committee committee) {
@@ -135,7 +133,7 @@ final class GossipRoutes {
     return isSeenAsMember() && isOtherMember(source);
   }
 
-  /** Configured peers get a copy, so that a standby has the mempool when it takes over. */
+  /** Configured peers get a copy, so that the operator's observers know what is pending. */
   private List<PeerConnection> recipientsAsMember(Source source, boolean isOverdue) {
     boolean entersHere = !isOtherMember(source);
     return peersExceptSource(

@@ -12,9 +12,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
-import java.util.function.Predicate;
-import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.crypto.ValidatorKeys;
 import org.alphadelta.node.chain.mempool.TransactionRelay.GossipDue;
 import org.alphadelta.node.chain.mempool.TransactionRelay.Offered;
 import org.alphadelta.node.p2p.PeerConnection;
@@ -53,10 +52,10 @@ final class GossipSender {
   GossipSender(
       ActorRef<TransactionRelay.Command> relay,
       TransactionRelay.Timer timer,
-      Predicate<PublicKey> isOwnKey) {
+      Optional<ValidatorKeys> keys) {
     this.relay = relay;
     this.timer = timer;
-    this.routes = new GossipRoutes(connections.values(), isOwnKey);
+    this.routes = new GossipRoutes(connections.values(), keys);
   }
 
   void onPeerConnected(PeerConnection connection) {
@@ -82,12 +81,10 @@ final class GossipSender {
     switch (news) {
       case Mempool.Fresh added -> enqueueNew(added);
       case Mempool.Proposers(Committee committee) -> routes.setProposers(committee);
-      case Mempool.RoleChanged(boolean signs, List<TransactionTracker.Offer> offers) -> {
-        routes.setSigning(signs);
-        connections.values().stream()
-            .filter(GossipRoutes::receivesGossip)
-            .forEach(to -> sendBacklog(to, offers));
-      }
+      case Mempool.Restored(List<TransactionTracker.Offer> offers) ->
+          connections.values().stream()
+              .filter(GossipRoutes::receivesGossip)
+              .forEach(to -> sendBacklog(to, offers));
       case Mempool.Backlog(String peer, List<TransactionTracker.Offer> offers) ->
           Optional.ofNullable(connections.get(peer)).ifPresent(to -> sendBacklog(to, offers));
       case Mempool.Overdue(List<TransactionTracker.Offer> offers) -> resendOverdue(offers);

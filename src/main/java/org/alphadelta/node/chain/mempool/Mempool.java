@@ -34,7 +34,6 @@ import org.alphadelta.node.chain.monitor.ChainTrouble;
 import org.alphadelta.node.runtime.CommandResult;
 import org.alphadelta.node.runtime.LocalMessage;
 import org.alphadelta.node.runtime.RequestDeadline;
-import org.alphadelta.node.runtime.Term;
 import org.alphadelta.node.runtime.WithTimers;
 import org.alphadelta.protocol.ledger.BlockContext;
 import org.alphadelta.protocol.ledger.pool.CompactBlock;
@@ -91,14 +90,6 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
    * messages.
    */
   record Add(Batch batch, Consumer<List<Check>> then) implements Command {}
-
-  /**
-   * From now on, drafts are signed with this term's keys. It follows the first {@link Advanced}.
-   */
-  public record SignFor(Term term) implements Command {}
-
-  /** Refuses the queued drafts and all later ones, and runs {@code then}. */
-  public record StopSigning(Runnable then) implements Command {}
 
   /** Completes and signs a draft, and adds the transaction. */
   public record Submit(
@@ -176,8 +167,8 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
   /** The committee of the next block. It is sent at the start, and whenever it changes. */
   record Proposers(Committee committee) implements GossipNews {}
 
-  /** This node has begun or ceased to sign, so its pending transactions have other routes. */
-  record RoleChanged(boolean signs, List<TransactionTracker.Offer> offers) implements GossipNews {}
+  /** A validator has read its pending transactions from its files. */
+  record Restored(List<TransactionTracker.Offer> offers) implements GossipNews {}
 
   /** The first pending transactions, for a peer that has just connected. */
   record Backlog(String peer, List<TransactionTracker.Offer> offers) implements GossipNews {}
@@ -197,9 +188,6 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
 
   /** Sets how long the proposer waits after a block before it builds an empty block. */
   public record SetEmptyBlockInterval(Duration duration) implements Command {}
-
-  /** Alpha has a new block. Only Delta's mempool receives this message. */
-  public record AlphaAdvanced() implements Command {}
 
   private record GatherDue() implements Command {}
 
@@ -225,7 +213,6 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
   private final ActorRef<ChainLedger.Reported> reports;
   private final ProposalTiming timing;
   private final Congestion congestion;
-  private Optional<Term> term = Optional.empty();
   private Optional<ActorRef<News>> listener = Optional.empty();
   private Optional<PendingTransactions> pool = Optional.empty();
   private Optional<BlockContext> next = Optional.empty();
@@ -291,12 +278,6 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
       case Screen(List<Batch> batches, ActorRef<Screened> replyTo) ->
           replyTo.tell(new Screened(batches.stream().map(this::runCheapChecks).toList()));
       case Add(Batch batch, Consumer<List<Check>> then) -> then.accept(add(batch));
-      case SignFor sign -> setSigningTerm(Optional.of(sign.term()));
-      case StopSigning(Runnable then) -> {
-        own.refuseAll();
-        setSigningTerm(Optional.empty());
-        then.run();
-      }
       case Submit submit -> submitDraft(submit);
       case Gather gather -> sendProposalTransactionsWhenDue(gather);
       case Match match -> matchCompactBlock(match);
@@ -304,13 +285,12 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
       case Listen listen -> {
         listener = Optional.of(listen.listener());
         next.ifPresent(block -> listen.listener().tell(new Proposers(block.committee())));
-        keys().ifPresent(any -> sendSigningRoleToRelay());
+        sendRestoredToRelay();
       }
       case SetEmptyBlockInterval(Duration duration) -> {
         timing.setEmptyBlockInterval(duration);
         gathering.ifPresent(this::sendProposalTransactionsWhenDue);
       }
-      case AlphaAdvanced alpha -> proposeEarlyToMatchAlpha();
       case SignerDue due -> signQueuedDrafts();
       case GatherDue due -> sendProposalTransactionsIfRequested();
       case Lookup(Hash id, ActorRef<Optional<TransactionFate>> replyTo) ->
@@ -346,31 +326,18 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
   }
 
   private Optional<ValidatorKeys> keys() {
-    return term.flatMap(Term::keys);
+    return environment.node().keys();
   }
 
-  /** Returns whether this node signs for a member of the committee. A standby does not. */
+  /** Returns whether this node signs for a member of the committee. */
   private boolean signsForCommitteeMember() {
     return keys().flatMap(held -> held.findSignerIn(next.orElseThrow().committee())).isPresent();
   }
 
-  private void setSigningTerm(Optional<Term> now) {
-    boolean signed = keys().isPresent();
-    term = now;
-    pool.ifPresent(PendingTransactions::closeOutbox);
-    pool.ifPresent(held -> held.setProposes(signsForCommitteeMember()));
-    if (keys().isPresent()) {
-      pool.orElseThrow().openOutboxAndRestorePending(now.orElseThrow(), state.orElseThrow());
-      gathering.ifPresent(this::sendProposalTransactionsWhenDue);
+  private void sendRestoredToRelay() {
+    if (keys().isPresent() && pool.isPresent()) {
+      listener.ifPresent(to -> to.tell(new Restored(backlogOffers(pool.get()))));
     }
-    if (signed != keys().isPresent()) {
-      sendSigningRoleToRelay();
-    }
-  }
-
-  private void sendSigningRoleToRelay() {
-    var offers = pool.map(Mempool::backlogOffers).orElse(List.of());
-    listener.ifPresent(to -> to.tell(new RoleChanged(keys().isPresent(), offers)));
   }
 
   private static List<TransactionTracker.Offer> backlogOffers(PendingTransactions held) {
@@ -452,7 +419,7 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
 
   private void submitDraft(Submit submit) {
     Optional<ValidatorKeys> keys = keys();
-    if (keys.isEmpty()) {
+    if (keys.isEmpty() || pool.isEmpty()) {
       String why = "This node cannot sign: it has no validator key, or the chain is not open yet.";
       submit.replyTo().ifPresent(to -> to.tell(CommandResult.notReady(why)));
       return;
@@ -497,12 +464,12 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
     }
 
     @Override
-    public Optional<CommandResult> storeAndAdd(SignedTransaction signed) {
+    public CommandResult storeAndAdd(SignedTransaction signed) {
       PendingTransactions held = pool.orElseThrow();
       boolean clientsWaited = held.hasTransfersOfClients();
-      Optional<Check> check = held.addOwn(signed);
-      check.ifPresent(one -> onAdded(new Batch(List.of(signed), OWN), List.of(one), clientsWaited));
-      return check.map(one -> toCommandResult(signed, one));
+      Check check = held.addOwn(signed);
+      onAdded(new Batch(List.of(signed), OWN), List.of(check), clientsWaited);
+      return toCommandResult(signed, check);
     }
   }
 
@@ -568,19 +535,6 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
     }
   }
 
-  /**
-   * Lets a clustered validator propose its Delta block right after an Alpha block, instead of at
-   * the end of the interval. Idle chains with equal intervals then stay in step. That leaves one
-   * pause of nearly a whole interval, in which another machine can take over without missing a
-   * vote.
-   */
-  private void proposeEarlyToMatchAlpha() {
-    if (term.flatMap(Term::tenure).isPresent()
-        && next.filter(timing::isOutOfStepWithAlpha).isPresent()) {
-      sendProposalTransactionsIfRequested();
-    }
-  }
-
   private void sendProposalTransactionsIfRequested() {
     gathering.ifPresent(
         g ->
@@ -614,16 +568,22 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
     state = Optional.of(advanced.state());
     timing.onBlockCommitted(resumed);
     gathering = gathering.filter(g -> g.height() >= advanced.next().height());
-    pool.ifPresentOrElse(
-        held -> held.onBlockCommitted(advanced.state(), advanced.next(), advanced.included()),
-        () ->
-            pool =
-                Optional.of(
-                    new PendingTransactions(
-                        environment,
-                        advanced.state(),
-                        advanced.next(),
-                        LogCode.STORAGE_MEMPOOL_DAMAGED::log)));
+    if (pool.isPresent()) {
+      pool.get().onBlockCommitted(advanced.state(), advanced.next(), advanced.included());
+    } else {
+      pool =
+          Optional.of(
+              new PendingTransactions(
+                  environment,
+                  advanced.state(),
+                  advanced.next(),
+                  LogCode.STORAGE_MEMPOOL_DAMAGED::log));
+      if (keys().isPresent()) {
+        pool.get().setProposes(signsForCommitteeMember());
+        pool.get().openOutboxAndRestorePending(environment.node(), advanced.state());
+      }
+      sendRestoredToRelay();
+    }
     over |= advanced.next().committee().isEmpty();
     included = advanced.included().size();
     includedBytes = advanced.included().stream().mapToLong(SignedTransaction::size).sum();

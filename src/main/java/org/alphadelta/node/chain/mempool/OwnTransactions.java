@@ -50,8 +50,8 @@ final class OwnTransactions {
     /** Returns the sender's last pending transaction. */
     Optional<SignedTransaction> findLastPending(PublicKey sender);
 
-    /** Stores and adds a transaction. Returns empty if it is unknown whether it was stored. */
-    Optional<CommandResult> storeAndAdd(SignedTransaction signed);
+    /** Stores and adds a transaction. */
+    CommandResult storeAndAdd(SignedTransaction signed);
   }
 
   private record Waiting(Signer signer, Mempool.Submit submit) {}
@@ -112,14 +112,6 @@ final class OwnTransactions {
         : Optional.empty();
   }
 
-  /** Refuses all queued drafts. A signature that the remote signer still sends is never used. */
-  void refuseAll() {
-    String why = "This machine has stopped signing, and has sent nothing. Try again.";
-    waiting.forEach(one -> reply(one.submit(), CommandResult.notReady(why)));
-    waiting.clear();
-    sent = Optional.empty();
-  }
-
   /** Signs what it can. Returns whether transactions still wait, and another call is needed. */
   boolean signQueuedDrafts() {
     while (!waiting.isEmpty()) {
@@ -141,8 +133,7 @@ final class OwnTransactions {
     }
     try {
       Optional<SignedTransaction> signed = signOrPollSigner(first.signer(), submit.draft());
-      // Without a result there is no reply, and the caller's timeout reports an unknown outcome.
-      signed.flatMap(pool::storeAndAdd).ifPresent(result -> reply(submit, result));
+      signed.ifPresent(one -> reply(submit, pool.storeAndAdd(one)));
       return signed.isPresent();
     } catch (SignerUnavailable away) {
       reply(submit, CommandResult.notReady(String.valueOf(away.getMessage())));

@@ -22,7 +22,7 @@ import org.alphadelta.node.chain.ChainSettings;
 import org.alphadelta.node.metrics.GaugeShare;
 import org.alphadelta.node.metrics.MempoolMetrics;
 import org.alphadelta.node.metrics.MempoolMetrics.Origin;
-import org.alphadelta.node.runtime.Term;
+import org.alphadelta.node.runtime.NodeEnvironment;
 import org.alphadelta.protocol.governance.Ballot;
 import org.alphadelta.protocol.ledger.BlockContext;
 import org.alphadelta.protocol.ledger.pool.DropReasons;
@@ -42,8 +42,8 @@ import org.alphadelta.storage.chain.MempoolFile;
 
 /**
  * The state of a {@link Mempool}. It keeps the {@link TransactionPool}, its {@link
- * TransactionTracker}, the {@link MempoolFile} and the term's {@link Outbox} in step. Each method
- * writes its changes to the files before it returns, so before a client learns of them.
+ * TransactionTracker}, the {@link MempoolFile} and the validator's {@link Outbox} in step. Each
+ * method writes its changes to the files before it returns, so before a client learns of them.
  */
 final class PendingTransactions implements AutoCloseable {
   /** See {@link MempoolFile#MempoolFile}. */
@@ -79,7 +79,7 @@ final class PendingTransactions implements AutoCloseable {
   private final MempoolMetrics metrics;
   private final GaugeShare size;
 
-  /** Present while a term signs. */
+  /** Present on a validator. */
   private Optional<Outbox> outbox = Optional.empty();
 
   /** Restores the transactions that clients submitted before the node last stopped. */
@@ -109,21 +109,15 @@ final class PendingTransactions implements AutoCloseable {
   }
 
   /**
-   * Lets a term sign. The transactions that earlier terms have left pending enter the mempool
+   * Lets the validator sign. The transactions that earlier runs have left pending enter the mempool
    * first, so that the next one gets the sequence number after them.
    *
    * @param state the state after the newest block
    */
-  void openOutboxAndRestorePending(Term term, ChainState state) {
+  void openOutboxAndRestorePending(NodeEnvironment node, ChainState state) {
     outbox =
-        Optional.of(new Outbox(term, chain, wallClock, () -> tracker.localFates(clock.millis())));
+        Optional.of(new Outbox(node, chain, wallClock, () -> tracker.localFates(clock.millis())));
     restore(outbox.get().read(), state, sender -> true);
-  }
-
-  /** Closes the term's outbox. Its transactions stay pending here, and are still offered. */
-  void closeOutbox() {
-    outbox.ifPresent(Outbox::close);
-    outbox = Optional.empty();
   }
 
   private void restore(List<TransactionFate> fates, ChainState state, Predicate<PublicKey> own) {
@@ -294,23 +288,15 @@ final class PendingTransactions implements AutoCloseable {
     return recordAdmissionResult(signed, source, pool.addVerified(signed, source));
   }
 
-  /**
-   * Checks a transaction that the term has signed, stores it in the outbox, and adds it.
-   *
-   * @return empty if the outbox has failed. The transaction is then not pending here.
-   */
-  Optional<Check> addOwn(SignedTransaction signed) {
+  /** Checks a transaction that the validator has signed, stores it in the outbox, and adds it. */
+  Check addOwn(SignedTransaction signed) {
     Check check = pool.add(signed, Mempool.OWN, verifier);
-    var record = new TransactionFate.Pending(signed.id(), signed, lifetimeMillis);
-    if (!(check instanceof Check.Refused) && !outbox.orElseThrow().tryStore(record)) {
-      if (check instanceof Check.Applies) {
-        pool.undoAdd(signed);
-      }
-      return Optional.empty();
+    if (!(check instanceof Check.Refused)) {
+      outbox.orElseThrow().store(new TransactionFate.Pending(signed.id(), signed, lifetimeMillis));
     }
     recordAdmissionResult(signed, Mempool.OWN, check);
     persistChanges();
-    return Optional.of(check);
+    return check;
   }
 
   private Check recordAdmissionResult(SignedTransaction signed, Source source, Check check) {
@@ -412,7 +398,7 @@ final class PendingTransactions implements AutoCloseable {
   public void close() {
     watches.endAll();
     size.set(0);
-    closeOutbox();
+    outbox.ifPresent(Outbox::close);
     file.close();
   }
 }

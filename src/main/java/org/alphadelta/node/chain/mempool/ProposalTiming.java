@@ -2,7 +2,6 @@ package org.alphadelta.node.chain.mempool;
 
 import java.time.Duration;
 import org.alphadelta.core.MonotonicClock;
-import org.alphadelta.protocol.ledger.BlockContext;
 
 /**
  * Decides how long a proposer waits for transactions before it builds a block.
@@ -25,9 +24,6 @@ final class ProposalTiming {
    * mempool shortens the usual wait before it proposes an empty block, by at most this duration.
    */
   private static final Duration MAX_SKIPPED = Duration.ofMinutes(1);
-
-  /** Alpha and Delta are in step if their blocks are less than a tenth of an interval apart. */
-  private static final int IN_STEP_DIVISOR = 10;
 
   private final MonotonicClock clock;
   private Duration emptyBlockInterval;
@@ -87,16 +83,6 @@ final class ProposalTiming {
             ? emptyBlockInterval.toMillis()
             : Math.min(emptyBlockInterval.toMillis(), lingerMillis);
     return Duration.ofMillis(Math.max(0, advancedAtMillis + most - clock.millis()));
-  }
-
-  /**
-   * Returns whether this chain idles at its regular interval, and its last block was too long ago
-   * to be in step with an Alpha block that arrives now.
-   */
-  boolean isOutOfStepWithAlpha(BlockContext next) {
-    long interval = emptyBlockInterval.toMillis();
-    return next.parameters().blockIntervalMillis() == interval
-        && clock.millis() - advancedAtMillis >= interval / IN_STEP_DIVISOR;
   }
 
   /** Returns the time since an empty block was due. It is negative before that. */

@@ -130,9 +130,7 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
     this.mempool = mempool;
     this.checks = node.checks();
     this.metrics = node.metrics().mempool();
-    this.sender =
-        new GossipSender(
-            context.getSelf(), timer, key -> node.keys().filter(own -> own.holds(key)).isPresent());
+    this.sender = new GossipSender(context.getSelf(), timer, node.keys());
     this.screened = context.messageAdapter(Mempool.Screened.class, Screened::new);
     mempool.tell(new Mempool.Listen(context.messageAdapter(Mempool.News.class, News::new)));
   }

@@ -48,11 +48,6 @@ public enum Activity implements Labeled {
     return behind ? SYNCING : this;
   }
 
-  /** Returns what is left of this activity on a machine that cannot sign. */
-  public Activity withoutKey() {
-    return this == VALIDATING || this == BELOW_WATERMARK || this == BARRED ? FOLLOWING : this;
-  }
-
   @Override
   public String toString() {
     return label();

@@ -1,6 +1,5 @@
 package org.alphadelta.node.chain.pair;
 
-import akka.Done;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.DispatcherSelector;
@@ -10,14 +9,12 @@ import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.TimerScheduler;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import org.alphadelta.core.Hash;
-import org.alphadelta.core.UnsafeState;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
@@ -34,14 +31,11 @@ import org.alphadelta.node.chain.monitor.Liveness;
 import org.alphadelta.node.runtime.ChildFailures;
 import org.alphadelta.node.runtime.CommandResult;
 import org.alphadelta.node.runtime.LocalMessage;
-import org.alphadelta.node.runtime.Observed;
 import org.alphadelta.node.runtime.Replies;
 import org.alphadelta.node.runtime.RequestDeadline;
 import org.alphadelta.node.runtime.Stop;
-import org.alphadelta.node.runtime.Term;
 import org.alphadelta.node.runtime.Watchdog;
 import org.alphadelta.node.runtime.WithTimers;
-import org.alphadelta.protocol.consensus.message.Offence;
 import org.alphadelta.protocol.consensus.signing.DisabledReason;
 import org.alphadelta.protocol.consensus.signing.VoteGaps;
 import org.alphadelta.protocol.genesis.FollowPolicy;
@@ -56,8 +50,8 @@ import org.alphadelta.protocol.ledger.transaction.SignedTransaction;
 
 /**
  * Runs an Alpha chain and its Delta chain. This actor opens their stores and starts their actors.
- * While a term is attached ({@link PairTerm}), it starts consensus on each height whose committee
- * has one of the term's keys. Otherwise it follows the chains.
+ * It starts consensus on each height whose committee has one of the validator's keys ({@link
+ * PairSigning}). Otherwise it follows the chains.
  *
  * <p>A validator that voted for an approved upgrade leaves these chains. It stops signing on Alpha
  * at the upgrade's activation height, and on Delta after the Delta block that refers to that Alpha
@@ -72,25 +66,13 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
 
   public sealed interface Command extends LocalMessage {}
 
-  /**
-   * Lets a term work on Alpha, and perhaps on Delta. A repeat changes nothing, but may add Delta.
-   */
-  public record Attach(Term term, TermWiring links, boolean withDelta) implements Command {}
-
-  /**
-   * Ends the work of the term, if any. After the reply, nothing signs, shares or has its files
-   * open.
-   */
-  public record Detach(ActorRef<Done> replyTo) implements Command {}
-
   /** Opens the Delta chain in addition to Alpha. */
   public record StartDelta() implements Command {}
 
   /**
    * Makes this validator leave Alpha because of an upgrade. {@code height} is stored on disk as the
    * last Alpha height at which the validator may sign, even if this node has not reached that
-   * height yet. {@link AlphaLastHeightStored} confirms the write, in this term and in each later
-   * one.
+   * height yet. {@link AlphaLastHeightStored} confirms the write.
    */
   public record LeaveAlpha(long height) implements Command {}
 
@@ -154,7 +136,8 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
   /** A remote signer has named its keys, which a stalled chain may be waiting for. */
   private record KeysChanged() implements Command {}
 
-  private record Released(ActorRef<?> actor) implements Command {}
+  /** The consensus actor of a resting chain has stopped, and has closed its signing files. */
+  private record EngineStopped(ChainKind kind) implements Command {}
 
   private record Polled(ChainKind kind, Optional<Consensus.Progress> standing) implements Command {}
 
@@ -166,11 +149,10 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
   /**
    * The status of a chain. Sent when the chain opens, after every block and once a second.
    *
-   * @param votedHeight the newest height at which this term has sent a vote, or 0
+   * @param votedHeight the newest height at which this process has sent a vote, or 0
    * @param withheldHeight the last height at which a raised watermark forbids signing, or 0
    * @param disabled why the validator never signs on this chain again, if so
    * @param clockAheadMillis this machine's clock minus the members' clocks; 0 if unknown
-   * @param isAttached whether a term works on the chain, and has caught up
    */
   public record Advanced(
       GenesisPairId pair,
@@ -184,8 +166,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
       Liveness liveness,
       Freshness freshness,
       long clockAheadMillis,
-      ChainTrouble trouble,
-      boolean isAttached)
+      ChainTrouble trouble)
       implements Notification {}
 
   /**
@@ -204,9 +185,14 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
   public record Inherited(GenesisPairId pair, Inheritance proof, ActorRef<Command> replyTo)
       implements Notification {}
 
-  /** The term has found heights without a vote. It follows the {@link Advanced} of their blocks. */
+  /**
+   * Consensus has found heights without a vote. It follows the {@link Advanced} of their blocks.
+   */
   public record Unvoted(GenesisPairId pair, ChainKind kind, VoteGaps.Gap gap)
       implements Notification {}
+
+  /** Signing cannot go on. The node must stop. */
+  public record Failed(GenesisPairId pair, Stop why) implements Notification {}
 
   public record Unsafe(GenesisPairId pair, String reason) implements Notification {}
 
@@ -219,9 +205,6 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
    * A left pair's store is released when it has not been read for this long, or at most twice that.
    */
   private static final Duration RELEASE_AFTER = Duration.ofSeconds(10);
-
-  /** The most evidence that waits for the next term. */
-  private static final int MAX_UNKEPT = 64;
 
   private final TimerScheduler<Command> timers;
   private final GenesisPair pair;
@@ -241,17 +224,20 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
   private final RoutineBlocks routine = new RoutineBlocks();
   private final SnapshotWriter.Alarm snapshotAlarm = new SnapshotWriter.Alarm();
   private final PairMonitor monitor;
-  private final TermRelease release = new TermRelease();
-  private final List<Observed<Offence>> unkept = new ArrayList<>();
+  private final PairReports reports;
+  private final PairSigning signing;
   private final Runnable unsubscribe;
   private final ActorRef<SnapshotWriter.Command> snapshots;
 
   private FollowPolicy followPolicy;
 
-  private PairState state = PairState.OPENED;
+  private PairState state;
 
-  /** The term is kept until it is released, because its last failures may still arrive. */
-  private Optional<PairTerm> term = Optional.empty();
+  /** The chains of a resting pair whose consensus actors still have their signing files open. */
+  private final Set<ChainKind> stoppingEngines = EnumSet.noneOf(ChainKind.class);
+
+  /** Whether last signable heights wait until there are no {@link #stoppingEngines}. */
+  private boolean areLastHeightsDeferred;
 
   /**
    * The monotonic time of the last new block. A pair that has ended before this start rests at
@@ -259,17 +245,33 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
    */
   private long advancedMillis;
 
+  /**
+   * Creates the actor. {@code lastAlphaHeight} acts like a {@link LeaveAlpha} that precedes all
+   * signing.
+   */
   public static Behavior<Command> create(
-      GenesisPair pair, FollowPolicy followPolicy, ChainEnvironment environment, PairWiring links) {
+      GenesisPair pair,
+      FollowPolicy followPolicy,
+      Optional<Long> lastAlphaHeight,
+      ChainEnvironment environment,
+      PairWiring links) {
     return Watchdog.watchActor(
         Command.class,
         "chain-pair",
         WithTimers.setup(
             (context, timers) ->
-                new ChainPair(context, timers, new Setup(pair, environment, links), followPolicy)));
+                new ChainPair(
+                    context,
+                    timers,
+                    new Setup(pair, lastAlphaHeight, environment, links),
+                    followPolicy)));
   }
 
-  private record Setup(GenesisPair pair, ChainEnvironment environment, PairWiring links) {}
+  private record Setup(
+      GenesisPair pair,
+      Optional<Long> lastAlphaHeight,
+      ChainEnvironment environment,
+      PairWiring links) {}
 
   private ChainPair(
       ActorContext<Command> context,
@@ -284,7 +286,17 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
     this.environment = setup.environment();
     this.links = setup.links();
     this.advancedMillis = environment.monotonicClock().millis() - PairState.IDLE_AFTER.toMillis();
-    this.monitor = new PairMonitor(environment, links);
+    this.state = PairState.opened(setup.lastAlphaHeight());
+    RaisedWatermarks watermarks = RaisedWatermarks.of(environment.node());
+    this.monitor = new PairMonitor(environment, links, watermarks);
+    this.reports =
+        new PairReports(
+            id,
+            links.validator(),
+            context.messageAdapter(
+                Submission.class,
+                s ->
+                    new Submit(ChainKind.ALPHA, Draft.of(s.payload()), s.deadline(), s.replyTo())));
     OpenChain.Opener opener =
         new OpenChain.Opener(
             context,
@@ -300,6 +312,10 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
             DispatcherSelector.blocking());
     ActorRef<Command> self = context.getSelf();
     this.chains = new PairChains(opener, kind -> self.tell(new Loaded(kind)));
+    this.signing =
+        new PairSigning(
+            chains, views, reports, watermarks, why -> links.node().tell(new Failed(id, why)));
+    requestLastSignableHeights();
     links.registerChains(pair, chains.runningChains(), state.isClosed());
     timers.startTimerAtFixedRate(new PollDue(), POLL_INTERVAL);
     timers.startTimerWithFixedDelay(new ReleaseDue(), RELEASE_AFTER);
@@ -320,9 +336,12 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
   @Override
   public Behavior<Command> onMessage(Command command) {
     switch (command) {
-      case Attach attach -> attachTerm(attach);
-      case Detach(ActorRef<Done> replyTo) -> detachTerm(replyTo);
-      case Released(ActorRef<?> actor) -> release.onReleased(actor);
+      case EngineStopped(ChainKind kind) -> {
+        stoppingEngines.remove(kind);
+        if (areLastHeightsDeferred) {
+          requestLastSignableHeights();
+        }
+      }
       case StartDelta start -> chains.enableDelta();
       case AccountsReady ready -> chains.startLoadingNext();
       case ClosedElsewhere proven -> state = state.withClosedElsewhere();
@@ -357,68 +376,11 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
     return this;
   }
 
-  private void attachTerm(Attach attach) {
-    boolean isNew = term.isEmpty();
-    if (isNew) {
-      ActorRef<Submission> submissions =
-          getContext()
-              .messageAdapter(
-                  Submission.class,
-                  s ->
-                      new Submit(
-                          ChainKind.ALPHA, Draft.of(s.payload()), s.deadline(), s.replyTo()));
-      PairReports reports = new PairReports(id, attach.links(), submissions);
-      term = Optional.of(new PairTerm(attach.term(), reports, chains, views));
-      state = state.withTermAttached();
-      flushPendingEvidence();
-    }
-    PairTerm now =
-        attachedTerm()
-            .filter(same -> same.term().equals(attach.term()))
-            .orElseThrow(() -> new UnsafeState("two terms overlap on " + id));
-    if ((attach.withDelta() && now.tryAttachToDelta()) || isNew) {
-      resumeTerm();
-    }
-  }
-
-  private void resumeTerm() {
-    term.orElseThrow().prepareChainsForSigning(state);
-    requestLastSignableHeights();
-    chains.runningChains().keySet().forEach(this::driveConsensusAndReport);
-  }
-
-  private void detachTerm(ActorRef<Done> replyTo) {
-    if (state.isAttached() && !state.isIdle()) {
-      ActorRef<Command> self = getContext().getSelf();
-      for (OpenChain chain : chains.runningChains().values()) {
-        release.expectReleaseBy(chain);
-        chain.askActorsToReleaseTerm(actor -> self.tell(new Released(actor)));
-      }
-    }
-    state = state.withTermDetached();
-    monitor.onTermEnded();
-    release.runWhenReleased(() -> term = Optional.empty());
-    release.runWhenReleased(() -> replyTo.tell(Done.done()));
-  }
-
-  private Optional<PairTerm> attachedTerm() {
-    return state.isAttached() ? term : Optional.empty();
-  }
-
-  private Optional<PairTerm> termIfAttachedTo(ChainKind kind) {
-    return attachedTerm().filter(now -> now.isAttachedTo(kind));
-  }
-
-  private Optional<PairTerm> termIfReady(ChainKind kind) {
-    return attachedTerm().filter(now -> now.isReady(kind));
-  }
-
-  /** Goes on from a chain's head, which is new or new to the term. */
+  /** Goes on from a chain's head. */
   private void driveConsensusAndReport(ChainKind kind) {
     driveConsensus(kind);
-    if (kind == ChainKind.ALPHA) {
-      termIfReady(kind)
-          .ifPresent(now -> views.get(kind).ifPresent(now.reports()::reportGovernanceState));
+    if (kind == ChainKind.ALPHA && signing.isReady(kind)) {
+      views.get(kind).ifPresent(reports::reportGovernanceState);
     }
     reportStatusAndHead(kind);
   }
@@ -433,7 +395,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
 
   private void startChain(ChainKind kind) {
     chains.startActors(kind);
-    attachedTerm().ifPresent(now -> now.prepareChainsForSigning(state));
+    signing.onProgress();
     requestLastSignableHeights();
     links.registerChains(pair, chains.runningChains(), state.isClosed());
   }
@@ -455,10 +417,13 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
   }
 
   private void requestLastSignableHeights() {
-    if (!chains.runningChains().isEmpty()) { // an idle pair's engines must have closed their files
-      release.runWhenReleased(
-          () -> attachedTerm().ifPresent(now -> now.requestLastSignableHeights(rules())));
-    } else if (state.isAttached() && state.alphaLastSignableHeight().isPresent()) {
+    areLastHeightsDeferred = !stoppingEngines.isEmpty();
+    if (areLastHeightsDeferred) {
+      return;
+    }
+    if (!chains.runningChains().isEmpty()) {
+      signing.requestLastSignableHeights(rules());
+    } else if (state.alphaLastSignableHeight().isPresent()) {
       // Alpha may never get its accounts. If it does, it gets the limit before any height.
       links.node().tell(new AlphaLastHeightStored(id));
     }
@@ -470,14 +435,8 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
           links.relays().runThenPublishView(advanced.view(), () -> onChainAdvanced(advanced));
       case ChainLedger.ClockCompared(long aheadMillis) -> {
         monitor.onClockCompared(aheadMillis);
-        attachedTerm().ifPresent(now -> now.reports().reportClockOffset(aheadMillis));
+        reports.reportClockOffset(aheadMillis);
       }
-      case ChainLedger.CaughtUp(ChainKind kind) -> {
-        attachedTerm().ifPresent(now -> now.onCaughtUp(kind));
-        attachedTerm().ifPresent(now -> now.prepareChainsForSigning(state));
-        driveConsensusAndReport(kind);
-      }
-      case ChainLedger.SharingFailed(Stop why) -> term.ifPresent(now -> now.fail(why));
       case ChainLedger.Reported reported -> monitor.onTroubleReport(reported);
       case ChainLedger.SyncHeld held -> monitor.onSyncHeld(held);
       case ChainLedger.Postponed(ChainKind kind, CertifiedBlock decided) ->
@@ -503,25 +462,12 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
 
   private void onConsensus(Consensus.Notification notification) {
     switch (notification) {
-      case Consensus.EvidenceFound found -> {
-        if (unkept.size() < MAX_UNKEPT) {
-          Offence offence = new Offence(id.chain(found.kind()), found.evidence());
-          unkept.add(new Observed<>(offence, environment.clock().millis()));
-        }
-        flushPendingEvidence();
-      }
+      case Consensus.EvidenceFound(var kind, var evidence) ->
+          reports.reportEvidence(
+              id.chain(kind), evidence, rules().isReplaced(), environment.clock().millis());
       case Consensus.Unvoted(var kind, var gap) -> links.node().tell(new Unvoted(id, kind, gap));
       case Consensus.LastHeightStored mark -> onLastSignableHeightWritten(mark.kind());
-      case Consensus.Failed(Stop why) -> term.ifPresent(now -> now.fail(why));
-      case Consensus.SafetyStop stop -> term.ifPresent(now -> now.onSafetyStop(stop, rules()));
-    }
-  }
-
-  private void flushPendingEvidence() {
-    if (state.isAttached()) {
-      unkept.forEach(
-          found -> term.orElseThrow().reports().reportEvidence(found, rules().isReplaced()));
-      unkept.clear();
+      case Consensus.SafetyStop stop -> signing.onSafetyStop(stop, rules());
     }
   }
 
@@ -538,7 +484,8 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
 
   private void onChainAdvanced(ChainLedger.Advanced advanced) {
     ChainKind kind = advanced.kind();
-    if (views.get(kind).isPresent()) {
+    boolean isFirstHead = views.get(kind).isEmpty();
+    if (!isFirstHead) {
       advancedMillis = environment.monotonicClock().millis();
     }
     views.storeAndRetryWaitingRequests(kind, advanced.view(), getContext().getSelf());
@@ -547,14 +494,20 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
     }
     sendEndAtSplitToFetchers();
     chains.get(kind).notifyNewHead(advanced);
-    boolean isRoutine =
-        routine.recordAndCheckRoutine(advanced.view().head()) && termIfReady(kind).isPresent();
+    if (isFirstHead) {
+      // Before it signs, the engine compares the newest own vote with the signing state.
+      advanced
+          .view()
+          .signed()
+          .forEach(vote -> chains.get(kind).consensus().tell(new Consensus.OwnSeen(vote)));
+    }
+    boolean isRoutine = routine.recordAndCheckRoutine(advanced.view().head()) && !isFirstHead;
     if (!isRoutine || snapshotAlarm.isDue(views)) {
       for (ChainKind each : ChainKind.values()) {
         views.get(each).ifPresent(view -> snapshots.tell(new SnapshotWriter.Advanced(each, view)));
       }
     }
-    attachedTerm().ifPresent(now -> now.prepareChainsForSigning(state));
+    signing.onProgress();
     monitor.onChainAdvanced(advanced);
     if (kind == ChainKind.ALPHA) {
       chains.find(ChainKind.DELTA).ifPresent(OpenChain::notifyAlphaAdvanced);
@@ -587,20 +540,15 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
     } else {
       unproven.remove(kind);
     }
-    if (!state.isIdle()) {
-      termIfReady(kind)
-          .ifPresent(now -> now.driveConsensus(kind, rules(), !unproven.contains(kind)));
+    if (!state.isIdle() && signing.isReady(kind)) {
+      signing.driveConsensus(kind, rules(), !unproven.contains(kind));
     }
   }
 
   private PairRules rules() {
-    return rules(attachedTerm());
-  }
-
-  private PairRules rules(Optional<PairTerm> working) {
     PairLifecycle lifecycle =
         new PairLifecycle(
-            working.flatMap(now -> now.term().keys()),
+            environment.node().keys(),
             views.head(ChainKind.ALPHA),
             views.head(ChainKind.DELTA),
             state.hasLeft(),
@@ -635,13 +583,10 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
     for (ChainKind kind : ChainKind.values()) {
       OpenChain chain = chains.get(kind);
       chain.switchToServingOnly(getContext(), views.head(kind).orElseThrow());
-      release.expectReleaseBy(chain);
-      chain.actorsUsingTerm().forEach(actor -> getContext().watchWith(actor, new Released(actor)));
+      stoppingEngines.add(kind);
+      getContext().watchWith(chain.consensus(), new EngineStopped(kind));
     }
     links.serveBlocksOnly(id, chains.runningChains());
-    if (state.isAttached() && termIfReady(ChainKind.DELTA).isEmpty()) { // it was still catching up
-      resumeTerm();
-    }
   }
 
   private void onPollDue() {
@@ -651,7 +596,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
       stopAllButBlockServers();
       return;
     }
-    attachedTerm().ifPresent(now -> state = now.runPeriodicChecks(rules()));
+    state = signing.runPeriodicChecks(rules());
     List.copyOf(unproven).forEach(this::driveConsensus);
     for (ChainKind kind : chains.runningChains().keySet()) {
       Replies.<Consensus.Command, Consensus.Progress, Command>askAndPipeToSelf(
@@ -665,25 +610,24 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
 
   private void onConsensusProgress(Polled polled, ChainLedger.View view) {
     ChainKind kind = polled.kind();
-    boolean signs = termIfAttachedTo(kind).flatMap(now -> now.term().keys()).isPresent();
-    monitor.onConsensusProgress(polled.standing(), view, expectedCommittee(kind), signs);
-    if (kind == ChainKind.ALPHA) {
-      termIfReady(kind).ifPresent(now -> now.reports().repeatGovernanceIfDue(view));
+    monitor.onConsensusProgress(polled.standing(), view, expectedCommittee(kind));
+    if (kind == ChainKind.ALPHA && signing.isReady(kind)) {
+      reports.repeatGovernanceIfDue(view);
     }
     reportStatusAndHead(kind);
   }
 
   private void reportStatus(ChainKind kind, ChainLedger.View view) {
-    monitor.reportStatus(
-        view, rules(termIfAttachedTo(kind)), expectedCommittee(kind), attachedTerm());
+    monitor.reportStatus(view, rules(), expectedCommittee(kind));
   }
 
   private void reportStatusAndHead(ChainKind kind) {
     if (views.get(kind).isPresent()) {
       ChainLedger.View view = views.get(kind).get();
       reportStatus(kind, view);
-      termIfReady(kind)
-          .ifPresent(now -> now.reports().reportHeadToUpgradeActor(kind, view, state.hasLeft()));
+      if (signing.isReady(kind)) {
+        reports.reportHeadToUpgradeActor(kind, view, state.hasLeft());
+      }
     }
   }
 }

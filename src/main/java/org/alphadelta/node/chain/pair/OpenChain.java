@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
@@ -34,8 +33,6 @@ import org.alphadelta.node.metrics.ChainMetrics;
 import org.alphadelta.node.metrics.RoundTimer;
 import org.alphadelta.node.metrics.SignatureTally;
 import org.alphadelta.node.p2p.Recipient;
-import org.alphadelta.node.runtime.NodeEnvironment;
-import org.alphadelta.node.runtime.Term;
 import org.alphadelta.node.runtime.Watchdog;
 import org.alphadelta.protocol.consensus.engine.Engine;
 import org.alphadelta.protocol.consensus.engine.EngineConfig;
@@ -182,7 +179,10 @@ record OpenChain(
               spawn(
                   Consensus.Command.class,
                   Consensus.create(
-                      head.kind(), environment.node().processorDemand(), consensusListener),
+                      head.kind(),
+                      environment.node().processorDemand(),
+                      () -> openEngine(head.origin(), blocks),
+                      consensusListener),
                   "consensus",
                   head.kind(),
                   "adn-agreement-dispatcher"),
@@ -263,21 +263,24 @@ record OpenChain(
       return actor;
     }
 
-    /** Opens a term's engine. It may be called on any thread. */
-    Consensus.Setup openEngine(OpenChain open, Term term) {
-      NodeEnvironment signing = term.environment();
-      ChainId chain = open.origin().chain();
-      Optional<ChainChannel> signer = openSignerChannel(open, signing);
-      FileSignState state = signState(chain, signing);
-      FileConsensusLog log = openConsensusLog(chain.kind(), signing);
+    /** Opens a chain's signing files. It may be called on any thread. */
+    private Consensus.Setup openEngine(ChainOrigin origin, Consensus.Blocks blocks) {
+      ChainId chain = origin.chain();
+      Optional<ChainChannel> signer = openSignerChannel(origin);
+      FileSignState state = signState(chain);
+      FileConsensusLog log = openConsensusLog(chain.kind());
       var storage = new Engine.Storage(log, state, signer.map(SignerChannel.class::cast));
       ChainMetrics metrics = environment.node().metrics().chains();
       HeldBlocks held = new HeldBlocks();
       return new Consensus.Setup(
           new Engine(
-              engineConfig(pair.of(chain.kind())), storage, signing.verifier(), held, term.keys()),
+              engineConfig(pair.of(chain.kind())),
+              storage,
+              environment.node().verifier(),
+              held,
+              environment.node().keys()),
           signer,
-          open.blocks(),
+          blocks,
           new Consensus.Bodies(held, new CompactSender(), metrics),
           new SignatureTally(metrics, chain, environment::holdsKey),
           new RoundTimer(metrics, chain.kind(), environment.monotonicClock()),
@@ -294,15 +297,18 @@ record OpenChain(
      * Writes the last signable height of a chain on which no engine runs, if it has a signing
      * state.
      */
-    void writeLastSignableHeight(OpenChain open, Term term, long height)
-        throws IOException, SafetyViolation {
+    void writeLastSignableHeight(OpenChain open, long height) throws IOException, SafetyViolation {
       ChainId chain = open.origin().chain();
-      FileSignState state = signState(chain, term.environment());
+      FileSignState state = signState(chain);
       try {
-        if (term.keys().isPresent() && state.exists()) {
-          var signer = openSignerChannel(open, term.environment()).map(SignerChannel.class::cast);
+        if (environment.node().keys().isPresent() && state.exists()) {
+          var signer = openSignerChannel(open.origin()).map(SignerChannel.class::cast);
           SigningOwner.of(
-                  chain, term.keys().get(), state, signer, environment.settings().hasSiblings())
+                  chain,
+                  environment.node().keys().get(),
+                  state,
+                  signer,
+                  environment.settings().hasSiblings())
               .forbidSigningAbove(height);
         }
       } finally {
@@ -310,9 +316,9 @@ record OpenChain(
       }
     }
 
-    private Optional<ChainChannel> openSignerChannel(OpenChain open, NodeEnvironment signing) {
-      return SignerChannels.of(signing.keys())
-          .map(channels -> channels.open(open.origin(), environment.node().stores()::read));
+    private Optional<ChainChannel> openSignerChannel(ChainOrigin origin) {
+      return SignerChannels.of(environment.node().keys())
+          .map(channels -> channels.open(origin, environment.node().stores()::read));
     }
 
     private EngineConfig engineConfig(Genesis genesis) {
@@ -329,19 +335,21 @@ record OpenChain(
           environment.settings().hasSiblings());
     }
 
-    private FileSignState signState(ChainId chain, NodeEnvironment signing) {
+    private FileSignState signState(ChainId chain) {
       ValidatorId validator =
-          signing
+          environment
+              .node()
               .keys()
               .map(ValidatorKeys::identity)
               .orElse(new ValidatorId(environment.settings().nodeKey()));
-      return new FileSignState(signing.disk(), signing.home(), chain, validator);
+      return new FileSignState(
+          environment.node().disk(), environment.node().home(), chain, validator);
     }
 
-    private FileConsensusLog openConsensusLog(ChainKind kind, NodeEnvironment signing) {
-      Path path = signing.home().consensusLog(pair.id(), kind);
+    private FileConsensusLog openConsensusLog(ChainKind kind) {
+      Path path = environment.node().home().consensusLog(pair.id(), kind);
       try {
-        FileConsensusLog log = FileConsensusLog.open(signing.disk(), path);
+        FileConsensusLog log = FileConsensusLog.open(environment.node().disk(), path);
         log.tornTail().ifPresent(torn -> LogCode.STORAGE_RECOVERED.log(torn.sentence()));
         return log;
       } catch (IOException e) {
@@ -364,7 +372,6 @@ record OpenChain(
   /** Notifies Delta's actors of a new final Alpha block, which Delta blocks may now reference. */
   void notifyAlphaAdvanced() {
     ledger().tell(new ChainLedger.AlphaAdvanced());
-    mempool().tell(new Mempool.AlphaAdvanced());
     peerSide.fetcher().tell(new BlockFetcher.AlphaAdvanced());
   }
 
@@ -383,20 +390,6 @@ record OpenChain(
       parent.unwatch(actor);
       parent.stop(actor);
     }
-  }
-
-  /** Returns the actors that work for a term. */
-  List<ActorRef<?>> actorsUsingTerm() {
-    return List.of(consensus, ledger(), mempool());
-  }
-
-  /**
-   * Makes each of the {@link #actorsUsingTerm} let go of the term, and then call {@code released}.
-   */
-  void askActorsToReleaseTerm(Consumer<ActorRef<?>> released) {
-    consensus.tell(new Consensus.End(() -> released.accept(consensus)));
-    ledger().tell(new ChainLedger.StopSharing(() -> released.accept(ledger())));
-    mempool().tell(new Mempool.StopSigning(() -> released.accept(mempool())));
   }
 
   Recipient<?> blockServerRecipient() {

@@ -12,7 +12,6 @@ import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.log.LogCode;
 import org.alphadelta.node.chain.ChainEnvironment;
-import org.alphadelta.node.chain.ChainSettings;
 import org.alphadelta.node.chain.consensus.Consensus;
 import org.alphadelta.node.chain.ledger.ChainLedger;
 import org.alphadelta.node.chain.monitor.Activity;
@@ -22,12 +21,10 @@ import org.alphadelta.node.chain.monitor.ChainTrouble;
 import org.alphadelta.node.chain.monitor.Freshness;
 import org.alphadelta.node.chain.monitor.FreshnessCheck;
 import org.alphadelta.node.chain.monitor.Liveness;
-import org.alphadelta.node.chain.monitor.MemberHeights;
 import org.alphadelta.node.chain.monitor.MemberWatch;
 import org.alphadelta.node.p2p.mesh.Peers;
 import org.alphadelta.protocol.consensus.round.Timeouts;
 import org.alphadelta.protocol.genesis.Trust;
-import org.alphadelta.protocol.ledger.BlockExecutor;
 import org.alphadelta.protocol.ledger.ChainHead;
 
 /**
@@ -39,11 +36,9 @@ final class PairMonitor {
   /** Comparisons arrive every second while members are connected. An older one is void. */
   private static final long MAX_COMPARISON_AGE_MILLIS = 5_000;
 
-  /** A vote is due after this many block intervals, or when the proposal has timed out. */
-  private static final int DUE_INTERVALS = 3;
-
   private final ChainEnvironment environment;
   private final PairWiring links;
+  private final RaisedWatermarks watermarks;
   private final Map<ChainKind, ChainMonitor> monitors = new EnumMap<>(ChainKind.class);
   private final Map<ChainKind, FreshnessCheck> checks = new EnumMap<>(ChainKind.class);
   private final Map<ChainKind, ChainTrouble> troubles = new EnumMap<>(ChainKind.class);
@@ -57,17 +52,14 @@ final class PairMonitor {
   private long clockAheadMillis;
   private long comparedMillis;
 
-  PairMonitor(ChainEnvironment environment, PairWiring links) {
+  PairMonitor(ChainEnvironment environment, PairWiring links, RaisedWatermarks watermarks) {
+    this.watermarks = watermarks;
     this.links = links;
     this.environment = environment;
   }
 
   void onClockCompared(long aheadMillis) {
     clockAheadMillis = aheadMillis;
-    environment
-        .settings()
-        .heights()
-        .setClockWrong(Math.abs(aheadMillis) > BlockExecutor.MAX_DRIFT_MILLIS);
     comparedMillis = environment.monotonicClock().millis();
   }
 
@@ -82,12 +74,9 @@ final class PairMonitor {
     return rounds.getOrDefault(kind, 0);
   }
 
-  /** Reports a chain's status. {@code rules} has the keys that may sign on that chain. */
-  void reportStatus(
-      ChainLedger.View view, PairRules rules, Committee awaited, Optional<PairTerm> term) {
+  void reportStatus(ChainLedger.View view, PairRules rules, Committee awaited) {
     ChainHead head = view.head();
     ChainKind kind = head.kind();
-    RaisedWatermarks watermarks = term.map(PairTerm::watermarks).orElse(RaisedWatermarks.NONE);
     Activity activity = rules.activity(head, watermarks);
     publishStatusAndMemberChanges(
         new ChainPair.Advanced(
@@ -102,12 +91,8 @@ final class PairMonitor {
             rules.state().isClosed() ? Liveness.IDLE : liveness.getOrDefault(kind, Liveness.IDLE),
             freshness(view, awaited, rules.hasEnded(kind)),
             clockAheadMillis(),
-            trouble(kind),
-            term.filter(now -> now.isReady(kind)).isPresent()),
+            trouble(kind)),
         environment.monotonicClock().millis());
-    if (term.flatMap(now -> now.term().tenure()).isPresent()) {
-      recordVotingDuty(head, activity, awaited);
-    }
   }
 
   /**
@@ -124,10 +109,6 @@ final class PairMonitor {
         .computeIfAbsent(now.kind(), kind -> new ChainSummary(nowMillis, head.height()))
         .summarizeIfDue(nowMillis, head.height(), now.round(), now.activity())
         .ifPresent(minute -> minute.log(head.chain(), now.activity(), head.committee().size()));
-  }
-
-  void onTermEnded() {
-    votedHeights.clear();
   }
 
   /**
@@ -161,27 +142,6 @@ final class PairMonitor {
         .findTrustedBlockFrom(head.chain(), head.nextHeight())
         .map(block -> new Freshness(state, ageMillis, block.height()))
         .orElse(new Freshness(Freshness.State.DISPUTED, ageMillis));
-  }
-
-  /**
-   * Publishes which votes the holder of a cluster's seat owes, so that its standbys can judge it.
-   */
-  private void recordVotingDuty(ChainHead head, Activity activity, Committee awaited) {
-    MemberHeights heights = environment.settings().heights();
-    boolean votes = activity == Activity.VALIDATING || activity == Activity.CLOSING;
-    if (votes && environment.findOwnKeyIn(awaited).isPresent()) {
-      Timeouts timeouts = environment.settings().timeouts(head.kind(), head.parameters());
-      long silence = timeouts.maxWaitBetweenVotesMillis(Math.max(0, round(head.kind())));
-      long interval = ChainSettings.emptyBlockInterval(head.kind(), head.parameters()).toMillis();
-      heights.setVotingDuty(head.chain(), 0, Math.max(DUE_INTERVALS * interval, silence));
-    } else {
-      // A holder that may have to vote later must keep up with the chain.
-      boolean keepsUp =
-          activity == Activity.WAITING
-              || (!awaited.isEmpty()
-                  && (activity == Activity.FOLLOWING || activity == Activity.BELOW_WATERMARK));
-      heights.setVotingDuty(head.chain(), keepsUp ? head.height() : Long.MAX_VALUE, 0);
-    }
   }
 
   private ChainTrouble trouble(ChainKind kind) {
@@ -221,10 +181,7 @@ final class PairMonitor {
    * @param awaited the committee that should produce the next block; empty if no block is expected
    */
   void onConsensusProgress(
-      Optional<Consensus.Progress> answer,
-      ChainLedger.View view,
-      Committee awaited,
-      boolean signs) {
+      Optional<Consensus.Progress> answer, ChainLedger.View view, Committee awaited) {
     Consensus.Progress progress = answer.orElse(Consensus.Progress.UNKNOWN);
     ChainKind kind = view.head().chain().kind();
     rounds.put(kind, progress.round());
@@ -232,7 +189,7 @@ final class PairMonitor {
     freshnessCheckFor(view).recordHeight(view.height());
     recordSigners(view, progress.voters());
     Set<PublicKey> heard = new LinkedHashSet<>(progress.heard());
-    environment.findOwnKeyIn(awaited).filter(self -> signs).ifPresent(heard::add);
+    environment.findOwnKeyIn(awaited).ifPresent(heard::add);
     Liveness now =
         monitorFor(view)
             .recordSampleAndAssessLiveness(

@@ -2,12 +2,12 @@ package org.alphadelta.node.chain.pair;
 
 import akka.actor.typed.ActorRef;
 import java.util.Optional;
+import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.node.chain.ledger.ChainLedger;
-import org.alphadelta.node.runtime.Observed;
 import org.alphadelta.node.runtime.UpgradeProtocol;
-import org.alphadelta.protocol.consensus.message.Offence;
+import org.alphadelta.protocol.consensus.message.Evidence;
 import org.alphadelta.protocol.genesis.UpgradeCertificate;
 import org.alphadelta.protocol.ledger.GovernanceSnapshots;
 
@@ -24,7 +24,7 @@ final class PairReports {
   static final int REPEAT_POLLS = 5;
 
   private final GenesisPairId pair;
-  private final TermWiring links;
+  private final ValidatorWiring links;
   private final ActorRef<Submission> submissions;
   private final GovernanceSnapshots snapshots;
   private int polls;
@@ -33,7 +33,7 @@ final class PairReports {
    * Creates the reporter. {@code submissions} is passed to the governance actors, which send it the
    * transactions that this validator must sign, such as votes.
    */
-  PairReports(GenesisPairId pair, TermWiring links, ActorRef<Submission> submissions) {
+  PairReports(GenesisPairId pair, ValidatorWiring links, ActorRef<Submission> submissions) {
     this.pair = pair;
     this.links = links;
     this.submissions = submissions;
@@ -90,14 +90,9 @@ final class PairReports {
   }
 
   /** Sends evidence of misbehaviour to the actor that journals it. */
-  void reportEvidence(Observed<Offence> found, boolean retired) {
-    Offence offence = found.event();
-    Optional.ofNullable(links.evidence().get(offence.chain().kind()))
-        .ifPresent(
-            to ->
-                to.tell(
-                    new EvidenceKeeper.Keep(
-                        offence.chain(), offence.evidence(), retired, found.atMillis())));
+  void reportEvidence(ChainId chain, Evidence evidence, boolean retired, long nowMillis) {
+    Optional.ofNullable(links.evidence().get(chain.kind()))
+        .ifPresent(to -> to.tell(new EvidenceKeeper.Keep(chain, evidence, retired, nowMillis)));
   }
 
   /** Asks for an upgrade that this validator carries out without a Yes. */

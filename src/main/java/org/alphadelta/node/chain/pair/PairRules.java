@@ -27,7 +27,6 @@ record PairRules(
     return switch (fact) {
       case REPLACED ->
           isReplaced() && lifecycle.alpha().isPresent() && lifecycle.delta().isPresent();
-      case STANDS_BY -> followPolicy.keys().isPresent() && lifecycle.keys().isEmpty();
       case ALPHA_SPLIT -> hasSplit(ChainKind.ALPHA);
       case ALPHA_DEPARTED -> lifecycle.hasLeftAlpha();
       case BOTH_DEPARTED -> lifecycle.hasLeftBothChains();

@@ -9,19 +9,14 @@ import org.alphadelta.node.chain.consensus.Consensus;
 import org.alphadelta.protocol.ledger.ChainHead;
 
 /**
- * The state of a {@link ChainPair}. Its phase lasts as long as the node, and its duty for one term.
- * A term without keys confirms marks that it has not written, so each term asks for them again,
- * even after the pair has closed.
+ * The state of a {@link ChainPair}. It has a phase, and the validator's duty.
  *
  * <pre>
  * RUNNING  -> CLOSED   the validator has Left; or nobody is leaving, and Delta has ended
  * CLOSED   -> IDLE  the node runs later chains, nobody is leaving, and IDLE_AFTER has passed
  * RUNNING  -> IDLE  the node runs later chains, and Alpha is stuck below its split
- *
- * Detached -> Attached a term begins to work on the pair
- * Attached -> Leaving  one chain's last signable height is on disk
+ * Staying  -> Leaving  one chain's last signable height is on disk
  * Leaving  -> Left     both marks are on disk, and Delta needs no further vote
- * any      -> Detached the term ends
  * </pre>
  *
  * @param lastAlphaHeight the activation height of the upgrade that this node carries out
@@ -29,8 +24,6 @@ import org.alphadelta.protocol.ledger.ChainHead;
  */
 record PairState(
     Phase phase, Duty duty, Optional<Long> lastAlphaHeight, boolean isClosedElsewhere) {
-  static final PairState OPENED =
-      new PairState(Phase.RUNNING, new Detached(), Optional.empty(), false);
 
   /** How long an ended pair still says what became of its pending transactions. */
   static final Duration IDLE_AFTER = Duration.ofMinutes(1);
@@ -51,9 +44,7 @@ record PairState(
 
   sealed interface Duty {}
 
-  record Detached() implements Duty {}
-
-  record Attached() implements Duty {}
+  record Staying() implements Duty {}
 
   record Leaving(Set<ChainKind> marked) implements Duty {}
 
@@ -63,8 +54,6 @@ record PairState(
   enum Fact {
     /** Both chains have a head, and the node runs later chains. */
     REPLACED,
-    /** A later term may sign here, and the present one cannot. */
-    STANDS_BY,
     ALPHA_SPLIT,
     /** This validator has left Alpha at its split. */
     ALPHA_DEPARTED,
@@ -73,12 +62,8 @@ record PairState(
     DELTA_ENDED
   }
 
-  PairState withTermAttached() {
-    return duty instanceof Detached ? with(phase, new Attached()) : this;
-  }
-
-  PairState withTermDetached() {
-    return with(phase, new Detached());
+  static PairState opened(Optional<Long> lastAlphaHeight) {
+    return new PairState(Phase.RUNNING, new Staying(), lastAlphaHeight, false);
   }
 
   PairState withLastAlphaHeight(long height) {
@@ -92,8 +77,7 @@ record PairState(
   /** Records that an upgrade's last signable height is in a chain's signing state. */
   PairState withLastSignableHeightWritten(ChainKind kind) {
     return switch (duty) {
-      case Detached detached -> this;
-      case Attached attached -> with(phase, new Leaving(Set.of(kind)));
+      case Staying staying -> with(phase, new Leaving(Set.of(kind)));
       case Leaving(var marked) ->
           with(phase, new Leaving(Set.copyOf(Sets.union(marked, Set.of(kind)))));
       case Left left -> this;
@@ -114,11 +98,7 @@ record PairState(
   PairState idleIfReplacedAndUnused(Set<Fact> facts, Duration quiet) {
     boolean isDue =
         switch (phase) {
-          // A standby that gave up could not sign the closing block after a takeover.
-          case RUNNING ->
-              !facts.contains(Fact.ALPHA_SPLIT)
-                  && (isClosedElsewhere || !facts.contains(Fact.STANDS_BY))
-                  && quiet.compareTo(GIVE_UP_AFTER) >= 0;
+          case RUNNING -> !facts.contains(Fact.ALPHA_SPLIT) && quiet.compareTo(GIVE_UP_AFTER) >= 0;
           case CLOSED -> !isLeaving(facts) && quiet.compareTo(IDLE_AFTER) >= 0;
           case IDLE -> false;
         };
@@ -137,10 +117,6 @@ record PairState(
     return phase == Phase.IDLE;
   }
 
-  boolean isAttached() {
-    return !(duty instanceof Detached);
-  }
-
   boolean hasLeft() {
     return duty instanceof Left;
   }
@@ -148,8 +124,7 @@ record PairState(
   /** Returns whether this validator leaves in an upgrade, and has not ended its signing yet. */
   boolean isLeaving(Set<Fact> facts) {
     return switch (duty) {
-      case Detached detached -> false;
-      case Attached attached -> lastAlphaHeight.isPresent() || facts.contains(Fact.ALPHA_DEPARTED);
+      case Staying staying -> lastAlphaHeight.isPresent() || facts.contains(Fact.ALPHA_DEPARTED);
       case Leaving leaving -> true;
       case Left left -> false;
     };

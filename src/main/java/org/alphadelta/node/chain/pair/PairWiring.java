@@ -14,9 +14,12 @@ import org.alphadelta.protocol.genesis.GenesisPair;
 import org.alphadelta.protocol.ledger.proof.CommitteeChange;
 import org.alphadelta.protocol.wire.Scope;
 
-/** The actors that a {@link ChainPair} talks to for as long as the node runs. */
+/** The actors that a {@link ChainPair} talks to . */
 public record PairWiring(
-    ActorRef<ChainPair.Notification> node, ActorRef<Peers.Command> peers, OpenRelays relays) {
+    ActorRef<ChainPair.Notification> node,
+    ActorRef<Peers.Command> peers,
+    OpenRelays relays,
+    ValidatorWiring validator) {
   /**
    * Makes the Alpha and Delta chains available to peers by registering them with {@link Peers}. If
    * this node has left the chains through an upgrade ({@code closed}), peers can only read blocks,

@@ -21,7 +21,6 @@ import org.alphadelta.storage.signing.SigningFolder;
  * remote signer reports its own.
  */
 public record RaisedWatermarks(List<SignRecord> stored, Optional<SignerChannels> signer) {
-  static final RaisedWatermarks NONE = new RaisedWatermarks(List.of(), Optional.empty());
 
   static RaisedWatermarks of(NodeEnvironment node) {
     Optional<ValidatorId> self = node.keys().map(ValidatorKeys::identity);

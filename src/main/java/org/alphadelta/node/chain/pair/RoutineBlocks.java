@@ -8,9 +8,9 @@ import org.alphadelta.protocol.governance.GovernanceState;
 import org.alphadelta.protocol.ledger.ChainHead;
 
 /**
- * Recognizes the blocks that concern neither governance nor an upgrade. A term's actors are not
- * woken for those. They learn the height from the reports that {@link ChainPair} repeats when it
- * polls.
+ * Recognizes the blocks that concern neither governance nor an upgrade. The validator's actors are
+ * not woken for those. They learn the height from the reports that {@link ChainPair} repeats when
+ * it polls.
  */
 public final class RoutineBlocks {
 

@@ -107,13 +107,6 @@ final class OwnEndpoints {
     signed = List.copyOf(newest.values());
   }
 
-  /** Forgets the endpoints of a term. The caller must drop the outcome of a request under way. */
-  void clear() {
-    signed = List.of();
-    asking = false;
-    dueMillis = Long.MIN_VALUE;
-  }
-
   List<SignedEndpoint> endpointsFor(NetworkId network) {
     return signed.stream().filter(one -> one.endpoint().network() == network).toList();
   }

@@ -71,9 +71,6 @@ final class PeerConnector {
   /** The live {@link Peer} actors, including those in a handshake or closing. */
   private final Set<ActorRef<Peer.Command>> alive = new LinkedHashSet<>();
 
-  /** Those of them that {@link #closeAll} ends. */
-  private final Set<ActorRef<Peer.Command>> closing = new LinkedHashSet<>();
-
   private final ActorContext<Peers.Command> context;
   private final PeerSettings settings;
   private final ServedPairs served;
@@ -117,43 +114,17 @@ final class PeerConnector {
     tunnelHandshakes.values().remove(peer);
   }
 
-  void setEstablishedAndCloseMarked(List<PeerConnection> connections) {
+  void setEstablished(List<PeerConnection> connections) {
     established = connections;
-    closeMarkedUnlessCarryingTunnels();
   }
 
   Set<ActorRef<Peer.Command>> livePeerActors() {
     return Collections.unmodifiableSet(alive);
   }
 
-  /** Ends every connection, tunnel and handshake, after the frames that it has queued. */
-  void closeAll() {
-    closing.addAll(alive);
-    closeMarkedUnlessCarryingTunnels();
-  }
-
-  boolean isClosing(ActorRef<Peer.Command> peer) {
-    return closing.contains(peer);
-  }
-
-  /** A link waits for the tunnels in it, whose last frames would otherwise be lost. */
-  private void closeMarkedUnlessCarryingTunnels() {
-    Set<ActorRef<Peer.Command>> unused = new LinkedHashSet<>(closing);
-    for (PeerConnection tunnel : established) {
-      if (isClosing(tunnel.peer())
-          && tunnel.isTunnel()
-          && tunnel.relay().orElseThrow() instanceof PeerConnection link) {
-        unused.remove(link.peer());
-      }
-    }
-    unused.forEach(
-        peer -> peer.tell(new Peer.Close(GoodbyeReason.STOPPING, "this machine no longer signs")));
-  }
-
   /** Records that a peer's actor has stopped. */
   void onPeerStopped(ActorRef<Peer.Command> peer) {
     alive.remove(peer);
-    closing.remove(peer);
   }
 
   void accept(PeerPort.Accepted connection) {

@@ -9,12 +9,10 @@ import akka.actor.typed.javadsl.TimerScheduler;
 import java.net.SocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -41,7 +39,6 @@ import org.alphadelta.node.p2p.tunnel.Tunnels;
 import org.alphadelta.node.runtime.ChildFailures;
 import org.alphadelta.node.runtime.LocalMessage;
 import org.alphadelta.node.runtime.NodeEnvironment;
-import org.alphadelta.node.runtime.Term;
 import org.alphadelta.node.runtime.WithTimers;
 import org.alphadelta.protocol.genesis.UpgradeCertificate;
 import org.alphadelta.protocol.wire.Destination;
@@ -125,12 +122,6 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
    */
   public record Schedule(GenesisPairId pair, long activation) implements Command {}
 
-  /**
-   * Sets the term whose keys this node proves and advertises. It has none at first. A proof cannot
-   * be withdrawn, so all connections are made anew when a term with keys ends.
-   */
-  public record SignFor(Optional<Term> term) implements Command {}
-
   /** Sets the actor that is told of peers that connect and disconnect. */
   public record Report(ActorRef<PeerChange> to) implements Command {}
 
@@ -163,8 +154,7 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
     }
   }
 
-  private record EndpointsSigned(Term term, KeySigning.Signed<SignedEndpoint> signed)
-      implements Command {}
+  private record EndpointsSigned(KeySigning.Signed<SignedEndpoint> signed) implements Command {}
 
   /** A connection's actor has stopped. {@code dialed} is present for an outbound connection. */
   record Ended(ActorRef<Peer.Command> peer, Optional<Dialing.Attempt> dialed) implements Command {}
@@ -209,15 +199,6 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
   private final StaleNodes stale;
   private final UnreachablePeers unreachable;
 
-  /**
-   * The connections from before the last change of keys. Each is redialed without a backoff,
-   * because this node has closed it, or a peer has asked the new member to reconnect.
-   */
-  private final Set<ActorRef<Peer.Command>> redialed = new HashSet<>();
-
-  /** The current term, if it has keys. */
-  private Optional<Term> term = Optional.empty();
-
   private Duration dialEvery = DIAL_EVERY;
   private List<Signer> shown = List.of();
   private Optional<ActorRef<PeerChange>> changes = Optional.empty();
@@ -237,7 +218,7 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
     this.timers = timers;
     this.settings = settings;
     this.signing = KeySigning.of(context.getSystem());
-    this.served = new ServedPairs(environment.pins().network());
+    this.served = new ServedPairs(environment.pins().network(), environment.keys());
     this.book = new AddressBook(settings, environment, served);
     this.saved =
         new SavedEndpoints(book, environment, SavedEndpoints.spawnWriter(context), nowMillis());
@@ -261,6 +242,7 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
         new UnreachablePeers(settings.peers().keySet(), open::hasDirectConnection, LogCode::log);
     this.addresses = Recipient.of(Destination.ADDRESSES, context.getSelf(), AddressesReceived::new);
     timers.startTimerAtFixedRate(new DialDue(), dialEvery);
+    proveAndAdvertiseKeys();
   }
 
   @Override
@@ -282,7 +264,6 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
           open.all().forEach(served::announceUpgrade);
         }
       }
-      case SignFor sign -> setSigningTerm(sign.term().filter(next -> next.keys().isPresent()));
       case Report report -> changes = Optional.of(report.to());
       case Connected ask ->
           ask.replyTo()
@@ -297,11 +278,9 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
                           .toList(),
                       dialing.countPeersWithoutFreeSlot(nowMillis()),
                       open.usageIfRecentlyFull()));
-      case EndpointsSigned(Term of, var signed) -> {
-        if (term.equals(Optional.of(of))) {
-          gossip.ownEndpoints().onSigned(signed, nowMillis());
-          AddressGossip.broadcastEndpoints(open.all(), signed.results());
-        }
+      case EndpointsSigned(var signed) -> {
+        gossip.ownEndpoints().onSigned(signed, nowMillis());
+        AddressGossip.broadcastEndpoints(open.all(), signed.results());
       }
       case Ended ended -> onPeerStopped(ended);
       case AddressesReceived(PeerConnection.Event event) -> {
@@ -525,41 +504,14 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
     AddressGossip.broadcastEndpoints(open.all(), book.endpoints(joining::contains, nowMillis()));
   }
 
-  private void setSigningTerm(Optional<Term> next) {
-    if (next.equals(term)) {
-      return;
-    }
-    if (term.isPresent()) {
-      connector.closeAll();
-    }
-    term = next;
-    served.setSigningKeys(next.flatMap(Term::keys));
-    book.removeOwnAndRetiredEndpoints();
-    gossip.ownEndpoints().clear();
-    proveAndAdvertiseKeys();
-    redialed.addAll(connector.livePeerActors());
-    dialing.forgetFailures();
-    dialDueAddresses();
-    if (next.isPresent()) {
-      tunnelPlan.onSigningStarted(
-          neighbors(), plan.tunnelTargets(!shown.isEmpty(), nowMillis()), nowMillis());
-    }
-    maintainTunnels();
-  }
-
-  /**
-   * Until now, the peer may have dropped this node's consensus messages and refused its tunnels.
-   */
+  /** Until now, the peer may have dropped this node's consensus messages . */
   private void onRecognizedAsMember(PeerConnection connection) {
-    if (term.isEmpty() || !open.all().contains(connection)) {
+    if (!served.hasKeys() || !open.all().contains(connection)) {
       return;
     }
     served.recipients(connection).stream()
         .filter(to -> to.destination() == Destination.CONSENSUS)
         .forEach(to -> to.send(new PeerConnection.Opened(connection)));
-    if (tunnelPlan.markRecognizesUsAsMember(connection)) {
-      maintainTunnels();
-    }
   }
 
   /** Proves and advertises this validator's keys, if they have changed or a renewal is due. */
@@ -573,10 +525,7 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
         gossip.ownEndpoints().takeDueSigningTasks(now, nowMillis());
     if (!tasks.isEmpty()) {
       ActorRef<Command> self = getContext().getSelf();
-      Term of = term.orElseThrow();
-      // A holder that wakes from a freeze must not supersede the address of its successor.
-      BooleanSupplier isHeld = of.tenure().map(Term.Tenure::isHeld).orElse(() -> true);
-      signing.signInBackground(tasks, isHeld, signed -> self.tell(new EndpointsSigned(of, signed)));
+      signing.signInBackground(tasks, () -> true, signed -> self.tell(new EndpointsSigned(signed)));
     }
   }
 
@@ -598,16 +547,16 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
     dialing
         .onEstablished(connection.peer())
         .ifPresent(attempt -> recordNodeAt(attempt.address(), connection.nodeKey()));
-    if (connector.isClosing(connection.peer()) || !open.admitOrClose(connection)) {
+    if (!open.admitOrClose(connection)) {
       return;
     }
     tunnels.setNeighborsAndEndStaleTunnels(neighbors());
-    connector.setEstablishedAndCloseMarked(open.all());
+    connector.setEstablished(open.all());
     gossip.ownEndpoints().recordSentryAddress(connection);
     settings.interceptor().onPeerConnected(connection);
     addRecipients(connection, served.recipients(connection));
     OpenConnections.sendMembershipVerdict(connection);
-    if (term.isPresent()) {
+    if (served.hasKeys()) {
       connection.peer().tell(new Peer.Show(shown)); // they may have changed since the dial
     }
     gossip.sendKnownEndpoints(connection, nowMillis());
@@ -621,7 +570,7 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
 
   private void onConnectionClosed(PeerConnection connection) {
     tunnels.setNeighborsAndEndStaleTunnels(neighbors());
-    connector.setEstablishedAndCloseMarked(open.all());
+    connector.setEstablished(open.all());
     roster.onConnectionClosed(connection);
     if (connection.standing().departure().isForLackOfSlot()) {
       dialing
@@ -640,10 +589,6 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
     removeConnection(ended.peer());
     connector.onPeerStopped(ended.peer());
     dialing.onConnectionEnded(ended.peer());
-    if (redialed.remove(ended.peer())) {
-      dialDueAddresses();
-      return;
-    }
     ended
         .dialed()
         .filter(attempt -> !plan.isDialUnnecessary(attempt, open.slots()))

@@ -50,14 +50,15 @@ final class ServedPairs {
 
   private final Set<PublicKey> retired = new HashSet<>();
   private Map<PublicKey, PublicKey> aliases = Map.of();
-  private Optional<ValidatorKeys> signing = Optional.empty();
+  private final Optional<ValidatorKeys> signing;
   private final NetworkId pinned;
 
   /**
    * Creates a tracker with no chains yet. {@code pinned} is the network that the operator
    * configured, such as testnet. Peers may always ask this node for that network's genesis.
    */
-  ServedPairs(NetworkId pinned) {
+  ServedPairs(NetworkId pinned, Optional<ValidatorKeys> signing) {
+    this.signing = signing;
     this.pinned = pinned;
   }
 
@@ -261,11 +262,10 @@ final class ServedPairs {
         .toList();
   }
 
-  void setSigningKeys(Optional<ValidatorKeys> keys) {
-    signing = keys;
+  boolean hasKeys() {
+    return signing.isPresent();
   }
 
-  /** A standby has no own key, so it reaches its holder like any other member. */
   boolean isOwn(PublicKey validator) {
     return signing.filter(own -> own.holds(validator)).isPresent();
   }

@@ -53,9 +53,6 @@ public final class TunnelPlan {
   /** All failures are forgotten once the member has been connected for this long. */
   static final long FORGIVE_MILLIS = 60_000;
 
-  /** How long a sentry waits for a standby to prove the key of a validator that it has lost. */
-  static final long TAKEOVER_MILLIS = 10_000;
-
   private static final int MAX_DOUBLINGS = 4;
   private static final long FIRST_BACKOFF_MILLIS = 250;
   private static final long LONGEST_BACKOFF_MILLIS = 5_000;
@@ -111,31 +108,12 @@ public final class TunnelPlan {
   private final Tunnels tunnels;
   private final Map<Target, Search> searches = new HashMap<>();
   private final Map<Neighbor, Routes> announced = new HashMap<>();
-  private final Map<PublicKey, Long> lastGuardedMillis = new HashMap<>();
 
   /** A member that keeps coming and going, or changing its wishes, changes the routes as often. */
   private final RateLimiter<Neighbor> limiter = new RateLimiter<>(Duration.ofSeconds(1), 8);
 
-  /** The neighbors that still take this node for a standby, and would refuse to relay. */
-  private final Set<Neighbor> unaware = new HashSet<>();
-
   public TunnelPlan(Tunnels tunnels) {
     this.tunnels = tunnels;
-  }
-
-  /**
-   * Seeks the targets without delay, because this node has begun to sign. Its dials have had their
-   * time, and the other ends may not miss the former holder yet.
-   */
-  public void onSigningStarted(Neighbors neighbors, Set<Target> targets, long nowMillis) {
-    neighbors.all().stream().filter(peer -> !peer.isOwnSentry()).forEach(unaware::add);
-    long sinceMillis = nowMillis - DETOUR_AFTER_MILLIS - YIELD_MILLIS;
-    targets.forEach(target -> searches.putIfAbsent(target, new Search(target, sinceMillis)));
-  }
-
-  /** Notes that a neighbor counts this node as a member. Returns whether that opens new routes. */
-  public boolean markRecognizesUsAsMember(Neighbor neighbor) {
-    return unaware.remove(neighbor);
   }
 
   /**
@@ -147,7 +125,6 @@ public final class TunnelPlan {
       Neighbors neighbors, Set<Target> targets, long nowMillis) {
     Map<Target, Neighbor> connected = findBestLinks(neighbors);
     searches.keySet().retainAll(targets);
-    unaware.removeIf(peer -> !neighbors.all().contains(peer));
     List<Opened> opened = new ArrayList<>();
     for (Target target : targets) {
       Search search = searches.computeIfAbsent(target, first -> new Search(first, nowMillis));
@@ -194,18 +171,11 @@ public final class TunnelPlan {
     return wanted;
   }
 
-  /**
-   * Returns the members and machines for which this node is a sentry. It stays one through a
-   * takeover, or its peers would cease to trust it, and cut the tunnels in which the standby will
-   * prove the key.
-   */
-  private Set<PublicKey> updateGuardedMembers(Neighbors neighbors, long nowMillis) {
-    Set<PublicKey> connected = new HashSet<>();
-    neighbors.privatePeers().forEach(peer -> peer.names().forEach(connected::add));
-    connected.forEach(member -> lastGuardedMillis.put(member, nowMillis));
-    lastGuardedMillis.values().removeIf(last -> nowMillis - last > TAKEOVER_MILLIS);
-    boolean hasStandby = neighbors.privatePeers().anyMatch(peer -> peer.memberKeys().isEmpty());
-    return hasStandby ? lastGuardedMillis.keySet() : connected;
+  /** Returns the members and machines for which this node is a sentry. */
+  private static Set<PublicKey> guardedMembers(Neighbors neighbors) {
+    Set<PublicKey> guarded = new HashSet<>();
+    neighbors.privatePeers().forEach(peer -> peer.names().forEach(guarded::add));
+    return guarded;
   }
 
   private void announceRoutes(Neighbors neighbors, Set<PublicKey> wanted, long nowMillis) {
@@ -222,7 +192,7 @@ public final class TunnelPlan {
       return;
     }
     Function<Neighbor, Routes> announcements =
-        neighbors.routeAnnouncements(wanted, updateGuardedMembers(neighbors, nowMillis));
+        neighbors.routeAnnouncements(wanted, guardedMembers(neighbors));
     for (Neighbor peer : neighbors.all()) {
       Routes routes = announcements.apply(peer);
       if (!routes.equals(announced.getOrDefault(peer, Routes.NONE))
@@ -329,7 +299,7 @@ public final class TunnelPlan {
               : 0;
       List<Route> routes =
           neighbors.routesTo(target.name()).stream()
-              .filter(route -> !unaware.contains(route.relay()) && isWorthTrying(route))
+              .filter(this::isWorthTrying)
               .filter(
                   route ->
                       hasSearchedFor(

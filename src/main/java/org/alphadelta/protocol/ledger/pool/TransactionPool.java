@@ -561,12 +561,6 @@ public final class TransactionPool {
     }
   }
 
-  /** Takes back the transaction that was added last, without reporting it as dropped. */
-  public void undoAdd(SignedTransaction last) {
-    removeFrom(last);
-    recheckPendingGovernance();
-  }
-
   public void dropAll(Rejection reason) {
     for (PublicKey sender : List.copyOf(queues.keySet())) {
       List<PooledTransaction> gone = queueOf(sender).removeFrom(0);

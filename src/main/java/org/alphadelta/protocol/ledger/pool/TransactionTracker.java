@@ -149,8 +149,8 @@ public final class TransactionTracker {
   }
 
   /**
-   * Remembers a local transaction that was dropped before a restart or a takeover, unless the
-   * tracker knows it already.
+   * Remembers a local transaction that was dropped before a restart, unless the tracker knows it
+   * already.
    */
   public void restore(TransactionFate.Dropped before, long now) {
     if (fate(before.id(), now).isEmpty()) {

@@ -78,7 +78,7 @@ class ChainPairTest extends ActorSystemTest {
                 new ChainEnvironment(machine, Pairs.settings(Actors.v(1))),
                 new PairWiring(node.getRef(), peers.getRef(), relays)));
     var links =
-        new TermWiring(
+        new ValidatorWiring(
             Map.of(),
             (snapshot, submissions) -> governance.getRef().tell(submissions),
             Optional.empty());

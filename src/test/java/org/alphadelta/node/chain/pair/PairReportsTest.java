@@ -37,7 +37,7 @@ class PairReportsTest extends ActorSystemTest {
     reports =
         new PairReports(
             PAIR.id(),
-            new TermWiring(
+            new ValidatorWiring(
                 Map.of(),
                 (snapshot, submissions) -> governance.add(snapshot),
                 Optional.of(upgrade.getRef())),

@@ -178,7 +178,7 @@ class PairTermTest extends ActorSystemTest {
 
   private Term attach(Term term, boolean withDelta) {
     var links =
-        new TermWiring(
+        new ValidatorWiring(
             Map.of(), (snapshot, to) -> listener.tell(snapshot), Optional.of(listener.narrow()));
     pair.tell(new ChainPair.Attach(term, links, withDelta));
     return term;

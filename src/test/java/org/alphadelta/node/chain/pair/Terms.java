@@ -12,8 +12,8 @@ import org.alphadelta.protocol.ledger.block.SharedBlocks;
 
 /** Terms for the tests of chains. */
 public final class Terms {
-  static final TermWiring NO_LINKS =
-      new TermWiring(Map.of(), (snapshot, to) -> {}, Optional.empty());
+  static final ValidatorWiring NO_LINKS =
+      new ValidatorWiring(Map.of(), (snapshot, to) -> {}, Optional.empty());
 
   private Terms() {}
 

@@ -5,22 +5,18 @@ import static org.alphadelta.node.root.NodeChildren.spawnOnDiskDispatcher;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.ActorContext;
 import com.google.common.collect.Maps;
-import com.google.common.collect.Streams;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.node.bootstrap.GenesisStore;
 import org.alphadelta.node.chain.pair.EvidenceKeeper;
-import org.alphadelta.node.chain.pair.TermWiring;
+import org.alphadelta.node.chain.pair.ValidatorWiring;
 import org.alphadelta.node.p2p.mesh.Peers;
-import org.alphadelta.node.runtime.AuditWriter;
 import org.alphadelta.node.runtime.Journaled;
 import org.alphadelta.node.runtime.LocalMessage;
 import org.alphadelta.node.runtime.NodeEnvironment;
-import org.alphadelta.node.runtime.Term;
 import org.alphadelta.node.runtime.UpgradeProtocol;
 import org.alphadelta.node.voting.CertificateAssembler;
 import org.alphadelta.node.voting.ChangeVoter;
@@ -29,67 +25,57 @@ import org.alphadelta.node.voting.Ratifier;
 import org.alphadelta.protocol.governance.ScheduledActivation;
 
 /**
- * The actors that decide for the validator during one {@link Term}.
+ * The actors that decide for the validator.
  *
- * @param journal is present only for a cluster's holder, like {@code genesis} and {@code audit}
  * @param upgrade is empty in a build without upgrade code
  */
-record TermActors(
+record ValidatorActors(
     ActorRef<Governor.Command> governor,
     ActorRef<Ratifier.Command> ratifier,
     ActorRef<ChangeVoter.Command> changeVoter,
     ActorRef<CertificateAssembler.Command> assembler,
     Optional<ActorRef<UpgradeProtocol.Command>> upgrade,
-    Map<ChainKind, ActorRef<EvidenceKeeper.Command>> evidence,
-    Optional<ActorRef<NodeJournal.Command>> journal,
-    Optional<ActorRef<AuditWriter.Command>> audit) {
+    Map<ChainKind, ActorRef<EvidenceKeeper.Command>> evidence) {
 
   /** Starts and watches the actors. Those whose replay the chains wait for come first. */
-  static TermActors spawn(
-      ActorContext<Node.Command> node,
-      NodeSetup setup,
-      Term term,
-      ActorRef<GenesisStore.Command> store) {
-    NodeEnvironment environment = term.environment();
+  static ValidatorActors spawn(
+      ActorContext<Node.Command> node, NodeSetup setup, ActorRef<GenesisStore.Command> store) {
+    NodeEnvironment environment = setup.environment();
     Optional<ActorRef<UpgradeProtocol.Command>> upgrade =
-        term.upgrades()
+        setup
+            .upgrades()
             .behavior(notificationAdapter(node, UpgradeProtocol.Notification.class), environment)
             .map(behavior -> spawnOnDiskDispatcher(node, behavior, "succession"));
     ActorRef<CertificateAssembler.Command> assembler =
         node.spawn(
-            CertificateAssembler.create(store, upgrade, term.keys()), "certificate-assembler");
+            CertificateAssembler.create(store, upgrade, environment.keys()),
+            "certificate-assembler");
     node.watch(assembler);
     var links =
         new Governor.Links(
             notificationAdapter(node, Governor.Notification.class),
             store,
             upgrade,
-            setup.environment().keys(),
-            chain -> isJournalOwn(setup, term, chain));
-    return new TermActors(
+            chain -> isJournalOwn(setup, chain));
+    return new ValidatorActors(
         spawnOnDiskDispatcher(
-            node, Governor.create(environment, term.journaling(), links), "governor"),
+            node, Governor.create(environment, setup.journaling(), links), "governor"),
         spawnOnDiskDispatcher(
             node,
             Ratifier.create(
                 notificationAdapter(node, Ratifier.Notification.class),
-                term.journaling(),
+                setup.journaling(),
                 assembler),
             "ratifier"),
         spawnOnDiskDispatcher(
-            node, ChangeVoter.create(environment, term.journaling()), "change-voter"),
+            node, ChangeVoter.create(environment, setup.journaling()), "change-voter"),
         assembler,
         upgrade,
-        Maps.toMap(List.of(ChainKind.values()), kind -> spawnEvidenceKeeper(node, term, kind)),
-        term.tenure()
-            .map(
-                held ->
-                    spawnOnDiskDispatcher(node, NodeJournal.create(setup, term), "holder-journal")),
-        term.tenure().map(held -> NodeChildren.spawnAudit(node, term, "holder-audit")));
+        Maps.toMap(List.of(ChainKind.values()), kind -> spawnEvidenceKeeper(node, setup, kind)));
   }
 
-  private static boolean isJournalOwn(NodeSetup setup, Term term, Hash chain) {
-    return Journaled.findState(term.journaling().states().all(), NodeHistory.class)
+  private static boolean isJournalOwn(NodeSetup setup, Hash chain) {
+    return Journaled.findState(setup.journaling().states().all(), NodeHistory.class)
         .flatMap(
             history ->
                 setup
@@ -100,14 +86,14 @@ record TermActors(
   }
 
   private static ActorRef<EvidenceKeeper.Command> spawnEvidenceKeeper(
-      ActorContext<Node.Command> node, Term term, ChainKind kind) {
+      ActorContext<Node.Command> node, NodeSetup setup, ChainKind kind) {
     ActorRef<EvidenceKeeper.Command> keeper =
         node.spawn(
             EvidenceKeeper.create(
                 kind,
                 notificationAdapter(node, EvidenceKeeper.Notification.class),
-                term.environment().verifier(),
-                term.journaling()),
+                setup.environment().verifier(),
+                setup.journaling()),
             "evidence-" + kind.label());
     node.watch(keeper);
     return keeper;
@@ -115,22 +101,12 @@ record TermActors(
 
   private static <T extends LocalMessage> ActorRef<T> notificationAdapter(
       ActorContext<Node.Command> node, Class<T> type) {
-    return node.messageAdapter(type, Node.FromTerm::new);
-  }
-
-  List<ActorRef<?>> all() {
-    return Streams.<ActorRef<?>>concat(
-            Stream.of(governor, ratifier, changeVoter, assembler),
-            upgrade.stream(),
-            evidence.values().stream(),
-            journal.stream(),
-            audit.stream())
-        .toList();
+    return node.messageAdapter(type, Node.FromValidator::new);
   }
 
   /** Returns the actors that a chain pair reports to. */
-  TermWiring buildTermWiring(ActorRef<Peers.Command> peers) {
-    return new TermWiring(
+  ValidatorWiring buildWiring(ActorRef<Peers.Command> peers) {
+    return new ValidatorWiring(
         evidence,
         (snapshot, submissions) -> {
           governor.tell(new Governor.Observe(snapshot, submissions));

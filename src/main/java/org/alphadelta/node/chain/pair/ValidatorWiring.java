@@ -9,17 +9,17 @@ import org.alphadelta.node.runtime.UpgradeProtocol;
 import org.alphadelta.protocol.governance.GovernanceSnapshot;
 
 /**
- * The actors of a term that a {@link ChainPair} talks to.
+ * The actors that decide for the validator, to which a {@link ChainPair} reports.
  *
  * @param governance a callback that runs inside the {@link ChainPair} actor after each Alpha block.
  *     It receives the chain's governance state, and an actor to which it can send transactions for
  *     this validator to sign.
  */
-public record TermWiring(
+public record ValidatorWiring(
     Map<ChainKind, ActorRef<EvidenceKeeper.Command>> evidence,
     BiConsumer<GovernanceSnapshot, ActorRef<Submission>> governance,
     Optional<ActorRef<UpgradeProtocol.Command>> upgrade) {
-  public TermWiring {
+  public ValidatorWiring {
     evidence = Map.copyOf(evidence);
   }
 }

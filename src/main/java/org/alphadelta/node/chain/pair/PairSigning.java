@@ -1,20 +1,17 @@
 package org.alphadelta.node.chain.pair;
 
 import java.io.IOException;
-import java.util.EnumMap;
 import java.util.EnumSet;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.PublicText;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.log.LogCode;
 import org.alphadelta.node.chain.consensus.Consensus;
-import org.alphadelta.node.chain.ledger.ChainLedger;
 import org.alphadelta.node.chain.mempool.Mempool;
 import org.alphadelta.node.runtime.Stop;
-import org.alphadelta.node.runtime.Term;
 import org.alphadelta.protocol.consensus.signing.SafetyViolation;
 import org.alphadelta.protocol.genesis.FollowPolicy;
 import org.alphadelta.protocol.genesis.Trust;
@@ -23,87 +20,44 @@ import org.alphadelta.protocol.genesis.UpgradeCertificates;
 import org.alphadelta.signer.MissedUpgrade;
 
 /**
- * The work of one {@link Term} on a {@link ChainPair}: its engines, last signable heights and
- * reports. It runs inside that actor. Each chain that the term is granted goes through these
- * phases:
- *
- * <pre>
- * none        -> BEGUN        the chain is open; its engine can write marks
- * BEGUN       -> CATCHING_UP  a cluster's holder has the chain's head; Delta waits for Alpha
- * CATCHING_UP -> READY        the ledger has the shared blocks, and has shared its head
- * BEGUN       -> READY        any other term has the head, or the pair rests
- * </pre>
- *
- * <p>Only a ready chain signs, or reports to the term's actors. On an older head, the engine would
- * find its log ahead, and the governor would journal old votes again.
+ * The validator's work on a {@link ChainPair}: it drives consensus, writes last signable heights,
+ * and follows upgrades. It runs inside that actor.
  */
-final class PairTerm {
+final class PairSigning {
   /** With signing disabled, a node leaves its chains after this many polls without a block. */
   private static final int DISABLED_PATIENCE_POLLS = 15;
 
-  private enum Phase {
-    BEGUN,
-    CATCHING_UP,
-    READY
-  }
-
-  private final Term term;
   private final PairReports reports;
   private final PairChains chains;
   private final ChainViews views;
-  private final Map<ChainKind, Phase> phases = new EnumMap<>(ChainKind.class);
-  private final Set<ChainKind> granted = EnumSet.of(ChainKind.ALPHA);
 
   /** The chains whose engine has stopped at a harmless fault. */
   private final Set<ChainKind> halted = EnumSet.noneOf(ChainKind.class);
 
-  private RaisedWatermarks watermarks = RaisedWatermarks.NONE;
+  private final RaisedWatermarks watermarks;
+  private final Consumer<Stop> failed;
   private boolean hasFailed;
 
   /** The number of polls since the last block. */
   private long quietPolls;
 
-  PairTerm(Term term, PairReports reports, PairChains chains, ChainViews views) {
-    this.term = term;
-    this.reports = reports;
+  PairSigning(
+      PairChains chains,
+      ChainViews views,
+      PairReports reports,
+      RaisedWatermarks watermarks,
+      Consumer<Stop> failed) {
     this.chains = chains;
     this.views = views;
-    try {
-      watermarks = RaisedWatermarks.of(term.environment());
-    } catch (RuntimeException failure) {
-      fail(Stop.of("signing state", failure));
-    }
+    this.reports = reports;
+    this.watermarks = watermarks;
+    this.failed = failed;
   }
 
-  Term term() {
-    return term;
-  }
-
-  PairReports reports() {
-    return reports;
-  }
-
-  RaisedWatermarks watermarks() {
-    return watermarks;
-  }
-
-  /** Lets the term work on Delta too. Returns false if it already may. */
-  boolean tryAttachToDelta() {
-    return granted.add(ChainKind.DELTA);
-  }
-
-  boolean isAttachedTo(ChainKind kind) {
-    return granted.contains(kind);
-  }
-
-  boolean isReady(ChainKind kind) {
-    return !hasFailed && phases.get(kind) == Phase.READY;
-  }
-
-  /** Reports a failure, after which this term starts no further height. */
-  void fail(Stop why) {
+  /** Reports a failure, after which no further height starts. */
+  private void fail(Stop why) {
     hasFailed = true;
-    term.failed().accept(why);
+    failed.accept(why);
   }
 
   void onSafetyStop(Consensus.SafetyStop stop, PairRules rules) {
@@ -119,43 +73,14 @@ final class PairTerm {
     }
   }
 
-  /** Takes each chain as far through its phases as it can go now. */
-  void prepareChainsForSigning(PairState state) {
+  /** Notes that a chain has opened, or has a new block. */
+  void onProgress() {
     quietPolls = 0;
-    granted.forEach(
-        kind -> chains.find(kind).ifPresent(chain -> prepareChainForSigning(kind, chain, state)));
   }
 
-  private void prepareChainForSigning(ChainKind kind, OpenChain chain, PairState state) {
-    if (state.isIdle()) {
-      phases.put(kind, Phase.READY);
-    } else if (phases.putIfAbsent(kind, Phase.BEGUN) == null) {
-      chain.consensus().tell(new Consensus.Begin(() -> chains.opener().openEngine(chain, term)));
-    }
-    if (phases.get(kind) != Phase.BEGUN || views.get(kind).isEmpty()) {
-      return;
-    }
-    if (term.tenure().isEmpty()) {
-      onCaughtUp(kind);
-    } else if (kind == ChainKind.ALPHA || isReady(ChainKind.ALPHA)) {
-      phases.put(kind, Phase.CATCHING_UP);
-      chain.ledger().tell(new ChainLedger.CatchUp(term.tenure().get().blocks()));
-    }
-  }
-
-  /** Makes a chain ready. Its engine first compares the newest own vote with the signing state. */
-  void onCaughtUp(ChainKind kind) {
-    if (hasFailed) {
-      return;
-    }
-    phases.put(kind, Phase.READY);
-    OpenChain chain = chains.get(kind);
-    views
-        .get(kind)
-        .orElseThrow()
-        .signed()
-        .forEach(vote -> chain.consensus().tell(new Consensus.OwnSeen(vote)));
-    chain.mempool().tell(new Mempool.SignFor(term));
+  /** Returns whether a chain has a head, and nothing has failed. */
+  boolean isReady(ChainKind kind) {
+    return !hasFailed && views.get(kind).isPresent();
   }
 
   /** Tells a ready chain's engine what follows from the heads. */
@@ -180,7 +105,7 @@ final class PairTerm {
    * each.
    */
   void requestLastSignableHeights(PairRules rules) {
-    for (ChainKind kind : granted) {
+    for (ChainKind kind : ChainKind.values()) {
       if (rules.state().isIdle() || halted.contains(kind)) {
         writeLastSignableHeightWithoutEngine(kind, rules);
       } else if (kind == ChainKind.ALPHA || isReady(kind)) {
@@ -202,7 +127,7 @@ final class PairTerm {
     Optional<Consensus.StopAfter> limit = rules.requiredLastSignableHeight(kind);
     try {
       if (limit.isPresent()) {
-        chains.opener().writeLastSignableHeight(chains.get(kind), term, limit.get().height());
+        chains.opener().writeLastSignableHeight(chains.get(kind), limit.get().height());
       }
       if (limit.isPresent() || rules.state().isIdle()) {
         chains.opener().consensusListener().tell(new Consensus.LastHeightStored(kind));
@@ -213,8 +138,6 @@ final class PairTerm {
               ExitCode.SAFETY_STOP,
               PublicText.of("the signing state cannot be used")
                   .withDetails(rules.pair() + ": " + failure.getMessage())));
-    } catch (RuntimeException failure) {
-      fail(Stop.of("signing state", failure));
     }
   }
 

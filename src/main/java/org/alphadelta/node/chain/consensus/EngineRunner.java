@@ -44,10 +44,6 @@ import org.alphadelta.protocol.consensus.engine.Engine;
 import org.alphadelta.protocol.consensus.engine.EngineInput;
 import org.alphadelta.protocol.consensus.engine.PeerIdentity;
 import org.alphadelta.protocol.consensus.message.ConsensusMessage;
-import org.alphadelta.protocol.consensus.message.OwnMessage;
-import org.alphadelta.protocol.consensus.message.SignedVote;
-import org.alphadelta.protocol.consensus.round.Timeout;
-import org.alphadelta.protocol.consensus.round.TimeoutKind;
 import org.alphadelta.protocol.consensus.signing.VoteGaps;
 import org.alphadelta.protocol.ledger.BlockExecutor;
 import org.alphadelta.protocol.ledger.block.Block;
@@ -59,11 +55,10 @@ import org.alphadelta.protocol.wire.PeerMessage;
 import org.alphadelta.signer.ChainChannel;
 
 /**
- * One term's {@link Engine} for a chain, with all that must not outlive the term. It feeds peer
- * messages, timeouts and validation results to the engine, and performs its effects. It runs inside
- * {@link Consensus}.
+ * Feeds peer messages, timeouts and validation results to a chain's {@link Engine}, and performs
+ * its effects. It runs inside {@link Consensus}.
  */
-final class TermEngine {
+final class EngineRunner {
   private record HeldProposal(ChainLedger.Built built, ProposalHold hold) {}
 
   private final ChainKind kind;
@@ -82,7 +77,6 @@ final class TermEngine {
   private final ActorRef<Mempool.Matched> matched;
   private final Runnable closeFiles;
   private final ActorRef<Command> self;
-  private long firstHeight;
   private long working;
   private Optional<HeldProposal> heldProposal = Optional.empty();
 
@@ -92,7 +86,7 @@ final class TermEngine {
   /** The committee of the height {@link #working}. */
   private Committee committee = Committee.EMPTY;
 
-  TermEngine(
+  EngineRunner(
       ActorContext<Command> context,
       TimerScheduler<Command> timers,
       Setup setup,
@@ -142,7 +136,7 @@ final class TermEngine {
 
   void close() {
     signer.ifPresent(
-        channel -> channel.setReplyListener(() -> {})); // the channel outlives the term
+        channel -> channel.setReplyListener(() -> {})); // the channel outlives this actor
     closeFiles.run();
   }
 
@@ -159,7 +153,6 @@ final class TermEngine {
 
   private void startHeight(Start start) {
     if (start.height() > working) {
-      firstHeight = working == 0 ? start.height() : firstHeight;
       working = start.height();
       committee = start.committee();
       heldProposal = Optional.empty();
@@ -364,9 +357,6 @@ final class TermEngine {
       case Effect.Broadcast broadcast -> {
         peers.broadcast(broadcast.message(), committee, bodies);
         signatures.onOwnBroadcast(broadcast.message());
-        if (broadcast.message() instanceof ConsensusMessage.VoteMessage(SignedVote own)) {
-          blocks.heights().recordOwnVote(engine.chain(), new OwnMessage.OfVote(own).position());
-        }
       }
       case Effect.Send send ->
           peers.find(send.to()).ifPresent(to -> peers.send(List.of(to), send.message()));
@@ -376,7 +366,7 @@ final class TermEngine {
           timers.startSingleTimer(
               schedule.timeout(),
               new Elapsed(schedule.timeout()),
-              Duration.ofMillis(remainingMillis(schedule)));
+              Duration.ofMillis(schedule.millis()));
       case Effect.BuildBlock build -> {
         mayWait = build.mayWait();
         blocks.mempool().tell(new Mempool.Gather(build.height(), build.round(), mayWait, gathered));
@@ -403,19 +393,6 @@ final class TermEngine {
       case Effect.SafetyStop stop ->
           pair.tell(new SafetyStop(kind, stop.reason(), stop.isOfStorage()));
     }
-  }
-
-  /**
-   * The pause before a height counts from the moment at which this process had the previous block.
-   * A machine that takes over signing has already waited for part of it as a standby.
-   */
-  private long remainingMillis(Effect.Schedule schedule) {
-    Timeout timeout = schedule.timeout();
-    long waited =
-        timeout.kind() == TimeoutKind.PAUSE && timeout.height() == firstHeight
-            ? blocks.heights().headAgeMillis(engine.chain(), timeout.height() - 1)
-            : 0;
-    return Math.max(0, schedule.millis() - waited);
   }
 
   private void requestValidation(Effect.ValidateBlock block) {
