@@ -18,11 +18,6 @@ public record EventId(@Field(1) String stream, @Field(2) long sequence) implemen
         text.substring(0, Math.max(0, space)), Digits.toLong(text.substring(space + 1)));
   }
 
-  /** Returns this id as a record of {@code other} means it: on the same machine of a cluster. */
-  public EventId onSameMachineAs(String other) {
-    return new EventId(Streams.onSameMachineAs(other, stream), sequence);
-  }
-
   @Override
   public String toString() {
     return stream + " " + sequence;

@@ -113,7 +113,7 @@ public record HashChain(@Field(1) String stream, @Field(2) long sequence, @Field
           record.sequence() == next
               && (i == 0 || record.previous().equals(records.get(i - 1).link()));
       if (!follows
-          || !record.stream().equals(Streams.withoutMachine(stream))
+          || !record.stream().equals(stream)
           || !record.link().equals(record.expectedLink())) {
         throw JournalDamage.missing(stream, next);
       }

@@ -4,9 +4,8 @@ import java.util.List;
 import org.alphadelta.core.codec.Field;
 
 /**
- * What has been done to a node's data or program while it did not run. The next start, or the next
- * holder of a cluster's seat, journals it. Times are milliseconds since 1970, by the clock of the
- * machine that did it.
+ * What has been done to a node's data or program while it did not run. The next start journals it.
+ * Times are milliseconds since 1970, by the clock of the machine that did it.
  */
 public sealed interface HomeEvent extends NodeEvent.Informational {
   /** Returns whether the journal may lack events from just before this one. */
@@ -54,8 +53,9 @@ public sealed interface HomeEvent extends NodeEvent.Informational {
   }
 
   /**
-   * The validator has recovered from a possible loss of signatures. For a {@link #DATABASE}, {@code
-   * epoch} and {@code reason} say when and why signing was paused.
+   * The validator has recovered from a possible loss of signatures. For a {@link #DATABASE}, which
+   * only a cluster of release 0.4.0 had, {@code epoch} and {@code reason} say when and why signing
+   * was paused.
    */
   record Recovered(
       @Field(1) long occurredMillis,
@@ -63,7 +63,7 @@ public sealed interface HomeEvent extends NodeEvent.Informational {
       @Field(3) long epoch,
       @Field(4) String reason)
       implements HomeEvent, Dated {
-    /** By {@code adn signer recover}, in a home, a database or a remote signer. */
+    /** By {@code adn signer recover}, in a home or a remote signer. */
     public static final String SIGNING_STATE = "signing-state";
 
     public static final String DATABASE = "database";
@@ -74,7 +74,8 @@ public sealed interface HomeEvent extends NodeEvent.Informational {
   }
 
   /**
-   * The validator has moved with its whole journal. Only a cluster has a name for {@code machine}.
+   * The validator has moved with its whole journal. Only a cluster of release 0.4.0 has a name for
+   * {@code machine}.
    */
   record Moved(@Field(1) long occurredMillis, @Field(2) String kind, @Field(3) String machine)
       implements HomeEvent, Dated {

@@ -25,8 +25,7 @@ import org.alphadelta.protocol.genesis.Inheritance;
 /**
  * The events of the journal stream {@code node}. They record when the process starts and stops,
  * which conditions it has, which accounts its chains inherit, and when a key gains or loses
- * permission to sign on a chain. For a validator that runs on several machines, they also record
- * which machine signs. Individual signatures are not recorded.
+ * permission to sign on a chain. Individual signatures are not recorded.
  */
 @Encoded(maxBytes = NodeEvent.MAX_BYTES)
 public sealed interface NodeEvent extends Canonical {
@@ -133,8 +132,8 @@ public sealed interface NodeEvent extends Canonical {
   }
 
   /**
-   * This machine became the signer of a validator that runs on several machines. The exclusive
-   * right to sign is called the seat. {@code reason} says why the seat was free.
+   * A machine became the signer of a cluster on PostgreSQL. Only journals of release 0.4.0 and
+   * earlier have this event.
    */
   record SeatTaken(@Field(1) String machine, @Field(2) long epoch, @Field(3) String reason)
       implements NodeEvent {
@@ -144,11 +143,7 @@ public sealed interface NodeEvent extends Canonical {
     }
   }
 
-  /**
-   * This machine stopped being the signer of a validator that runs on several machines. The
-   * exclusive right to sign is called the seat. The event is written to the validator's shared
-   * journal if that is still possible. It is also written to the machine's own journal.
-   */
+  /** Ends a {@link SeatTaken}. */
   record SeatLost(@Field(1) String machine, @Field(2) long epoch, @Field(3) String reason)
       implements NodeEvent {
 

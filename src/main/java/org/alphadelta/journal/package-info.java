@@ -14,23 +14,19 @@
  * journal before the node signs anything. {@code adn journal} reads, verifies and explains the same
  * records ({@code docs/monitoring/reading-the-journal.md}).
  *
- * <p>The API reads a {@code node/root/JournalView}. In a PostgreSQL cluster that is {@code
- * node/cluster/JournalTail}, which follows the database on every machine, and {@code
- * node/cluster/JournalCopier} adds each standby's own streams. A client's cursor holds a {@code
+ * <p>The API reads a {@code node/root/JournalView}. A client's cursor holds a {@code
  * journal/Bookmark} for each stream, which names its history.
  *
- * <p>A holder writes the validator's streams through {@code node/cluster/SeatJournal}. Their actors
- * live for one {@code node/runtime/Term}, so each new holder replays them. The audit is the
- * exception: {@code node/runtime/AuditWriter} reads only its end ({@link
- * org.alphadelta.journal.Streams#isAudit}).
+ * <p>Each start replays the streams. The audit is the exception: {@code node/runtime/AuditWriter}
+ * reads only its end ({@link org.alphadelta.journal.Streams#isAudit}).
  *
  * <h2>A missed height</h2>
  *
  * <p>{@code protocol/consensus/signing/VoteGaps} finds it in the signing state, which outlives
- * restarts and takeovers. {@code node/health/DutyTracker} decides when the stretch is due, and
- * {@code node/health/DutyLog} limits the rate of its events. What the node observes meanwhile is
- * journaled separately, as conditions. {@code journal/inspect/explain/IncidentJoiner} puts the two
- * side by side, and {@code chaos/check/node/TrueJournal} compares them with the truth.
+ * restarts. {@code node/health/DutyTracker} decides when the stretch is due, and {@code
+ * node/health/DutyLog} limits the rate of its events. What the node observes meanwhile is journaled
+ * separately, as conditions. {@code journal/inspect/explain/IncidentJoiner} puts the two side by
+ * side, and {@code chaos/check/node/TrueJournal} compares them with the truth.
  */
 @NullMarked
 package org.alphadelta.journal;

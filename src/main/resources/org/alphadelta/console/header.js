@@ -11,7 +11,7 @@ let tabs = () => [];
 /** Shows the header with one link for each tab of `routes`, and marks `currentTab`. */
 export function showHeader(routes, currentTab) {
   tabs = () => [...routes]
-    .filter(([, page]) => !page.needsCluster || node.status?.cluster || node.status?.seat)
+    .filter(([, page]) => !page.needsCluster || node.status?.cluster)
     .filter(([, page], index, all) => all.findIndex(([, one]) => one.tab === page.tab) === index)
     .map(([name, page]) => html`<a href=${href([name])}
       aria-current=${page.tab === currentTab ? 'page' : nothing}>${page.tab}</a>`);

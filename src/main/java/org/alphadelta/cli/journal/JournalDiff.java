@@ -64,12 +64,7 @@ final class JournalDiff extends AdnCommand {
     // Use one address format for both journals, even if they started on different networks.
     EventCodecs codecs =
         Story.codecsWithNetworks(Story.codecsWithNetworks(context().codecs(), ofB), ofA);
-    // Only the validator's streams have decisions. Without them, every vote would seem to be
-    // absent.
-    int exitCode =
-        ofA.hasOnlyMachineStreams() || ofB.hasOnlyMachineStreams()
-            ? ExitCode.CANNOT_TELL
-            : printComparison(DecidedFacts.extractFromBoth(ofA, ofB, codecs));
+    int exitCode = printComparison(DecidedFacts.extractFromBoth(ofA, ofB, codecs));
     int codeOfA = a.reportProblems(ofA, line -> printNote(one + ": " + line));
     int codeOfB = b.reportProblems(ofB, line -> printNote(other + ": " + line));
     return Journal.worseExitCode(Journal.worseExitCode(codeOfA, codeOfB), exitCode);

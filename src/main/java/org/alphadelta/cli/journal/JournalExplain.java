@@ -78,13 +78,6 @@ final class JournalExplain extends AdnCommand {
   private List<String> words = new ArrayList<>();
 
   @Option(
-      names = "--machine",
-      paramLabel = "NAME",
-      description =
-          "In a cluster, explain this machine's own events (default: the validator's events).")
-  private Optional<String> machine = Optional.empty();
-
-  @Option(
       names = "--since",
       paramLabel = "TIME",
       description =
@@ -167,11 +160,7 @@ final class JournalExplain extends AdnCommand {
     Journal journal = journals.getFirst().journalWithContinuityCheck(progress());
     EventCodecs codecs = journals.getFirst().networkAwareCodecs();
     Optional<HomeLayout> home = directory.map(HomeFiles::requireHome);
-    machine.ifPresent(journal::requireMachine);
-    Story story =
-        machine.isPresent()
-            ? question.answerFor(machine.get(), journal.source(), codecs)
-            : question.answer(journal.source(), codecs);
+    Story story = question.answer(journal.source(), codecs);
     if (story.sentences().isEmpty() && journal.lacking().isPresent()) {
       throw OperatorError.cannotTell(
           "The answer for '"
@@ -210,10 +199,6 @@ final class JournalExplain extends AdnCommand {
   }
 
   private void printMissedHeightIncidents() {
-    if (machine.isPresent()) {
-      throw OperatorError.usage(
-          "The topic 'missed' reads the events of all machines. Leave out --machine.");
-    }
     long from =
         since.map(text -> TypedTime.parseFromNow("--since", text, this::printNote)).orElse(0L);
     long to =
@@ -224,11 +209,7 @@ final class JournalExplain extends AdnCommand {
       throw OperatorError.usage("--since is later than --until. Swap them.");
     }
     if (journals.size() == 1) {
-      journals
-          .getFirst()
-          .journal()
-          .filter(one -> !one.source().hasOnlyMachineStreams())
-          .ifPresent(one -> one.requireStream(Streams.NODE));
+      journals.getFirst().journal().ifPresent(one -> one.requireStream(Streams.NODE));
     }
     MissedStory story =
         FollowedJournal.readIncidents(journals, Long.MAX_VALUE, progress()).limitToPeriod(from, to);

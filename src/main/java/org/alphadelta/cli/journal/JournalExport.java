@@ -1,16 +1,13 @@
 package org.alphadelta.cli.journal;
 
 import java.util.List;
-import java.util.Optional;
 import org.alphadelta.cli.ShowsAddresses;
 import org.alphadelta.core.ExitCode;
-import org.alphadelta.journal.Streams;
 import org.alphadelta.journal.inspect.read.RecordJson;
 import org.alphadelta.journal.inspect.read.RecordSource;
 import org.alphadelta.journal.inspect.read.Timeline;
 import org.alphadelta.operator.forensics.Journal;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
 
 /**
  * {@code adn journal export}: prints every record as one line of canonical JSON, stream by stream.
@@ -24,41 +21,19 @@ import picocli.CommandLine.Option;
     footer = {"  adn journal export --home node1", "  adn journal verify --file node1.jsonl"})
 @ShowsAddresses
 final class JournalExport extends JournalVerb {
-  @Option(
-      names = "--machine",
-      paramLabel = "NAME",
-      description =
-          "In a cluster, export this machine's own events (default: the validator's events).")
-  private Optional<String> machine = Optional.empty();
 
   @Override
   protected int runOnJournal(Journal journal) {
 
-    machine.ifPresent(journal::requireMachine);
     RecordSource source = journal.source();
-    for (String stream : selectStreams(source)) {
+    for (String stream : source.streams()) {
       // Unreadable records are reported on stderr after the export.
       if (!Timeline.of(source, List.of(stream))
           .records()
-          .allMatch(
-              record ->
-                  printLine(
-                      RecordJson.toExportJson(record, Streams.machineOf(stream)).toString()))) {
+          .allMatch(record -> printLine(RecordJson.toExportJson(record).toString()))) {
         break;
       }
     }
     return ExitCode.DONE;
-  }
-
-  private List<String> selectStreams(RecordSource source) {
-    List<String> all = source.allStreams();
-    if (machine.isEmpty() && source.hasOnlyMachineStreams()) {
-      return all;
-    }
-    if (machine.isEmpty() && all.stream().anyMatch(Streams::isOfMachine)) {
-      printNote(
-          "This export has the validator's events. Export each machine's own with --machine NAME.");
-    }
-    return all.stream().filter(stream -> Streams.machineOf(stream).equals(machine)).toList();
   }
 }

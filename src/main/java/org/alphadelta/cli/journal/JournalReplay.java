@@ -61,13 +61,6 @@ final class JournalReplay extends JournalVerb {
   @Override
   protected int runOnJournal(Journal journal) {
     context().initialActorStates().forEach(actor -> states.put(actor.chain().stream(), actor));
-    if (stream.filter(Streams::isOfMachine).isPresent()) {
-      throw OperatorError.usage(
-          "--stream: only the validator's streams can be replayed. Leave out the machine.");
-    }
-    if (journal.source().hasOnlyMachineStreams()) {
-      throw OperatorError.cannotTell("Cannot replay without the validator's events.");
-    }
     stream.ifPresent(name -> journal.requireStream(name));
     Optional<EventId> event =
         to.filter(TypedIds::isEventId).map(text -> TypedIds.parseEventId("--to", text));

@@ -69,8 +69,7 @@ final class JournalStreams extends JournalVerb {
   @Override
   protected int runOnJournal(Journal journal) {
     List<Row> rows =
-        Json.mapList(
-            journal.source().allStreams(), name -> Row.of(journal.source(), name, codecs()));
+        Json.mapList(journal.source().streams(), name -> Row.of(journal.source(), name, codecs()));
     List<String> lines = new ArrayList<>();
     for (Row row : rows) {
       lines.add(

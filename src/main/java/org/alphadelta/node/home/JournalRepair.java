@@ -15,10 +15,12 @@ import org.alphadelta.journal.inspect.read.StoredEntry;
 import org.alphadelta.journal.inspect.read.StoredJournalAnchor;
 import org.alphadelta.node.runtime.PendingEvents;
 import org.alphadelta.storage.disk.Disk;
+import org.alphadelta.storage.disk.FileTree;
 import org.alphadelta.storage.disk.HomeLayout;
 import org.alphadelta.storage.disk.Quarantine;
 import org.alphadelta.storage.disk.StoreDamage;
 import org.alphadelta.storage.leveldb.LevelFiles;
+import org.alphadelta.storage.leveldb.OtherPrograms;
 import org.alphadelta.storage.signing.JournalAnchorFile;
 
 /**
@@ -67,7 +69,7 @@ public record JournalRepair(Disk disk, HomeLayout home) {
   }
 
   private JournalAnchor verifyAndBuildAnchor() {
-    JournalCopy.recoverAfterCrash(disk, home);
+    finishInterruptedMove();
     JournalScan scan = new JournalScan(JournalAnchor.EMPTY);
     LevelFiles.checkAll(home.journal(), scan).requireUndamaged();
     new LevelFiles.Report(scan.collectDamages(home.journal()), List.of()).requireUndamaged();
@@ -95,7 +97,7 @@ public record JournalRepair(Disk disk, HomeLayout home) {
    * come from {@code signing/journal.anchor}.
    */
   public Retired quarantineJournal() {
-    JournalCopy.recoverAfterCrash(disk, home);
+    finishInterruptedMove();
     List<HashChain> links = readKnownStreamEnds();
     Optional<Path> kept = Optional.empty();
     if (!disk.list(home.journal()).isEmpty()) {
@@ -127,5 +129,15 @@ public record JournalRepair(Disk disk, HomeLayout home) {
     JournalScan scan = new JournalScan(JournalAnchor.EMPTY);
     LevelFiles.checkAll(journal, scan);
     return scan.streamHeads();
+  }
+
+  /**
+   * Finishes a move of the journal that a crash interrupted. Every change to a journal starts here.
+   *
+   * @throws org.alphadelta.core.OperatorError if another program has the journal open
+   */
+  void finishInterruptedMove() {
+    OtherPrograms.requireClosed(home.journal());
+    new FileTree(disk, home.journal()).deleteIfMarkedMoved();
   }
 }

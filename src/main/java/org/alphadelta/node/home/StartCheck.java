@@ -32,7 +32,7 @@ public final class StartCheck {
 
   /** Checks and repairs a home. Returns one log line for each repair. */
   public static List<PublicText> run(Disk disk, HomeLayout home) {
-    JournalCopy.recoverAfterCrash(disk, home);
+    new JournalRepair(disk, home).finishInterruptedMove();
     return run(disk, home, FileCheck::checkJournal);
   }
 
@@ -42,7 +42,7 @@ public final class StartCheck {
    * checks only the end of the audit, which the node does not replay.
    */
   public static List<PublicText> run(Disk disk, HomeLayout home, EventCodecs codecs) {
-    JournalCopy.recoverAfterCrash(disk, home);
+    new JournalRepair(disk, home).finishInterruptedMove();
     return run(
         disk,
         home,

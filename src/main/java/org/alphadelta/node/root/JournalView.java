@@ -7,12 +7,9 @@ import org.alphadelta.journal.HashChain;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.node.runtime.Journaled;
 
-/**
- * The journal that a node shows to its clients. All machines of a cluster show the same one: the
- * validator's streams, and each machine's own. No method blocks.
- */
+/** The journal that a node shows to its clients. No method blocks. */
 public interface JournalView {
-  /** Asks the store for the names of all streams, sorted. This brings {@link #ends} up to date. */
+  /** Asks the store for the names of all streams, sorted. */
   CompletionStage<List<String>> readStreams();
 
   /**
@@ -26,22 +23,4 @@ public interface JournalView {
 
   /** Returns the state of every event-sourced actor as of its newest durable event. */
   List<Journaled<?, ?>> states();
-
-  /** Returns whether the journal is in a cluster's database. */
-  default boolean isShared() {
-    return false;
-  }
-
-  /**
-   * Returns the view whose reads fail where this one leaves streams out. It is the same on all
-   * machines.
-   */
-  default JournalView whole() {
-    return this;
-  }
-
-  /** Returns false while the database does not answer, so that {@link #whole} cannot be read. */
-  default boolean isAvailable() {
-    return true;
-  }
 }

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.journal.inspect.read.StoppedJournal;
 import org.alphadelta.node.config.ConfigLoader;
 import org.alphadelta.protocol.consensus.signing.SignRecord;
 import org.alphadelta.storage.chain.StoreFiles;
@@ -68,7 +67,7 @@ record OnlineCopy(HomeLayout from, HomeLayout to, BackupManifest.Origin origin, 
 
   private void copyJournal(HomeLayout source, HomeLayout target) throws IOException {
     mirrorFile(source.journalAnchor(), target.journalAnchor());
-    copyDatabase(StoppedJournal.directory(source), target.journal());
+    copyDatabase(source.journal(), target.journal());
   }
 
   void copyBlocks(HomeLayout source, HomeLayout target) throws IOException {

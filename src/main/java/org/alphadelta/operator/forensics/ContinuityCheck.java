@@ -41,11 +41,6 @@ public final class ContinuityCheck implements RecordSource {
   }
 
   @Override
-  public List<String> allStreams() {
-    return source.allStreams();
-  }
-
-  @Override
   public OptionalLong storedSequenceCounter(String stream) {
     return source.storedSequenceCounter(stream);
   }

@@ -4,7 +4,6 @@ import static com.google.common.base.Strings.lenientFormat;
 
 import com.google.common.base.Suppliers;
 import com.google.common.collect.Iterables;
-import com.google.common.collect.Multimaps;
 import com.google.common.io.ByteStreams;
 import com.google.common.io.MoreFiles;
 import java.io.BufferedWriter;
@@ -25,6 +24,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.DisplayName;
@@ -52,8 +52,8 @@ import org.alphadelta.operator.client.NodeHttpClient;
 import org.alphadelta.storage.disk.HomeLayout;
 
 /**
- * The journal in an archive of {@code adn debug dump}. Its folder has an export, another for each
- * machine of a cluster, and one signed checkpoint of all their streams.
+ * The journal in an archive of {@code adn debug dump}. Its folder has an export, and one signed
+ * checkpoint of all its streams.
  */
 public final class DumpedJournal implements RecordSource {
   public static final String FOLDER = "journal";
@@ -64,7 +64,7 @@ public final class DumpedJournal implements RecordSource {
   /** The most that a reader unpacks, which is several million events. */
   private static final long MAX_UNPACKED_BYTES = 2L << 30;
 
-  /** The folder has up to two files for each machine of a cluster, and five more. */
+  /** The folder has about five files. */
   private static final int MAX_FILES = 256;
 
   private static final String NEWEST_AUDIT = "newest-audit-";
@@ -85,21 +85,18 @@ public final class DumpedJournal implements RecordSource {
               + "*, unsigned");
 
   private final Path folder;
-  private final SortedMap<String, ExportFile> byStream = new TreeMap<>();
+  private final RecordSource events;
   private final List<Finding> findings = new ArrayList<>();
 
   private DumpedJournal(Path folder, UnaryOperator<Path> toSeekable) throws IOException {
     this.folder = folder;
-    try (DirectoryStream<Path> files =
-        Files.newDirectoryStream(folder, EVENTS + "{,@*}" + EXPORT)) {
-      for (Path file : files) {
-        ExportFile export = ExportFile.open(file, toSeekable.apply(file));
-        String name = MoreFiles.getNameWithoutExtension(file);
-        export
-            .streams()
-            .forEach(stream -> byStream.put(Streams.onSameMachineAs(name, stream), export));
-        findings.addAll(export.findings());
-      }
+    Path file = folder.resolve(EVENTS + EXPORT);
+    if (Files.exists(file)) {
+      ExportFile export = ExportFile.open(file, toSeekable.apply(file));
+      findings.addAll(export.findings());
+      this.events = export;
+    } else {
+      this.events = RecordSource.of(List.of());
     }
   }
 
@@ -120,8 +117,14 @@ public final class DumpedJournal implements RecordSource {
                 "The journal in %s unpacks to more than %s MiB or %s files, so it is not read. If you trust the archive, unzip it and give journal/events.jsonl as --file.",
                 file, maxBytes >> 20, MAX_FILES));
       }
+      if (hasFile(folder, EVENTS + "@*")) {
+        throw new OperatorError(
+            ExitCode.WRONG_BUILD,
+            file
+                + " is the dump of a cluster on PostgreSQL. Read it with adn 0.4.0, or unzip it and give journal/events.jsonl as --file.");
+      }
       DumpedJournal dump = new DumpedJournal(folder, DumpedJournal::unpackEntry);
-      if (dump.byStream.isEmpty()
+      if (dump.streams().isEmpty()
           && dump.findings.isEmpty()
           && dump.readLines(CHECKPOINT).isEmpty()) {
         throw OperatorError.cannotTell(file + " has no journal. Its README.txt says why.");
@@ -162,6 +165,12 @@ public final class DumpedJournal implements RecordSource {
     return freeBytes < 0;
   }
 
+  private static boolean hasFile(Path folder, String glob) throws IOException {
+    try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, glob)) {
+      return files.iterator().hasNext();
+    }
+  }
+
   private static String readText(Path file, int maxBytes) throws IOException {
     if (!Files.isRegularFile(file)) {
       return "";
@@ -180,10 +189,8 @@ public final class DumpedJournal implements RecordSource {
     checkSignature(Optional.empty())
         .filter(one -> one.kind() != Finding.Kind.UNCHECKED)
         .ifPresent(all::add);
-    try (DirectoryStream<Path> shortened = Files.newDirectoryStream(folder, NEWEST_AUDIT + "*")) {
-      if (shortened.iterator().hasNext()) {
-        all.add(AUDIT_OMITTED);
-      }
+    if (hasFile(folder, NEWEST_AUDIT + "*")) {
+      all.add(AUDIT_OMITTED);
     }
     return new Journal(this, all, Optional.empty(), false)
         .withNames(Suppliers.ofInstance(readValidatorNames()));
@@ -230,7 +237,7 @@ public final class DumpedJournal implements RecordSource {
       return finding(
           Finding.Kind.WRONG, "this dump is not signed by node key " + signer.get().hex());
     }
-    List<JournalStreamCheckpoint> found = JournalStreamCheckpoint.of(this, allStreams());
+    List<JournalStreamCheckpoint> found = JournalStreamCheckpoint.of(this, streams());
     if (found.isEmpty() || !note.text().equals(JournalStreamCheckpoint.format(found))) {
       return finding(
           Finding.Kind.REWRITTEN, "the records of this dump differ from those that were signed");
@@ -250,18 +257,12 @@ public final class DumpedJournal implements RecordSource {
 
   @Override
   public List<String> streams() {
-    return allStreams().stream().filter(name -> !Streams.isOfMachine(name)).toList();
-  }
-
-  @Override
-  public List<String> allStreams() {
-    return List.copyOf(byStream.keySet());
+    return events.streams();
   }
 
   @Override
   public void read(String stream, long from, Visitor visitor) {
-    Optional.ofNullable(byStream.get(stream))
-        .ifPresent(export -> export.read(Streams.withoutMachine(stream), from, visitor));
+    events.read(stream, from, visitor);
   }
 
   /** Fills the folder. Each step may fail by itself, and may run on another thread. */
@@ -269,7 +270,7 @@ public final class DumpedJournal implements RecordSource {
     private final JournalSource.Opener opener;
     private volatile Supplier<ValidatorNames> names = () -> ValidatorNames.NONE;
 
-    /** Whether all that could be reached is exported, and is undamaged. */
+    /** Whether the whole journal is exported, and is undamaged. */
     private volatile boolean isSound;
 
     /** Reads a home, without asking its node. */
@@ -290,39 +291,22 @@ public final class DumpedJournal implements RecordSource {
                       () -> NameLookup.fetchFromNode(AdminAccess.discoverPublicClient(admin)));
     }
 
-    /**
-     * Exports the events that can be reached.
-     *
-     * @throws OperatorError afterwards, if some are lacking
-     */
     public void exportEvents(Path folder) throws IOException {
       Journal journal = opener.open();
       names = journal.names();
-      List<String> streams = journal.source().allStreams();
+      List<String> streams = journal.source().streams();
       if (!streams.stream().allMatch(Streams::isWellFormed)) {
         throw OperatorError.no("a stream has an invalid name");
       }
       Files.createDirectories(folder);
-      Optional<OperatorError> failure = Optional.empty();
-      for (var file :
-          Multimaps.index(streams, stream -> Streams.onSameMachineAs(stream, EVENTS))
-              .asMap()
-              .entrySet()) {
-        Path export = folder.resolve(file.getKey() + EXPORT);
-        try {
-          export(journal.source(), file.getValue(), export);
-        } catch (OperatorError cut) {
-          // Half an export would pass for a whole one. The machine's own streams may still be
-          // readable.
-          Files.delete(export);
-          failure = Optional.of(cut);
-        }
+      Path export = folder.resolve(EVENTS + EXPORT);
+      try {
+        export(journal.source(), streams, export);
+      } catch (OperatorError cut) {
+        Files.delete(export); // half an export would pass for a whole one
+        throw cut;
       }
-      isSound = failure.isEmpty() && !journal.isDamaged();
-      failure = failure.or(() -> journal.lacking().map(OperatorError::cannotTell));
-      if (failure.isPresent()) {
-        throw failure.get();
-      }
+      isSound = !journal.isDamaged();
     }
 
     /** Exports the journal from before a handover to mainnet, if there is one. */
@@ -361,12 +345,12 @@ public final class DumpedJournal implements RecordSource {
       }
     }
 
-    /** Signs the exports with the node key, unless one is incomplete or damaged. */
+    /** Signs the export with the node key, unless it is incomplete or damaged. */
     public void sign(Path folder, HomeLayout home, CommandContext context)
         throws IOException, ConfigException, KeyFileException {
       DumpedJournal written =
           new DumpedJournal(Files.createDirectories(folder), UnaryOperator.identity());
-      List<JournalStreamCheckpoint> all = JournalStreamCheckpoint.of(written, written.allStreams());
+      List<JournalStreamCheckpoint> all = JournalStreamCheckpoint.of(written, written.streams());
       if (!isSound || all.isEmpty()) {
         throw OperatorError.no("the journal is empty, damaged or not wholly exported");
       }

@@ -132,8 +132,7 @@ public final class FollowedJournal {
         journal()
             .filter(known -> known.running() && lastError.isEmpty() && !isNodeStopped(known))
             .filter(known -> known.lacking().isEmpty())
-            .flatMap(FollowedJournal::tryRefreshStreams)
-            .filter(known -> !known.source().hasOnlyMachineStreams());
+            .flatMap(FollowedJournal::tryRefreshStreams);
     Journal journal =
         withTimeLimit(connected.isPresent() ? connected.get() : source.opener().open());
     if (journal.lacking().isPresent()) {
@@ -146,7 +145,7 @@ public final class FollowedJournal {
       }
     }
     RecordSource records = journal.source();
-    if (records.allStreams().size() > MAX_STREAMS) {
+    if (records.streams().size() > MAX_STREAMS) {
       throw OperatorError.no("The journal has more than " + MAX_STREAMS + " streams.");
     }
     Origin origin =
@@ -252,7 +251,7 @@ public final class FollowedJournal {
               Opened open = opened.orElseThrow();
               RecordSource records =
                   isPolled ? open.records() : ReadingProgress.of(open.records(), progress);
-              List<String> streams = records.allStreams().stream().filter(isWanted).toList();
+              List<String> streams = records.streams().stream().filter(isWanted).toList();
 
               Map<String, Long> from =
                   unusedStart.orElse(start).position(records, open.origin(), streams);

@@ -156,16 +156,16 @@ public final class HomeJournal {
   }
 
   private static boolean hasFiles(HomeLayout home) {
-    return !new ReadOnlyDisk().list(StoppedJournal.directory(home)).isEmpty();
+    return !new ReadOnlyDisk().list(home.journal()).isEmpty();
   }
 
   /** Reads the files of a node that may be writing them. Its unfinished write is no finding. */
   private static Journal readFiles(HomeLayout home) {
     JournalAnchorFindings.Comparison anchor = JournalAnchorFindings.readAnchorForComparison(home);
-    StoppedJournal files = StoppedJournal.of(StoppedJournal.directory(home));
+    StoppedJournal files = StoppedJournal.of(home.journal());
     if (!files.damages().isEmpty()) {
       // A compaction may have deleted a file during the first reading.
-      files = StoppedJournal.of(StoppedJournal.directory(home));
+      files = StoppedJournal.of(home.journal());
     }
     RecordSource source = new GrowingFiles(files.source());
     List<Finding> findings = new ArrayList<>(files.damages());

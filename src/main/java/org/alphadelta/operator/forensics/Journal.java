@@ -20,7 +20,6 @@ import org.alphadelta.core.chain.ValidatorNames;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.EventReading;
 import org.alphadelta.journal.JournalRecord;
-import org.alphadelta.journal.JournalUnavailable;
 import org.alphadelta.journal.Streams;
 import org.alphadelta.journal.inspect.read.ExportFile;
 import org.alphadelta.journal.inspect.read.Finding;
@@ -38,9 +37,8 @@ import org.alphadelta.storage.disk.HomeLayout;
  *
  * @param findings problems found in the journal's files, or in the separate anchor file that holds
  *     the newest record hashes
- * @param home the node directory that stores the journal; empty for an export, a remote node or a
- *     database
- * @param running whether the records come from a running node or a database
+ * @param home the node directory that stores the journal; empty for an export or a remote node
+ * @param running whether the records come from a running node
  * @param names the validators' names, as the journal's source claims them
  * @param lacking one line that names the events which the reader could not reach, if there are any
  */
@@ -56,15 +54,7 @@ public record Journal(
   }
 
   Journal(RecordSource source, List<Finding> findings, Optional<HomeLayout> home, boolean running) {
-    this(
-        source,
-        findings,
-        home,
-        running,
-        () -> ValidatorNames.NONE,
-        source.hasOnlyMachineStreams()
-            ? Optional.of(JournalUnavailable.LACKING)
-            : Optional.empty());
+    this(source, findings, home, running, () -> ValidatorNames.NONE, Optional.empty());
   }
 
   /** Returns a copy with these names, which are looked up when they are first needed. */
@@ -120,11 +110,9 @@ public record Journal(
   /** Like {@link #requireStream(String)}, but any of the journals may have the stream. */
   public static void requireStream(List<Journal> journals, String stream) {
     Set<String> known = new TreeSet<>();
-    journals.forEach(journal -> known.addAll(journal.source().allStreams()));
+    journals.forEach(journal -> known.addAll(journal.source().streams()));
     if (!known.contains(stream) && journals.stream().noneMatch(Journal::isDamaged)) {
-      if (journals.stream()
-          .anyMatch(
-              journal -> journal.source().hasOnlyMachineStreams() || journal.omitsStream(stream))) {
+      if (journals.stream().anyMatch(journal -> journal.omitsStream(stream))) {
         throw OperatorError.cannotTell(
             lenientFormat(
                 "The stream '%s' is not among those that could be read: %s",
@@ -141,12 +129,7 @@ public record Journal(
   boolean omitsStream(String stream) {
     return Streams.isAudit(stream)
         && findings.contains(DumpedJournal.AUDIT_OMITTED)
-        && !source.allStreams().contains(stream);
-  }
-
-  /** Fails if the journal has no events of the machine that {@code --machine} names. */
-  public void requireMachine(String name) {
-    requireStream(Streams.ofMachine(Streams.NODE, name));
+        && !source.streams().contains(stream);
   }
 
   /** Returns a copy that shows reading progress on the terminal. */
@@ -224,8 +207,7 @@ public record Journal(
    * Opens the whole journal of a home, for a command that acts on it. Commands that only show a
    * journal use {@link HomeJournal#openPossiblyIncomplete}.
    *
-   * @throws OperatorError with exit code 5 if the running node or the cluster's database does not
-   *     answer
+   * @throws OperatorError with exit code 5 if the running node does not answer
    */
   public static Journal ofHome(Path directory, CommandContext context) throws IOException {
     return HomeJournal.openCompleteOrFail(directory, context);

@@ -62,12 +62,7 @@ public final class JournalCheck {
       throw OperatorError.no(
           "This journal is not a dump, so it has no signature for --node-key. Give --checkpoint too.");
     }
-    if (checkpoint.isPresent() && journal.source().hasOnlyMachineStreams()) {
-      known.add(
-          Finding.of(
-              Finding.Kind.UNKNOWN,
-              "the checkpoint cannot be compared without the validator's events"));
-    } else if (checkpoint.isPresent()) {
+    if (checkpoint.isPresent()) {
       known.addAll(
           JournalCheckpointFile.compare(
               checkpoint.get(), JournalCheckpointFile.resolveSignerKey(nodeKey, home), journal));

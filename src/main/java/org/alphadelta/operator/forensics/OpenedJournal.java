@@ -32,7 +32,7 @@ public final class OpenedJournal implements ServedJournal {
     this.context = context;
     RecordSource source = journal.source();
     this.codecs = Story.codecsWithNetworks(context.codecs(), source);
-    source.allStreams().forEach(stream -> ends.put(stream, source.readLastSequence(stream)));
+    source.streams().forEach(stream -> ends.put(stream, source.readLastSequence(stream)));
     ends.values().removeIf(end -> end == 0);
   }
 

@@ -31,7 +31,7 @@ public final class RecordedEvidence {
     AtomicInteger read = new AtomicInteger();
     // A Byzantine node could also name streams without end.
     for (String stream :
-        source.allStreams().stream().filter(Streams::isEvidence).limit(MAX_STREAMS).toList()) {
+        source.streams().stream().filter(Streams::isEvidence).limit(MAX_STREAMS).toList()) {
       source.read(
           stream,
           1,

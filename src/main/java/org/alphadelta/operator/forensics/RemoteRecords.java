@@ -1,14 +1,12 @@
 package org.alphadelta.operator.forensics;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.journal.Correlation;
 import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.JournalRecord;
-import org.alphadelta.journal.Streams;
 import org.alphadelta.journal.inspect.read.RecordSource;
 import org.alphadelta.journal.inspect.read.StoredEntry;
 import org.alphadelta.journal.inspect.read.Timeline;
@@ -28,7 +26,7 @@ record RemoteRecords(
     NodeHttpClient node,
     boolean isAdminPort,
     Optional<String> sibling,
-    List<String> allStreams,
+    List<String> streams,
     Runnable beforeRequest)
     implements RecordSource {
   private static final String PUBLIC = "/v1/journal/streams";
@@ -65,25 +63,22 @@ record RemoteRecords(
     String path =
         (isAdminPort ? ADMIN : PUBLIC) + sibling.map(name -> "?machine=" + name).orElse("");
     StreamsJson listed = node.get(path, StreamsJson.class, patience);
-    List<String> streams = new ArrayList<>(listed.streams());
-    listed.machineStreams().ifPresent(streams::addAll);
     return new RemoteRecords(
-        node, isAdminPort, sibling, streams.stream().distinct().sorted().toList(), () -> {});
+        node,
+        isAdminPort,
+        sibling,
+        listed.streams().stream().distinct().sorted().toList(),
+        () -> {});
   }
 
   /** Returns a copy that runs {@code check} before it asks for a page. */
   RemoteRecords withCheckBeforeEachRequest(Runnable check) {
-    return new RemoteRecords(node, isAdminPort, sibling, allStreams, check);
-  }
-
-  @Override
-  public List<String> streams() {
-    return allStreams.stream().filter(name -> !Streams.isOfMachine(name)).toList();
+    return new RemoteRecords(node, isAdminPort, sibling, streams, check);
   }
 
   @Override
   public void read(String stream, long from, Visitor visitor) {
-    List<JournalRecord> some = allStreams.contains(stream) ? fetchPage(stream, from) : List.of();
+    List<JournalRecord> some = streams.contains(stream) ? fetchPage(stream, from) : List.of();
     long last = from - 1;
     while (!some.isEmpty()) {
       for (JournalRecord record : some) {
@@ -119,7 +114,7 @@ record RemoteRecords(
   private JournalRecord toRecord(String stream, EventJson event) {
     try {
       return new JournalRecord(
-          Streams.withoutMachine(stream),
+          stream,
           event.sequence(),
           event.previous(),
           event.manifest(),

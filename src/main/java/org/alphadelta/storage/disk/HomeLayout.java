@@ -231,22 +231,6 @@ public record HomeLayout(Path root) {
   }
 
   /**
-   * Returns the directory in which a replacement journal is built. It is inside the journal's
-   * directory, which may be a volume of its own.
-   */
-  public Path unfinishedJournal() {
-    return journal().resolve("unfinished");
-  }
-
-  /**
-   * Returns the name that {@link #unfinishedJournal} gets when it is complete. While this directory
-   * exists, it holds the home's journal.
-   */
-  public Path replacementJournal() {
-    return journal().resolve("replacement");
-  }
-
-  /**
    * Returns the path of the journal anchor, a file outside the journal that holds the newest record
    * hash of each stream.
    */

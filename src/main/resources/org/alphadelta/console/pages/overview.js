@@ -175,7 +175,6 @@ function nodeCard(status) {
     ['Role', ROLES[role]],
     status.validator && ['Validator', account(status.validator.address)],
     status.cluster && ['Cluster', foreign(status.cluster.sentence)],
-    status.seat && ['Seat', foreign(status.seat.sentence)],
     ['Peers', html`<a href=${href(['validators'])}>${format.count(status.peers, 'peer')}</a>`],
     ['Genesis', foreign(status.genesis.sentence)],
     status.evidence > 0 && ['Evidence', format.count(status.evidence, 'offence')],

@@ -44,7 +44,7 @@ public final class ConditionStory {
     }
   }
 
-  /** The recorded end of a run, or of a holder's term. */
+  /** The recorded end of a run. */
   private record End(JournalRecord record, String text) {}
 
   private final EventCodecs codecs;
@@ -53,10 +53,8 @@ public final class ConditionStory {
   private final Map<String, Episode> interrupted = new HashMap<>();
   private Optional<End> stop = Optional.empty();
 
-  /** Says how the previous run or term ended, and when the current one began. */
+  /** Says how the previous run ended, and when the current one began. */
   private String restart = "";
-
-  private Optional<String> holder = Optional.empty();
 
   private ConditionStory(EventCodecs codecs) {
     this.codecs = codecs;
@@ -109,22 +107,10 @@ public final class ConditionStory {
       case HomeEvent home when home.mayHaveLostEvents() ->
           open.values().forEach(one -> one.addSentence(codecs.describe(record), record));
       case NodeEvent.NodeStopped stopped -> onRunEnded(record, "the node stopped");
-      // A machine's own stream has this event too, but no holder: its conditions go on.
-      case NodeEvent.SeatLost lost when holder.isPresent() ->
+      case NodeEvent.SeatLost lost ->
           onRunEnded(record, "machine " + lost.machine() + " left the seat");
-      case NodeEvent.NodeStarted started -> {
-        onRunStarted(
-            (holder.isPresent() ? "A node started at " : "It started again at ")
-                + formatTime(record));
-        holder = Optional.empty();
-      }
-      case NodeEvent.SeatTaken taken -> {
-        // A start precedes the first takeover, and in old journals every takeover.
-        if (holder.isPresent()) {
-          onRunStarted("Machine " + taken.machine() + " took the seat at " + formatTime(record));
-        }
-        holder = Optional.of(taken.machine());
-      }
+      case NodeEvent.NodeStarted started -> onRunStarted(record);
+      case NodeEvent.SeatTaken taken -> onRunStarted(record);
       default -> {}
     }
   }
@@ -133,16 +119,12 @@ public final class ConditionStory {
     stop = Optional.of(new End(record, what + " at " + formatTime(record)));
   }
 
-  private void onRunStarted(String how) {
+  private void onRunStarted(JournalRecord record) {
     restart =
         stop.map(end -> "It had not ended when " + end.text())
-                .orElse(
-                    "Its end is unknown, like that of "
-                        + holder
-                            .map(machine -> "the term of machine " + machine)
-                            .orElse("the node's run"))
-            + ". "
-            + how;
+                .orElse("Its end is unknown, like that of the node's run")
+            + ". It started again at "
+            + formatTime(record);
     stop = Optional.empty();
   }
 
@@ -157,9 +139,7 @@ public final class ConditionStory {
         && started.height().equals(before.start.height())) {
       episode.sinceMillis = before.sinceMillis;
       episode.addSentence(
-          "The height is the same as before the "
-              + (holder.isPresent() ? "takeover" : "restart")
-              + ", so it has lasted since "
+          "The height is the same as before the restart, so it has lasted since "
               + Timeline.formatTime(before.sinceMillis)
               + ".",
           before.first);

@@ -2,7 +2,6 @@ package org.alphadelta.journal.inspect.explain;
 
 import static com.google.common.base.Strings.lenientFormat;
 
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -14,10 +13,7 @@ import org.alphadelta.journal.NodeEvent;
 import org.alphadelta.journal.inspect.read.Timeline;
 import org.alphadelta.protocol.governance.governor.RatifierEvent;
 
-/**
- * Adds the periods in which the node was not running, and a cluster's takeovers, to an explanation
- * ({@link Story}).
- */
+/** Adds the periods in which the node was not running to an explanation ({@link Story}). */
 final class Downtime {
   private final Story.Draft draft;
   private final EventCodecs codecs;
@@ -31,11 +27,6 @@ final class Downtime {
   private Optional<Story.Sentence> pendingStart = Optional.empty();
 
   private long pendingStarts;
-
-  /** The newest takeover, which is held back in the same way. */
-  private Optional<Story.Sentence> pendingTakeover = Optional.empty();
-
-  private long pendingTakeovers;
 
   /**
    * The newest restore or similar loss. The node may have run in the time that the journal lacks.
@@ -70,35 +61,21 @@ final class Downtime {
                 new Story.Sentence(
                     text, Stream.concat(lastOfProcess.stream(), Stream.of(record.id())).toList()));
       }
-    } else if (event instanceof NodeEvent.SeatTaken taken && draft.lastCitedEvent().isPresent()) {
-      pendingTakeovers++;
-      String text =
-          lenientFormat(
-              "Machine %s took the seat at %s%s: %s.",
-              taken.machine(),
-              Timeline.formatTime(codecs.occurredMillis(record)),
-              pendingTakeovers > 1 ? " (the last of " + pendingTakeovers + " takeovers)" : "",
-              taken.reason());
-      pendingTakeover = Optional.of(new Story.Sentence(text, List.of(record.id())));
     }
     lastOfProcess = Optional.of(record.id());
   }
 
   /**
-   * Adds the restarts and takeovers since the last event that was explained. Returns whether the
-   * node has restarted.
+   * Adds the restarts since the last event that was explained. Returns whether the node has
+   * restarted.
    */
   boolean addPendingRestartSentences() {
     boolean any = pendingStart.isPresent();
     pendingLoss.ifPresent(draft::addSentence);
     pendingLoss = Optional.empty();
-    Stream.concat(pendingStart.stream(), pendingTakeover.stream())
-        .sorted(Comparator.comparingLong(sentence -> sentence.events().getLast().sequence()))
-        .forEachOrdered(sentence -> draft.addSentence(sentence.text(), sentence.events()));
+    pendingStart.ifPresent(sentence -> draft.addSentence(sentence.text(), sentence.events()));
     pendingStart = Optional.empty();
     pendingStarts = 0;
-    pendingTakeover = Optional.empty();
-    pendingTakeovers = 0;
     return any;
   }
 

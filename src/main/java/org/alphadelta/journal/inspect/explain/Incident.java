@@ -34,7 +34,7 @@ public record Incident(
     MISSED,
     /** No block arrived. */
     STALLED,
-    /** A fault or a takeover that overlaps no recorded gap. */
+    /** A fault that overlaps no recorded gap. */
     INTERRUPTED,
     /** The journal cannot know what was missed. */
     UNRECORDED,

@@ -73,8 +73,7 @@ public final class NodeStories {
   /**
    * Explains why the node stopped. {@code event} is the id of the journal record of the stop; if it
    * is empty, the latest stop is explained. A killed process writes no such record, so its stop is
-   * identified by the record of the next start. In the journal of a clustered validator, the end of
-   * a holder's term counts as a stop. So it does in the stream of a machine that has never stopped.
+   * identified by the record of the next start.
    */
   public static Story explainStop(
       Optional<EventId> event, RecordSource source, EventCodecs codecs) {
@@ -88,9 +87,7 @@ public final class NodeStories {
     private final EventCodecs codecs;
     private Optional<JournalRecord> before = Optional.empty();
     private final List<JournalRecord> losses = new ArrayList<>();
-    private boolean hasEnded;
     private boolean running;
-    private Optional<String> holder = Optional.empty();
     private Story story = Story.NONE;
 
     private Ends(Optional<EventId> wanted, EventCodecs codecs) {
@@ -101,16 +98,9 @@ public final class NodeStories {
     private void onEvent(JournalRecord record, Object event) {
       switch (event) {
         case NodeEvent.NodeStopped stopped -> onRunEnded(record, Optional.empty());
-        // A machine's own stream has this event too, but no holder: its node runs on.
-        case NodeEvent.SeatLost lost when holder.isPresent() ->
-            onRunEnded(record, Optional.empty());
-        case NodeEvent.SeatLost lost when wanted.isPresent() || !hasEnded ->
-            buildStoryIfWanted(record, Optional.empty());
+        case NodeEvent.SeatLost lost -> onRunEnded(record, Optional.empty());
         case NodeEvent.NodeStarted started -> onRunStarted(record, running);
-        case NodeEvent.SeatTaken taken -> {
-          onRunStarted(record, holder.isPresent());
-          holder = Optional.of(taken.machine());
-        }
+        case NodeEvent.SeatTaken taken -> running = true;
         case HomeEvent home -> {
           if (home.mayHaveLostEvents()) {
             losses.add(record);
@@ -123,9 +113,7 @@ public final class NodeStories {
     }
 
     private void onRunStarted(JournalRecord record, boolean lacksEnd) {
-      if (holder.isPresent()) {
-        onRunEnded(record, holder.map(Ends::describeSeatLoss));
-      } else if (!losses.isEmpty()) {
+      if (!losses.isEmpty()) {
         onRunEnded(
             record,
             Optional.of(
@@ -141,17 +129,9 @@ public final class NodeStories {
       running = true;
     }
 
-    private static String describeSeatLoss(String machine) {
-      return lenientFormat(
-          "Machine %s lost the seat, and this stream does not record why. Its own stream, %s, may say more.",
-          machine, Streams.ofMachine(Streams.NODE, machine));
-    }
-
     private void onRunEnded(JournalRecord record, Optional<String> inferred) {
       buildStoryIfWanted(record, inferred);
-      hasEnded = true;
       running = false;
-      holder = Optional.empty();
     }
 
     /**

@@ -81,14 +81,6 @@ public record Question(Topic topic, Optional<String> id) {
    * @throws OperatorError if several ids begin with the given digits
    */
   public Story answer(RecordSource source, EventCodecs codecs) {
-    if (topic != Topic.MISSED && source.hasOnlyMachineStreams()) {
-      return new Story(
-          source.allStreams().stream()
-              .flatMap(stream -> Streams.machineOf(stream).stream())
-              .distinct()
-              .flatMap(machine -> answerFor(machine, source, codecs).sentences().stream())
-              .toList());
-    }
     Function<Optional<Hash>, Story> proposal =
         named ->
             named
@@ -115,19 +107,6 @@ public record Question(Topic topic, Optional<String> id) {
       case EVIDENCE -> NodeStories.explainEvidence(source, codecs);
       case CONDITIONS -> ConditionStory.of(code -> id.orElse(code).equals(code), source, codecs);
     };
-  }
-
-  /** Like {@link #answer}, from the own events of one machine of a cluster. */
-  public Story answerFor(String machine, RecordSource source, EventCodecs codecs) {
-    String stream = Streams.ofMachine(Streams.NODE, machine);
-    return new Story(
-        answer(source.ofMachine(machine), codecs).sentences().stream()
-            .map(
-                one ->
-                    new Story.Sentence(
-                        one.text(),
-                        one.events().stream().map(event -> event.onSameMachineAs(stream)).toList()))
-            .toList());
   }
 
   private Story answerWithResolvedId(RecordSource source, Function<Optional<Hash>, Story> story) {

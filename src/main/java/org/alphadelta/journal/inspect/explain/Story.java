@@ -49,8 +49,7 @@ public record Story(List<Sentence> sentences) {
         List.of(
             Streams.GOVERNOR, Streams.RATIFIER, Streams.VALIDATORS, Streams.NODE, Streams.AUDIT);
     List<String> streams =
-        (source.hasOnlyMachineStreams() ? source.allStreams() : source.streams())
-            .stream().filter(stream -> !without.contains(Streams.withoutMachine(stream))).toList();
+        source.streams().stream().filter(stream -> !without.contains(stream)).toList();
     Timeline.of(source, streams)
         .forEachEvent(
             codecs,

@@ -1,9 +1,7 @@
 package org.alphadelta.journal.inspect.read;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.google.common.base.Preconditions;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -18,7 +16,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.journal.JournalRecord;
-import org.alphadelta.journal.Streams;
 
 /**
  * Reads an exported journal, which has one record per line as written by {@link
@@ -79,9 +76,6 @@ public final class ExportFile implements RecordSource {
 
   private int invalidLines;
 
-  /** A record, and the name under which its stream is shown. */
-  private record Parsed(String stream, JournalRecord record) {}
-
   private ExportFile(Path file, Path content) {
     this.file = file;
     this.content = content;
@@ -99,11 +93,11 @@ public final class ExportFile implements RecordSource {
         0,
         (offset, line) -> {
           try {
-            Parsed parsed = parseLine(line);
+            JournalRecord record = parseLine(line);
             export
                 .streams
-                .computeIfAbsent(parsed.stream(), name -> new Index())
-                .add(parsed.record().sequence(), offset);
+                .computeIfAbsent(record.stream(), name -> new Index())
+                .add(record.sequence(), offset);
           } catch (IllegalArgumentException e) {
             export.reportInvalidLine(offset, "the line is not a journal record: " + e.getMessage());
           }
@@ -135,11 +129,6 @@ public final class ExportFile implements RecordSource {
 
   @Override
   public List<String> streams() {
-    return allStreams().stream().filter(name -> !Streams.isOfMachine(name)).toList();
-  }
-
-  @Override
-  public List<String> allStreams() {
     return List.copyOf(streams.keySet());
   }
 
@@ -160,28 +149,20 @@ public final class ExportFile implements RecordSource {
   }
 
   private static boolean visitIfWanted(byte[] line, String stream, long from, Visitor visitor) {
-    Parsed parsed;
+    JournalRecord record;
     try {
-      parsed = parseLine(line);
+      record = parseLine(line);
     } catch (IllegalArgumentException e) {
       return true; // already reported by open()
     }
-    JournalRecord record = parsed.record();
-    return !parsed.stream().equals(stream)
+    return !record.stream().equals(stream)
         || record.sequence() < from
         || visitor.visit(new StoredEntry.Recorded(record.sequence(), record));
   }
 
-  private static Parsed parseLine(byte[] line) {
+  private static JournalRecord parseLine(byte[] line) {
     try {
-      JsonNode json = JSON.readTree(line);
-      JsonNode machine = json.get("machine");
-      JournalRecord record = RecordJson.parse(json);
-      String stream =
-          machine == null ? record.stream() : Streams.ofMachine(record.stream(), machine.asText());
-      Preconditions.checkArgument(
-          machine == null || Streams.isWellFormed(stream), "invalid name of a machine");
-      return new Parsed(stream, record);
+      return RecordJson.parse(JSON.readTree(line));
     } catch (JsonProcessingException e) {
       throw new IllegalArgumentException("invalid JSON", e);
     } catch (IOException e) {

@@ -31,8 +31,8 @@ import org.alphadelta.protocol.governance.governor.RatifierEvent;
  * Interleaves the events of several journals. Each journal keeps its own order, even where its
  * times step back. The times only decide which journal's next event comes first.
  *
- * <p>Copies of a fact of the chain share a line, and so do copies of one record, as in a cluster.
- * The line has the place and the event id of the copy that came first.
+ * <p>Copies of a fact of the chain share a line, and so do copies of one record, as in a home and
+ * its dump. The line has the place and the event id of the copy that came first.
  *
  * <p>No journal is trusted. Copies are compared by content, each is read once, and each ends up in
  * exactly one line. Lines wait in a window of limited size. Copies that are further apart get a
@@ -269,8 +269,7 @@ public final class MergedTimeline {
                 record.correlation()));
       }
     }
-    String owner = Streams.isOfMachine(id.stream()) ? "" : origin.lineage();
-    return new Claim(List.of(owner, id, record.expectedLink()), List.of());
+    return new Claim(List.of(origin.lineage(), id, record.expectedLink()), List.of());
   }
 
   /**

@@ -44,13 +44,12 @@ public final class RecordJson {
   }
 
   /**
-   * Like {@link #toDisplayJson(JournalRecord, EventCodecs)}, with the names that a cluster gives to
-   * a machine's streams.
+   * Like {@link #toDisplayJson(JournalRecord, EventCodecs)}, with the event's time, type and
+   * severity.
    */
   public static ObjectNode toDisplayJson(Timeline.Recorded recorded, EventCodecs codecs) {
     ObjectNode json =
         toDisplayJson(recorded.record(), codecs).put("stream", recorded.at().stream());
-    recorded.cause().ifPresent(cause -> json.put("cause", cause.toString()));
     return putEventTime(json, codecs.occurredMillis(recorded.record()))
         .put("type", EventCodecs.kindOf(recorded.record().manifest()))
         .put("severity", recorded.severity(codecs).label());
@@ -135,16 +134,10 @@ public final class RecordJson {
    * sorted and the values are texts, so {@code toString} gives canonical JSON (RFC 8785).
    */
   public static ObjectNode toExportJson(JournalRecord record) {
-    return toExportJson(record, Optional.empty());
-  }
-
-  /** Also marks a machine's own record, so that no reader takes it for the validator's. */
-  public static ObjectNode toExportJson(JournalRecord record, Optional<String> machine) {
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     record.cause().ifPresent(event -> json.put("cause", event.toString()));
     record.correlation().ifPresent(subject -> json.put("correlation", subject.toString()));
     json.put("link", record.link().hex());
-    machine.ifPresent(name -> json.put("machine", name));
     json.put("manifest", record.manifest());
     json.put("payload", record.payload().hex());
     json.put("previous", record.previous().hex());

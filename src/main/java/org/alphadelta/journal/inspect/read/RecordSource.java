@@ -9,7 +9,6 @@ import java.util.TreeMap;
 import org.alphadelta.core.Hash;
 import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.JournalRecord;
-import org.alphadelta.journal.Streams;
 
 /**
  * Supplies journal records for inspection. Records are streamed, because a journal may not fit in
@@ -21,39 +20,8 @@ public interface RecordSource {
     boolean visit(StoredEntry entry);
   }
 
-  /** Returns the names of the node's streams, sorted. In a cluster, these are the validator's. */
+  /** Returns the names of the node's streams, sorted. */
   List<String> streams();
-
-  /**
-   * Like {@link #streams}, with the own streams of a cluster's machines, such as {@code node@m1}.
-   */
-  default List<String> allStreams() {
-    return streams();
-  }
-
-  /** Without its database, or before its first holder, a cluster has only its machines' streams. */
-  default boolean hasOnlyMachineStreams() {
-    return Streams.areAllMachineStreams(allStreams());
-  }
-
-  /** Returns the own streams of one machine of a cluster, as a journal by itself. */
-  default RecordSource ofMachine(String machine) {
-    RecordSource whole = this;
-    return new RecordSource() {
-      @Override
-      public List<String> streams() {
-        return whole.allStreams().stream()
-            .filter(name -> name.endsWith(Streams.ofMachine("", machine)))
-            .map(Streams::withoutMachine)
-            .toList();
-      }
-
-      @Override
-      public void read(String stream, long from, Visitor visitor) {
-        whole.read(Streams.ofMachine(stream, machine), from, visitor);
-      }
-    };
-  }
 
   /**
    * Visits a stream's entries in order, starting at sequence number {@code from}. An unknown stream
@@ -125,11 +93,6 @@ public interface RecordSource {
     @Override
     public List<String> streams() {
       return source.streams();
-    }
-
-    @Override
-    public List<String> allStreams() {
-      return source.allStreams();
     }
 
     @Override

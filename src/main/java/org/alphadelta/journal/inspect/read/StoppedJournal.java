@@ -50,7 +50,7 @@ public record StoppedJournal(RecordSource source, LevelFiles.Report files, List<
     if (holder.isPresent()) {
       return new InUse(holder.get());
     }
-    Path directory = directory(home);
+    Path directory = home.journal();
     if (new ReadOnlyDisk().list(directory).isEmpty()) {
       return new Missing(home.journal());
     }
@@ -61,24 +61,14 @@ public record StoppedJournal(RecordSource source, LevelFiles.Report files, List<
   }
 
   /**
-   * Returns the directory that holds the home's journal. After a crash while a replacement was
-   * being copied into place, this is the directory of the replacement.
-   */
-  public static Path directory(HomeLayout home) {
-    return new ReadOnlyDisk().exists(home.replacementJournal())
-        ? home.replacementJournal()
-        : home.journal();
-  }
-
-  /**
    * Returns the problems in the journal's LevelDB files. The list also includes any difference
    * between the journal and the record hashes saved in {@code signing/journal.anchor}.
    */
   public List<Finding> findFileAndAnchorProblems(HomeLayout home) {
     List<Finding> findings = new ArrayList<>(damages());
     files.torn().forEach(torn -> findings.add(Finding.of(torn)));
-    if (OtherPrograms.haveOpen(directory(home))) {
-      findings.add(Finding.ofOpenDatabase(directory(home)));
+    if (OtherPrograms.haveOpen(home.journal())) {
+      findings.add(Finding.ofOpenDatabase(home.journal()));
     }
     findings.addAll(JournalAnchorFindings.readAnchorForComparison(home).compareWith(source));
     return findings;

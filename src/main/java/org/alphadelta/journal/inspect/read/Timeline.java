@@ -64,7 +64,7 @@ public final class Timeline implements Iterator<Timeline.Item> {
     }
 
     default Optional<EventId> cause() {
-      return asRecord().flatMap(JournalRecord::cause).map(id -> id.onSameMachineAs(at().stream()));
+      return asRecord().flatMap(JournalRecord::cause);
     }
 
     default String sentence(EventCodecs codecs) {

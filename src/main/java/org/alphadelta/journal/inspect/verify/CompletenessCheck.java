@@ -82,7 +82,7 @@ public final class CompletenessCheck implements SemanticCheck {
 
   @Override
   public void checkAfterLastEvent(Findings findings) {
-    if (isStreamMissing(Streams.NODE) && !source.hasOnlyMachineStreams()) {
+    if (isStreamMissing(Streams.NODE)) {
       findings.add(
           missingStreamFinding(Finding.Kind.ROLLED_BACK, Streams.NODE, "every journal has it"));
     }

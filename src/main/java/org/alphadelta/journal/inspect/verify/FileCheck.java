@@ -10,9 +10,7 @@ import java.util.function.Predicate;
 import org.alphadelta.core.crypto.Ed25519;
 import org.alphadelta.journal.JournalAnchor;
 import org.alphadelta.journal.inspect.read.Finding;
-import org.alphadelta.journal.inspect.read.JournalAnchorFindings;
 import org.alphadelta.journal.inspect.read.JournalScan;
-import org.alphadelta.journal.inspect.read.RecordSource;
 import org.alphadelta.journal.inspect.read.StoredJournalAnchor;
 import org.alphadelta.storage.chain.HomeView;
 import org.alphadelta.storage.chain.StoreFiles;
@@ -141,18 +139,6 @@ public final class FileCheck {
     }
     torn.addAll(files.torn());
     return scan.seenEventTypes();
-  }
-
-  /**
-   * Checks a journal that is stored in a shared database, by comparing it with the record hashes
-   * saved in {@code signing/journal.anchor}. This detects a shortened or rewritten journal. The
-   * full hash chain is verified later, when the actors replay the journal.
-   */
-  public static void compareSharedJournalWithAnchor(
-      HomeLayout home, RecordSource records, Consumer<StoreDamage> found) {
-    JournalAnchorFindings.readAnchorForComparison(home).compareWith(records).stream()
-        .map(finding -> new StoreDamage(home.journalAnchor(), 0, finding.sentence()))
-        .forEach(found);
   }
 
   /**

@@ -99,7 +99,7 @@ final class HomeComparison implements SemanticCheck {
 
   private final List<TimeClaim> times = new ArrayList<>();
 
-  /** Whether several machines have written this journal. */
+  /** Whether several machines have written this journal, in a cluster of release 0.4.0. */
   private boolean isShared;
 
   /** The caller fills {@code governance}, which must keep all votes. */

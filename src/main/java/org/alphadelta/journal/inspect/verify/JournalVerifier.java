@@ -18,7 +18,6 @@ import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.EventReading;
 import org.alphadelta.journal.HomeEvent;
 import org.alphadelta.journal.JournalRecord;
-import org.alphadelta.journal.JournalUnavailable;
 import org.alphadelta.journal.Streams;
 import org.alphadelta.journal.inspect.read.Finding;
 import org.alphadelta.journal.inspect.read.Findings;
@@ -132,17 +131,14 @@ public final class JournalVerifier {
     }
 
     private void verifyStreams(RecordSource source) {
-      if (source.hasOnlyMachineStreams()) {
-        findings.add(Finding.of(Finding.Kind.UNKNOWN, JournalUnavailable.LACKING));
-      }
-      for (String stream : source.allStreams()) {
+      for (String stream : source.streams()) {
         new StreamWalk(stream).verifyStream(source);
       }
       checks.forEach(check -> check.checkAfterLastEvent(findings));
     }
 
     private VerificationReport toReport(RecordSource source) {
-      return new VerificationReport(source.allStreams().size(), events, findings.all());
+      return new VerificationReport(source.streams().size(), events, findings.all());
     }
 
     private void compareChainPointerWithJournal(HomeLayout home) {
@@ -212,8 +208,7 @@ public final class JournalVerifier {
       }
 
       private void checkRecord(JournalRecord record) {
-        if (!record.stream().equals(Streams.withoutMachine(stream))
-            || record.sequence() != sequence) {
+        if (!record.stream().equals(stream) || record.sequence() != sequence) {
           reportWrong(
               sequence,
               "this position holds the record " + record.stream() + " " + record.sequence());
@@ -231,9 +226,6 @@ public final class JournalVerifier {
             && known.event() instanceof HomeEvent home
             && home.mayHaveLostEvents()) {
           findings.addUnchecked(new EventId(stream, sequence), known.sentence());
-        }
-        if (Streams.isOfMachine(stream)) {
-          return; // the checks below relate the events of one writer to each other
         }
         switch (reading) {
           case EventReading.Unknown unknown -> {

@@ -71,16 +71,11 @@ final class EventCursor {
   Stream<String> streams() {
     return seen.keySet().stream()
         .filter(name -> Streams.isKnown(name) || !bookmark(name).history().isEmpty())
-        .map(
-            name ->
-                name.endsWith(PART) && !Streams.isOfMachine(name)
-                    ? name.substring(0, name.length() - PART.length())
-                    : name);
+        .map(name -> name.endsWith(PART) ? name.substring(0, name.length() - PART.length()) : name);
   }
 
-  /** The suffix precedes a machine's name, which may itself end in it. */
   private static String partKey(String source) {
-    return Streams.onSameMachineAs(source, Streams.withoutMachine(source) + PART);
+    return source + PART;
   }
 
   /** Returns how many events of the next item the client has. */

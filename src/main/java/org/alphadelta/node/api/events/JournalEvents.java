@@ -32,7 +32,6 @@ import org.alphadelta.node.api.json.GenesisApi.PairJson;
 import org.alphadelta.node.api.json.Json;
 import org.alphadelta.node.api.json.Topic;
 import org.alphadelta.node.api.routes.JournalRoutes;
-import org.alphadelta.node.root.JournalView;
 import org.alphadelta.node.root.NodeFeed;
 import org.alphadelta.node.root.NodePort;
 import org.alphadelta.protocol.genesis.GenesisEvent;
@@ -43,16 +42,11 @@ import org.alphadelta.protocol.governance.governor.RatifierEvent;
 
 /**
  * The topics that are read from the journal. Each journal stream is a source of its own. A record
- * yields an event of the topic {@code journal}, and at most one of another topic before it. The own
- * records of a cluster's machines yield only the former, or each machine would repeat the
- * validator's news.
+ * yields an event of the topic {@code journal}, and at most one of another topic before it.
  */
 record JournalEvents(NodePort node, EventCodecs codecs) implements EventSource {
   /** The number of records in one batch. */
   private static final int MAX_RECORDS = 25;
-
-  /** Marks the cursor of a client that came before this machine had ever read its database. */
-  private static final String UNPLACED = "journal-unread";
 
   @Override
   public List<Topic> topics() {
@@ -61,16 +55,7 @@ record JournalEvents(NodePort node, EventCodecs codecs) implements EventSource {
 
   @Override
   public void skipToEnd(EventCursor cursor) {
-    JournalView journal = journal();
-    if (!journal.isAvailable() && journal.ends().isEmpty()) {
-      cursor.moveTo(UNPLACED, 1);
-    }
-    skipToStreamEnds(cursor, journal.ends());
-  }
-
-  /** A subscriber waits during an outage, because a lacking stream would look like a lost one. */
-  private JournalView journal() {
-    return node.journal().whole();
+    skipToStreamEnds(cursor, node.journal().ends());
   }
 
   private static void skipToStreamEnds(EventCursor cursor, Map<String, HashChain> ends) {
@@ -79,13 +64,12 @@ record JournalEvents(NodePort node, EventCodecs codecs) implements EventSource {
 
   @Override
   public boolean hasNewEvents(EventCursor cursor) {
-    return journal().isAvailable()
-        && (cursor.lastCompleteItem(UNPLACED) > 0 || !streamsToRead(cursor).isEmpty());
+    return !streamsToRead(cursor).isEmpty();
   }
 
   /** Returns the streams in which the client is anywhere but at the end. */
   private List<String> streamsToRead(EventCursor cursor) {
-    Map<String, HashChain> ends = journal().ends();
+    Map<String, HashChain> ends = node.journal().ends();
     return Stream.concat(ends.keySet().stream(), cursor.streams())
         .distinct()
         .filter(
@@ -104,16 +88,10 @@ record JournalEvents(NodePort node, EventCodecs codecs) implements EventSource {
   @Override
   public void readInto(EventBatch batch) {
     EventCursor cursor = batch.cursor();
-    List<String> streams = await(journal().readStreams());
-    if (cursor.lastCompleteItem(UNPLACED) > 0) {
-      cursor.forget(UNPLACED);
-      skipToEnd(cursor);
-      batch.writeGapEvent(topics(), "This machine could not read the journal until now.");
-      return;
-    }
+    List<String> streams = await(node.journal().readStreams());
     if (!batch.wants(Topic.JOURNAL)) {
       // The audit has no events of the other topics, so they need not wait until it has been read.
-      skipToStreamEnds(cursor, Maps.filterKeys(journal().ends(), Streams::isAudit));
+      skipToStreamEnds(cursor, Maps.filterKeys(node.journal().ends(), Streams::isAudit));
     }
     SortedMap<String, List<StoredEntry>> pages = new TreeMap<>();
     List<String> diverged = new ArrayList<>();
@@ -124,7 +102,8 @@ record JournalEvents(NodePort node, EventCodecs codecs) implements EventSource {
       List<JournalRecord> page =
           streams.contains(stream)
               ? await(
-                  journal().readRecords(stream, Math.max(1, newest.sequence()), 1 + MAX_RECORDS))
+                  node.journal()
+                      .readRecords(stream, Math.max(1, newest.sequence()), 1 + MAX_RECORDS))
               : List.of();
       if (newest.sequence() == 0
           || (!page.isEmpty()
@@ -139,10 +118,8 @@ record JournalEvents(NodePort node, EventCodecs codecs) implements EventSource {
     diverged.forEach(cursor::forget);
     if (diverged.isEmpty()) {
       addToBatch(new RecordSource.Listed(pages), batch);
-    } else if (!diverged.stream().allMatch(Streams::isOfMachine)) {
+    } else {
       batch.writeGapEvent(topics(), Bookmark.describeHistoryChange(diverged));
-    } else if (batch.wants(Topic.JOURNAL)) {
-      batch.writeGapEvent(List.of(Topic.JOURNAL), Bookmark.describeHistoryChange(diverged));
     }
   }
 
@@ -172,7 +149,7 @@ record JournalEvents(NodePort node, EventCodecs codecs) implements EventSource {
   private List<EventBatch.Event> toEvents(
       String stream, JournalRecord record, EventCodecs named, EventBatch batch) {
     List<EventBatch.Event> events = new ArrayList<>();
-    if (!Streams.isOfMachine(stream) && named.decode(record) instanceof EventReading.Known known) {
+    if (named.decode(record) instanceof EventReading.Known known) {
       toTypedEvent(record, known)
           .filter(event -> batch.wants(event.topic()))
           .ifPresent(events::add);

@@ -12,7 +12,6 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import org.alphadelta.core.log.LogCode;
 import org.alphadelta.journal.JournalDamage;
-import org.alphadelta.journal.JournalUnavailable;
 import org.alphadelta.protocol.ledger.IndexUnavailable;
 import org.alphadelta.storage.disk.StoreClosed;
 import org.alphadelta.storage.disk.StoreDamage;
@@ -157,11 +156,6 @@ public final class RouteTable {
               Status.UNAVAILABLE,
               "node-silent",
               "The chain has just stopped on this node. Try again in a few seconds.")
-          .toAnswer();
-    }
-    if (cause instanceof JournalUnavailable away) {
-      return Problem.of(Status.UNAVAILABLE, "journal-unavailable", away.kind().toString())
-          .withHint("Try again later, or ask another machine.")
           .toAnswer();
     }
     logFailure(call, cause);

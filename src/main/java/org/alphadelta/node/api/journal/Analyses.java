@@ -3,7 +3,6 @@ package org.alphadelta.node.api.journal;
 import com.google.common.cache.CacheBuilder;
 import com.google.common.collect.Maps;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +15,6 @@ import org.alphadelta.core.Labeled;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.journal.EventId;
-import org.alphadelta.journal.JournalUnavailable;
 import org.alphadelta.journal.Streams;
 import org.alphadelta.journal.inspect.explain.MissedStory;
 import org.alphadelta.journal.inspect.explain.Question;
@@ -97,12 +95,9 @@ final class Analyses {
   }
 
   JournalVerificationJson pollVerification() {
-    boolean isPartial = Streams.areAllMachineStreams(journal.lastSequences().keySet());
     WholeReads.Progress<JournalVerdictJson> progress =
         verification.pollAndRerunIfOutdated(
-            found ->
-                clock.nanos() - found.endedNanos() < VERDICT_LIFETIME.toNanos()
-                    && Streams.areAllMachineStreams(found.ends().keySet()) == isPartial);
+            found -> clock.nanos() - found.endedNanos() < VERDICT_LIFETIME.toNanos());
     return new JournalVerificationJson(
         progress.state(), progress.read(), progress.result().map(WholeReads.Result::value));
   }
@@ -156,10 +151,7 @@ final class Analyses {
     Story story =
         mapUsageErrorToBadRequest(
             question.topic(), question.id(), () -> question.answer(records, journal.codecs()));
-    List<Story.Sentence> all = new ArrayList<>(story.sentences());
-    if (records.hasOnlyMachineStreams()) {
-      all.add(new Story.Sentence(JournalUnavailable.LACKING, List.of()));
-    }
+    List<Story.Sentence> all = story.sentences();
     int omitted = Math.max(0, all.size() - MAX_SENTENCES);
     return new Explanation(
         Json.mapList(

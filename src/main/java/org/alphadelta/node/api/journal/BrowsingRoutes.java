@@ -14,8 +14,6 @@ import org.alphadelta.core.Labeled;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.condition.Severity;
 import org.alphadelta.journal.EventId;
-import org.alphadelta.journal.JournalUnavailable;
-import org.alphadelta.journal.Streams;
 import org.alphadelta.journal.inspect.read.EventFilter;
 import org.alphadelta.journal.inspect.read.RecordSource;
 import org.alphadelta.journal.inspect.read.Timeline;
@@ -134,8 +132,6 @@ public final class BrowsingRoutes {
                     Call.parseOrReject(
                         "cursor", text, "the cursor of a page", JournalCursor::parse));
     EventFilter filter = parseFilter(call);
-    requireStreamsAvailable(parseNames(call, "stream"), ends);
-    given.ifPresent(cursor -> requireStreamsAvailable(cursor.older().keySet(), ends));
     RecordSource records = journal.records();
     Map<String, Long> origin = Maps.transformValues(ends, end -> isForward ? 0L : end);
     SortedMap<String, Long> position = new TreeMap<>(origin);
@@ -244,7 +240,6 @@ public final class BrowsingRoutes {
     SortedMap<String, Long> ends = journal.lastSequences();
     Long last = ends.get(id.stream());
     if (last == null) {
-      requireStreamsAvailable(Set.of(id.stream()), ends);
       String name = Call.truncate(id.stream());
       return Problem.of(Status.NOT_FOUND, "unknown-stream", name, "one of " + ends.keySet())
           .withDetail("The journal has no stream '" + name + "'.")
@@ -254,12 +249,5 @@ public final class BrowsingRoutes {
     return Problem.of(Status.NOT_FOUND, "unknown-event", id.toString(), range)
         .withDetail("The event " + id + " does not exist yet. Use " + range + ".")
         .toException();
-  }
-
-  /** Fails with status 503 if one of these streams may exist in a database that is away. */
-  private static void requireStreamsAvailable(Set<String> streams, Map<String, Long> ends) {
-    if (Streams.areAllMachineStreams(ends.keySet()) && !ends.keySet().containsAll(streams)) {
-      throw new JournalUnavailable();
-    }
   }
 }

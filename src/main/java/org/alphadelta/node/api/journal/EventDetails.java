@@ -1,6 +1,5 @@
 package org.alphadelta.node.api.journal;
 
-import com.google.common.collect.Sets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -54,10 +53,7 @@ record EventDetails(RecordSource records, Map<String, Long> ends, EventCodecs co
         record.map(JournalRecord::previous),
         record.map(found -> found.payload().length()),
         record
-            .filter(
-                found ->
-                    found.id().onSameMachineAs(id.stream()).equals(id)
-                        && hasValidHashLink(found, before))
+            .filter(found -> found.id().equals(id) && hasValidHashLink(found, before))
             .isPresent(),
         Optional.of(before).filter(this::exists).map(EventId::toString),
         Optional.of(after).filter(this::exists).map(EventId::toString),
@@ -103,11 +99,10 @@ record EventDetails(RecordSource records, Map<String, Long> ends, EventCodecs co
   /** Looks at one page of each stream, from about the time of the cause. */
   private List<JournalEntryJson> readEffects(EventId id, JournalRecord cause) {
     List<JournalEntryJson> effects = new ArrayList<>();
-    if (cause.correlation().isEmpty()) {
+    if (cause.correlation().isEmpty() || !cause.id().equals(id)) {
       return effects;
     }
-    for (String stream :
-        Sets.filter(ends.keySet(), name -> cause.id().onSameMachineAs(name).equals(id))) {
+    for (String stream : ends.keySet()) {
       long from =
           stream.equals(id.stream())
               ? cause.sequence() + 1

@@ -13,8 +13,6 @@ import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.HashChain;
 import org.alphadelta.journal.JournalDamage;
-import org.alphadelta.journal.JournalUnavailable;
-import org.alphadelta.journal.Streams;
 import org.alphadelta.journal.inspect.read.Finding;
 import org.alphadelta.journal.inspect.read.RecordSource;
 import org.alphadelta.journal.inspect.read.StoredEntry;
@@ -39,16 +37,7 @@ public record LiveJournal(NodePort node, EventCodecs unnamed, JournalVerifier ve
   }
 
   @Override
-  public boolean isClusterJournal() {
-    return node.journal().isShared();
-  }
-
-  @Override
   public SortedMap<String, Long> lastSequences() {
-    if (isClusterJournal()) {
-      await(
-          node.journal().readStreams()); // the client may have seen newer events on another machine
-    }
     return new TreeMap<>(Maps.transformValues(nonEmptyStreamEnds(), HashChain::sequence));
   }
 
@@ -68,13 +57,9 @@ public record LiveJournal(NodePort node, EventCodecs unnamed, JournalVerifier ve
 
   private record Snapshot(JournalView journal, SortedMap<String, HashChain> ends)
       implements RecordSource {
-    @Override
-    public List<String> streams() {
-      return allStreams().stream().filter(name -> !Streams.isOfMachine(name)).toList();
-    }
 
     @Override
-    public List<String> allStreams() {
+    public List<String> streams() {
       return List.copyOf(ends.keySet());
     }
 
@@ -132,10 +117,5 @@ public record LiveJournal(NodePort node, EventCodecs unnamed, JournalVerifier ve
           new Finding(Finding.Kind.DAMAGED, Optional.empty(), Optional.empty(), 0, what);
       return new VerificationReport(records.streams().size(), 0, List.of(found));
     }
-  }
-
-  @Override
-  public List<String> problems() {
-    return records().hasOnlyMachineStreams() ? List.of(JournalUnavailable.LACKING) : List.of();
   }
 }

@@ -11,11 +11,6 @@ public interface ServedJournal {
   /** Returns whether this process is the node that writes the journal. */
   boolean isLive();
 
-  /** Returns whether this process is a machine of a cluster. */
-  default boolean isClusterJournal() {
-    return false;
-  }
-
   /** Returns the last sequence number of each stream, without reading any record. */
   SortedMap<String, Long> lastSequences();
 

@@ -8,32 +8,12 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
-import org.alphadelta.journal.JournalUnavailable;
-import org.alphadelta.journal.Streams;
 import org.alphadelta.node.api.json.Json.Numeric;
 
 /** The JSON records for a node's event journal and its streams. */
 public interface JournalApi {
-  /** A client may hash each name in {@code streams} as it is, so it has no machine's stream. */
-  record StreamsJson(
-      List<String> streams,
-      @JsonPropertyDescription("The own streams of a cluster's machines, such as `node@m1`.")
-          @JsonInclude(NON_ABSENT)
-          Optional<List<String>> machineStreams,
-      @JsonPropertyDescription(
-              "Says which streams could not be read. Absent if the lists are complete.")
-          @JsonInclude(NON_ABSENT)
-          Optional<String> lacking) {
-    public static StreamsJson of(List<String> names) {
-      return new StreamsJson(
-          names.stream().filter(name -> !Streams.isOfMachine(name)).toList(),
-          Optional.of(names.stream().filter(Streams::isOfMachine).toList())
-              .filter(some -> !some.isEmpty()),
-          Streams.areAllMachineStreams(names)
-              ? Optional.of(JournalUnavailable.LACKING)
-              : Optional.empty());
-    }
-  }
+  /** The names of the streams of a journal. */
+  record StreamsJson(List<String> streams) {}
 
   /**
    * A page of journal events. To get the following page, pass the value of {@code next} as the
@@ -58,8 +38,7 @@ public interface JournalApi {
       @JsonPropertyDescription("The proposal, upgrade or joining that it is about.")
           @JsonInclude(NON_ABSENT)
           Optional<String> correlation,
-      @JsonPropertyDescription("The record that has caused it, without a machine's name.")
-          @JsonInclude(NON_ABSENT)
+      @JsonPropertyDescription("The record that has caused it.") @JsonInclude(NON_ABSENT)
           Optional<String> cause,
       @JsonPropertyDescription("`known`, `unknown` or `malformed`: whether it decodes.")
           String reading,

@@ -7,8 +7,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.alphadelta.journal.JournalRecord;
-import org.alphadelta.journal.JournalUnavailable;
-import org.alphadelta.journal.Streams;
 import org.alphadelta.node.api.http.Call;
 import org.alphadelta.node.api.http.HttpOperation;
 import org.alphadelta.node.api.http.Problem;
@@ -56,9 +54,6 @@ public record JournalPage(String stream, long from, List<JournalRecord> records)
     int limit = (int) call.queryNumber("limit", DEFAULT_RECORDS, 1, MAX_RECORDS);
     List<String> streams = readStreams(node, sibling);
     if (!streams.contains(stream)) {
-      if (Streams.areAllMachineStreams(streams)) {
-        throw new JournalUnavailable();
-      }
       throw NodeClient.notFoundError("stream", stream, "one of " + String.join(", ", streams));
     }
     List<JournalRecord> records =

@@ -52,10 +52,7 @@ class EventList {
   /** Reads the page, or the events that are new since the last call. Returns the template. */
   async update(order, cursor) {
     const isFirst = this.#journal === null;
-    const known = this.#journal?.problems.length;
     this.#journal = await readSummary(this.#filter.origin);
-    // A cluster's database has gone or come back, so the journal has other streams now.
-    if (!isFirst && known !== this.#journal.problems.length) this.#feed.unload();
     if (isFirst && !this.#view.signal.aborted) {
       this.#draw();
       resetForm();
