@@ -38,8 +38,6 @@ maven() { mvn -B -ntp "$@"; }
 # Runs process tests on the jar and the test classes that an earlier build left in target/dev.
 process_tests() { maven failsafe:integration-test failsafe:verify "$@"; }
 
-has_postgres() { [ -d /usr/lib/postgresql ]; }
-
 # Prints "<feature version> <folder>" for every JDK found.
 jdks() {
   local folder version
@@ -125,12 +123,6 @@ install_server() {
   RUNLEVEL=1 apt_install "$2"
 }
 
-# Installs what PatroniIT starts. Patroni's client of etcd is a package of its own.
-install_patroni() {
-  { /usr/bin/python3 -c 'import etcd' 2>/dev/null || apt_install python3-etcd; } &&
-    install_server etcd etcd-server && install_server patroni patroni
-}
-
 # Installs what is missing and sets JAVA_HOME. Tests that lack an optional tool are listed as skipped.
 install_tools() {
   step "tools"
@@ -153,14 +145,7 @@ install_tools() {
   command -v zsh >/dev/null || apt_install zsh || echo "No zsh: its completion will not be tested."
   command -v fish >/dev/null || apt_install fish || echo "No fish: its completion will not be tested."
   # Tests start their own servers, so the packages must not start any for the system.
-  has_postgres || {
-    apt_install postgresql-common &&
-      echo "create_main_cluster = false" |
-      $([ "$(id -u)" -eq 0 ] || echo sudo) tee -a /etc/postgresql-common/createcluster.conf >/dev/null &&
-      apt_install postgresql
-  } || echo "No PostgreSQL: clustered validators will not be tested."
-  [ -x /usr/sbin/pgbouncer ] || { [ ! -d /run/systemd/system ] && apt_install pgbouncer; } ||
-    echo "No PgBouncer: the test that adn refuses it will be skipped."
+  install_server etcd etcd-server && install_server etcdctl etcd-client || echo "No etcd: clusters will be tested only in the simulator."
   install_server nginx nginx-light || echo "No nginx: ReverseProxyIT will be skipped."
   install_server haproxy haproxy || echo "No HAProxy: ReverseProxyIT will be skipped."
   install_server prometheus prometheus || echo "No Prometheus: MonitoringIT will be skipped."
@@ -172,7 +157,7 @@ install_tools() {
 # Installs the tools that .ci/full needs beside those.
 install_tools_of_full_run() {
   local package
-  command -v ip >/dev/null || apt_install iproute2 || echo "No iproute2: ClusterGuideIT cannot create its network namespaces."
+  command -v ip >/dev/null || apt_install iproute2 || echo "No iproute2: tests cannot create network namespaces."
   [ -x /lib/systemd/systemd ] || apt_install systemd || echo "No systemd: the packages cannot be installed."
   for package in umoci crun; do
     command -v $package >/dev/null || apt_install $package || echo "No $package: the packages cannot be installed."

@@ -2,7 +2,7 @@
 """Run a real network under load and faults, and fail if something grows that should not.
 
 'run' lets 'adn chaos' play and check a long scenario, samples its nodes, and then judges. 'judge' reads the folder of a run, even an
-unfinished one, and draws soak.png there. The exit code is 1 after a finding. Needs Linux, PostgreSQL, JAVA_HOME and matplotlib.
+unfinished one, and draws soak.png there. The exit code is 1 after a finding. Needs Linux, etcd, JAVA_HOME and matplotlib.
 """
 
 from __future__ import annotations
@@ -38,13 +38,12 @@ SURVIVORS = ["v1", "v1b", "v2", "v3"]
 NODES = [*SURVIVORS, "v4"]
 PAUSE = "wait, blocks = 30"
 STEPS = [
-    ["fail-over, node = v1, fault = seat-move", "backup, node = v2"],
+    ["backup, node = v2"],
     ["stop, node = v4, kill = true", "start, node = v4"],
     ["fail-over, node = v1, fault = pause"],
     [PAUSE, "backup, node = v1"],
-    ["fail-over, node = v1, fault = database-restart"],
+    ["fail-over, node = v1, fault = machines-cut"],
     ["backup, node = v4", "restore, node = v4"],
-    ["fail-over, node = v1, fault = database-cut"],
     ["lose-disk, node = v4"],
 ]
 
@@ -69,7 +68,6 @@ MEASURES = {
     "chains": Measure("disk: chains and snapshots, MiB", 36, per_transfer=1 / 1024),
     # The journal records each fault, and a mempool's file grows for 20,000 records before it is compacted.
     "records": Measure("disk: journal and all else, MiB", 2),
-    "database": Measure("disk: the cluster's database, MiB", 8),
     # That is one block interval.
     "latency": Measure("median latency of a transfer, ms", 250),
 }
@@ -188,9 +186,6 @@ def sample(folder: Path, node: str, pid: int, collects: bool) -> Json:
         classes = output(Path(os.environ["JAVA_HOME"], "bin/jcmd"), "-J-XX:TieredStopAtLevel=1", pid, "GC.class_histogram")
         found["heap"] = last(r"^Total +\d+ +(\d+)", classes) / MIB
         (folder / f"heap/{node}-{found['minute']:03.0f}.txt").write_text("\n".join(classes.splitlines()[:1000]))
-        for database in re.findall(r"(?m)^adn\.cluster\.database\.servers\W+([\d.:]+)", config):
-            size = output("psql", f"postgresql://adn@{database}/adn", "-Atc", "SELECT pg_database_size('adn')")
-            found["database"] = last(r"\d+", size) / MIB
     return found
 
 
@@ -249,8 +244,6 @@ def growth(samples: list[Json]) -> Iterator[tuple[bool, str]]:
     end, third = max(one["minute"] for one in samples), (second - first) / 3
     windows = [(first + third, second - third), (second - third, second - third / 20), (second + (end - second) / 3, end)]
     for (name, measure), node in itertools.product(MEASURES.items(), SURVIVORS):
-        if name == "database" and node != "v1":
-            continue
         own = [one for one in samples if one["node"] == node and name in one]
         values = [[one[name] for one in own if start <= one["minute"] < stop] for start, stop in windows]
         if min(map(len, values)) < 5:

@@ -28,8 +28,6 @@ class SeededEditsTest {
     "SeededSearchBugsTest, chosen",
     "chaos.SeededNodeBugsTest, chosen",
     "chaos.search.SeededChangeBugs, values",
-    "node.cluster.SeededDatabaseBugsTest, inTheSources",
-    "node.cluster.SeededSeatBugsTest, chosen",
     "protocol.consensus.engine.SeededBugs, values"
   })
   void everyEditStillAppliesAndCompiles(String type, String method)

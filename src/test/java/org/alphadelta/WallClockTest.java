@@ -57,8 +57,6 @@ class WallClockTest {
           Map.entry("org.alphadelta.signer.serve.SigningPolicy", "the same at the signer"),
           Map.entry("org.alphadelta.chaos.flood.FloodSlots", "dates its address record"),
           Map.entry("org.alphadelta.chaos.nodes.Logbook", "the time of a line, as nodes log it"),
-          Map.entry(
-              "org.alphadelta.bench.ClusteredNetwork", "compares with the times of log lines"),
           Map.entry("org.alphadelta.chaos.nodes.EventLoop", "places journaled times in a run"),
           Map.entry(
               "org.alphadelta.node.root.ConditionWatch", "when a stop was observed, for people"),
@@ -70,7 +68,6 @@ class WallClockTest {
           Map.entry("org.alphadelta.bench.AgeBench", "the time of a block"),
           Map.entry("org.alphadelta.bench.StoreHistory", "the time of a block"),
           Map.entry("org.alphadelta.bench.StoreBench", "the time of a block"),
-          Map.entry("org.alphadelta.harness.SimulatedDatabase", "the clock of a simulated server"),
           Map.entry("org.alphadelta.harness.played.PlayedChain", "the time of a block"),
           Map.entry(
               "org.alphadelta.storage.signing.SigningHistory",

@@ -34,12 +34,10 @@ import org.alphadelta.harness.HomeSetup;
 import org.alphadelta.harness.Launch;
 import org.alphadelta.harness.OperatorCommands;
 import org.alphadelta.harness.Ports;
-import org.alphadelta.harness.Relay;
 import org.alphadelta.harness.SignerSetup;
 import org.alphadelta.harness.Terminal;
 import org.alphadelta.harness.Waiting;
 import org.alphadelta.node.api.json.Json;
-import org.alphadelta.node.cluster.OnPostgres;
 import org.alphadelta.operator.client.AdminFile;
 import org.alphadelta.signer.serve.SignerHome;
 import org.alphadelta.storage.disk.HomeLayout;
@@ -50,18 +48,17 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Plants a marker in each secret and private address of a cluster's machine, turns every logger up,
- * and lets its disk, its signer and its database fail. The processes are real, because the
- * simulator does not run Jetty.
+ * and lets its disk and its signer fail. The processes are real, because the simulator does not run
+ * Jetty.
  */
 @NotInMainnetBuild
-class PrivateDataIT extends OnPostgres {
-  /** The address of the database, and of the machine as the database sees it. */
+class PrivateDataIT {
+
   private static final String LOCAL = "127.0.0.1";
 
   /** Every other private address is in this part of the loopback network. */
   private static final String PRIVATE = "127.84.0.";
 
-  private static final String PASSWORD = "Zq8-database-Xw3-Kv7p";
   private static final String GATEWAY_LOGIN = "Jy5gate:Hm2-gateway-Rt9c";
   private static final String GATEWAY_KEY = "Bn4-query-Lp6d-Wz1";
 
@@ -82,54 +79,43 @@ class PrivateDataIT extends OnPostgres {
   private HomeLayout home;
 
   @Test
-  void noSecretOrPrivateAddressLeaksWhenTheDiskTheSignerAndTheDatabaseFail() throws Exception {
+  void noSecretOrPrivateAddressLeaksWhenTheDiskAndTheSignerFail() throws Exception {
     home = new HomeLayout(directory.resolve("m1"));
     SignerSetup signer = new SignerSetup(directory.resolve("signer"), OperatorCommands::json);
     Map<String, String> dump;
     String log;
-    String address;
-    String refusedStatus;
+    String status;
     CompletableFuture<String> events;
-    try (Relay database = Relay.to(server().port())) {
-      address = LOCAL + ":" + database.port();
-      String dialled = foundCluster(signer, address);
-      Process signing =
-          Launch.start(
-              Launch.ofBuiltJar().adn(signer.command("serve", "--node", dialled), false),
-              Map.of(),
-              directory.resolve("signer.log"));
-      try (Adn.RunningNode node = startWithEveryLoggerUp()) {
-        events = CompletableFuture.supplyAsync(() -> get(EVENTS), Thread::startVirtualThread);
-        awaitThat("the seat", () -> get("/v1/cluster").contains("\"held\":true"));
-        sendTokens();
-        awaitThat("a failed snapshot", () -> node.log().contains("storage.snapshot-skipped"));
-        signing.destroyForcibly();
-        for (String code : List.of("disk-low", "snapshot-failed", "signer-away")) {
-          awaitCondition(code);
-        }
-        readPublicPort("without the disk and the signer");
-        published.put("the shared export", adn("journal export"));
-
-        refuseHeartbeatsAndQuoteTheSecrets();
-        awaitThat("the masked error", () -> node.log().contains("quoted [secret] [secret]"));
-        published.put("/v1/cluster with a refusing database", get("/v1/cluster"));
-        refusedStatus = adn("status");
-        database.close();
-        awaitThat("the loss of the seat", () -> node.log().contains("seat.lost"));
-        awaitCondition("database-trouble");
-        awaitThat("the address in the operator's status", () -> adn("status").contains(address));
-        readPublicPort("without the database");
-        dump = dump();
-        log = node.log();
-
-      } finally {
-        signing.destroyForcibly();
+    String dialled = foundCluster(signer);
+    Process signing =
+        Launch.start(
+            Launch.ofBuiltJar().adn(signer.command("serve", "--node", dialled), false),
+            Map.of(),
+            directory.resolve("signer.log"));
+    try (Adn.RunningNode node = startWithEveryLoggerUp()) {
+      events = CompletableFuture.supplyAsync(() -> get(EVENTS), Thread::startVirtualThread);
+      awaitThat(
+          "a signature", () -> get("/v1/node/status").matches("(?s).*\"signed_height\":\"[1-9].*"));
+      sendTokens();
+      awaitThat("a failed snapshot", () -> node.log().contains("storage.snapshot-skipped"));
+      signing.destroyForcibly();
+      for (String code : List.of("disk-low", "snapshot-failed", "signer-away")) {
+        awaitCondition(code);
       }
+      readPublicPort("without the disk and the signer");
+      published.put("the export", adn("journal export"));
+
+      status = adn("status");
+      dump = dump();
+      log = node.log();
+
+    } finally {
+      signing.destroyForcibly();
     }
 
     published.put(EVENTS, events.join()); // the stream has ended with the node
-    assertThat(published.get(EVENTS)).contains("database-trouble");
-    assertThat(log).contains(address, home.root().toString(), " DEBUG ");
+    assertThat(published.get(EVENTS)).contains("signer-away");
+    assertThat(log).contains(PRIVATE, home.root().toString(), " DEBUG ");
     assertThat(dump).containsKeys("log.txt", "settings.txt", "status.json");
     dump.forEach(
         (name, content) -> {
@@ -137,14 +123,13 @@ class PrivateDataIT extends OnPostgres {
             published.put("the dump's " + name, content);
           }
         });
-    assertThat(String.join("", published.values()))
-        .contains("seat-lost", "a failed disk operation", "the database is unreachable");
+    assertThat(String.join("", published.values())).contains("a failed disk operation");
 
     secrets.add(Files.readString(signer.directory().resolve(SignerHome.PASSPHRASE)).strip());
     Map<String, String> everything = new TreeMap<>(published);
     everything.putAll(dump);
     everything.put("standard error", log);
-    everything.put("the status that a dump would copy", refusedStatus);
+    everything.put("the status that a dump would copy", status);
     everything.put("the signer's log", Files.readString(directory.resolve("signer.log")));
     Set<String> places = withHex(Set.of(PRIVATE, LOCAL, directory.toString()));
     SoftAssertions softly = new SoftAssertions();
@@ -180,7 +165,7 @@ class PrivateDataIT extends OnPostgres {
   }
 
   /** Creates the signer, the genesis and the machine. Returns the signer's {@code --node}. */
-  private String foundCluster(SignerSetup signer, String database) throws IOException {
+  private String foundCluster(SignerSetup signer) throws IOException {
     JsonNode keys = signer.run("init", "--network", "devnet");
     String address =
         HomeSetup.QUIET.createHome(
@@ -211,15 +196,12 @@ class PrivateDataIT extends OnPostgres {
             "adn.state.snapshot-heights = 2",
             "adn.disk.warn-below-mib = 1000000"),
         StandardOpenOption.APPEND);
-    Files.writeString(home.keys().resolve("database-password"), PASSWORD);
     String joined =
-        adn(
-            "cluster init --output json --machine m1 --no-tls --database %s --listen %s",
-            database, PRIVATE + "5:" + ports.get(1));
+        adn("cluster init --output json --machine m1 --listen %s", PRIVATE + "5:" + ports.get(1));
 
     Directories.delete(home.state());
     Files.writeString(home.state(), "in the way of every snapshot");
-    secrets.addAll(List.of(PASSWORD, GATEWAY_LOGIN, GATEWAY_KEY));
+    secrets.addAll(List.of(GATEWAY_LOGIN, GATEWAY_KEY));
     secrets.add(Base64.getEncoder().encodeToString(GATEWAY_LOGIN.getBytes(ISO_8859_1)));
     secrets.add(Files.readString(home.passphrase()).strip());
 
@@ -244,8 +226,6 @@ class PrivateDataIT extends OnPostgres {
             handlers = java.util.logging.ConsoleHandler
             java.util.logging.ConsoleHandler.level = ALL
             .level = ALL
-            org.postgresql.Driver.level = ALL
-            org.postgresql.core.level = ALL
             """);
     List<String> options =
         List.of("-Dlogback.configurationFile=" + logback, "-Djava.util.logging.config.file=" + jdk);
@@ -266,18 +246,6 @@ class PrivateDataIT extends OnPostgres {
       assertThat(send(admin.port(), "/v1/admin/status", header + "\1")).startsWith("HTTP/1.1 400");
       assertThat(send(admin.port(), "/" + token, header)).startsWith("HTTP/1.1 404");
     }
-  }
-
-  /** Makes the driver throw an exception whose message has every secret of the node in it. */
-  private void refuseHeartbeatsAndQuoteTheSecrets() {
-    server()
-        .query(
-            """
-        CREATE FUNCTION adn.refuse() RETURNS trigger LANGUAGE plpgsql
-          AS $$ BEGIN RAISE 'quoted %s from %s'; END $$;
-        CREATE TRIGGER refuse BEFORE INSERT OR UPDATE ON adn.machine EXECUTE FUNCTION adn.refuse()
-        """
-                .formatted(String.join(" ", secrets), LOCAL));
   }
 
   private void awaitCondition(String code) throws IOException {

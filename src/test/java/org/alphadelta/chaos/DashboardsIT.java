@@ -59,7 +59,7 @@ class DashboardsIT {
 
   /**
    * A machine is its validator's letter. In a cluster, 1 or 0 says whether it claims the seat. A
-   * higher number is the size of its active cluster.
+   * higher number is the size of its cluster.
    */
   @ParameterizedTest
   @CsvSource({

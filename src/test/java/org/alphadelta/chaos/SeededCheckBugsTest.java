@@ -58,7 +58,6 @@ class SeededCheckBugsTest {
               "(BLOCKS|JOURNAL|JOURNAL_DIRECTORY)_NOT_SYNCED",
               "power-cuts backups cluster-upgrade"),
           new Hint("RECOVERY_.*|RESTORE_.*|BACKUP_.*", "backups two-upgrades cluster-runbooks"),
-          new Hint("JOURNAL_.*_TAKEOVER", "takeovers holder-dies-signing cluster-faults"),
           new Hint("JOURNAL_.*_SIGNER", "alarms remote-signer signer-power-cuts"),
           new Hint("JOURNAL_.*", "missed-heights power-cuts"),
           new Hint("UPGRADE_SURVIVES_.*", "stale-copies refusals"),

@@ -238,14 +238,6 @@ class SeededNodeBugsTest {
         "NodeEvent.NodeStarted.NO_END",
         "BUG ? \"exit code 0, told to stop\" : @",
         trial(oneFault(ALONE, "does = kill, node = v1, for = 1s"), "true-journal"::equals)),
-    JOURNAL_BLAMES_THE_DATABASE_FOR_A_TAKEOVER(
-        "node.cluster.Heartbeats",
-        "poll.isServerCheckedForRollback() ?",
-        "BUG != @",
-        journal(
-            ALONE + "network.clustered = [v1]",
-            "does = kill, node = v1, machine = holder, for = 6s",
-            "fails-over = { node = v1, within = 5s, reason = session }")),
     BACKUP_NOT_SYNCED(
         "operator.backup.Backup",
         "syncRecursively(unfinished);",

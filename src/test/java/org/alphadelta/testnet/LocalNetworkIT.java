@@ -18,7 +18,6 @@ import java.util.Map;
 import java.util.function.Supplier;
 import org.alphadelta.harness.HomeSetup;
 import org.alphadelta.harness.LiveMember;
-import org.alphadelta.harness.Postgres;
 import org.alphadelta.harness.Processes;
 import org.alphadelta.harness.Waiting;
 import org.alphadelta.node.api.json.Json;
@@ -88,11 +87,9 @@ class LocalNetworkIT {
 
   @Test
   void theFirstExamplesOfTheReadmeWork() throws Exception {
-    assumeTrue(Postgres.programs().isPresent(), "PostgreSQL is not installed");
     List<String> readme = readmeCommands("# adn");
 
-    assertThat(type(readme.get(0)))
-        .contains("VALID", "v1b took over from v1", "journal show --file");
+    assertThat(type(readme.get(0))).contains("VALID");
     assertThat(type(readme.get(1))).contains("ok  v4/equivocate-votes");
     assertThat(type(readme.get(2))).contains("evidence against v4", "[evidence-alpha 1]");
   }
@@ -153,7 +150,6 @@ class LocalNetworkIT {
           new HomeLayout(home()).config(),
           """
           adn.p2p.peers = ["%1$s"]
-          adn.cluster.database.servers = ["%1$s"]
           adn.ipfs.gateways = ["http://%1$s"]
           adn.signer.link-key = "%2$s"
           """

@@ -21,7 +21,6 @@ import picocli.CommandLine.Command;
       MemberBench.class,
       IdleBench.class,
       UpgradeBench.class,
-      FailoverBench.class,
       AgeBench.class,
       StateBench.class,
       StoreBench.class,

@@ -1,7 +1,7 @@
 /**
  * Runs real nodes for tests, benchmarks, {@code adn chaos} and {@code adn testnet}. The classes
- * here create home directories, start node processes and databases, and observe the nodes from
- * outside. Read {@link org.alphadelta.harness.LiveNetwork} first.
+ * here create home directories, start node processes, and observe the nodes from outside. Read
+ * {@link org.alphadelta.harness.LiveNetwork} first.
  *
  * <h2>The simulator</h2>
  *
@@ -12,10 +12,7 @@
  * so does a test marked {@code @Simulated}. {@code chaos/search/Explorer} draws scenarios for it.
  * It forecasts outcomes only to choose operations; no verdict depends on it. {@code
  * chaos/nodes/PowerCuts} cuts the power of a {@code harness/simulator/Computer}, which then loses
- * unsynced changes to its files. A cluster's machines connect to a {@code
- * harness/SimulatedDatabase}, which runs their SQL on a real PostgreSQL, one request at a time.
- * {@code chaos/nodes/ClusterFaults} strikes holders, standbys and databases. It records the seat
- * twice a second, for {@code chaos/check/node/DatabaseRemembers}.
+ * unsynced changes to its files.
  *
  * <h2>A local network and a rehearsal</h2>
  *

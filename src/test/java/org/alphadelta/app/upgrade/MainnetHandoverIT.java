@@ -3,7 +3,6 @@ package org.alphadelta.app.upgrade;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
@@ -49,7 +48,6 @@ import org.alphadelta.harness.ChainTiming;
 import org.alphadelta.harness.Directories;
 import org.alphadelta.harness.HomeSetup;
 import org.alphadelta.harness.Launch;
-import org.alphadelta.harness.Postgres;
 import org.alphadelta.journal.HashChain;
 import org.alphadelta.journal.JournalAnchor;
 import org.alphadelta.journal.NodeEvent;
@@ -438,48 +436,6 @@ public class MainnetHandoverIT {
     TestVolumes.link(home.journal(), directory.resolve(name + "-journal"));
     TestVolumes.link(home.blocks(old, ChainKind.ALPHA), directory.resolve(name + "-blocks"));
     return home.root();
-  }
-
-  @Test
-  @Tag("full")
-  void aValidatorOfSeveralMachinesGoesOnWithTheFirstThatStartsMainnet() throws IOException {
-    assumeTrue(Postgres.programs().isPresent(), "no PostgreSQL is installed");
-    Path home = copy("machine");
-    try (Postgres database = Postgres.start()) {
-      signsWith(database, home);
-      assertThat(database.runPsql("adn", "-c", "SELECT halted FROM adn.seat")).contains("m1 alone");
-
-      database.recreateSchema();
-      signsWith(database, home);
-      assertThat(database.runPsql("adn", "-c", "SELECT halted FROM adn.seat"))
-          .as("of mainnet's own database")
-          .isEmpty();
-    }
-  }
-
-  private static void signsWith(Postgres database, Path home) {
-    command(
-        "cluster",
-        "init",
-        "--home",
-        home,
-        "--machine",
-        "m1",
-        "--database",
-        "127.0.0.1:" + database.port(),
-        "--no-tls");
-    try (Adn.RunningNode node = mainnet(home, "machine")) {
-      await()
-          .atMost(SoleValidator.PATIENCE)
-          .ignoreExceptions()
-          .failFast(() -> !node.isAlive())
-          .until(
-              () -> {
-                JsonNode status = SoleValidator.command("status", "--home", home.toString());
-                return status.hasNonNull("validator")
-                    && status.at("/chains/0/signed_height").asLong() > 0;
-              });
-    }
   }
 
   @Test

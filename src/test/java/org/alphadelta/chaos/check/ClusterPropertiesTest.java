@@ -1,68 +1,127 @@
 package org.alphadelta.chaos.check;
 
-import static org.alphadelta.chaos.scenario.ChainName.ALPHA;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
+import java.util.stream.LongStream;
+import org.alphadelta.Records;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Verdict;
+import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Mode;
-import org.junit.jupiter.api.BeforeEach;
+import org.alphadelta.chaos.scenario.Observation;
+import org.alphadelta.chaos.scenario.PairName;
+import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.protocol.consensus.round.Proposers;
+import org.alphadelta.protocol.genesis.Attestation;
+import org.alphadelta.protocol.genesis.SignedAttestation;
+import org.alphadelta.protocol.governance.Ballot;
+import org.alphadelta.protocol.ledger.transaction.Payload;
+import org.alphadelta.protocol.wire.GenesisMessage;
+import org.alphadelta.protocol.wire.PeerMessage;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The cluster v1 has a sound standby, and has released a prevote at height 5. */
+/** Feeds the checker the votes of v1, which is a cluster. */
 class ClusterPropertiesTest {
   private final HandMadeRun run = new HandMadeRun(Mode.SIM);
 
-  @BeforeEach
-  void formCluster() {
+  ClusterPropertiesTest() {
     run.clustered = List.of("v1");
-    run.add(new Event.SnapshotInstalled("v1b", ALPHA, 1, HandMadeRun.A));
-    run.add(new Event.HealthReported("v1b", List.of()));
-    run.votes(ALPHA, HandMadeRun.prevote(5, 0), null, "v1");
-  }
-
-  private void read(String holder, boolean paused, long recovery, int restores, long height) {
-    run.add(
-        new Event.SeatRead(
-            "v1",
-            Optional.of(holder),
-            paused,
-            recovery,
-            restores,
-            List.of(new Event.SeatRead.Watermark(ALPHA, HandMadeRun.prevote(height, 0)))));
-  }
-
-  @ParameterizedTest
-  @CsvSource({"5, VALID", "4, INVALID"})
-  void aSignatureIsStoredBeforeItIsReleased(long stored, Verdict verdict) {
-    read("v1", false, 0, 0, stored);
-    assertThat(run.verdict("database-remembers")).isEqualTo(verdict);
   }
 
   @ParameterizedTest
   @CsvSource({
-    "false, 0, 2, VALID",
-    "true, 0, 4, VALID",
-    "false, 9, 6, VALID",
-    "false, 9, 4, INVALID",
-    "false, 0, 6, INVALID"
+    "type-yes cast-no sign-no, VALID",
+    "cast-no sign-no type-yes sign-yes cast-yes type-no, VALID",
+    "cast-yes cast-no, INVALID",
+    "type-yes sign-yes cast-no, INVALID",
+    "sign-yes sign-no, INVALID",
+    "type-yes cast-no sign-yes, INVALID"
   })
-  void aRollbackNeedsAWholeRecovery(boolean paused, long recovery, long stored, Verdict verdict) {
-    read("v1", false, 0, 1, 2);
-    read("v1b", paused, recovery, 1, stored);
-    assertThat(run.verdict("database-remembers")).isEqualTo(verdict);
+  void theLastVoteStandsUnlessAYesWasSigned(String story, Verdict expected) {
+    long sequence = 0;
+    for (String step : story.split(" ", -1)) {
+      boolean agrees = step.endsWith("yes");
+      if (step.startsWith("sign")) {
+        Payload vote = new Payload.CastVote(HandMadeRun.A, agrees ? Ballot.YES : Ballot.NO);
+        run.send(
+            "v1",
+            PairName.SOURCE,
+            new PeerMessage.TransactionGossip(List.of(run.transaction("v1", sequence++, vote))));
+      } else {
+        run.add(new Event.VoteTyped("v1", HandMadeRun.A, agrees, step.startsWith("cast")));
+      }
+    }
+    assertThat(run.verdict("one-voice")).isEqualTo(expected);
   }
 
+  @Test
+  void eachGenerationGetsOneAttestation() {
+    List.of(HandMadeRun.SOURCE.id(), HandMadeRun.TARGET.id(), HandMadeRun.TARGET.id())
+        .forEach(this::attest);
+    assertThat(run.verdict("one-voice")).isEqualTo(Verdict.VALID);
+
+    attest(Records.with(HandMadeRun.TARGET.id(), "delta", HandMadeRun.B));
+    assertThat(run.verdict("one-voice")).isEqualTo(Verdict.INVALID);
+  }
+
+  private void attest(GenesisPairId pair) {
+    Attestation claim = new Attestation(pair, HandMadeRun.key("v1"));
+    run.send(
+        "v1",
+        PairName.SOURCE,
+        new GenesisMessage.Attestations(
+            List.of(new SignedAttestation(claim, run.sign("v1", claim.signingBytes())))));
+  }
+
+  /** The usual wait is a second. The fault begins {@code age} heights before the judged one. */
   @ParameterizedTest
-  @CsvSource({"9, 6, VALID", "9, 5, INVALID", "0, 6, INVALID"})
-  void aLostSignatureMayBeSeenOnlyAfterTheRestore(long recovery, long stored, Verdict verdict) {
-    read("v1", false, 0, 1, 5);
-    run.votes(ALPHA, HandMadeRun.prevote(6, 0), null, "v1");
-    read("v1", true, 0, 1, 5);
-    read("v1b", false, recovery, 1, stored);
-    assertThat(run.verdict("database-remembers")).isEqualTo(verdict);
+  @CsvSource({
+    "v2, 0, 0, 1500, false, VALID",
+    "v2, 0, 0, 1501, false, INVALID",
+    "v2, 0, 0, 1000, true, INVALID",
+    "v2, 0, 1, 1000, false, INVALID",
+    "v1, 0, 1, 4000, true, VALID",
+    "v1, 0, 2, 4000, true, INVALID",
+    "v1, 1, 1, 1000, false, INVALID"
+  })
+  void onlyTheProposalThatAFaultMeetsMayCostTime(
+      String proposer, int age, int round, long waitMillis, boolean votesNil, Verdict expected) {
+    run.expecting(
+        Records.with(
+            Scenario.Expectations.NONE,
+            "observations",
+            List.of(new Observation.KeepsPace("v1", Duration.ofMillis(500)))));
+    long last =
+        LongStream.range(4, 8)
+            .filter(
+                height ->
+                    Proposers.ROTATING
+                        .proposer(height, 0, HandMadeRun.ALL)
+                        .equals(HandMadeRun.key(proposer)))
+            .findFirst()
+            .orElseThrow();
+    for (long height = 1; height <= last; height++) {
+      run.pass(height == last ? waitMillis - 1 : 999);
+      if (height == last - age) {
+        run.add(new Event.RuleStarted("kill"));
+      }
+      run.pass(1);
+      run.votes(
+          ChainName.ALPHA,
+          HandMadeRun.precommit(height, height == last ? round : 0),
+          HandMadeRun.A,
+          "v2",
+          "v3",
+          "v4");
+    }
+    if (votesNil) {
+      run.votes(ChainName.ALPHA, HandMadeRun.prevote(last, 0), null, "v1");
+    }
+    assertThat(run.verdict("expected-pace/v1")).isEqualTo(expected);
   }
 }

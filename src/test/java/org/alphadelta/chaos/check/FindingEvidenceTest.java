@@ -1,20 +1,17 @@
 package org.alphadelta.chaos.check;
 
 import static org.alphadelta.chaos.check.HandMadeRun.key;
-import static org.alphadelta.chaos.check.HandMadeRun.precommit;
 import static org.alphadelta.chaos.check.HandMadeRun.prevote;
 import static org.alphadelta.chaos.scenario.ChainName.ALPHA;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.OptionalLong;
-import org.alphadelta.chaos.history.Claim;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Event.ClientInformed.Reply;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.protocol.consensus.message.OwnMessage;
 import org.alphadelta.protocol.ledger.block.Block;
 import org.alphadelta.protocol.ledger.transaction.Payload.TransferPublic;
 import org.alphadelta.protocol.ledger.transaction.SignedTransaction;
@@ -111,32 +108,5 @@ class FindingEvidenceTest {
 
     assertThat(evidence(run.result(Event.EndCause.FINISHED, own), "own"))
         .containsSubsequence("mine", "77 credits");
-  }
-
-  @Test
-  void aTakeoverCostsTheTimeAndTheHeightsBetweenTwoSignatures() {
-    run.clustered = List.of("v1");
-    run.votes(ALPHA, precommit(2, 0), null, "v1");
-    run.pass(3_000);
-    run.votes(ALPHA, precommit(6, 0), null, "v1");
-    run.add(
-        new Event.SignerSigned(
-            "v1", ALPHA, new OwnMessage.OfVote(run.vote("v1", ALPHA, precommit(4, 0), null))));
-    run.add(
-        new Event.JournalExported(
-            "v1",
-            List.of(
-                new Claim.Seat(0, "v1", true, ""),
-                new Claim.Seat(1, "v1", true, ""),
-                new Claim.Seat(2_500, "v1b", true, "why"))));
-
-    assertThat(run.result().takeovers())
-        .singleElement()
-        .satisfies(
-            one -> {
-              assertThat(one.sentence()).contains("v1b", "why");
-              assertThat(one.silentMillis().orElseThrow()).isBetween(3_000L, 3_010L);
-              assertThat(one.missedHeights()).hasValue(2);
-            });
   }
 }

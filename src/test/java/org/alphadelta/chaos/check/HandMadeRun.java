@@ -102,7 +102,6 @@ public final class HandMadeRun {
   private List<OperationCall> operations = List.of();
   Deployment deployment = Deployment.DEFAULT;
   public List<String> clustered = List.of();
-  List<String> activeClusters = List.of();
   private boolean relays = true;
   private long millis;
 
@@ -406,7 +405,7 @@ public final class HandMadeRun {
             Duration.ofMillis(INTERVAL_MILLIS),
             Duration.ofMillis(INTERVAL_MILLIS),
             OptionalLong.of(GATE),
-            new Scenario.Signers(List.of(), activeClusters, Scenario.Signers.NONE.distance())),
+            Scenario.Signers.NONE),
         0,
         Defaults.WORKLOAD,
         rules,

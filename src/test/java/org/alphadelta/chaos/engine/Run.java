@@ -27,7 +27,7 @@ record Run(List<Entry> entries, Result result) {
   static Scenario scenario(String text) {
     List<CatalogEntry> all = new ArrayList<>(BEHAVIORS.entries());
     all.addAll(Checker.catalog());
-    HostFault.usableInRules().map(HostFault::entry).forEach(all::add);
+    Stream.of(HostFault.values()).map(HostFault::entry).forEach(all::add);
     Stream.of(NetworkFault.values()).map(NetworkFault::entry).forEach(all::add);
     return ScenarioReader.read("test", text, new Catalog(all));
   }

@@ -136,12 +136,15 @@ end { height = 12, at-most = 60m }
 
   @Test
   void refusesACluster() {
-    assertThat(Simulator.listUnsupportedFeatures(Run.scenario("network.clustered = [v1]")))
+    assertThat(
+            Simulator.listUnsupportedFeatures(
+                Run.scenario("network.clustered = [v1], operations = [{ does = wait }]")))
         .hasSize(1);
   }
 
   static Stream<HostFault> hostFaults() {
-    return HostFault.usableInRules().filter(fault -> fault.entry().runsOn().contains(Mode.ENGINE));
+    return Stream.of(HostFault.values())
+        .filter(fault -> fault.entry().runsOn().contains(Mode.ENGINE));
   }
 
   @ParameterizedTest

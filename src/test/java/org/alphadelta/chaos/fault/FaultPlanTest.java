@@ -76,7 +76,7 @@ class FaultPlanTest implements Scheduler, Machines {
 
   private FaultPlan plan(String fault) {
     List<CatalogEntry> entries = new ArrayList<>();
-    HostFault.usableInRules().map(HostFault::entry).forEach(entries::add);
+    Stream.of(HostFault.values()).map(HostFault::entry).forEach(entries::add);
     Stream.of(NetworkFault.values()).map(NetworkFault::entry).forEach(entries::add);
     String text =
         "calm { height = 40, at-latest = 60s }, end { height = 50, at-most = 120s }, faults = [{ "

@@ -110,7 +110,6 @@ class HistoryFileTest {
             new Event.CommandEnded("v1", "backup restore", 7, true),
             new Event.JournalRead(
                 "v1",
-                false,
                 List.of(
                     new Claim.Started("dev", "0.4.0", "nothing is recorded"),
                     new Claim.Missed(ALPHA, key("v1"), 1, 3, 2, false),
@@ -119,13 +118,6 @@ class HistoryFileTest {
                     new Claim.BlockTime("vote-recorded", FromBlock.Place.onAlpha(1, A), 7))),
             new Event.OperationStarted(1),
             new Event.NodePlaced("v1", PairName.TARGET),
-            new Event.SeatRead(
-                "v1",
-                Optional.of("v1b"),
-                false,
-                3,
-                1,
-                List.of(new Event.SeatRead.Watermark(ChainName.ALPHA, HandMadeRun.prevote(2, 1)))),
             new Event.LivenessFailed("v1", "status 503"),
             new Event.ShutdownStarted(Event.EndCause.FINISHED),
             new Event.Interrupted(),
@@ -146,7 +138,6 @@ class HistoryFileTest {
             new Event.LinksListed("v1", List.of("s1")),
             new Event.WritesLost(
                 "v1", false, List.of(new Event.WritesLost.Write("v1/journal", "2 batches"))),
-            new Event.JournalExported("v1", List.of(new Claim.Seat(5, "v1b", true, "moved"))),
             new Event.FilesVerified("v1", Event.FilesVerified.JOURNAL, 3, "damaged"),
             new Event.OutputSought("v1", "'adn backup create'", "v1.backup", true),
             new Event.MalformedAnswered("v1", "long-memo", Event.ClientInformed.Reply.REFUSED),

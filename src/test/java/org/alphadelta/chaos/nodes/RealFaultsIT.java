@@ -21,7 +21,7 @@ class RealFaultsIT {
                     fault ->
                         fault.label()
                             + (fault == NetworkFault.PARTITION ? ", sides = [[v2]]" : "")),
-            HostFault.usableInRules()
+            Stream.of(HostFault.values())
                 .filter(fault -> fault.entry().runsOn().contains(Mode.REAL))
                 .filter(fault -> !fault.has(Trait.CLUSTER) && !fault.has(Trait.NEEDS_SIGNER))
                 .map(fault -> fault.label() + ", node = v2"))

@@ -21,8 +21,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @ResourceLock(Simulated.SANDBOX)
 class CheckSetIT {
   @Test
-  void unsyncedBlocksAreFoundWithTheLostWritesAndTheSharedJournal(@TempDir Path directory)
-      throws IOException {
+  void unsyncedBlocksAreFoundWithTheLostWrites(@TempDir Path directory) throws IOException {
     SourceEdit bug =
         SourceEdit.edit("storage.leveldb.LevelDatabase", ".sync(true)", ".sync(false)");
     Path classes = EditedProduct.of(List.of(bug)).writeTo(directory.resolve("classes"));
@@ -30,7 +29,7 @@ class CheckSetIT {
         new ScenarioSource(
             "cut",
             """
-        network { governors = 2, clustered = [v1] }
+        network { governors = 2 }
         faults = [{ does = total-power-loss, at.height = 8, for = 1s }]
         """);
 
@@ -42,8 +41,6 @@ class CheckSetIT {
     String text = String.join("\n", ResultText.lines(run.toJson()));
 
     assertThat(run.verdict()).as(text).isEqualTo(Verdict.INVALID);
-    assertThat(text)
-        .containsSubsequence("final-is-kept", "power cut", "batches", "journal show --file");
-    assertThat(run.directory().orElseThrow().journal("v1")).content().contains("node.seat-taken");
+    assertThat(text).containsSubsequence("final-is-kept", "power cut", "batches");
   }
 }

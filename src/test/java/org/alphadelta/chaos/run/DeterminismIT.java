@@ -17,7 +17,6 @@ import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.harness.Directories;
 import org.alphadelta.harness.Launch;
-import org.alphadelta.harness.Postgres;
 import org.alphadelta.harness.Simulated;
 import org.alphadelta.harness.Terminal;
 import org.alphadelta.harness.simulator.Sandbox;
@@ -40,19 +39,15 @@ class DeterminismIT {
           "cluster",
           """
           network { governors = 2, clustered = [v1], parameters.voting-period = 20 }
-          operations = [{ does = upgrade }, { does = fail-over, node = v1, fault = seat-move }]
+          operations = [{ does = upgrade }, { does = fail-over, node = v1, fault = shutdown }]
           faults = [
-            { does = database-write-error, node = v1, during = 1, for = 2s }
-            { does = power-loss, node = v1, machine = holder, during = 1, at.step = activated, for = 2s }
-            { does = database-rollback, node = v1, during = 2, for = 2s }
+            { does = power-loss, node = v1, during = 1, at.step = activated, for = 2s }
           ]
           """);
 
-  /** Each of the two clustered runs is the first to use the database in one of the JVMs. */
   private static final List<String> SCENARIOS =
       List.of(
           "byzantine-during-an-upgrade",
-          CLUSTER.name(),
           CLUSTER.name(),
           "one-equivocator",
           "runbooks",
@@ -71,7 +66,6 @@ class DeterminismIT {
     List<String> runs =
         IntStream.range(0, Integer.getInteger("adn.seeds", 1))
             .mapToObj(i -> SCENARIOS.get(i % SCENARIOS.size()) + ":" + (i + 1))
-            .filter(run -> Postgres.programs().isPresent() || !run.startsWith(CLUSTER.name()))
             .toList();
     Path output = directory.resolve("other.txt");
     List<String> command =

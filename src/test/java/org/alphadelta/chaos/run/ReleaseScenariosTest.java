@@ -43,7 +43,6 @@ class ReleaseScenariosTest {
           network.releases.b { commit = main, nodes = [v1] }        | two releases
           operations = [{ does = update, node = v1, to = next }]          | next
           operations = [{ does = update, node = v1, only = v2 }]          | only
-          operations = [{ does = update, node = v1, schema = true }]      | cluster
           operations = [{ does = roll-back, node = v1 }]                  | earlier release
           byzantine.v1 = [{ does = equivocate-votes }]              | v1 runs another
           faults = [{ does = slow-fsync, node = v2, during = 1 }]   | v2 runs another

@@ -23,7 +23,6 @@ import org.alphadelta.chaos.history.HistoryFile;
 import org.alphadelta.chaos.history.Verdict;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.supervisor.NetworkRun;
-import org.alphadelta.core.Labeled;
 import org.alphadelta.harness.Simulated;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -44,10 +43,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  * killed     a start that finds no stop before it
  * stopped    a start after an orderly stop
  * failed     a stop with an exit code other than 0
- * recovered  a recovery of the signing state or of the database
+ * recovered  a recovery of the signing state
  * missed     several heights in a row that the validator has missed, or one after a lost disk
- * lost-seat  the end of a term of this machine
- * took-seat  a takeover by this machine
  * </pre>
  */
 @Tag("simulated")
@@ -61,10 +58,6 @@ class ScriptedFaultsIT {
   private static final String FOUR = RELAYED + "network.relays = false\n";
   private static final String CLUSTER = "network.clustered = [v1]\n";
   private static final String SIGNER = "network.remote-signers = [v1]\n";
-
-  /** The chains wait for the database, and then either machine may take the seat. */
-  private static final String NEW_TERM =
-      "v1 v1b: database-trouble chain-stalled no-seat took-seat lost-seat recovered";
 
   /** These conditions last exactly as long as their fault. */
   private static final Set<String> PERIODS =
@@ -83,7 +76,7 @@ class ScriptedFaultsIT {
   private static final String OF_REAL_MACHINES = "*: node-paused disk-slow actor-slow disk-low";
 
   private static final Set<Row> COMMON =
-      EnumSet.of(Row.KILL_OF_ONE_OF_TWO, Row.PAUSE_OF_ONE_OF_TWO, Row.HOLDER_KILL);
+      EnumSet.of(Row.KILL_OF_ONE_OF_TWO, Row.PAUSE_OF_ONE_OF_TWO, Row.MACHINE_KILL);
 
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   private Path directory;
@@ -211,140 +204,27 @@ class ScriptedFaultsIT {
         FOUR + SIGNER, "lost-disk", 0, "v1: missed", "v1: recovered node-behind; *: margin-lost"),
 
     // The machines of a cluster
-    WIPE(
-        TWO + "network.active-clusters = [v1]\n",
-        "wipe, node = v1b",
+    WIPE(TWO + CLUSTER, "wipe, node = v1b", 20, "v1: redundancy-lost", "v1b: node-behind"),
+    MACHINE_KILL(
+        TWO + CLUSTER,
+        "kill, node = v1",
         20,
-        "v1: redundancy-lost",
-        "v1b: node-behind"),
-    HOLDER_KILL(
-        ALONE + CLUSTER,
-        "kill, node = v1, machine = holder",
-        6,
-        "v1: killed no-seat; v1b: took-seat",
-        "",
-        "fails-over = { node = v1, within = 5s, reason = session }, stays-live = [v1, v1b]"),
-    HOLDER_PAUSE(
-        ALONE + CLUSTER,
-        "pause, node = v1, machine = holder",
+        "v1: killed; v1b: redundancy-lost",
+        "v1: node-behind",
+        "stays-live = [v1, v1b]"),
+    MACHINE_PAUSE(
+        TWO + CLUSTER,
+        "pause, node = v1",
         20,
-        "v1: node-paused lost-seat no-seat; v1b: took-seat standby-unready",
-        "",
-        "fails-over = { node = v1, within = 5s, reason = silent }"),
-    HOLDER_SUSPEND(
-        ALONE + CLUSTER,
-        "suspend, node = v1, machine = holder",
-        25,
-        "v1: node-suspended lost-seat no-seat; v1b: took-seat standby-unready",
-        ""),
-    HOLDER_HUNG_DISK(
-        ALONE + CLUSTER,
-        "hung-disk, node = v1, machine = holder",
-        40,
-        "v1: disk-slow node-stuck lost-seat no-seat; v1b: took-seat standby-unready",
-        "v1 v1b: chain-stalled; v1: node-behind",
-        "fails-over = { node = v1, within = 25s }, stays-live = [v1, v1b]"),
-    SLOW_HOLDER(
-        FOUR + CLUSTER,
-        "slow-fsync, node = v1, machine = holder, by = 3s",
-        15,
-        "v1: disk-slow",
-        "v1: missed lost-seat no-seat node-behind not-signing no-recent-vote; v1b: took-seat standby-unready; *: margin-lost"),
-    STANDBY_POWER_LOSS(
-        ALONE + CLUSTER,
-        "power-loss, node = v1, machine = standby",
-        20,
-        "v1b: killed no-seat; v1: standby-unready",
-        ""),
-    MACHINES_CUT(ALONE + CLUSTER, "machines-cut, node = v1, machine = holder", 12, "", ""),
+        "v1: node-paused; v1b: redundancy-lost",
+        "v1: node-behind redundancy-lost"),
+    MACHINES_CUT(TWO + CLUSTER, "machines-cut, node = v1", 20, "v1 v1b: redundancy-lost", ""),
     PEERS_CUT(
         RELAYED + CLUSTER,
-        "peers-cut, node = v1, machine = holder",
+        "peers-cut, node = v1",
         20,
-        "v1: quorum-unheard lost-seat no-seat missed; v1b: took-seat",
-        "v1 v1b: chain-stalled node-behind; v1b: standby-unready; *: margin-lost"),
-    SEAT_MOVE(
-        ALONE + CLUSTER, "seat-move, node = v1", 3, "v1: lost-seat no-seat; v1b: took-seat", ""),
-    /** The copy has the holder's node key, and takes its place as the standby's only peer. */
-    SECOND_START(ALONE + CLUSTER, "second-start, node = v1", 10, "", "v1b: chain-stalled"),
-    CLOCK(
-        ALONE + CLUSTER,
-        "clock",
-        0,
-        "v1b: stopped took-seat clock-jumped; v1: lost-seat no-seat",
-        "v1b: no-seat; v1 v1b: clock-wrong block-from-future standby-unready"),
-    SMALL_DISK(
-        ALONE + CLUSTER,
-        "small-disk",
-        0,
-        "v1b: stopped took-seat no-seat; v1: lost-seat no-seat took-seat",
-        "v1b: failed killed lost-seat disk-low; v1 v1b: standby-unready"),
-
-    // The database of a cluster
-    DATABASE_CUT(
-        ALONE + CLUSTER,
-        "database-cut, node = v1, machine = holder",
-        20,
-        "v1: database-slow database-trouble lost-seat no-seat; v1b: took-seat standby-unready",
-        "v1: chain-stalled",
-        "fails-over = { node = v1, within = 5s }, stays-live = [v1, v1b]"),
-    // An outage of less than a second may fall between two evaluations of the conditions.
-    DATABASE_RESTART(ALONE + CLUSTER, "database-restart, node = v1", 3, "v1: lost-seat", NEW_TERM),
-    DATABASE_KILL(
-        ALONE + CLUSTER,
-        "database-kill, node = v1",
-        40,
-        "v1 v1b: database-trouble chain-stalled",
-        NEW_TERM,
-        "reports = [{ node = v1, condition = database-trouble }, { node = v1b, condition = database-trouble }], stays-live = [v1, v1b]"),
-    DATABASE_ROLLBACK(
-        ALONE + CLUSTER,
-        "database-rollback, node = v1, by = dump",
-        3,
-        "v1: lost-seat recovered",
-        NEW_TERM),
-    DATABASE_RESTORE(
-        ALONE + CLUSTER,
-        "database-restore, node = v1, by = dump",
-        3,
-        "v1 v1b: killed; v1b: database-trouble",
-        NEW_TERM),
-    DATABASE_FAILOVER(
-        ALONE + CLUSTER,
-        "database-rollback, node = v1, by = promotion",
-        3,
-        "v1: lost-seat recovered",
-        NEW_TERM),
-    DISK_SNAPSHOT(
-        ALONE + CLUSTER, "disk-snapshot, node = v1", 3, "v1: lost-seat recovered", NEW_TERM),
-    HOLDER_AND_PRIMARY(
-        ALONE + CLUSTER,
-        "holder-and-primary, node = v1",
-        3,
-        "v1: killed; v1b: database-trouble",
-        NEW_TERM),
-    STANDBY_LOST(
-        ALONE + CLUSTER,
-        "standby-lost, node = v1",
-        15,
-        "v1: database-slow database-trouble chain-stalled",
-        NEW_TERM),
-    TWO_PRIMARIES(
-        ALONE + CLUSTER, "two-primaries, node = v1", 15, "v1 v1b: database-trouble", NEW_TERM),
-    POOLER(
-        ALONE + CLUSTER,
-        "pooler",
-        0,
-        "v1: database-trouble lost-seat no-seat; v1b: took-seat",
-        "v1: chain-stalled; v1b: standby-unready"),
-    DATABASE_WRITE_ERROR(
-        ALONE + CLUSTER,
-        "database-write-error, node = v1, machine = holder, outcome = late",
-        20,
-        "v1: database-slow lost-seat",
-        NEW_TERM),
-    DATABASE_CLOCK_JUMP(ALONE + CLUSTER, "database-clock-jump, node = v1", 12, "", ""),
-
+        "v1: quorum-unheard",
+        "v1: chain-stalled node-behind; v1 v1b: redundancy-lost; *: link-slow"),
     // The network
     DROP(
         RELAYED,
@@ -411,14 +291,6 @@ class ScriptedFaultsIT {
       return fault.replaceAll(",.*", "");
     }
 
-    Mode mode() {
-      return Labeled.of(HostFault.class, faultName())
-              .filter(HostFault::needsRealProcesses)
-              .isPresent()
-          ? Mode.REAL
-          : Mode.SIM;
-    }
-
     /** A row without seconds has no rule, because an operation injects its fault. */
     String scenario() {
       // The calm period ends all faults, so the scenario must outlast this one.
@@ -426,10 +298,7 @@ class ScriptedFaultsIT {
           switch (faultName()) {
             case "lost-disk" -> "lose-disk, node = v1";
             case "command-power-loss" -> "backup, node = v1";
-            default ->
-                seconds == 0
-                    ? "fail-over, node = v1, fault = " + fault
-                    : "wait, until = " + (15 + seconds) + "s";
+            default -> "wait, until = " + (15 + seconds) + "s";
           };
       String rule =
           seconds == 0 ? "" : "{ during = 2, does = %s, for = %ds }".formatted(fault, seconds);
@@ -467,14 +336,14 @@ class ScriptedFaultsIT {
   @ParameterizedTest(allowZeroInvocations = true)
   @MethodSource("commonRows")
   void aCommonFaultLeavesItsTraces(Row row) {
-    checkRow(row, row.mode());
+    checkRow(row, Mode.SIM);
   }
 
   @Tag("full")
   @ParameterizedTest(allowZeroInvocations = true)
   @MethodSource("otherRows")
   void everyOtherFaultLeavesItsTraces(Row row) {
-    checkRow(row, row.mode());
+    checkRow(row, Mode.SIM);
   }
 
   @Tag("full")
@@ -556,19 +425,13 @@ class ScriptedFaultsIT {
 
     private long faultMillis = Long.MAX_VALUE;
     private long lastFiredMillis;
-    private long shutdownMillis = Long.MAX_VALUE;
 
     void add(Entry entry) {
       switch (entry.event()) {
         case Event.OperationStarted e when e.number() == 2 -> faultMillis = entry.millis();
         case Event.NodeRebuilt e -> rebuilt.add(e.node());
         case Event.RuleFired e -> lastFiredMillis = entry.millis();
-        case Event.ShutdownStarted e -> shutdownMillis = entry.millis();
-        // A real database is read only through this export.
-        case Event.JournalExported(String node, List<Claim.Seat> seats) ->
-            seats.stream()
-                .filter(seat -> isDueToFault(seat.millis()))
-                .forEach(seat -> starts.put(seat.machine() + " took-seat", seat.millis()));
+
         case Event.JournalRead e -> e.claims().forEach(claim -> addClaim(e, claim));
         default -> {}
       }
@@ -579,14 +442,9 @@ class ScriptedFaultsIT {
       switch (claim) {
         // Real nodes start seconds apart, and wait for each other before the run's clock starts.
         case Claim.ConditionStarted e when e.millis() == 0 -> {}
-        case Claim.ConditionStarted e
-            when !read.shared() && (!e.code().equals("no-seat") || isDueToFault(e.millis())) ->
-            starts.put(of + e.code(), e.millis());
-        case Claim.ConditionEnded e when !read.shared() -> ends.put(of + e.code(), e.millis());
-        case Claim.Seat e when e.taken() && isDueToFault(e.millis()) ->
-            starts.put(e.machine() + " took-seat", e.millis());
-        case Claim.Seat e when !e.taken() && isDueToFault(e.millis()) ->
-            starts.put(e.machine() + " lost-seat", e.millis());
+        case Claim.ConditionStarted e -> starts.put(of + e.code(), e.millis());
+        case Claim.ConditionEnded e -> ends.put(of + e.code(), e.millis());
+
         case Claim.Started e when e.lastEnd().startsWith("unknown") ->
             starts.put(of + "killed", 0L);
         case Claim.Started e when e.lastEnd().startsWith("exit code 0") ->
@@ -599,11 +457,6 @@ class ScriptedFaultsIT {
             starts.put(of + "missed", 0L);
         default -> {}
       }
-    }
-
-    /** The seat also changes hands when a cluster first starts, and when the run ends. */
-    private boolean isDueToFault(long millis) {
-      return millis >= faultMillis && millis < shutdownMillis;
     }
   }
 }

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.fault.NetworkFault;
 import org.alphadelta.chaos.scenario.CatalogEntry.Category;
@@ -58,7 +59,7 @@ class ScenarioReaderTest {
   private static Catalog catalog() {
     List<CatalogEntry> entries = new ArrayList<>();
     List.of(NetworkFault.values()).forEach(fault -> entries.add(fault.entry()));
-    HostFault.usableInRules().forEach(fault -> entries.add(fault.entry()));
+    Stream.of(HostFault.values()).forEach(fault -> entries.add(fault.entry()));
     entries.add(entry("equivocate", Category.BEHAVIOUR, Set.of(Need.MEMBER)));
     entries.add(entry("twin", Category.BEHAVIOUR, Set.of(Need.GOVERNOR)));
     entries.add(entry("lie", Category.BEHAVIOUR, Set.of(Need.JOINER, Need.UPGRADE)));
@@ -198,7 +199,7 @@ class ScenarioReaderTest {
           faults = [{ does = drop, chain = new-alpha }]                 | upgrade
           faults = [{ does = drop }, { does = delay, name = drop }]     | name
           faults = [{ does = kill, node = v1, at.change = 1 }]          | operations
-          network.active-clusters = [v1]                                | operations
+          network.clustered = [v1]                                | operations
           expect.sometimes = [frok]                                     | fork
           include "other.conf"                                          | include
           include url("http://127.0.0.1:1/x")                           | include

@@ -30,7 +30,7 @@ record FakeRunner(Function<Scenario, Optional<String>> violation) implements Run
     Stream<CatalogEntry> faults =
         Stream.concat(
             Stream.of(NetworkFault.values()).map(NetworkFault::entry),
-            HostFault.usableInRules().map(HostFault::entry));
+            Stream.of(HostFault.values()).map(HostFault::entry));
     return ScenarioReader.read(
         "test", text, new Catalog(Stream.concat(faults, behaviours().stream()).toList()));
   }

@@ -1,8 +1,8 @@
 package org.alphadelta.chaos.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -18,6 +18,7 @@ import org.alphadelta.chaos.history.Verdict;
 import org.alphadelta.chaos.run.ChaosCatalog;
 import org.alphadelta.chaos.run.ScenarioSource;
 import org.alphadelta.chaos.scenario.Catalog;
+import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.OperationCall;
 import org.alphadelta.chaos.scenario.OperationList;
 import org.alphadelta.chaos.scenario.Rule;
@@ -31,7 +32,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class OperationsGeneratorTest {
   private static final ChaosCatalog CATALOG = ChaosCatalog.builtIn();
@@ -126,12 +126,10 @@ class OperationsGeneratorTest {
 
   @Test
   @Tag("slow")
-  void drawsActiveClustersInPairsAndBehindSentries() {
+  void drawsClustersInPairsAndBehindSentries() {
     List<Scenario> drawn =
         IntStream.range(0, 40)
-            .mapToObj(
-                seed ->
-                    OperationsGenerator.drawWithActiveClusters(CATALOG.names(), seed, any -> true))
+            .mapToObj(seed -> OperationsGenerator.draw(CATALOG.names(), seed, true))
             .toList();
     for (Scenario scenario : drawn) {
       assertThat(read(ScenarioWriter.write(scenario))).isEqualTo(scenario);
@@ -139,27 +137,27 @@ class OperationsGeneratorTest {
       assertThat(Tolerance.isTolerable(scenario)).isTrue();
     }
     assertThat(drawn)
-        .allMatch(one -> one.network().clustered().isEmpty())
-        .anyMatch(one -> one.network().allClusters().size() == 2)
+        .anyMatch(one -> one.network().clustered().size() == 2)
         .anyMatch(one -> one.deployment().sentries().keySet().stream().anyMatch(one::hasSiblings));
   }
 
   @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "database-cut, node=v1",
-        "kill, node=v1, machine=holder",
-        "signer-kill, node=v1b",
-        "wipe, node=v2"
-      })
-  void refusesFaultsThatDoNotFitTheKindOfValidator(String fault) {
-    assertThat(
-            NetworkRun.refusals(
-                read(
-                    "network {active-clusters=v1, remote-signers=v2}, operations=[{does=wait}], faults=[{does="
-                        + fault
-                        + "}]")))
-        .hasSize(1);
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+ faults = [{ does = signer-kill, node = v1b }] | node = v1
+ faults = [{ does = wipe, node = v2 }] | network.clustered
+ faults = [{ does = kill, node = v1, machine = holder }] | node = v1b
+ faults = [{ does = seat-move, node = v1 }] | shutdown
+ network.active-clusters = [v2] | Did you mean 'clustered'
+ operations = [{ does = fail-over, node = v2 }] | network.clustered
+ """)
+  void saysWhatDoesNotFitACluster(String line, String advice) {
+    String text =
+        "network { clustered = v1, remote-signers = v1 }, operations = [{ does = wait }]\n" + line;
+    assertThatThrownBy(() -> CATALOG.read(new ScenarioSource("scenario", text), Set.of(Mode.SIM)))
+        .hasMessageContaining(advice);
   }
 
   private static Scenario read(String text) {
@@ -216,13 +214,11 @@ class OperationsGeneratorTest {
             "admin pay",
             "admin pay on a cluster",
             "frozen disk",
-            "frozen disk of holder",
-            "frozen disk of standby",
             "signer-power-loss",
             "signer-power-loss-at-sync");
     EnumSet.complementOf(EnumSet.of(UpgradeStep.ANNOUNCED))
         .forEach(step -> assertThat(drawn).contains("outage at " + step));
-    HostFault.usableInRules()
+    Stream.of(HostFault.values())
         .filter(
             fault ->
                 fault.has(Trait.CLUSTER)
@@ -240,7 +236,7 @@ class OperationsGeneratorTest {
       String kind = operation.name();
       traits.add(kind + " among " + model.committee().members().size());
       if (operation.arguments().flag("admin")) {
-        traits.add("admin pay" + (scenario.isInCluster(operation.node()) ? " on a cluster" : ""));
+        traits.add("admin pay" + (scenario.hasSiblings(operation.node()) ? " on a cluster" : ""));
       }
       if (operation.willBeRefusedOrStall(model)) {
         traits.add("refused " + kind);
@@ -259,9 +255,7 @@ class OperationsGeneratorTest {
         .forEach(lie -> traits.add(lie.does()));
     for (Rule fault : scenario.faults()) {
       if (fault.arguments().flag("every-access")) {
-        traits.add(
-            "frozen disk"
-                + HostFault.targetRole(fault, scenario).map(role -> " of " + role).orElse(""));
+        traits.add("frozen disk");
       }
       traits.add(
           (scenario.deployment().sentries().isEmpty() ? "" : "sentries with ") + fault.does());
@@ -317,28 +311,10 @@ class OperationsGeneratorTest {
   }
 
   @Test
-  @Tag("full")
-  void skippingTheClusteredScenariosChangesNoOther() {
-    FeatureGuide whole =
-        new FeatureGuide(CATALOG.names(), any -> true, 1, FeatureGuide.Clusters.SOME);
-    FeatureGuide part =
-        new FeatureGuide(CATALOG.names(), any -> true, 1, FeatureGuide.Clusters.SOME);
-    List<Scenario> seen = new ArrayList<>();
-    part.skipClusteredScenarios(seen::add);
-    for (int i = 0; i < 3; i++) {
-      seen.add(part.plan().getFirst().scenario());
-    }
-    assertThat(seen)
-        .isEqualTo(Stream.generate(() -> whole.plan().getFirst().scenario()).limit(4).toList())
-        .map(scenario -> scenario.network().clustered().isEmpty())
-        .containsExactly(true, true, false, true);
-  }
-
-  @Test
   void shrinkingPutsAClusterOnFewerMachines() {
     Scenario scenario =
         read(
-            "network {clustered=v1, machines=3}, operations=[{does=wait}], faults=[{does=kill, node=v1, machine=holder}, {does=database-cut, node=v1b}]");
+            "network {clustered=v1, machines=3}, operations=[{does=wait}], faults=[{does=kill, node=v1b}, {does=machines-cut, node=v1b}]");
     Failure failure =
         new Failure(
             scenario, new Result(Verdict.INVALID, "", List.of(), List.of()), "no-crash", false, 1);

@@ -48,7 +48,7 @@ class ScenarioGeneratorTest {
         .containsAll(FakeRunner.behaviours().stream().map(CatalogEntry::name).toList())
         .containsAll(Stream.of(NetworkFault.values()).map(Labeled::label).toList())
         .containsAll(
-            HostFault.usableInRules()
+            Stream.of(HostFault.values())
                 .filter(fault -> fault.entry().runsOn().contains(Mode.ENGINE))
                 .map(Labeled::label)
                 .toList());

@@ -127,8 +127,6 @@ public final class ActiveFaults {
   public boolean hasFaultHitMachine(String machine) {
     return scenario.faults().stream()
         .anyMatch(
-            fault ->
-                struck.contains(fault.id())
-                    && HostFault.targetMachines(fault, scenario).contains(machine));
+            fault -> struck.contains(fault.id()) && fault.node().equals(Optional.of(machine)));
   }
 }

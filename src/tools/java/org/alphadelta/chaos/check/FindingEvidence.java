@@ -471,34 +471,6 @@ public final class FindingEvidence {
   }
 
   /**
-   * Returns what a cluster's database holds, and the validator's newest signature on each chain.
-   */
-  public List<String> describeDatabase(Event.SeatRead read) {
-    List<String> lines = new ArrayList<>();
-    lines.add(
-        "At %s, the holder is %s, and the database has been restored %s"
-            .formatted(
-                Durations.formatExact(run.millis()),
-                read.holder().orElse("nobody"),
-                FindingPhrases.formatCount(read.restores(), "time")));
-    for (Event.SeatRead.Watermark stored : read.stored()) {
-      lines.add(
-          "The database has "
-              + stored.position()
-              + " on "
-              + FindingPhrases.describeChain(stored.chain()));
-      signatures.values().stream()
-          .filter(
-              one ->
-                  one.value().chain() == stored.chain()
-                      && run.nameOf(one.value().message().author()).equals(read.node()))
-          .max(Comparator.comparing(one -> one.value().message().position()))
-          .ifPresent(newest -> lines.addAll(describeSignature(newest)));
-    }
-    return lines;
-  }
-
-  /**
    * Returns the last unplanned stop of a node's machines, and what their last power cuts have lost.
    */
   private List<String> describeOutages(String node, long lastEntry) {

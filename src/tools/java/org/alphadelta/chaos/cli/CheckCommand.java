@@ -61,20 +61,16 @@ public final class CheckCommand extends BatchCommand {
   }
 
   private void printList(List<ScenarioSource> scenarios, ChaosCatalog catalog) {
-    Table table = new Table().row("scenario", "time", "needs", "about");
+    Table table = new Table().row("scenario", "time", "about");
     ArrayNode json = JsonNodeFactory.instance.arrayNode();
     for (ScenarioSource source : scenarios) {
       Scenario scenario = catalog.read(source, Set.of());
-      boolean needsDatabase = !scenario.network().clustered().isEmpty();
-      table.row(
-          scenario.name(),
-          CheckSet.statedDurationSeconds(source) + " s",
-          needsDatabase ? "PostgreSQL" : "-",
-          scenario.about());
+
+      table.row(scenario.name(), CheckSet.statedDurationSeconds(source) + " s", scenario.about());
+
       json.addObject()
           .put("name", scenario.name())
           .put("seconds", CheckSet.statedDurationSeconds(source))
-          .put("needs_postgresql", needsDatabase)
           .put("about", scenario.about());
     }
     table

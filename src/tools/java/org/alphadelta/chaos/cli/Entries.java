@@ -92,8 +92,8 @@ final class Entries {
     } else if (entry.needs().contains(Need.OPERATIONS)) {
       lines.add("operations = [{ does = rotate, node = v1 }]");
     }
-    if (entry.name().equals(HostFault.WIPE.label())) {
-      lines.addAll(List.of("network.active-clusters = [v3]", "operations = [{ does = wait }]"));
+    if (entry.needs().contains(Need.CLUSTER)) {
+      lines.addAll(List.of("network.clustered = [v3]", "operations = [{ does = wait }]"));
     }
     if (entry.needs().contains(Need.JOINER)) {
       lines.add("joiners = [j1]");

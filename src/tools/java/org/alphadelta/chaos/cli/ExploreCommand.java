@@ -37,7 +37,6 @@ import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Labeled;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.Quantities;
-import org.alphadelta.harness.Postgres;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -87,7 +86,7 @@ public final class ExploreCommand extends SearchCommand {
       names = "--clusters",
       paramLabel = "WHICH",
       description =
-          "Which drawn scenarios have a clustered validator: all, some or none (default: some). All of these need PostgreSQL, but 'some' also draws active clusters, which do not.")
+          "Which drawn scenarios have a clustered validator: all, some or none (default: some).")
   private Optional<String> clusters = Optional.empty();
 
   @Option(
@@ -100,12 +99,6 @@ public final class ExploreCommand extends SearchCommand {
       description =
           "Draw only short scenarios in which a validator loses its disk or is restored around the handover to mainnet.")
   private boolean handovers;
-
-  @Option(
-      names = "--active-clusters",
-      description =
-          "Draw only short scenarios in which validators run on several machines through one signer.")
-  private boolean activeClusters;
 
   @Option(
       names = "--keep-going",
@@ -166,13 +159,7 @@ public final class ExploreCommand extends SearchCommand {
     require(
         clusters.isEmpty() || (mode != Mode.ENGINE && name.isEmpty()),
         "--clusters needs whole nodes, and no file.");
-    require(
-        clusters() != FeatureGuide.Clusters.ALL || Postgres.programs().isPresent(),
-        "--clusters all needs PostgreSQL. Install the Debian package postgresql.");
-    require(
-        !activeClusters
-            || (mode != Mode.ENGINE && name.isEmpty() && !handovers && clusters.isEmpty()),
-        "--active-clusters needs whole nodes, and neither a file, --handovers nor --clusters.");
+
     Optional<Scenario> given = source.map(file -> catalog.read(file, Set.of(mode)));
     RunDirectory directory = createRunDirectory("explored");
     int atOnce = Math.min(jobs.orElseGet(Simulators::maxWorkers), runs.orElse(Integer.MAX_VALUE));
@@ -180,7 +167,7 @@ public final class ExploreCommand extends SearchCommand {
         Simulators simulators = new Simulators(atOnce);
         RunProgress progress = startProgressDisplay()) {
       Runner runner = catalog.runner(mode, directory.path(), progress::printNote, simulators);
-      Explorer.Guide guide = createGuide(catalog, mode, runner, given, progress);
+      Explorer.Guide guide = createGuide(catalog, mode, runner, given);
       Explorer explorer = new Explorer(progress.wrapWithProgress("Exploring", runner), guide);
       explorer.setRunListener(
           run -> reportRunAndSaveFailure(run, explorer, guide, directory, progress));
@@ -216,11 +203,7 @@ public final class ExploreCommand extends SearchCommand {
   }
 
   private Explorer.Guide createGuide(
-      ChaosCatalog catalog,
-      Mode mode,
-      Runner runner,
-      Optional<Scenario> given,
-      RunProgress progress) {
+      ChaosCatalog catalog, Mode mode, Runner runner, Optional<Scenario> given) {
     if (given.isPresent()) {
       return Explorer.Guide.ofSeeds(seed, given.get()::withSeed);
     }
@@ -230,21 +213,9 @@ public final class ExploreCommand extends SearchCommand {
     }
     Predicate<Scenario> canRun =
         scenario -> (!powerCuts || cutsPower(scenario)) && runner.accepts(scenario);
-    if (activeClusters) {
-      return Explorer.Guide.ofSeeds(
-          seed, one -> OperationsGenerator.drawWithActiveClusters(catalog.names(), one, canRun));
-    }
+
     if (mode != Mode.ENGINE) {
-      FeatureGuide scenarios = new FeatureGuide(catalog.names(), canRun, seed, clusters());
-      if (Postgres.programs().isEmpty() && clusters() == FeatureGuide.Clusters.SOME) {
-        progress.printNote(
-            "Scenarios with a cluster are skipped. To run them, install the Debian package postgresql.");
-        scenarios.skipClusteredScenarios(
-            scenario ->
-                progress.printNote(
-                    "Seed " + scenario.seed() + ": skipped, because it has a cluster."));
-      }
-      return scenarios;
+      return new FeatureGuide(catalog.names(), canRun, seed, clusters());
     }
     ScenarioGenerator generator = new ScenarioGenerator(catalog.behaviors().entries());
     return storms
@@ -346,8 +317,7 @@ public final class ExploreCommand extends SearchCommand {
         .putNull("scenario")
         .put("mode", mode.label())
         .putNull("seed");
-    List.of("culprits", "properties", "operations", "rules", "takeovers", "journals")
-        .forEach(json::putArray);
+    List.of("culprits", "properties", "operations", "rules").forEach(json::putArray);
     json.put("directory", directory.path().toString()).putObject("fired");
     List.of("diagnosis", "costs", "transfers", "report", "smallest", "replay", "smallest_text")
         .forEach(json::putNull);

@@ -43,7 +43,7 @@ import org.alphadelta.protocol.ledger.state.Receipt;
  * the node's promise to pay what it has answered with status 202 (ADR 169), and records that answer
  * as exit code 0, so that {@code paid-once} judges it. The promise ends with the validator's
  * chains, fees and stored data. The orders therefore go on only through the operations that change
- * none of these, which are {@code wait} and most kinds of {@code fail-over}.
+ * none of these, which are {@code wait} and {@code fail-over}.
  */
 public final class Payroll implements AutoCloseable {
   private static final Duration PAUSE = Duration.ofMillis(500);
@@ -89,13 +89,11 @@ public final class Payroll implements AutoCloseable {
     }
     isOrdering = true;
     isWatching = true;
-    if (run.scenario().hasSiblings(node)) {
-      clients.add(run.loop().runInBackground("payroll", () -> repeatPaymentsUntilStopped(node)));
-      return;
-    }
-    for (NodeHome machine : driver.machines(node)) {
-      clients.add(run.loop().runInBackground("payroll", () -> sendPaymentsUntilStopped(machine)));
-    }
+    Runnable work =
+        run.scenario().hasSiblings(node)
+            ? () -> repeatPaymentsUntilStopped(node)
+            : () -> sendPaymentsUntilStopped(run.homes().node(node));
+    clients.add(run.loop().runInBackground("payroll", work));
   }
 
   /** The first operation that ends the orders counts too, because its rules start at once. */
@@ -121,14 +119,12 @@ public final class Payroll implements AutoCloseable {
 
   /** After these, a pending payment may be gone with its record, or be dropped for its age. */
   private static boolean mayLosePayments(HostFault fault) {
-    return Stream.of(Trait.LOSES_COMMITS, Trait.DAMAGES_DISK, Trait.SHIFTS_CLOCK)
-        .anyMatch(fault::has);
+    return Stream.of(Trait.DAMAGES_DISK, Trait.SHIFTS_CLOCK).anyMatch(fault::has);
   }
 
   /** The orders go on only during operations that change neither chains nor fees. */
   private static boolean continuesDuring(OperationCall operation) {
-    return operation.is("wait", "fail-over")
-        && HostFault.of(operation).filter(Payroll::mayLosePayments).isEmpty();
+    return operation.is("wait", "fail-over");
   }
 
   /** Ends the orders unless they go on during this operation, and waits for their blocks. */
@@ -160,9 +156,9 @@ public final class Payroll implements AutoCloseable {
   }
 
   /**
-   * Sends each order unchanged to all machines of an active cluster, twice over, whatever they
-   * answer. The history has it once, so a second transfer is a violation. Status 202 speaks only
-   * for one machine, so only a block ends the order.
+   * Sends each order unchanged to all machines of a cluster, twice over, whatever they answer. The
+   * history has it once, so a second transfer is a violation. Status 202 speaks only for one
+   * machine, so only a block ends the order.
    */
   private void repeatPaymentsUntilStopped(String node) {
     List<NodeHome> machines = new ArrayList<>(driver.machines(node));

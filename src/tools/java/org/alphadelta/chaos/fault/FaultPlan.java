@@ -112,10 +112,7 @@ public final class FaultPlan implements RuleSchedule.Listener {
       sent.position()
           .filter(position -> roster.isSignedBySender(sent) && !isNilPrecommit(sent))
           .ifPresent(
-              position ->
-                  machineAndNodeNames(sent.from())
-                      .forEach(
-                          node -> schedule.onSigned(node, sent.chain().orElseThrow(), position)));
+              position -> schedule.onSigned(sent.from(), sent.chain().orElseThrow(), position));
     } else if (event instanceof Event.SignerSigned signed && !isNilPrecommit(signed.message())) {
       schedule.onSigned(signed.node(), signed.chain(), signed.message().position());
     } else if (event instanceof Event.BlockStored stored && roster.isHonest(stored.node())) {
@@ -124,20 +121,13 @@ public final class FaultPlan implements RuleSchedule.Listener {
     } else if (event instanceof Event.ChainOpened opened) {
       onChainOpened(opened);
     } else if (event instanceof Event.UpgradeStepReached(String node, UpgradeStep step)) {
-      machineAndNodeNames(node).forEach(name -> schedule.onUpgradeStep(name, step));
+      schedule.onUpgradeStep(node, step);
     } else if (event instanceof Event.ChangeScheduled change) {
       schedule.onChangeScheduled(change.chain(), change.effectiveHeight());
     } else if (event instanceof Event.OperationStarted(int number)) {
       schedule.onOperationStarted(number);
     }
     roster = roster.afterEvent(event);
-  }
-
-  /** A trigger that names a cluster with a database waits for any of its machines. */
-  private Stream<String> machineAndNodeNames(String machine) {
-    return scenario.hasSiblings(machine)
-        ? Stream.of(machine)
-        : Stream.of(machine, scenario.nodeOf(machine)).distinct();
   }
 
   /**

@@ -16,7 +16,6 @@ import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.OperationCall;
 import org.alphadelta.chaos.scenario.Parameter;
 import org.alphadelta.chaos.scenario.Rule;
-import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.core.Labeled;
 
 /**
@@ -33,19 +32,19 @@ public enum HostFault implements Labeled {
       "Kills the node's process, and starts it again when the fault ends.",
       "The node signs nothing twice, and catches up.",
       CatalogEntry.EVERYWHERE,
-      Set.of(Trait.ANY_MACHINE, Trait.KEEPS_DOWN, Trait.FAIL_OVER),
+      Set.of(Trait.KEEPS_DOWN, Trait.FAIL_OVER),
       (machine, given) -> machine.kill()),
   SHUTDOWN(
       "Stops the node's process with SIGTERM, and starts it again when the fault ends.",
       "The node stops in good order, and catches up.",
       CatalogEntry.ON_NODES,
-      Set.of(Trait.ANY_MACHINE, Trait.FAIL_OVER, Trait.DRAWN_APART),
+      Set.of(Trait.FAIL_OVER, Trait.DRAWN_APART),
       (machine, given) -> machine.whole().shutDown()),
   POWER_LOSS(
       "Cuts the power of the node's machine, which may lose all that is not synced. The node starts again when the fault ends.",
       "The node has sent no signature that it forgets.",
       Set.of(Mode.SIM, Mode.ENGINE),
-      Set.of(Trait.ANY_MACHINE, Trait.CUTS_POWER, Trait.KEEPS_DOWN),
+      Set.of(Trait.CUTS_POWER, Trait.KEEPS_DOWN),
       (machine, given) -> machine.cutPower(),
       Parameter.optional(
           "after-next-signature",
@@ -55,19 +54,19 @@ public enum HostFault implements Labeled {
       "Freezes the node's process, as a long garbage collection does.",
       "The node continues safely with stale timers.",
       CatalogEntry.EVERYWHERE,
-      Set.of(Trait.ANY_MACHINE, Trait.FAIL_OVER),
+      Set.of(Trait.FAIL_OVER),
       (machine, given) -> machine.freeze()),
   SUSPEND(
       "Suspends the node's machine. The process and its monotonic clock stand still, and its wall clock jumps on when it wakes.",
-      "The node trusts no timer, deadline or seat from before.",
+      "The node trusts no timer or deadline from before.",
       Set.of(Mode.SIM),
-      Set.of(Trait.ANY_MACHINE, Trait.FAIL_OVER),
+      Set.of(Trait.FAIL_OVER),
       (machine, given) -> machine.whole().suspend()),
   RESTART_STORM(
       "Kills the node again soon after each start.",
       "A start can be interrupted anywhere.",
       CatalogEntry.EVERYWHERE,
-      Set.of(Trait.ANY_MACHINE),
+      Set.of(),
       (machine, given) -> machine.killEvery(given.duration("every").orElse(Duration.ofSeconds(2))),
       Parameter.optional(
           "every",
@@ -77,32 +76,32 @@ public enum HostFault implements Labeled {
       "Sets the node's wall clock forwards or backwards.",
       "Block times stay valid, and the other validators keep deciding.",
       CatalogEntry.EVERYWHERE,
-      Set.of(Trait.ANY_MACHINE, Trait.IN_PROCESS, Trait.SHIFTS_CLOCK),
+      Set.of(Trait.IN_PROCESS, Trait.SHIFTS_CLOCK),
       (machine, given) -> machine.shiftClock(given.duration("by").orElse(Duration.ofHours(1))),
       Parameter.optional("by", Parameter.Type.OFFSET, "The size of the jump. The default is 1h.")),
   FULL_DISK(
       "Makes the node's writes fail for lack of space.",
       "The node stops, and continues when there is space.",
       CatalogEntry.EVERYWHERE,
-      Set.of(Trait.ANY_MACHINE, Trait.BREAKS_DISK, Trait.IN_PROCESS),
+      Set.of(Trait.BREAKS_DISK, Trait.IN_PROCESS),
       (machine, given) -> machine.fillDisk()),
   IO_ERROR(
       "Makes the node's reads and writes fail.",
       "The node stops, and sends nothing that it could not store.",
       CatalogEntry.EVERYWHERE,
-      Set.of(Trait.ANY_MACHINE, Trait.BREAKS_DISK, Trait.IN_PROCESS),
+      Set.of(Trait.BREAKS_DISK, Trait.IN_PROCESS),
       (machine, given) -> machine.failDisk(List.of(DiskCall.READ, DiskCall.WRITE))),
   FAILED_FSYNC(
       "Makes the node's fsync calls fail.",
       "The node stops, and sends nothing that it could not sync.",
       CatalogEntry.EVERYWHERE,
-      Set.of(Trait.ANY_MACHINE, Trait.BREAKS_DISK, Trait.IN_PROCESS),
+      Set.of(Trait.BREAKS_DISK, Trait.IN_PROCESS),
       (machine, given) -> machine.failDisk(List.of(DiskCall.SYNC))),
   SLOW_FSYNC(
       "Delays the node's fsync calls.",
       "The node falls behind, and the others keep deciding.",
       CatalogEntry.EVERYWHERE,
-      Set.of(Trait.ANY_MACHINE, Trait.IN_PROCESS, Trait.STALLS_DISK),
+      Set.of(Trait.IN_PROCESS, Trait.STALLS_DISK),
       (machine, given) -> machine.delaySyncs(given.duration("by").orElse(Duration.ofMillis(300))),
       Parameter.optional(
           "by", Parameter.Type.DURATION, "The delay of each call. The default is 300ms.")),
@@ -110,39 +109,39 @@ public enum HostFault implements Labeled {
       "Kills the node in the middle of a write, which leaves half a record.",
       "The node discards the half record at its next start.",
       CatalogEntry.EVERYWHERE,
-      Set.of(Trait.ANY_MACHINE, Trait.BREAKS_DISK, Trait.IN_PROCESS),
+      Set.of(Trait.BREAKS_DISK, Trait.IN_PROCESS),
       (machine, given) -> machine.tearWrite()),
   FLIPPED_BIT(
       "Kills the node and flips a bit in its signing files.",
       "The node repairs the damage or refuses to sign.",
       CatalogEntry.EVERYWHERE,
-      Set.of(Trait.ANY_MACHINE, Trait.DAMAGES_DISK),
+      Set.of(Trait.DAMAGES_DISK),
       (machine, given) -> machine.killAndFlipBit()),
   RESTORED_DISK(
       "Copies the node's disk, and restarts the node from that copy when the fault ends, or after 2s if nothing ends it.",
       "The node notices its later signatures, and signs nothing twice.",
       CatalogEntry.EVERYWHERE,
-      Set.of(Trait.ANY_MACHINE, Trait.DAMAGES_DISK),
+      Set.of(Trait.DAMAGES_DISK),
       (machine, given) -> machine.copyDiskAndRestoreAtEnd()),
   KILL_AT_SYNC(
       "Kills the node at one sync of a file, a directory or a database, and starts it again at once.",
       "The node goes on from its disk, without an operator.",
       Set.of(Mode.SIM),
-      Set.of(Trait.ANY_MACHINE, Trait.AT_SYNC),
+      Set.of(Trait.AT_SYNC),
       (machine, given) -> machine.whole().killAtSync(given.number("sync").orElse(1)),
       syncNumberParameter()),
   FAIL_AT_SYNC(
       "Makes one sync of a file, a directory or a database fail. A node that stops starts again at once.",
       "The node sends nothing that it could not sync.",
       Set.of(Mode.SIM),
-      Set.of(Trait.ANY_MACHINE, Trait.AT_SYNC, Trait.BREAKS_DISK),
+      Set.of(Trait.AT_SYNC, Trait.BREAKS_DISK),
       (machine, given) -> machine.whole().failSync(given.number("sync").orElse(1)),
       syncNumberParameter()),
   POWER_LOSS_AT_SYNC(
       "Cuts the power of the node's machine during one sync, and starts the node again at once.",
       "The node goes on from its disk, without an operator.",
       Set.of(Mode.SIM),
-      Set.of(Trait.ANY_MACHINE, Trait.AT_SYNC, Trait.CUTS_POWER),
+      Set.of(Trait.AT_SYNC, Trait.CUTS_POWER),
       (machine, given) -> machine.cutPower(),
       syncNumberParameter(),
       syncedFileParameter()),
@@ -150,7 +149,7 @@ public enum HostFault implements Labeled {
       "Cuts the power during or right after an operator's command, on the machine of the node or of its signer.",
       "An interrupted command can be repeated, and a finished command has synced its work.",
       Set.of(Mode.SIM),
-      Set.of(Trait.ANY_MACHINE, Trait.AT_COMMAND, Trait.CUTS_POWER, Trait.DRAWN_APART),
+      Set.of(Trait.AT_COMMAND, Trait.CUTS_POWER, Trait.DRAWN_APART),
       (machine, given) -> machine.cutPower(),
       Parameter.optional(
           "command",
@@ -168,9 +167,9 @@ public enum HostFault implements Labeled {
       (machine, given) -> machine.cutPower()),
   HUNG_DISK(
       "Holds back the node's syncs until the fault ends.",
-      "The node goes on afterwards. In a cluster, another machine takes over.",
+      "The node goes on afterwards. In a cluster, the other machines keep signing.",
       Set.of(Mode.SIM),
-      Set.of(Trait.ANY_MACHINE, Trait.STALLS_DISK),
+      Set.of(Trait.STALLS_DISK),
       (machine, given) ->
           machine.whole().hangDisk(given.text("directory").orElse(""), given.flag("every-access")),
       Parameter.optional(
@@ -183,119 +182,19 @@ public enum HostFault implements Labeled {
           Parameter.Type.FLAG,
           "Also holds back opens, reads and writes, in all folders, like a network file system whose server is gone.")),
 
-  // The faults of a cluster. chaos/nodes/ClusterFaults has their effects.
-  DATABASE_RESTART(
-      "Crashes a cluster's database server, and starts it again at once.",
-      "One machine takes the seat again, and signs nothing twice.",
-      CatalogEntry.ON_NODES,
-      Set.of(Trait.CLUSTER, Trait.SERVER, Trait.FAIL_OVER)),
-  DATABASE_KILL(
-      "Crashes a cluster's database server, and starts it again when the fault ends.",
-      "The machines follow the chains, and then one takes the seat.",
-      CatalogEntry.ON_NODES,
-      Set.of(Trait.CLUSTER, Trait.SERVER)),
-  DATABASE_ROLLBACK(
-      "Copies a cluster's database, and returns to that copy when the fault ends, while the machines run.",
-      "The machines notice the loss, and sign nothing twice.",
-      CatalogEntry.ON_NODES,
-      Set.of(Trait.CLUSTER, Trait.SERVER, Trait.LOSES_COMMITS, Trait.FAIL_OVER),
-      databaseCopyKindParameter()),
-  DATABASE_RESTORE(
-      "Does the same while the standbys are down. The holder dies at the restore, and starts 8s after the stale standbys.",
-      "No stale machine vouches for the database, and nothing is signed twice.",
-      CatalogEntry.ON_NODES,
-      Set.of(Trait.CLUSTER, Trait.SERVER, Trait.LOSES_COMMITS),
-      databaseCopyKindParameter()),
-  DISK_SNAPSHOT(
-      "Is like 'database-rollback', with a copy of the server's disk in place of a backup.",
-      "The machines notice the loss, and sign nothing twice.",
-      CatalogEntry.ON_NODES,
-      Set.of(Trait.CLUSTER, Trait.SERVER, Trait.LOSES_COMMITS, Trait.FAIL_OVER, Trait.DRAWN_APART)),
-  HOLDER_AND_PRIMARY(
-      "Is like 'database-rollback' with 'by = promotion'. The holder dies at the promotion, and starts 8s later.",
-      "No standby vouches for the database, and nothing is signed twice.",
-      CatalogEntry.ON_NODES,
-      Set.of(
-          Trait.CLUSTER,
-          Trait.HOLDER,
-          Trait.SERVER,
-          Trait.LOSES_COMMITS,
-          Trait.FAIL_OVER,
-          Trait.DRAWN_APART)),
-  STANDBY_LOST(
-      "Lets a cluster's commits wait for a synchronous standby server that is gone.",
-      "Signing pauses, and goes on when the fault ends.",
-      CatalogEntry.ON_NODES,
-      Set.of(Trait.CLUSTER, Trait.SERVER, Trait.FAIL_OVER, Trait.DRAWN_APART)),
-  TWO_PRIMARIES(
-      "Promotes a copy of a cluster's database beside the primary, and leads a standby machine to it.",
-      "All machines warn, and signing pauses.",
-      CatalogEntry.ON_NODES,
-      Set.of(
-          Trait.CLUSTER,
-          Trait.STANDBY,
-          Trait.SERVER,
-          Trait.REROUTES,
-          Trait.FAIL_OVER,
-          Trait.DRAWN_APART)),
-  POOLER(
-      "Puts PgBouncer between a machine and its database.",
-      "The machine refuses the pooler, and another one takes over.",
-      Set.of(Mode.REAL),
-      Set.of(Trait.CLUSTER, Trait.ANY_MACHINE, Trait.REROUTES, Trait.FAIL_OVER, Trait.DRAWN_APART)),
-  DATABASE_WRITE_ERROR(
-      "Spoils one of the holder's next writes to the database.",
-      "The machine sends nothing that it could not store.",
-      Set.of(Mode.SIM),
-      Set.of(Trait.CLUSTER, Trait.ANY_MACHINE),
-      Parameter.optional(
-              "outcome",
-              Parameter.Type.WORD,
-              "Whether the connection breaks before or after the commit, or the write takes 20s. By default, the seed decides.")
-          .oneOf(List.of("lost", "unanswered", "late"))),
-  DATABASE_CLOCK_JUMP(
-      "Sets the clock of a cluster's database forwards or backwards.",
-      "Takeovers go on.",
-      Set.of(Mode.SIM),
-      Set.of(Trait.CLUSTER),
-      Parameter.optional("by", Parameter.Type.OFFSET, "The size of the jump. The default is 1h.")),
-  DATABASE_CUT(
-      "Holds back all traffic between a machine and its database.",
-      "Another machine takes over, and the database refuses late writes.",
-      CatalogEntry.ON_NODES,
-      Set.of(Trait.CLUSTER, Trait.ANY_MACHINE, Trait.REROUTES, Trait.FAIL_OVER)),
+  // The faults of a cluster.
   MACHINES_CUT(
       "Splits a machine from the Akka Cluster of its validator. Its peer connections stay.",
       "The validator keeps signing.",
       CatalogEntry.ON_NODES,
-      Set.of(Trait.CLUSTER, Trait.LINKS, Trait.ANY_MACHINE, Trait.FAIL_OVER),
+      Set.of(Trait.CLUSTER, Trait.FAIL_OVER),
       (machine, given) -> machine.whole().cutClusterLinks()),
   PEERS_CUT(
       "Loses all messages between a cluster's machine and its peers.",
-      "Another machine signs.",
+      "Its siblings keep signing.",
       CatalogEntry.ON_NODES,
-      Set.of(Trait.CLUSTER, Trait.LINKS, Trait.ANY_MACHINE, Trait.FAIL_OVER),
+      Set.of(Trait.CLUSTER, Trait.FAIL_OVER),
       (machine, given) -> machine.whole().cutPeerLinks()),
-  SEAT_MOVE(
-      "Types 'adn cluster seat move' for a standby.",
-      "The standby takes over if it is ready.",
-      CatalogEntry.ON_NODES,
-      Set.of(Trait.CLUSTER, Trait.STANDBY, Trait.FAIL_OVER)),
-  SECOND_START(
-      "Starts a copy of the holder's home on other ports.",
-      "The copy exits with code 2, and signs nothing.",
-      CatalogEntry.ON_NODES,
-      Set.of(Trait.CLUSTER, Trait.HOLDER, Trait.FAIL_OVER, Trait.DRAWN_APART)),
-  CLOCK(
-      "Sets the clock of a machine that runs under faketime.",
-      "The holder keeps signing.",
-      Set.of(Mode.REAL),
-      Set.of(Trait.CLUSTER, Trait.PREPARED, Trait.SHIFTS_CLOCK, Trait.FAIL_OVER)),
-  SMALL_DISK(
-      "Fills the small disk on which a machine's home is mounted.",
-      "The machine exits for lack of space, and another one takes over.",
-      Set.of(Mode.REAL),
-      Set.of(Trait.CLUSTER, Trait.PREPARED, Trait.FAIL_OVER)),
 
   // The faults of a validator with a remote signer.
   LOST_DISK(
@@ -305,10 +204,10 @@ public enum HostFault implements Labeled {
       Set.of(Trait.NEEDS_SIGNER),
       (machine, given) -> machine.killAndEraseDisk()),
   WIPE(
-      "Kills a machine of an active cluster, and deletes all but its configuration and keys. It starts again when the fault ends.",
+      "Kills a machine of a cluster, and deletes all but its configuration and keys. It starts again when the fault ends.",
       "Its siblings keep signing, and the machine joins again without an operator.",
       CatalogEntry.ON_NODES,
-      Set.of(Trait.NEEDS_SIGNER, Trait.DRAWN_APART),
+      Set.of(Trait.CLUSTER, Trait.DRAWN_APART),
       (machine, given) -> machine.killAndEraseDisk()),
   SIGNER_KILL(
       "Kills the node's remote signer, and starts it again when the fault ends.",
@@ -339,8 +238,7 @@ public enum HostFault implements Labeled {
 
   /** What the reader, the runners, the checker and the explorer need to know about a fault. */
   public enum Trait {
-    /** In a cluster, the parameter {@code machine} chooses the victim. */
-    ANY_MACHINE,
+
     /** It strikes all nodes and signers. */
     ALL_NODES,
     /** The node must have a remote signer. */
@@ -367,42 +265,16 @@ public enum HostFault implements Labeled {
     AT_COMMAND,
     /** The explorer does not draw it among the ordinary faults, but in a way of its own. */
     DRAWN_APART,
-    /** The operation {@code fail-over} knows how a cluster must respond to it. */
+    /** It takes one machine out, so the operation {@code fail-over} can strike with it. */
     FAIL_OVER,
-
-    /** It strikes a part that only a cluster has. The remaining traits are for these faults. */
-    CLUSTER,
-    /** It cuts links that an active cluster has too. */
-    LINKS,
-    /** The victim is always the machine that has the seat. */
-    HOLDER,
-    /** The victim is always a machine without the seat. */
-    STANDBY,
-    /** It stops, stalls, doubles or replaces the database server. */
-    SERVER,
-    LOSES_COMMITS,
-    /** It cuts or redirects a machine's connections to the database. */
-    REROUTES,
-    /** An operator must first give the machine another clock or disk, so no rule can name it. */
-    PREPARED
+    /** It strikes a part that only a cluster has. */
+    CLUSTER
   }
 
   private final CatalogEntry entry;
 
   private final ImmutableSet<Trait> traits;
   private final BiConsumer<Machine, Arguments> effect;
-
-  /** Defines a fault of a cluster. */
-  HostFault(
-      String description, String mustHold, Set<Mode> modes, Set<Trait> traits, Parameter... own) {
-    this(
-        description,
-        mustHold,
-        modes,
-        traits,
-        (machine, given) -> machine.whole().strikeCluster(),
-        own);
-  }
 
   HostFault(
       String description,
@@ -421,14 +293,7 @@ public enum HostFault implements Labeled {
                 Parameter.Type.NODE,
                 "The node whose signature or step starts the fault. The default is any node.")
             : Parameter.required("node", Parameter.Type.NODE, "The node that suffers the fault."));
-    if (traits.contains(Trait.ANY_MACHINE)) {
-      parameters.add(
-          Parameter.optional(
-                  "machine",
-                  Parameter.Type.WORD,
-                  "In a cluster: strikes a machine that has this role when the fault starts.")
-              .oneOf(List.of("holder", "standby")));
-    }
+
     parameters.addAll(List.of(own));
     Set<CatalogEntry.Need> needs =
         traits.contains(Trait.AT_COMMAND)
@@ -437,14 +302,6 @@ public enum HostFault implements Labeled {
     entry =
         new CatalogEntry(
             label(), Category.HOST_FAULT, description, mustHold, modes, parameters, needs);
-  }
-
-  private static Parameter databaseCopyKindParameter() {
-    return Parameter.optional(
-            "by",
-            Parameter.Type.WORD,
-            "Whether the copy is a dump, a snapshot of the disk, or a standby server. By default, the seed decides.")
-        .oneOf(List.of("dump", "snapshot", "promotion"));
   }
 
   private static Parameter syncedFileParameter() {
@@ -459,11 +316,6 @@ public enum HostFault implements Labeled {
         "sync",
         Parameter.Type.NUMBER,
         "Which sync is struck, counted from the start of the fault. The default is 1.");
-  }
-
-  /** Returns the faults that a rule can name. */
-  public static Stream<HostFault> usableInRules() {
-    return Stream.of(values()).filter(fault -> !fault.traits.contains(Trait.PREPARED));
   }
 
   /** Returns the fault of a rule, or empty for a behaviour or a network fault. */
@@ -506,50 +358,12 @@ public enum HostFault implements Labeled {
     return entry;
   }
 
-  /** Returns the words that a parameter of this fault accepts. */
-  public List<String> choices(String parameter) {
-    return entry.parameters().stream()
-        .filter(one -> one.name().equals(parameter))
-        .flatMap(one -> one.choices().stream())
-        .toList();
-  }
-
   public boolean runsOn(Mode mode) {
     return entry.runsOn().contains(mode);
-  }
-
-  /** Returns whether the fault needs a mount or another program. */
-  public boolean needsRealProcesses() {
-    return entry.runsOn().equals(Set.of(Mode.REAL));
   }
 
   /** Returns whether the fault strikes once, and keeps nothing down for the rest of its rule. */
   public boolean isMomentary() {
     return has(Trait.AT_SYNC) || has(Trait.AT_COMMAND);
-  }
-
-  /**
-   * Returns "holder" or "standby" if a fault chooses its machine by that role. Without operations,
-   * the machines have no names, and the holder is the default.
-   */
-  public static Optional<String> targetRole(Rule rule, Scenario scenario) {
-    if (rule.node().filter(scenario::isInCluster).isEmpty()) {
-      return Optional.empty();
-    }
-    if (has(rule, Trait.HOLDER) || has(rule, Trait.STANDBY)) {
-      return Optional.of(has(rule, Trait.HOLDER) ? "holder" : "standby");
-    }
-    return rule.arguments()
-        .text("machine")
-        .or(() -> scenario.hasOperations() ? Optional.empty() : Optional.of("holder"));
-  }
-
-  /** Returns the machines that a fault may strike. */
-  public static List<String> targetMachines(Rule rule, Scenario scenario) {
-    return targetRole(rule, scenario).isPresent()
-        ? scenario
-            .deployment()
-            .machinesOf(scenario.nodeOf(rule.node().orElseThrow()), scenario.network())
-        : rule.node().stream().toList();
   }
 }

@@ -65,7 +65,5 @@ public interface Machine {
     void cutClusterLinks();
 
     void cutPeerLinks();
-
-    void strikeCluster();
   }
 }

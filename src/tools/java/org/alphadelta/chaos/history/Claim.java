@@ -15,9 +15,6 @@ public sealed interface Claim {
 
   record Stopped(int exitCode, String reason) implements Claim {}
 
-  /** A machine has taken or left the seat. */
-  record Seat(long millis, String machine, boolean taken, String reason) implements Claim {}
-
   /** A restore, recovery or move, such as "moved home". */
   record Maintained(long millis, String what) implements Claim {}
 

@@ -14,7 +14,6 @@ import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.node.runtime.UpgradeStep;
 import org.alphadelta.protocol.consensus.message.Evidence;
 import org.alphadelta.protocol.consensus.message.OwnMessage;
-import org.alphadelta.protocol.consensus.message.Position;
 import org.alphadelta.protocol.genesis.GenesisPair;
 import org.alphadelta.protocol.ledger.block.Block;
 import org.alphadelta.protocol.ledger.block.CertifiedBlock;
@@ -153,7 +152,7 @@ public sealed interface Event {
       implements Event {}
 
   /**
-   * The operator of an active cluster votes on an upgrade.
+   * The operator of a cluster votes on an upgrade.
    *
    * @param isCast false before the command, and true once it has succeeded and needs no approval
    */
@@ -241,26 +240,6 @@ public sealed interface Event {
     }
   }
 
-  /**
-   * The runner has read the database of a simulated cluster. It does so twice a second.
-   *
-   * @param holder the machine that has the seat and its session, if any
-   * @param paused whether signing waits for a recovery
-   * @param recovery the epoch at which the last recovery has ended
-   * @param restores how often the runner has returned the database to a copy
-   * @param stored the watermarks of the signing states
-   */
-  record SeatRead(
-      String node,
-      Optional<String> holder,
-      boolean paused,
-      long recovery,
-      int restores,
-      List<Watermark> stored)
-      implements Event {
-    public record Watermark(ChainName chain, Position position) {}
-  }
-
   /** A machine in {@code expect.stays-live} has failed {@code /livez}, or has not answered it. */
   record LivenessFailed(String node, String detail) implements Event {}
 
@@ -281,13 +260,9 @@ public sealed interface Event {
 
   /**
    * The runner has read the new records of a journal. It reads a machine's files after each {@link
-   * NodeStopped}, and the {@code shared} journal of a simulated cluster before each rollback and at
-   * the end.
+   * NodeStopped}.
    */
-  record JournalRead(String node, boolean shared, List<Claim> claims) implements Event {}
-
-  /** The runner has saved a cluster's shared journal, in which its machines took these seats. */
-  record JournalExported(String node, List<Claim.Seat> seats) implements Event {}
+  record JournalRead(String node, List<Claim> claims) implements Event {}
 
   /**
    * A command in the home of a node or of its signer is over. {@code command} is its first two

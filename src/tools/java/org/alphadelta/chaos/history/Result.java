@@ -23,7 +23,6 @@ public record Result(
     List<RuleCount> rules,
     List<OperationResult> operations,
     Transfers transfers,
-    List<Takeover> takeovers,
     Costs costs,
     Optional<Diagnosis> diagnosis) {
   /**
@@ -90,24 +89,6 @@ public record Result(
   }
 
   /**
-   * Another machine of a cluster has taken the seat.
-   *
-   * @param millis when it did, on the history's clock
-   * @param silentMillis the time between the signatures that the validator sent before and after.
-   *     It is empty without relays, and if one of them does not exist.
-   * @param missedHeights the heights of all chains that passed without its precommit meanwhile
-   * @param sentence says all this, and why it happened
-   */
-  public record Takeover(
-      String validator,
-      String from,
-      String to,
-      long millis,
-      OptionalLong silentMillis,
-      OptionalLong missedHeights,
-      String sentence) {}
-
-  /**
    * What the network has spent. No verdict depends on it.
    *
    * @param traffic one element for each machine of a simulated run of whole nodes
@@ -162,7 +143,6 @@ public record Result(
         rules,
         operations,
         new Transfers(0, 0, 0),
-        List.of(),
         Costs.NONE,
         Optional.empty());
   }
@@ -171,7 +151,6 @@ public record Result(
     operations = List.copyOf(operations);
     properties = List.copyOf(properties);
     rules = List.copyOf(rules);
-    takeovers = List.copyOf(takeovers);
   }
 
   /** Returns this result with a diagnosis, unless it is valid. */
@@ -183,7 +162,6 @@ public record Result(
         rules,
         operations,
         transfers,
-        takeovers,
         costs,
         verdict != Verdict.VALID ? found : Optional.empty());
   }

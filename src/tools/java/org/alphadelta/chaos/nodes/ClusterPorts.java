@@ -45,10 +45,6 @@ final class ClusterPorts implements AutoCloseable {
         : new ListenAddress(relay(machine).host(), relay(machine).port());
   }
 
-  String advertisedPortSetting(NodeHome machine) {
-    return "adn.cluster.advertised-port=" + (relays.isEmpty() ? 0 : relay(machine).port());
-  }
-
   boolean hasRelays() {
     return !relays.isEmpty();
   }

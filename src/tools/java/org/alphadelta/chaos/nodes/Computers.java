@@ -64,7 +64,7 @@ public final class Computers implements Terminal.Host {
               fault ->
                   fault.has(Trait.ALL_NODES)
                       ? Homes.names(scenario).stream()
-                      : HostFault.targetMachines(rule, scenario).stream())
+                      : rule.node().stream())
           .flatMap(node -> Stream.of(new Place(node, false), new Place(node, true)))
           .forEach(place -> computers.computeIfAbsent(place, this::create));
     }

@@ -354,12 +354,11 @@ public final class Homes {
   }
 
   /**
-   * Returns whether a node's home has always held its signing state, which a signer or a database
-   * may hold instead.
+   * Returns whether a node's home has always held its signing state, which a signer may hold
+   * instead.
    */
   boolean ownsSigningState(String name) {
-    Stage first = scenario.firstStage();
-    return !first.hasSigner(scenario.nodeOf(name)) && !first.isClustered(scenario.nodeOf(name));
+    return !scenario.firstStage().hasSigner(scenario.nodeOf(name));
   }
 
   public boolean isPruned(String name) {

@@ -19,15 +19,13 @@ import org.alphadelta.journal.HomeEvent;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.NodeEvent;
 import org.alphadelta.journal.NodeEvents;
-import org.alphadelta.journal.Streams;
 import org.alphadelta.journal.inspect.read.RecordSource;
 import org.alphadelta.journal.inspect.read.StoppedJournal;
 import org.alphadelta.storage.disk.HomeLayout;
 
 /**
- * Copies what one journal claims into the history, each record once. It reads files and rows, since
- * the event stream of a process that dies lacks its last records. Only the loop's thread may call
- * it.
+ * Copies what one journal claims into the history, each record once. It reads files, since the
+ * event stream of a process that dies lacks its last records. Only the loop's thread may call it.
  */
 final class JournalClaims {
   private static final EventCodecs CODECS = NodeEvents.codecs().withCodecs(Upgrades.codecs());
@@ -43,17 +41,7 @@ final class JournalClaims {
 
   /** Reads the home of a process that has just ended, before an operator can change it. */
   void recordClaimsFromHomeJournal() {
-    List<JournalRecord> own = readRecords(node.layout());
-    // A validator that leaves its cluster takes the records of all its holders along.
-    long lastTerm =
-        own.stream()
-            .filter(one -> one.manifest().startsWith("node.seat-"))
-            .mapToLong(JournalRecord::sequence)
-            .max()
-            .orElse(0);
-    own.removeIf(one -> one.stream().equals(Streams.NODE) && one.sequence() <= lastTerm);
-    own.addAll(0, readRecords(node.layout().machineLayout()));
-    recordNewClaims(own, /* shared= */ false);
+    recordNewClaims(readRecords(node.layout()));
   }
 
   private static List<JournalRecord> readRecords(HomeLayout home) {
@@ -71,14 +59,14 @@ final class JournalClaims {
     return all;
   }
 
-  void recordNewClaims(List<JournalRecord> records, boolean shared) {
+  private void recordNewClaims(List<JournalRecord> records) {
     List<Claim> claims = new ArrayList<>();
     for (JournalRecord record : records) {
       if (seen.add(record.link()) && CODECS.decode(record) instanceof EventReading.Known known) {
         claims.addAll(toClaims(record, known));
       }
     }
-    run.record(new Event.JournalRead(node.name(), shared, claims));
+    run.record(new Event.JournalRead(node.name(), claims));
   }
 
   private List<Claim> toClaims(JournalRecord record, EventReading.Known known) {
@@ -89,10 +77,7 @@ final class JournalClaims {
           List.of(new Claim.Started(e.build(), e.version(), normalizeForReplay(e.lastEnd())));
       case NodeEvent.NodeStopped e ->
           List.of(new Claim.Stopped(e.exitCode(), normalizeForReplay(e.reason())));
-      case NodeEvent.SeatTaken e ->
-          List.of(new Claim.Seat(millis, e.machine(), true, normalizeForReplay(e.reason())));
-      case NodeEvent.SeatLost e ->
-          List.of(new Claim.Seat(millis, e.machine(), false, normalizeForReplay(e.reason())));
+
       case NodeEvent.ConditionStarted e ->
           List.of(new Claim.ConditionStarted(millis, e.code(), normalizeForReplay(e.subject())));
       case NodeEvent.ConditionEnded e ->
@@ -134,12 +119,8 @@ final class JournalClaims {
             duty.lastBlockMillis()));
   }
 
+  /** Long numbers, such as free bytes , may differ in a replay. */
   private String normalizeForReplay(String text) {
-    return normalizeForReplay(run, text);
-  }
-
-  /** Long numbers, such as free bytes or a database's positions, may differ in a replay. */
-  static String normalizeForReplay(RunContext run, String text) {
     return run.relativizePaths(text).replaceAll("\\b[0-9]{5,}\\b", "N");
   }
 }

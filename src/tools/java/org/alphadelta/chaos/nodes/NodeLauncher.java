@@ -56,7 +56,7 @@ public final class NodeLauncher implements AutoCloseable {
 
   public static boolean hasFaultRule(Scenario scenario, String node, Trait trait) {
     return scenario.faults().stream()
-        .filter(rule -> HostFault.targetMachines(rule, scenario).contains(node))
+        .filter(rule -> rule.node().equals(Optional.of(node)))
         .anyMatch(rule -> HostFault.has(rule, trait));
   }
 

@@ -57,9 +57,8 @@ public final class Nodes implements Machines {
   private final NodeLauncher launcher;
   private final Services services;
   private final PowerCuts power;
-  private final ClusterFaults clusters;
 
-  /** The faults that are on, by their rule as the scenario has it. */
+  /** The faults that are on. */
   private final Map<Rule, Occurrence> faults = new LinkedHashMap<>();
 
   private final Map<String, SupervisedNode> nodes = new LinkedHashMap<>();
@@ -81,7 +80,7 @@ public final class Nodes implements Machines {
     this.run = run;
     this.launcher = launcher;
     this.power = new PowerCuts(run, this::get, services);
-    this.clusters = new ClusterFaults(run, this::get, services);
+
     for (NodeHome home : run.homes().nodes()) {
       SupervisedNode node = new SupervisedNode(run, home, launcher, this::onUnexpectedExit);
       node.addStartHold(UNBORN);
@@ -94,27 +93,11 @@ public final class Nodes implements Machines {
     return Optional.ofNullable(nodes.get(name)).orElseThrow();
   }
 
-  public ClusterFaults clusters() {
-    return clusters;
-  }
-
   boolean isResponsive(String machine) {
     SupervisedNode node = get(machine);
     return node.isUp()
         && !node.isFrozen()
         && occurrencesOn(node).stream().noneMatch(one -> one.isHanging);
-  }
-
-  /**
-   * Returns whether a cluster still suffers from a timed fault of the operations up to this one.
-   */
-  boolean hasActiveClusterFault(int operation) {
-    return clusters.hasBackgroundWork()
-        || faults.keySet().stream()
-            .anyMatch(
-                rule ->
-                    rule.endsSoonAfter(operation)
-                        && rule.node().filter(run.scenario()::isInCluster).isPresent());
   }
 
   public List<SupervisedNode> all() {
@@ -143,7 +126,7 @@ public final class Nodes implements Machines {
     over = true;
 
     power.cancelWaitingCuts();
-    clusters.endAllFaults();
+
     all().forEach(node -> node.addStartHold(GONE));
   }
 
@@ -180,23 +163,16 @@ public final class Nodes implements Machines {
   @Override
   public void inject(HostFault fault, Rule rule, Draws draws) {
     if (!over) {
-      clusters
-          .chooseTargetMachine(fault, rule, draws)
-          .ifPresent(own -> injectOnChosenMachine(fault, rule, own, draws));
+      Occurrence occurrence = new Occurrence(fault, rule, draws);
+      faults.put(rule, occurrence);
+      fault.strike(occurrence, rule);
     }
   }
 
-  /** Starts a fault on the machine that {@code rule} names. {@link #lift} takes {@code given}. */
-  void injectOnChosenMachine(HostFault fault, Rule given, Rule rule, Draws draws) {
-    Occurrence occurrence = new Occurrence(fault, rule, draws);
-    faults.put(given, occurrence);
-    fault.strike(occurrence, rule);
-  }
-
   @Override
-  public void lift(HostFault fault, Rule given) {
+  public void lift(HostFault fault, Rule rule) {
     if (!over) {
-      Optional.ofNullable(faults.remove(given)).ifPresent(Occurrence::end);
+      Optional.ofNullable(faults.remove(rule)).ifPresent(Occurrence::end);
     }
   }
 
@@ -385,12 +361,6 @@ public final class Nodes implements Machines {
     public void cutPower() {
       power.inject(fault, rule, draws);
       endings.add(() -> power.lift(fault, rule));
-    }
-
-    @Override
-    public void strikeCluster() {
-      clusters.inject(fault, rule, draws);
-      endings.add(() -> clusters.lift(fault, rule));
     }
 
     @Override

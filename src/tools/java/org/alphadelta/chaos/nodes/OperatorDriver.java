@@ -280,7 +280,7 @@ public final class OperatorDriver {
     ChainName alpha = ChainName.of(pairOf(node), ChainKind.ALPHA);
     long height = Math.max(chains.lastChangeHeight(alpha), chains.height(alpha) - MAX_LAG_BLOCKS);
     boolean isCurrent =
-        Stream.of(seatHolder(node), operatorMachine(node))
+        Stream.of(respondingMachine(node), operatorMachine(node))
             .distinct()
             .allMatch(
                 machine ->
@@ -388,10 +388,9 @@ public final class OperatorDriver {
         .toList();
   }
 
-  /** Returns the machine that has a cluster's seat, or else the first that responds. */
-  public NodeHome seatHolder(String node) {
-    List<NodeHome> some = responsiveMachines(node);
-    return some.stream().skip(1).filter(Cluster::holdsSeat).findFirst().orElse(some.getFirst());
+  /** Returns the first machine of a node that responds. */
+  public NodeHome respondingMachine(String node) {
+    return responsiveMachines(node).getFirst();
   }
 
   /** Returns the machines of a node that would not keep an operator waiting, or else the first. */
@@ -419,10 +418,10 @@ public final class OperatorDriver {
 
   /**
    * Waits out the timed faults of clusters whose last operation this is, because the runbooks of
-   * the next one need the database and the other machines. A recovery in turn needs every machine.
+   * the next one need the other machines.
    */
   public void awaitClustersRecovered() {
-    if (!run.scenario().network().signers().activeClusters().isEmpty()) {
+    if (!run.scenario().network().clustered().isEmpty()) {
       await(
           "the end of a machine's fault",
           () ->
@@ -432,17 +431,6 @@ public final class OperatorDriver {
                           run.homes().nodes().stream()
                               .flatMap(this::listFaultsOfSibling)
                               .noneMatch(rule -> rule.endsSoonAfter(operation))));
-    }
-    if (!run.scenario().network().clustered().isEmpty()) {
-      await(
-          "the end of a cluster's fault",
-          () -> run.loop().callAndWait(() -> !nodes.hasActiveClusterFault(operation)));
-    }
-    for (String node : stage().running().stream().filter(stage()::isClustered).toList()) {
-      await(
-          node,
-          "the machines of " + node + " to check their database",
-          () -> !services.cluster(node).isRecovering());
     }
   }
 
@@ -462,44 +450,12 @@ public final class OperatorDriver {
     return listFaultsOfSibling(machine).anyMatch(rule -> rule.duration().isEmpty());
   }
 
-  /** Passes the seat to a machine, if it belongs to a cluster. */
-  public void moveSeatTo(NodeHome machine) {
-    String node = run.scenario().nodeOf(machine.name());
-    if (stage().isClustered(node)) {
-      retryUntilEffect(
-          "the seat on " + machine.name(),
-          () -> Cluster.holdsSeat(machine),
-          () -> typeSeatMove(node, machine));
-    }
-  }
-
-  /** Restarts the machine if the refusal says so, as it does after a disk fault in a takeover. */
-  private Terminal.Outcome typeSeatMove(String node, NodeHome machine) {
-    Terminal.Outcome outcome =
-        run.terminal()
-            .type(
-                "cluster seat move %s --home %s %s",
-                machine.name(),
-                operatorMachine(node).path(),
-                hasQuorumWithout(pairOf(node), "") ? List.of() : List.of("--force"));
-    if (outcome.err().contains("a disk failed in its last takeover")
-        && run.scenario().faults().stream()
-            .anyMatch(
-                rule ->
-                    rule.does().matches("full-disk|io-error|failed-fsync|fail-at-sync|torn-write")
-                        && HostFault.targetMachines(rule, run.scenario())
-                            .contains(machine.name()))) {
-      actOnProcess(machine, SupervisedNode::stop);
-    }
-    return outcome;
-  }
-
   /** Returns the honest running nodes of some chains that respond now, validators first. */
   public Stream<NodeHome> findRespondingHonestNodes(PairName pair) {
     return stage().running().stream()
         .filter(node -> pairOf(node) == pair && run.homes().roster().isHonest(node))
         .sorted(Comparator.comparing(node -> !isMember(node)))
-        .map(this::seatHolder)
+        .map(this::respondingMachine)
         .filter(node -> node.member().status().isPresent());
   }
 
@@ -526,23 +482,14 @@ public final class OperatorDriver {
     runOnLoop(() -> action.accept(nodes.get(machine.name())));
   }
 
-  /** Starts a fault on the machine that a rule names, and returns once it is in effect. */
+  /** Starts a fault on the machine that a rule names. */
   public void inject(HostFault fault, Rule rule) {
-    runOnLoop(
-        () ->
-            nodes.injectOnChosenMachine(
-                fault, rule, rule, new Draws(run.scenario().seed()).of(operation)));
-    await(
-        "the start of " + fault.label(),
-        () -> !run.loop().callAndWait(nodes.clusters()::hasBackgroundWork));
+    runOnLoop(() -> nodes.inject(fault, rule, new Draws(run.scenario().seed()).of(operation)));
   }
 
-  /** Ends a fault of {@link #inject}, and returns once that has taken effect. */
+  /** Ends a fault of {@link #inject}. */
   public void lift(HostFault fault, Rule rule) {
     runOnLoop(() -> nodes.lift(fault, rule));
-    await(
-        "the end of " + fault.label(),
-        () -> !run.loop().callAndWait(nodes.clusters()::hasBackgroundWork));
   }
 
   public void start(NodeHome machine) {
@@ -691,15 +638,13 @@ public final class OperatorDriver {
     await(
         node + " to reach the upgrade that it has missed",
         () ->
-            readConditionCodes(seatHolder(node))
+            readConditionCodes(respondingMachine(node))
                 .anyMatch(ConditionCode.LEFT_BEHIND.label()::equals));
   }
 
   /** The mainnet build opens no port before its signer has attested the genesis. */
   private boolean needsSignerApproval(String node) {
-    return run.scenario().hasSiblings(node)
-        ? responsiveMachines(node).stream().anyMatch(OperatorDriver::needsSignerApproval)
-        : needsSignerApproval(seatHolder(node));
+    return responsiveMachines(node).stream().anyMatch(OperatorDriver::needsSignerApproval);
   }
 
   private static boolean needsSignerApproval(NodeHome machine) {

@@ -175,11 +175,7 @@ final class PowerCuts implements Machines, Computers.Listener {
       services.runInBackground(
           () -> services.signer(place.node()).orElseThrow().killAndHoldDown(id));
     } else {
-      if (run.scenario().isInCluster(place.node())) {
-        services
-            .cluster(run.scenario().nodeOf(place.node()))
-            .hideDisconnectsFromDatabase(place.node());
-      }
+
       nodes.apply(place.node()).addStartHold(id);
       nodes.apply(place.node()).losePower();
       services.onArchivePowerLoss(place.node());

@@ -42,9 +42,9 @@ public final class Scene {
     return run.terminal();
   }
 
-  /** Returns a node, or the signing machine of a cluster. */
+  /** Returns a node, or a machine of a cluster that responds. */
   public LiveMember node(String name) {
-    return driver.seatHolder(name).member();
+    return driver.respondingMachine(name).member();
   }
 
   public List<LiveMember> machines(String node) {

@@ -26,15 +26,13 @@ import org.alphadelta.storage.chain.ChainPointer;
 import org.alphadelta.storage.disk.FileDisk;
 import org.alphadelta.storage.disk.HomeLayout;
 
-/**
- * What runs beside the nodes: signers, the databases of clusters, and archives after a handover.
- */
+/** What runs beside the nodes: signers, and archives after a handover. */
 public final class Services implements AutoCloseable {
 
   private final RunContext run;
   private final Map<String, SignerHost> signers = new HashMap<>();
   private final Map<String, Cluster> clusters = new HashMap<>();
-  private final Map<String, ActiveCluster> activeClusters = new HashMap<>();
+
   private final Map<String, ClusterPorts> clusterPorts = new HashMap<>();
   private final Map<String, LiveMember> archives = new LinkedHashMap<>();
   private final ListMultimap<String, Process> archiveProcesses = ArrayListMultimap.create();
@@ -56,17 +54,10 @@ public final class Services implements AutoCloseable {
           first.deployment().machinesOf(node, first.committee()).stream()
               .map(run.homes()::node)
               .toList();
-      if (machines.size() > 1) {
-        clusterPorts.put(node, new ClusterPorts(run.scenario(), machines));
-      }
-      if (first.committee().isActiveCluster(node)) {
-        ActiveCluster cluster =
-            new ActiveCluster(run, machines, clusterPorts(node), signer(node).orElseThrow());
-        activeClusters.put(node, cluster);
-        cluster.initAndAddMachines();
-      }
       if (first.isClustered(node)) {
-        Cluster cluster = new Cluster(run, machines, clusterPorts(node), signer(node));
+        clusterPorts.put(node, new ClusterPorts(run.scenario(), machines));
+        Cluster cluster =
+            new Cluster(run, machines, clusterPorts(node), signer(node).orElseThrow());
         clusters.put(node, cluster);
         cluster.initAndAddMachines();
       }
@@ -88,34 +79,16 @@ public final class Services implements AutoCloseable {
                     }));
   }
 
-  /**
-   * Saves the shared journal of each cluster, whose database ends with the run. Only the loop's
-   * thread may call this.
-   */
-  public void exportJournals() {
-    lastWork.ifPresent(Uninterruptibles::joinUninterruptibly);
-    new TreeMap<>(clusters)
-        .forEach(
-            (node, cluster) -> {
-              cluster.startDatabaseAndHealLinks();
-              SharedJournal.export(run, node);
-            });
-  }
-
   public Optional<SignerHost> signer(String node) {
     return Optional.ofNullable(signers.get(node));
   }
 
-  public Optional<ActiveCluster> activeCluster(String node) {
-    return Optional.ofNullable(activeClusters.get(node));
+  public Optional<Cluster> cluster(String node) {
+    return Optional.ofNullable(clusters.get(node));
   }
 
   ClusterPorts clusterPorts(String node) {
     return Objects.requireNonNull(clusterPorts.get(node), node);
-  }
-
-  public Cluster cluster(String node) {
-    return Objects.requireNonNull(clusters.get(node), node);
   }
 
   /**
@@ -210,7 +183,7 @@ public final class Services implements AutoCloseable {
   @Override
   public void close() {
     lastWork.ifPresent(Uninterruptibles::joinUninterruptibly);
-    clusters.values().forEach(Cluster::close);
+
     clusterPorts.values().forEach(ClusterPorts::close);
     signers.values().forEach(SignerHost::closeRelays);
   }
@@ -221,14 +194,7 @@ public final class Services implements AutoCloseable {
 
   /** Lets all processes outlive the run, until those in {@code processes.json} are stopped. */
   public void leaveRunning() {
-    clusters.forEach(
-        (node, cluster) ->
-            run.processes()
-                .start(
-                    node + "-postgresql",
-                    cluster.detachDatabaseToKeeperCommand(),
-                    run.logFile(node + "-postgresql")));
-    clusters.clear();
+
     run.processes().leaveRunning();
   }
 }

@@ -184,10 +184,8 @@ public final class SignerHost {
     relaysOf(machine).values().forEach(Relay::heal);
   }
 
-  /** The machines of a cluster with a database lose their links together. */
   private Map<Integer, Relay> relaysOf(NodeHome machine) {
-    return Maps.filterKeys(
-        relays, port -> port == portNumber(machine) || run.scenario().isInCluster(machine.name()));
+    return Maps.filterKeys(relays, port -> port == portNumber(machine));
   }
 
   synchronized void closeRelays() {

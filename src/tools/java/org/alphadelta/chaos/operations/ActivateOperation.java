@@ -1,15 +1,11 @@
 package org.alphadelta.chaos.operations;
 
-import java.util.List;
-import java.util.Optional;
 import org.alphadelta.chaos.scenario.Arguments;
 import org.alphadelta.chaos.scenario.Drawable;
 import org.alphadelta.chaos.scenario.Drawing;
 import org.alphadelta.chaos.scenario.Forecast;
-import org.alphadelta.chaos.scenario.OperationCall;
 import org.alphadelta.chaos.scenario.OperationOutcome;
 import org.alphadelta.chaos.scenario.OperationType;
-import org.alphadelta.chaos.scenario.Parameter;
 import org.alphadelta.chaos.scenario.Stage;
 
 /** The operation {@code activate}. */
@@ -17,19 +13,7 @@ final class ActivateOperation extends OperationType implements Operation, Drawab
   ActivateOperation() {
     super(
         "activate",
-        "Runs until all proposed upgrades are decided, and every running Yes voter signs the new chains.",
-        Parameter.optional(
-            "fails-over",
-            Parameter.Type.NODE,
-            "A cluster of three machines. Its signing machine is killed and loses its disk, and the next one is killed during the swap."));
-  }
-
-  @Override
-  public Optional<String> findMistake(Arguments given, Stage first, List<OperationCall> earlier) {
-    return unless(
-        given.text("fails-over").stream()
-            .allMatch(one -> first.isClustered(one) && first.deployment().machines() >= 3),
-        "'fails-over' needs a cluster with 'machines = 3'.");
+        "Runs until all proposed upgrades are decided, and every running Yes voter signs the new chains.");
   }
 
   @Override
@@ -62,7 +46,7 @@ final class ActivateOperation extends OperationType implements Operation, Drawab
 
   @Override
   public void perform(Operator operator, Arguments given) {
-    given.text("fails-over").ifPresent(cluster -> new SwapFailover(operator, cluster).run());
+
     operator.governance().awaitActivation();
   }
 }

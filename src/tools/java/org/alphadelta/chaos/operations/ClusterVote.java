@@ -23,9 +23,9 @@ import org.alphadelta.protocol.governance.Ballot;
 import org.alphadelta.protocol.ledger.transaction.Payload;
 
 /**
- * The vote of an active cluster on an upgrade, at its worst: one machine dies in the middle of a
- * Yes, and another gets a No. The operator's last command is still the vote that the scenario asks
- * for. {@code chaos/check/governance/OneVoice} judges the answers.
+ * The vote of a cluster on an upgrade, at its worst: one machine dies in the middle of a Yes, and
+ * another gets a No. The operator's last command is still the vote that the scenario asks for.
+ * {@code chaos/check/governance/OneVoice} judges the answers.
  */
 record ClusterVote(
     RunContext run, OperatorDriver driver, String node, Hash proposal, BooleanSupplier isOver) {
@@ -42,12 +42,12 @@ record ClusterVote(
       Parameter.optional(
           "conflicting-votes",
           Parameter.Type.FLAG,
-          "Each active cluster first gets a Yes at one machine and a No at another.");
+          "Each cluster first gets a Yes at one machine and a No at another.");
   static final Parameter KILL_AT =
       Parameter.optional(
               "kill-at",
               Parameter.Type.WORD,
-              "Kills the machine of each active cluster that has got its Yes this far, until a block has the validator's vote. The Yes of a No voter is only requested.")
+              "Kills the machine of each cluster that has got its Yes this far, until a block has the validator's vote. The Yes of a No voter is only requested.")
           .oneOf(Stream.of(Step.values()).map(Step::label).toList());
 
   /** The time that a revoked Yes gets to appear after all. */

@@ -87,7 +87,7 @@ final class Drill {
     }
     stop(last::equals);
     witnesses.forEach(node -> checkStatusEventually(node, status -> requireStalled(node, status)));
-    // The standbys of a stalled validator must raise the alarm too.
+    // All machines of a stalled validator must raise the alarm too.
     witnesses.stream()
         .filter(stage::isClustered)
         .flatMap(node -> driver.machines(node).stream())
@@ -102,8 +102,8 @@ final class Drill {
 
       String alone = kept.getFirst();
       stop(node -> !node.equals(alone));
-      NodeHome holder = driver.seatHolder(alone);
-      driver.machines(alone).stream().filter(one -> !one.equals(holder)).forEach(driver::stop);
+      NodeHome lonely = driver.respondingMachine(alone);
+      driver.machines(alone).stream().filter(one -> !one.equals(lonely)).forEach(driver::stop);
       checkStatusEventually(alone, Drill::requireIsolated);
       driver.machines(alone).forEach(driver::start);
     }
@@ -128,7 +128,11 @@ final class Drill {
     Runnable ask =
         () ->
             check.accept(
-                driver.seatHolder(node).member().node().get("/v1/node/status", StatusJson.class));
+                driver
+                    .respondingMachine(node)
+                    .member()
+                    .node()
+                    .get("/v1/node/status", StatusJson.class));
     Duration patience =
         PATIENCE.plusMillis(PATIENCE_BLOCKS * driver.parametersInForce().blockIntervalMillis());
     if (!Waiting.until(patience, POLL, () -> findFlaw(ask).isEmpty())) {
@@ -229,7 +233,7 @@ final class Drill {
           absentValidators());
     }
     requireNoCondition(status, "margin-lost|node-behind|no-committee-peers");
-    LiveMember machine = driver.seatHolder(node).member();
+    LiveMember machine = driver.respondingMachine(node).member();
     requireEqual(
         "whether it is ready",
         machine.ask("/readyz", ReadyJson.class).filter(ReadyJson::ready).isPresent(),

@@ -4,38 +4,36 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.fault.HostFault.Trait;
+import org.alphadelta.chaos.nodes.NodeHome;
+import org.alphadelta.chaos.nodes.Nodes;
+import org.alphadelta.chaos.nodes.OperatorDriver;
 import org.alphadelta.chaos.scenario.Arguments;
+import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Deployment;
 import org.alphadelta.chaos.scenario.Drawable;
 import org.alphadelta.chaos.scenario.Drawing;
-import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.OperationCall;
 import org.alphadelta.chaos.scenario.OperationType;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Parameter;
+import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.SafetyMargin;
 import org.alphadelta.chaos.scenario.Stage;
+import org.alphadelta.chaos.scenario.Window;
+import org.alphadelta.core.chain.ChainKind;
 
-/** The operation {@code fail-over}. {@link FailOver} has its steps. */
+/** The operation {@code fail-over}. {@link Nodes} injects its fault, as for a rule. */
 final class FailOverOperation extends OperationType implements Operation, Drawable {
-  private static final List<String> COPIES = List.of("snapshot", "promotion");
+  /** The heights that the validator must sign without the struck machine. */
+  private static final long BLOCKS = 3;
 
   FailOverOperation() {
     super(
         "fail-over",
-        "Strikes the signing machine or the database of a clustered validator, and repairs it once the validator signs again.",
+        "Strikes each machine of a clustered validator in turn, and repairs it once the validator has signed without it.",
         Parameter.node(),
         Parameter.optional("fault", Parameter.Type.WORD, "What goes wrong. The default is kill.")
-            .oneOf(HostFault.with(Trait.FAIL_OVER).map(HostFault::label).toList()),
-        Parameter.optional(
-                "by",
-                Parameter.Type.WORD,
-                "What 'database-rollback' returns to. The default is snapshot.")
-            .oneOf(COPIES),
-        Parameter.optional(
-            "pause",
-            Parameter.Type.DURATION,
-            "The least time that the fault 'pause' or 'suspend' lasts."));
+            .oneOf(HostFault.with(Trait.FAIL_OVER).map(HostFault::label).toList()));
   }
 
   @Override
@@ -53,12 +51,7 @@ final class FailOverOperation extends OperationType implements Operation, Drawab
 
   @Override
   public Optional<String> findObstacle(Arguments given, Stage now) {
-    return now.describeIfStopped(given.node())
-        .or(
-            () ->
-                unless(
-                    now.isClustered(given.node()),
-                    "the handover has ended the cluster of " + given.node()));
+    return now.describeIfStopped(given.node());
   }
 
   @Override
@@ -68,22 +61,11 @@ final class FailOverOperation extends OperationType implements Operation, Drawab
         && now.isClustered(given.node());
   }
 
-  /**
-   * A holder without peers is replaced only if it owes them votes. A recovery needs chains that go
-   * on without it.
-   */
+  /** The only validator of a chain may have to wait for the machine that has its last block. */
   @Override
   public boolean isSafe(Arguments given, SafetyMargin margin) {
-    String node = given.node();
-    PairName place = margin.stage().pairOf(node);
-    List<String> members = margin.stage().members(place);
-    return margin.hasHonestQuorumWithout(place, "")
-        && switch (HostFault.ofFailOver(given)) {
-          case PEERS_CUT -> members.contains(node) && members.size() > 1;
-          case HOLDER_AND_PRIMARY ->
-              members.contains(node) && margin.hasHonestQuorumWithout(place, node);
-          default -> true;
-        };
+    PairName place = margin.stage().pairOf(given.node());
+    return margin.hasHonestQuorumWithout(place, "") && margin.stage().members(place).size() > 1;
   }
 
   @Override
@@ -91,19 +73,45 @@ final class FailOverOperation extends OperationType implements Operation, Drawab
     Deployment deployment = drawing.now().deployment();
     List<HostFault> faults =
         HostFault.with(Trait.FAIL_OVER)
-            .filter(fault -> fault.runsOn(Mode.SIM) && fault.runsOn(deployment.chooseMode()))
+            .filter(fault -> fault.runsOn(deployment.chooseMode()))
             .filter(fault -> fault != HostFault.PEERS_CUT || deployment.relays())
             .toList();
-    Arguments subject = drawing.chooseSubject();
-    HostFault fault = drawing.dice().among(faults);
-    Arguments drawn = subject.with("fault", new Arguments.Text(fault.label()));
-    return fault == HostFault.DATABASE_ROLLBACK
-        ? drawn.with("by", new Arguments.Text(drawing.dice().among(COPIES)))
-        : drawn;
+    return drawing
+        .chooseSubject()
+        .with("fault", new Arguments.Text(drawing.dice().among(faults).label()));
   }
 
   @Override
   public void perform(Operator operator, Arguments given) {
-    new FailOver(operator, given.node()).perform(operator.operation());
+    OperatorDriver driver = operator.driver();
+    HostFault fault = HostFault.ofFailOver(given);
+    for (NodeHome machine : driver.machines(given.node())) {
+      driver.awaitNewBlocksOn(List.of(given.node()));
+      Rule rule =
+          new Rule(
+                  Nodes.FAIL_OVER_RULE_ID,
+                  fault.label(),
+                  Optional.empty(),
+                  Window.EVERYWHERE,
+                  Optional.empty(),
+                  Optional.empty(),
+                  1,
+                  Arguments.NONE)
+              .withNode(machine.name());
+      driver.inject(fault, rule);
+      awaitSignatures(driver, given.node(), machine);
+      driver.lift(fault, rule);
+    }
+  }
+
+  private static void awaitSignatures(OperatorDriver driver, String node, NodeHome struck) {
+    ChainName alpha = ChainName.of(driver.pairOf(node), ChainKind.ALPHA);
+    long due = driver.chains().height(alpha) + BLOCKS;
+    driver.await(
+        node + " to sign without " + struck.name(),
+        () ->
+            !driver.isMember(node)
+                || !driver.hasQuorumWithout(alpha.pair(), "")
+                || driver.lastSignedHeight(alpha, node) >= due);
   }
 }

@@ -221,7 +221,7 @@ final class GovernanceOperations {
     List<String> honest = all.stream().filter(run.homes().roster()::isHonest).toList();
     return (honest.isEmpty() ? all : honest)
         .stream()
-            .flatMap(node -> driver.seatHolder(node).member().ask(path, type).stream())
+            .flatMap(node -> driver.respondingMachine(node).member().ask(path, type).stream())
             .findFirst();
   }
 
@@ -735,26 +735,11 @@ final class GovernanceOperations {
       return;
     }
     new Sentries(run).reconfigureToStayOrFollow(driver);
-    List<String> clusters =
-        findOpenProposal(proposal).stream()
-            .filter(
-                one ->
-                    one.terms().targetNetwork() == NetworkId.MAINNET && driver.stage().hasQuorum())
-            .flatMap(one -> one.yes().stream())
-            .filter(driver.stage()::isClustered)
-            .filter(driver.stage().running()::contains)
-            .toList();
-    clusters.forEach(node -> maintenance(node).reduceClusterToOneMachine());
+
     clients.setAlphaTransfersPaused(false);
     awaitHeightOrCondition(alpha(proposal.pair()), proposal.activation() - SURGE_BLOCKS, isOver);
     clients.startSurge();
     awaitHeightOrCondition(alpha(proposal.pair()), proposal.activation(), isOver);
-    for (String node : clusters) {
-      if (driver.stage().isClustered(node)) { // no handover has taken place
-        maintenance(node).saveKeys();
-        driver.machines(node).forEach(driver::start);
-      }
-    }
   }
 
   /** Returns if a closed proposal was approved. */

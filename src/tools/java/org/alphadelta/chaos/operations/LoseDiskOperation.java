@@ -37,7 +37,7 @@ final class LoseDiskOperation extends DiskLossOperation {
 
   @Override
   public void perform(Operator operator, Arguments given) {
-    operator.driver().moveSeatTo(operator.home(given.node()));
+
     dieAtActivationIfAsked(operator, given);
     operator.maintenance(given.node()).replaceHomeAndStart(given.flag("old-pins"));
   }

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Roster;
-import org.alphadelta.chaos.nodes.ActiveCluster;
+import org.alphadelta.chaos.nodes.Cluster;
 import org.alphadelta.chaos.nodes.NodeHome;
 import org.alphadelta.chaos.nodes.NotDone;
 import org.alphadelta.chaos.nodes.OperatorDriver;
@@ -60,7 +60,7 @@ record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
   }
 
   static Optional<String> findStoppedClusterObstacle(String node, Stage now) {
-    return now.committee().allClusters().contains(node)
+    return now.committee().clustered().contains(node)
         ? now.describeIfStopped(node)
         : Optional.empty();
   }
@@ -73,16 +73,12 @@ record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
     return driver.services().signer(node.name());
   }
 
-  private Optional<ActiveCluster> activeCluster() {
-    return driver.services().activeCluster(node.name());
-  }
-
-  private boolean isClustered() {
-    return driver.stage().isClustered(node.name());
+  private Optional<Cluster> cluster() {
+    return driver.services().cluster(node.name());
   }
 
   boolean ownsSigningState() {
-    return node.node().part() != Roster.Part.JOINER && signer().isEmpty() && !isClustered();
+    return node.node().part() != Roster.Part.JOINER && signer().isEmpty();
   }
 
   /** Copies the keys to a safe place. That is due again whenever they change. */
@@ -132,7 +128,7 @@ record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
     driver.killAndDeleteHome(node);
     build.adn("backup restore %s --home %s", backup, node.path());
     restoreKeys();
-    activeCluster().ifPresent(cluster -> cluster.listMachines(node));
+    cluster().ifPresent(cluster -> cluster.listMachines(node));
   }
 
   /** Adds the archives to the peers of a node that is to read the chains from before a handover. */
@@ -150,9 +146,7 @@ record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
   /** Takes a node that runs older chains to the newest ones. */
   void followUpgrade() {
     Stage next = driver.stage();
-    if (isClustered() && next.network() == NetworkId.MAINNET) {
-      reduceClusterToOneMachine();
-    }
+
     run.terminal().shell("touch %s", followedMarker());
     driver.retryUntilSuccess(node.name() + " to follow", () -> typeFollow(next));
     driver.record(new Event.NodePlaced(node.name(), next.pair()));
@@ -160,7 +154,7 @@ record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
     if (next.network() == NetworkId.MAINNET && signer().isPresent()) {
       // The mainnet build opens no port before its signer has attested the genesis.
       driver.await(
-          "the takeover of " + node.name(),
+          "the mainnet build of " + node.name(),
           () -> {
             signer().get().approveAll();
             return isOn(next.pair());
@@ -205,18 +199,11 @@ record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
     return Files.exists(followedMarker());
   }
 
-  /** A cluster hands over on one machine, which here is its first. */
-  void reduceClusterToOneMachine() {
-    driver.moveSeatTo(node);
-    driver.machines(node.name()).stream().skip(1).forEach(driver::stop);
-    run.terminal().shell("rm -f %s/cluster.key", node.siblingPath("saved-keys"));
-  }
-
   void replaceHomeAndStart(boolean hasOldPins) {
     runDiskLossRecovery(
         () -> {
           replaceHome(hasOldPins && ownsSigningState() && driver.isMember(node.name()));
-          startAndTakeSeat();
+          driver.start(node);
           for (String sibling : run.scenario().siblingsOf(node.name())) {
             driver.awaitNewBlocksOn(List.of(node.name()));
             driver.restart(run.homes().node(sibling));
@@ -271,20 +258,14 @@ record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
   private void replaceHome(boolean hasOldPins) {
     driver.killAndDeleteHome(node);
     signer().filter(SignerHost::isLocal).ifPresent(this::wipeAndRecoverSigner);
-    if (isClustered()) {
-      NodeHome holder = driver.seatHolder(node.name());
-      NodeHome other = holder.equals(node) ? driver.machines(node.name()).get(1) : holder;
-      driver.retryUntilSuccess(
-          "a new home for " + node.name(),
-          () -> driver.services().cluster(node.name()).addMachine(node, other));
-    } else if (activeCluster().isPresent()) {
-      activeCluster().get().replaceFirstMachine();
+    if (cluster().isPresent()) {
+      cluster().get().replaceFirstMachine();
     } else {
       PairName pinned = choosePinnedPair(hasOldPins);
       initHome(run.homes().pinFile(pinned), driver.stage().network(pinned));
     }
     // Sentries and their validator know each other by their node keys.
-    if (activeCluster().isPresent()) {
+    if (cluster().isPresent()) {
       new Sentries(run).admitMachinesOf(node.name(), driver);
     } else if (new Sentries(run).configure(node.name(), driver.stage()) || ownsSigningState()) {
       restoreKeys();
@@ -361,15 +342,6 @@ record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
     host.startOrRestart();
   }
 
-  /** Starts the node. A cluster's machine then gets the seat, to show that it can sign. */
-  void startAndTakeSeat() {
-    driver.start(node);
-    if (isClustered()) {
-      driver.awaitNewBlocksOn(List.of(node.name()));
-      driver.moveSeatTo(node);
-    }
-  }
-
   void recoverSigningState() {
     Terminal.Outcome recovered = recoverSigningState(this::currentPair);
     if (isOnlyNodeOfItsChains()) {
@@ -417,14 +389,15 @@ record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
 
   private void wipeAndRecoverSigner(SignerHost host) {
     host.wipeAndRestoreKeys();
-    if (activeCluster().isPresent() && driver.stage().network(currentPair()) == NetworkId.MAINNET) {
+    if (cluster().isPresent() && driver.stage().network(currentPair()) == NetworkId.MAINNET) {
       driver.machines(run.scenario().nodeOf(node.name())).forEach(this::pinMainnet);
     }
     recoverSigningState(host, this::currentPair);
   }
 
   /**
-   * A new signer cannot lead a machine without chains to mainnet (docs/tasks/active-cluster.md).
+   * A new signer cannot lead a machine without chains to mainnet
+   * (docs/tasks/run-a-clustered-validator.md).
    */
   private void pinMainnet(NodeHome machine) {
     boolean runsOtherBuild = machine.requiredBuildNetwork() != NetworkId.MAINNET;
@@ -500,13 +473,9 @@ record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
       signer().get().startOrRestart();
       return;
     }
-    List<NodeHome> machines = driver.machines(node.name());
-    machines.reversed().forEach(driver::stop);
-    if (isClustered()) {
-      terminalForNodeBuild().type("cluster recover --restored --home %s", node.path());
-    }
+    driver.stop(node);
     recoverSigningState(() -> target);
-    machines.forEach(driver::start);
+    driver.start(node);
   }
 
   /**

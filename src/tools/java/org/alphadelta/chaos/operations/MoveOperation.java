@@ -49,10 +49,7 @@ final class MoveOperation extends OperationType implements Operation, Drawable {
     NodeHome node = operator.home(given.node());
     Maintenance maintenance = operator.maintenance(given.node());
     operator.driver().stop(node);
-    if (operator.stage().isClustered(given.node())) {
-      maintenance.replaceHomeAndStart(false);
-      return;
-    }
+
     Path backup = node.siblingPath("move");
     if (maintenance.ownsSigningState()) {
       moveWithTicket(maintenance, backup);
@@ -63,7 +60,7 @@ final class MoveOperation extends OperationType implements Operation, Drawable {
         maintenance.rebuildSignerAfterDiskLoss();
       }
     }
-    maintenance.startAndTakeSeat();
+    operator.driver().start(node);
   }
 
   /** The new machine has the old one's path and address, so the old home is set aside first. */

@@ -5,13 +5,11 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.alphadelta.chaos.nodes.Cluster;
 import org.alphadelta.chaos.nodes.NodeHome;
 import org.alphadelta.chaos.nodes.NotDone;
 import org.alphadelta.chaos.nodes.OperatorDriver;
@@ -55,14 +53,13 @@ public record NewBinary(Operator operator, Arguments given, Optional<String> rel
     return given.list("only").isEmpty() || given.list("only").contains(host);
   }
 
-  /** Takes the standbys first, then the signing machine, and then the signer. */
+  /** Takes one machine after another, and then the signer. */
   void perform() {
     String node = given.node();
-    NodeHome holder = driver().seatHolder(node);
+
     List<NodeHome> machines =
         driver().machines(node).stream()
             .filter(one -> findTargetRelease(one.name()).isPresent())
-            .sorted(Comparator.comparing(holder::equals))
             .toList();
     Optional<SignerHost> signer =
         driver()
@@ -77,11 +74,7 @@ public record NewBinary(Operator operator, Arguments given, Optional<String> rel
               + node
               + ". Check 'to', 'only', and the release's 'nodes'.");
     }
-    if (hasFlag("schema")) {
-      migrateCluster(machines);
-    } else {
-      machines.forEach(this::restartOnTargetRelease);
-    }
+    machines.forEach(this::restartOnTargetRelease);
     signer.ifPresent(
         host -> {
           install(Release.signerOf(node));
@@ -126,31 +119,11 @@ public record NewBinary(Operator operator, Arguments given, Optional<String> rel
       install(machine.name());
     }
     if (hasFlag("refused")) {
-      checkStartRefused(machine, ExitCode.WRONG_BUILD);
+      checkStartRefused(machine);
       install(machine.name()); // goes back once more, to the newer release
     }
     driver().start(machine);
     awaitNewVersion(machine);
-  }
-
-  /** A standby signs first, so that only the database can tell it what has been signed. */
-  private void migrateCluster(List<NodeHome> machines) {
-    Cluster cluster = driver().services().cluster(given.node());
-    NodeHome first = machines.getFirst();
-    machines.forEach(this::stop);
-    machines.forEach(machine -> install(machine.name()));
-    String before = cluster.readJournalAndFiles();
-    checkStartRefused(first, ExitCode.USAGE);
-    cluster.migrateSchema();
-    operator.check(
-        first.name(),
-        "schema.keeps-data",
-        cluster.readJournalAndFiles().equals(before),
-        "the migration must keep the journal and the signing state");
-    driver().start(first);
-    driver().await(first.name() + " to take the seat", () -> Cluster.holdsSeat(first));
-    machines.forEach(driver()::start);
-    machines.forEach(this::awaitNewVersion);
   }
 
   private void stop(NodeHome machine) {
@@ -179,7 +152,7 @@ public record NewBinary(Operator operator, Arguments given, Optional<String> rel
   }
 
   /** Starts a stopped machine, which must exit with one line and leave its home as it was. */
-  private void checkStartRefused(NodeHome machine, int exitCode) {
+  private void checkStartRefused(NodeHome machine) {
     String name = machine.name() + "-refused-" + run().loop().nowMillis();
     Set<String> before = readChecksums(machine.path());
     Process process =
@@ -191,7 +164,7 @@ public record NewBinary(Operator operator, Arguments given, Optional<String> rel
     operator.check(
         machine.name(),
         "release.refused",
-        process.exitValue() == exitCode && lines.size() == 1 && changed.isEmpty(),
+        process.exitValue() == ExitCode.WRONG_BUILD && lines.size() == 1 && changed.isEmpty(),
         "exit code %s, output %s, changed files %s".formatted(process.exitValue(), lines, changed));
   }
 

@@ -104,9 +104,9 @@ public final class Operator {
     return driver.stage();
   }
 
-  /** Returns the home, ports and status of a node, or of the signing machine of a cluster. */
+  /** Returns the home, ports and status of a node, or of a machine of a cluster that responds. */
   public LiveMember node(String node) {
-    return driver.seatHolder(requireKnownNode(node)).member();
+    return driver.respondingMachine(requireKnownNode(node)).member();
   }
 
   /** Returns the terminal for lines of shell, and for adn commands without a home. */
@@ -120,7 +120,7 @@ public final class Operator {
    * {@link #terminal}.
    */
   public Terminal.Outcome type(String node, String line, Object... values) {
-    return driver.type(driver.seatHolder(requireKnownNode(node)), line, values);
+    return driver.type(driver.respondingMachine(requireKnownNode(node)), line, values);
   }
 
   /**

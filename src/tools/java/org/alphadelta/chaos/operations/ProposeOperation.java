@@ -39,19 +39,12 @@ final class ProposeOperation extends ProposingOperation {
         && forecast.proposals() < Math.min(2, now.signing().size());
   }
 
-  /**
-   * Each proposal needs an honest proposer of its own. A handover must not end a cluster during
-   * some other operation.
-   */
+  /** Each proposal needs an honest proposer of its own. */
   @Override
   public boolean isSafe(Arguments given, SafetyMargin margin) {
     Stage now = margin.stage();
     return super.isSafe(given, margin)
-        && now.forecast().proposals() < margin.honest(now.signing()).size()
-        && expectedAfterDecision(given, now)
-            .committee()
-            .clustered()
-            .equals(now.committee().clustered());
+        && now.forecast().proposals() < margin.honest(now.signing()).size();
   }
 
   @Override

@@ -82,10 +82,10 @@ abstract class ProposingOperation extends OperationType implements Operation, Dr
   @Override
   public Optional<String> findMistake(Arguments given, Stage first, List<OperationCall> earlier) {
     return unless(
-        !first.committee().signers().activeClusters().isEmpty()
+        !first.committee().clustered().isEmpty()
             || (!given.flag(ClusterVote.CONFLICTING.name())
                 && given.text(ClusterVote.KILL_AT.name()).isEmpty()),
-        "'conflicting-votes' and 'kill-at' need several machines. Add 'network.active-clusters = [v1]'.");
+        "'conflicting-votes' and 'kill-at' need several machines. Add 'network.clustered = [v1]'.");
   }
 
   @Override
@@ -159,7 +159,7 @@ abstract class ProposingOperation extends OperationType implements Operation, Dr
             new TreeMap<>(
                 Maps.transformValues(
                     Maps.filterValues(lists, nodes -> !nodes.isEmpty()), Arguments.Words::new)));
-    if (!now.committee().signers().activeClusters().isEmpty()) {
+    if (!now.committee().clustered().isEmpty()) {
       named = drawing.maybeSet(2, ClusterVote.CONFLICTING.name(), named);
       if (dice.oneIn(2)) {
         named =

@@ -27,7 +27,6 @@ import org.alphadelta.chaos.clients.Cashier;
 import org.alphadelta.chaos.clients.Cashier.Bill;
 import org.alphadelta.chaos.clients.Clients;
 import org.alphadelta.chaos.history.Event;
-import org.alphadelta.chaos.nodes.Cluster;
 import org.alphadelta.chaos.nodes.NodeHome;
 import org.alphadelta.chaos.nodes.NotDone;
 import org.alphadelta.chaos.nodes.OperatorDriver;
@@ -222,14 +221,12 @@ final class RelaunchSteps {
       this.folder = run.homes().genesis().folder(pair).resolveSibling("founding-" + pair.label());
     }
 
-    /** Leaves the node stopped. A cluster goes back to its first machine. */
+    /** Leaves the node stopped. */
     void stopSigningAndCollectReports(String node) {
       driver.machines(node).reversed().forEach(driver::stop);
       NodeHome kept = run.homes().node(node);
       Terminal build = run.terminal().withBuildFor(kept.requiredBuildNetwork());
-      if (driver.stage().isClustered(node)) {
-        leaveCluster(kept, build);
-      }
+
       reports.add(kept.siblingPath("stop"));
       rememberLastBlocks(
           build
@@ -243,20 +240,6 @@ final class RelaunchSteps {
                 reports.add(stopReportFile(node));
                 signer.stopSigningPermanently(stopReportFile(node));
               });
-    }
-
-    /** A former standby may lack the last blocks. It gets them from the database with the seat. */
-    private void leaveCluster(NodeHome kept, Terminal build) {
-      String leave = "cluster leave --home %s --yes";
-      Terminal.Outcome outcome = build.type(leave, kept.path());
-      if (outcome.exitCode() == ExitCode.NO && outcome.err().contains("lacks blocks")) {
-        run.terminal().comment(outcome.complaint());
-        driver.start(kept);
-        driver.await(kept.name() + " to catch up", () -> Cluster.holdsSeat(kept));
-        driver.stop(kept);
-        outcome = build.type(leave, kept.path());
-      }
-      outcome.orThrow();
     }
 
     /** Returns the report of the owner of a node's signing state. */

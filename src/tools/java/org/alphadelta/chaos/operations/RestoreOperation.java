@@ -124,7 +124,7 @@ final class RestoreOperation extends DiskLossOperation {
     if (maintenance.ownsSigningState()) {
       maintenance.recoverSigningState();
     }
-    maintenance.startAndTakeSeat();
+    operator.driver().start(maintenance.node());
     Stage now = driver.stage();
     boolean hasSigner = maintenance.signer().isPresent();
     // Nothing tells a node with a signer of the handover if its only peers are sentries of mainnet.

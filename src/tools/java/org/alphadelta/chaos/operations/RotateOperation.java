@@ -1,25 +1,16 @@
 package org.alphadelta.chaos.operations;
 
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import org.alphadelta.chaos.nodes.NodeHome;
-import org.alphadelta.chaos.nodes.OperatorDriver;
 import org.alphadelta.chaos.nodes.SignerHost;
 import org.alphadelta.chaos.scenario.Arguments;
 import org.alphadelta.chaos.scenario.Change;
 import org.alphadelta.chaos.scenario.Parameter;
 import org.alphadelta.chaos.scenario.SafetyMargin;
 import org.alphadelta.core.Hash;
-import org.alphadelta.harness.Terminal;
 
 /** The operation {@code rotate}. */
 final class RotateOperation extends CommitteeOperation {
-  private static final Pattern KEY_REQUEST =
-      Pattern.compile("'adn keys generate (.+) --passphrase-file (.+)', copy");
 
   RotateOperation() {
     super("rotate", "Rotates a validator's key, wherever the key lives.", Parameter.node(), RACES);
@@ -45,33 +36,6 @@ final class RotateOperation extends CommitteeOperation {
     operator.driver().services().signer(node).ifPresent(SignerHost::addKey);
     governance.markKeysForLaterSaving(node);
     return governance.submitChange(
-        node,
-        any -> false,
-        () -> {
-          Terminal.Outcome outcome = governance.typeWithTimeout(node, "validator rotate-key --yes");
-          Matcher request = KEY_REQUEST.matcher(outcome.err());
-          if (request.find()) {
-            distributeKey(operator, node, Path.of(request.group(1)), request.group(2));
-          }
-          return outcome;
-        });
-  }
-
-  /**
-   * Generates a cluster's next key where a refusal has asked for it, copies it, and restarts the
-   * standbys.
-   */
-  private static void distributeKey(Operator operator, String node, Path key, String passphrase) {
-    OperatorDriver driver = operator.driver();
-    if (Files.notExists(key)) {
-      operator.terminal().adn("keys generate %s --passphrase-file %s", key, passphrase);
-    }
-    for (NodeHome machine : driver.machines(node)) {
-      if (!key.startsWith(machine.path())) {
-        operator.terminal().shell("cp -p %s %s", key, machine.path().resolve("keys"));
-      }
-    }
-    NodeHome holder = driver.seatHolder(node);
-    driver.machines(node).stream().filter(one -> !one.equals(holder)).forEach(driver::restart);
+        node, any -> false, () -> governance.typeWithTimeout(node, "validator rotate-key --yes"));
   }
 }

@@ -25,11 +25,7 @@ public final class UpdateOperation extends OperationType implements Operation {
             Parameter.Type.WORD,
             "One of 'network.releases'. The default is 'this', which runs the scenario."),
         NewBinary.ONLY,
-        NewBinary.KILL,
-        Parameter.optional(
-            "schema",
-            Parameter.Type.FLAG,
-            "Stops all machines of a cluster, and migrates its database, which the new release must ask for. Trusts the records of a release without MACs."));
+        NewBinary.KILL);
   }
 
   @Override
@@ -48,10 +44,7 @@ public final class UpdateOperation extends OperationType implements Operation {
   }
 
   private static Optional<String> findReleaseMistake(Arguments given, Stage first) {
-    if (given.flag("schema")
-        && !(first.isClustered(given.node()) && given.list("only").isEmpty())) {
-      return Optional.of("'schema' needs all machines of a cluster. Remove it, or 'only'.");
-    }
+
     String to = release(given);
     Set<String> releases = first.deployment().releases().keySet();
     return to.equals(Release.THIS)

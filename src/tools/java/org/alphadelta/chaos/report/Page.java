@@ -65,7 +65,7 @@ final class Page {
     addFindings();
     result.diagnosis().ifPresent(this::addDiagnosis);
     addRunStatistics();
-    addTakeovers();
+
     addOperationAndRuleTables();
     failed.ifPresent(place -> addDiagram(story, place, "where it went wrong"));
     addCharts(violation);
@@ -213,14 +213,6 @@ final class Page {
           evidence.add("pre").addText(String.join("\n", finding.evidence()));
         }
       }
-    }
-  }
-
-  private void addTakeovers() {
-    if (!result.takeovers().isEmpty()) {
-      main.add("h2").addText("Who took over");
-      Element list = main.add("ul");
-      result.takeovers().forEach(one -> list.add("li").addText(one.sentence()));
     }
   }
 
@@ -401,10 +393,7 @@ final class Page {
             "Beside this page, history.jsonl has every event, and trace.json opens in Perfetto."
                 + (timeline.mode != Mode.ENGINE
                     ? " The folders logs and homes have the nodes' own files."
-                    : "")
-                + (scenario.network().clustered().isEmpty()
-                    ? ""
-                    : " The folder journals has each cluster's shared journal, for 'adn journal show --file'."));
+                    : ""));
   }
 
   private Element addTable(String... headings) {

@@ -138,10 +138,10 @@ final class RunTimeline implements Consumer<Entry> {
       case Event.DiskDamaged e ->
           notes.add(new Note(now, e.node(), "has its disk damaged or rolled back"));
       case Event.WritesLost e -> {}
-      case Event.JournalExported e -> {}
+
       case Event.GenesisCreated e -> {}
       case Event.NodePlaced e -> {}
-      case Event.SeatRead e -> {}
+
       case Event.LivenessFailed e -> {}
       case Event.MessageSent e -> {}
       case Event.MessageDelivered e -> {}

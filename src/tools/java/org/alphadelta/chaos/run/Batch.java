@@ -115,7 +115,7 @@ public final class Batch {
 
   /**
    * Runs the jobs, which begin in the order of their list. If one of several cannot be run, for
-   * example because PostgreSQL is missing, its verdict is unknown.
+   * example because SoftHSM is missing, its verdict is unknown.
    *
    * @throws OperatorError if the only job cannot be run
    */

@@ -211,11 +211,7 @@ public record ChaosCatalog(
                   Streams.concat(
                           scenario.deployment().releases().keySet().stream()
                               .map(any -> "Another release"),
-                          scenario.deployment().tokens().stream().map(any -> "A token"),
-                          scenario.operations().stream()
-                              .flatMap(one -> HostFault.of(one).stream())
-                              .filter(HostFault::needsRealProcesses)
-                              .map(fault -> "The fault " + fault.label()))
+                          scenario.deployment().tokens().stream().map(any -> "A token"))
                       .distinct()
                       .map(part -> part + " needs real processes. Use --on real."))
               .toList();

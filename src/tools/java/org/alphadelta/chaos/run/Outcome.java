@@ -1,6 +1,5 @@
 package org.alphadelta.chaos.run;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -62,13 +61,7 @@ public record Outcome(
     putPath(json, "directory", directory.map(RunDirectory::path));
     putPath(json, "report", directory.map(RunDirectory::report));
     putPath(json, "smallest", directory.map(RunDirectory::smallest));
-    ArrayNode journals = json.putArray("journals");
-    for (String node : scenario.network().clustered()) {
-      directory
-          .map(files -> files.journal(node))
-          .filter(Files::exists)
-          .ifPresent(file -> journals.add(file.toString()));
-    }
+
     return json.put("replay", replay);
   }
 

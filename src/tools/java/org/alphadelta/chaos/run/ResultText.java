@@ -30,7 +30,7 @@ public final class ResultText {
   private static final String MORE = " (see --details)";
   private static final int MAX_DOUBTS = 3;
   private static final int MAX_EVIDENCE_LINES = 20;
-  private static final int MAX_TAKEOVERS = 3;
+
   private static final int MAX_NODES = 4;
   private static final int MAX_OUTPUT_LINES = 8;
 
@@ -59,11 +59,7 @@ public final class ResultText {
     List<String> lines = new ArrayList<>(List.of(headline(run)));
     List<String> findings = describeFindings(run, details);
     lines.addAll(findings.isEmpty() ? List.of(run.path("summary").asText()) : findings);
-    lines.addAll(
-        shorten(
-            texts(run.path("takeovers").findValues("sentence")),
-            details ? Integer.MAX_VALUE : MAX_TAKEOVERS,
-            ""));
+
     if (details || findings.isEmpty()) {
       lines.addAll(texts(run.path("costs").path("sentences")));
     }
@@ -184,9 +180,7 @@ public final class ResultText {
         files.row(key, value.asText());
       }
     }
-    for (String journal : texts(run.path("journals"))) {
-      files.row("Journal", ShellLine.adn(List.of("journal", "show", "--file", journal)));
-    }
+
     if (run.hasNonNull("diagnosis") && run.hasNonNull("report") && mode(run) == Mode.SIM) {
       files.row(
           "Inspect",

@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.alphadelta.chaos.nodes.SharedJournal;
 import org.alphadelta.chaos.report.Report;
 import org.alphadelta.core.OperatorError;
 
@@ -89,11 +88,6 @@ public record RunDirectory(Path path) {
 
   public Path report() {
     return path.resolve(Report.PAGE);
-  }
-
-  /** Returns the export of a clustered validator's shared journal. */
-  public Path journal(String validator) {
-    return path.resolve(SharedJournal.FOLDER).resolve(validator + ".jsonl");
   }
 
   /** Returns the file for the smallest scenario that fails in the same way. */

@@ -48,7 +48,6 @@ public record ScenarioSource(String name, String text) {
           "byzantine-during-an-upgrade",
           "retired-quorum",
           "sentries",
-          "active-cluster",
           "failover",
           "payments",
           "runbooks",

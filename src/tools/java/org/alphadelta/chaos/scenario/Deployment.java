@@ -89,7 +89,7 @@ public record Deployment(
 
   /** Returns the machines of a node: itself, and for a clustered v1 also v1b, v1c and so on. */
   public List<String> machinesOf(String node, Scenario.Network network) {
-    return IntStream.range(0, network.allClusters().contains(node) ? machines : 1)
+    return IntStream.range(0, network.clustered().contains(node) ? machines : 1)
         .mapToObj(i -> i == 0 ? node : node + (char) ('a' + i))
         .toList();
   }

@@ -40,7 +40,7 @@ public record Drawing(
                             .filter(
                                 node ->
                                     now.remains(node)
-                                        || now.committee().allClusters().contains(node)),
+                                        || now.committee().clustered().contains(node)),
                         operations.stream().map(OperationCall::node))
                     .flatMap(node -> Stream.of(node, node)))
             .filter(

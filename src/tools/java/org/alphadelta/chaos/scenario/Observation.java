@@ -32,14 +32,6 @@ public sealed interface Observation {
   /** An element of {@code misses-heights}: the validator journals heights that it has missed. */
   record MissesHeights(String node) implements Observation {}
 
-  /**
-   * An element of {@code fails-over}: another machine of this cluster takes the seat.
-   *
-   * @param within counts from the first act of a fault
-   * @param reason a part of the reason that the journal gives, or "" if that does not matter
-   */
-  record FailsOver(String node, Duration within, String reason) implements Observation {}
-
   /** An element of {@code stays-live}: the node never fails {@code /livez}. */
   record StaysLive(String node) implements Observation {}
 

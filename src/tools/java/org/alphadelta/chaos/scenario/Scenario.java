@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -39,7 +38,7 @@ public record Scenario(
    *
    * @param governors the validators that approve upgrades and sign the genesis
    * @param validators the other validators
-   * @param clustered the validators whose machines share a database
+   * @param clustered the validators that run on several machines at the same time
    * @param blockInterval the longest time for which a proposer waits for a transaction
    * @param minBlockInterval the shortest time between two Alpha blocks
    * @param deltaGate the Alpha height at which Delta starts, or empty if Delta never starts
@@ -92,17 +91,7 @@ public record Scenario(
     }
 
     public boolean hasSigner(String node) {
-      return signers.nodes().contains(node);
-    }
-
-    /** Returns whether a validator is an active cluster, whose machines all use one signer. */
-    public boolean isActiveCluster(String node) {
-      return signers.activeClusters().contains(node);
-    }
-
-    /** Returns the validators that run on several machines. */
-    public List<String> allClusters() {
-      return Stream.concat(clustered.stream(), signers.activeClusters().stream()).toList();
+      return signers.nodes().contains(node) || clustered.contains(node);
     }
 
     /** Returns the network with the newcomers of a scenario among its other validators. */
@@ -118,19 +107,13 @@ public record Scenario(
   /**
    * The validators whose signing state is at a remote signer.
    *
-   * @param activeClusters those of them that run on several machines at the same time
    * @param distance the time that a message takes from a node to its signer, or back
    */
-  public record Signers(List<String> nodes, List<String> activeClusters, Duration distance) {
-    public static final Signers NONE = new Signers(List.of(), List.of(), Duration.ofMillis(1));
+  public record Signers(List<String> nodes, Duration distance) {
+    public static final Signers NONE = new Signers(List.of(), Duration.ofMillis(1));
 
     public Signers {
-      nodes =
-          Stream.concat(
-                  nodes.stream().filter(Predicate.not(activeClusters::contains)),
-                  activeClusters.stream())
-              .toList();
-      activeClusters = List.copyOf(activeClusters);
+      nodes = List.copyOf(nodes);
     }
   }
 
@@ -225,15 +208,13 @@ public record Scenario(
    * Returns the clustered validator to which a machine belongs. Any other node stands for itself.
    */
   public String nodeOf(String machine) {
-    return network.allClusters().stream()
+    return network.clustered().stream()
         .filter(node -> deployment.machinesOf(node, network).contains(machine))
         .findFirst()
         .orElse(machine);
   }
 
-  /**
-   * Returns the other machines of a machine's active cluster, or none if it is in no such cluster.
-   */
+  /** Returns the other machines of a machine's cluster, or none if it is in no cluster. */
   public List<String> siblingsOf(String machine) {
     return hasSiblings(machine)
         ? deployment.machinesOf(nodeOf(machine), network).stream()
@@ -243,11 +224,6 @@ public record Scenario(
   }
 
   public boolean hasSiblings(String machine) {
-    return network.isActiveCluster(nodeOf(machine));
-  }
-
-  /** Returns whether a machine has begun as a part of a cluster with a database. */
-  public boolean isInCluster(String machine) {
     return network.clustered().contains(nodeOf(machine));
   }
 

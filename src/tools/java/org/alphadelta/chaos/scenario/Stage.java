@@ -271,7 +271,7 @@ public record Stage(
   public Stage afterFollowing(String node, PairName place) {
     return edit(
         next -> {
-          next.move(node, place);
+          next.places.put(node, place);
           next.moveSentriesToValidatorChains(true);
         });
   }
@@ -297,8 +297,8 @@ public record Stage(
           next.network = target;
           observers().stream()
               .filter(node -> target != NetworkId.MAINNET && pairOf(node) == pair)
-              .forEach(node -> next.move(node, next.pair));
-          yes.forEach(node -> next.move(node, next.pair));
+              .forEach(node -> next.places.put(node, next.pair));
+          yes.forEach(node -> next.places.put(node, next.pair));
           next.moveSentriesToValidatorChains(false);
         });
   }
@@ -405,18 +405,6 @@ public record Stage(
     void admit(String node) {
       places.put(node, pair);
       following.add(node);
-    }
-
-    /** A handover ends a cluster, and the use of its backups. */
-    void move(String node, PairName place) {
-      places.put(node, place);
-      if (isMainnet(place) && committee.clustered().contains(node)) {
-        backups.remove(node);
-        committee =
-            committee.with(
-                committee.clustered().stream().filter(one -> !one.equals(node)).toList(),
-                committee.signers());
-      }
     }
 
     private boolean isMainnet(PairName place) {

@@ -65,7 +65,7 @@ public record EngineRunner(
   public Catalog catalog() {
     List<CatalogEntry> entries = new ArrayList<>(behaviors.entries());
     Stream.of(NetworkFault.values()).map(NetworkFault::entry).forEach(entries::add);
-    HostFault.usableInRules().map(HostFault::entry).forEach(entries::add);
+    Stream.of(HostFault.values()).map(HostFault::entry).forEach(entries::add);
     OperationList.builtIn().forEach(one -> entries.add(one.type().entry()));
     entries.addAll(Checker.catalog());
     properties

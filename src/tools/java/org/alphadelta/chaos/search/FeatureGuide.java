@@ -13,12 +13,10 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -37,7 +35,7 @@ public final class FeatureGuide implements Explorer.Guide {
   /** Which scenarios have a clustered validator. */
   public enum Clusters implements Labeled {
     ALL,
-    /** Every third scenario has a cluster with a database, and every sixth has active clusters. */
+    /** Every third scenario has a cluster. */
     SOME,
     NONE
   }
@@ -126,21 +124,12 @@ public final class FeatureGuide implements Explorer.Guide {
   private final Multiset<String> tried = TreeMultiset.create();
   private long begun;
   private final Clusters clusters;
-  private Optional<Consumer<Scenario>> skipping = Optional.empty();
 
   public FeatureGuide(Catalog catalog, Predicate<Scenario> canRun, long seed, Clusters clusters) {
     this.clusters = clusters;
     this.catalog = catalog;
     this.canRun = canRun;
     this.dice = new Dice(seed);
-  }
-
-  /**
-   * Gives the clustered scenarios to {@code skipped} instead of running them. The other scenarios
-   * stay the same.
-   */
-  public void skipClusteredScenarios(Consumer<Scenario> skipped) {
-    skipping = Optional.of(skipped);
   }
 
   @Override
@@ -151,15 +140,7 @@ public final class FeatureGuide implements Explorer.Guide {
   @Override
   public List<Explorer.Trial> plan() {
     boolean hasCluster = clusters == Clusters.ALL || (clusters == Clusters.SOME && begun % 3 == 2);
-    List<Explorer.Trial> next = plan(hasCluster);
-    if (hasCluster && skipping.isPresent()) {
-      next.forEach(trial -> skipping.get().accept(trial.scenario()));
-      return plan(false);
-    }
-    return next;
-  }
 
-  private List<Explorer.Trial> plan(boolean hasCluster) {
     while (recent.size() > lookahead()) {
       known.addAll(recent.remove().coveredPairs());
     }
@@ -169,10 +150,7 @@ public final class FeatureGuide implements Explorer.Guide {
         return List.of(registerTrial(rivals));
       }
     }
-    if (clusters == Clusters.SOME && begun % 6 == 4) {
-      return List.of(
-          registerTrial(OperationsGenerator.drawWithActiveClusters(catalog, dice.seed(), canRun)));
-    }
+
     List<Scenario> scenarios =
         Stream.generate(() -> OperationsGenerator.draw(catalog, dice.seed(), hasCluster))
             .limit(begun < DENSE_SCENARIOS ? CANDIDATES : LATER_CANDIDATES)
@@ -236,10 +214,7 @@ public final class FeatureGuide implements Explorer.Guide {
   private Explorer.Trial registerTrial(Scenario scenario) {
     Features features = new Features(scenario);
     begun++;
-    // A scenario that may be skipped must not steer the next.
-    if (scenario.network().clustered().isEmpty()) {
-      recent.add(features);
-    }
+    recent.add(features);
     Set<String> planned = Features.plannedPairs(scenario);
     tried.addAll(planned);
     lastThemes.add(themes(planned));
@@ -271,7 +246,7 @@ public final class FeatureGuide implements Explorer.Guide {
     rows.forEach((operation, features) -> lines.add("  " + operation + ": " + features));
   }
 
-  /** The cost of a scenario grows with its machines and databases. */
+  /** The cost of a scenario grows with its machines. */
   private static int estimateCost(Scenario scenario) {
     return Math.max(
         Defaults.GOVERNORS,

@@ -140,7 +140,7 @@ public final class Features implements Consumer<Entry> {
     String cluster = remote ? "cluster-with-signer" : "cluster";
     has.put(model.isClustered(node) ? cluster : remote ? "signer" : "local", member);
     has.put(model.deployment().tokens().contains(node) ? "token" : "key-file", member);
-    has.put("active-cluster", model.committee().isActiveCluster(node));
+
     has.put("public", model.committee().validators().contains(node));
     has.put("pruned", model.deployment().pruned().contains(node));
     has.put(model.network().label(), true);

@@ -1,6 +1,5 @@
 package org.alphadelta.chaos.search;
 
-import com.google.common.collect.Streams;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -8,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.fault.HostFault.Trait;
@@ -20,23 +18,17 @@ import org.alphadelta.chaos.scenario.Catalog;
 import org.alphadelta.chaos.scenario.CatalogEntry;
 import org.alphadelta.chaos.scenario.CatalogEntry.Category;
 import org.alphadelta.chaos.scenario.CatalogEntry.Need;
-import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Change;
 import org.alphadelta.chaos.scenario.Dice;
-import org.alphadelta.chaos.scenario.Forecast;
 import org.alphadelta.chaos.scenario.OperationCall;
-import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Request;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.SafetyMargin;
 import org.alphadelta.chaos.scenario.Span;
 import org.alphadelta.chaos.scenario.Stage;
 import org.alphadelta.chaos.scenario.Trigger;
-import org.alphadelta.chaos.scenario.Window;
-import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.node.runtime.UpgradeStep;
-import org.alphadelta.protocol.consensus.message.SigningStep;
 
 /**
  * Draws the lies and faults that meet the last operation of a scenario.
@@ -62,34 +54,7 @@ record OperationFaults(
           UpgradeStep.ALPHA_GENESIS_VERIFIED,
           UpgradeStep.HANDED_OVER);
 
-  private static final List<HostFault> LASTING =
-      List.of(
-          HostFault.KILL,
-          HostFault.PAUSE,
-          HostFault.SUSPEND,
-          HostFault.POWER_LOSS,
-          HostFault.HUNG_DISK,
-          HostFault.DATABASE_CUT,
-          HostFault.PEERS_CUT);
-
   /** A fault that is listed twice is drawn twice as often. */
-  private static final List<HostFault> OF_CLUSTERS =
-      Streams.concat(
-              LASTING.stream(),
-              HostFault.usableInRules()
-                  .filter(kind -> kind.has(Trait.CLUSTER) && !kind.has(Trait.DRAWN_APART)),
-              Stream.of(
-                  HostFault.POWER_LOSS,
-                  HostFault.KILL,
-                  HostFault.SUSPEND,
-                  HostFault.HUNG_DISK,
-                  HostFault.HUNG_DISK,
-                  HostFault.DATABASE_WRITE_ERROR,
-                  HostFault.DATABASE_ROLLBACK,
-                  HostFault.KILL_AT_SYNC,
-                  HostFault.POWER_LOSS_AT_SYNC))
-          .toList();
-
   private static final List<HostFault> OF_MACHINES =
       List.of(
           HostFault.KILL,
@@ -102,7 +67,9 @@ record OperationFaults(
           HostFault.CLOCK_JUMP,
           HostFault.SIGNER_CUT,
           HostFault.MACHINES_CUT,
+          HostFault.SUSPEND,
           HostFault.KILL_AT_SYNC,
+          HostFault.POWER_LOSS_AT_SYNC,
           HostFault.POWER_LOSS);
 
   /** The commands with which an operation writes to its node's disk, and can meet a power cut. */
@@ -116,9 +83,6 @@ record OperationFaults(
           "move", List.of("backup ticket", "backup create", "backup restore"),
           "restore", List.of("backup restore", "signer recover"),
           "rotate", List.of("validator rotate", "signer add-key"));
-
-  /** This is longer than the checker waits for a takeover. */
-  private static final Duration OUTAGE = Duration.ofSeconds(23);
 
   List<Rule> draw(boolean hasFaults) {
     OperationCall operation = operations.getLast();
@@ -147,13 +111,9 @@ record OperationFaults(
       }
       if (hasFaults) {
         drawFaults(operation).forEach(fault -> rules.add(fault.lasting(dice.millis(1000, 4000))));
-        for (String node : model.running().stream().filter(model::isClustered).toList()) {
-          rules.addAll(drawClusterFaults(node, operation));
-        }
+
         model.running().stream()
-            .filter(
-                node ->
-                    model.committee().isActiveCluster(node) && !takesMachineAway(operation, node))
+            .filter(node -> model.isClustered(node) && !takesMachineAway(operation, node))
             .forEach(node -> rules.add(drawMachineFault(node, operation)));
       }
     }
@@ -270,23 +230,13 @@ record OperationFaults(
     return dice.among(steps.subList(operation.upgrade().isPresent() ? 0 : 1, steps.size()));
   }
 
-  private RuleDraft drawTargetedFault(HostFault fault, String node) {
-    RuleDraft rule = new RuleDraft(fault).onNode(node);
-    return model.isClustered(node) && fault.has(Trait.ANY_MACHINE)
-        ? rule.with(
-            "machine",
-            new Text(
-                fault != HostFault.DATABASE_WRITE_ERROR && dice.oneIn(4) ? "standby" : "holder"))
-        : rule;
-  }
-
   private static boolean takesMachineAway(OperationCall operation, String node) {
     return operation.hasRequest(Request.Restart.class)
         || (operation.node().equals(node)
             && operation.is("drop-chains", "fail-over", "hijack", "lose-disk", "move", "restore"));
   }
 
-  /** Draws a fault of one machine of an active cluster. It may miss a whole upgrade. */
+  /** Draws a fault of one machine of a cluster. It may miss a whole upgrade. */
   private RuleDraft drawMachineFault(String node, OperationCall operation) {
     Stage after = operation.expectedAfter(model);
     List<String> machines = model.deployment().machinesOf(node, model.committee());
@@ -331,95 +281,6 @@ record OperationFaults(
     return switch (kind) {
       case CLOCK_JUMP ->
           fault.with("by", Duration.ofSeconds(dice.among(List.of(-3600, -20, 20, 3600))));
-      case KILL_AT_SYNC -> fault.with("sync", new Arguments.Amount(dice.between(1, 60)));
-      default -> fault;
-    };
-  }
-
-  /**
-   * Draws up to two faults of a cluster. A new database server may need the report of every
-   * machine, so none comes while operators stop machines for good or replace homes. A rollback
-   * comes alone, because the guide promises its detection only if a machine has seen the lost
-   * writes.
-   */
-  private List<RuleDraft> drawClusterFaults(String node, OperationCall operation) {
-    Stage after = operation.expectedAfter(model);
-    boolean moves = after.older().size() > model.older().size() && after.signing().contains(node);
-    if (takesMachineAway(operation, node) || (!moves && dice.oneIn(3))) {
-      return List.of();
-    }
-    boolean mayEnd =
-        !after.isClustered(node)
-            || operation
-                .target()
-                .or(() -> model.forecast().upgrade().map(Forecast.Vote::target))
-                .equals(Optional.of(NetworkId.MAINNET));
-    List<HostFault> kinds =
-        OF_CLUSTERS.stream()
-            .filter(
-                kind ->
-                    isSupportedByRunMode(kind)
-                        && (kind != HostFault.PEERS_CUT || model.deployment().relays())
-                        && !(mayEnd && kind.has(Trait.SERVER)))
-            .toList();
-    HostFault first = dice.among(kinds);
-    List<RuleDraft> faults = new ArrayList<>(List.of(drawClusterFault(first, node, after)));
-    if (first == HostFault.DATABASE_CLOCK_JUMP) {
-      faults.add(drawTargetedFault(HostFault.PAUSE, node));
-      faults.forEach(one -> one.lasting(OUTAGE));
-    } else if (!first.has(Trait.LOSES_COMMITS) && dice.oneIn(4)) {
-      faults.add(
-          drawClusterFault(
-              dice.among(kinds.stream().filter(kind -> !kind.has(Trait.LOSES_COMMITS)).toList()),
-              node,
-              after));
-    }
-    if (moves) {
-      Trigger at = Trigger.atStep(drawUpgradeStep(operation, after));
-      faults.forEach(fault -> fault.at(at));
-    } else if (model.deployment().relays() && dice.oneIn(2)) {
-      Trigger at =
-          Trigger.atHeight(1)
-              .signing(
-                  Optional.of(
-                      dice.among(
-                          List.of(
-                              SigningStep.PROPOSAL, SigningStep.PREVOTE, SigningStep.PRECOMMIT))));
-      Window alpha =
-          new Window(
-              Optional.of(ChainName.of(model.pairOf(node), ChainKind.ALPHA)), Span.ALL, Span.ALL);
-      faults.stream()
-          .filter(any -> model.foundingPair() == PairName.SOURCE)
-          .forEach(fault -> fault.inWindow(alpha).at(at));
-    }
-    return faults;
-  }
-
-  /**
-   * Some faults last until a takeover is overdue, unless an open upgrade would activate meanwhile.
-   */
-  private RuleDraft drawClusterFault(HostFault kind, String node, Stage after) {
-    RuleDraft fault = drawTargetedFault(kind, node).lasting(dice.millis(1000, 9000));
-    if (LASTING.contains(kind) && after.forecast().proposals() == 0 && dice.oneIn(4)) {
-      fault.lasting(
-          kind == HostFault.HUNG_DISK ? Duration.ofSeconds(dice.oneIn(4) ? 75 : 35) : OUTAGE);
-    }
-    Function<String, RuleDraft> choosing =
-        name -> fault.with(name, new Text(dice.among(kind.choices(name))));
-    return switch (kind) {
-      case HUNG_DISK ->
-          switch (dice.between(0, 5)) {
-            case 0 -> fault;
-            case 1, 2 -> fault.withFlag("every-access");
-            case 3 ->
-                fault.with(
-                    "directory",
-                    new Text(dice.among(List.of("chains", "chains", "signing", "follower"))));
-            default -> choosing.apply("directory").lasting(dice.millis(1000, 14_000));
-          };
-      case DATABASE_ROLLBACK, DATABASE_RESTORE -> choosing.apply("by");
-      case DATABASE_WRITE_ERROR -> choosing.apply("outcome");
-      case DATABASE_CLOCK_JUMP -> fault.with("by", Duration.ofHours(dice.oneIn(2) ? 1 : -1));
       case KILL_AT_SYNC, POWER_LOSS_AT_SYNC ->
           fault.with("sync", new Arguments.Amount(dice.between(1, 60)));
       default -> fault;
@@ -445,7 +306,7 @@ record OperationFaults(
                 .toList());
     return kind == HostFault.TOTAL_POWER_LOSS
         ? List.of(new RuleDraft(kind))
-        : lost.stream().map(node -> drawTargetedFault(kind, node)).toList();
+        : lost.stream().map(node -> new RuleDraft(kind).onNode(node)).toList();
   }
 
   private RuleDraft drawNetworkFault(String node) {
@@ -463,7 +324,7 @@ record OperationFaults(
     boolean cutsPower = isSupportedByRunMode(HostFault.POWER_LOSS) && dice.oneIn(3);
     HostFault drawn =
         dice.among(
-            HostFault.usableInRules()
+            Stream.of(HostFault.values())
                 .filter(
                     kind ->
                         isSupportedByRunMode(kind)
@@ -473,7 +334,7 @@ record OperationFaults(
                 .filter(kind -> !kind.has(Trait.NEEDS_SIGNER) || after.committee().hasSigner(node))
                 .filter(kind -> !kind.has(Trait.CLUSTER))
                 .toList());
-    RuleDraft fault = drawTargetedFault(drawn, node);
+    RuleDraft fault = new RuleDraft(drawn).onNode(node);
     if (drawn == HostFault.HUNG_DISK) {
       return fault.withFlag("every-access");
     }

@@ -65,7 +65,7 @@ final class OperationTolerance {
     return stage.running().stream()
         .filter(
             node ->
-                stage.committee().allClusters().contains(node)
+                stage.committee().clustered().contains(node)
                     && stage.deployment().pruned().contains(node))
         .allMatch(node -> margin.hasPeerServingAllBlocks(node, stage.pairOf(node)));
   }

@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.scenario.Arguments;
@@ -92,8 +91,7 @@ public final class OperationsGenerator {
 
   private enum Kind {
     ANY(List.of(1, 2, 3, 4, 4, 4, 4, 4, 5, 5, 6, 7), 4, 9),
-    CLUSTERED(List.of(1, 2, 2, 3, 3, 4, 4, 4, 4, 5), 4, 6),
-    ACTIVE(List.of(2, 2, 3, 3, 3, 3, 4, 4, 4), 2, 4),
+    CLUSTERED(List.of(2, 2, 3, 3, 3, 3, 4, 4, 4), 2, 5),
     /** Only a committee of up to three always needs a lost vote for the closing block. */
     HANDOVER(List.of(2, 2, 3, 3, 4, 4), 3, 3);
 
@@ -127,7 +125,7 @@ public final class OperationsGenerator {
         dice.oneIn(12)
             ? List.of(OUTSIDER)
             : dice.sample(dice.between(0, Tolerance.maxFaulty(founders.size())), founders);
-    hasFaults = hasCluster || kind == Kind.ACTIVE || !dice.oneIn(3);
+    hasFaults = hasCluster || !dice.oneIn(3);
   }
 
   /**
@@ -152,22 +150,6 @@ public final class OperationsGenerator {
                         i ->
                             losesVoterOfMainnet(
                                 one.operations().get(i), one.expectedStageAfter(i))))
-        .findFirst()
-        .orElseThrow();
-  }
-
-  /**
-   * Returns a short scenario with one or two active clusters, and a fault of one of their machines.
-   */
-  public static Scenario drawWithActiveClusters(
-      Catalog catalog, long seed, Predicate<Scenario> canRun) {
-    return drawAll(catalog, seed, Kind.ACTIVE)
-        .filter(
-            one ->
-                one.faults().stream()
-                    .flatMap(rule -> rule.node().stream())
-                    .anyMatch(one::hasSiblings))
-        .filter(canRun)
         .findFirst()
         .orElseThrow();
   }
@@ -204,7 +186,6 @@ public final class OperationsGenerator {
     if (4 * now.stage().forecast().past().size() < 3 * operations.size()
         || (hasCluster
             && rules.stream()
-                .filter(rule -> rule.duration().isPresent())
                 .flatMap(rule -> rule.node().stream())
                 .noneMatch(first::isClustered))) {
       return Optional.empty();
@@ -282,7 +263,7 @@ public final class OperationsGenerator {
     if (last.arguments().flag("admin")) {
       return drawOperations(named("fail-over", "wait"), model, false).limit(4).toList();
     }
-    List<String> clustered = model.committee().allClusters();
+    List<String> clustered = model.committee().clustered();
     if (!clustered.isEmpty()
         && model.forecast().proposals() == 0
         && !model.forecast().trades()
@@ -335,9 +316,8 @@ public final class OperationsGenerator {
   private Stage drawFirstStage(List<String> settings) {
     List<String> special =
         dice.sample(2, founders.stream().filter(node -> !byzantine.contains(node)).toList());
-    boolean real = dice.oneIn(10) && kind != Kind.ACTIVE;
-    List<String> clustered =
-        hasCluster ? dice.sample(founders.size() < 4 && dice.oneIn(6) ? 2 : 1, special) : List.of();
+    boolean real = dice.oneIn(10) && !hasCluster;
+    List<String> clustered = hasCluster ? dice.sample(dice.oneIn(4) ? 2 : 1, special) : List.of();
     int governors = dice.oneIn(2) ? founders.size() : dice.between(1, founders.size());
     Scenario.Network network =
         BLANK
@@ -353,7 +333,6 @@ public final class OperationsGenerator {
                                 (special.contains(node) || byzantine.contains(node))
                                     && dice.oneIn(3))
                         .toList(),
-                    kind == Kind.ACTIVE ? dice.sample(dice.oneIn(4) ? 2 : 1, special) : List.of(),
                     Scenario.Signers.NONE.distance()));
     SortedMap<String, List<String>> sentries = new TreeMap<>();
     if (dice.oneIn(4)) {
@@ -367,11 +346,11 @@ public final class OperationsGenerator {
         network,
         new Deployment(
             dice.among(List.of(NetworkId.DEVNET, NetworkId.TESTNET, NetworkId.TESTNET)),
-            hasFaults && dice.oneIn(hasCluster ? 3 : 2),
+            hasFaults && dice.oneIn(2),
             Deployment.DEFAULT.linkDelay(),
             real ? dice.chooseEach(2, special) : List.of(),
             pruned,
-            !network.allClusters().isEmpty() && dice.oneIn(4) ? 3 : Deployment.DEFAULT.machines(),
+            !network.clustered().isEmpty() && dice.oneIn(4) ? 3 : Deployment.DEFAULT.machines(),
             archives,
             settings,
             new TreeMap<>(Map.of("voting-period", votingPeriod())),

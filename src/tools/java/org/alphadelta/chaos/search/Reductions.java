@@ -116,7 +116,7 @@ final class Reductions {
     for (Scenario.Joiner joiner : scenario.joiners()) {
       changes.add(d -> d.joiners = d.joiners.stream().filter(j -> !j.equals(joiner)).toList());
     }
-    n.allClusters().forEach(node -> changes.add(d -> uncluster(d, node)));
+    n.clustered().forEach(node -> changes.add(d -> uncluster(d, node)));
     changes.add(d -> d.network = n.with(n.clustered(), Scenario.Signers.NONE));
     if (scenario.hasOperations()) {
       Deployment p = scenario.deployment();
@@ -154,30 +154,19 @@ final class Reductions {
   private static void uncluster(ScenarioDraft d, String node) {
     List<String> machines = d.deployment.machinesOf(node, d.network);
     Predicate<Rule> isOwn = rule -> rule.node().filter(machines::contains).isPresent();
-    Scenario.Signers signers = d.network.signers();
-    d.network =
-        d.network.with(
-            withoutNode(d.network.clustered(), node),
-            new Scenario.Signers(
-                signers.nodes(), withoutNode(signers.activeClusters(), node), signers.distance()));
+    d.network = d.network.with(withoutNode(d.network.clustered(), node), d.network.signers());
     d.rules =
         d.rules.stream()
             .filter(rule -> !isOwn.test(rule) || !HostFault.has(rule, Trait.CLUSTER))
-            .map(
-                rule ->
-                    isOwn.test(rule)
-                        ? new RuleDraft(rule).onNode(node).without("machine").build()
-                        : rule)
+            .map(rule -> isOwn.test(rule) ? new RuleDraft(rule).onNode(node).build() : rule)
             .toList();
   }
 
   private static void removeValidator(ScenarioDraft d, String node) {
     Scenario.Network n = d.network;
     var signers =
-        new Scenario.Signers(
-            withoutNode(n.signers().nodes(), node),
-            withoutNode(n.signers().activeClusters(), node),
-            n.signers().distance());
+        new Scenario.Signers(withoutNode(n.signers().nodes(), node), n.signers().distance());
+
     d.network =
         n.withCommittee(withoutNode(n.governors(), node), withoutNode(n.validators(), node))
             .with(withoutNode(n.clustered(), node), signers);

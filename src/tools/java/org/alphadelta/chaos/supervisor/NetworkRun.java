@@ -21,7 +21,6 @@ import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Event.EndCause;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.history.RunHistory;
-import org.alphadelta.chaos.nodes.ClusterFaults;
 import org.alphadelta.chaos.nodes.Computers;
 import org.alphadelta.chaos.nodes.EventLoop;
 import org.alphadelta.chaos.nodes.Homes;
@@ -50,7 +49,6 @@ import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.harness.MissionFailed;
 import org.alphadelta.harness.OperatorCommands;
 import org.alphadelta.harness.OtherBuilds;
-import org.alphadelta.harness.Postgres;
 import org.alphadelta.harness.Processes;
 import org.alphadelta.harness.SignerSetup;
 import org.alphadelta.harness.Terminal;
@@ -114,31 +112,10 @@ public final class NetworkRun {
     if (rule.arguments().flag("every-access") && rule.arguments().text("directory").isPresent()) {
       return Optional.of("hangs the whole disk with 'every-access'. Remove 'directory'.");
     }
-    if (scenario.hasSiblings(node)) {
-      return findRefusalInActiveCluster(fault, rule, scenario.nodeOf(node));
-    }
-    if (fault == HostFault.WIPE) {
-      return Optional.of("needs siblings. Add " + node + " to 'network.active-clusters'.");
-    }
-    if (fault.has(Trait.NEEDS_SIGNER) && !first.hasSigner(node)) {
+    if (fault.has(Trait.NEEDS_SIGNER) && !first.hasSigner(scenario.nodeOf(node))) {
       return Optional.of("needs a signer. Add " + node + " to 'network.remote-signers'.");
     }
-    return rule.arguments().text("machine").isPresent() && !scenario.isInCluster(node)
-        ? Optional.of("needs a cluster. Add " + node + " to 'network.clustered'.")
-        : Optional.empty();
-  }
-
-  private static Optional<String> findRefusalInActiveCluster(
-      HostFault fault, Rule rule, String validator) {
-    if (fault.has(Trait.CLUSTER) && !fault.has(Trait.LINKS)) {
-      return Optional.of("needs a database, and an active cluster has none. Choose another fault.");
-    }
-    if (rule.arguments().text("machine").isPresent()) {
-      return Optional.of(
-          "names a role, but all machines are active. Remove 'machine', and name one as in 'node = "
-              + validator
-              + "b'.");
-    }
+    String validator = scenario.nodeOf(node);
     return fault.has(Trait.ON_SIGNER) && !rule.node().equals(Optional.of(validator))
         ? Optional.of("strikes the signer of all machines. Write 'node = " + validator + "'.")
         : Optional.empty();
@@ -149,14 +126,13 @@ public final class NetworkRun {
     Stage first = scenario.firstStage();
 
     if (!scenario.hasOperations()
-        && scenario.network().clustered().isEmpty()
         && (scenario.validators().stream().anyMatch(first::hasSigner)
             || !scenario.deployment().equals(Deployment.DEFAULT))) {
       refusals.add(
           "A signer or another deployment needs operators. Add 'operations = [{ does = wait }]'.");
     }
     scenario.byzantine().stream()
-        .filter(scenario.network().allClusters()::contains)
+        .filter(scenario.network().clustered()::contains)
         .forEach(
             node ->
                 refusals.add(
@@ -182,10 +158,7 @@ public final class NetworkRun {
   /** Returns one sentence for each thing that this machine or this build lacks for a scenario. */
   public static List<String> missingPrerequisites(Scenario scenario) {
     List<String> lacks = new ArrayList<>();
-    if (!scenario.network().clustered().isEmpty() && Postgres.programs().isEmpty()) {
-      lacks.add(
-          "A cluster needs PostgreSQL in /usr/lib/postgresql. Install the Debian package postgresql.");
-    }
+
     if (!scenario.deployment().tokens().isEmpty() && SignerSetup.findSoftHsm().isEmpty()) {
       lacks.add("A token needs SoftHSM. Install the Debian package softhsm2.");
     }
@@ -193,16 +166,7 @@ public final class NetworkRun {
         && OtherBuilds.isNeededFor(NetworkId.TESTNET)) {
       lacks.add("This build cannot run the scenario's networks. Unset ADN_BUILD.");
     }
-    String advice = "The fault %s needs %s. Choose another fault.";
-    Stream.concat(
-            scenario.rules().stream().map(HostFault::of),
-            scenario.operations().stream().map(HostFault::of))
-        .flatMap(Optional::stream)
-        .distinct()
-        .forEach(
-            fault ->
-                ClusterFaults.findMissingPrerequisite(fault)
-                    .ifPresent(what -> lacks.add(advice.formatted(fault.label(), what))));
+
     return lacks;
   }
 

@@ -1,5 +1,6 @@
 package org.alphadelta.chaos.supervisor;
 
+import java.nio.file.Files;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -24,7 +25,6 @@ import org.alphadelta.core.crypto.KeyFile;
 import org.alphadelta.node.config.ConfigException;
 import org.alphadelta.node.config.NodeConfig;
 import org.alphadelta.operator.access.HomeFiles;
-import org.alphadelta.operator.access.SharedRecords;
 import org.alphadelta.protocol.genesis.GenesisGenerator;
 import org.alphadelta.protocol.genesis.GenesisPair;
 import org.alphadelta.storage.chain.ChainDirectory;
@@ -49,7 +49,7 @@ public record OwnValidator(NodeConfig config, PublicKey key, GenesisPair genesis
     NodeConfig config = HomeFiles.loadConfig(home, Main.context(shell));
     refuseMainnet(home, config.network());
     refuseMainnet(home, HomeFiles.readCurrentNetwork(config));
-    if (config.isClustered() || SharedRecords.isClustered(home)) {
+    if (Files.exists(home.clusterKey())) {
       throw refusal(
           home,
           "belongs to a clustered validator, whose other machines would not know what it signs."

@@ -143,7 +143,7 @@ final class Supervisor implements AutoCloseable {
       files.verifyHomes();
       runNarratorHookAndWait(narrator::onRunFinished);
     }
-    driver.services().exportJournals();
+
     run.record(new Event.RunEnded(cause));
   }
 
@@ -176,7 +176,7 @@ final class Supervisor implements AutoCloseable {
       traffic.startForwarding();
       overload.measureLagRepeatedly();
       clients.sendPeriodically();
-      nodes.clusters().startStandbysAndSeatPolling();
+
       pollProgressAndEndConditions();
       Thread operators = loop.runInBackground(Logbook.OPERATORS, this::runScenario);
       try {
@@ -287,10 +287,7 @@ final class Supervisor implements AutoCloseable {
         .filter(
             node -> Files.exists(node.home().layout().config())) // else an operation was cut short
         .forEach(SupervisedNode::recordAllStoredBlocks);
-    run.scenario()
-        .network()
-        .clustered()
-        .forEach(node -> driver.services().cluster(node).recordJournal());
+
     AtomicBoolean recorded = new AtomicBoolean();
     loop.execute(() -> recorded.set(true));
     loop.runUntil(recorded::get);

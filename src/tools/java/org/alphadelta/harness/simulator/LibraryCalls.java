@@ -44,7 +44,7 @@ public final class LibraryCalls {
     LoggerContext loggers = loggers();
     loggers.setMDCAdapter(new LogbackMDCAdapter());
     loggers.getLogger("akka").setLevel(Level.WARN);
-    List.of("adn.node.listening", "adn.node.stopped", "adn.seat")
+    List.of("adn.node.listening", "adn.node.stopped")
         .forEach(name -> loggers.getLogger(name).setLevel(Level.INFO));
     LogAppender appender = new LogAppender();
     appender.setName("stderr");

@@ -48,7 +48,6 @@ public final class Sandbox extends URLClassLoader {
           "org.alphadelta.",
           "akka.",
           "scala.",
-          "org.postgresql.",
           "com.google.common.",
           "com.google.thirdparty.",
           "org.slf4j.",

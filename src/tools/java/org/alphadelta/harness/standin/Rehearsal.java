@@ -35,7 +35,7 @@ import org.alphadelta.storage.disk.Volumes;
  * Runs a proposed upgrade on stand-in validators that have a real home's balances.
  *
  * <p>The stand-ins get new homes from {@code adn init}. Only balances and chain parameters reach
- * them, so they know no key, peer, signer or database of the real node.
+ * them, so they know no key, peer or signer of the real node.
  */
 public final class Rehearsal {
   /**

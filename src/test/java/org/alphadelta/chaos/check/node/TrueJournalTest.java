@@ -14,7 +14,6 @@ import org.alphadelta.chaos.history.Event.StopCause;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.history.Verdict;
 import org.alphadelta.chaos.scenario.Mode;
-import org.alphadelta.chaos.scenario.OperationCall;
 import org.alphadelta.core.chain.FromBlock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -43,7 +42,7 @@ class TrueJournalTest {
   private void exit(String node, StopCause cause, Claim... claims) {
     run.add(
         new Event.NodeStopped(node, cause, "exit code " + (cause == StopCause.PLANNED ? 0 : 137)));
-    run.add(new Event.JournalRead(node, false, List.of(claims)));
+    run.add(new Event.JournalRead(node, List.of(claims)));
   }
 
   private void start() {
@@ -222,18 +221,6 @@ class TrueJournalTest {
             "vote-recorded",
             FromBlock.Place.onAlpha(1, HandMadeRun.SOURCE.alpha().hash()),
             millis));
-    expect(verdict);
-  }
-
-  @ParameterizedTest
-  @CsvSource({"v4, VALID", "v4b, INVALID"})
-  void theLastHolderHasJournaledItsTakeover(String machine, Verdict verdict) {
-    run.clustered = List.of("v4");
-    run.withOperations(OperationCall.of("backup", "v1"));
-    run.add(new Event.CalmStarted());
-    run.add(new Event.SeatRead("v4", Optional.of("v4"), false, 0, 0, List.of()));
-    run.add(new Event.ShutdownStarted(Event.EndCause.FINISHED));
-    run.add(new Event.JournalRead("v4", true, List.of(new Claim.Seat(0, machine, true, "any"))));
     expect(verdict);
   }
 

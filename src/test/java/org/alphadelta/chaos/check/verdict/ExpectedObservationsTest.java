@@ -17,19 +17,17 @@ import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.file.ScenarioWriter;
 import org.alphadelta.core.OperatorError;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * The holder of the cluster v1 dies, and v1b has the seat 3 s later. v2 complains and misses a
- * height.
- */
+/** A machine of the cluster v1 dies. v2 complains and misses a height. */
 class ExpectedObservationsTest {
   private static Scenario read(String expect, Mode mode) {
     return ChaosCatalog.builtIn()
         .read(
-            new ScenarioSource("a.conf", "network.clustered = [v1]\nexpect." + expect),
+            new ScenarioSource(
+                "a.conf",
+                "network.clustered = [v1], operations = [{ does = wait }]\nexpect." + expect),
             Set.of(mode));
   }
 
@@ -55,9 +53,6 @@ class ExpectedObservationsTest {
           misses-heights = [v2]                                                | VALID
           misses-heights = [v1]                                                | INVALID
           misses-heights = [v3]                                                | UNKNOWN
-          fails-over = { node = v1, within = 3s, reason = "was silent" }       | VALID
-          fails-over = { node = v1, within = 2s }                              | INVALID
-          fails-over = { node = v1, within = 3s, reason = database }           | INVALID
           stays-live = [v2]                                                    | VALID
           stays-live = [v3]                                                    | INVALID
           stays-live = [v1b]                                                   | UNKNOWN
@@ -68,11 +63,9 @@ class ExpectedObservationsTest {
     run.clustered = List.of("v1");
     run.expecting(scenario.expect());
     run.withFault("kill", "v1");
-    run.add(new Event.SeatRead("v1", Optional.of("v1"), false, 0, 0, List.of()));
     run.pass(10_000);
     run.add(new Event.RuleFired("kill", "v1", "kills", Optional.empty()));
     run.pass(3_000);
-    run.add(new Event.SeatRead("v1", Optional.of("v1b"), false, 0, 0, List.of()));
     run.add(
         new Event.HealthReported(
             "v2",
@@ -83,13 +76,10 @@ class ExpectedObservationsTest {
     run.add(
         new Event.JournalRead(
             "v2",
-            false,
             List.of(
                 new Claim.Missed(ChainName.ALPHA, HandMadeRun.key("v2"), 1, 1, 1, true),
                 new Claim.ConditionStarted(0, "disk-slow", "node"))));
-    run.add(
-        new Event.JournalRead(
-            "v1", true, List.of(new Claim.Seat(0, "v1b", true, "v1 was silent"))));
+    run.add(new Event.JournalRead("v1", List.of()));
 
     assertThat(run.result().verdict()).as(run.result().summary()).isEqualTo(verdict);
     assertThat(
@@ -108,23 +98,11 @@ class ExpectedObservationsTest {
           reports = [v2]                                    | SIM  | expected a block
           reports = { node = v2, condition = node-paused }  | SIM  | never-journals
           misses-heights = [v9]                             | SIM  | Unknown node
-          fails-over = { node = v2, within = 3s }           | SIM  | network.clustered
-          fails-over = { node = v1, within = 3s }           | REAL | --on sim
+          fails-over = { node = v2, within = 3s }           | SIM  | keeps-pace
           """)
   void saysWhatIsWrongWithAnExpectation(String expect, Mode mode, String advice) {
     assertThatThrownBy(() -> read(expect, mode))
         .isInstanceOf(OperatorError.class)
         .hasMessageContainingAll("a.conf:2:", advice);
-  }
-
-  @Test
-  void aMachinesOwnJournalDoesNotShowWhetherItsClusterHasMissedHeights() {
-    HandMadeRun run = new HandMadeRun(Mode.REAL);
-    run.clustered = List.of("v1");
-    run.expecting(read("misses-heights = [v1]", Mode.REAL).expect());
-    run.add(new Event.NodeStopped("v1", Event.StopCause.KILLED, ""));
-    run.add(new Event.JournalRead("v1", false, List.of()));
-
-    assertThat(run.verdict("expected-missed-heights/v1")).isEqualTo(Verdict.UNKNOWN);
   }
 }

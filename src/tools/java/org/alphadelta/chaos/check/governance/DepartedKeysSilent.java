@@ -20,12 +20,12 @@ import org.alphadelta.core.chain.Committee;
  * height comes from the node's own report and from the block that changes the committee.
  */
 public final class DepartedKeysSilent extends NamedProperty.GapTolerant {
-  private record Seat(ChainName chain, PublicKey key) {}
+  private record Member(ChainName chain, PublicKey key) {}
 
   /** The heights that a node may have begun before the run has read their blocks. */
   private static final int UNSEEN_HEIGHTS = 5;
 
-  private final Map<Seat, Long> lastHeights = new HashMap<>();
+  private final Map<Member, Long> lastHeights = new HashMap<>();
 
   public DepartedKeysSilent() {
     super(
@@ -38,7 +38,10 @@ public final class DepartedKeysSilent extends NamedProperty.GapTolerant {
     if (event instanceof Event.ChainLeft left && run.isHonest(left.node())) {
       for (PublicKey key : run.node(left.node()).keys()) {
         recordAndCheckDeparture(
-            new Seat(left.chain(), key), lastPermittedSigningHeight(left, key, run), run, findings);
+            new Member(left.chain(), key),
+            lastPermittedSigningHeight(left, key, run),
+            run,
+            findings);
       }
     }
   }
@@ -73,16 +76,16 @@ public final class DepartedKeysSilent extends NamedProperty.GapTolerant {
           .forEach(
               key ->
                   recordAndCheckDeparture(
-                      new Seat(block.chain(), key), block.height(), run, findings));
+                      new Member(block.chain(), key), block.height(), run, findings));
     }
   }
 
   private void recordAndCheckDeparture(
-      Seat seat, long lastHeight, RunFacts run, PropertyFindings findings) {
-    lastHeights.merge(seat, lastHeight, Math::min);
+      Member member, long lastHeight, RunFacts run, PropertyFindings findings) {
+    lastHeights.merge(member, lastHeight, Math::min);
     checkSignedHeight(
-        seat,
-        run.chain(seat.chain()).votes().lastSignedPosition(seat.key()).height(),
+        member,
+        run.chain(member.chain()).votes().lastSignedPosition(member.key()).height(),
         run,
         findings);
   }
@@ -90,14 +93,14 @@ public final class DepartedKeysSilent extends NamedProperty.GapTolerant {
   @Override
   public void onSignature(Sighting sighting, RunFacts run, PropertyFindings findings) {
     if (!lastHeights.isEmpty() && sighting.valid()) {
-      Seat seat = new Seat(sighting.chain(), sighting.message().author());
-      checkSignedHeight(seat, sighting.height(), run, findings);
+      Member member = new Member(sighting.chain(), sighting.message().author());
+      checkSignedHeight(member, sighting.height(), run, findings);
     }
   }
 
   private void checkSignedHeight(
-      Seat seat, long signedAt, RunFacts run, PropertyFindings findings) {
-    Long last = lastHeights.get(seat);
+      Member member, long signedAt, RunFacts run, PropertyFindings findings) {
+    Long last = lastHeights.get(member);
     if (last == null) {
       return;
     }
@@ -105,10 +108,10 @@ public final class DepartedKeysSilent extends NamedProperty.GapTolerant {
     if (signedAt > last) {
       String clause =
           "signed at "
-              + FindingPhrases.describeHeight(seat.chain(), signedAt)
+              + FindingPhrases.describeHeight(member.chain(), signedAt)
               + ", although it left after height "
               + last;
-      findings.reportViolationBy(run.nameOf(seat.key()), seat.chain(), signedAt, clause);
+      findings.reportViolationBy(run.nameOf(member.key()), member.chain(), signedAt, clause);
     }
   }
 }

@@ -19,8 +19,8 @@ import org.alphadelta.protocol.wire.GenesisMessage;
 import org.alphadelta.protocol.wire.PeerMessage;
 
 /**
- * Compares what the operator of an active cluster was told with the votes and attestations that any
- * of its machines has sent. It reads gossip too, because a chain would refuse the second vote.
+ * Compares what the operator of a cluster was told with the votes and attestations that any of its
+ * machines has sent. It reads gossip too, because a chain would refuse the second vote.
  */
 public final class OneVoice extends NamedProperty {
   private record Subject(String validator, Hash proposal) {}
@@ -44,7 +44,7 @@ public final class OneVoice extends NamedProperty {
   public OneVoice() {
     super(
         "one-voice",
-        "The machines of an active cluster decide as one: no No follows a Yes, no earlier Yes overrides a No, and they attest one genesis for each generation.");
+        "The machines of a cluster decide as one: no No follows a Yes, no earlier Yes overrides a No, and they attest one genesis for each generation.");
   }
 
   @Override

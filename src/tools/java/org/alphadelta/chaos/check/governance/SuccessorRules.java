@@ -14,9 +14,9 @@ import org.alphadelta.chaos.scenario.PairName;
  * Checks how the target chains of each upgrade begin. {@link CommitteeModel} checks their blocks.
  */
 public final class SuccessorRules extends NamedProperty {
-  private record Seat(String node, PairName pair) {}
+  private record Member(String node, PairName pair) {}
 
-  private final Set<Seat> begun = new HashSet<>();
+  private final Set<Member> begun = new HashSet<>();
 
   public SuccessorRules() {
     super(
@@ -28,7 +28,7 @@ public final class SuccessorRules extends NamedProperty {
   public void onSignature(Sighting sighting, RunFacts run, PropertyFindings findings) {
     if (sighting.chain().pair() == PairName.SOURCE
         || sighting.shownBy().isEmpty()
-        || !begun.add(new Seat(sighting.shownBy().get(), sighting.chain().pair()))) {
+        || !begun.add(new Member(sighting.shownBy().get(), sighting.chain().pair()))) {
       return;
     }
     findings.checked();

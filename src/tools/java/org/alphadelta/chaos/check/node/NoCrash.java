@@ -3,6 +3,7 @@ package org.alphadelta.chaos.check.node;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.alphadelta.chaos.check.FindingPhrases;
@@ -110,7 +111,7 @@ public final class NoCrash extends NamedProperty {
                 rule ->
                     HostFault.has(rule, Trait.BREAKS_DISK)
                         && run.faults().listActive().contains(rule.id())
-                        && HostFault.targetMachines(rule, run.scenario()).contains(node));
+                        && rule.node().equals(Optional.of(node)));
   }
 
   private static boolean isExitOfBrokenDisk(String detail) {

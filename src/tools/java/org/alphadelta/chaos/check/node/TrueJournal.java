@@ -13,7 +13,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -124,12 +123,12 @@ public final class TrueJournal extends NamedProperty {
   private final List<Typed> commands = new ArrayList<>();
   private final Map<String, Long> startMillis = new HashMap<>();
   private final Map<String, Event.NodeStopped> exits = new HashMap<>();
-  private final Map<String, Event.SeatRead> seats = new TreeMap<>();
+
   private final ListMultimap<String, Event.NodeThawed> freezes = ArrayListMultimap.create();
   private final SetMultimap<String, String> firedRules = HashMultimap.create();
   private final Set<String> restored = new HashSet<>();
   private final Set<String> startedAfterRestore = new HashSet<>();
-  private final Set<String> readAtEnd = new HashSet<>();
+
   private final SetMultimap<String, Long> wipeMillis = HashMultimap.create();
   private final SetMultimap<String, ChainName> snapshots = HashMultimap.create();
   private final SetMultimap<ChainName, OwnMessage> misused = HashMultimap.create();
@@ -139,7 +138,7 @@ public final class TrueJournal extends NamedProperty {
   public TrueJournal() {
     super(
         "true-journal",
-        "An honest node's journal calls no height missed at which the validator voted, and no kill an orderly stop. It has the true times of blocks, its restores, stops, pauses and suspensions, and the takeover of the present holder.");
+        "An honest node's journal calls no height missed at which the validator voted, and no kill an orderly stop. It has the true times of blocks, and its restores, stops, pauses and suspensions.");
   }
 
   @Override
@@ -167,7 +166,7 @@ public final class TrueJournal extends NamedProperty {
           restored.add(e.node());
         }
       }
-      case Event.SeatRead e when run.stopCause().isEmpty() -> seats.put(e.node(), e);
+
       case Event.JournalRead e
           when run.isHonest(e.node())
               && listMachines(e.node(), run).noneMatch(run::hadDiskDamage) ->
@@ -194,18 +193,15 @@ public final class TrueJournal extends NamedProperty {
   private void recordJournalRead(Event.JournalRead read, RunFacts run) {
     String node = read.node();
     reads.add(read);
-    if (!read.shared()) {
-      lifetimes.add(
-          new Lifetime(
-              Objects.requireNonNull(exits.get(node)),
-              startMillis.getOrDefault(node, 0L),
-              run.millis(),
-              startedAfterRestore.remove(node),
-              freezes.removeAll(node),
-              read.claims()));
-    } else if (run.stopCause().isPresent()) {
-      readAtEnd.add(node);
-    }
+
+    lifetimes.add(
+        new Lifetime(
+            Objects.requireNonNull(exits.get(node)),
+            startMillis.getOrDefault(node, 0L),
+            run.millis(),
+            startedAfterRestore.remove(node),
+            freezes.removeAll(node),
+            read.claims()));
   }
 
   @Override
@@ -258,10 +254,6 @@ public final class TrueJournal extends NamedProperty {
             findings);
       }
     }
-    seats
-        .values()
-        .forEach(
-            seat -> countCheckAndReportFlaw(seat.node(), findMissingTakeover(seat, run), findings));
   }
 
   private static void countCheckAndReportFlaw(
@@ -286,7 +278,7 @@ public final class TrueJournal extends NamedProperty {
       case Claim.Requested request -> findClaimWithoutCommand(node, request.operation(), run);
       case Claim.ConditionStarted start -> Optional.empty();
       case Claim.ConditionEnded end -> Optional.empty();
-      case Claim.Seat seat -> Optional.empty();
+
       case Claim.Started start -> Optional.empty();
       case Claim.Stopped stop -> Optional.empty();
     };
@@ -517,8 +509,7 @@ public final class TrueJournal extends NamedProperty {
       isTrue = known.isEmpty() || hasOtherJournal;
     } else if (said.startsWith("nothing is recorded")) {
       isTrue = before.isEmpty() || hasOtherJournal;
-    } else if (said.contains("left the seat")) {
-      isTrue = run.scenario().isInCluster(node) && hasOtherJournal;
+
     } else {
       // A long text is cut.
       isTrue = known.filter(end -> end.startsWith(said)).isPresent();
@@ -538,8 +529,7 @@ public final class TrueJournal extends NamedProperty {
     boolean isDue =
         process.followsRestore()
             && process.findStart().isPresent()
-            && process.findStop().filter(stop -> stop.exitCode() == ExitCode.DONE).isPresent()
-            && !run.scenario().isInCluster(process.exit().node());
+            && process.findStop().filter(stop -> stop.exitCode() == ExitCode.DONE).isPresent();
     return flawUnless(
         !isDue
             || process.claims().stream()
@@ -549,32 +539,6 @@ public final class TrueJournal extends NamedProperty {
                             && COMMANDS.getOrDefault(done.what(), List.of()).contains(RESTORE)),
         "lacks the restore before the start at %s",
         Durations.formatExact(process.startMillis()));
-  }
-
-  /**
-   * A machine may give the seat up before its term begins. At the end of a scenario, the holder has
-   * signed.
-   */
-  private Optional<String> findMissingTakeover(Event.SeatRead seat, RunFacts run) {
-    if (!run.scenario().hasOperations()
-        || !run.hasFinishedNormally()
-        || !readAtEnd.contains(seat.node())
-        || !run.liveness().owesProgress(seat.node())) {
-      return Optional.empty();
-    }
-    return seat.holder()
-        .flatMap(
-            holder ->
-                flawUnless(
-                    reads.stream()
-                        .flatMap(read -> read.claims().stream())
-                        .anyMatch(
-                            one ->
-                                one instanceof Claim.Seat taken
-                                    && taken.taken()
-                                    && taken.machine().equals(holder)),
-                    "lacks the takeover by %s",
-                    holder));
   }
 
   /**

@@ -41,7 +41,6 @@ import org.alphadelta.chaos.check.governance.RightGenesis;
 import org.alphadelta.chaos.check.governance.SplitRules;
 import org.alphadelta.chaos.check.governance.SuccessorRules;
 import org.alphadelta.chaos.check.governance.TrueTallies;
-import org.alphadelta.chaos.check.node.DatabaseRemembers;
 import org.alphadelta.chaos.check.node.DefencesHold;
 import org.alphadelta.chaos.check.node.FilesIntact;
 import org.alphadelta.chaos.check.node.LinksPrivate;
@@ -96,7 +95,7 @@ public final class Checker implements Consumer<Entry> {
 
   private final RunFacts run;
   private final HistoryIntact intact = new HistoryIntact();
-  private final Takeovers takeovers = new Takeovers();
+
   private final CostMeter costs = new CostMeter();
   private final List<Watch> watches = new ArrayList<>();
   private boolean violated;
@@ -159,7 +158,6 @@ public final class Checker implements Consumer<Entry> {
         new ValidBlocks(),
         new NoDoubleSignature(),
         new FinalIsKept(),
-        new DatabaseRemembers(),
         new CreditsConserved(),
         new TrueAnswers(),
         new MalformedRefused(),
@@ -234,7 +232,7 @@ public final class Checker implements Consumer<Entry> {
     boolean wasPlaying = run.stopCause().isEmpty();
     RunFacts.News news = run.onEntry(entry);
     run.evidence().onEntry(entry, news);
-    takeovers.onEntry(entry, news, run);
+
     costs.onEvent(entry.event());
     boolean endsScenario = wasPlaying && run.stopCause().isPresent();
     if (wasPlaying) {
@@ -389,7 +387,6 @@ public final class Checker implements Consumer<Entry> {
             .toList(),
         run.operations().operationResults(),
         run.transfers().counts(),
-        takeovers.results(run),
         costs.summarizePausesAndTraffic(run),
         Optional.empty());
   }

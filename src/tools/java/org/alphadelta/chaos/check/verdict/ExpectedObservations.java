@@ -1,11 +1,9 @@
 package org.alphadelta.chaos.check.verdict;
 
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -17,7 +15,6 @@ import org.alphadelta.chaos.check.RunFacts;
 import org.alphadelta.chaos.history.Claim;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.scenario.Observation;
-import org.alphadelta.core.Durations;
 
 /**
  * The properties of a scripted test, one for each {@link Observation} of the scenario. They know
@@ -33,7 +30,7 @@ final class ExpectedObservations {
       case Observation.Journals expected -> new Journals(expected);
       case Observation.NeverJournals expected -> new NeverJournals(expected);
       case Observation.MissesHeights expected -> new MissesHeights(expected);
-      case Observation.FailsOver expected -> new FailsOver(expected);
+
       case Observation.KeepsPace expected -> new KeepsPace(expected);
       case Observation.StaysLive expected -> new StaysLive(expected);
     };
@@ -204,7 +201,7 @@ final class ExpectedObservations {
 
     @Override
     public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
-      if (event instanceof Event.JournalRead read && !read.shared() && read.node().equals(node)) {
+      if (event instanceof Event.JournalRead read && read.node().equals(node)) {
         wasRead = true;
         codes.addAll(listConditions(read));
       }
@@ -239,9 +236,8 @@ final class ExpectedObservations {
 
     @Override
     public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
-      if (event instanceof Event.JournalRead read
-          && !read.shared()
-          && read.node().equals(expected.node())) {
+      if (event instanceof Event.JournalRead read && read.node().equals(expected.node())) {
+
         wasRead = true;
         findings.checked();
         if (listConditions(read).contains(expected.condition())) {
@@ -276,7 +272,7 @@ final class ExpectedObservations {
     public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
       if (event instanceof Event.JournalRead read
           && run.scenario().nodeOf(read.node()).equals(run.scenario().nodeOf(node))) {
-        wasRead |= read.shared() || !run.scenario().isInCluster(node);
+        wasRead = true;
         hasMissed |=
             read.claims().stream()
                 .anyMatch(claim -> claim instanceof Claim.Missed missed && missed.own());
@@ -291,78 +287,6 @@ final class ExpectedObservations {
     @Override
     Optional<String> findUnmetExpectation() {
       return hasMissed ? Optional.empty() : Optional.of("its journal has none");
-    }
-  }
-
-  private static final class FailsOver extends Awaited {
-    private final Observation.FailsOver expected;
-    private final List<Claim.Seat> takeovers = new ArrayList<>();
-    private Optional<String> holder = Optional.empty();
-    private Optional<String> successor = Optional.empty();
-    private long tookMillis;
-
-    FailsOver(Observation.FailsOver expected) {
-      super(
-          "failover",
-          expected.node(),
-          "",
-          "has another holder within "
-              + Durations.formatSeconds(expected.within().toMillis())
-              + " of the first fault"
-              + (expected.reason().isEmpty()
-                  ? ""
-                  : ", for the reason '" + expected.reason() + "'"));
-      this.expected = expected;
-    }
-
-    @Override
-    public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
-      switch (event) {
-        case Event.SeatRead e
-            when e.node().equals(node)
-                && e.holder().isPresent()
-                && successor.isEmpty()
-                && run.stopCause().isEmpty() -> {
-          OptionalLong faultMillis = run.faults().firstFaultMillis();
-          if (faultMillis.isEmpty() || holder.isEmpty()) {
-            holder = e.holder();
-          } else if (!holder.equals(e.holder())) {
-            successor = e.holder();
-            tookMillis = run.millis() - faultMillis.getAsLong();
-          }
-        }
-        case Event.JournalRead e -> {
-          for (Claim claim : e.claims()) {
-            if (claim instanceof Claim.Seat seat && seat.taken()) {
-              takeovers.add(seat);
-            }
-          }
-        }
-        default -> {}
-      }
-    }
-
-    @Override
-    Optional<String> findUnmetExpectation() {
-      if (successor.isEmpty()) {
-        return Optional.of("no other machine took the seat");
-      }
-      if (tookMillis > expected.within().toMillis()) {
-        return Optional.of(
-            successor.get() + " took the seat after " + Durations.formatSeconds(tookMillis));
-      }
-      List<String> reasons =
-          takeovers.stream()
-              .filter(seat -> seat.machine().equals(successor.get()))
-              .map(Claim.Seat::reason)
-              .toList();
-      if (reasons.stream().anyMatch(reason -> reason.contains(expected.reason()))) {
-        return Optional.empty();
-      }
-      return Optional.of(
-          reasons.isEmpty()
-              ? "the journal lacks the takeover by " + successor.get()
-              : "the journal says '" + String.join("', then '", reasons) + "'");
     }
   }
 

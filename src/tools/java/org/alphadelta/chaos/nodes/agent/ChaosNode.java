@@ -135,7 +135,7 @@ public final class ChaosNode {
             Stream.of(
                     behaviors.entries().stream(),
                     Arrays.stream(NetworkFault.values()).map(NetworkFault::entry),
-                    HostFault.usableInRules().map(HostFault::entry))
+                    Stream.of(HostFault.values()).map(HostFault::entry))
                 .flatMap(entries -> entries)
                 .toList());
     return ScenarioReader.read("scenario", setup.scenario(), catalog);

@@ -100,13 +100,11 @@ record Cast(
               ? Optional.of("needs operations. Add the list 'operations'.")
               : Optional.empty();
       case CLUSTER ->
-          operations.isEmpty()
-              ? describeIfNotIn(node, "validator", network.members())
-              : node.filter(
-                      name ->
-                          network.allClusters().stream()
-                              .noneMatch(one -> deployment.machinesOf(one, network).contains(name)))
-                  .map(name -> "needs a cluster. Add " + name + " to 'network.clustered'.");
+          node.filter(
+                  name ->
+                      network.clustered().stream()
+                          .noneMatch(one -> deployment.machinesOf(one, network).contains(name)))
+              .map(name -> "needs a cluster. Add " + name + " to 'network.clustered'.");
       case SENTRIES ->
           deployment.sentries().isEmpty()
               ? Optional.of("needs tunnels. Add 'network.sentries.v1 = [s1, s2]'.")

@@ -27,7 +27,6 @@ final class NetworkReader {
           "governors",
           "validators",
           "clustered",
-          "active-clusters",
           "remote-signers",
           "signer-distance",
           "block-interval",
@@ -89,7 +88,6 @@ final class NetworkReader {
         gate.is("never") ? OptionalLong.empty() : OptionalLong.of(parseDeltaGate(gate)),
         new Scenario.Signers(
             network.get("remote-signers").someOf("validator", nodes),
-            network.get("active-clusters").someOf("validator", nodes),
             network
                 .get("signer-distance")
                 .duration(Duration.ofMillis(1), Duration.ofSeconds(1))
@@ -139,20 +137,13 @@ final class NetworkReader {
                 field
                     .get("settings")
                     .reportProblem("Write the setting '" + setting + "' as KEY=VALUE."));
-    ScenarioKey active = field.get("active-clusters");
-    network.clustered().stream()
-        .filter(network::isActiveCluster)
-        .forEach(
-            node ->
-                active.reportProblem(
-                    node
-                        + " cannot be both kinds of cluster. Remove it from 'network.clustered'."));
-    if (!hasOperations && !network.signers().activeClusters().isEmpty()) {
-      active.reportProblem(
-          "An active cluster needs operators. Add 'operations = [{ does = wait }]'.");
+    if (!hasOperations && !network.clustered().isEmpty()) {
+      field
+          .get("clustered")
+          .reportProblem("A cluster needs operators. Add 'operations = [{ does = wait }]'.");
     }
     if (hasOperations) {
-      network.allClusters().stream()
+      network.clustered().stream()
           .distinct()
           .flatMap(node -> deployment.machinesOf(node, network).stream().skip(1))
           .forEach(machine -> addNode(machine, field.get("clustered")));

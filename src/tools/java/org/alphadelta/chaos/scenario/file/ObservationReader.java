@@ -20,7 +20,6 @@ record ObservationReader(Cast cast, Set<Mode> modes) {
           "journals",
           "never-journals",
           "misses-heights",
-          "fails-over",
           "keeps-pace",
           "stays-live");
 
@@ -28,9 +27,7 @@ record ObservationReader(Cast cast, Set<Mode> modes) {
     List<Observation> all = new ArrayList<>();
     for (String key : KEYS) {
       ScenarioKey list = expect.get(key);
-      if (list.isGiven() && key.equals("fails-over") && modes.contains(Mode.REAL)) {
-        list.reportProblem("'fails-over' needs simulated nodes. Use --on sim.");
-      } else if (list.isGiven() && modes.contains(Mode.ENGINE)) {
+      if (list.isGiven() && modes.contains(Mode.ENGINE)) {
         list.reportProblem("'" + key + "' needs whole nodes. Use --on sim.");
       }
       list.elements().forEach(element -> read(key, element).ifPresent(all::add));
@@ -66,10 +63,10 @@ record ObservationReader(Cast cast, Set<Mode> modes) {
         yield combine(
             readNode(element), readStatusCondition(element), Observation.NeverReports::new);
       }
-      case "keeps-pace" -> readPace(element.reportUnknownKeys(List.of("node", "within")));
+
       case "journals" -> readJournaled(element, Observation.Journals::new);
       case "never-journals" -> readJournaled(element, Observation.NeverJournals::new);
-      default -> readFailOver(element.reportUnknownKeys(List.of("node", "within", "reason")));
+      default -> readPace(element.reportUnknownKeys(List.of("node", "within")));
     };
   }
 
@@ -77,20 +74,6 @@ record ObservationReader(Cast cast, Set<Mode> modes) {
       ScenarioKey element, BiFunction<String, String, Observation> create) {
     element.reportUnknownKeys(List.of("node", "condition"));
     return combine(readNode(element), readCondition(element).map(ConditionCode::label), create);
-  }
-
-  private Optional<Observation> readFailOver(ScenarioKey element) {
-    String reason = element.get("reason").text().orElse("");
-    Optional<String> cluster = readNode(element);
-    if (cluster.isPresent() && !cast.network().clustered().contains(cluster.get())) {
-      element.reportProblem(
-          "'fails-over' needs a cluster. Add " + cluster.get() + " to 'network.clustered'.");
-    }
-    return combine(
-        cluster,
-        childOrReportMissing(element, "within")
-            .duration(Duration.ofMillis(1), ScenarioLimits.RUN_DURATION),
-        (node, within) -> new Observation.FailsOver(node, within, reason));
   }
 
   private Optional<Observation> readPace(ScenarioKey element) {

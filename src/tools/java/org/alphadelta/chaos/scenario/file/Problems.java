@@ -15,19 +15,20 @@ final class Problems {
   private static final int MAX_LISTED_NAMES = 12;
   private static final int MAX_COMPARED_CHARACTERS = 60;
 
-  /** What to write in place of the names that 0.4.0 had for the same thing, by noun and name. */
+  /** What to write in place of the names that earlier releases had, by noun and name. */
   private static final Map<String, String> SUCCESSORS =
       Map.ofEntries(
           Map.entry("key life", "operations"),
           Map.entry("behaviour time-liar", "lying-clock"),
           Map.entry("behaviour size-liar", "flood, kind = false-size"),
           Map.entry("fault restart", "shutdown"),
-          Map.entry("fault move", "seat-move"),
-          Map.entry("fault full-disk", "small-disk"),
-          Map.entry("fault database-restore", "database-rollback"),
-          Map.entry("fault failover", "database-rollback, by = promotion"),
-          Map.entry("fault database-failover", "database-rollback, by = promotion"),
-          Map.entry("fault standby-power-loss", "power-loss, machine = standby"));
+          Map.entry("key active-clusters", "clustered"),
+          Map.entry("key fails-over", "keeps-pace"),
+          Map.entry("key machine", "node = v1b"),
+          Map.entry("fault move", "shutdown"),
+          Map.entry("fault seat-move", "shutdown"),
+          Map.entry("fault clock", "clock-jump"),
+          Map.entry("fault small-disk", "full-disk"));
 
   private record Problem(int line, String sentence) {}
 

@@ -192,7 +192,7 @@ public final class ScenarioReader {
         name,
         root.get("about").text().orElse(""),
         root.get("seed").number(Long.MIN_VALUE, Long.MAX_VALUE).orElse(Defaults.SEED),
-        operations.isEmpty() ? withImpliedClusters(network) : network,
+        network,
         parseTransferRate(root.get("load")),
         root.get("load")
             .get("workload")
@@ -205,16 +205,6 @@ public final class ScenarioReader {
         parseExpectations(root.get("expect"), cast),
         deployment,
         operations);
-  }
-
-  private Scenario.Network withImpliedClusters(Scenario.Network network) {
-    Stream<String> implied =
-        rules.keySet().stream()
-            .filter(rule -> catalog.entryOf(rule).needs().contains(CatalogEntry.Need.CLUSTER))
-            .flatMap(rule -> rule.node().stream());
-    return network.with(
-        Stream.concat(network.clustered().stream(), implied).distinct().toList(),
-        network.signers());
   }
 
   private void reportUnknownTopLevelKeys() {

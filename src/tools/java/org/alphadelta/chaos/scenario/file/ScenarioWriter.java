@@ -204,14 +204,7 @@ public final class ScenarioWriter {
         .addUnlessEmpty(
             "validators", network.validators(), all -> countOrNames(governors.size(), all))
         .addUnlessEmpty("clustered", network.clustered(), ScenarioWriter::formatWords)
-        .addUnlessEmpty(
-            "active-clusters", network.signers().activeClusters(), ScenarioWriter::formatWords)
-        .addUnlessEmpty(
-            "remote-signers",
-            network.signers().nodes().stream()
-                .filter(node -> !network.isActiveCluster(node))
-                .toList(),
-            ScenarioWriter::formatWords)
+        .addUnlessEmpty("remote-signers", network.signers().nodes(), ScenarioWriter::formatWords)
         .addUnlessDefault(
             Scenario.Signers.NONE.distance(), "signer-distance", network.signers().distance())
         .addUnlessDefault(
@@ -344,12 +337,7 @@ public final class ScenarioWriter {
       case Observation.NeverJournals e ->
           Map.entry("never-journals", keys.add("condition", e.condition()).toString());
       case Observation.MissesHeights e -> Map.entry("misses-heights", quoteIfNeeded(e.node()));
-      case Observation.FailsOver e ->
-          Map.entry(
-              "fails-over",
-              keys.add("within", Durations.formatHocon(e.within()))
-                  .addUnlessDefault("", "reason", e.reason(), ScenarioWriter::quoteIfNeeded)
-                  .toString());
+
       case Observation.KeepsPace e ->
           Map.entry("keeps-pace", keys.add("within", Durations.formatHocon(e.within())).toString());
       case Observation.StaysLive e -> Map.entry("stays-live", quoteIfNeeded(e.node()));

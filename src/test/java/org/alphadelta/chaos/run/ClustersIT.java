@@ -1,0 +1,29 @@
+package org.alphadelta.chaos.run;
+
+import java.nio.file.Path;
+import org.alphadelta.NotInMainnetBuild;
+import org.alphadelta.harness.Simulated;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.ResourceLock;
+
+/** A sample of {@code src/test/scenarios/clusters}. {@code .ci/full cluster} runs them all. */
+@Tag("simulated")
+@NotInMainnetBuild
+@ResourceLock(Simulated.SANDBOX)
+class ClustersIT {
+  @Test
+  void aFrozenOrWipedMachineCostsNoTime() {
+    ChaosRun.shipped("failover").assertValid();
+  }
+
+  @Test
+  void aBadMachineWinsNoPositionThatItSpoils() {
+    ChaosRun.file(Path.of("src/test/scenarios/clusters/bad-machine.conf")).assertValid();
+  }
+
+  @Test
+  void aMachineThatMissesTheVoteAndTheHandoverSignsOnMainnet() {
+    ChaosRun.file(Path.of("src/test/scenarios/clusters/asleep-until-mainnet.conf")).assertValid();
+  }
+}
