@@ -123,7 +123,7 @@ final class NodeCodecs {
                   e.key()
                       + e.lastedMillis()
                           .map(millis -> " ended after " + Durations.format(millis) + ".")
-                          .orElse(" has no recorded end in the previous run or term.")));
+                          .orElse(" has no recorded end in the previous run.")));
 
   private NodeCodecs() {}
 

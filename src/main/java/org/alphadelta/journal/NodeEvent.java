@@ -303,8 +303,8 @@ public sealed interface NodeEvent extends Canonical {
   }
 
   /**
-   * A condition has ended. {@code lastedMillis} is empty if the process, or a holder's term, ended
-   * first. The next one then writes this event, and a new start if the cause is still there.
+   * A condition has ended. {@code lastedMillis} is empty if the process ended first. The next one
+   * then writes this event, and a new start if the cause is still there.
    */
   record ConditionEnded(
       @Field(1) String code, @Field(2) String subject, @Field(3) Optional<Long> lastedMillis)

@@ -224,7 +224,7 @@ public sealed interface SignerMessage extends Canonical
    * Shows that the signer is alive.
    *
    * @param awaiting one sentence for each request that awaits approval
-   * @param unusable lets a standby machine, which asks for no vote, know that it would get none
+   * @param unusable lets a node know, before it asks for a vote, that it would get none
    * @param recoveredMillis the date of the signer's last recovery, or 0, for the node's journal
    */
   @Encoded(name = "signer pong", maxBytes = SignerFrame.MAX_BYTES)

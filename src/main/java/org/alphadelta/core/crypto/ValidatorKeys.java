@@ -76,26 +76,6 @@ public final class ValidatorKeys {
     return findSignerIn(committee).map(Signer::publicKey).or(() -> committee.key(identity()));
   }
 
-  /**
-   * Returns why this machine cannot sign for these committees now, as a sentence. A committee
-   * without this validator needs no key. Readiness, the conditions and the seat of a clustered
-   * validator all use this test.
-   */
-  public Optional<Rejection> findSigningObstacle(List<Committee> committees) {
-    if (current instanceof RemoteSigner remote && !remote.isConnected()) {
-      return remote.reasonUnableToSign();
-    }
-    return committees.stream()
-        .flatMap(committee -> keyIn(committee).stream())
-        .flatMap(
-            key ->
-                get(key)
-                    .map(Signer::reasonUnableToSign)
-                    .orElseGet(() -> Optional.of(unknownKeyRejection(key)))
-                    .stream())
-        .findFirst();
-  }
-
   private Rejection unknownKeyRejection(PublicKey key) {
     return Rejection.of(
         SignerRefused.UNKNOWN_KEY,

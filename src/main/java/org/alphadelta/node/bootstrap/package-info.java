@@ -33,9 +33,6 @@
  *
  * <p>{@code node/bootstrap/GenesisBootstrap} lists these phases and their transitions. A new node
  * then starts from a snapshot if that saves time ({@code node/bootstrap/SnapshotSearch}).
- *
- * <p>Each machine of a cluster joins by itself. During a holder's term, {@code
- * node/bootstrap/HolderGenesis} accepts that machine's genesis for the validator.
  */
 @NullMarked
 package org.alphadelta.node.bootstrap;

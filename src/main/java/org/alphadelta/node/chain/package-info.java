@@ -17,7 +17,7 @@
  *   <li><b>Signature.</b> With {@code --key}, the command signs and posts to any node's public
  *       port. With {@code --home}, it posts to the admin port, which listens on loopback and needs
  *       a token, and {@code Mempool} signs with the validator's key. It stores the transaction in
- *       the term's {@code Outbox} before anybody sees it.
+ *       the {@code Outbox} before anybody sees it.
  *   <li><b>Pool.</b> {@code protocol/ledger/pool/TransactionPool} checks the transfer as if the
  *       transactions already in the pool had been executed.
  *   <li><b>Gossip.</b> {@code TransactionRelay} sends the transfer to the other validators. There,
@@ -52,13 +52,11 @@
  * that certificate. The ledger then executes the batch and stores it with one sync. Meanwhile the
  * node fetches the next blocks.
  *
- * <h2>Terms</h2>
+ * <h2>A pair of chains</h2>
  *
- * <p>A {@code ChainPair} and its actors outlive every {@code node/runtime/Term}. {@code
- * node/chain/pair/PairState} lists the pair's transitions, and {@code node/chain/pair/PairSigning}
- * those of one term's work on it. {@code Consensus} signs only through the term's {@code
- * node/chain/consensus/EngineRunner}. It accepts messages only from the chain's validators, and
- * from keys that left in its upgrade.
+ * <p>{@code node/chain/pair/PairState} lists the transitions of a {@code ChainPair}, and {@code
+ * node/chain/pair/PairSigning} tells each chain's {@code Consensus} when to sign. That actor
+ * accepts messages only from the chain's validators, and from keys that left in its upgrade.
  */
 @NullMarked
 package org.alphadelta.node.chain;

@@ -159,15 +159,6 @@ public record MainnetHandover(Disk disk, HomeLayout home, SignatureVerifier veri
   }
 
   /**
-   * Returns whether the home still holds chains of a network other than the one that {@code pair}
-   * belongs to. After an upgrade to mainnet, such chains must be moved to the archive.
-   */
-  public boolean hasChainsToArchive(GenesisPairId pair) {
-    return GenesisFiles.read(disk, home).pairs().stream()
-        .anyMatch(one -> one.pair().network() != pair.network());
-  }
-
-  /**
    * Returns the id of the Alpha and Delta genesis in the file {@code genesis.cache}, or empty if
    * that file holds no valid genesis. After an upgrade, the home may also have a newer genesis.
    */

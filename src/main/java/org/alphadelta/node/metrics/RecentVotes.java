@@ -1,6 +1,5 @@
 package org.alphadelta.node.metrics;
 
-import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -29,17 +28,6 @@ public final class RecentVotes {
         .computeIfAbsent(height, first -> new ConcurrentHashMap<>())
         .merge(member, voted, Boolean::logicalOr);
     heights.headMap(heights.lastKey() - HEIGHTS, true).clear();
-  }
-
-  /** Returns the two chains of the latest generations that have verdicts. */
-  public List<ChainId> newestChains() {
-    return chains.keySet().stream().sorted(ChainId.BY_SUCCESSION.reversed()).limit(2).toList();
-  }
-
-  /** Returns the newest height with a verdict, or 0. */
-  public long newestHeight(ChainId chain) {
-    var heights = chains.get(chain);
-    return heights == null || heights.isEmpty() ? 0 : heights.lastKey();
   }
 
   /** Returns whether each member has voted at a height. Members without a verdict are left out. */

@@ -1,7 +1,5 @@
 package org.alphadelta.node.runtime;
 
-import akka.Done;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -26,7 +24,6 @@ public final class JournalAnchorWriter implements Consumer<HashChain>, AutoClose
   private final ExecutorService thread =
       Executors.newSingleThreadExecutor(
           Thread.ofPlatform().daemon().name("journal-anchor").factory());
-  private final CompletableFuture<Done> closed = new CompletableFuture<>();
   private JournalAnchor anchor;
   private boolean due;
 
@@ -86,29 +83,23 @@ public final class JournalAnchorWriter implements Consumer<HashChain>, AutoClose
     return anchor.canonical();
   }
 
-  /** Closes the file after the pending writes, without blocking. It may be repeated. */
-  public synchronized CompletableFuture<Done> closeAsync() {
-    if (!thread.isShutdown()) {
-      thread.execute(this::closeFile);
-      thread.shutdown();
-    }
-    return closed.copy();
-  }
-
   private void closeFile() {
     try {
       file.close();
     } catch (RuntimeException e) {
       failed.accept(e);
-    } finally {
-      closed.complete(Done.getInstance());
     }
   }
 
-  /** Like {@link #closeAsync}, but waits up to ten seconds. */
+  /** Closes the file after the pending writes, and waits up to ten seconds. It may be repeated. */
   @Override
   public void close() {
-    var unused = closeAsync();
+    synchronized (this) {
+      if (!thread.isShutdown()) {
+        thread.execute(this::closeFile);
+        thread.shutdown();
+      }
+    }
     try {
       thread.awaitTermination(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
     } catch (InterruptedException e) {

@@ -51,8 +51,7 @@ public record PendingEvents(Disk disk, HomeLayout home) {
     new AtomicFile(disk, home.pendingEvents()).replace(contentWith(event, isEarlierAttempt));
   }
 
-  /** Returns the content that {@link #add} would write. */
-  public Bytes contentWith(HomeEvent event, Predicate<HomeEvent> isEarlierAttempt) {
+  private Bytes contentWith(HomeEvent event, Predicate<HomeEvent> isEarlierAttempt) {
     List<HomeEvent> events = readAll();
     if (!events.isEmpty() && isEarlierAttempt.test(events.getLast())) {
       events.removeLast();

@@ -30,7 +30,7 @@ import org.alphadelta.storage.disk.Underway.Kind;
  * <p>The actor that evaluates conditions may itself be held up by a hang or a pause. So the
  * watchdog keeps each such period, with its own times, until that actor takes it.
  */
-public final class Watchdog implements Vitals, AutoCloseable {
+public final class Watchdog implements AutoCloseable {
   static final int SLOW_SECONDS = 2;
   static final int DISK_SECONDS = 5;
 
@@ -177,14 +177,9 @@ public final class Watchdog implements Vitals, AutoCloseable {
     return hang;
   }
 
-  @Override
+  /** Returns a sentence, without paths, about an actor or disk that does not respond. */
   public Optional<String> whyStuck() {
     return hang.filter(Hang::isStuck).map(Hang::sentence);
-  }
-
-  @Override
-  public boolean isDoingLongWork() {
-    return operations.get().stream().anyMatch(one -> one.kind() == Kind.LONG_WORK);
   }
 
   private void run() {

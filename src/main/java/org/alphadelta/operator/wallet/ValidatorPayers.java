@@ -106,7 +106,6 @@ public final class ValidatorPayers {
     }
   }
 
-  /** A standby machine of a cluster signs nothing itself, so its status names no key. */
   private static PublicKey findCurrentKey(List<PublicKey> own, NodeHttpClient client) {
     if (own.isEmpty()) {
       throw OperatorError.no("This node has no validator key. Pay with --key FILE.");

@@ -26,7 +26,7 @@ public record FollowPolicy(
     FollowRule rule, Optional<ValidatorKeys> keys, Pins pins, Optional<GenesisPairId> current) {
 
   /**
-   * The state of an upgrade's source chains, while they are open in a term.
+   * The state of an upgrade's source chains, while they are open.
    *
    * @param deltaDisabled why the validator never signs on the source Delta again, if that is so
    * @param lastSignableHeight the last height that its signing state allows on the source Alpha, if

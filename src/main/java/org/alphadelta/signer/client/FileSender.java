@@ -40,8 +40,8 @@ import org.alphadelta.storage.genesis.CertificateStore;
 
 /**
  * Sends the signer the upgrade certificates and genesis blocks that it lacks. It compares the
- * signer's inventory with the home's files, so it needs no memory across a restart, a rebuild, a
- * failover or a handover.
+ * signer's inventory with the home's files, so it needs no memory across a restart, a rebuild or a
+ * handover.
  *
  * <p>A certificate is sent only if this node has gone on to its target chains or later ones. The
  * operator of a validator that stays on the source chains is therefore asked nothing. If the signer

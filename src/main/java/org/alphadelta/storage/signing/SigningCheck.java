@@ -12,7 +12,6 @@ import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.Role;
@@ -78,15 +77,6 @@ public final class SigningCheck {
   public static void runWithoutConsensusLogs(
       HomeLayout home, GenesisFiles genesis, Consumer<StoreDamage> found) {
     new SigningCheck(home, found).checkAllButLogs(genesis);
-  }
-
-  private boolean mayLackAttestation(SignRecord record) {
-    ChainId chain = record.chain();
-    return chain.kind() == ChainKind.ALPHA
-        && mustHaveAttested(record)
-        && keysOf(record).stream()
-            .map(key -> home.attestation(chain.network().number(), chain.generation(), key))
-            .noneMatch(disk::exists);
   }
 
   private List<SignRecord> checkAllButLogs(GenesisFiles genesis) {

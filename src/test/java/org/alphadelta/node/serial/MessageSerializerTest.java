@@ -18,7 +18,7 @@ import org.alphadelta.core.Sha256;
 import org.alphadelta.journal.HashChain;
 import org.alphadelta.journal.HashLinked;
 import org.alphadelta.journal.NodeEvents;
-import org.alphadelta.node.cluster.machine.MachineMessage;
+import org.alphadelta.node.cluster.MachineMessage;
 import org.alphadelta.protocol.governance.Ballot;
 import org.alphadelta.protocol.governance.governor.GovernorEvent;
 import org.alphadelta.protocol.wire.ListenAddress;

@@ -1,10 +1,10 @@
 package org.alphadelta.harness.simulator;
 
 import akka.actor.setup.ActorSystemSetup;
-import org.alphadelta.node.cluster.machine.MachineDirectory;
-import org.alphadelta.node.cluster.machine.MachineLink;
-import org.alphadelta.node.cluster.machine.Membership;
-import org.alphadelta.node.cluster.machine.MembershipSettings;
+import org.alphadelta.node.cluster.MachineDirectory;
+import org.alphadelta.node.cluster.MachineLink;
+import org.alphadelta.node.cluster.Membership;
+import org.alphadelta.node.cluster.MembershipSettings;
 
 /** What the machines of a cluster need. */
 public final class ClusterCalls {

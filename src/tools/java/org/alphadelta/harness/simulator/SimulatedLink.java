@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.alphadelta.node.cluster.machine.MachineDirectory;
-import org.alphadelta.node.cluster.machine.MachineLink;
-import org.alphadelta.node.cluster.machine.MachineMessage;
-import org.alphadelta.node.cluster.machine.MembershipSettings;
+import org.alphadelta.node.cluster.MachineDirectory;
+import org.alphadelta.node.cluster.MachineLink;
+import org.alphadelta.node.cluster.MachineMessage;
+import org.alphadelta.node.cluster.MembershipSettings;
 import org.alphadelta.node.serial.MessageSerializer;
 import org.alphadelta.protocol.wire.ListenAddress;
 

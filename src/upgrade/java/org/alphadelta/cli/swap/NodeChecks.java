@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.Set;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.MonotonicClock;
-import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Quorum;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
@@ -18,7 +17,6 @@ import org.alphadelta.node.api.json.ChainApi.BlockJson;
 import org.alphadelta.node.api.json.ChainApi.HeadJson;
 import org.alphadelta.node.api.json.ChainApi.HeaderJson;
 import org.alphadelta.node.api.json.ChainApi.KeyJson;
-import org.alphadelta.node.api.json.ChainApi.MemberJson;
 import org.alphadelta.node.api.json.GovernanceApi.TallyJson;
 import org.alphadelta.node.api.json.GovernanceApi.ToleranceJson;
 import org.alphadelta.node.api.json.NodeApi.StatusJson;
@@ -65,11 +63,7 @@ final class NodeChecks {
     if (isSoleValidator(status)) {
       return new Check("clock", Answer.OK, "there is no other validator to compare clocks with");
     }
-    Optional<Address> self =
-        status
-            .validator()
-            .map(KeyJson::address)
-            .or(() -> status.firstKey().flatMap(this::fetchMemberAddress));
+    Optional<Address> self = status.validator().map(KeyJson::address);
     MonotonicClock elapsed = MonotonicClock.system();
     long end = elapsed.millis() + patience.toMillis();
     long seen = node.get("/network/alpha/height/latest", HeadJson.class).height();
@@ -118,15 +112,6 @@ final class NodeChecks {
 
   private Optional<TallyJson> fetchTally(Hash proposal) {
     return node.getIfFound("/v1/proposals/" + proposal.hex() + "/tally", TallyJson.class);
-  }
-
-  /** A standby signs with no key, so its status has only the validator's first one. */
-  private Optional<Address> fetchMemberAddress(PublicKey firstKey) {
-    record Members(List<MemberJson> members) {}
-    return node.get("/network/alpha/committee/latest", Members.class).members().stream()
-        .filter(member -> member.firstKey().equals(firstKey))
-        .map(MemberJson::address)
-        .findFirst();
   }
 
   private HeaderJson fetchAlphaHeader(long height) {

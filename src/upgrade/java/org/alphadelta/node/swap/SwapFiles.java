@@ -221,7 +221,8 @@ public final class SwapFiles {
   }
 
   /**
-   * Returns whether this is a cluster's machine that was added on later chains than an upgrade's.
+   * Returns whether this home began on later chains than an upgrade's, with the journal of a
+   * cluster of release 0.4.0.
    */
   boolean hasJoinedAfter(Upgrade upgrade) {
     return !directory(upgrade.target()).exists()

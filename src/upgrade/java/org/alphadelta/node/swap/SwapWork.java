@@ -342,7 +342,7 @@ final class SwapWork {
    * Stores the certificate and rebuilds the target genesis. A build that can neither run the target
    * nor hand over to it stores nothing, and returns that obstacle.
    */
-  RebuiltPair storeCertificateAndRebuild(Upgrade due) {
+  private RebuiltPair storeCertificateAndRebuild(Upgrade due) {
     return Obstacle.checkRunningBuild(runs, due.target())
         .<RebuiltPair>map(RebuiltPair.Obstructed::new)
         .orElseGet(() -> files.storeCertificateAndRebuild(due));

@@ -18,9 +18,6 @@
  *
  * <h2>Other nodes</h2>
  *
- * <p>{@code ChainSwap} lives for one {@code node/runtime/Term}. A standby runs {@code
- * node/swap/StandbySwap} in its place, which repeats the steps that the holder has journaled.
- *
  * <p>{@code cli/swap/FollowCommand} takes a validator that did not vote Yes through the swap later.
  * The journal records the operator's choice in place of a Yes. An observer ends the source chains
  * at their splits, as a Yes voter does. Left chains cannot stop a node, and are open only while

@@ -264,7 +264,7 @@ final class HomeComparison implements SemanticCheck {
             signing.compareWithFiles(findings);
           }
         });
-    // A cluster's machine may have been added after any of the validator's upgrades.
+    // Such a cluster's machine may have been added after any of the validator's upgrades.
     List<GenesisPairId> joinable =
         others.stream()
             .flatMap(check -> check.certificates().stream())
@@ -449,7 +449,7 @@ final class HomeComparison implements SemanticCheck {
     ChainFacts facts = new ChainFacts(governance, chain);
     facts.compare(state, heldAlpha, findings);
     Set<PublicKey> own = Set.copyOf(home.validatorKeyFiles().readPublicKeys());
-    // A cluster recovers from a restored database without a raised watermark.
+    // A cluster of release 0.4.0 recovered from a restored database without a raised watermark.
     home.validatorId()
         .filter(
             id ->

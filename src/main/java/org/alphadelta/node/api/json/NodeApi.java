@@ -149,7 +149,7 @@ public interface NodeApi {
   record ClusterJson(@JsonInclude(NON_ABSENT) Optional<ClusterHealthJson> health) {}
 
   /**
-   * A cluster whose machines are all active, as one of them sees it.
+   * A cluster, as one of its machines sees it.
    *
    * @param machine the machine that answers
    * @param signs {@code yes}, {@code no} or {@code unknown}, like the other verdicts

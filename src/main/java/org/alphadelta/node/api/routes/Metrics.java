@@ -75,7 +75,7 @@ final class Metrics {
           DISK_FREE,
           new PerNode(
               "adn_cluster_machines",
-              "Number of machines that are configured for this node's active cluster, or 0",
+              "Number of machines that are configured for this node's cluster, or 0",
               s -> s.cluster().map(one -> one.machines().size()).orElse(0)),
           new PerNode(
               "adn_governors",

@@ -89,7 +89,7 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
 
   /**
    * If the newest stored block is older, the first request waits for the peers' validator changes.
-   * A cluster's failover is quicker, and must not wait.
+   * A restart is quicker, and must not wait.
    */
   private static final long AWAY_MILLIS = 5_000;
 

@@ -36,7 +36,7 @@ import org.alphadelta.signer.ChainChannel;
 
 /**
  * Runs the consensus {@link Engine} of one chain. The actor keeps the connections, and {@link
- * EngineRunner} does the rest.
+ * ChainEngine} does the rest.
  *
  * <pre>
  * idle          -> deciding  {@link Start} names a higher height
@@ -51,7 +51,7 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
 
   public sealed interface Command extends LocalMessage {}
 
-  /** A command for the {@link EngineRunner}. */
+  /** A command for the {@link ChainEngine}. */
   sealed interface Input extends Command {}
 
   /** Starts consensus on a height. The previous block has been executed and stored. */
@@ -159,7 +159,7 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
 
   private final ProcessorDemand demand;
   private final ConsensusPeers peers;
-  private final EngineRunner engine;
+  private final ChainEngine engine;
 
   /** Creates the actor. {@code opening} opens the signing files, inside this actor. */
   public static Behavior<Command> create(
@@ -181,7 +181,7 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
     super(context);
     this.demand = demand;
     this.peers = new ConsensusPeers(kind);
-    this.engine = new EngineRunner(context, timers, opening.get(), peers, pair);
+    this.engine = new ChainEngine(context, timers, opening.get(), peers, pair);
   }
 
   @Override

@@ -159,17 +159,6 @@ public final class Engine {
                 height.decision.isPresent()));
   }
 
-  /** Returns whether a height is open, and no exchange of votes (consensus rule 25) holds it up. */
-  public boolean canVote() {
-    return !stopped
-        && current
-            .filter(
-                height ->
-                    height.isInPhase(HeightState.Phase.PAUSING)
-                        || height.isInPhase(HeightState.Phase.ACTING))
-            .isPresent();
-  }
-
   /** Returns whether the engine could answer a request for this block's body. */
   public boolean holdsBody(Hash value) {
     return current.filter(height -> height.bodies.containsKey(value)).isPresent();

@@ -87,12 +87,6 @@ public record Timeouts(
     return millis(TimeoutKind.PROPOSE, round) - prevoteMillis;
   }
 
-  /** Returns the longest time for which timers keep a validator from voting, up to this round. */
-  public long maxWaitBetweenVotesMillis(int round) {
-    long beforeRound = round == 0 ? pauseMillis : millis(TimeoutKind.PRECOMMIT, round - 1);
-    return beforeRound + millis(TimeoutKind.PROPOSE, round);
-  }
-
   private long addRoundGrowth(long base, int round) {
     long growth = Math.min(MAX_MILLIS, growthMillis) * Math.min(round, MAX_MILLIS);
     return Math.min(MAX_MILLIS, base + growth);

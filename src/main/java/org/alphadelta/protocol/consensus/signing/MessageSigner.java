@@ -16,10 +16,10 @@ import org.alphadelta.protocol.consensus.message.OwnMessage;
 import org.alphadelta.protocol.consensus.message.Position;
 
 /**
- * Signs this validator's votes and proposals with local keys, where the home or the cluster's
- * database owns the signing state. It checks each message against the stored record of the last
- * signature, and durably updates that record before it returns the new signature (consensus rules
- * 20, 21, 24). All keys of the validator share that record.
+ * Signs this validator's votes and proposals with local keys, where the home owns the signing
+ * state. It checks each message against the stored record of the last signature, and durably
+ * updates that record before it returns the new signature (consensus rules 20, 21, 24). All keys of
+ * the validator share that record.
  */
 public final class MessageSigner implements SigningOwner {
 

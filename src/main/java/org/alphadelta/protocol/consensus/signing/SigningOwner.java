@@ -12,11 +12,11 @@ import org.alphadelta.protocol.consensus.message.OwnMessage;
 
 /**
  * The owner of a validator's signing state on one chain, as the engine sees it. There is exactly
- * one: the remote signer if there is one ({@link RemoteSigning}), else the cluster's database or
- * the home ({@link MessageSigner}). A signature is durable at the owner before the engine gets it.
+ * one: the remote signer if there is one ({@link RemoteSigning}), else the home ({@link
+ * MessageSigner}). A signature is durable at the owner before the engine gets it.
  *
- * <p>Calls may block on the disk or the database, but never on a remote signer. They must not be
- * concurrent. After an exception, the engine stops.
+ * <p>Calls may block on the disk, but never on a remote signer. They must not be concurrent. After
+ * an exception, the engine stops.
  */
 public sealed interface SigningOwner permits MessageSigner, RemoteSigning {
   /** The result of {@link #sign}. */

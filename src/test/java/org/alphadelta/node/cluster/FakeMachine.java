@@ -1,4 +1,4 @@
-package org.alphadelta.node.cluster.machine;
+package org.alphadelta.node.cluster;
 
 import java.util.List;
 import java.util.Map;

@@ -58,7 +58,7 @@ import org.alphadelta.signer.ChainChannel;
  * Feeds peer messages, timeouts and validation results to a chain's {@link Engine}, and performs
  * its effects. It runs inside {@link Consensus}.
  */
-final class EngineRunner {
+final class ChainEngine {
   private record HeldProposal(ChainLedger.Built built, ProposalHold hold) {}
 
   private final ChainKind kind;
@@ -86,7 +86,7 @@ final class EngineRunner {
   /** The committee of the height {@link #working}. */
   private Committee committee = Committee.EMPTY;
 
-  EngineRunner(
+  ChainEngine(
       ActorContext<Command> context,
       TimerScheduler<Command> timers,
       Setup setup,
