@@ -3,9 +3,13 @@ package org.alphadelta.app;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.SignerRefused;
 import org.alphadelta.core.SignerUnavailable;
 import org.alphadelta.core.crypto.KeyFileException;
@@ -16,25 +20,47 @@ import org.alphadelta.core.log.LogCode;
 import org.alphadelta.node.config.NodeConfig;
 import org.alphadelta.node.config.RemoteSignerKeys;
 import org.alphadelta.node.config.Settings;
+import org.alphadelta.node.runtime.Stop;
 import org.alphadelta.operator.access.HomeFiles;
+import org.alphadelta.operator.access.OperatorShell;
+import org.alphadelta.operator.signer.RunningSigner;
+import org.alphadelta.protocol.wire.ListenAddress;
 import org.alphadelta.signer.client.SignerLink;
+import org.alphadelta.signer.serve.NodeDialer;
+import org.alphadelta.signer.serve.SignerHome;
+import org.alphadelta.signer.serve.SigningService;
 
 /**
- * A node's validator keys, from its key files or from a remote signer.
+ * A node's validator keys, from its key files or from a signer.
  *
  * @param keys empty on an observer
+ * @param builtIn the signer, if it runs in this process
  */
-record KeySource(Optional<ValidatorKeys> keys, Optional<SignerLink> link) implements AutoCloseable {
+record KeySource(
+    Optional<ValidatorKeys> keys, Optional<SignerLink> link, Optional<RunningSigner> builtIn)
+    implements AutoCloseable {
   private static final Duration RETRY = Duration.ofMillis(250);
+  private static final String LOOPBACK = "127.0.0.1";
 
-  /** Reads the key files, or starts to listen for the signer. */
-  static KeySource open(NodeConfig config, KeyPair nodeKey) throws IOException, KeyFileException {
-    if (config.role() != NodeConfig.NodeRole.VALIDATOR) {
-      return new KeySource(Optional.empty(), Optional.empty());
+  /** Reads the key files, starts the built-in signer, or starts to listen for remote signers. */
+  static KeySource open(NodeConfig config, KeyPair nodeKey, OperatorShell shell)
+      throws IOException, KeyFileException {
+    if (config.hasBuiltInSigner()) {
+      return startBuiltInSigner(config, nodeKey, shell);
     }
-    if (!config.hasRemoteSigner()) {
-      return new KeySource(Optional.of(HomeFiles.loadRotatableKeys(config)), Optional.empty());
+    if (config.hasRemoteSigner()) {
+      return listenForSigners(config, nodeKey);
     }
+    return new KeySource(
+        config.role() == NodeConfig.NodeRole.VALIDATOR
+            ? Optional.of(HomeFiles.loadRotatableKeys(config))
+            : Optional.empty(),
+        Optional.empty(),
+        Optional.empty());
+  }
+
+  private static KeySource listenForSigners(NodeConfig config, KeyPair nodeKey)
+      throws IOException, KeyFileException {
     Settings settings = config.settings();
     String host = settings.get(RemoteSignerKeys.HOST);
     int port = settings.get(RemoteSignerKeys.PORT);
@@ -43,16 +69,45 @@ record KeySource(Optional<ValidatorKeys> keys, Optional<SignerLink> link) implem
     SignerLink link =
         new SignerLink(
             config.home(),
-            HomeFiles.readRemoteSignerPublicKeys(config),
+            HomeFiles.readSignerPublicKeys(config),
             NodeTls.of(nodeKey),
-            settings.get(RemoteSignerKeys.LINK_KEY).orElseThrow());
+            settings.get(RemoteSignerKeys.LINK_KEY).orElseThrow(),
+            /* isBuiltIn= */ false);
     link.listen(new InetSocketAddress(host, port));
-    return new KeySource(Optional.of(link.keys()), Optional.of(link));
+    return new KeySource(Optional.of(link.keys()), Optional.of(link), Optional.empty());
   }
 
-  /** Repeats a step of the start until the remote signer has signed what the step needs. */
-  static <T> T retryUntilSigned(Supplier<T> step) {
-    while (true) {
+  /** The signer dials its node like a remote one, so that both kinds run the same code. */
+  private static KeySource startBuiltInSigner(
+      NodeConfig config, KeyPair nodeKey, OperatorShell shell)
+      throws IOException, KeyFileException {
+    SignerHome home = SignerHome.of(config.home().builtInSigner());
+    if (config.hasSiblings() && !home.isShared()) {
+      throw OperatorError.usage(
+          "adn.cluster.addresses lists other machines, but the built-in signer has its state in files, so they would sign twice. Run 'adn cluster leave'.");
+    }
+    List<PublicKey> known = HomeFiles.readSignerPublicKeys(config);
+    RunningSigner signer = new RunningSigner(home, SigningService.builtIn(home), shell);
+    SignerLink link =
+        new SignerLink(
+            config.home(), known, NodeTls.of(nodeKey), signer.linkKey(), /* isBuiltIn= */ true);
+    int port = link.listen(new InetSocketAddress(LOOPBACK, 0));
+    signer.start(
+        List.of(new NodeDialer.Node(nodeKey.publicKey(), new ListenAddress(LOOPBACK, port))));
+    return new KeySource(Optional.of(link.keys()), Optional.of(link), Optional.of(signer));
+  }
+
+  /** Completes with the reason to stop the node, if its built-in signer fails. */
+  CompletableFuture<Stop> failure() {
+    return builtIn
+        .map(signer -> signer.failure().thenApply(cause -> Stop.of("built-in signer", cause)))
+        .orElseGet(CompletableFuture::new);
+  }
+
+  /** Repeats a step of the start until the signer has signed what the step needs. */
+  <T> T retryUntilSigned(Supplier<T> step) {
+    CompletableFuture<Stop> failure = failure();
+    while (!failure.isDone()) {
       try {
         return step.get();
       } catch (SignerUnavailable | SignerRefused notNow) {
@@ -60,10 +115,14 @@ record KeySource(Optional<ValidatorKeys> keys, Optional<SignerLink> link) implem
         LockSupport.parkNanos(RETRY.toNanos());
       }
     }
+    throw new OperatorError(failure.join().exitCode(), failure.join().formatLine());
   }
 
   @Override
-  public void close() {
+  public void close() throws IOException {
     link.ifPresent(SignerLink::close);
+    if (builtIn.isPresent()) {
+      builtIn.get().close();
+    }
   }
 }

@@ -55,8 +55,11 @@ final class LateFiles {
   static void requireSecrets(NodeConfig config) {
     HomeLayout home = config.home();
     List<Path> secrets = new ArrayList<>(List.of(config.passphraseFile(), config.nodeKeyFile()));
-    if (config.hasRemoteSigner()) {
+    if (config.hasSigner()) {
       secrets.add(config.validatorFile());
+    }
+    if (config.hasBuiltInSigner()) {
+      secrets.add(new HomeLayout(home.builtInSigner()).signerSettings());
     }
     for (Path secret : secrets) {
       if (Files.notExists(secret)) {
@@ -64,7 +67,7 @@ final class LateFiles {
       }
     }
     if (config.role() == NodeConfig.NodeRole.VALIDATOR
-        && !config.hasRemoteSigner()
+        && !config.hasSigner()
         && home.validatorKeyFiles().listExistingFiles().isEmpty()) {
       throw notReadyError(
           home.validatorKey()

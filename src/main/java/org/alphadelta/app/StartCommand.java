@@ -262,8 +262,7 @@ final class StartCommand extends AdnCommand {
       Optional<GenesisPairId> mainnet = MainnetHandover.findMainnetPair(disk, existing);
       PortCheck.requireFree(config, LogCode.NODE_WAITING::log);
       KeyPair nodeKey = HomeFiles.readNodeKey(config);
-      try (KeySource source = KeySource.open(config, nodeKey)) {
-
+      try (KeySource source = KeySource.open(config, nodeKey, shell())) {
         HomeFiles.findSigningOrigin(config).ifPresent(SigningOrigin::requireAllSignaturesKnown);
         Retention retention = StartSettings.retention(config.settings());
         long now = wiring.clock().millis();
@@ -271,18 +270,20 @@ final class StartCommand extends AdnCommand {
             mainnet
                 .map(
                     pair ->
-                        KeySource.retryUntilSigned(
+                        source.retryUntilSigned(
                             () ->
                                 mainnetHandover(existing)
                                     .verifyAndArchiveOldChains(
                                         pinned, pair, source.keys(), retention, now)))
                 .orElse(pinned);
-        return new NodeProcess(
+        NodeProcess process =
+            new NodeProcess(
                 new NodeProcess.Definition(context(), config, pins),
                 new NodeProcess.Keys(nodeKey, source.keys()),
                 wiring,
-                journaling -> Upgrades.upgradeActorFactory(journaling, context()::canRun))
-            .run(recovered);
+                journaling -> Upgrades.upgradeActorFactory(journaling, context()::canRun));
+        var unused = source.failure().thenAccept(process::beginShutdown);
+        return process.run(recovered);
       }
     }
   }

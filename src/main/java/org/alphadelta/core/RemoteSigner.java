@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A {@link Signer} whose key is in another process, which has a durable signing state of its own.
- * {@link #sign} blocks until that process answers, and may throw {@link SignerUnavailable} or
- * {@link SignerRefused}. Actors use {@link #request} instead.
+ * A {@link Signer} whose key is at a signer, remote or built in, which has a durable signing state
+ * of its own. {@link #sign} blocks until the signer answers, and may throw {@link
+ * SignerUnavailable} or {@link SignerRefused}. Actors use {@link #request} instead.
  */
 public interface RemoteSigner extends Signer {
   /** Returns whether a request could be sent now. */
@@ -19,6 +19,16 @@ public interface RemoteSigner extends Signer {
 
   /** Returns the signer's sentence for each recent request that its operator must approve. */
   List<String> describeRequestsAwaitingApproval();
+
+  /** Returns what is wrong with etcd or with one of several signers, by the codes of conditions. */
+  default List<Rejection> problems() {
+    return List.of();
+  }
+
+  /** Returns the parts other than machines of which the validator has only one. */
+  default List<String> singlePointsOfFailure() {
+    return List.of();
+  }
 
   /**
    * Sends a request without waiting for the answer.

@@ -40,6 +40,11 @@ public final class SignerChannels {
     default boolean reportsDecisions() {
       return true;
     }
+
+    /** Returns whether the signer has its state in etcd. */
+    default boolean isShared() {
+      return false;
+    }
   }
 
   /** A signer of 0.4.0 revokes nothing. With this code, it says that it has signed no Yes. */
@@ -151,6 +156,11 @@ public final class SignerChannels {
   /** Returns whether a signer is connected from which the node will learn of an approval. */
   public boolean reportsDecisions() {
     return session.get().filter(Session::reportsDecisions).isPresent();
+  }
+
+  /** Returns whether a signer is connected that has its state in etcd. */
+  public boolean isShared() {
+    return session.get().filter(Session::isShared).isPresent();
   }
 
   private CompletableFuture<SignerMessage> ask(

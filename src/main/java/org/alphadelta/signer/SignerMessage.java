@@ -45,13 +45,16 @@ public sealed interface SignerMessage extends Canonical
   int VERSION = 2;
 
   /**
-   * The frame id of a hello, which tells the node that the signer knows {@link AskDecisions} and
-   * {@link FileMessage.Fetch}. A signer of 0.4.0 sends 0, and would close the connection on those.
-   * Its nodes ignore the id.
+   * The frame id of a hello, which tells the node that the signer knows {@link AskDecisions},
+   * {@link FileMessage.Fetch} and {@link Ping#wantsEtcdReport}. A signer of 0.4.0 sends 0, and
+   * would close the connection on those. Its nodes ignore the id.
    */
   long REVISION = 1;
 
   int MAX_KEYS = 256;
+
+  /** The most signers of one validator. */
+  int MAX_SIGNERS = 8;
 
   /** The most requests that a signer keeps for its operator. */
   int MAX_AWAITING = 32;
@@ -98,10 +101,23 @@ public sealed interface SignerMessage extends Canonical
    * @param message the result of {@code Purpose.signingBytes}, which the signer parses
    * @param context for a vote: the canonical unsigned {@code Transaction} that submitted the
    *     proposal, from which the signer recomputes the proposal's id. A Yes on an upgrade needs it.
+   * @param commandEndsMillis if an operator's command has caused the request: when that command
+   *     gives up, in milliseconds since 1970. Otherwise 0. Only a built-in signer believes it.
+   * @param isAutomatic whether the node asks by itself. Such a vote may have been revoked since, so
+   *     the operator is not asked to approve it. A node of 0.4.0 sets neither field.
    */
   @Encoded(name = "signer sign", maxBytes = SignerFrame.MAX_BYTES)
-  record Sign(@Field(1) PublicKey key, @Field(2) Bytes message, @Field(3) Optional<Bytes> context)
+  record Sign(
+      @Field(1) PublicKey key,
+      @Field(2) Bytes message,
+      @Field(3) Optional<Bytes> context,
+      @Field(4) long commandEndsMillis,
+      @Field(5) boolean isAutomatic)
       implements SignerMessage {
+
+    public Sign(PublicKey key, Bytes message, Optional<Bytes> context) {
+      this(key, message, context, 0, false);
+    }
 
     public Sign {
       context = context.filter(bytes -> !bytes.isEmpty());
@@ -211,9 +227,27 @@ public sealed interface SignerMessage extends Canonical
   /**
    * Shows that the node is alive. The answer is {@link Pong}. A node sends it about once a second;
    * see {@link SignerConnection#SILENCE}.
+   *
+   * @param wantsEtcdReport false on a node of 0.4.0, which would reject the report
    */
   @Encoded(name = "signer ping")
-  record Ping() implements SignerMessage {}
+  record Ping(@Field(1) boolean wantsEtcdReport) implements SignerMessage {}
+
+  /**
+   * What a signer knows about the etcd in which it shares its state.
+   *
+   * @param signer its own name
+   * @param signers the names of all that share the state; empty while that cannot be read
+   * @param members the number of etcd's members, or 0 until the signer has looked
+   * @param problems each has the code of a condition
+   */
+  @Encoded(name = "signer etcd report", maxBytes = SignerFrame.MAX_BYTES)
+  record EtcdReport(
+      @Field(1) String signer,
+      @Field(value = 2, max = MAX_SIGNERS) List<String> signers,
+      @Field(3) int members,
+      @Field(value = 4, max = 8) List<Refused> problems)
+      implements Canonical {}
 
   /** A key with which the signer cannot sign now, and the reason. */
   @Encoded(name = "signer unusable key", maxBytes = SignerFrame.MAX_BYTES)
@@ -231,8 +265,11 @@ public sealed interface SignerMessage extends Canonical
   record Pong(
       @Field(value = 1, max = MAX_AWAITING) List<String> awaiting,
       @Field(value = 2, max = MAX_KEYS) List<UnusableKey> unusable,
-      @Field(3) long recoveredMillis)
+      @Field(3) long recoveredMillis,
+      @Field(4) Optional<EtcdReport> etcd)
       implements SignerMessage {
+
+    public static final Pong EMPTY = new Pong(List.of(), List.of(), 0, Optional.empty());
 
     public Pong {
       awaiting = List.copyOf(awaiting);
@@ -249,7 +286,7 @@ public sealed interface SignerMessage extends Canonical
     /** The code that confirms a {@link RevokeYes}. Nodes of 0.4.0 know it by this text. */
     public static final String REVOKED = "signer-dismissed";
 
-    /** The code of a request that may succeed later: a queue is full. */
+    /** The code of a request that may succeed later: a queue is full, or etcd is away. */
     public static final String BUSY = "signer-busy";
 
     public static Refused of(Rejection rejection) {

@@ -90,7 +90,7 @@ final class BackupCreate extends AdnCommand {
             Instant.now().truncatedTo(ChronoUnit.SECONDS).toString(),
             HomeFiles.readCurrentNetwork(config),
             SignStates.findValidator(existing),
-            config.hasRemoteSigner(),
+            config.hasSigner(),
             moveTo.map(MoveTicket::parse).map(MoveTicket::text));
     Backup backup =
         new Backup(new FileDisk(), existing, origin, BackupCommand.createHomeCheck(context()));

@@ -38,7 +38,7 @@ import picocli.CommandLine.Parameters;
     name = "add",
     description =
         "Create the home directory for another machine of this clustered validator. It gets this "
-            + "machine's configuration and a node key of its own. "
+            + "machine's configuration and a node key of its own, and with a built-in signer also the validator's key. "
             + "Move it to the new machine and start it there.",
     footer = "  adn cluster add m2 --home node1 --listen 10.0.0.2:4133")
 final class AddCommand extends AdnCommand {
@@ -127,7 +127,7 @@ final class AddCommand extends AdnCommand {
     NodeConfig added =
         setup.createSibling(
             machine, address, new HomeLayout(out.orElseGet(() -> Path.of(machine))), others);
-    String signerNode = SignerTarget.findDialAddress(added).orElseThrow();
+    Optional<String> signerNode = SignerTarget.findDialAddress(added);
     PublicKey nodeKey = added.requireOwnMachine().nodeKey();
     String asPeer = ClusterSetup.peerAddressOf(added).toString();
 
@@ -140,12 +140,15 @@ final class AddCommand extends AdnCommand {
     if (added.rest().hasTls()) {
       lines.add("It also needs the certificate and the key that adn.rest.tls names.");
     }
-    lines.add("'adn signer serve' also needs: --node " + signerNode);
+    lines.add(
+        signerNode
+            .map(node -> "'adn signer serve' also needs: --node " + node)
+            .orElse("It holds the validator's key, so leave no copy behind."));
     if (!added.settings().get(ConfigKeys.P2P_SENTRIES).isEmpty()) {
       lines.add(
           "On each sentry, add " + nodeKey.hex() + " to adn.p2p.guarded-peers, and restart it.");
     }
-    replaced.map(LeaveCommand::formatRevocationAdvice).ifPresent(lines::add);
+    replaced.map(gone -> LeaveCommand.formatRevocationAdvice(added, gone)).ifPresent(lines::add);
     for (MachineAddress other : setup.config().siblings()) {
       if (!other.name().equals(machine)) {
         lines.add(
@@ -156,7 +159,8 @@ final class AddCommand extends AdnCommand {
     }
     lines.add(
         "Once " + machine + " is ready, restart the machines that were running, one at a time.");
-    record Report(String machine, String home, String signerNode, PublicKey nodeKey, String peer) {}
+    record Report(
+        String machine, String home, Optional<String> signerNode, PublicKey nodeKey, String peer) {}
     print(lines, new Report(machine, added.home().toString(), signerNode, nodeKey, asPeer));
   }
 }

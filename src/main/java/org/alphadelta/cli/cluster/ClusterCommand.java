@@ -13,12 +13,13 @@ import picocli.CommandLine.Command;
 @Command(
     name = "cluster",
     subcommands = {
+      EtcdCommand.class,
       ClusterInitCommand.class,
       AddCommand.class,
       ClusterStatusCommand.class,
       LeaveCommand.class
     },
-    description = "Run one validator on several machines that share a remote signer.",
+    description = "Run one validator on several machines at the same time.",
     footer = "  adn cluster status --home node1")
 public final class ClusterCommand extends CommandGroup {
   static ListenAddress parseAddress(String option, String text) {

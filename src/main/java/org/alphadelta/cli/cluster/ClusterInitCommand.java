@@ -1,6 +1,7 @@
 package org.alphadelta.cli.cluster;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.cli.AdnCommand;
@@ -14,6 +15,7 @@ import org.alphadelta.operator.access.HomeFiles;
 import org.alphadelta.operator.access.SignerTarget;
 import org.alphadelta.operator.cluster.ClusterSetup;
 import org.alphadelta.protocol.wire.ListenAddress;
+import org.alphadelta.signer.etcd.EtcdAccess;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -22,8 +24,11 @@ import picocli.CommandLine.Option;
 @Command(
     name = "init",
     description =
-        "Make this node the first machine of a validator that runs on several machines through a remote signer.",
-    footer = "  adn cluster init --home node1 --machine m1 --listen 10.0.0.1:4133")
+        "Make this node the first machine of a validator that runs on several machines. Each has a built-in signer, or all use remote signers.",
+    footer = {
+      "  adn cluster init --home node1 --machine m1 --listen 10.0.0.1:4133 --etcd etcd",
+      "  adn cluster init --home node1 --machine m1 --listen 10.0.0.1:4133 --signer LINK_KEY"
+    })
 final class ClusterInitCommand extends AdnCommand {
 
   @Mixin private final HomeOption home = new HomeOption();
@@ -45,6 +50,13 @@ final class ClusterInitCommand extends AdnCommand {
   private String listen = "";
 
   @Option(
+      names = "--etcd",
+      paramLabel = "DIR",
+      description =
+          "Folder that 'adn cluster etcd' has written. The key moves into a built-in signer, and the signing state into that etcd. Stop the node first.")
+  private Optional<Path> etcd = Optional.empty();
+
+  @Option(
       names = "--signer",
       paramLabel = "LINK_KEY",
       description = "Link key of the remote signer, unless adn.signer.link-key is set already.")
@@ -55,14 +67,16 @@ final class ClusterInitCommand extends AdnCommand {
     ListenAddress address = ClusterCommand.parseAddress("--listen", listen);
     NodeConfig formed =
         new ClusterSetup(HomeFiles.loadConfig(home.requireHome(), context()), context())
-            .form(machine, address, linkKey);
+            .form(machine, address, linkKey, etcd.map(EtcdAccess::read));
     ValidatorId validator = HomeFiles.readValidatorId(formed);
-    String signerNode = SignerTarget.findDialAddress(formed).orElseThrow();
-    record Report(String machine, ValidatorId validator, String signerNode) {}
+    Optional<String> signerNode = SignerTarget.findDialAddress(formed);
+    record Report(String machine, ValidatorId validator, Optional<String> signerNode) {}
     print(
         List.of(
             machine + " is now a machine of validator " + validator.hex(),
-            "'adn signer serve' needs: --node " + signerNode,
+            signerNode
+                .map(node -> "'adn signer serve' needs: --node " + node)
+                .orElse("Its signing state is in etcd. Never start an older copy of this home."),
             "Next, create the other machines' homes with 'adn cluster add'."),
         new Report(machine, validator, signerNode));
     return ExitCode.DONE;

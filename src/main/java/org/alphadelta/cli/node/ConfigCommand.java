@@ -72,7 +72,7 @@ public final class ConfigCommand extends CommandGroup {
     protected int run() throws ConfigException, KeyFileException {
       NodeConfig config = HomeFiles.loadConfig(home.requireHome(), context());
       List<PublicKey> remote =
-          config.hasRemoteSigner() ? HomeFiles.readRemoteSignerPublicKeys(config) : List.of();
+          config.hasSigner() ? HomeFiles.readSignerPublicKeys(config) : List.of();
       Pins pins = HomeFiles.readPins(config);
       record Report(boolean valid, NetworkId network, int generation, int governors) {}
       Report json = new Report(true, pins.network(), pins.generation(), pins.governors().size());

@@ -109,7 +109,7 @@ final class KeysList extends AdnCommand {
                       verdicts.getOrDefault(key, List.of()),
                       need -> fillInHomePlaceholder(need, config)));
           if (files.size() > 1
-              && !config.hasRemoteSigner()
+              && !config.hasSigner()
               && !config.home().validatorKeyFiles().readListedKeys().contains(key)) {
             needs.add(
                 new KeyNeedJson(
@@ -118,7 +118,7 @@ final class KeysList extends AdnCommand {
           }
           keys.add(
               new Key(
-                  keys.size() == 1 || config.hasRemoteSigner() ? "validator" : "rotated",
+                  keys.size() == 1 || config.hasSigner() ? "validator" : "rotated",
                   file.map(Path::toString),
                   key,
                   new Address(network, key),
@@ -136,7 +136,7 @@ final class KeysList extends AdnCommand {
   private static Map<PublicKey, Optional<Path>> readValidatorKeyFiles(NodeConfig config)
       throws KeyFileException {
     Map<PublicKey, Optional<Path>> found = new LinkedHashMap<>();
-    if (config.hasRemoteSigner()) {
+    if (config.hasSigner()) {
       HomeFiles.readPublicKeys(config)
           .forEach(key -> found.put(key, Optional.of(config.validatorFile())));
       return found;
@@ -173,7 +173,7 @@ final class KeysList extends AdnCommand {
   }
 
   private static List<String> formatKey(Key key, NodeConfig config) {
-    boolean isRemote = config.hasRemoteSigner() && key.name().equals("validator");
+    boolean isRemote = config.hasSigner() && key.name().equals("validator");
     String place =
         isRemote
             ? " (at the remote signer)"

@@ -1,19 +1,25 @@
 package org.alphadelta.cli.node;
 
+import static com.google.common.base.Strings.lenientFormat;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CommandGroup;
 import org.alphadelta.cli.HomeOption;
 import org.alphadelta.cli.Table;
+import org.alphadelta.cli.signer.SignerAdd;
 import org.alphadelta.cli.signer.SignerAddKey;
 import org.alphadelta.cli.signer.SignerApprovals;
 import org.alphadelta.cli.signer.SignerApprove;
 import org.alphadelta.cli.signer.SignerInit;
+import org.alphadelta.cli.signer.SignerLeave;
 import org.alphadelta.cli.signer.SignerLogCommand;
 import org.alphadelta.cli.signer.SignerServe;
 import org.alphadelta.cli.signer.SignerWithdraw;
@@ -24,7 +30,9 @@ import org.alphadelta.node.api.json.Json;
 import org.alphadelta.node.config.ConfigException;
 import org.alphadelta.node.config.NodeConfig;
 import org.alphadelta.operator.access.HomeFiles;
+import org.alphadelta.signer.etcd.Register;
 import org.alphadelta.signer.serve.SignerHome;
+import org.alphadelta.signer.serve.StateSharing;
 import org.alphadelta.signer.serve.ValidatorState;
 import org.alphadelta.storage.disk.HomeLayout;
 import org.alphadelta.storage.signing.Recovery;
@@ -49,6 +57,8 @@ import picocli.CommandLine.Mixin;
       SignerWithdraw.class,
       SignerLogCommand.class,
       SignerAddKey.class,
+      SignerAdd.class,
+      SignerLeave.class,
       SignerCommand.Status.class,
       SignerRecover.class,
       SignerStop.class
@@ -81,9 +91,9 @@ public final class SignerCommand extends CommandGroup {
 
     @Override
     protected int run() throws IOException, ConfigException, KeyFileException {
-      SignerHome remote = SignerHome.of(home.path());
+      SignerHome remote = SignerHome.locate(home.path());
       if (remote.exists()) {
-        return printRemoteSignerStatus(remote);
+        return printSignerStatus(remote);
       }
       record Report(String owner, @JsonUnwrapped Record signed) {}
       NodeConfig config = HomeFiles.loadConfig(home.requireHome(), context());
@@ -92,7 +102,7 @@ public final class SignerCommand extends CommandGroup {
       SigningHold.of(layout).reason().ifPresent(reason -> printNote("note: " + reason));
       HomeFiles.findSigningOrigin(config)
           .ifPresent(origin -> printRecoveryAdviceIfNeeded(layout, origin.readHistory()));
-      String owner = config.hasRemoteSigner() ? "signer" : "home";
+      String owner = config.hasSigner() ? "signer" : "home";
       Table table = new Table().row("owner", "the " + owner + " has the signing state");
       print(report.addRowsTo(table), new Report(owner, report.toJson()));
       return report.hasDamage() ? ExitCode.SAFETY_STOP : ExitCode.DONE;
@@ -112,16 +122,35 @@ public final class SignerCommand extends CommandGroup {
       }
     }
 
-    private int printRemoteSignerStatus(SignerHome remote) throws KeyFileException {
-      ValidatorState state = remote.readState();
-      printRecoveryAdviceIfNeeded(remote.layout(), state.history());
+    private int printSignerStatus(SignerHome remote) throws KeyFileException {
+      Optional<String> name = remote.readSettings().sharedAs();
+      Optional<SignerHome.View> shared = name.map(any -> remote.readView());
+      ValidatorState state = shared.map(SignerHome.View::validator).orElseGet(remote::readState);
+      Optional<String> obstacle = shared.flatMap(SignerHome.View::obstacle);
+      if (obstacle.isPresent()) {
+        printNote(
+            "note: " + obstacle.get() + " Below is the last state that this signer has seen.");
+      } else if (state.hasMovedAway()) {
+        printNote("note: " + state.suspension().orElseThrow().message());
+      } else {
+        printRecoveryAdviceIfNeeded(remote.layout(), state.history());
+      }
+      record Etcd(
+          String signer,
+          List<ValidatorState.ListedSigner> signers,
+          Register.Members members,
+          Optional<String> obstacle) {}
       record Report(
           PublicKey linkKey,
           List<PublicKey> keys,
           int awaitingApproval,
+          @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Etcd> etcd,
           @JsonUnwrapped Record signed) {}
       List<SigningFolder.Entry> entries =
           new ArrayList<>(new SigningFolder(remote.layout()).readEntries());
+      shared.stream()
+          .flatMap(view -> view.chains().stream())
+          .forEach(one -> entries.add(new SigningFolder.State(remote.root(), one.record())));
       entries.removeIf(SigningFolder.Attested.class::isInstance); // the state has them all
       state
           .attestations()
@@ -132,14 +161,43 @@ public final class SignerCommand extends CommandGroup {
               remote.readLinkKey().publicKey(),
               remote.readSettings().publicKeys(),
               state.requests().size(),
+              name.map(
+                  own ->
+                      new Etcd(
+                          own, state.signers(), new StateSharing(remote).inspectEtcd(), obstacle)),
               signed.toJson());
       Table table =
           new Table()
               .row("link key", report.linkKey().hex())
               .rows("key", Json.mapList(report.keys(), PublicKey::hex))
               .row("requests", report.awaitingApproval() + " awaiting approval");
+      report
+          .etcd()
+          .ifPresent(etcd -> addEtcdRows(table, etcd.signer(), etcd.signers(), etcd.members()));
       print(signed.addRowsTo(table), report);
-      return signed.hasDamage() ? ExitCode.SAFETY_STOP : ExitCode.DONE;
+      if (signed.hasDamage()) {
+        return ExitCode.SAFETY_STOP;
+      }
+      return obstacle.isPresent() ? ExitCode.NOT_READY : ExitCode.DONE;
+    }
+
+    private static void addEtcdRows(
+        Table table, String own, List<ValidatorState.ListedSigner> signers, Register.Members etcd) {
+      table.row(
+          "etcd",
+          lenientFormat(
+              "%s of %s members work; %s of %s MiB are used",
+              etcd.healthy(), etcd.total(), etcd.usedBytes() >> 20, etcd.quotaBytes() >> 20));
+      for (ValidatorState.ListedSigner one : signers) {
+        table.row(
+            "signer",
+            one.name()
+                + (one.name().equals(own) ? " (this)" : "")
+                + one.keys().reversed().stream()
+                    .findFirst()
+                    .map(key -> ", newest key " + key.brief())
+                    .orElse(""));
+      }
     }
   }
 }

@@ -18,6 +18,7 @@ import org.alphadelta.node.config.ConfigException;
 import org.alphadelta.operator.access.HomeFiles;
 import org.alphadelta.operator.relaunch.FinalStop;
 import org.alphadelta.protocol.genesis.StopReport;
+import org.alphadelta.signer.serve.SignerHome;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -68,7 +69,13 @@ final class SignerStop extends AdnCommand {
     alpha.ifPresent(head -> lines.add("restart.alpha = " + head.height() + " " + head.hash()));
     delta.ifPresent(head -> lines.add("restart.delta = " + head.height() + " " + head.hash()));
     if (report.awaitsSigner()) {
-      printNote("note: the remote signer can still sign. Run this command on its directory too.");
+      Path builtIn = SignerHome.locate(home.path()).root();
+      printNote(
+          builtIn.equals(home.path())
+              ? "note: the remote signer can still sign. Run this command on its directory too."
+              : "note: all machines have stopped signing. The founders also need the signer's report, so run this command on "
+                  + builtIn
+                  + " too.");
     }
     byte[] content = report.canonical().toArray();
     if (StandardOutput.isDash(out)) {

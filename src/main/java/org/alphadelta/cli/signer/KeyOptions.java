@@ -28,7 +28,7 @@ final class KeyOptions {
 
   /** Returns the key that the options name, after loading it once. Empty if they name none. */
   Optional<HeldKey> loadGivenKey(KeyLoader loader) throws KeyFileException {
-    Optional<HeldKey.Source> source = parseKeySource();
+    Optional<HeldKey.Source> source = parseKeySource().map(loader::recognizeOwnFile);
     if (source.isEmpty()) {
       return Optional.empty();
     }

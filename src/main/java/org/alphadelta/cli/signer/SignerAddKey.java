@@ -1,5 +1,6 @@
 package org.alphadelta.cli.signer;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.cli.AdnCommand;
@@ -9,7 +10,6 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.crypto.KeyFileException;
 import org.alphadelta.core.crypto.KeyPair;
 import org.alphadelta.operator.access.KeyLoader;
-import org.alphadelta.operator.backup.SignStates;
 import org.alphadelta.signer.SignerMessage;
 import org.alphadelta.signer.serve.HeldKey;
 import org.alphadelta.signer.serve.SignerHome;
@@ -51,17 +51,23 @@ public final class SignerAddKey extends AdnCommand {
     }
     home.write(settings.withKey(key));
     record Report(PublicKey key) {}
-    print(
-        List.of(
-            "added the key " + key.publicKey().hex(),
-            "Next, run 'adn validator rotate-key' on the node."),
-        new Report(key.publicKey()));
+    List<String> lines = new ArrayList<>(List.of("added the key " + key.publicKey().hex()));
+    if (settings.sharedAs().isPresent() && given.isEmpty()) {
+      lines.add(
+          "Copy "
+              + home.root().resolve(KeyLoader.describe(key.source()))
+              + " into the same folder of each other signer, and run 'adn signer add-key --key FILE' there.");
+    }
+    lines.add(
+        (settings.sharedAs().isPresent() ? "Once every signer has it" : "Next")
+            + ", run 'adn validator rotate-key' on the node.");
+    print(lines, new Report(key.publicKey()));
     return ExitCode.DONE;
   }
 
   private static boolean hasNeverSigned(SignerHome home) {
-    return home.readState().history().knowsAllSignatures()
-        && SignStates.readAll(home.layout()).values().stream()
-            .allMatch(state -> state.watermark().height() == 0);
+    SignerHome.View state = home.readView();
+    return state.validator().history().knowsAllSignatures()
+        && state.chains().stream().allMatch(chain -> chain.record().watermark().height() == 0);
   }
 }

@@ -59,11 +59,13 @@ public final class SignerApprovals extends AdnCommand {
   @Override
   protected int run() {
     record Report(List<Request> requests, List<InForce> approvals) {}
-    Approvals files = new Approvals(directory.requireHome());
-    Report report =
-        new Report(
-            files.listPending().stream().map(Request::of).toList(),
-            files.listApproved().stream().map(InForce::of).toList());
+    Report report;
+    try (Approvals approvals = new Approvals(directory.requireHome())) {
+      report =
+          new Report(
+              approvals.listPending().stream().map(Request::of).toList(),
+              approvals.listApproved().stream().map(InForce::of).toList());
+    }
     List<String> lines = new ArrayList<>();
     report.requests().forEach(one -> lines.addAll(List.of(one.id().hex(), "  " + one.text())));
     if (lines.isEmpty()) {

@@ -80,7 +80,12 @@ public final class SignerApprove extends AdnCommand {
       throw OperatorError.usage("--for must be more than 0 and at most 30d.");
     }
     SignerHome home = directory.requireHome();
-    Approvals approvals = new Approvals(home);
+    try (Approvals approvals = new Approvals(home)) {
+      return reviewAndApprove(home, approvals);
+    }
+  }
+
+  private int reviewAndApprove(SignerHome home, Approvals approvals) throws IOException {
     Optional<UpgradeCertificate> certificate =
         certificateFile.isPresent()
             ? Optional.of(readVerifiedCertificate(home, certificateFile.get()))

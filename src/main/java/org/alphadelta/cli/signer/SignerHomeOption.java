@@ -5,16 +5,21 @@ import org.alphadelta.operator.access.HomeFiles;
 import org.alphadelta.signer.serve.SignerHome;
 import picocli.CommandLine.Option;
 
-/** A picocli mixin for the {@code --home} option of a remote signer's commands. */
+/** A picocli mixin for the {@code --home} option of a signer's commands. */
 final class SignerHomeOption {
   @Option(
       names = "--home",
       required = true,
       paramLabel = "DIR",
-      description = "Directory of the signer.")
+      description = "Directory of the signer, or the home of a node whose signer is built in.")
   private Path path = Path.of("");
 
   SignerHome home() {
+    return SignerHome.locate(newHome().root());
+  }
+
+  /** Returns exactly the named directory. */
+  SignerHome newHome() {
     HomeFiles.requireAccess(path);
     return SignerHome.of(path);
   }

@@ -26,7 +26,12 @@ public final class SignerWithdraw extends AdnCommand {
 
   @Override
   protected int run() {
-    Approvals approvals = new Approvals(directory.requireHome());
+    try (Approvals approvals = new Approvals(directory.requireHome())) {
+      return withdrawOrDismiss(approvals);
+    }
+  }
+
+  private int withdrawOrDismiss(Approvals approvals) {
     Hash whole = SignerApprovals.parseId(id);
     Optional<Permission> request =
         approvals.findPending(whole).filter(any -> approvals.findApproved(whole).isEmpty());

@@ -12,7 +12,6 @@ import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.node.api.json.GovernanceApi.TermsJson;
 import org.alphadelta.operator.proposal.SignerComparison;
-import org.alphadelta.signer.serve.Approvals;
 import org.alphadelta.signer.serve.ShownUpgrade;
 import org.alphadelta.signer.serve.SignerHome;
 
@@ -56,23 +55,23 @@ final class UpgradeReview {
 
   /** A signer sees no votes. It knows only the other upgrades that its operator has approved. */
   private static List<String> describeRivals(SignerHome home, ShownUpgrade upgrade) {
-    return new Approvals(home)
-        .listApproved().stream()
-            .flatMap(approved -> approved.permission().upgrade().stream())
-            .filter(
-                other ->
-                    other.source().equals(upgrade.source())
-                        && !other.proposal().equals(upgrade.proposal())
-                        && other.terms().activationHeight() <= upgrade.terms().activationHeight())
-            .map(
-                other ->
-                    lenientFormat(
-                        "warning: you have also approved proposal %s, for height %s. If that is still open, it may win instead. Run 'adn proposal tally %s' on a node that you trust.",
-                        other.proposal().brief(),
-                        other.terms().activationHeight(),
-                        upgrade.proposal().brief()))
-            .distinct()
-            .toList();
+    return home.readState().approvals().stream()
+        .filter(one -> one.isInForce(home.clock().instant()))
+        .flatMap(approved -> approved.permission().upgrade().stream())
+        .filter(
+            other ->
+                other.source().equals(upgrade.source())
+                    && !other.proposal().equals(upgrade.proposal())
+                    && other.terms().activationHeight() <= upgrade.terms().activationHeight())
+        .map(
+            other ->
+                lenientFormat(
+                    "warning: you have also approved proposal %s, for height %s. If that is still open, it may win instead. Run 'adn proposal tally %s' on a node that you trust.",
+                    other.proposal().brief(),
+                    other.terms().activationHeight(),
+                    upgrade.proposal().brief()))
+        .distinct()
+        .toList();
   }
 
   /** The terms name the new committee, so a node cannot hide it by withholding a genesis. */

@@ -7,6 +7,7 @@ import static org.alphadelta.core.condition.Severity.WARNING;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.alphadelta.core.Labeled;
@@ -38,19 +39,40 @@ public enum ConditionCode implements Labeled {
       "not-signing",
       "This validator is in the committee, but never signs on the chain again: it was recovered on later chains, or has stopped for a relaunch.",
       "No block ends this. 'adn signer status' shows the chains on which the validator may sign."),
+  ETCD_FORGED(
+      CRITICAL,
+      0,
+      3,
+      "etcd",
+      "A value of the signing state in etcd was written or deleted by somebody other than a signer. Nothing is signed.",
+      "Find out who has access to etcd, and end it. Then stop all signers, and run 'adn signer recover'."),
+  ETCD_ROLLED_BACK(
+      CRITICAL,
+      0,
+      3,
+      "etcd",
+      "etcd is empty, or has an older signing state than a signer has seen. The validator is suspended.",
+      "Stop all signers, and run 'adn signer recover' on one of them."),
+  ETCD_AWAY(
+      CRITICAL,
+      3,
+      3,
+      "etcd",
+      "This machine's signer gets no answer from etcd, so it signs nothing.",
+      "Start a majority of etcd's members, and check the path to them. Never restore etcd from a snapshot."),
   SIGNER_AWAY(
       CRITICAL,
       3,
       0,
       "signer",
-      "This validator's remote signer is not connected, so the validator signs nothing.",
+      "No signer is connected to this machine, so it signs nothing.",
       "Check that 'adn signer serve' runs, and that it can reach adn.signer.port."),
   SIGNER_REFUSES(
       CRITICAL,
       3,
       0,
       "signer",
-      "This validator's remote signer is connected, but refuses to sign its votes.",
+      "This validator's signer is connected, but refuses to sign its votes.",
       "Act on the signer's reason. 'adn signer log' on its host shows what it has refused."),
   OTHER_NETWORK(
       CRITICAL,
@@ -284,6 +306,34 @@ public enum ConditionCode implements Labeled {
       "stuck-mempool",
       "A mempool is at least three quarters full or has no room for clients, but the blocks are nearly empty.",
       "Contact the operator of the validator that is named. If none is, check that this node's peers lead to the validators."),
+  ETCD_NEAR_QUOTA(
+      WARNING,
+      0,
+      3,
+      "etcd",
+      "etcd uses more than half of its quota. At the quota it takes no writes, and the validator signs nothing.",
+      "Compact and defragment etcd, and check that its automatic compaction is on."),
+  ETCD_MEMBER_LOST(
+      WARNING,
+      10,
+      0,
+      "etcd",
+      "A member of etcd does not answer, or knows no leader. The loss of another may stop the signing.",
+      "Start or replace that member. Until then, restart no other host."),
+  ETCD_SLOW(
+      WARNING,
+      15,
+      0,
+      "etcd",
+      "The signer's calls to etcd keep taking more than 250 ms, which delays every vote.",
+      "Check the disks of etcd's members, and the paths between them and the signers."),
+  SIGNER_LOST(
+      WARNING,
+      10,
+      3,
+      "lost-redundancy",
+      "One of several remote signers is not connected to this machine, or cannot sign. Another still signs.",
+      "Start or repair that signer. If it is gone for good, run 'adn signer leave' with its name."),
   REDUNDANCY_LOST(
       WARNING,
       10,
@@ -310,7 +360,7 @@ public enum ConditionCode implements Labeled {
       0,
       0,
       "signer",
-      "The remote signer has refused a recent request, because its operator has not approved it.",
+      "The signer has refused a recent request, because its operator has not approved it.",
       "If you made the request, approve it on the signer's host. If not, the node may be in other"
           + " hands."),
   VALIDATOR_REMOVED(
@@ -436,7 +486,17 @@ public enum ConditionCode implements Labeled {
   private static final Set<ConditionCode> JOURNAL_ONLY = EnumSet.range(NODE_PAUSED, QUORUM_UNHEARD);
 
   private static final Set<ConditionCode> JOURNALED_AT_ONCE =
-      EnumSet.of(SIGNER_AWAY, SIGNER_REFUSES);
+      EnumSet.of(ETCD_AWAY, SIGNER_AWAY, SIGNER_REFUSES);
+
+  private static final Set<ConditionCode> OF_SIGNER =
+      EnumSet.of(
+          ETCD_FORGED,
+          ETCD_ROLLED_BACK,
+          ETCD_AWAY,
+          ETCD_NEAR_QUOTA,
+          ETCD_MEMBER_LOST,
+          ETCD_SLOW,
+          SIGNER_LOST);
 
   private final Severity severity;
   private final int startSeconds;
@@ -462,6 +522,11 @@ public enum ConditionCode implements Labeled {
 
   public Severity severity() {
     return severity;
+  }
+
+  /** Returns the condition with this label, if it is one that a signer reports. */
+  public static Optional<ConditionCode> ofSigner(String label) {
+    return Labeled.of(ConditionCode.class, label).filter(OF_SIGNER::contains);
   }
 
   /** Returns the codes that the status, the metrics and the alerts show. */

@@ -38,8 +38,8 @@ import org.bouncycastle.openssl.PEMParser;
 import org.bouncycastle.pkcs.PKCS8EncryptedPrivateKeyInfo;
 
 /**
- * TLS for the public HTTP port and its clients, from PEM files (RFC 7468). An unusable file causes
- * an {@link OperatorError} with exit code 2.
+ * TLS for the public HTTP port, its clients and those of etcd, from PEM files (RFC 7468). An
+ * unusable file causes an {@link OperatorError} with exit code 2.
  *
  * @param fingerprint the SHA-256 hash of the server's certificate
  * @param expiry the end of that certificate's validity
@@ -62,6 +62,18 @@ public record PemTls(SSLContext context, Hash fingerprint, Instant expiry) {
    * unencrypted RSA, EC or EdDSA key in PKCS #8, PKCS #1 or SEC 1 form.
    */
   public static PemTls loadServer(Source certificates, Source key) {
+    return load(certificates, key, new TrustManager[0]);
+  }
+
+  /**
+   * Returns a client context that shows a certificate, and trusts only the file's authorities. The
+   * first two files are read as by {@link #loadServer}.
+   */
+  public static SSLContext mutualClient(Source certificates, Source key, Source authorities) {
+    return load(certificates, key, trustOnly(readCertificates(authorities), authorities)).context();
+  }
+
+  private static PemTls load(Source certificates, Source key, TrustManager[] trust) {
     List<X509Certificate> chain = readCertificates(certificates);
     X509Certificate own = chain.getFirst();
     PrivateKey secret = readMatchingKey(own, key, certificates.file());
@@ -72,7 +84,7 @@ public record PemTls(SSLContext context, Hash fingerprint, Instant expiry) {
       KeyManagerFactory keys = KeyManagerFactory.getInstance("SunX509");
       keys.init(store, PASSWORD.toCharArray());
       SSLContext context = SSLContext.getInstance("TLS");
-      context.init(keys.getKeyManagers(), new TrustManager[0], null);
+      context.init(keys.getKeyManagers(), trust, null);
       return new PemTls(context, fingerprint(own), own.getNotAfter().toInstant());
     } catch (GeneralSecurityException | IOException e) {
       throw certificates.error(
@@ -88,12 +100,21 @@ public record PemTls(SSLContext context, Hash fingerprint, Instant expiry) {
       trust.init((KeyStore) null);
       trusted.addAll(
           List.of(((X509TrustManager) trust.getTrustManagers()[0]).getAcceptedIssuers()));
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException("every JDK has a trust store", e);
+    }
+    return clientContext(trustOnly(trusted, authorities));
+  }
+
+  private static TrustManager[] trustOnly(List<X509Certificate> trusted, Source authorities) {
+    try {
       KeyStore store = emptyStore();
       for (X509Certificate certificate : trusted) {
         store.setCertificateEntry(fingerprint(certificate).hex(), certificate);
       }
+      TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
       trust.init(store);
-      return clientContext(trust.getTrustManagers());
+      return trust.getTrustManagers();
     } catch (GeneralSecurityException | IOException e) {
       throw authorities.error("cannot be used: " + e.getMessage());
     }
@@ -151,6 +172,11 @@ public record PemTls(SSLContext context, Hash fingerprint, Instant expiry) {
       throw source.error("has no certificate. Give a PEM file with a line BEGIN CERTIFICATE.");
     }
     return all;
+  }
+
+  /** Reads the key of a file's first certificate, as {@link #loadServer} does. */
+  public static PrivateKey readKey(Source certificates, Source key) {
+    return readMatchingKey(readCertificates(certificates).getFirst(), key, certificates.file());
   }
 
   private static PrivateKey readMatchingKey(

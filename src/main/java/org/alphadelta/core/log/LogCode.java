@@ -206,9 +206,8 @@ public enum LogCode {
   HTTP_CERTIFICATE_EXPIRED(WARN, FEW, "The public port's certificate has expired. Renew it."),
 
   // Clustered validators
-  SIGNER_CONNECTED(INFO, MANY, "The remote signer has connected."),
-  SIGNER_DISCONNECTED(
-      WARN, MANY, "The connection to the remote signer has ended. Gives the reason."),
+  SIGNER_CONNECTED(INFO, MANY, "A signer has connected."),
+  SIGNER_DISCONNECTED(WARN, MANY, "The connection to a signer has ended. Gives the reason."),
   SIGNER_REJECTED(WARN, FEW, "A connection to the signer port was not from the expected signer."),
   SIGNER_KEY_NOT_SAVED(WARN, FEW, "The remote signer has a new key, which the home cannot record."),
   SIGNER_AWAITED(
@@ -227,6 +226,11 @@ public enum LogCode {
       WARN, MANY, "In the signer's log: it has refused a request, such as one to sign twice."),
   SIGNER_MARKED(
       WARN, MANY, "In the signer's log: a certified upgrade has set a last signable height."),
+  SIGNER_ETCD_UNUSABLE(
+      ERROR,
+      MANY,
+      "In the signer's log: etcd is away, forged or has gone back in time. Names its addresses."),
+  SIGNER_ETCD_USABLE(INFO, MANY, "In the signer's log: it can use etcd again."),
   SIGNER_SUSPENDED(
       ERROR,
       MANY,

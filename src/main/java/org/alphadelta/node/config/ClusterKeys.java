@@ -18,7 +18,7 @@ public final class ClusterKeys {
           "adn.cluster.addresses",
           "[]",
           ValueFormat.machines(),
-          "All machines that run this validator through one remote signer, with their cluster ports. "
+          "All machines that run this validator, with their cluster ports. "
               + "'adn cluster' writes the list, which must be the same on each.");
 
   public static final Setting<String> HOST =

@@ -81,9 +81,9 @@ public record NodeConfig(HomeLayout home, Settings settings) {
       throw OperatorError.usage(
           home + " is not a machine of a cluster. Run 'adn cluster init' first.");
     }
-    if (!hasRemoteSigner()) {
+    if (!hasSigner()) {
       throw OperatorError.usage(
-          "adn.cluster.addresses needs a validator with a remote signer, because machines with copies of a key would sign twice. Set adn.signer.link-key, or run 'adn cluster leave'.");
+          "adn.cluster.addresses needs a validator with a signer, because machines with copies of a key would sign twice. Set adn.signer.built-in or adn.signer.link-key, or run 'adn cluster leave'.");
     }
     String name = settings.get(ClusterKeys.MACHINE);
     return machines().stream()
@@ -97,14 +97,26 @@ public record NodeConfig(HomeLayout home, Settings settings) {
                     "one of the names in adn.cluster.addresses"));
   }
 
-  /** Returns whether this node is a validator whose key is at a remote signer. */
+  /** Returns whether this node is a validator whose key and signing state belong to a signer. */
+  public boolean hasSigner() {
+    return hasRemoteSigner() || hasBuiltInSigner();
+  }
+
+  /** Returns whether that signer is another process, whose operator approves its decisions. */
   public boolean hasRemoteSigner() {
     return role() == NodeRole.VALIDATOR && settings.get(RemoteSignerKeys.LINK_KEY).isPresent();
   }
 
-  /** Returns the validator's key file or, with a remote signer, the file of its public keys. */
+  /** Returns whether that signer runs in this node's process. A link key takes precedence. */
+  public boolean hasBuiltInSigner() {
+    return role() == NodeRole.VALIDATOR
+        && settings.get(RemoteSignerKeys.BUILT_IN)
+        && !hasRemoteSigner();
+  }
+
+  /** Returns the validator's key file or, with a signer, the file of its public keys. */
   public Path validatorFile() {
-    return hasRemoteSigner() ? PublicKeyFile.pathFor(home.validatorKey()) : home.validatorKey();
+    return hasSigner() ? PublicKeyFile.pathFor(home.validatorKey()) : home.validatorKey();
   }
 
   /** Returns the file of the key that identifies the node to its peers. */

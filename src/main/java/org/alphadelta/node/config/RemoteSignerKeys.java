@@ -3,10 +3,16 @@ package org.alphadelta.node.config;
 import java.util.Optional;
 import org.alphadelta.core.PublicKey;
 
-/** The configuration keys of a validator whose key is at a remote signer. */
+/** The configuration keys of a validator whose key is at a signer. */
 public final class RemoteSignerKeys {
   static final SettingList KEYS = new SettingList();
 
+  public static final Setting<Boolean> BUILT_IN =
+      KEYS.add(
+          "adn.signer.built-in",
+          "false",
+          ValueFormat.bool(),
+          "Whether the node runs the signer in the home's folder signer/, which then has the validator's keys. 'adn cluster init --etcd' sets it.");
   public static final Setting<Optional<PublicKey>> LINK_KEY =
       KEYS.add(
           "adn.signer.link-key",

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.alphadelta.core.Labeled;
 import org.alphadelta.core.chain.GenesisPairId;
@@ -18,8 +19,17 @@ import org.alphadelta.core.condition.ConditionCode;
  * no addresses, because it is public.
  *
  * @param self the name of the machine that has this view
+ * @param singlePointsOfFailure the parts other than machines of which there is only one
+ * @param otherLosses a sentence for a lost member of etcd, and one for lost remote signers
  */
-public record ClusterHealth(String self, List<Machine> machines) {
+public record ClusterHealth(
+    String self,
+    List<Machine> machines,
+    List<String> singlePointsOfFailure,
+    List<String> otherLosses) {
+  private static final Set<String> LOSSES =
+      Set.of(ConditionCode.ETCD_MEMBER_LOST.label(), ConditionCode.SIGNER_LOST.label());
+
   public ClusterHealth {
     machines = List.copyOf(machines);
   }
@@ -36,7 +46,8 @@ public record ClusterHealth(String self, List<Machine> machines) {
       String name, MachineState state, Optional<GenesisPairId> pair, long height) {}
 
   /** Compares the reports. A machine cannot know by itself that its validator has moved on. */
-  static ClusterHealth of(String self, Map<String, MachineReport> reports) {
+  static ClusterHealth of(
+      String self, Map<String, MachineReport> reports, Optional<HealthSnapshot.Signer> signer) {
     Optional<GenesisPairId> newest =
         reports.values().stream()
             .filter(one -> one.knownState() != MachineState.NO_MEMBER)
@@ -54,7 +65,15 @@ public record ClusterHealth(String self, List<Machine> machines) {
                   report.pair(),
                   report.height()));
         });
-    return new ClusterHealth(self, machines);
+    return new ClusterHealth(
+        self,
+        machines,
+        signer.map(HealthSnapshot.Signer::singlePointsOfFailure).orElse(List.of()),
+        signer.stream()
+            .flatMap(one -> one.problems().stream())
+            .filter(problem -> LOSSES.contains(problem.code()))
+            .map(MachineRules::describeProblem)
+            .toList());
   }
 
   public Verdict signs() {
@@ -75,8 +94,11 @@ public record ClusterHealth(String self, List<Machine> machines) {
     return rest.contains(MachineState.UNKNOWN) ? Verdict.UNKNOWN : Verdict.NO;
   }
 
-  /** Returns whether the validator survives the loss of any one machine. */
+  /** Returns whether the validator survives the loss of any one machine, with all on its host. */
   public Verdict redundant() {
+    if (!otherLosses.isEmpty()) {
+      return Verdict.NO;
+    }
     List<Verdict> each = machines.stream().map(this::survivesLossOf).toList();
     return Stream.of(Verdict.NO, Verdict.UNKNOWN)
         .filter(each::contains)
@@ -103,13 +125,17 @@ public record ClusterHealth(String self, List<Machine> machines) {
                           lenientFormat(
                               "the validator signs, but %s not survive the loss of %s",
                               redundant() == Verdict.NO ? "would" : "may", last.name()))
-                  .orElse("the validator signs, and survives the loss of any one machine");
+                  .orElse(
+                      otherLosses.isEmpty()
+                          ? "the validator signs, and survives the loss of any one machine"
+                          : "the validator signs, but may not survive the loss of another host");
         };
     return verdict
         + machines.stream()
             .filter(one -> one.state() != MachineState.READY)
             .map(one -> "; " + one.name() + " " + one.state().phrase())
-            .collect(joining());
+            .collect(joining())
+        + otherLosses.stream().map(loss -> "; " + loss).collect(joining());
   }
 
   /** If no machine is ready, this machine's other conditions give the cause. */

@@ -297,11 +297,19 @@ public record HealthSnapshot(
   }
 
   /**
-   * The remote signer of this machine, with a sentence for each request that needs approval, and
-   * its reason for refusing votes.
+   * The signer that this machine uses.
+   *
+   * @param awaitingApproval a sentence for each request that needs approval
+   * @param refusal its reason for refusing votes
+   * @param problems those of etcd or of other signers, by the codes of their conditions
+   * @param singlePointsOfFailure the parts other than machines of which there is only one
    */
   public record Signer(
-      boolean connected, List<String> awaitingApproval, Optional<Rejection> refusal) {}
+      boolean connected,
+      List<String> awaitingApproval,
+      Optional<Rejection> refusal,
+      List<Rejection> problems,
+      List<String> singlePointsOfFailure) {}
 
   /** A volume with the node's data, named by one folder on it, relative to the home. */
   public record Volume(String folder, long freeMib, long warnBelowMib) {}

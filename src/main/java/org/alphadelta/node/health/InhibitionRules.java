@@ -3,6 +3,11 @@ package org.alphadelta.node.health;
 import static org.alphadelta.core.condition.ConditionCode.BLOCKS_PRUNED;
 import static org.alphadelta.core.condition.ConditionCode.CHAIN_BARRED;
 import static org.alphadelta.core.condition.ConditionCode.CHAIN_STALLED;
+import static org.alphadelta.core.condition.ConditionCode.ETCD_AWAY;
+import static org.alphadelta.core.condition.ConditionCode.ETCD_FORGED;
+import static org.alphadelta.core.condition.ConditionCode.ETCD_MEMBER_LOST;
+import static org.alphadelta.core.condition.ConditionCode.ETCD_ROLLED_BACK;
+import static org.alphadelta.core.condition.ConditionCode.ETCD_SLOW;
 import static org.alphadelta.core.condition.ConditionCode.GENESIS_MISSING;
 import static org.alphadelta.core.condition.ConditionCode.HISTORIES_DIFFER;
 import static org.alphadelta.core.condition.ConditionCode.INHERITANCE_AWAITED;
@@ -75,6 +80,12 @@ final class InhibitionRules {
               (facts, cause, effect) ->
                   isOnSupersededChains(facts) && facts.peers().connected() == 0,
               NODE_BEHIND),
+          rule(ETCD_FORGED, SIGNER_REFUSES, NOT_SIGNING, NO_RECENT_VOTE),
+          ownMissingVoteExplainsStallRule(ETCD_FORGED),
+          rule(ETCD_ROLLED_BACK, SIGNER_REFUSES, NOT_SIGNING, NO_RECENT_VOTE),
+          ownMissingVoteExplainsStallRule(ETCD_ROLLED_BACK),
+          rule(ETCD_AWAY, SIGNER_REFUSES, NOT_SIGNING, NO_RECENT_VOTE, ETCD_MEMBER_LOST, ETCD_SLOW),
+          ownMissingVoteExplainsStallRule(ETCD_AWAY),
           rule(SIGNER_AWAY, NOT_SIGNING, NO_RECENT_VOTE, NO_COMMITTEE_PEERS),
           ownMissingVoteExplainsStallRule(SIGNER_AWAY),
           rule(SIGNER_REFUSES, NOT_SIGNING, NO_RECENT_VOTE),

@@ -43,8 +43,8 @@ public final class MachineReports {
     return recentReport(self);
   }
 
-  public ClusterHealth health() {
-    return ClusterHealth.of(self, Maps.toMap(names, this::recentReport));
+  public ClusterHealth health(Optional<HealthSnapshot.Signer> signer) {
+    return ClusterHealth.of(self, Maps.toMap(names, this::recentReport), signer);
   }
 
   private MachineReport recentReport(String machine) {

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 import org.alphadelta.core.Durations;
+import org.alphadelta.core.Rejection;
 import org.alphadelta.core.condition.Condition;
 import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.node.health.HealthSnapshot.Usage;
@@ -81,13 +82,27 @@ public final class MachineRules {
                     now,
                     why.sentence().replaceFirst("[.]$", "")))
         .ifPresent(found::add);
+    facts.machine().signer().stream()
+        .flatMap(signer -> signer.problems().stream())
+        .flatMap(problem -> toCondition(problem, now).stream())
+        .forEach(found::add);
     return found.stream();
+  }
+
+  private static Optional<Condition> toCondition(Rejection problem, long now) {
+    return ConditionCode.ofSigner(problem.code())
+        .map(code -> Condition.of(code, NODE, now, describeProblem(problem)));
+  }
+
+  /** Returns a problem's first sentence. The condition has advice of its own. */
+  static String describeProblem(Rejection problem) {
+    return problem.message().replaceFirst("[.]( .*)?$", "");
   }
 
   private static Optional<Condition> detectSignerProblem(HealthSnapshot.Signer signer, long now) {
     if (!signer.connected()) {
       return Optional.of(
-          Condition.of(ConditionCode.SIGNER_AWAY, NODE, now, "the remote signer is not connected"));
+          Condition.of(ConditionCode.SIGNER_AWAY, NODE, now, "no signer is connected"));
     }
     List<String> requests = signer.awaitingApproval();
     return requests.isEmpty()

@@ -15,6 +15,7 @@ public enum MachineState implements Labeled {
   UNKNOWN("does not report, so its state is unknown"),
   STUCK("has a disk or an actor that hangs"),
   NO_SIGNER("is not connected to the signer"),
+  NO_ETCD("cannot use etcd"),
   JOINING("has not started its chains yet"),
   REFUSED("is refused by the signer, or may not sign"),
   WRONG_CLOCK("has a wrong clock"),
@@ -33,6 +34,9 @@ public enum MachineState implements Labeled {
       ImmutableMap.<ConditionCode, MachineState>builder()
           .put(ConditionCode.NODE_STUCK, STUCK)
           .put(ConditionCode.SIGNER_AWAY, NO_SIGNER)
+          .put(ConditionCode.ETCD_FORGED, NO_ETCD)
+          .put(ConditionCode.ETCD_ROLLED_BACK, NO_ETCD)
+          .put(ConditionCode.ETCD_AWAY, NO_ETCD)
           .put(ConditionCode.SIGNER_REFUSES, REFUSED)
           .put(ConditionCode.CHAIN_BARRED, REFUSED)
           .put(ConditionCode.NOT_SIGNING, REFUSED)
@@ -61,7 +65,11 @@ public enum MachineState implements Labeled {
 
   /** Returns whether the machine certainly signs nothing. One with a wrong clock may still vote. */
   boolean preventsSigning() {
-    return this == NO_SIGNER || this == JOINING || this == REFUSED || this == NO_MEMBER;
+    return this == NO_SIGNER
+        || this == NO_ETCD
+        || this == JOINING
+        || this == REFUSED
+        || this == NO_MEMBER;
   }
 
   /**

@@ -63,20 +63,24 @@ final class NodeFacts {
     return setup.journaling().clock().millis();
   }
 
+  Optional<HealthSnapshot.Signer> signerHealth() {
+    return signer().orElse(null) instanceof RemoteSigner remote
+        ? Optional.of(
+            new HealthSnapshot.Signer(
+                remote.isConnected(),
+                remote.describeRequestsAwaitingApproval(),
+                SignerChannels.of(keys).flatMap(SignerChannels::refusal),
+                remote.problems(),
+                remote.singlePointsOfFailure()))
+        : Optional.empty();
+  }
+
   HealthSnapshot.Machine machineHealth() {
-    Optional<HealthSnapshot.Signer> signer =
-        signer().orElse(null) instanceof RemoteSigner remote
-            ? Optional.of(
-                new HealthSnapshot.Signer(
-                    remote.isConnected(),
-                    remote.describeRequestsAwaitingApproval(),
-                    SignerChannels.of(keys).flatMap(SignerChannels::refusal)))
-            : Optional.empty();
     return new HealthSnapshot.Machine(
         setup.volumes().get(),
         heap,
         descriptors,
-        signer,
+        signerHealth(),
         setup.watchdog().worstHang(),
         setup.watchdog().detectRecentProcessPause());
   }

@@ -29,7 +29,6 @@ import org.alphadelta.node.chain.pair.EvidenceKeeper;
 import org.alphadelta.node.health.AwaitedAccounts;
 import org.alphadelta.node.health.HealthSnapshot;
 import org.alphadelta.node.health.MachineReport;
-import org.alphadelta.node.health.MachineReports;
 import org.alphadelta.node.p2p.mesh.Peers;
 import org.alphadelta.node.p2p.mesh.UpgradeAnnouncements;
 import org.alphadelta.node.root.NodePort.Offence;
@@ -269,7 +268,7 @@ final class StatusBoard {
         current.map(awaited::get),
         offenders.expireAndList(),
         facts.machineHealth(),
-        setup.machines().map(MachineReports::health));
+        setup.machines().map(reports -> reports.health(facts.signerHealth())));
   }
 
   /** Leaves this machine's state where its siblings get it from, if it has any. */
@@ -387,7 +386,7 @@ final class StatusBoard {
         setup.volumes().get().stream().mapToLong(HealthSnapshot.Volume::freeMib).min().orElse(0)
             << 20,
         conditions,
-        setup.machines().map(MachineReports::health));
+        setup.machines().map(reports -> reports.health(facts.signerHealth())));
   }
 
   private ValidatorId identity(PublicKey key, Optional<GenesisPairId> current) {

@@ -21,9 +21,9 @@ import org.alphadelta.signer.SignerChannels;
 import org.alphadelta.signer.SignerMessage;
 
 /**
- * Casts the votes of a validator whose key is at a remote signer. Other machines may use that
- * signer too, so it decides, and no journal does. A typed vote is one request for a signature. From
- * then on, every machine polls for the votes that stand, and sends those that the chain lacks.
+ * Casts the votes of a validator whose key is at a signer. Other machines may use that signer too,
+ * so it decides, and no journal does. A typed vote is one request for a signature. From then on,
+ * every machine polls for the votes that stand, and sends those that the chain lacks.
  *
  * <p>All methods run inside the voting actor.
  *
@@ -32,7 +32,7 @@ import org.alphadelta.signer.SignerMessage;
 final class SignerVotes<C> {
   private static final CommandResult AWAY =
       CommandResult.notReady(
-          "The remote signer does not answer. Check that 'adn signer serve' runs, and try again.");
+          "The signer does not answer, or cannot use etcd. See 'adn status', and try again.");
 
   private final ActorContext<C> context;
   private final SignerChannels signer;
@@ -131,7 +131,16 @@ final class SignerVotes<C> {
           vote.ballot() == Ballot.YES && signer.reportsDecisions() ? waiting : refused);
     }
     return fetchStandingBallot(vote)
-        .thenApply(standing -> standing.equals(Optional.of(vote.ballot())) ? waiting : refused);
+        .thenCompose(
+            standing -> {
+              if (standing.equals(Optional.of(vote.ballot()))) {
+                return CompletableFuture.completedFuture(waiting);
+              }
+              // etcd may still apply a write that it has not confirmed, so the outcome is unknown.
+              return refused.code().equals(CommandResult.NOT_READY) && signer.isShared()
+                  ? new CompletableFuture<>()
+                  : CompletableFuture.completedFuture(refused);
+            });
   }
 
   private CompletableFuture<Optional<Ballot>> fetchStandingBallot(Typed vote) {

@@ -171,7 +171,7 @@ public final class HomeFiles {
   /** Returns the origin of the signing state, or empty unless this home is its owner. */
   public static Optional<SigningOrigin> findSigningOrigin(NodeConfig config) {
     HomeLayout home = config.home();
-    boolean owns = config.role() == NodeConfig.NodeRole.VALIDATOR && !config.hasRemoteSigner();
+    boolean owns = config.role() == NodeConfig.NodeRole.VALIDATOR && !config.hasSigner();
     return home.validatorId()
         .filter(any -> owns)
         .map(id -> new SigningOrigin(new FileDisk(), home, id));
@@ -210,8 +210,7 @@ public final class HomeFiles {
    * Returns the public keys that a validator has at its remote signer, oldest first. Fails with
    * exit code 10 in a retired home, and with 2 if the home also has a private key.
    */
-  public static List<PublicKey> readRemoteSignerPublicKeys(NodeConfig config)
-      throws KeyFileException {
+  public static List<PublicKey> readSignerPublicKeys(NodeConfig config) throws KeyFileException {
     requireSigningNotBlocked(config);
     List<Path> present = config.home().validatorKeyFiles().listExistingFiles();
     if (!present.isEmpty()) {
@@ -219,7 +218,10 @@ public final class HomeFiles {
           lenientFormat(
               "%s is set, but %s exists. Move that file to the signer's host, and keep its"
                   + " first line in %s.",
-              RemoteSignerKeys.LINK_KEY.key(), present.getFirst(), config.validatorFile()));
+              (config.hasRemoteSigner() ? RemoteSignerKeys.LINK_KEY : RemoteSignerKeys.BUILT_IN)
+                  .key(),
+              present.getFirst(),
+              config.validatorFile()));
     }
     return PublicKeyFile.read(config.validatorFile());
   }
@@ -232,15 +234,15 @@ public final class HomeFiles {
    */
   public static List<PublicKey> readPublicKeys(NodeConfig config) throws KeyFileException {
     List<PublicKey> known = config.home().validatorKeyFiles().readPublicKeys();
-    return known.isEmpty() && config.hasRemoteSigner()
+    return known.isEmpty() && config.hasSigner()
         ? PublicKeyFile.read(config.validatorFile())
         : known;
   }
 
   /** Returns the validator's identity, wherever its private key is. Fails like the above. */
   public static ValidatorId readValidatorId(NodeConfig config) throws KeyFileException {
-    return config.hasRemoteSigner()
-        ? new ValidatorId(readRemoteSignerPublicKeys(config).getFirst())
+    return config.hasSigner()
+        ? new ValidatorId(readSignerPublicKeys(config).getFirst())
         : readValidatorKeys(config).identity();
   }
 

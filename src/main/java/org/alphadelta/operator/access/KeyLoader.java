@@ -115,6 +115,16 @@ public final class KeyLoader {
         key.publicKey(), new HeldKey.InFile(file, Optional.of(SignerHome.PASSPHRASE)));
   }
 
+  /** A file that another signer has stored, and that was copied here, has this one's passphrase. */
+  public HeldKey.Source recognizeOwnFile(HeldKey.Source source) {
+    Path root = home.layout().root();
+    return source instanceof HeldKey.InFile(Path file, Optional<Path> passphraseFile)
+            && passphraseFile.isEmpty()
+            && root.resolve("keys").equals(file.normalize().getParent())
+        ? new HeldKey.InFile(root.relativize(file.normalize()), Optional.of(SignerHome.PASSPHRASE))
+        : source;
+  }
+
   /** Returns the key's path or token URI, for a message. */
   public static String describe(HeldKey.Source source) {
     return switch (source) {

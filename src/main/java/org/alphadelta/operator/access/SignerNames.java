@@ -8,12 +8,9 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.ValidatorNames;
 import org.alphadelta.protocol.genesis.GenesisPair;
-import org.alphadelta.protocol.ledger.proof.CommitteeChange;
 import org.alphadelta.signer.serve.GenesisCopies;
 import org.alphadelta.signer.serve.SignerHome;
-import org.alphadelta.storage.disk.ReadOnlyDisk;
 import org.alphadelta.storage.disk.StoreDamage;
-import org.alphadelta.storage.signing.FollowedCommittee;
 
 /** Finds the validators' names for a signer's operator, in files that the signer has verified. */
 public final class SignerNames {
@@ -23,7 +20,8 @@ public final class SignerNames {
   public static ValidatorNames readValidatorNames(SignerHome home) {
     List<Committee> committees = new ArrayList<>();
     try {
-      List<ChainId> served = home.readChains().chains();
+      SignerHome.View state = home.readView();
+      List<ChainId> served = state.chainIds().chains();
       List<Hash> hashes = served.stream().map(ChainId::genesis).toList();
       for (ChainId chain : served) {
         if (chain.kind() == ChainKind.ALPHA) {
@@ -31,10 +29,7 @@ public final class SignerNames {
               .findPair(chain.genesis(), hashes)
               .map(GenesisPair::committee)
               .ifPresent(committees::add);
-          new FollowedCommittee(new ReadOnlyDisk(), home.layout(), chain)
-              .read()
-              .map(CommitteeChange::next)
-              .ifPresent(committees::add);
+          state.findChangedCommittee(chain).ifPresent(committees::add);
         }
       }
       return ValidatorNames.NONE.withCommittees(committees);

@@ -42,8 +42,12 @@ import org.alphadelta.node.home.HomePins;
 import org.alphadelta.node.home.MainnetHandover;
 import org.alphadelta.operator.access.CommandContext;
 import org.alphadelta.operator.access.HomeFiles;
+import org.alphadelta.operator.signer.SignerCreation;
 import org.alphadelta.protocol.genesis.Pins;
 import org.alphadelta.protocol.wire.ListenAddress;
+import org.alphadelta.signer.etcd.EtcdAccess;
+import org.alphadelta.signer.serve.SignerHome;
+import org.alphadelta.signer.serve.StateSharing;
 import org.alphadelta.storage.disk.AtomicFile;
 import org.alphadelta.storage.disk.FileDisk;
 import org.alphadelta.storage.disk.FormatFile;
@@ -54,8 +58,8 @@ import org.alphadelta.storage.disk.ReadOnlyDisk;
  * Changes the list of machines in one home's configuration, and creates the homes of further
  * machines. The node may be running, and reads the change at its next start.
  *
- * <p>No step can endanger the validator, because only the signer has its key and signing state. The
- * machines share no secret.
+ * <p>No list can endanger the validator, because only its signers have the key and the signing
+ * state. A built-in signer is part of its machine's home, and is created and removed with it.
  */
 public record ClusterSetup(NodeConfig config, CommandContext context) {
   private static final Set<String> LOOPBACKS = Set.of("127.0.0.1", "::1", "localhost");
@@ -64,8 +68,10 @@ public record ClusterSetup(NodeConfig config, CommandContext context) {
    * Makes this home the first machine of a cluster, and returns its new configuration.
    *
    * @param linkKey the signer's link key, unless the configuration has it already
+   * @param etcd gives the stopped node a built-in signer, whose state moves there
    */
-  public NodeConfig form(String name, ListenAddress listen, Optional<String> linkKey)
+  public NodeConfig form(
+      String name, ListenAddress listen, Optional<String> linkKey, Optional<EtcdAccess> etcd)
       throws IOException, ConfigException, KeyFileException {
     MachineAddress own = describeMachine(name, HomeFiles.readNodeKey(config).publicKey(), listen);
     if (!config.siblings().isEmpty() && !config.requireOwnMachine().equals(own)) {
@@ -76,19 +82,43 @@ public record ClusterSetup(NodeConfig config, CommandContext context) {
     Map<String, String> values = identitySettings(own);
     values.put(ClusterKeys.ADDRESSES.key(), formatList(machinesWith(config.siblings(), own)));
     linkKey.ifPresent(key -> values.put(RemoteSignerKeys.LINK_KEY.key(), key));
-    if (!config.hasRemoteSigner()
+    if (etcd.isPresent()) {
+      values.put(RemoteSignerKeys.BUILT_IN.key(), "true");
+    } else if (!config.hasSigner()
         && LOOPBACKS.contains(config.settings().get(RemoteSignerKeys.HOST))) {
       values.put(RemoteSignerKeys.HOST.key(), listen.host());
     }
     NodeConfig formed = HomeFiles.loadConfig(config.home(), values, context);
-    if (!formed.hasRemoteSigner()) {
+    if (formed.hasRemoteSigner() == etcd.isPresent() || !formed.hasSigner()) {
       throw OperatorError.usage(
-          "The machines of a cluster need a remote signer. Move the validator's key to one with 'adn signer init --from', and add --signer LINK_KEY here.");
+          formed.hasRemoteSigner()
+              ? "--etcd is for a built-in signer, but this validator has a remote one. Leave it out, and use 'adn signer add' for several signers."
+              : "The machines of a validator need a signer. Add --etcd DIR for built-in signers (see 'adn cluster etcd'), or --signer LINK_KEY for a remote one.");
+    }
+    peerAddressOf(formed);
+    requireNotInEnvironment(values.keySet());
+    if (etcd.isPresent()) {
+      buildSignerIn(name, etcd.get());
     }
     HomeFiles.readValidatorId(formed); // fails while the home still has the private key
-    peerAddressOf(formed);
     write(values);
     return formed;
+  }
+
+  /** The node cannot start between the steps, and a repeated command skips those that are done. */
+  private void buildSignerIn(String name, EtcdAccess etcd) throws IOException, KeyFileException {
+    SignerHome signer = builtInSigner();
+    if (!signer.exists()) {
+      StateSharing.requireRoomIn(etcd, HomeFiles.readValidatorId(config));
+      HomeFiles.requireAbsentOrEmpty(signer.root());
+      new SignerCreation(signer, context.shell())
+          .moveKeysFromNode(config, Optional.empty(), () -> {});
+    }
+    new StateSharing(signer).moveToEtcd(etcd, name);
+  }
+
+  private SignerHome builtInSigner() {
+    return SignerHome.of(config.home().builtInSigner());
   }
 
   /**
@@ -129,6 +159,11 @@ public record ClusterSetup(NodeConfig config, CommandContext context) {
     requireOwnPorts(added);
     HomeFiles.requireAbsentOrEmpty(created.root());
 
+    if (config.hasBuiltInSigner()) {
+      new SignerCreation(builtInSigner(), context.shell())
+          .createSibling(name, created.builtInSigner())
+          .forEach(context.shell()::printNote);
+    }
     writeHome(added, nodeKey, pins, values);
     write(listSettings(machine, peer));
     return added;
@@ -139,8 +174,21 @@ public record ClusterSetup(NodeConfig config, CommandContext context) {
     write(listSettings(describeMachine(name, peer.nodeKey().orElseThrow(), listen), peer));
   }
 
-  /** Forgets these siblings. With the last one, this home becomes an ordinary node again. */
-  public void removeSiblings(List<MachineAddress> gone) throws IOException {
+  /**
+   * Forgets these siblings. With the last one, this home becomes an ordinary node again.
+   *
+   * @param takesState whether a built-in signer moves the state from etcd into its own files. The
+   *     node must be stopped for that.
+   */
+  public void removeSiblings(List<MachineAddress> gone, boolean takesState) throws IOException {
+    if (config.hasBuiltInSigner() && builtInSigner().isShared()) {
+      StateSharing sharing = new StateSharing(builtInSigner());
+      if (takesState) {
+        sharing.moveToFiles();
+      } else {
+        gone.forEach(one -> sharing.forgetSigner(one.name()));
+      }
+    }
     Map<String, String> values = new LinkedHashMap<>();
     if (gone.containsAll(config.siblings())) {
       values.put(ClusterKeys.MACHINE.key(), "");
@@ -170,16 +218,21 @@ public record ClusterSetup(NodeConfig config, CommandContext context) {
     return new PeerAddress(Optional.of(own.nodeKey()), new ListenAddress(host, p2p.port()));
   }
 
-  private static MachineAddress describeMachine(String name, PublicKey key, ListenAddress listen) {
+  /** Returns the name of a machine or a signer. Fails with exit code 2 if it is malformed. */
+  public static String requireName(String name) {
     if (ValueFormat.name(1).parse(name).filter(name::equals).isEmpty()) {
       throw OperatorError.usage(
-          "'" + name + "' cannot name a machine. Use 1 to 63 letters, digits, '.', '_' and '-'.");
+          "'" + name + "' cannot be a name. Use 1 to 63 letters, digits, '.', '_' and '-'.");
     }
+    return name;
+  }
+
+  private static MachineAddress describeMachine(String name, PublicKey key, ListenAddress listen) {
     if (NodeConfig.isWildcard(listen.host())) {
       throw OperatorError.usage(
           "--listen", listen.host(), "an address that the other machines can dial");
     }
-    return new MachineAddress(name, key, listen);
+    return new MachineAddress(requireName(name), key, listen);
   }
 
   private static Map<String, String> identitySettings(MachineAddress machine) {
@@ -242,9 +295,10 @@ public record ClusterSetup(NodeConfig config, CommandContext context) {
             : config.passphraseFile().normalize().toString());
     values.put(ConfigKeys.P2P_ADVERTISED_HOST.key(), "");
     values.put(ConfigKeys.P2P_ADVERTISED_PORT.key(), "0");
-    values.put(
-        RemoteSignerKeys.LINK_KEY.key(),
-        config.settings().get(RemoteSignerKeys.LINK_KEY).orElseThrow().hex());
+    config
+        .settings()
+        .get(RemoteSignerKeys.LINK_KEY)
+        .ifPresent(key -> values.put(RemoteSignerKeys.LINK_KEY.key(), key.hex()));
     for (Setting<String> key :
         List.of(ConfigKeys.P2P_HOST, RemoteSignerKeys.HOST, ConfigKeys.REST_HOST)) {
       String own = config.settings().get(key);
@@ -263,6 +317,7 @@ public record ClusterSetup(NodeConfig config, CommandContext context) {
                 ConfigKeys.REST_PORT,
                 ConfigKeys.ADMIN_PORT,
                 RemoteSignerKeys.PORT)
+            .filter(port -> config.hasRemoteSigner() || !port.equals(RemoteSignerKeys.PORT))
             .filter(port -> own.get(port) != 0 && own.get(port).equals(added.settings().get(port)))
             .map(port -> " --set " + port.key() + "=PORT")
             .collect(joining());
@@ -298,7 +353,7 @@ public record ClusterSetup(NodeConfig config, CommandContext context) {
     HomeLayout own = config.home();
     HomeLayout home = added.home();
     SecureRandom random = context.shell().random();
-    String publicKeys = PublicKeyFile.format(HomeFiles.readRemoteSignerPublicKeys(config));
+    String publicKeys = PublicKeyFile.format(HomeFiles.readSignerPublicKeys(config));
     Passphrase.Generated generated = Passphrase.generate(random);
     boolean keepsPassphrase = added.passphraseFile().equals(home.passphrase());
     Passphrase passphrase =

@@ -29,6 +29,9 @@ import org.alphadelta.protocol.genesis.GenesisGenerator;
 import org.alphadelta.protocol.genesis.GenesisPair;
 import org.alphadelta.protocol.genesis.Pins;
 import org.alphadelta.protocol.genesis.SignedAttestation;
+import org.alphadelta.signer.serve.Approvals;
+import org.alphadelta.signer.serve.Permission;
+import org.alphadelta.signer.serve.SignerHome;
 import org.alphadelta.storage.chain.ChainPointer;
 import org.alphadelta.storage.chain.snapshot.StateFiles;
 import org.alphadelta.storage.disk.Disk;
@@ -119,12 +122,15 @@ public final class GenesisImporter {
       boolean attests =
           !isOfUpgrade(pair) && signer.isPresent() && role.equals(Optional.of(Role.GOVERNOR));
       Optional<SignedAttestation> attestation =
-          attests && !config.hasRemoteSigner()
+          attests && !config.hasSigner()
               ? HomeFiles.readValidatorKeys(config)
                   .findSignerIn(pair.committee())
                   .flatMap(key -> attest(existing, pair, key))
               : Optional.empty();
-      if (attests && config.hasRemoteSigner()) {
+      if (config.hasBuiltInSigner() && !isOfUpgrade(pair)) {
+        Approvals.recordCommand(
+            SignerHome.of(existing.builtInSigner()), Permission.forGenesis(pair.id()));
+      } else if (attests && config.hasSigner()) {
         shell.printNote(
             "note: the node will ask its signer to attest this genesis, which needs the approval of the signer's operator.");
       }
@@ -241,14 +247,14 @@ public final class GenesisImporter {
       NodeConfig config, GenesisPairId pair, ValidatorId validator) {
     HomeLayout layout = config.home();
     SigningOrigin origin = new SigningOrigin(disk, layout, validator);
-    if (!config.hasRemoteSigner()
+    if (!config.hasSigner()
         && !origin.knowsAllSignatures()
         && !disk.exists(layout.genesisCache())) {
       shell.printNote("note: " + SigningOrigin.recoveryAdvice(origin.home()));
       return false;
     }
     HomeFiles.findSigningOrigin(config).ifPresent(SigningOrigin::requireAllSignaturesKnown);
-    if (!origin.tryInitializeNodeStates(pair, config.hasRemoteSigner())) {
+    if (!origin.tryInitializeNodeStates(pair, config.hasSigner())) {
       throw OperatorError.safetyStop(origin.recoveryAdvice(pair));
     }
     return true;

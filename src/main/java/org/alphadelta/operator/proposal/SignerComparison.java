@@ -8,12 +8,9 @@ import org.alphadelta.core.chain.Committee;
 import org.alphadelta.node.api.json.GovernanceApi.TermsJson;
 import org.alphadelta.protocol.genesis.GenesisGenerator;
 import org.alphadelta.protocol.genesis.GenesisPair;
-import org.alphadelta.protocol.ledger.proof.CommitteeChange;
 import org.alphadelta.signer.serve.GenesisCopies;
 import org.alphadelta.signer.serve.ShownUpgrade;
 import org.alphadelta.signer.serve.SignerHome;
-import org.alphadelta.storage.disk.ReadOnlyDisk;
-import org.alphadelta.storage.signing.FollowedCommittee;
 
 /**
  * Both sides of an upgrade, from files that a remote signer has verified.
@@ -26,7 +23,8 @@ public record SignerComparison(PairSummary before, PairSummary after, boolean ha
 
   /** Returns empty if the node has not sent the genesis of the source chains. */
   public static Optional<SignerComparison> read(SignerHome home, ShownUpgrade upgrade) {
-    List<ChainId> served = home.readChains().chains();
+    SignerHome.View state = home.readView();
+    List<ChainId> served = state.chainIds().chains();
     GenesisCopies copies = new GenesisCopies(home);
     Optional<GenesisPair> source =
         copies.findPair(upgrade.source().genesis(), served.stream().map(ChainId::genesis).toList());
@@ -35,7 +33,11 @@ public record SignerComparison(PairSummary before, PairSummary after, boolean ha
     if (source.isEmpty()) {
       return Optional.empty();
     }
-    Committee voters = findVoters(home, upgrade).orElse(source.get().committee());
+    Committee voters =
+        upgrade
+            .voters()
+            .or(() -> state.findChangedCommittee(upgrade.source()))
+            .orElse(source.get().committee());
     PairSummary after =
         target
             .map(
@@ -48,15 +50,5 @@ public record SignerComparison(PairSummary before, PairSummary after, boolean ha
             PairSummary.ofRunning(new SourcePair(source.get(), voters), LISTED),
             after,
             target.isPresent()));
-  }
-
-  private static Optional<Committee> findVoters(SignerHome home, ShownUpgrade upgrade) {
-    return upgrade
-        .voters()
-        .or(
-            () ->
-                new FollowedCommittee(new ReadOnlyDisk(), home.layout(), upgrade.source())
-                    .read()
-                    .map(CommitteeChange::next));
   }
 }

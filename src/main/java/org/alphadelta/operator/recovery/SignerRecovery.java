@@ -99,21 +99,17 @@ public final class SignerRecovery {
    * if the validator must not sign again on these terms, and with 2 if the request lacks something.
    */
   public Result recoverSigningState() throws IOException, ConfigException, InterruptedException {
-    SignerHome signer = SignerHome.of(request.home());
+    SignerHome signer = SignerHome.locate(request.home());
     HomeLayout layout = new HomeLayout(request.home());
-    if (signer.exists()
-        ? signer.readState().stopped()
-        : SigningHold.of(layout).stoppedMarker().isSet()) {
-      throw OperatorError.no(
-          request.home()
-              + " has stopped signing for good, and no recovery changes that. Go on with docs/runbooks/lost-quorum.md.");
-    }
     if (signer.exists()) {
       return runRequestedRecovery(StateOwner.of(signer), Optional.empty());
     }
+    if (SigningHold.of(layout).stoppedMarker().isSet()) {
+      throw StateOwner.stoppedError(request.home());
+    }
     SigningHold.of(layout).requireRestoreFinished();
     NodeConfig config = HomeFiles.loadConfig(HomeFiles.requireHome(request.home()), context);
-    if (config.hasRemoteSigner()) {
+    if (config.hasSigner()) {
       return new Result(
           List.of(),
           "Nothing is needed here, because the remote signer owns the signing state. If the signer has lost it, run this command on the signer's directory.");

@@ -1,6 +1,7 @@
 package org.alphadelta.operator.recovery;
 
 import java.io.Closeable;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,9 +21,11 @@ import org.alphadelta.protocol.consensus.signing.SignRecord;
 import org.alphadelta.protocol.genesis.UpgradeCertificate;
 import org.alphadelta.protocol.genesis.UpgradeCertificates;
 import org.alphadelta.protocol.ledger.proof.CommitteeChange;
+import org.alphadelta.signer.serve.GuardState;
 import org.alphadelta.signer.serve.SignerHome;
 import org.alphadelta.signer.serve.StateMaintenance;
 import org.alphadelta.signer.serve.StateStore;
+import org.alphadelta.signer.serve.ValidatorState;
 import org.alphadelta.storage.chain.ChainPointer;
 import org.alphadelta.storage.chain.StoredBlocks;
 import org.alphadelta.storage.disk.FileDisk;
@@ -31,7 +34,6 @@ import org.alphadelta.storage.disk.HomeLock;
 import org.alphadelta.storage.genesis.CertificateStore;
 import org.alphadelta.storage.genesis.GenesisFiles;
 import org.alphadelta.storage.genesis.GenesisSummary;
-import org.alphadelta.storage.signing.FollowedCommittee;
 import org.alphadelta.storage.signing.Recovery;
 import org.alphadelta.storage.signing.SigningHistory;
 import org.alphadelta.storage.signing.SigningHold;
@@ -125,10 +127,24 @@ sealed interface StateOwner extends Closeable {
   }
 
   static StateOwner of(SignerHome signer) {
+    StateStore store = signer.openStateForRecovery();
+    ValidatorState state = store.readValidator();
+    if (state.stopped() || state.hasMovedAway()) {
+      store.close();
+      throw state.stopped()
+          ? stoppedError(signer.root())
+          : OperatorError.no(state.suspension().orElseThrow().message());
+    }
     return new AtSigner(
-        new SigningOrigin(signer.disk(), signer.layout(), signer.readSettings().identity()),
+        new SigningOrigin(signer.disk(), signer.layout(), state.validator()),
         signer.readSettings().publicKeys(),
-        signer.openState());
+        store);
+  }
+
+  static OperatorError stoppedError(Path home) {
+    return OperatorError.no(
+        home
+            + " has stopped signing for good, and no recovery changes that. Go on with docs/runbooks/lost-quorum.md.");
   }
 
   static StateOwner of(HomeLayout home) {
@@ -152,12 +168,17 @@ sealed interface StateOwner extends Closeable {
     return home.validatorKeyFiles().readPublicKeys();
   }
 
-  /** A remote signer. */
+  /** A signer, remote or built in. */
   record AtSigner(SigningOrigin origin, List<PublicKey> keys, StateStore store)
       implements StateOwner {
     @Override
     public SigningHistory readHistory() {
       return store.readValidator().history();
+    }
+
+    @Override
+    public List<SignRecord> readSignStates() {
+      return store.readChains().stream().map(GuardState::record).toList();
     }
 
     @Override
@@ -175,9 +196,10 @@ sealed interface StateOwner extends Closeable {
       List<CommitteeChange> committees = new ArrayList<>();
       heights.alphaSplitIfDeltaOpen().ifPresent(committees::add);
       for (ChainTip tip : tips) {
-        var followed = new FollowedCommittee(origin.disk(), origin.home(), tip.chain());
+        Optional<CommitteeChange> followed =
+            store.readChain(tip.chain()).flatMap(GuardState::lastChange);
         // A node that may be out of date must not lead the signer back to keys that have left.
-        if (tip.hasSafeWatermark() || epoch(tip.lastChange()) >= epoch(followed.read())) {
+        if (tip.hasSafeWatermark() || epoch(tip.lastChange()) >= epoch(followed)) {
           tip.lastChange().ifPresent(committees::add);
         }
       }

@@ -135,6 +135,11 @@ public final class FinalStop {
                   .toList();
       List<PublicKey> own = HomeFiles.readPublicKeys(config);
       List<SignRecord> states = confirmAndStopSigning(layout);
+      if (config.hasBuiltInSigner()) {
+        try (StateStore store = SignerHome.of(layout.builtInSigner()).openState()) {
+          StateMaintenance.stopForGood(store);
+        }
+      }
       List<ChainEnd> ends = new ArrayList<>();
       List<BlockId> heads = List.of();
       for (GenesisPairId pair : pairs) {
@@ -165,7 +170,7 @@ public final class FinalStop {
         heads =
             heads.isEmpty() || stored.stream().anyMatch(one -> one.height() > 0) ? stored : heads;
       }
-      return new Result(new StopReport(ends, config.hasRemoteSigner()), heads);
+      return new Result(new StopReport(ends, config.hasSigner()), heads);
     }
   }
 

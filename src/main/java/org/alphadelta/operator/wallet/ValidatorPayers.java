@@ -72,7 +72,7 @@ public final class ValidatorPayers {
     List<PublicKey> own =
         named.isEmpty() || payload.idempotent() ? HomeFiles.readPublicKeys(config) : List.of();
     // With a remote signer, an attempt of an earlier key may wait unseen on another machine.
-    boolean namesKey = from.isPresent() || !payload.idempotent() || !config.hasRemoteSigner();
+    boolean namesKey = from.isPresent() || !payload.idempotent() || !config.hasSigner();
     return createPayerFactory(admin, named, own, config.hasRemoteSigner(), namesKey);
   }
 
@@ -80,7 +80,7 @@ public final class ValidatorPayers {
       NodeLink admin,
       Optional<PublicKey> named,
       List<PublicKey> own,
-      boolean hasRemoteSigner,
+      boolean needsApproval,
       boolean namesKey) {
     return chains -> {
       PublicKey sender = named.orElseGet(() -> findCurrentKey(own, chains.node()));
@@ -88,7 +88,7 @@ public final class ValidatorPayers {
           admin,
           sender,
           Stream.concat(Stream.of(sender), own.stream()).distinct().toList(),
-          hasRemoteSigner,
+          needsApproval,
           namesKey);
     };
   }

@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -81,14 +82,24 @@ final class FileSender {
     }
   }
 
-  /** Serves one connection on the calling thread, for as long as it is the current one. */
+  /**
+   * Serves one connection on the calling thread, until it ends. Every signer gets the files, so
+   * that the operator can review an upgrade at any of them.
+   *
+   * @param isCurrent tests whether this connection gets the node's requests
+   */
   void sendMissingFilesWhileConnected(SignerSession session, BooleanSupplier isCurrent) {
     long pauseNanos = 0;
     try {
-      while (isCurrent.getAsBoolean()) {
-        Optional<Shown> next = Optional.ofNullable(shown.poll(pauseNanos, TimeUnit.NANOSECONDS));
+      while (session.isOpen()) {
+        Optional<Shown> next = Optional.empty();
+        if (isCurrent.getAsBoolean()) {
+          next = Optional.ofNullable(shown.poll(pauseNanos, TimeUnit.NANOSECONDS));
+        } else {
+          LockSupport.parkNanos(pauseNanos);
+        }
         long began = MonotonicClock.system().nanos();
-        boolean isComplete = trySendMissingFiles(session, next.map(Shown::genesis));
+        boolean isComplete = trySendMissingFiles(session, next.map(Shown::genesis), isCurrent);
         next.ifPresent(one -> one.sent().complete(isComplete));
         pauseNanos =
             Math.max(
@@ -101,7 +112,8 @@ final class FileSender {
   }
 
   /** Returns false if a file was refused or could not be sent. */
-  private boolean trySendMissingFiles(SignerSession session, Optional<GenesisPair> extra) {
+  private boolean trySendMissingFiles(
+      SignerSession session, Optional<GenesisPair> extra, BooleanSupplier isCurrent) {
     try {
       FileMessage.Inventory inventory = fetchInventory(session);
       List<UpgradeCertificate> due = certificatesToSend(new ChainList(inventory.served()), extra);
@@ -113,7 +125,10 @@ final class FileSender {
           readWantedGeneses(due.isEmpty() ? inventory : fetchInventory(session), extra)) {
         isComplete &= send(session, FileMessage.Piece.of(genesis));
       }
-      new UpgradeFetcher(session, channels).publishMissedUpgrades(inventory, findNewestPair(extra));
+      if (isCurrent.getAsBoolean()) {
+        new UpgradeFetcher(session, channels)
+            .publishMissedUpgrades(inventory, findNewestPair(extra));
+      }
       return isComplete;
     } catch (SignerUnavailable | CompletionException away) {
       return false;

@@ -1,6 +1,8 @@
 package org.alphadelta.signer.client;
 
+import com.google.common.collect.Comparators;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -13,6 +15,7 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.RemoteSigner;
 import org.alphadelta.core.Signature;
+import org.alphadelta.core.Signer;
 import org.alphadelta.core.SignerRefused;
 import org.alphadelta.core.SignerUnavailable;
 import org.alphadelta.core.crypto.Ed25519;
@@ -21,8 +24,12 @@ import org.alphadelta.protocol.genesis.RemoteAttester;
 import org.alphadelta.signer.SignerChannels;
 import org.alphadelta.signer.SignerMessage;
 
-/** One of the validator's keys at the remote signer. It verifies every signature that it gets. */
-record RemoteKey(PublicKey publicKey, SignerLink link)
+/**
+ * One of the validator's keys at its signer. It verifies every signature that it gets.
+ *
+ * @param commandEndsMillis see {@link SignerMessage.Sign}
+ */
+record RemoteKey(PublicKey publicKey, SignerLink link, long commandEndsMillis)
     implements RemoteSigner, RemoteAttester, SignerChannels.Key {
   /** How long after a request {@link Request#poll} still waits. A near signer needs less. */
   private static final Duration POLL_WAIT = Duration.ofMillis(25);
@@ -32,6 +39,29 @@ record RemoteKey(PublicKey publicKey, SignerLink link)
 
   /** Handshakes use {@link #sign}, and outsiders start those. They must leave room for votes. */
   private static final int MAX_BLOCKING = SignerSession.MAX_OPEN / 2;
+
+  /** The longest that a command without a deadline of its own counts as an approval. */
+  private static final Duration MAX_COMMAND_TIME = Duration.ofSeconds(10);
+
+  RemoteKey(PublicKey publicKey, SignerLink link) {
+    this(publicKey, link, 0);
+  }
+
+  @Override
+  public Signer forCommand(Duration timeLeft) {
+    Duration time = Comparators.min(timeLeft, MAX_COMMAND_TIME);
+    return new RemoteKey(publicKey, link, InstantSource.system().millis() + time.toMillis());
+  }
+
+  @Override
+  public List<String> singlePointsOfFailure() {
+    return link.singlePointsOfFailure();
+  }
+
+  @Override
+  public List<Rejection> problems() {
+    return link.problems();
+  }
 
   @Override
   public SignerChannels channels() {
@@ -61,17 +91,11 @@ record RemoteKey(PublicKey publicKey, SignerLink link)
   }
 
   @Override
-  public Optional<Rejection> reasonUnableToSign() {
-    return link.whyCannotSign(publicKey);
-  }
-
-  @Override
   public Signature sign(Bytes message) {
     try {
       return sendSignRequest(message, Optional.empty(), MAX_BLOCKING, SIGN_WAIT)
           .poll()
-          .orElseThrow(
-              () -> new SignerUnavailable("The remote signer is too slow. Try again later."));
+          .orElseThrow(() -> new SignerUnavailable("The signer is too slow. Try again later."));
     } catch (SignerRefused refused) {
       throw refused.isHardwareTokenAbsent()
           ? new SignerUnavailable(refused.rejection().message())
@@ -89,7 +113,12 @@ record RemoteKey(PublicKey publicKey, SignerLink link)
     SignerSession session = link.session().orElseThrow(SignerSession::notConnectedError);
     long deadline = MonotonicClock.system().nanos() + wait.toNanos();
     CompletableFuture<SignerMessage> answer =
-        session.ask(new SignerMessage.Sign(publicKey, message, context), limit);
+        session.ask(
+            session.reportsDecisions()
+                ? new SignerMessage.Sign(
+                    publicKey, message, context, commandEndsMillis, commandEndsMillis == 0)
+                : new SignerMessage.Sign(publicKey, message, context),
+            limit);
     return () ->
         await(answer, deadline).map(found -> requireValidSignature(session, message, found));
   }

@@ -6,10 +6,11 @@ import java.net.ProtocolException;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLSocket;
@@ -21,6 +22,7 @@ import org.alphadelta.core.Rejection;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.SignerRefused;
 import org.alphadelta.core.SignerUnavailable;
+import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.core.crypto.NodeTls;
 import org.alphadelta.core.crypto.PublicKeyFile;
 import org.alphadelta.core.crypto.ValidatorKeyFiles;
@@ -33,19 +35,14 @@ import org.alphadelta.storage.disk.AtomicFile;
 import org.alphadelta.storage.disk.DiskFailure;
 import org.alphadelta.storage.disk.FileDisk;
 import org.alphadelta.storage.disk.HomeLayout;
-import org.jspecify.annotations.Nullable;
 
 /**
- * A validator's link to its remote signer, for the life of the process. It listens for the signer,
- * and supplies the {@link ValidatorKeys} whether or not the signer is there. The newest connection
- * replaces the one before, so a restarted signer need not wait for a timeout.
+ * A validator's link to its signers, for the life of the process. It listens for them, and supplies
+ * the {@link ValidatorKeys} whether or not one is there.
  *
- * <pre>
- * away      -> connected  a signer's hello has this version and one of the validator's keys
- * connected -> connected  another connection sends such a hello
- * connected -> away       the connection fails, or a request stays unanswered
- * any       -> closed     the process ends
- * </pre>
+ * <p>A connection counts once its hello has this version and one of the validator's keys. It ends
+ * when it fails, or a request stays unanswered. Requests go to one connection, which {@link
+ * SignerChoice} picks. So a restarted signer need not wait until its old connection times out.
  */
 public final class SignerLink implements AutoCloseable {
   private static final Duration PING_INTERVAL = Duration.ofSeconds(1);
@@ -60,19 +57,22 @@ public final class SignerLink implements AutoCloseable {
   private final ValidatorKeys keys;
   private final SignerPort port;
   private final FileSender files;
-  private final AtomicReference<@Nullable SignerSession> current = new AtomicReference<>();
+  private final boolean isBuiltIn;
+  private final SignerChoice choice = new SignerChoice(() -> keys().current().publicKey());
   private final SignerChannels channels =
       new SignerChannels(this::session, MonotonicClock.system());
-  private volatile SignerMessage.Pong lastPong = new SignerMessage.Pong(List.of(), List.of(), 0);
 
   /**
    * Prepares the link without opening its port.
    *
    * @param known the validator's public keys, oldest first
    * @param tls proves the node key to the signer
+   * @param isBuiltIn whether the signer runs in this process
    */
-  public SignerLink(HomeLayout home, List<PublicKey> known, NodeTls tls, PublicKey linkKey)
+  public SignerLink(
+      HomeLayout home, List<PublicKey> known, NodeTls tls, PublicKey linkKey, boolean isBuiltIn)
       throws IOException {
+    this.isBuiltIn = isBuiltIn;
     this.home = home;
     this.files = new FileSender(home, channels);
     this.keys = new ValidatorKeys(known.stream().map(key -> new RemoteKey(key, this)).toList());
@@ -99,27 +99,57 @@ public final class SignerLink implements AutoCloseable {
   }
 
   Optional<SignerSession> session() {
-    return Optional.ofNullable(current.get());
+    return choice.current();
+  }
+
+  private SignerMessage.Pong lastPong() {
+    return session().map(SignerSession::lastPong).orElse(SignerMessage.Pong.EMPTY);
   }
 
   long recoveredMillis() {
-    return lastPong.recoveredMillis();
+    return lastPong().recoveredMillis();
   }
 
   List<String> awaitingApproval() {
-    return lastPong.awaiting();
+    return lastPong().awaiting();
   }
 
-  /** Returns why the signer cannot sign with a key, as of its last answer to a ping. */
-  Optional<Rejection> whyCannotSign(PublicKey key) {
-    if (session().isEmpty()) {
-      return Optional.of(
-          Rejection.of("signer-away", "This machine is not connected to the remote signer."));
+  /** A built-in signer is lost only with its machine, which the cluster's health reports. */
+  List<Rejection> problems() {
+    Optional<SignerMessage.EtcdReport> report = lastPong().etcd();
+    List<String> lost =
+        report.stream()
+            .flatMap(one -> one.signers().stream())
+            .filter(name -> !isBuiltIn && !choice.canSignAt(name))
+            .toList();
+    List<Rejection> problems = new ArrayList<>();
+    report.stream()
+        .flatMap(one -> one.problems().stream())
+        .forEach(one -> problems.add(Rejection.of(one.code(), Printable.escapeLine(one.text()))));
+    if (!lost.isEmpty()
+        && report.map(SignerMessage.EtcdReport::signer).filter(choice::canSignAt).isPresent()) {
+      problems.add(
+          Rejection.of(
+              ConditionCode.SIGNER_LOST.label(),
+              "signer "
+                  + Printable.escapeLine(String.join(" and ", lost))
+                  + " is not connected, or cannot sign."));
     }
-    return lastPong.unusable().stream()
-        .filter(one -> one.key().equals(key))
-        .findFirst()
-        .map(one -> Rejection.of(one.code(), Printable.escapeLine(one.text())));
+    return problems;
+  }
+
+  List<String> singlePointsOfFailure() {
+    Optional<SignerMessage.EtcdReport> report = lastPong().etcd();
+    List<String> parts = new ArrayList<>();
+    if (!isBuiltIn
+        && session().isPresent()
+        && report.stream().allMatch(one -> one.signers().size() == 1)) {
+      parts.add("remote signer");
+    }
+    if (report.filter(one -> one.members() == 1).isPresent()) {
+      parts.add("only member of etcd");
+    }
+    return parts;
   }
 
   private void onConnected(SSLSocket secure, Socket plain) throws IOException {
@@ -129,27 +159,22 @@ public final class SignerLink implements AutoCloseable {
   }
 
   private void serve(SignerSession session, String from) {
-    AtomicReference<@Nullable Thread> pinger = new AtomicReference<>();
+    AtomicBoolean isAccepted = new AtomicBoolean();
     String reason =
         session.readUntilClosed(
             hello -> {
               verifyHelloAndStoreKeys(hello);
-              if (pinger.get() == null) {
-
-                Optional.ofNullable(current.getAndSet(session))
-                    .ifPresent(earlier -> earlier.disconnect("the signer has connected again"));
-                LogCode.SIGNER_CONNECTED.log("the remote signer has connected from {}", from);
-                pinger.set(
-                    Thread.ofPlatform()
-                        .daemon()
-                        .name("signer-ping")
-                        .start(() -> runPingLoop(session)));
+              if (!isAccepted.getAndSet(true)) {
+                choice.add(session);
+                LogCode.SIGNER_CONNECTED.log("a signer has connected from {}", from);
+                Thread.ofPlatform().daemon().name("signer-ping").start(() -> runPingLoop(session));
               }
             });
-    if (pinger.get() == null) {
+    if (!isAccepted.get()) {
       LogCode.SIGNER_REJECTED.log("cannot use the signer at {}: {}", from, reason);
-    } else if (current.compareAndSet(session, null)) {
-      LogCode.SIGNER_DISCONNECTED.log("the connection to the remote signer has ended: {}", reason);
+    } else if (choice.remove(session)) {
+      LogCode.SIGNER_DISCONNECTED.log(
+          "the connection to the signer at {} has ended: {}", from, reason);
     }
   }
 
@@ -215,7 +240,7 @@ public final class SignerLink implements AutoCloseable {
       throw new SignerRefused(
           Rejection.of(
               "no-next-key",
-              "The remote signer has no unused key. Run 'adn signer add-key' on its host, and try again."));
+              "The signer has no unused key. Run 'adn signer add-key' on its host, and try again."));
     }
     return newest;
   }
@@ -225,25 +250,20 @@ public final class SignerLink implements AutoCloseable {
         .daemon()
         .name("signer-files")
         .start(
-            () ->
-                files.sendMissingFilesWhileConnected(session, () -> session.equals(current.get())));
-    while (session.equals(current.get())) {
+            () -> files.sendMissingFilesWhileConnected(session, () -> choice.isCurrent(session)));
+    while (session.isOpen()) {
       session.disconnectIfTimedOut();
+      choice.chooseFittest();
       try {
-        var unused =
-            session
-                .ask(new SignerMessage.Ping(), SignerSession.MAX_OPEN)
-                .thenAccept(
-                    answer -> {
-                      if (answer instanceof SignerMessage.Pong pong) {
-                        lastPong = pong;
-                      }
-                    });
-        unused = channels.sendCommitteeExitProofs();
+        session.ping();
+        if (choice.isCurrent(session)) {
+          var unused = channels.sendCommitteeExitProofs();
+        }
       } catch (SignerUnavailable notNow) {
         // The next turn repeats both.
       }
-      LockSupport.parkNanos(PING_INTERVAL.toNanos());
+      LockSupport.parkNanos(
+          (choice.hasSeveral() ? SignerChoice.PING_INTERVAL : PING_INTERVAL).toNanos());
     }
   }
 
@@ -260,7 +280,6 @@ public final class SignerLink implements AutoCloseable {
             .handle((done, lost) -> true)
             .completeOnTimeout(false, LAST_MARKS.toMillis(), TimeUnit.MILLISECONDS)
             .join();
-    Optional.ofNullable(current.getAndSet(null))
-        .ifPresent(last -> last.disconnect("the node is stopping"));
+    choice.disconnectAll("the node is stopping");
   }
 }

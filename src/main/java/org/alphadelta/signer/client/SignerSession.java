@@ -3,6 +3,7 @@ package org.alphadelta.signer.client;
 import java.io.EOFException;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -10,6 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.alphadelta.core.MonotonicClock;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.SignerUnavailable;
 import org.alphadelta.signer.SignerChannels;
 import org.alphadelta.signer.SignerConnection;
@@ -37,6 +39,9 @@ final class SignerSession implements SignerChannels.Session {
   private final AtomicLong lastId = new AtomicLong();
   private final AtomicReference<@Nullable String> ended = new AtomicReference<>();
   private volatile long revision;
+  private volatile List<PublicKey> keys = List.of();
+  private volatile long lastHeardNanos = MonotonicClock.system().nanos();
+  private volatile SignerMessage.Pong lastPong = SignerMessage.Pong.EMPTY;
 
   SignerSession(SignerConnection connection) {
     this.connection = connection;
@@ -50,7 +55,7 @@ final class SignerSession implements SignerChannels.Session {
    */
   CompletableFuture<SignerMessage> ask(SignerMessage request, int limit) {
     if (open.size() >= limit) {
-      throw new SignerUnavailable("The remote signer is overloaded. Try again later.");
+      throw new SignerUnavailable("The signer is overloaded. Try again later.");
     }
     long id = lastId.incrementAndGet();
     Open sent = new Open(new CompletableFuture<>(), MonotonicClock.system().nanos());
@@ -73,13 +78,23 @@ final class SignerSession implements SignerChannels.Session {
     return revision >= SignerMessage.REVISION;
   }
 
+  @Override
+  public boolean isShared() {
+    return lastPong.etcd().isPresent();
+  }
+
   /** Reads until the connection ends, and returns the reason. */
   String readUntilClosed(Hellos hellos) {
     try {
       while (true) {
         SignerFrame frame = connection.read();
+        lastHeardNanos = MonotonicClock.system().nanos();
+        if (frame.message() instanceof SignerMessage.Pong pong) {
+          lastPong = pong;
+        }
         if (frame.message() instanceof SignerMessage.Hello hello) {
           revision = frame.id();
+          keys = hello.keys();
           hellos.accept(hello);
         } else {
           Optional.ofNullable(open.remove(frame.id()))
@@ -94,6 +109,38 @@ final class SignerSession implements SignerChannels.Session {
     return String.valueOf(ended.get());
   }
 
+  /** Sends a ping, whose answer becomes the {@link #lastPong}. */
+  void ping() {
+    var unused = ask(new SignerMessage.Ping(reportsDecisions()));
+  }
+
+  SignerMessage.Pong lastPong() {
+    return lastPong;
+  }
+
+  /** Returns whether the signer has a key and can use it, as of its last pong. */
+  boolean canSignWith(PublicKey key) {
+    return keys.contains(key)
+        && lastPong.unusable().stream().noneMatch(one -> one.key().equals(key));
+  }
+
+  /** Returns the time since the signer's last message. */
+  Duration silence() {
+    return Duration.ofNanos(MonotonicClock.system().nanos() - lastHeardNanos);
+  }
+
+  boolean isOpen() {
+    return ended.get() == null;
+  }
+
+  /** Fails the open requests, so that they are repeated elsewhere. Late answers are ignored. */
+  void abandonRequests() {
+    for (Long id : open.keySet()) {
+      Optional.ofNullable(open.remove(id))
+          .ifPresent(request -> request.answer().completeExceptionally(notConnectedError()));
+    }
+  }
+
   /** Ends the connection if the signer has left a request unanswered for too long. */
   void disconnectIfTimedOut() {
     long now = MonotonicClock.system().nanos();
@@ -106,11 +153,10 @@ final class SignerSession implements SignerChannels.Session {
   void disconnect(String reason) {
     ended.compareAndSet(null, reason);
     connection.close();
-    open.values().forEach(request -> request.answer().completeExceptionally(notConnectedError()));
+    abandonRequests();
   }
 
   static SignerUnavailable notConnectedError() {
-    return new SignerUnavailable(
-        "The remote signer is not connected. Check that 'adn signer serve' runs, and try again.");
+    return new SignerUnavailable("The signer is not connected. See 'adn status', and try again.");
   }
 }

@@ -1,5 +1,6 @@
 package org.alphadelta.signer.serve;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -13,16 +14,24 @@ import org.alphadelta.signer.SignerMessage;
  *
  * <ul>
  *   <li>A node's request awaits the operator, who approves or dismisses it.
+ *   <li>With a built-in signer, a request that an operator's command has caused is approved when it
+ *       is first used.
  *   <li>An approval can be withdrawn until the signer uses it.
  *   <li>A Yes whose approval was used counts as signed for ever.
  * </ul>
  */
 final class ApprovalRules {
+  /** How long a command's approval lets the machines finish what the command has begun. */
+  static final Duration COMMAND_LIFETIME = Duration.ofDays(1);
+
   private final StateTransaction state;
   private final SignerHome home;
   private final Instant now;
+  private final boolean isCommand;
 
-  ApprovalRules(StateTransaction state, SignerHome home) {
+  /** {@code isCommand} says whether the operator's command approves what this attempt uses. */
+  ApprovalRules(StateTransaction state, SignerHome home, boolean isCommand) {
+    this.isCommand = isCommand;
     this.state = state;
     this.home = home;
     this.now = home.clock().instant();
@@ -86,7 +95,6 @@ final class ApprovalRules {
     state.edit(
         next -> {
           next.requests.remove(id);
-
           next.approvals.put(id, new Approved(permission, expires.toEpochMilli(), isUsed));
         });
   }
@@ -103,9 +111,19 @@ final class ApprovalRules {
     return true;
   }
 
+  /** Returns the approval in force, which may be the operator's command. */
+  Optional<Approved> findOrTakeCommand(Permission wanted) {
+    if (isCommand && findApproved(wanted.id()).isEmpty()) {
+      approve(wanted, now.plus(COMMAND_LIFETIME));
+      log(SignerLog.Event.APPROVED, wanted);
+    }
+    return findApproved(wanted.id());
+  }
+
   /** Returns whether an approval is in force. If so, it can no longer be withdrawn. */
-  boolean tryUse(Hash id) {
-    Optional<Approved> approval = findApproved(id);
+  boolean tryUse(Permission wanted) {
+    Hash id = wanted.id();
+    Optional<Approved> approval = findOrTakeCommand(wanted);
     if (approval.isPresent() && !approval.get().isUsed()) {
       Permission permission = approval.get().permission();
       state.edit(next -> next.approvals.put(id, approval.get().asUsed()));

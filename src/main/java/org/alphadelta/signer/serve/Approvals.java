@@ -14,13 +14,13 @@ import org.alphadelta.protocol.genesis.UpgradeCertificate;
  * The operator's side of the {@link ApprovalRules}. Each change is one transaction. The running
  * signer and the operator's commands share only the store, so no node can approve anything.
  */
-public final class Approvals {
+public final class Approvals implements AutoCloseable {
   private final SignerHome home;
   private final StateStore store;
   private final Runnable beforeChange;
 
   public Approvals(SignerHome home) {
-    this(home, FileStateStore.besideSigner(home), () -> FileStateStore.requireConverted(home));
+    this(home, home.openStateBesideSigner(), () -> FileStateStore.requireConverted(home));
   }
 
   Approvals(SignerHome home, StateStore store, Runnable beforeChange) {
@@ -29,8 +29,15 @@ public final class Approvals {
     this.beforeChange = beforeChange;
   }
 
+  /** Stores the approval that an operator's command means to a built-in signer. */
+  public static void recordCommand(SignerHome builtIn, Permission permission) {
+    try (Approvals approvals = new Approvals(builtIn)) {
+      approvals.approve(permission, ApprovalRules.COMMAND_LIFETIME);
+    }
+  }
+
   public List<Permission> listPending() {
-    return store.readValidator().requests();
+    return readState().requests();
   }
 
   /** Returns the permission with this id, if a node has asked for it. */
@@ -40,7 +47,7 @@ public final class Approvals {
 
   /** Returns the approvals in force. */
   public List<Approved> listApproved() {
-    return store.readValidator().approvals().stream()
+    return readState().approvals().stream()
         .filter(one -> one.isInForce(home.clock().instant()))
         .toList();
   }
@@ -124,9 +131,22 @@ public final class Approvals {
     return permission;
   }
 
+  private ValidatorState readState() {
+    try {
+      return store.readValidator();
+    } catch (StateStore.Busy busy) {
+      throw busy.toOperatorError();
+    }
+  }
+
+  @Override
+  public void close() {
+    store.close();
+  }
+
   private <T> T decide(Function<ApprovalRules, T> decision) {
     beforeChange.run();
     return StateTransaction.runCommand(
-        store, state -> decision.apply(new ApprovalRules(state, home)));
+        store, state -> decision.apply(new ApprovalRules(state, home, false)));
   }
 }

@@ -27,7 +27,7 @@ public record Approved(
         : Optional.of(Instant.ofEpochMilli(expiresMillis));
   }
 
-  boolean isInForce(Instant now) {
+  public boolean isInForce(Instant now) {
     return expires().map(now::isBefore).orElse(true);
   }
 

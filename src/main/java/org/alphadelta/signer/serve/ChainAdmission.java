@@ -207,7 +207,7 @@ public final class ChainAdmission {
               ? SignerRejections.chainSuperseded(pair.chain(ChainKind.ALPHA))
               : SignerRejections.mayHaveSigned(pair));
     }
-    if (!approvals.tryUse(permission.id())) {
+    if (!approvals.tryUse(permission)) {
       return Optional.of(approvals.requestApproval(permission, refusals));
     }
     for (UpgradeCertificate upgrade : proof) {

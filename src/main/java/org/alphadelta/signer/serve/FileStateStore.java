@@ -22,10 +22,12 @@ import org.alphadelta.core.codec.Field;
 import org.alphadelta.signer.FileMessage;
 import org.alphadelta.storage.disk.CheckedFile;
 import org.alphadelta.storage.disk.Disk;
+import org.alphadelta.storage.disk.FileTree;
 import org.alphadelta.storage.disk.FormatFile;
 import org.alphadelta.storage.disk.HomeLock;
 import org.alphadelta.storage.disk.ReadOnlyDisk;
 import org.alphadelta.storage.disk.StoreDamage;
+import org.alphadelta.storage.signing.SigningFolder;
 
 /**
  * A signer's state in its folder {@code signing/}.
@@ -82,9 +84,12 @@ final class FileStateStore implements StateStore {
 
   /** Locks the directory, converts earlier files, and finishes an interrupted commit. */
   static FileStateStore open(SignerHome home) {
-    var store =
-        new FileStateStore(
-            home, home.readSettings().identity(), Optional.of(HomeLock.acquire(home.layout())));
+    return open(home, HomeLock.acquire(home.layout()));
+  }
+
+  /** Like {@link #open(SignerHome)}, and takes over the directory's lock. */
+  static FileStateStore open(SignerHome home, HomeLock lock) {
+    var store = new FileStateStore(home, home.readSettings().identity(), Optional.of(lock));
     try {
       store.prepareFiles();
       return store;
@@ -99,9 +104,22 @@ final class FileStateStore implements StateStore {
     return new FileStateStore(home, home.readSettings().identity(), Optional.empty());
   }
 
+  static boolean exists(SignerHome home) {
+    return home.disk().exists(path(home));
+  }
+
+  /** Deletes a state that is kept elsewhere now. It {@link #exists} until nothing else is left. */
+  static void delete(SignerHome home) {
+    Path folder = home.layout().signing();
+    home.disk()
+        .list(folder, name -> name.endsWith(".state") || name.endsWith(".committee"))
+        .forEach(name -> new FileTree(home.disk(), folder.resolve(name)).delete());
+    new FileTree(home.disk(), path(home)).delete();
+  }
+
   /** Converts earlier files, unless a signer of their release still runs on them. */
   static void requireConverted(SignerHome home) {
-    if (!home.disk().exists(path(home))) {
+    if (!exists(home) && !home.isShared()) {
       if (HomeLock.findHolder(home.layout()).isPresent()) {
         throw new OperatorError(
             ExitCode.WRONG_BUILD,
@@ -145,9 +163,11 @@ final class FileStateStore implements StateStore {
   /** A chain whose file is lost is not served. The history keeps it from starting afresh. */
   private ValidatorState withChainsOnDisk(ValidatorState state) {
     List<ChainId> found =
-        home.readChains().chains().stream()
-            .filter(chain -> home.disk().exists(home.layout().signState(chain, validator)))
-            .toList();
+        new SigningFolder(home.layout())
+            .readStates().stream()
+                .map(one -> one.record().chain())
+                .filter(chain -> home.disk().exists(home.layout().signState(chain, validator)))
+                .toList();
     return state.edit(
         next -> {
           next.chains.retainAll(found);

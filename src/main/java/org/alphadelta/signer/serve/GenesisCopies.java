@@ -20,7 +20,11 @@ public final class GenesisCopies {
   private final HashedFiles<Genesis> files;
 
   public GenesisCopies(SignerHome home) {
-    this.files = new HashedFiles<>(home, "genesis", Genesis.CODEC);
+    this.files = filesOf(home);
+  }
+
+  static HashedFiles<Genesis> filesOf(SignerHome home) {
+    return new HashedFiles<>(home, "genesis", Genesis.CODEC);
   }
 
   /** Returns a stored Alpha genesis, with the first of {@code deltas} that is anchored to it. */

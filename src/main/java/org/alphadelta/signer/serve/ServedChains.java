@@ -14,7 +14,6 @@ import org.alphadelta.core.crypto.Ed25519;
 import org.alphadelta.core.log.LogCode;
 import org.alphadelta.protocol.genesis.UpgradeCertificate;
 import org.alphadelta.signer.ChainList;
-import org.alphadelta.signer.SignerMessage;
 import org.alphadelta.storage.signing.SigningHistory;
 
 /**
@@ -110,11 +109,7 @@ final class ServedChains {
 
   /** One chain's proof counts for all, because their states and the approvals share a store. */
   private void suspendAllSigning(Rejection proof) {
-    state.edit(
-        next -> {
-          next.history = next.history.withSuspension();
-          next.rollback = Optional.of(SignerMessage.Refused.of(proof));
-        });
+    state.put(state.validator().suspended(proof));
     state.afterCommit(() -> LogCode.SIGNER_SUSPENDED.log("{}", proof.message()));
     onRollback.run();
   }

@@ -2,25 +2,36 @@ package org.alphadelta.signer.serve;
 
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.crypto.KeyFile;
 import org.alphadelta.core.crypto.KeyFileException;
 import org.alphadelta.core.crypto.KeyPair;
 import org.alphadelta.core.crypto.Passphrase;
 import org.alphadelta.protocol.genesis.UpgradeCertificate;
+import org.alphadelta.protocol.ledger.proof.CommitteeChange;
 import org.alphadelta.signer.ChainList;
+import org.alphadelta.signer.etcd.EtcdAccess;
+import org.alphadelta.signer.etcd.EtcdRegister;
+import org.alphadelta.signer.etcd.Register;
 import org.alphadelta.storage.disk.AtomicFile;
 import org.alphadelta.storage.disk.Disk;
 import org.alphadelta.storage.disk.FileDisk;
 import org.alphadelta.storage.disk.FormatFile;
 import org.alphadelta.storage.disk.HomeLayout;
+import org.alphadelta.storage.disk.HomeLock;
 import org.alphadelta.storage.disk.ReadOnlyDisk;
+import org.alphadelta.storage.signing.FollowedCommittee;
 import org.alphadelta.storage.signing.SigningFolder;
 
 /**
- * The directory of a remote signer. {@link FileStateStore}, {@link GenesisCopies} and {@link
- * SignerLog} describe its folders. Every write is durable on return.
+ * The directory of a signer. {@link FileStateStore}, {@link FloorFile}, {@link GenesisCopies} and
+ * {@link SignerLog} describe its folders. Every write is durable on return.
  *
  * @param clock dates the record, and decides when an approval expires
  */
@@ -35,6 +46,12 @@ public record SignerHome(Disk disk, Path root, InstantSource clock) {
 
   public static SignerHome of(Path root) {
     return new SignerHome(new FileDisk(), root, InstantSource.system());
+  }
+
+  /** Returns the built-in signer if the path is the home of a node that has one. */
+  public static SignerHome locate(Path path) {
+    SignerHome builtIn = of(new HomeLayout(path).builtInSigner());
+    return builtIn.exists() ? builtIn : of(path);
   }
 
   public HomeLayout layout() {
@@ -62,17 +79,121 @@ public record SignerHome(Disk disk, Path root, InstantSource clock) {
     return SignerSettings.parse(settingsFile(), text.utf8());
   }
 
-  /**
-   * Opens the state, and locks the directory until that is closed. Fails with exit code 10 if
-   * another process has the directory, or a signing file is damaged.
-   */
-  public StateStore openState() {
-    return FileStateStore.open(this);
+  /** Returns whether the state is in etcd. */
+  public boolean isShared() {
+    return readSettings().sharedAs().isPresent();
   }
 
-  /** Reads the validator's state to show it, also while the signer runs. This writes nothing. */
+  /** Returns the folder of the {@link EtcdAccess}. */
+  public Path etcdFolder() {
+    return root.resolve("keys").resolve("etcd");
+  }
+
+  /**
+   * Opens the state, and locks the directory until that is closed. Fails with exit code 10 if
+   * another process has the directory, or a signing file is damaged. An etcd that is away is no
+   * failure here.
+   */
+  public StateStore openState() {
+    return isShared() ? openLocked(lock -> connect(Optional.of(lock))) : FileStateStore.open(this);
+  }
+
+  /**
+   * Like {@link #openState}, for a recovery, which needs no usable state. Fails with exit code 13
+   * if etcd is away.
+   */
+  public StateStore openStateForRecovery() {
+    return isShared()
+        ? openLocked(lock -> new NewIncarnation(this, openRegister(), lock))
+        : FileStateStore.open(this);
+  }
+
+  private StateStore openLocked(Function<HomeLock, StateStore> open) {
+    HomeLock lock = HomeLock.acquire(layout());
+    try {
+      if (FileStateStore.exists(this)) {
+        throw OperatorError.usage(
+            root
+                + " was interrupted while it moved its signing state to or from etcd. Repeat that command.");
+      }
+      return open.apply(lock);
+    } catch (RuntimeException refused) {
+      lock.close();
+      throw refused instanceof StateStore.Busy busy ? busy.toOperatorError() : refused;
+    }
+  }
+
+  /** Opens the validator's state for a command, also while the signer runs. */
+  StateStore openStateBesideSigner() {
+    return isShared() ? connect(Optional.empty()) : FileStateStore.besideSigner(this);
+  }
+
+  SharedStateStore connect(Optional<HomeLock> directoryLock) {
+    SharedValues values = sharedValues();
+    FloorFile floor = new FloorFile(this);
+    return new SharedStateStore(openRegister(), values, floor, directoryLock);
+  }
+
+  private Register openRegister() {
+    return EtcdRegister.connect(EtcdAccess.read(etcdFolder()));
+  }
+
+  SharedValues sharedValues() {
+    try {
+      return new SharedValues(readSettings().identity(), readLinkKey());
+    } catch (KeyFileException unreadable) {
+      throw OperatorError.usage(String.valueOf(unreadable.getMessage()));
+    }
+  }
+
+  /**
+   * A state to show to the operator. Nothing may be signed from it.
+   *
+   * @param obstacle why etcd cannot be used. The state is then the last that this signer has seen.
+   */
+  public record View(ValidatorState validator, List<GuardState> chains, Optional<String> obstacle) {
+    public ChainList chainIds() {
+      return new ChainList(chains.stream().map(GuardState::chain).toList());
+    }
+
+    /** Returns the newest committee of a chain, unless that is its first. */
+    public Optional<Committee> findChangedCommittee(ChainId chain) {
+      return chains.stream()
+          .filter(one -> one.chain().equals(chain))
+          .flatMap(one -> one.lastChange().stream())
+          .map(CommitteeChange::next)
+          .findFirst();
+    }
+  }
+
+  /**
+   * Reads the state, also while the signer runs. Throws {@code StoreDamage} if a signing file is
+   * damaged.
+   */
+  public View readView() {
+    if (!isShared()) {
+      return new View(
+          readState(),
+          new SigningFolder(layout())
+              .readStates().stream()
+                  .map(SigningFolder.State::record)
+                  .map(
+                      record ->
+                          new GuardState(
+                              record,
+                              new FollowedCommittee(new ReadOnlyDisk(), layout(), record.chain())
+                                  .read()))
+                  .toList(),
+          Optional.empty());
+    }
+    try (SharedStateStore store = connect(Optional.empty())) {
+      return store.view(readSettings().identity());
+    }
+  }
+
+  /** Like {@link #readView}, for only the validator's state. */
   public ValidatorState readState() {
-    return FileStateStore.besideSigner(this).readValidator();
+    return isShared() ? readView().validator() : FileStateStore.besideSigner(this).readValidator();
   }
 
   /**
@@ -88,14 +209,9 @@ public record SignerHome(Disk disk, Path root, InstantSource clock) {
     new AtomicFile(disk, settingsFile()).replace(Bytes.utf8(settings.format()));
   }
 
-  /**
-   * Returns the chains that have a signing state. Throws {@code StoreDamage} if a signing file is
-   * damaged.
-   */
+  /** Like {@link #readView}, for only the chains that have a signing state. */
   public ChainList readChains() {
-    return new ChainList(
-        new SigningFolder(layout())
-            .readStates().stream().map(state -> state.record().chain()).toList());
+    return readView().chainIds();
   }
 
   public KeyPair readLinkKey() throws KeyFileException {

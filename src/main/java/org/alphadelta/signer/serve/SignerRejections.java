@@ -9,6 +9,7 @@ import org.alphadelta.core.SignerRefused;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.protocol.consensus.message.Position;
 import org.alphadelta.protocol.consensus.signing.SignRecord;
 import org.alphadelta.protocol.genesis.Attestation;
@@ -16,9 +17,13 @@ import org.alphadelta.protocol.governance.ChangeRejections;
 import org.alphadelta.protocol.governance.GovernanceRejections;
 import org.alphadelta.protocol.wire.Endpoint;
 import org.alphadelta.signer.SignerMessage;
+import org.alphadelta.signer.etcd.Register;
 
 /** The reasons for which the signer refuses a request, apart from those of the signing state. */
 final class SignerRejections {
+  /** The code of a shared state that one signer has taken into its own files. */
+  static final String MOVED = "signer-state-moved";
+
   private SignerRejections() {}
 
   static Rejection malformed() {
@@ -92,6 +97,11 @@ final class SignerRejections {
     return Rejection.of(SignerMessage.Refused.REVOKED, "The signer holds no Yes on this proposal.");
   }
 
+  static Rejection voteNotStanding() {
+    return Rejection.of(
+        SignerMessage.Refused.REVOKED, "The validator has not cast this vote, or has replaced it.");
+  }
+
   static Rejection noSigned() {
     return Rejection.of(
         ChangeRejections.ALREADY_VOTED,
@@ -116,7 +126,83 @@ final class SignerRejections {
   }
 
   static Rejection busy(StateStore.Busy why) {
-    return Rejection.of(SignerMessage.Refused.BUSY, String.valueOf(why.getMessage()));
+    return Rejection.of(SignerMessage.Refused.BUSY, why.reason().message());
+  }
+
+  static Rejection commandTooLate() {
+    return Rejection.of(
+        SignerMessage.Refused.BUSY, "The signer could not begin the command in time. Try again.");
+  }
+
+  static Rejection lacksNextKey(String signer, PublicKey key) {
+    return Rejection.of(
+        "signer-lacks-key",
+        lenientFormat(
+            "Signer %s lacks the key %s. Give it that key with 'adn signer add-key --key', and let it run. If it is gone for good, run 'adn signer leave %s'.",
+            signer, key.brief(), signer));
+  }
+
+  static Rejection movedToFiles(String signer) {
+    return Rejection.of(
+        MOVED,
+        "Signer "
+            + signer
+            + " has taken the signing state out of etcd. No other signer of this validator may sign again, so stop them.");
+  }
+
+  static Rejection otherSignerRuns() {
+    return Rejection.of(
+        SignerMessage.Refused.BUSY,
+        "Another signer has changed the state in etcd meanwhile. Stop all signers of this validator.");
+  }
+
+  static Rejection etcdAway() {
+    return Rejection.of(
+        ConditionCode.ETCD_AWAY.label(),
+        "etcd does not answer, so the signer signs nothing. Start a majority of its members.");
+  }
+
+  static Rejection etcdEmpty() {
+    return Rejection.of(
+        ConditionCode.ETCD_ROLLED_BACK.label(),
+        "etcd has no signing state of this validator. If the endpoints are right, stop all signers and run 'adn signer recover'.");
+  }
+
+  static Rejection etcdRolledBack() {
+    return Rejection.of(
+        ConditionCode.ETCD_ROLLED_BACK.label(),
+        "etcd has gone back in time, so the validator is suspended. Stop all signers, and run 'adn signer recover'.");
+  }
+
+  static Rejection etcdForged() {
+    return Rejection.of(
+        ConditionCode.ETCD_FORGED.label(),
+        "etcd has a value that no signer has written, or lacks one. Secure etcd, stop all signers, and run 'adn signer recover'.");
+  }
+
+  static Rejection etcdFull() {
+    return Rejection.of(
+        ConditionCode.ETCD_NEAR_QUOTA.label(),
+        "etcd has reached its quota, so the signer signs nothing. Compact and defragment it, and disarm its alarm.");
+  }
+
+  static Rejection etcdNearQuota(Register.Members members) {
+    return Rejection.of(
+        ConditionCode.ETCD_NEAR_QUOTA.label(),
+        lenientFormat(
+            "etcd uses %s of its %s MiB.", members.usedBytes() >> 20, members.quotaBytes() >> 20));
+  }
+
+  static Rejection etcdSlow() {
+    return Rejection.of(
+        ConditionCode.ETCD_SLOW.label(),
+        "etcd answers after more than " + SharedStateStore.SLOW.toMillis() + " ms.");
+  }
+
+  static Rejection etcdMemberLost(Register.Members members) {
+    return Rejection.of(
+        ConditionCode.ETCD_MEMBER_LOST.label(),
+        lenientFormat("%s of etcd's %s members work.", members.healthy(), members.total()));
   }
 
   static Rejection mayHaveSigned(GenesisPairId pair) {

@@ -20,8 +20,13 @@ import org.alphadelta.signer.SignerMessage;
  * The content of {@code signer.conf}.
  *
  * @param keys oldest first; the first is the validator's identity
+ * @param sharedAs this signer's name, if it shares its state with others in etcd
  */
-public record SignerSettings(NetworkId network, List<HeldKey> keys) {
+public record SignerSettings(NetworkId network, List<HeldKey> keys, Optional<String> sharedAs) {
+  public SignerSettings(NetworkId network, List<HeldKey> keys) {
+    this(network, keys, Optional.empty());
+  }
+
   public SignerSettings {
     keys = List.copyOf(keys);
     if (keys.isEmpty() || keys.size() > SignerMessage.MAX_KEYS) {
@@ -39,7 +44,12 @@ public record SignerSettings(NetworkId network, List<HeldKey> keys) {
   }
 
   public SignerSettings withKey(HeldKey next) {
-    return new SignerSettings(network, Stream.concat(keys.stream(), Stream.of(next)).toList());
+    return new SignerSettings(
+        network, Stream.concat(keys.stream(), Stream.of(next)).toList(), sharedAs);
+  }
+
+  public SignerSettings withSharedAs(Optional<String> name) {
+    return new SignerSettings(network, keys, name);
   }
 
   /** Fails with exit code 2 if the text is malformed. */
@@ -51,7 +61,10 @@ public record SignerSettings(NetworkId network, List<HeldKey> keys) {
               .orElseThrow(
                   () ->
                       new IllegalArgumentException("network must be one of " + NetworkId.labels())),
-          config.getConfigList("keys").stream().map(SignerSettings::parseKey).toList());
+          config.getConfigList("keys").stream().map(SignerSettings::parseKey).toList(),
+          config.hasPath("shared-as")
+              ? Optional.of(config.getString("shared-as"))
+              : Optional.empty());
     } catch (ConfigException | IllegalArgumentException wrong) {
       throw OperatorError.usage(file + " is malformed: " + wrong.getMessage());
     }
@@ -71,7 +84,9 @@ public record SignerSettings(NetworkId network, List<HeldKey> keys) {
 
   String format() {
     return "# The keys of a remote signer, oldest first. Correct a path here if a file has moved.\n"
-        + ("network = " + network + "\nkeys = [\n")
+        + ("network = " + network + "\n")
+        + sharedAs.map(name -> "shared-as = " + ConfigUtil.quoteString(name) + "\n").orElse("")
+        + "keys = [\n"
         + keys.stream().map(key -> "  {\n" + format(key) + "  }\n").collect(Collectors.joining())
         + "]\n";
   }

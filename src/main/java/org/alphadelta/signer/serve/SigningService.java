@@ -61,7 +61,11 @@ public final class SigningService implements AutoCloseable {
   private final GenesisCopies copies;
   private final Map<PublicKey, Signer> signers = new ConcurrentHashMap<>();
   private final Map<ChainId, Committee> founders = new ConcurrentHashMap<>();
+  private final Optional<EtcdWatch> etcd;
   private volatile List<PublicKey> keys;
+
+  /** Whether the only node is this process, whose word that its operator has asked is enough. */
+  private final boolean isBuiltIn;
 
   /** The hash of the last valid certificate. A node repeats it until the operator approves. */
   private volatile Optional<Hash> verified = Optional.empty();
@@ -72,14 +76,24 @@ public final class SigningService implements AutoCloseable {
    */
   private final Set<Function<Decision, SignerMessage>> doubts = new CopyOnWriteArraySet<>();
 
-  /** Serves from {@link SignerHome#openState}. */
+  /** Serves remote nodes from {@link SignerHome#openState}. */
   public SigningService(SignerHome home) {
-    this(home, home.openState());
+    this(home, home.openState(), false);
+  }
+
+  /** Returns a service that takes an operator's command to its node for an approval. */
+  public static SigningService builtIn(SignerHome home) {
+    return new SigningService(home, home.openState(), true);
   }
 
   /** Takes over a store. The directory supplies the settings, the log and the copies of files. */
-  SigningService(SignerHome home, StateStore store) {
+  SigningService(SignerHome home, StateStore store, boolean isBuiltIn) {
     SignerSettings settings = home.readSettings();
+    this.isBuiltIn = isBuiltIn;
+    this.etcd =
+        store instanceof SharedStateStore shared
+            ? Optional.of(new EtcdWatch(settings.sharedAs().orElseThrow(), home, shared))
+            : Optional.empty();
     this.home = home;
     this.store = store;
     this.network = settings.network();
@@ -94,6 +108,15 @@ public final class SigningService implements AutoCloseable {
   public synchronized void addKey(Signer key) {
     signers.put(key.publicKey(), key);
     keys = Stream.concat(keys.stream(), Stream.of(key.publicKey())).distinct().toList();
+  }
+
+  /**
+   * Does the work that no request causes. Call it several times a second, from one thread. It
+   * blocks for seconds while etcd is away.
+   */
+  public void poll() {
+    etcd.ifPresent(
+        watch -> watch.poll(keys.stream().filter(signers::containsKey).toList(), copies));
   }
 
   SignerMessage.Hello hello() {
@@ -151,27 +174,37 @@ public final class SigningService implements AutoCloseable {
                 decision.chains.suspension().orElseGet(() -> decision.votes.revokeYes(asked))));
   }
 
-  /** A pong only informs, so its read is not confirmed. */
-  SignerMessage.Pong pong() {
-    ValidatorState state = store.readValidator();
+  /** A pong only informs, so its read is not confirmed, and it never waits for etcd. */
+  SignerMessage.Pong pong(SignerMessage.Ping ping) {
+    try {
+      ValidatorState state = store.readValidator();
+      return buildPong(ping, Optional.of(state), state.suspension());
+    } catch (StateStore.Busy busy) {
+      return buildPong(ping, Optional.empty(), Optional.of(busy.reason()));
+    }
+  }
+
+  private SignerMessage.Pong buildPong(
+      SignerMessage.Ping ping, Optional<ValidatorState> state, Optional<Rejection> obstacle) {
     return new SignerMessage.Pong(
-        state.requests().stream().map(Permission::sentence).toList(),
+        state.stream().flatMap(one -> one.requests().stream()).map(Permission::sentence).toList(),
         keys.stream()
             .flatMap(
                 key ->
-                    whyCannotSign(key, state)
+                    whyCannotSign(key, obstacle)
                         .map(why -> new SignerMessage.UnusableKey(key, why.code(), why.message()))
                         .stream())
             .toList(),
-        state.history().recoveredMillis());
+        state.map(one -> one.history().recoveredMillis()).orElse(0L),
+        etcd.filter(any -> ping.wantsEtcdReport()).map(watch -> watch.report(state)));
   }
 
-  private Optional<Rejection> whyCannotSign(PublicKey key, ValidatorState state) {
+  private Optional<Rejection> whyCannotSign(PublicKey key, Optional<Rejection> obstacle) {
     Signer held = signers.get(key);
     if (held == null) {
       return Optional.of(SignerRejections.unknownKey(key));
     }
-    return state.suspension().or(held::reasonUnableToSign);
+    return obstacle.or(held::reasonUnableToSign);
   }
 
   /** Acts on the operator's new approvals, and returns the files that a node should send. */
@@ -277,7 +310,7 @@ public final class SigningService implements AutoCloseable {
     Decision(StateTransaction state, Runnable onRollback) {
       this.state = state;
       this.chains = new ServedChains(state, keys, founders, onRollback);
-      this.approvals = new ApprovalRules(state, home);
+      this.approvals = new ApprovalRules(state, home, false);
       this.votes = new VoteRules(state, approvals);
       this.admission =
           new ChainAdmission(
@@ -286,7 +319,11 @@ public final class SigningService implements AutoCloseable {
               approvals);
     }
 
+    /** Checked in each attempt, so that a machine that wakes cannot undo a later command. */
     SignerMessage sign(SignerMessage.Sign request, Signer key) {
+      if (isCommand(request) && home.clock().millis() >= request.commandEndsMillis()) {
+        return SignerMessage.Refused.of(SignerRejections.commandTooLate());
+      }
       SigningPolicy policy =
           new SigningPolicy(
               network,
@@ -299,10 +336,29 @@ public final class SigningService implements AutoCloseable {
         case Ruling.Introduction introduction ->
             new SignerMessage.Signed(key.sign(request.message()));
         case Ruling.Unattended unattended -> new SignerMessage.Signed(key.sign(request.message()));
-        case Ruling.Attended(Permission permission) -> signIfApproved(permission, request, key);
+        case Ruling.Attended(Permission permission) ->
+            isCommand(request) && permission.vote().isEmpty()
+                ? signOnce(request, key)
+                : signIfApproved(permission, request, key);
         case Ruling.Rotation rotation -> signRotation(rotation, request, key);
         case Ruling.Attest(Attestation attestation) -> attest(attestation, key);
       };
+    }
+
+    private boolean isCommand(SignerMessage.Sign request) {
+      return isBuiltIn && request.commandEndsMillis() != 0;
+    }
+
+    private ApprovalRules approvalsFor(SignerMessage.Sign request) {
+      return new ApprovalRules(state, home, isCommand(request));
+    }
+
+    /** An approval of exact bytes ends with their signature, so payments leave nothing stored. */
+    private SignerMessage signOnce(SignerMessage.Sign request, Signer key) {
+      return chains
+          .suspension()
+          .<SignerMessage>map(SignerMessage.Refused::of)
+          .orElseGet(() -> new SignerMessage.Signed(key.sign(request.message())));
     }
 
     /**
@@ -314,9 +370,16 @@ public final class SigningService implements AutoCloseable {
       if (!signers.containsKey(rotation.to())) {
         return SignerMessage.Refused.of(SignerRejections.unknownKey(rotation.to()));
       }
+      for (ValidatorState.ListedSigner other : state.validator().signers()) {
+        if (!other.keys().contains(rotation.to())) {
+          return SignerMessage.Refused.of(
+              SignerRejections.lacksNextKey(other.name(), rotation.to()));
+        }
+      }
       Permission permission =
           Permission.forRotation(rotation.chain(), rotation.from(), rotation.to());
-      if (chains.suspension().isEmpty() && approvals.findApproved(permission.id()).isPresent()) {
+      if (chains.suspension().isEmpty()
+          && approvalsFor(request).findOrTakeCommand(permission).isPresent()) {
         if (!request.key().equals(rotation.from())) {
           return new SignerMessage.Signed(key.sign(request.message()));
         }
@@ -331,12 +394,12 @@ public final class SigningService implements AutoCloseable {
         return SignerMessage.Refused.of(chains.suspension().orElseThrow());
       }
       if (permission.vote().isPresent()) {
-        return votes
-            .recordOrRefuse(permission, refusals)
+        return new VoteRules(state, approvalsFor(request))
+            .recordOrRefuse(permission, request.isAutomatic(), refusals)
             .<SignerMessage>map(SignerMessage.Refused::of)
             .orElseGet(() -> new SignerMessage.Signed(key.sign(request.message())));
       }
-      if (approvals.tryUse(permission.id())) {
+      if (approvals.tryUse(permission)) {
         return new SignerMessage.Signed(key.sign(request.message()));
       }
       return SignerMessage.Refused.of(approvals.requestApproval(permission, refusals));

@@ -81,10 +81,7 @@ public final class StateMaintenance {
   }
 
   private static List<SignRecord> readRecords(StateTransaction state) {
-    return state.validator().chains().stream()
-        .flatMap(chain -> state.chain(chain).stream())
-        .map(GuardState::record)
-        .toList();
+    return state.chains().stream().map(GuardState::record).toList();
   }
 
   private static void putRecord(StateTransaction state, SignRecord record) {

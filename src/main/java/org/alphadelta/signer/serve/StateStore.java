@@ -5,7 +5,10 @@ import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.signer.SignerMessage;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Stores all that a signer must not forget: one {@link GuardState} for each chain, and one {@link
@@ -20,6 +23,11 @@ public interface StateStore extends AutoCloseable {
 
   /** Returns empty if the chain has no state. */
   Optional<GuardState> readChain(ChainId chain);
+
+  /** Returns the states of all chains that the validator's state lists. */
+  default List<GuardState> readChains() {
+    return readValidator().chains().stream().flatMap(chain -> readChain(chain).stream()).toList();
+  }
 
   /**
    * Stores the writes if all reads still have the same content, in one atomic step. On success, the
@@ -42,13 +50,35 @@ public interface StateStore extends AutoCloseable {
   final class Busy extends RuntimeException {
     private static final long serialVersionUID = 1;
 
+    private final transient Rejection reason;
+
     /** {@code reason} is a sentence that a node may show in public. */
     public Busy(String reason) {
-      super(reason);
+      this(Rejection.of(SignerMessage.Refused.BUSY, reason), null);
     }
 
-    OperatorError toOperatorError() {
-      return new OperatorError(ExitCode.NOT_READY, getMessage() + " Then repeat this command.");
+    Busy(Rejection reason) {
+      this(reason, null);
+    }
+
+    /** The message of {@code cause} may name addresses, so only the operator gets it. */
+    Busy(Rejection reason, @Nullable Exception cause) {
+      super(reason.message(), cause);
+      this.reason = reason;
+    }
+
+    /** Returns the reason, whose code may be that of a condition. */
+    public Rejection reason() {
+      return reason;
+    }
+
+    String describeForOperator() {
+      return getMessage() + (getCause() == null ? "" : " (" + getCause().getMessage() + ")");
+    }
+
+    public OperatorError toOperatorError() {
+      return new OperatorError(
+          ExitCode.NOT_READY, describeForOperator() + " Then repeat this command.");
     }
   }
 }

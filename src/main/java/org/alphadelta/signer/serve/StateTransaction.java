@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.signer.SignerMessage;
 
 /**
  * One attempt at a decision. This class holds the signer's one rule: <b>an answer is given only
@@ -69,8 +70,23 @@ final class StateTransaction {
     return Optional.ofNullable(nextChains.get(chain)).or(() -> chainAsRead(chain));
   }
 
+  /** Returns the states of all chains that the validator's state lists. */
+  List<GuardState> chains() {
+    return validator().chains().stream().flatMap(chain -> chain(chain).stream()).toList();
+  }
+
   void edit(Consumer<ValidatorState.Draft> change) {
     put(validator().edit(change));
+  }
+
+  /** Lists a signer, in place of any of its name. Returns false if the list is full. */
+  boolean tryList(ValidatorState.ListedSigner signer) {
+    ValidatorState next = validator().edit(draft -> draft.signers.put(signer.name(), signer));
+    boolean fits = next.signers().size() <= SignerMessage.MAX_SIGNERS;
+    if (fits) {
+      put(next);
+    }
+    return fits;
   }
 
   void put(ValidatorState next) {

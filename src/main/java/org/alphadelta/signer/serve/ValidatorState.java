@@ -23,6 +23,7 @@ import org.alphadelta.protocol.consensus.signing.SignRecord;
 import org.alphadelta.protocol.genesis.SignedAttestation;
 import org.alphadelta.protocol.genesis.UpgradeCertificate;
 import org.alphadelta.signer.ChainList;
+import org.alphadelta.signer.SignerFrame;
 import org.alphadelta.signer.SignerMessage;
 import org.alphadelta.storage.signing.SigningHistory;
 
@@ -38,6 +39,7 @@ import org.alphadelta.storage.signing.SigningHistory;
  * @param requests what nodes have asked for, and the operator has not decided
  * @param signed each Yes that may have been signed, and each No or Abstain that no vote has
  *     replaced. They outlast their approvals.
+ * @param signers those that share this state; empty for a lone signer
  */
 @Encoded(name = "signer validator state", maxBytes = ValidatorState.MAX_BYTES)
 public record ValidatorState(
@@ -51,7 +53,8 @@ public record ValidatorState(
     @Field(value = 8, max = MAX_ENTRIES) List<SignedAttestation> attestations,
     @Field(value = 9, max = SignerMessage.MAX_AWAITING) List<Permission> requests,
     @Field(value = 10, max = MAX_ENTRIES) List<Approved> approvals,
-    @Field(value = 11, max = MAX_ENTRIES) List<Permission> signed)
+    @Field(value = 11, max = MAX_ENTRIES) List<Permission> signed,
+    @Field(value = 12, max = SignerMessage.MAX_SIGNERS) List<ListedSigner> signers)
     implements Canonical {
   static final int MAX_BYTES = 64 << 20;
 
@@ -68,6 +71,12 @@ public record ValidatorState(
     static final Codec<RememberedSince> CODEC = Codec.of(RememberedSince.class);
   }
 
+  /** One of several signers, with the keys that it could use when it last ran. */
+  @Encoded(name = "signer listed signer", maxBytes = SignerFrame.MAX_BYTES)
+  public record ListedSigner(
+      @Field(1) String name, @Field(value = 2, max = SignerMessage.MAX_KEYS) List<PublicKey> keys)
+      implements Canonical {}
+
   public ValidatorState {
     keys = List.copyOf(keys);
     origin = List.copyOf(origin);
@@ -77,6 +86,7 @@ public record ValidatorState(
     requests = List.copyOf(requests);
     approvals = List.copyOf(approvals);
     signed = List.copyOf(signed);
+    signers = List.copyOf(signers);
   }
 
   /** Returns the state of a signer that knows nothing, and so signs nothing. */
@@ -92,6 +102,7 @@ public record ValidatorState(
         List.of(),
         List.of(),
         List.of(),
+        List.of(),
         List.of());
   }
 
@@ -100,13 +111,27 @@ public record ValidatorState(
   }
 
   /** Returns why the signer needs a recovery, if it does. */
-  Optional<Rejection> suspension() {
+  public Optional<Rejection> suspension() {
     return history().knowsAllSignatures()
         ? Optional.empty()
         : Optional.of(
             rollback
                 .map(SignerMessage.Refused::rejection)
                 .orElseGet(SignerRejections::notRecovered));
+  }
+
+  /** Returns a copy that allows no signature until it is recovered. */
+  ValidatorState suspended(Rejection why) {
+    return edit(
+        next -> {
+          next.history = next.history.withSuspension();
+          next.rollback = Optional.of(SignerMessage.Refused.of(why));
+        });
+  }
+
+  /** Returns whether one signer has taken this shared state into its own files. */
+  public boolean hasMovedAway() {
+    return suspension().filter(why -> why.code().equals(SignerRejections.MOVED)).isPresent();
   }
 
   /** Returns the chains on which the signer signs blocks. A suspended signer has none. */
@@ -166,7 +191,8 @@ public record ValidatorState(
         List.copyOf(next.attestations),
         List.copyOf(next.requests.values()),
         List.copyOf(next.approvals.values()),
-        List.copyOf(next.signed.values()));
+        List.copyOf(next.signed.values()),
+        List.copyOf(next.signers.values()));
   }
 
   /** The components of a state during an {@link #edit}. Permissions are keyed by their ids. */
@@ -181,6 +207,7 @@ public record ValidatorState(
     final Map<Hash, Permission> requests = new LinkedHashMap<>();
     final Map<Hash, Approved> approvals = new LinkedHashMap<>();
     final Map<Hash, Permission> signed = new LinkedHashMap<>();
+    final Map<String, ListedSigner> signers = new LinkedHashMap<>();
 
     private Draft(ValidatorState from) {
       keys = new LinkedHashSet<>(from.keys);
@@ -193,6 +220,7 @@ public record ValidatorState(
       from.requests.forEach(one -> requests.put(one.id(), one));
       from.approvals.forEach(one -> approvals.put(one.permission().id(), one));
       from.signed.forEach(one -> signed.put(one.id(), one));
+      from.signers.forEach(one -> signers.put(one.name(), one));
     }
   }
 }

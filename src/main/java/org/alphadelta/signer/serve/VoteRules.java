@@ -22,7 +22,8 @@ import org.alphadelta.signer.SignerMessage;
 record VoteRules(StateTransaction state, ApprovalRules approvals) {
 
   /** Returns why a vote is not signed, or else records it. */
-  Optional<Rejection> recordOrRefuse(Permission permission, RefusalLog refusals) {
+  Optional<Rejection> recordOrRefuse(
+      Permission permission, boolean isAutomatic, RefusalLog refusals) {
     Permission.Vote vote = permission.vote().orElseThrow();
     Optional<Permission> earlier = findSignedNoOrAbstain(vote.subject());
     if (earlier.flatMap(Permission::vote).equals(permission.vote())) {
@@ -38,8 +39,11 @@ record VoteRules(StateTransaction state, ApprovalRules approvals) {
         .isPresent()) {
       return Optional.of(SignerRejections.malformed());
     }
-    if (!approvals.tryUse(permission.id())) {
-      return Optional.of(approvals.requestApproval(permission, refusals));
+    if (!approvals.tryUse(permission)) {
+      return Optional.of(
+          isAutomatic
+              ? SignerRejections.voteNotStanding()
+              : approvals.requestApproval(permission, refusals));
     }
     earlier.ifPresent(replaced -> state.edit(next -> next.signed.remove(replaced.id())));
     if (vote.ballot() != Ballot.YES) {

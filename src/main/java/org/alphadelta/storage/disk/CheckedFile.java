@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -112,6 +113,23 @@ public record CheckedFile(Disk disk, Path path, int limit) {
   public void replace(Bytes content) {
     requireWithinLimit(content.length());
     new AtomicFile(disk, path).replace(encodeHeader(Checksum.of(content)), content);
+  }
+
+  /**
+   * Like {@link #replace(Bytes)} with only one sync, but a crash can leave an existing file
+   * damaged.
+   */
+  public void overwrite(Bytes content) {
+    if (!disk.exists(path)) {
+      replace(content);
+      return;
+    }
+    requireWithinLimit(content.length());
+    try (DiskFile file = disk.open(path)) {
+      file.write(0, Bytes.join(List.of(encodeHeader(Checksum.of(content)), content)));
+      file.truncate(HEADER + content.length());
+      file.sync();
+    }
   }
 
   /**

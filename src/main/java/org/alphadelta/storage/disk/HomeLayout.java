@@ -29,7 +29,12 @@ public record HomeLayout(Path root) {
     return root.resolve("lock");
   }
 
-  /** Returns the file that only a remote signer's directory has. */
+  /** Returns the directory of the node's built-in signer, if it has one. */
+  public Path builtInSigner() {
+    return root.resolve("signer");
+  }
+
+  /** Returns the file that only a signer's directory has. */
   public Path signerSettings() {
     return root.resolve("signer.conf");
   }

@@ -147,7 +147,7 @@ public record SigningHistory(ValidatorId validator, List<String> lines) {
     return withLine(SUSPENDED);
   }
 
-  SigningHistory withoutSuspension() {
+  public SigningHistory withoutSuspension() {
     return new SigningHistory(
         validator, lines.stream().filter(line -> !line.equals(SUSPENDED)).toList());
   }

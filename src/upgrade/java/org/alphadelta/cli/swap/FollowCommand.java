@@ -47,6 +47,9 @@ import org.alphadelta.protocol.genesis.Trust;
 import org.alphadelta.protocol.genesis.UpgradeCertificate;
 import org.alphadelta.protocol.genesis.UpgradeCertificates;
 import org.alphadelta.protocol.governance.Progression;
+import org.alphadelta.signer.serve.Approvals;
+import org.alphadelta.signer.serve.Permission;
+import org.alphadelta.signer.serve.SignerHome;
 import org.alphadelta.storage.disk.HomeLayout;
 import org.alphadelta.storage.disk.ReadOnlyDisk;
 import org.alphadelta.storage.genesis.CertificateStore;
@@ -158,7 +161,7 @@ final class FollowCommand extends AdnCommand {
             "note: the node must get the parameter files from its peers: "
                 + notCopied.getMessage());
       }
-      followAndAwaitUpgrade(upgrade, admin);
+      followAndAwaitUpgrade(upgrade, admin, config);
     }
     print(
         handedOver
@@ -326,7 +329,8 @@ final class FollowCommand extends AdnCommand {
    * Gives the node the choice, and waits by reading its status. A restart forgets the choice until
    * it is journaled, so the choice is sent again if the status suggests one.
    */
-  private void followAndAwaitUpgrade(UpgradeCertificate upgrade, NodeHttpClient admin)
+  private void followAndAwaitUpgrade(
+      UpgradeCertificate upgrade, NodeHttpClient admin, NodeConfig config)
       throws InterruptedException {
     GenesisPairId target = UpgradeCertificates.successor(upgrade.terms());
     boolean isHandover = Progression.isNeverUpgraded(target.network());
@@ -366,7 +370,7 @@ final class FollowCommand extends AdnCommand {
                 + " before its last recovery. Stop the node, run 'adn signer recover' with a node of those chains, and start it.");
       }
       boolean awaitsSigner = obstacle.equals(Obstacle.Kind.SIGNER_AWAITED.label());
-      if (awaitsSigner && signerPolls == 0) {
+      if (awaitsSigner && signerPolls == 0 && config.hasRemoteSigner()) {
         printNote(
             "Waiting for the signer. Its operator must approve the certificate that 'adn signer approvals' lists.");
       }
@@ -386,6 +390,10 @@ final class FollowCommand extends AdnCommand {
         if (!isAccepted || isReminderDue) {
           admin.post(
               "/v1/admin/upgrades/follow?skip_closing=" + skips, BINARY, upgrade.canonical());
+          if (!isAccepted && config.hasBuiltInSigner()) {
+            Approvals.recordCommand(
+                SignerHome.of(config.home().builtInSigner()), Permission.forCertificate(upgrade));
+          }
           isAccepted = true;
         }
       } catch (OperatorError notNow) {

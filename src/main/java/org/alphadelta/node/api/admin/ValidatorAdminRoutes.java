@@ -175,7 +175,9 @@ record ValidatorAdminRoutes(NodeClient client) {
         .ifPresent(ValidatorAdminRoutes::throwRejection);
     AdminDoor.requireTimeLeft(deadline);
     return ApplicationJson.of(
-        chain, Application.sign(chain, key, Optional.empty(), command.name()));
+        chain,
+        Application.sign(
+            chain, key.forCommand(deadline.remaining()), Optional.empty(), command.name()));
   }
 
   private static DisplayName parseName(String text) {
@@ -246,7 +248,9 @@ record ValidatorAdminRoutes(NodeClient client) {
     AdminDoor.requireTimeLeft(deadline);
     Application next =
         Application.sign(
-            view.alpha().chain(), requireKeys().rotation().prepareNextKey(), Optional.of(self));
+            view.alpha().chain(),
+            requireKeys().rotation().prepareNextKey().forCommand(deadline.remaining()),
+            Optional.of(self));
     return submitChange(view, new ValidatorChange.Rotate(self, next), Optional.empty(), deadline);
   }
 

@@ -128,7 +128,7 @@ public final class NodeResponses {
                     one.pair().map(PairJson::of),
                     one.pair().isPresent() ? Optional.of(one.height()) : Optional.empty(),
                     cluster.survivesLossOf(one).label())),
-        List.of("remote signer"));
+        cluster.singlePointsOfFailure());
   }
 
   private static ChainStatusJson chain(NodeStatus.ChainProgress c) {

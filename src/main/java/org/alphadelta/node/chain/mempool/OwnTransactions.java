@@ -79,7 +79,13 @@ final class OwnTransactions {
     if (refusal.isPresent()) {
       reply(submit, new CommandResult.Refused(refusal.get()));
     } else if (waiting.size() < MAX_WAITING) {
-      waiting.add(new Waiting(signer.get(), submit));
+      // Only an operator awaits a reply. What the node resends by itself approves nothing.
+      waiting.add(
+          new Waiting(
+              submit.replyTo().isPresent()
+                  ? signer.get().forCommand(submit.deadline().remaining())
+                  : signer.get(),
+              submit));
     } else {
       reply(submit, CommandResult.notReady("The signer is too slow. Try again later."));
     }

@@ -72,7 +72,7 @@ final class PendingTransactions implements AutoCloseable {
    */
   private long overdueAtMillis = Long.MIN_VALUE;
 
-  private final boolean hasRemoteSigner;
+  private final boolean hasSigner;
   private final MempoolFile file;
   private final ChainId chain;
   private final ChainKind kind;
@@ -104,7 +104,7 @@ final class PendingTransactions implements AutoCloseable {
             environment.node().home().mempool(chain),
             wallClock,
             SLACK_RECORDS);
-    this.hasRemoteSigner = environment.node().keys().filter(ValidatorKeys::areRemote).isPresent();
+    this.hasSigner = environment.node().keys().filter(ValidatorKeys::areRemote).isPresent();
     restore(file.readAndRepair(warning), state, environment::holdsKey);
   }
 
@@ -160,7 +160,7 @@ final class PendingTransactions implements AutoCloseable {
 
   private void restore(TransactionFate.Pending before, ChainState state, Predicate<PublicKey> own) {
     Transaction transaction = before.transaction().transaction();
-    if (hasRemoteSigner
+    if (hasSigner
         && own.test(transaction.sender())
         && transaction.payload() instanceof Payload.CastVote vote
         && vote.ballot() != Ballot.YES) {

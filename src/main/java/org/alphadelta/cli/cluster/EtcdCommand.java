@@ -1,0 +1,64 @@
+package org.alphadelta.cli.cluster;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.alphadelta.cli.AdnCommand;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.operator.cluster.EtcdSetup;
+import org.alphadelta.signer.etcd.EtcdAccess;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code adn cluster etcd}: writes the files of an etcd in which signers share their state. */
+@Command(
+    name = "etcd",
+    description =
+        "Write the settings and TLS certificates of an etcd for this validator's signers. It has one member, or three to survive the loss of a host.",
+    footer = "  adn cluster etcd --out etcd m1=10.0.0.1 m2=10.0.0.2 m3=10.0.0.3")
+final class EtcdCommand extends AdnCommand {
+  @Parameters(
+      arity = "1..*",
+      paramLabel = "MEMBER",
+      description =
+          "NAME=HOST or NAME=HOST:PORT. Signers connect to PORT (default: 2379), and the other members to the next port.")
+  private List<String> members = new ArrayList<>();
+
+  @Option(
+      names = "--out",
+      required = true,
+      paramLabel = "DIR",
+      description =
+          "Folder to write. If this command has written it before, its certificate authority stays.")
+  private Path out = Path.of("");
+
+  @Option(
+      names = "--join",
+      description =
+          "Write the settings for a member that replaces a lost one in a running etcd. List all members.")
+  private boolean joins;
+
+  @Override
+  protected int run() throws IOException {
+    List<EtcdSetup.Member> parsed = members.stream().map(EtcdSetup.Member::parse).toList();
+    new EtcdSetup(out, shell().random()).write(parsed, joins);
+    List<String> folders = parsed.stream().map(one -> out.resolve(one.name()).toString()).toList();
+    record Report(String folder, List<String> members) {}
+    print(
+        List.of(
+            "wrote " + String.join(", ", folders),
+            "Copy "
+                + (joins ? "the new" : "each")
+                + " member's folder to its host, and run 'etcd --config-file etcd.yml' in it.",
+            joins
+                ? "If its address is new, copy "
+                    + out.resolve(EtcdAccess.ENDPOINTS)
+                    + " into keys/etcd of each signer, and restart one at a time."
+                : "Then give '--etcd " + out + "' to 'adn cluster init' or 'adn signer add'.",
+            "Keep " + out + " in a safe place. You need it to replace a member."),
+        new Report(out.toString(), folders));
+    return ExitCode.DONE;
+  }
+}

@@ -1,0 +1,122 @@
+package org.alphadelta.signer.serve;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.signer.etcd.Register;
+import org.alphadelta.signer.serve.SharedValues.Snapshot;
+import org.alphadelta.storage.disk.HomeLock;
+
+/**
+ * A store whose commit replaces the whole shared state by a later incarnation, which every signer
+ * then accepts whatever its floor. A recovery uses it, and so does the first move to etcd.
+ *
+ * <p>It reads the register's state if that is whole and not below this signer's floor, and
+ * otherwise the floor. Either may be out of date, so nothing may be signed from it. Not
+ * thread-safe.
+ */
+final class NewIncarnation implements StateStore {
+  private final SignerHome home;
+  private final Register register;
+  private final SharedValues values;
+  private final FloorFile floorFile;
+  private final HomeLock directoryLock;
+  private Map<String, Bytes> stored;
+  private final Optional<Snapshot> shared;
+  private Optional<Snapshot> found;
+
+  /** Takes over the register and the lock. Throws {@link Busy} if the register is away. */
+  NewIncarnation(SignerHome home, Register register, HomeLock directoryLock) {
+    this.home = home;
+    this.register = register;
+    this.values = home.sharedValues();
+    this.floorFile = new FloorFile(home);
+    this.directoryLock = directoryLock;
+    try {
+      this.stored = register.read(values.statePrefix());
+    } catch (Register.Unavailable away) {
+      throw new Busy(SignerRejections.etcdAway(), away);
+    }
+    this.shared = values.decode(stored, Optional.empty());
+    Optional<Snapshot> floor = floorFile.read(values);
+    this.found =
+        shared
+            .filter(Snapshot::isComplete)
+            .filter(
+                all ->
+                    floor.stream()
+                        .allMatch(
+                            own -> all.incarnation() > own.incarnation() || all.continues(own)))
+            .or(() -> floor);
+  }
+
+  /** Returns whether the register has no value of this validator's state, not even a forged one. */
+  boolean isEmpty() {
+    return stored.isEmpty();
+  }
+
+  /**
+   * Returns the validator's state in the register, if a signer with this link key has written it.
+   */
+  Optional<ValidatorState> findSharedValidator() {
+    return shared.map(all -> all.validator().state());
+  }
+
+  /** Another signer may have withdrawn an approval since, so only the used ones remain. */
+  @Override
+  public ValidatorState readValidator() {
+    return found
+        .map(all -> all.validator().state())
+        .orElseGet(() -> ValidatorState.unknown(home.readSettings().identity()))
+        .edit(next -> next.approvals.values().removeIf(approval -> !approval.isUsed()));
+  }
+
+  @Override
+  public Optional<GuardState> readChain(ChainId chain) {
+    return found.flatMap(all -> all.chain(chain));
+  }
+
+  @Override
+  public boolean commit(Reads reads, Writes writes) {
+    ValidatorState validator = writes.validator().orElse(reads.validator());
+    Map<ChainId, GuardState> chains = new LinkedHashMap<>();
+    validator.chains().forEach(one -> readChain(one).ifPresent(state -> chains.put(one, state)));
+    writes.chains().forEach(state -> chains.put(state.chain(), state));
+    replaceState(validator, List.copyOf(chains.values()));
+    return true;
+  }
+
+  /** Throws {@link Busy} if the register is away, or has changed since it was read. */
+  void replaceState(ValidatorState validator, List<GuardState> chains) {
+    // The clock serves a directory that has lost its floor. If it is wrong, other signers refuse.
+    long incarnation =
+        Stream.concat(shared.stream(), found.stream())
+            .mapToLong(all -> all.incarnation() + 1)
+            .reduce(home.clock().millis(), Math::max);
+    Map<String, Bytes> written =
+        values.encode(new Writes(Optional.of(validator), chains), incarnation, Optional.empty());
+    Map<String, Optional<Bytes>> expected = new LinkedHashMap<>();
+    written.keySet().forEach(name -> expected.put(name, Optional.ofNullable(stored.get(name))));
+    try {
+      if (register.commit(values.statePrefix(), expected, written).isPresent()) {
+        throw new Busy(SignerRejections.otherSignerRuns());
+      }
+    } catch (Register.Unavailable away) {
+      throw new Busy(
+          away.isFull() ? SignerRejections.etcdFull() : SignerRejections.etcdAway(), away);
+    }
+    stored = written;
+    found = values.decode(written, Optional.empty());
+    floorFile.write(found.orElseThrow(), false);
+  }
+
+  @Override
+  public void close() {
+    register.close();
+    directoryLock.close();
+  }
+}

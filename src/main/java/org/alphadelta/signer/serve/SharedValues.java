@@ -1,0 +1,198 @@
+package org.alphadelta.signer.serve;
+
+import com.google.common.hash.HashFunction;
+import com.google.common.hash.Hashing;
+import java.security.MessageDigest;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.Sha256;
+import org.alphadelta.core.Signer;
+import org.alphadelta.core.ValidatorId;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.codec.Canonical;
+import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Encoded;
+import org.alphadelta.core.codec.Field;
+
+/**
+ * The names and the encoding of a validator's values in etcd. A stored value is an HMAC-SHA-256
+ * followed by its content. The MAC also covers the value's name. Its key derives from the link key,
+ * which only the validator's signers have, so nobody else can invent or move a value.
+ */
+final class SharedValues {
+  private static final int MAC_BYTES = 32;
+  private static final Codec<ValidatorState> VALIDATOR = Codec.of(ValidatorState.class);
+  private static final Codec<GuardState> CHAIN = Codec.of(GuardState.class);
+
+  /**
+   * The content of a value of the signing state.
+   *
+   * @param incarnation rises whenever an operator replaces the whole state, as a recovery does
+   * @param counter rises with each write within an incarnation, so no content ever returns
+   */
+  @Encoded(name = "signer shared value", maxBytes = ValidatorState.MAX_BYTES)
+  record Counted(@Field(1) long incarnation, @Field(2) long counter, @Field(3) Bytes state)
+      implements Canonical {
+    static final Codec<Counted> CODEC = Codec.of(Counted.class);
+  }
+
+  /** An authentic value. {@code stored} is what etcd holds under its name. */
+  record Value<T>(String name, Bytes stored, long incarnation, long counter, T state) {
+    private boolean continues(Value<?> earlier) {
+      return name.equals(earlier.name)
+          && incarnation == earlier.incarnation
+          && (counter > earlier.counter || stored.equals(earlier.stored));
+    }
+  }
+
+  /**
+   * The authentic part of what one read has found.
+   *
+   * @param stored all that was found, by name
+   * @param chains those that the validator's state lists, if they are of its incarnation
+   */
+  record Snapshot(
+      Map<String, Bytes> stored,
+      Value<ValidatorState> validator,
+      Map<ChainId, Value<GuardState>> chains) {
+    boolean isComplete() {
+      return chains.keySet().containsAll(validator.state().chains());
+    }
+
+    long incarnation() {
+      return validator.incarnation();
+    }
+
+    Stream<Value<?>> values() {
+      return Stream.concat(Stream.of(validator), chains.values().stream());
+    }
+
+    /** Returns whether this state is the floor, or can have followed from it. */
+    boolean continues(Snapshot floor) {
+      return floor.values().allMatch(own -> values().anyMatch(one -> one.continues(own)));
+    }
+
+    Optional<GuardState> chain(ChainId chain) {
+      return Optional.ofNullable(chains.get(chain)).map(Value::state);
+    }
+  }
+
+  private final ValidatorId validator;
+  private final HashFunction mac;
+
+  SharedValues(ValidatorId validator, Signer linkKey) {
+    this.validator = validator;
+    Bytes secret = linkKey.sign(Bytes.utf8("adn/signer-state-key")).bytes();
+    this.mac = Hashing.hmacSha256(Sha256.plain(secret).bytes().toArray());
+  }
+
+  /** Returns the prefix of the values of the signing state. */
+  String statePrefix() {
+    return statePrefix(validator);
+  }
+
+  static String statePrefix(ValidatorId validator) {
+    return "adn/" + validator.hex() + "/state/";
+  }
+
+  String validatorName() {
+    return statePrefix() + "validator";
+  }
+
+  String chainName(ChainId chain) {
+    return statePrefix() + chain.canonical().hex();
+  }
+
+  /** Returns the prefix of the pieces of a file. */
+  String filePrefix(String folder, Hash id) {
+    return "adn/" + validator.hex() + "/files/" + folder + "/" + id.hex() + "/";
+  }
+
+  Bytes seal(String name, Bytes content) {
+    return Bytes.join(List.of(Bytes.of(computeMac(name, content)), content));
+  }
+
+  /** Returns the content of a stored value, or empty if no signer has stored it under this name. */
+  Optional<Bytes> unseal(String name, Bytes stored) {
+    if (stored.length() < MAC_BYTES) {
+      return Optional.empty();
+    }
+    Bytes content = stored.slice(MAC_BYTES, stored.length());
+    return MessageDigest.isEqual(computeMac(name, content), stored.slice(0, MAC_BYTES).toArray())
+        ? Optional.of(content)
+        : Optional.empty();
+  }
+
+  private byte[] computeMac(String name, Bytes content) {
+    return mac.newHasher()
+        .putBytes(Sha256.plain(Bytes.utf8(name)).bytes().toArray())
+        .putBytes(content.toArray())
+        .hash()
+        .asBytes();
+  }
+
+  /** Returns the stored form of the states that a commit writes, by name. */
+  Map<String, Bytes> encode(StateStore.Writes writes, long incarnation, Optional<Snapshot> before) {
+    Map<String, Bytes> encoded = new LinkedHashMap<>();
+    writes
+        .validator()
+        .ifPresent(
+            next ->
+                put(encoded, validatorName(), incarnation, before.map(Snapshot::validator), next));
+    for (GuardState next : writes.chains()) {
+      Optional<Value<GuardState>> last = before.map(all -> all.chains().get(next.chain()));
+      put(encoded, chainName(next.chain()), incarnation, last, next);
+    }
+    return encoded;
+  }
+
+  private <T extends Canonical> void put(
+      Map<String, Bytes> encoded, String name, long incarnation, Optional<Value<T>> last, T next) {
+    long counter = last.map(Value::counter).orElse(0L) + 1;
+    encoded.put(name, seal(name, new Counted(incarnation, counter, next.canonical()).canonical()));
+  }
+
+  /**
+   * Returns empty unless the validator's value is there and authentic.
+   *
+   * @param known saves decoding the values that have not changed
+   */
+  Optional<Snapshot> decode(Map<String, Bytes> stored, Optional<Snapshot> known) {
+    return decode(stored, validatorName(), VALIDATOR, known.map(Snapshot::validator))
+        .map(
+            first -> {
+              Map<ChainId, Value<GuardState>> chains = new HashMap<>();
+              for (ChainId chain : first.state().chains()) {
+                decode(stored, chainName(chain), CHAIN, known.map(all -> all.chains().get(chain)))
+                    .filter(value -> value.incarnation() == first.incarnation())
+                    .ifPresent(value -> chains.put(chain, value));
+              }
+              return new Snapshot(stored, first, chains);
+            });
+  }
+
+  private <T> Optional<Value<T>> decode(
+      Map<String, Bytes> all, String name, Codec<T> codec, Optional<Value<T>> known) {
+    Bytes stored = all.getOrDefault(name, Bytes.EMPTY);
+    if (known.filter(value -> value.stored().equals(stored)).isPresent()) {
+      return known;
+    }
+    return unseal(name, stored)
+        .flatMap(content -> Counted.CODEC.decode(content).toOptional())
+        .flatMap(
+            counted ->
+                codec
+                    .decode(counted.state())
+                    .toOptional()
+                    .map(
+                        state ->
+                            new Value<>(
+                                name, stored, counted.incarnation(), counted.counter(), state)));
+  }
+}
