@@ -206,8 +206,7 @@ public class ArchitectureTest {
             .toList();
     assertThat(vouching)
         .map(JavaClass::getSimpleName)
-        .containsExactlyInAnyOrder(
-            "HomeLayout", "JournalDamage", "MachinePoller", "SeatLoop", "SeatStatus", "Stop");
+        .containsExactlyInAnyOrder("HomeLayout", "JournalDamage", "Stop");
     assertThat(vouching.stream().flatMap(type -> type.getAccessesFromSelf().stream()))
         .noneMatch(ArchitectureTest::readsAMessage);
   }
@@ -411,8 +410,6 @@ public class ArchitectureTest {
           .and()
           .resideOutsideOfPackages(
               in("node.serial", "node.swap", "app", "harness.simulator", "chaos", "bench"))
-          .and()
-          .haveNameNotMatching(".*[.]SeatJournal([$].*)?")
           .should()
           .dependOnClassesThat(perClass(resideInAnyPackage("akka..", "scala..")))
           .because("rules must be testable without actors");

@@ -41,7 +41,6 @@ class NoTestSwitchTest {
           "InBlocks",
           "InSeconds",
           "LogAppender",
-          "SeatJournal",
           "SleepingScheduler",
           "TagSerializer");
 

@@ -188,42 +188,8 @@ class SeededSearchBugsTest {
                 "false")));
   }
 
-  private static List<Bug> ofTerms() {
-    return List.of(
-        bug(
-            "TERM_ENGINE_KEPT",
-            "node.chain.pair.PairTermTest#aHolderWritesTheMarksThatAKeylessTermHasOnlyConfirmed",
-            edit("node.chain.consensus.Consensus", "stopEngine(); then.run();", "then.run();"),
-            edit(
-                "node.chain.consensus.Consensus",
-                "engine = Optional.of(",
-                "if (engine.isEmpty()) engine = Optional.of(")),
-        bug(
-            "TERM_MARKS_KEPT",
-            "node.chain.pair.PairStateTest",
-            edit(
-                "node.chain.pair.PairState",
-                "with(phase, new Detached())",
-                "duty instanceof Leaving ? this : with(phase, new Detached())")),
-        bug(
-            "TERM_PAIR_GRANTED_EARLY",
-            "node.root.UpgradeOrdersTest#aHolderWorksOnlyOnTheOpenChainsThatItsJournalHasReached",
-            edit("node.root.ValidatorRouter", "|| !mayRun(ChainKind.ALPHA, id)", "")),
-        bug(
-            "TERM_DELTA_GRANTED_EARLY",
-            "node.root.UpgradeOrdersTest#aHolderWorksOnlyOnTheOpenChainsThatItsJournalHasReached",
-            edit("node.root.ValidatorRouter", "mayRun(ChainKind.DELTA, id)", "true")),
-        bug(
-            "TERM_START_BEFORE_CATCH_UP",
-            "node.chain.pair.PairTermTest#aHolderCatchesUpBeforeItReportsAndComparesItsOwnVotes",
-            edit(
-                "node.chain.pair.PairSigning",
-                "phases.put(kind, Phase.CATCHING_UP);",
-                "onCaughtUp(kind);")));
-  }
-
   static Stream<Bug> chosen() {
-    return Stream.of(forTheReplay(), forTheTrustSearch(), ofTerms())
+    return Stream.of(forTheReplay(), forTheTrustSearch())
         .flatMap(List::stream)
         .filter(bug -> bug.name().matches(System.getProperty("search-bugs.only", ".*")));
   }

@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.Typed;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.node.config.NodeConfig;
 import org.alphadelta.node.runtime.UpgradeProtocol;
 import org.alphadelta.operator.access.HomeFiles;
@@ -139,14 +140,15 @@ class NodeShutdownTest {
     return new NodeProcess(
         new NodeProcess.Definition(context, config, HomeFiles.readPins(config)),
         new NodeProcess.Keys(HomeFiles.readNodeKey(config), Optional.empty()),
-        Optional.empty(),
         NodeWiring.standard(),
         journaling -> upgrades);
   }
 
   private static int run(NodeProcess node) {
     try {
-      return node.runToEnd(List.of()).exitCode();
+      return node.run(List.of());
+    } catch (OperatorError stop) {
+      return stop.exitCode();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

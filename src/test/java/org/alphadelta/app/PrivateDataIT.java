@@ -272,7 +272,7 @@ class PrivateDataIT {
   }
 
   private static List<String> examples(String template) {
-    return Stream.of("node", "node@m1", "genesis")
+    return Stream.of("node", "genesis")
         .map(
             stream ->
                 template

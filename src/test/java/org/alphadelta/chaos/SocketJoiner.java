@@ -62,7 +62,7 @@ public final class SocketJoiner implements AutoCloseable {
         GenesisFetcher.create(
             new GenesisFetcher.Joiner(
                 environment,
-                new FollowRule(true, Optional.empty(), network -> true, Optional.empty(), false),
+                new FollowRule(true, Optional.empty(), network -> true, false),
                 snapshots ? GenesisFetcher.Start.SNAPSHOT : GenesisFetcher.Start.GENESIS,
                 1),
             ActorSystemRun.journaling(),

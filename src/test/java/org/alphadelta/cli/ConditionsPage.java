@@ -33,8 +33,8 @@ final class ConditionsPage {
       for the time in the column "starts", and ends when the cause has been gone for the time in the column "ends". A restart ends all
       conditions; those whose cause is still there start again. For a stopped node, `adn status --home` still checks the disks.
 
-      The log and the journal record `signer-away`, `signer-refuses` and `database-trouble` as soon as the node sees them, because even a
-      second without a signer can cost a height. While the journal's disk or database is unusable, events wait in memory, and keep their times.
+      The log and the journal record `signer-away` and `signer-refuses` as soon as the node sees them, because even a
+      second without a signer can cost a height. While the journal's disk is unusable, events wait in memory, and keep their times.
 
       The journal is never pruned, so the rate of these events is limited. Each code may start 20 times at once, and then once in five minutes.
       Conditions that have lasted for 10 s have a second allowance of that size, so that many brief ones cannot hide an outage. A start beyond the

@@ -96,9 +96,8 @@ class ReferencePagesTest {
 
         This page lists what `GET /metrics` returns. It is generated from the code. [Monitor a node](../monitoring/monitoring.md) shows how to use it.
 
-        Counters and histograms start at 0 with the process. They continue across an upgrade and a change of the seat (a clustered
-        validator's right to sign). Gauges with the label `genesis` have a series for each open chain, including those from before an upgrade.
-        Only a clustered validator has `adn_seat_*` and `adn_database_*`.
+        Counters and histograms start at 0 with the process. They continue across an upgrade.
+        Gauges with the label `genesis` have a series for each open chain, including those from before an upgrade.
 
         A node also has the usual `jvm_memory_*`, `jvm_buffer_pool_*`, `jvm_gc_collection_seconds`, `jvm_threads_current` and `process_*`.
 

@@ -18,7 +18,6 @@ import org.alphadelta.node.api.json.NodeApi.ChainStatusJson;
 import org.alphadelta.node.api.json.NodeApi.ConditionJson;
 import org.alphadelta.node.api.json.NodeApi.GenesisStatusJson;
 import org.alphadelta.node.api.json.NodeApi.LivenessJson;
-import org.alphadelta.node.api.json.NodeApi.SeatJson;
 import org.alphadelta.node.api.json.NodeApi.StatusJson;
 import org.alphadelta.node.api.json.NodeApi.UpgradeJson;
 import org.alphadelta.node.api.json.RequestApi.ProblemJson;
@@ -89,8 +88,6 @@ public final class Responses {
                 List.of(),
                 List.of(),
                 Optional.empty())),
-        Optional.of(
-            new SeatJson(text, Optional.of(text), true, 1, 2, text, List.of(), Optional.empty())),
         Optional.empty());
   }
 

@@ -19,13 +19,11 @@ final class ChainChecks implements PageChecks {
 
   private static final String CLUSTER =
       """
-      {"seat": {"machine": "m1", "holder": "m1", "held": true, "epoch": "4", "machines": 1,
-        "sentence": "<img src=x>", "signed_millis_ago": 7200000, "members": [
-         {"name": "m1", "running": true, "ready": false, "blocks_behind": "0", "why_not_ready": "<img src=why>"},
-         {"name": "<img src=x>\\u202E", "running": false, "ready": false, "blocks_behind": "1200"}]},
-       "database": {"in_order": false, "answer_millis": 2, "asynchronous": true},
-       "takeovers": [{"epoch": "4", "machine": "m1", "previous": "m2", "reason": "<img src=x>",
-        "time_millis": 0, "missed_heights": "3456"}]}
+      {"health": {"machine": "m1", "signs": "yes", "redundant": "no", "sentence": "<img src=x>",
+        "single_points_of_failure": ["<img src=part>"], "machines": [
+        {"name": "m1", "state": "behind", "sentence": "<img src=why>", "survives_loss": "yes"},
+        {"name": "<img src=x>\\u202E", "state": "ready", "sentence": "", "survives_loss": "no",
+          "pair": {"network": "devnet", "generation": 0}, "alpha_height": "1200"}]}}
       """;
 
   private static final String EVIDENCE =
@@ -72,7 +70,7 @@ final class ChainChecks implements PageChecks {
   /** This network has no cluster, offender or hostile peer, so their responses are made up. */
   private static void showsAClusterAndEvidence(ConsoleScene scene) throws Exception {
     ObjectNode status = (ObjectNode) scene.node().node().get("/v1/node/status");
-    status.set("seat", new ObjectMapper().readTree(CLUSTER).path("seat"));
+    status.set("cluster", new ObjectMapper().readTree(CLUSTER).path("health"));
     try (Tab tab = scene.watch(scene.node(), "#/search")) {
       answer(tab, "**/v1/node/status", status.toString());
       answer(tab, "**/v1/evidence", EVIDENCE);
@@ -87,8 +85,7 @@ final class ChainChecks implements PageChecks {
       tab.page().locator("nav a[href='#/cluster']").click();
       assertThat(rows(tab, "Machines").first()).containsText("<img src=why>");
       assertThat(rows(tab, "Machines").last()).containsText("1,200");
-      assertThat(rows(tab, "Takeovers")).containsText("3,456");
-      assertThat(tab.main()).containsText("2 hours");
+      assertThat(tab.main()).containsText("<img src=part>");
       assertThat(tab.main().locator("img")).hasCount(0);
       tab.inspect("cluster");
     }

@@ -90,7 +90,6 @@ final class NodeRun {
             settings.follows(),
             settings.validator().map(ValidatorId::new),
             settings.pins().network()::equals,
-            Optional.empty(),
             false);
     configured =
         (int)

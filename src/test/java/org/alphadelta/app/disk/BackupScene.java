@@ -118,7 +118,7 @@ public abstract class BackupScene {
 
   /** Returns false if the restore was killed. */
   boolean restores(Disk disk, Path file, Path home, Instant now) throws IOException {
-    var to = new RestoreTarget(new HomeLayout(home), Optional.empty(), false);
+    var to = new RestoreTarget(new HomeLayout(home), Optional.empty());
     try {
       Restore.plan(
               disk,

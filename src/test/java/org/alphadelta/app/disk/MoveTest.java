@@ -89,7 +89,6 @@ class MoveTest extends BackupScene {
             SoleValidator.NETWORK,
             SignStates.findValidator(new HomeLayout(old)),
             false,
-            false,
             Optional.of(ticket(fresh)));
     for (int operations = 0; !Files.exists(backup); operations++) {
       Path scratch = Files.createDirectory(directory.resolve("scratch" + operations));

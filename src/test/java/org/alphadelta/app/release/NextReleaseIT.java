@@ -29,7 +29,7 @@ class NextReleaseIT {
       +    return new BuildInfo(kind, "99.0.0", modules);
       """;
 
-  /** Journals an event at each start and takeover. An older release sees only its type name. */
+  /** Journals an event at each start. An older release sees only its type name. */
   private static final String NEW_EVENT =
       """
       --- journal/NodeEvent.java

@@ -59,15 +59,11 @@ class UnconvertedHomeTest {
   void everyExampleOfTheHelpIsRefusedInOneLine() {
     undoConversion(old, Step.BLOCKS_NOT_MOVED);
     Map<String, Hash> before = TestFiles.contents(old);
-    List<String> examples =
-        adn.leaves()
-            .flatMap(UnconvertedHomeTest::confirmedExamples)
-            .filter(HOME.asPredicate())
-            .toList();
+    List<String> examples = listExamplesWithHome(adn, old);
 
     assertThat(examples).hasSizeGreaterThan(50);
     for (String example : examples) {
-      Cli.Outcome outcome = adn.type(HOME.matcher(example).replaceAll(old.toString()));
+      Cli.Outcome outcome = adn.type(example);
 
       assertThat(outcome.exitCode()).as(example).isIn(ExitCode.WRONG_BUILD, ExitCode.USAGE);
       assertThat(outcome.err().lines().filter(line -> !line.startsWith("warning: ")))
@@ -131,6 +127,14 @@ class UnconvertedHomeTest {
               });
     }
     return store;
+  }
+
+  static List<String> listExamplesWithHome(CommandTree adn, Path home) {
+    return adn.leaves()
+        .flatMap(UnconvertedHomeTest::confirmedExamples)
+        .filter(HOME.asPredicate())
+        .map(example -> HOME.matcher(example).replaceAll(home.toString()))
+        .toList();
   }
 
   private static Stream<String> confirmedExamples(CommandSpec command) {

@@ -10,9 +10,7 @@ import java.util.List;
 import org.alphadelta.app.SecondVerifier;
 import org.alphadelta.app.SecondVerifierIT;
 import org.alphadelta.app.disk.Damage;
-import org.alphadelta.operator.access.SharedRecords;
 import org.alphadelta.storage.disk.FileDisk;
-import org.alphadelta.storage.disk.HomeLayout;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -37,8 +35,6 @@ class MissionJournalsTest {
                 .filter(name -> !name.contains("."))
                 .sorted()
                 .map(folder::resolve)
-                // The journal of a cluster has ended with its database.
-                .filter(home -> !SharedRecords.isClustered(new HomeLayout(home)))
                 .toList();
     assertThat(homes).isNotEmpty();
     for (Path home : homes) {

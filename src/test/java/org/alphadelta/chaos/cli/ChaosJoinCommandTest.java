@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.harness.Directories;
 import org.alphadelta.harness.LiveNetwork;
@@ -67,7 +68,10 @@ class ChaosJoinCommandTest {
 
   @Test
   void refusesAClusteredValidator() throws IOException {
-    Files.createFile(home.clusterKey());
+    Files.writeString(
+        home.config(),
+        "adn.cluster.addresses = \"m1=" + "ab".repeat(32) + "@127.0.0.1:4133\"\n",
+        StandardOpenOption.APPEND);
     assertThat(refused(ExitCode.USAGE, ATTACK, "--yes")).contains("clustered").hasLineCount(1);
   }
 

@@ -120,8 +120,7 @@ class TypedTimeTest {
     "sat 2026-01-31, false",
     "10:02, false",
     "governor 7, true",
-    "evidence-alpha:7, true",
-    "node@m1/7, true"
+    "evidence-alpha:7, true"
   })
   void noTimeIsTakenForAnEventId(String text, boolean isEventId) {
     assertThat(TypedIds.isEventId(text)).isEqualTo(isEventId);

@@ -6,7 +6,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
-import java.util.Optional;
 import org.alphadelta.cli.Cli;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.ExitCode;
@@ -51,7 +50,7 @@ class SignerMoveTest {
         files
             .load(
                 node.validatorKey().resolveSibling("passphrase"),
-                Optional.of(new SecureRandom()),
+                new SecureRandom(),
                 (file, list) -> AtomicFile.ownerOnly(file).replace(list))
             .rotation()
             .prepareNextKey();

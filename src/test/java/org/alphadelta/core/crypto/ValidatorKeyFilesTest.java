@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.List;
-import java.util.Optional;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.SignerRefused;
@@ -39,21 +38,21 @@ class ValidatorKeyFilesTest {
     QuickKeys.write(files.first(), Actors.pair(1), PASSPHRASE);
   }
 
-  private ValidatorKeys load(boolean generates) throws KeyFileException {
+  private ValidatorKeys load() throws KeyFileException {
     return files.load(
         home.resolve("keys/passphrase"),
-        generates ? Optional.of(new SecureRandom()) : Optional.empty(),
+        new SecureRandom(),
         (file, list) -> AtomicFile.ownerOnly(file).replace(list));
   }
 
   @Test
   @Tag("campaign")
   void aPreparedKeySurvivesARestartAndIsOfferedUntilTheChainNamesIt() throws Exception {
-    PublicKey next = load(true).rotation().prepareNextKey().publicKey();
+    PublicKey next = load().rotation().prepareNextKey().publicKey();
     assertThat(Files.getPosixFilePermissions(home.resolve("keys").resolve(SECOND)))
         .isEqualTo(PosixFilePermissions.fromString("rw-------"));
 
-    ValidatorKeys restarted = load(true);
+    ValidatorKeys restarted = load();
     assertThat(restarted.rotation().prepareNextKey().publicKey()).isEqualTo(next);
     restarted.updateCurrentKey(Committee.of(List.of(new Member(next, Role.GOVERNOR))));
     PublicKey third = restarted.rotation().prepareNextKey().publicKey();
@@ -62,22 +61,10 @@ class ValidatorKeyFilesTest {
   }
 
   @Test
-  void aClusteredValidatorRotatesOnlyToAKeyFromItsOperator() throws Exception {
-    ValidatorKeys keys = load(false);
-    assertThatThrownBy(() -> keys.rotation().prepareNextKey())
-        .isInstanceOf(SignerRefused.class)
-        .hasMessageContaining(SECOND);
-
-    QuickKeys.write(home.resolve("keys").resolve(SECOND), Actors.pair(2), PASSPHRASE);
-
-    assertThat(keys.rotation().prepareNextKey().publicKey()).isEqualTo(Actors.v(2));
-  }
-
-  @Test
   void readsTheSpareDirectoryAndIgnoresTheKeysOfAnEarlierValidator() throws Exception {
     Path spare = Files.createDirectory(home.resolve(ValidatorKeyFiles.SPARE_DIRECTORY));
     QuickKeys.write(spare.resolve(SECOND), Actors.pair(2), PASSPHRASE);
-    assertThat(load(true).all())
+    assertThat(load().all())
         .extracting(Signer::publicKey)
         .containsExactly(Actors.v(1), Actors.v(2));
 
@@ -88,7 +75,7 @@ class ValidatorKeyFilesTest {
 
   @Test
   void writesNoKeyUnderAPassphraseThatDoesNotOpenTheFirstKey() throws Exception {
-    ValidatorKeys keys = load(true);
+    ValidatorKeys keys = load();
     Files.writeString(home.resolve("keys/passphrase"), "another passphrase\n");
     assertThatThrownBy(() -> keys.rotation().prepareNextKey()).isInstanceOf(SignerRefused.class);
     assertThat(files.listRotatedFiles()).isEmpty();
@@ -96,7 +83,7 @@ class ValidatorKeyFilesTest {
 
   private void rotateAndDestroyTheFirstKey() throws Exception {
     QuickKeys.write(home.resolve("keys").resolve(SECOND), Actors.pair(2), PASSPHRASE);
-    load(false);
+    load();
     Files.delete(files.first());
   }
 
@@ -108,7 +95,7 @@ class ValidatorKeyFilesTest {
         files.keyListFile(),
         Files.createDirectories(home.resolve(listDirectory)).resolve("validator.pub"));
 
-    assertThat(load(false).all()).hasSize(2).first().isEqualTo(new MissingKey(Actors.v(1)));
+    assertThat(load().all()).hasSize(2).first().isEqualTo(new MissingKey(Actors.v(1)));
     assertThat(KeyFile.readPublicKey(files.first())).contains(Actors.v(1));
   }
 
@@ -116,12 +103,12 @@ class ValidatorKeyFilesTest {
   void aRotatedKeyNeverBecomesAFirstKey() throws Exception {
     rotateAndDestroyTheFirstKey();
     Files.move(home.resolve("keys").resolve(SECOND), files.first());
-    assertThatThrownBy(() -> load(false))
+    assertThatThrownBy(() -> load())
         .isInstanceOf(KeyFileException.class)
         .hasMessageContaining(SECOND);
 
     Files.move(files.first(), home.resolve("keys").resolve(SECOND));
     Files.delete(files.keyListFile());
-    assertThatThrownBy(() -> load(false)).isInstanceOf(KeyFileException.class);
+    assertThatThrownBy(() -> load()).isInstanceOf(KeyFileException.class);
   }
 }

@@ -245,8 +245,7 @@ class AdminServerTest {
 
   @Test
   void refusesATokenThatCouldBeGuessed() {
-    assertThatThrownBy(
-            () -> new AdminServer(servers.node, Optional.empty(), FakeNode.access("short")))
+    assertThatThrownBy(() -> new AdminServer(servers.node, FakeNode.access("short")))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("at least 32");
   }
@@ -254,7 +253,7 @@ class AdminServerTest {
   @Test
   void listensOnLoopbackAlone() {
     try (HttpServer server =
-        new AdminServer(servers.node, Optional.empty(), FakeNode.access(LoopbackServers.TOKEN))
+        new AdminServer(servers.node, FakeNode.access(LoopbackServers.TOKEN))
             .bind(HttpServer::listen, 0)) {
       assertThat(server.toString()).startsWith("127.0.0.1:");
     }

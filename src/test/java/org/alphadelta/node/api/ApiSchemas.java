@@ -28,8 +28,7 @@ final class ApiSchemas {
   static final ApiSchemas PUBLIC =
       new ApiSchemas(RestServer.endpoints(NODE, NodeEvents.codecs(), List.of()));
   static final ApiSchemas ADMIN =
-      new ApiSchemas(
-          new AdminRoutes(NODE, Optional.empty(), AccessRoutes.forDocumentation()).endpoints());
+      new ApiSchemas(new AdminRoutes(NODE, AccessRoutes.forDocumentation()).endpoints());
 
   final List<HttpOperation> operations;
   final ObjectNode document;

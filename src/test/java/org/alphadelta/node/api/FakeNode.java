@@ -53,7 +53,6 @@ import org.alphadelta.node.root.NodeFeed;
 import org.alphadelta.node.root.NodePort;
 import org.alphadelta.node.root.NodeStatus;
 import org.alphadelta.node.root.PairSelector;
-import org.alphadelta.node.root.SeatStatus;
 import org.alphadelta.node.runtime.CommandResult;
 import org.alphadelta.node.runtime.Hang;
 import org.alphadelta.node.runtime.Journaled;
@@ -93,7 +92,6 @@ public final class FakeNode implements NodePort {
   volatile Function<List<AdminEvent>, CompletionStage<Boolean>> auditing =
       events -> CompletableFuture.completedFuture(true);
   final List<AdminEvent> audited = new CopyOnWriteArrayList<>();
-  final List<AdminEvent> auditedAsHolder = new CopyOnWriteArrayList<>();
 
   volatile Optional<Hang> hang = Optional.empty();
 
@@ -119,9 +117,6 @@ public final class FakeNode implements NodePort {
 
   /** The pending and dropped transactions. */
   volatile List<TransactionFate> fates = List.of();
-
-  /** Present if the node is a machine of a clustered validator. */
-  public volatile Optional<SeatStatus> seat = Optional.empty();
 
   public volatile JournalView shown = new OwnJournal();
 
@@ -197,7 +192,7 @@ public final class FakeNode implements NodePort {
   }
 
   private NodeStatus running() {
-    NodeStatus status = FakeStatus.running(world, seat);
+    NodeStatus status = FakeStatus.running(world);
     NodeStatus.ChainProgress alpha =
         Records.with(status.chains().getFirst(), "disabled", alphaDisabled);
     status = Records.with(status, "chains", List.of(alpha, status.chains().getLast()));
@@ -365,8 +360,8 @@ public final class FakeNode implements NodePort {
   }
 
   @Override
-  public CompletionStage<Boolean> appendAudit(List<AdminEvent> events, boolean asHolder) {
-    (asHolder ? auditedAsHolder : audited).addAll(events);
+  public CompletionStage<Boolean> appendAudit(List<AdminEvent> events) {
+    audited.addAll(events);
     return auditing.apply(events);
   }
 

@@ -14,7 +14,6 @@ import org.alphadelta.node.chain.monitor.Freshness;
 import org.alphadelta.node.chain.monitor.Liveness;
 import org.alphadelta.node.root.NodePhase;
 import org.alphadelta.node.root.NodeStatus;
-import org.alphadelta.node.root.SeatStatus;
 import org.alphadelta.node.runtime.UpgradeStep;
 import org.alphadelta.protocol.wire.Scope;
 
@@ -24,7 +23,7 @@ import org.alphadelta.protocol.wire.Scope;
 final class FakeStatus {
   private FakeStatus() {}
 
-  static NodeStatus running(SmallWorld world, Optional<SeatStatus> seat) {
+  static NodeStatus running(SmallWorld world) {
     return new NodeStatus(
         SmallWorld.NETWORK,
         0,
@@ -70,7 +69,6 @@ final class FakeStatus {
                     "an upgrade takes effect at height 40, in 37 blocks")
                 .with("activation_height", 40)
                 .with("blocks_left", 37)),
-        seat,
         Optional.empty());
   }
 
@@ -96,7 +94,6 @@ final class FakeStatus {
         List.of(),
         50_000_000_000L,
         List.of(),
-        Optional.empty(),
         Optional.empty());
   }
 

@@ -13,7 +13,6 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import org.alphadelta.journal.NodeEvents;
 import org.alphadelta.node.api.http.HttpServer;
 import org.junit.jupiter.api.extension.AfterAllCallback;
@@ -41,8 +40,7 @@ final class LoopbackServers implements AutoCloseable, AfterEachCallback, AfterAl
     openServer =
         new RestServer(node, NodeEvents.codecs(), List.of(), RestSettings.STANDARD)
             .bind("127.0.0.1", 0);
-    adminServer =
-        new AdminServer(node, Optional.empty(), FakeNode.access(TOKEN)).bind(HttpServer::listen, 0);
+    adminServer = new AdminServer(node, FakeNode.access(TOKEN)).bind(HttpServer::listen, 0);
     open = URI.create("http://" + openServer);
     admin = URI.create("http://" + adminServer);
   }

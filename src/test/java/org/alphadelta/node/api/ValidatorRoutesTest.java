@@ -88,8 +88,7 @@ class ValidatorRoutesTest {
   @Test
   void refusesAYesAndADepartureWithoutAQuorumInSightUnlessForced() {
     servers.node.pruned = true; // without certificates, a node sees itself and its peer v2
-    AdminServer fresh =
-        new AdminServer(servers.node, Optional.empty(), FakeNode.access(LoopbackServers.TOKEN));
+    AdminServer fresh = new AdminServer(servers.node, FakeNode.access(LoopbackServers.TOKEN));
     try (HttpServer admin = fresh.bind(HttpServer::listen, 0)) {
       String base = "http://" + admin;
       LoopbackServers.problem(

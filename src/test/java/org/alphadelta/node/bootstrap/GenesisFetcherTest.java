@@ -71,8 +71,7 @@ class GenesisFetcherTest extends RestartedActorTest {
             GenesisFetcher.create(
                 new GenesisFetcher.Joiner(
                     environment,
-                    new FollowRule(
-                        true, Optional.empty(), network -> true, Optional.empty(), false),
+                    new FollowRule(true, Optional.empty(), network -> true, false),
                     GenesisFetcher.Start.GENESIS,
                     0),
                 ActorSystemRun.journaling(),
@@ -295,21 +294,6 @@ class GenesisFetcherTest extends RestartedActorTest {
     live();
     assertThat(news(GenesisFetcher.NeedsPeers.class).why()).contains("damaged");
     assertThat(journal()).isEmpty();
-  }
-
-  @Test
-  void aMachineThatFollowsLeavesItsValidatorTheFirstGenesis() {
-    HomeLayout layout = new HomeLayout(home);
-    GenesisCache validators = cache(layout);
-    GenesisCache followers = cache(layout.machineLayout());
-    CachedGenesis first = new CachedGenesis(RIGHT, List.of());
-    CachedGenesis later = new CachedGenesis(Pairs.successor(RIGHT, 7, 1000), List.of());
-    followers.write(first);
-    followers.write(later);
-    assertThat(validators.readOrQuarantine()).isEqualTo(new GenesisCache.Valid(first));
-    assertThat(followers.readOrQuarantine()).isEqualTo(new GenesisCache.Valid(later));
-    live();
-    assertThat(news(GenesisFetcher.Verified.class).pair()).isEqualTo(RIGHT);
   }
 
   @Test

@@ -314,22 +314,21 @@ class ProposalFilesIT extends RestartedActorTest {
   }
 
   @Test
-  void aNewTermHearsEverythingAndDeletesNothingUntilItHasCaughtUp() {
+  void deletesNothingUntilTheGovernorHasCaughtUp() {
     OpenProposal small = proposal(serveAccounts(3, 1), 3);
     OpenProposal large = proposal(hash("large"), 40_000);
     GenesisPairId later = Pairs.successor(PAIR, 3, 1000).id();
     store.tell(new GenesisStore.Track(List.of(small, large), Set.of(), later, governor));
     awaitStored(small);
-    Rejection why = awaitObstacle(large, "proposal-over-budget");
-    TestProbe<GenesisStore.Report> next = actors.probe();
+    awaitObstacle(large, "proposal-over-budget");
 
-    store.tell(new GenesisStore.Track(List.of(), Set.of(), PAIR.id(), next.getRef()));
+    store.tell(new GenesisStore.Track(List.of(), Set.of(), PAIR.id(), governor));
+    TestProbe<Optional<ServedGenesis>> handled = actors.probe();
+    store.tell(new GenesisStore.Served(PAIR.id(), handled.getRef()));
+    handled.receiveMessage();
+    assertThat(onDisk()).isNotEmpty();
 
-    next.expectMessage(new GenesisStore.Obstacles(Map.of(large.id(), why)));
-    for (Cid file : small.files()) {
-      assertThat(next.expectMessageClass(GenesisStore.Stored.class).cid()).isEqualTo(file);
-    }
-    store.tell(new GenesisStore.Track(List.of(), Set.of(), later, next.getRef()));
+    store.tell(new GenesisStore.Track(List.of(), Set.of(), later, governor));
     until(() -> onDisk().isEmpty());
   }
 

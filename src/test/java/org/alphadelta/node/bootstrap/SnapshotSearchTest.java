@@ -41,12 +41,7 @@ class SnapshotSearchTest {
   private GenesisFetcher.Joiner joiner(GenesisPair pair, Start start, boolean dials) {
     return new GenesisFetcher.Joiner(
         Pairs.observer(home, pair),
-        new FollowRule(
-            true,
-            Optional.of(new ValidatorId(Actors.v(1))),
-            network -> true,
-            Optional.empty(),
-            false),
+        new FollowRule(true, Optional.of(new ValidatorId(Actors.v(1))), network -> true, false),
         start,
         dials ? 1 : 0);
   }

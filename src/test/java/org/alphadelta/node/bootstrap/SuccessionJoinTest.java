@@ -74,8 +74,7 @@ class SuccessionJoinTest extends RestartedActorTest {
             GenesisFetcher.create(
                 new GenesisFetcher.Joiner(
                     environment,
-                    new FollowRule(
-                        follows, Optional.empty(), network -> true, Optional.empty(), false),
+                    new FollowRule(follows, Optional.empty(), network -> true, false),
                     GenesisFetcher.Start.GENESIS,
                     0),
                 ActorSystemRun.journaling(),

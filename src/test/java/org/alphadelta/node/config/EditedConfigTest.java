@@ -14,10 +14,4 @@ class EditedConfigTest {
         .isEqualTo("a = \"x\"\nb = 2\n");
     assertThat(EditedConfig.withValues("b = 2", Map.of("a", "x"))).isEqualTo("b = 2\na = \"x\"\n");
   }
-
-  @Test
-  void aKeyIsUnset() {
-    assertThat(EditedConfig.commentOutKey("a = 1\n#a = 1\nb = 2\n", "a"))
-        .isEqualTo("#a = 1\n#a = 1\nb = 2\n");
-  }
 }

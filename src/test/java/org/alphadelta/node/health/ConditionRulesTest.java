@@ -278,7 +278,6 @@ class ConditionRulesTest {
                         new HealthSnapshot.Signing(
                             0, 0, 100, Optional.empty(), Optional.empty())))))
         .isEmpty();
-    assertThat(codes(SampleFacts.seat(false, Optional.empty()))).containsExactly(NOT_SIGNING);
   }
 
   @Test
@@ -434,23 +433,5 @@ class ConditionRulesTest {
     assertThat(codes(with(founder, "upgrades", with(founder.upgrades(), "height", 0L))))
         .as("before the first block")
         .isEmpty();
-  }
-
-  @Test
-  void aMachineThatCannotSignIsCriticalOnlyWhileItHoldsTheSeat() {
-    HealthSnapshot standby = SampleFacts.causing(ConditionCode.CANNOT_TAKE_OVER);
-    HealthSnapshot holder =
-        with(standby, "seat", standby.seat().map(seat -> with(seat, "heldHere", true)));
-
-    assertThat(codes(standby)).containsExactly(ConditionCode.CANNOT_TAKE_OVER);
-    assertThat(codes(holder)).containsExactly(NOT_SIGNING);
-  }
-
-  @Test
-  void aStandbyNeedsNoLinkToEveryMember() {
-    HealthSnapshot member = SampleFacts.causing(ConditionCode.LINKS_MISSING);
-    HealthSnapshot standby =
-        with(member, "seat", SampleFacts.causing(ConditionCode.CANNOT_TAKE_OVER).seat());
-    assertThat(codes(standby)).doesNotContain(ConditionCode.LINKS_MISSING);
   }
 }

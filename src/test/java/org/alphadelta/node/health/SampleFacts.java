@@ -103,15 +103,6 @@ public final class SampleFacts {
               Optional.of(new HealthSnapshot.Signer(true, List.of(), Optional.empty())),
               Optional.empty(),
               false),
-          Optional.of(
-              new HealthSnapshot.Seat(
-                  true,
-                  Optional.empty(),
-                  Optional.empty(),
-                  true,
-                  Optional.empty(),
-                  Optional.empty(),
-                  Optional.empty())),
           Optional.empty());
 
   static final HealthSnapshot.Proposal UNVOTED =
@@ -185,8 +176,6 @@ public final class SampleFacts {
   /** Returns facts that cause this condition. Only a proposal's conditions come with another. */
   public static HealthSnapshot causing(ConditionCode code) {
     return switch (code) {
-      case DATABASE_ASYNCHRONOUS -> seatWith("asynchronous", "no standby");
-      case DATABASE_FORGED -> seatWith("forgery", "a file has no valid MAC");
       case REDUNDANCY_LOST ->
           with(
               HEALTHY,
@@ -199,10 +188,7 @@ public final class SampleFacts {
                           MachineReport.of(HEALTHY, Optional.empty()),
                           "m2",
                           MachineReport.UNKNOWN))));
-      case STANDBY_UNREADY -> seatWith("unreadyStandbys", "machine m2 does not respond");
-      case CANNOT_TAKE_OVER -> seatWith("obstacle", "m2 lacks the key");
       case NODE_STUCK -> hung(HEALTHY, Hang.Level.STUCK);
-      case DATABASE_TROUBLE -> seat(false, Optional.of("no answer"));
       case KEY_STOLEN -> changing(rotation(1, 6), ChangeStatus.OPEN, List.of());
       case NEW_QUORUM_MISSING ->
           changing(
@@ -330,7 +316,6 @@ public final class SampleFacts {
       case VOTE_NEEDED -> upgrades("open", List.of(UNVOTED));
       case UPGRADE_SCHEDULED -> upgrades("activation", Optional.of(101L));
       case PROPOSAL_OPEN -> proposal("awaitsVote", false);
-      case NO_SEAT -> seat(true, Optional.empty());
       case QUORUM_UNHEARD ->
           with(
               HEALTHY,
@@ -339,7 +324,7 @@ public final class SampleFacts {
                   HEALTHY.peers(),
                   "silence",
                   Optional.of(new MemberHeights.Silence(List.of(v(3), v(4)), 3, 2_000))));
-      case NODE_PAUSED, NODE_SUSPENDED, CLOCK_JUMPED, DISK_SLOW, DATABASE_SLOW, ACTOR_SLOW ->
+      case NODE_PAUSED, NODE_SUSPENDED, CLOCK_JUMPED, DISK_SLOW, ACTOR_SLOW ->
           throw new IllegalArgumentException("only the watchdog observes " + code);
     };
   }
@@ -357,30 +342,6 @@ public final class SampleFacts {
         with(HEALTHY, "peers", with(HEALTHY.peers(), "validators", Set.copyOf(committee.keys())));
     return with(
         linked, "chains", List.of(with(with(ALPHA, "committee", committee), "liveness", now)));
-  }
-
-  static HealthSnapshot seat(boolean held, Optional<String> trouble) {
-    return with(
-        HEALTHY,
-        "seat",
-        Optional.of(
-            new HealthSnapshot.Seat(
-                held,
-                trouble,
-                Optional.empty(),
-                false,
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty())));
-  }
-
-  private static HealthSnapshot seatWith(String component, String sentence) {
-    return with(
-        HEALTHY,
-        "seat",
-        seat(true, Optional.empty())
-            .seat()
-            .map(seat -> with(seat, component, Optional.of(sentence))));
   }
 
   public static HealthSnapshot disk(long freeMib) {

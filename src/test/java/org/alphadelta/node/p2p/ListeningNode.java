@@ -22,10 +22,8 @@ import org.alphadelta.core.crypto.KeyPair;
 import org.alphadelta.core.crypto.NodeTls;
 import org.alphadelta.harness.Ports;
 import org.alphadelta.node.p2p.mesh.Peers;
-import org.alphadelta.node.runtime.ActorSystemRun;
 import org.alphadelta.node.runtime.NodeEnvironment;
 import org.alphadelta.node.runtime.Pairs;
-import org.alphadelta.node.runtime.Term;
 import org.alphadelta.node.runtime.TestSystems;
 import org.alphadelta.protocol.genesis.GenesisPair;
 import org.alphadelta.protocol.governance.Actors;
@@ -124,22 +122,12 @@ public final class ListeningNode implements AutoCloseable {
             interceptor);
     environment.processorDemand().beginWork(); // so that the budgets of peers apply
     this.peers = kit.spawn(Peers.create(adjust.apply(settings), environment));
-    peers.tell(new Peers.SignFor(Optional.of(term(environment, Optional.empty()))));
     serve(chain.getRef());
     try {
       PeerPort.bind(kit.system(), settings, accepted -> peers.tell(new Peers.Incoming(accepted)));
     } catch (IOException e) {
       throw new IllegalStateException("port " + port, e);
     }
-  }
-
-  public static Term term(NodeEnvironment environment, Optional<Term.Tenure> tenure) {
-    return new Term(
-        environment,
-        ActorSystemRun.journaling(),
-        (node, own) -> Optional.empty(),
-        tenure,
-        stop -> {});
   }
 
   Dialer keep(Dialer dialer) {

@@ -20,7 +20,6 @@ import org.junit.jupiter.api.parallel.Isolated;
 class PeerPortTest {
   private static final String HERE = "127.0.3.1";
 
-  /** A clustered machine stops its node but keeps its process, so the connection would leak. */
   @Test
   void aConnectionThatComesAsThePortEndsIsClosed() throws IOException {
     AcceptPause pause = new AcceptPause(AcceptPause.Descriptors::ofProcess);

@@ -236,7 +236,6 @@ class PeerSocketTest {
             });
   }
 
-  /** A clustered machine starts its next node in the same process. */
   @Test
   void aNodeThatEndsLeavesNoConnectionAndFreesItsPort() throws IOException {
     List<Dialer> waiting = new ArrayList<>();

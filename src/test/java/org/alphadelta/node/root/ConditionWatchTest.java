@@ -5,10 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import akka.actor.testkit.typed.javadsl.TestInbox;
 import java.nio.file.Path;
 import java.util.Optional;
-import org.alphadelta.Records;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.ValidatorNames;
-import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.node.health.HealthSnapshot;
 import org.alphadelta.node.health.SampleFacts;
 import org.alphadelta.node.runtime.AuditWriter;
@@ -34,24 +32,13 @@ class ConditionWatchTest {
     ConditionWatch watch =
         new ConditionWatch(setup, journal.getRef(), audit.getRef(), new NodeFeed());
     HealthSnapshot low = SampleFacts.disk(500);
-    HealthSnapshot lostDatabase = SampleFacts.causing(ConditionCode.DATABASE_TROUBLE);
 
     assertThat(watch.evaluateAndReport(SampleFacts.disk(1), ValidatorNames.NONE)).isNotEmpty();
     assertThat(journal.hasMessages()).isFalse();
     assertThat(audit.getAllReceived()).containsExactly(new AuditWriter.SetPaused(true));
 
-    // Only the validator's journal waits for the database. It also gets what began before the term.
-    TestInbox<NodeJournal.Command> shared = TestInbox.create();
-    watch.setValidatorJournal(Optional.of(shared.getRef()));
-    assertThat(
-            watch.evaluateAndReport(
-                Records.with(low, "seat", lostDatabase.seat()), ValidatorNames.NONE))
-        .isNotEmpty();
+    assertThat(watch.evaluateAndReport(low, ValidatorNames.NONE)).isNotEmpty();
     assertThat(journal.getAllReceived()).hasSize(1);
     assertThat(audit.getAllReceived()).containsExactly(new AuditWriter.SetPaused(false));
-    assertThat(shared.hasMessages()).isFalse();
-
-    watch.evaluateAndReport(low, ValidatorNames.NONE);
-    assertThat(shared.getAllReceived()).hasSize(1);
   }
 }

@@ -10,12 +10,11 @@ import org.junit.jupiter.api.Test;
 
 class NodeHistoryTest {
   @Test
-  void theLossOfTheSeatEndsARunOnlyInTheJournalOfAFormerCluster() {
+  void theLossOfTheSeatEndsARunInTheJournalOfAFormerCluster() {
     NodeHistory history =
         NodeHistory.EMPTY.withEvent(new NodeEvent.SeatLost("m1", 2, "told to stop"));
-    assertThat(history.describeLastStop(false, List.of()))
+    assertThat(history.describeLastStop(List.of()))
         .isEqualTo("machine m1 left the seat (told to stop)");
-    assertThat(history.describeLastStop(true, List.of())).startsWith("unknown");
   }
 
   @Test

@@ -115,8 +115,7 @@ class NodeJournalTest {
     try (ActorSystemRun actors = new ActorSystemRun(home)) {
       TestProbe<Done> ended = actors.probe();
       NodeSetup setup = setup();
-      ActorRef<NodeJournal.Command> journal =
-          actors.kit.spawn(NodeJournal.create(setup, setup.firstTerm()));
+      ActorRef<NodeJournal.Command> journal = actors.kit.spawn(NodeJournal.create(setup));
       journal.tell(new NodeJournal.Happened(Observed.allAt(conditions, 5)));
       journal.tell(new NodeJournal.Ending(STOP, ended.getRef()));
       ended.receiveMessage();
@@ -128,8 +127,7 @@ class NodeJournalTest {
     try (ActorSystemRun actors = new ActorSystemRun(home)) {
       TestProbe<Done> ended = actors.probe();
       NodeSetup setup = setup();
-      ActorRef<NodeJournal.Command> journal =
-          actors.kit.spawn(NodeJournal.create(setup, setup.firstTerm()));
+      ActorRef<NodeJournal.Command> journal = actors.kit.spawn(NodeJournal.create(setup));
       for (int i = 0; i < endings; i++) {
         journal.tell(new NodeJournal.Ending(STOP, ended.getRef()));
         ended.receiveMessage();

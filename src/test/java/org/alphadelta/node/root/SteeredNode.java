@@ -18,30 +18,25 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.alphadelta.Records;
 import org.alphadelta.core.Hash;
-import org.alphadelta.core.PublicText;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.ValidatorNames;
 import org.alphadelta.core.crypto.KeyPair;
-import org.alphadelta.journal.NodeEvent;
 import org.alphadelta.node.chain.ChainSettings;
 import org.alphadelta.node.p2p.NoPeers;
 import org.alphadelta.node.p2p.PeerSettings;
 import org.alphadelta.node.runtime.ActorSystemRun;
-import org.alphadelta.node.runtime.Journaling;
 import org.alphadelta.node.runtime.NodeEnvironment;
 import org.alphadelta.node.runtime.Pairs;
 import org.alphadelta.node.runtime.Stop;
-import org.alphadelta.node.runtime.Term;
 import org.alphadelta.node.runtime.UpgradeProtocol;
 import org.alphadelta.node.runtime.Watchdog;
 import org.alphadelta.protocol.genesis.FollowRule;
 import org.alphadelta.protocol.genesis.GenesisPair;
 import org.alphadelta.protocol.governance.Actors;
 import org.alphadelta.protocol.ledger.TestChains;
-import org.alphadelta.protocol.ledger.block.SharedBlocks;
 import org.alphadelta.protocol.wire.ListenAddress;
 import org.alphadelta.storage.chain.ChainDirectory;
 import org.alphadelta.storage.chain.records.Retention;
@@ -62,7 +57,6 @@ final class SteeredNode implements AutoCloseable {
 
   private final Path directory;
   private final GenesisPairId first;
-  private final NodeSetup setup;
   private final CompletableFuture<ActorRef<UpgradeProtocol.Notification>> orders =
       new CompletableFuture<>();
   private volatile Optional<NetworkId> network = Optional.empty();
@@ -78,7 +72,7 @@ final class SteeredNode implements AutoCloseable {
     }
     GenesisPair first = pairs.getFirst();
     this.first = first.id();
-    this.setup =
+    NodeSetup setup =
         setup(
             directory,
             first,
@@ -128,25 +122,6 @@ final class SteeredNode implements AutoCloseable {
     return Pairs.signState(directory, pair.chain(kind));
   }
 
-  /**
-   * Begins the term of a cluster's holder, whose journal has only started the first Alpha. Returns
-   * the probe of its upgrade actor.
-   */
-  TestProbe<UpgradeProtocol.Command> takeSeat() {
-    CompletableFuture<Boolean> ended = new CompletableFuture<>();
-    guardian.tell(new Node.EndTerm(PublicText.of(""), false, () -> ended.complete(true)));
-    await().atMost(ActorSystemRun.PATIENCE).until(ended::isDone);
-    TestProbe<UpgradeProtocol.Command> probe = kit.createTestProbe();
-    var tenure =
-        new Term.Tenure(new NodeEvent.SeatTaken("m1", 1, "free"), SharedBlocks.NONE, () -> true);
-    Journaling shared = ActorSystemRun.journaling().withPlace(new Journaling.Place("", "-shared"));
-    guardian.tell(
-        new Node.BeginTerm(
-            new Term(
-                setup.environment(), shared, upgrades(probe), Optional.of(tenure), setup.stop())));
-    return probe;
-  }
-
   private UpgradeProtocol.Upgrades upgrades(TestProbe<UpgradeProtocol.Command> probe) {
     return (notifications, environment) -> upgrade(notifications, probe);
   }
@@ -184,18 +159,14 @@ final class SteeredNode implements AutoCloseable {
     return new NodeSetup(
         environment,
         new FollowRule(
-            true,
-            Optional.of(new ValidatorId(SELF.publicKey())),
-            network -> true,
-            Optional.empty(),
-            false),
+            true, Optional.of(new ValidatorId(SELF.publicKey())), network -> true, false),
         NoPeers.settings(nodeKey),
         Pairs.settings(nodeKey.publicKey()),
-        new Term(environment, ActorSystemRun.journaling(), upgrades, Optional.empty(), stop),
+        ActorSystemRun.journaling(),
+        upgrades,
         "test",
         "0",
         new NodeStart(Hash.of(new byte[Hash.LENGTH]), List::of, List.of()),
-        Optional::empty,
         Optional.empty(),
         List::of,
         new Watchdog(new HomeLayout(directory)),

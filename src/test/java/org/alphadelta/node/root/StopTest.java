@@ -19,12 +19,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.alphadelta.core.ExitCode;
-import org.alphadelta.core.PublicText;
 import org.alphadelta.core.UnsafeState;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.harness.InterceptedDisk;
-import org.alphadelta.node.cluster.SeatLost;
 import org.alphadelta.node.runtime.ActorSystemRun;
 import org.alphadelta.node.runtime.CommandResult;
 import org.alphadelta.node.runtime.Pairs;
@@ -106,22 +104,6 @@ class StopTest {
     assertThat(Stop.of("pair", new IllegalStateException("wrapped", new UnsafeState("x"))))
         .returns(SAFETY_STOP, Stop::exitCode)
         .returns("pair: x", Stop::reason);
-  }
-
-  @Test
-  void aLostSeatExplainsTheFailuresThatItCauses() {
-    SeatLost lost = new SeatLost(PublicText.of("m2 holds it"));
-    assertThat(
-            List.of(
-                lost,
-                new UnsafeState("x", lost),
-                new DiskFailure("write", directory, new IOException(lost)),
-                new JournalFailureException("x", lost)))
-        .allSatisfy(
-            failure ->
-                assertThat(Stop.of("pair", failure))
-                    .returns(ExitCode.UNREACHABLE, Stop::exitCode)
-                    .returns("pair: " + lost.getMessage(), Stop::reason));
   }
 
   /** Only the root actor writes the current-chain pointer. */

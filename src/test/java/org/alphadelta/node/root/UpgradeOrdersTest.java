@@ -6,14 +6,11 @@ import static org.awaitility.Awaitility.await;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.Rejection;
-import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.node.runtime.ActorSystemRun;
@@ -102,49 +99,6 @@ class UpgradeOrdersTest {
     hears(new UpgradeProtocol.Retry(UpgradeProtocol.Occasion.OPERATOR));
     node.order(new UpgradeProtocol.NoUpgrade());
     assertThat(node.status().upgrade()).isEmpty();
-  }
-
-  @Test
-  void aHolderWorksOnlyOnTheOpenChainsThatItsJournalHasReached() {
-    node.order(new UpgradeProtocol.StartAlpha(NEW, Optional.empty()));
-    node.order(new UpgradeProtocol.StartDelta(NEW.id()));
-    worksOn(node.told, NEW, ChainKind.DELTA);
-
-    TestProbe<UpgradeProtocol.Command> holder = node.takeSeat();
-    assertThat(worksOn(holder, OLD, ChainKind.ALPHA)).containsOnly(OLD.id().chain(ChainKind.ALPHA));
-
-    node.order(new UpgradeProtocol.RetireSource(OLD.id(), 1_000));
-    node.order(new UpgradeProtocol.StartAlpha(NEW, Optional.empty()));
-    assertThat(worksOn(holder, NEW, ChainKind.ALPHA))
-        .doesNotContain(NEW.id().chain(ChainKind.DELTA));
-
-    node.order(new UpgradeProtocol.StartDelta(NEW.id()));
-    worksOn(holder, NEW, ChainKind.DELTA);
-  }
-
-  @Test
-  void aHolderOpensTheSourceDeltaThatItsMachineHasNotStarted() {
-    TestProbe<UpgradeProtocol.Command> holder = node.takeSeat();
-    worksOn(holder, OLD, ChainKind.ALPHA);
-
-    node.order(new UpgradeProtocol.StartAlpha(NEW, Optional.empty()));
-
-    worksOn(holder, OLD, ChainKind.DELTA);
-  }
-
-  /** Awaits a chain's second report to a term, and returns all chains that reported until then. */
-  private static List<ChainId> worksOn(
-      TestProbe<UpgradeProtocol.Command> term, GenesisPair pair, ChainKind kind) {
-    List<ChainId> reported = new ArrayList<>();
-    ActorSystemRun.awaitMessage(
-        term,
-        command -> {
-          if (command instanceof UpgradeProtocol.ChainAdvanced advanced) {
-            reported.add(advanced.pair().chain(advanced.kind()));
-          }
-          return Collections.frequency(reported, pair.id().chain(kind)) >= 2;
-        });
-    return reported;
   }
 
   private CommandResult retry() {

@@ -1,6 +1,7 @@
 package org.alphadelta.node.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
@@ -74,16 +75,14 @@ class AuditWriterTest {
 
   /** Akka's stash holds 4,096 commands. */
   @Test
-  void answersEveryRequestOfABurstBeforeItCloses() {
+  void answersEveryRequestOfABurst() {
     try (ActorSystemRun run = new ActorSystemRun(home)) {
       TestProbe<Boolean> replies = run.probe();
       var writer = spawn(run);
       for (int i = 0; i < 5_000; i++) {
         writer.tell(append(1, replies));
       }
-      writer.tell(new AuditWriter.Close());
       assertThat(replies.receiveSeveralMessages(5_000)).containsOnly(true);
-      replies.expectTerminated(writer);
       assertThat(anchored.getLast().sequence()).isEqualTo(5_000);
     }
   }
@@ -101,8 +100,7 @@ class AuditWriterTest {
       }
       nowMillis.set(75_000);
       writer.tell(new AuditWriter.SetPaused(false));
-      writer.tell(new AuditWriter.Close());
-      replies.expectTerminated(writer);
+      await().until(() -> !anchored.isEmpty());
     }
 
     assertThat(Forgery.read(home.resolve("journal")))
@@ -122,8 +120,7 @@ class AuditWriterTest {
       assertThat(run.journal(Streams.AUDIT)).isEmpty();
 
       writer.tell(new AuditWriter.SetPaused(false));
-      writer.tell(new AuditWriter.Close());
-      replies.expectTerminated(writer);
+      await().until(() -> !anchored.isEmpty());
       assertThat(anchored.getLast().sequence()).isEqualTo(AuditWriter.MAX_WAITING_EVENTS);
     }
   }

@@ -6,19 +6,9 @@ import org.alphadelta.app.Main;
 import org.alphadelta.cli.Typed;
 import org.alphadelta.core.log.LogCode;
 import org.alphadelta.journal.EventCodec;
-import org.alphadelta.journal.inspect.Histories;
 import org.junit.jupiter.api.Test;
 
 class JournalLogTest {
-
-  @Test
-  void aFactInBothJournalsOfAMachineIsLoggedOnce() {
-    var isNews = JournalLog.createDuplicateFilter(Histories.CODECS);
-
-    assertThat(Histories.stream("ratifier", Histories.ratifier())).isNotEmpty().allMatch(isNews);
-    assertThat(Histories.linked("ratifier", Histories.ratifier(), 9_000))
-        .noneMatch(later -> isNews.test(later.record()));
-  }
 
   @Test
   void everyEventOfJoiningGovernanceAndAnUpgradeHasACode() {

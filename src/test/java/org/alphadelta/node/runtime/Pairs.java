@@ -1,10 +1,12 @@
 package org.alphadelta.node.runtime;
 
+import akka.actor.typed.ActorRef;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -28,7 +30,12 @@ import org.alphadelta.core.chain.Role;
 import org.alphadelta.core.chain.RulesVersion;
 import org.alphadelta.core.crypto.KeyPair;
 import org.alphadelta.node.chain.ChainSettings;
+import org.alphadelta.node.chain.mempool.OpenRelays;
 import org.alphadelta.node.chain.monitor.MemberHeights;
+import org.alphadelta.node.chain.pair.ChainPair;
+import org.alphadelta.node.chain.pair.PairWiring;
+import org.alphadelta.node.chain.pair.ValidatorWiring;
+import org.alphadelta.node.p2p.mesh.Peers;
 import org.alphadelta.protocol.consensus.round.Timeouts;
 import org.alphadelta.protocol.genesis.Attestation;
 import org.alphadelta.protocol.genesis.FollowPolicy;
@@ -308,7 +315,7 @@ public final class Pairs {
    */
   public static FollowPolicy staying(GenesisPair pair) {
     return new FollowPolicy(
-        new FollowRule(false, Optional.empty(), any -> true, Optional.empty(), false),
+        new FollowRule(false, Optional.empty(), any -> true, false),
         Optional.empty(),
         pins(pair),
         Optional.of(pair.id()));
@@ -330,5 +337,15 @@ public final class Pairs {
 
   private static ChainParameters unknownRules(ChainParameters known) {
     return Records.with(known, "rulesVersion", RulesVersion.newest() + 1);
+  }
+
+  /** Wires a pair to no actors of a validator. */
+  public static PairWiring wiring(
+      ActorRef<ChainPair.Notification> node, ActorRef<Peers.Command> peers) {
+    return new PairWiring(
+        node,
+        peers,
+        new OpenRelays(),
+        new ValidatorWiring(Map.of(), (snapshot, to) -> {}, Optional.empty()));
   }
 }

@@ -61,19 +61,6 @@ class WatchdogTest {
   }
 
   @Test
-  void theDatabaseExcusesActorsButNoDisk() {
-    begin(Underway.beginActorWork("consensus-alpha"));
-    begin(Underway.beginRemoteCall());
-    assertThat(after(3_600)).isEmpty();
-    assertThat(watchdog.isDoingLongWork()).isFalse();
-    assertThat(watchdog.takePastConditions())
-        .extracting(past -> past.condition().code().label())
-        .containsExactly("database-slow");
-    begin(Underway.beginDiskCall(HOME.currentPairFile()));
-    assertThat(after(61)).hasValue(Hang.Level.DEAD);
-  }
-
-  @Test
   void longWorkExcusesActorsOnlyWhileItsOwnThreadAdvances() throws InterruptedException {
     begin(Underway.beginActorWork("consensus-alpha"));
     try (Underway work = Underway.beginLongWork("the copy")) {
@@ -82,24 +69,11 @@ class WatchdogTest {
         Underway.beginDiskCall(HOME.currentPairFile()).close();
         assertThat(after(Watchdog.WORK_STUCK_SECONDS)).isEmpty();
       }
-      assertThat(watchdog.isDoingLongWork()).isTrue();
       Thread.ofPlatform().start(Underway::reportProgress).join();
       assertThat(after(1)).hasValue(Hang.Level.STUCK);
       assertThat(watchdog.whyStuck().orElseThrow()).contains("the copy");
       assertThat(after(539)).hasValue(Hang.Level.STUCK);
       assertThat(after(1)).hasValue(Hang.Level.DEAD);
-    }
-  }
-
-  @Test
-  void anActorThatCallsASlowDatabaseAgainAndAgainDoesNotHang() {
-    try (Underway message = Underway.beginMessageHandling("consensus-alpha")) {
-      open.add(message);
-      for (int second = 0; second < Watchdog.DEAD_SECONDS; second++) {
-        Underway.beginRemoteCall().close();
-        assertThat(after(1)).isEmpty();
-      }
-      assertThat(after(Watchdog.PATIENT_SECONDS)).hasValue(Hang.Level.STUCK);
     }
   }
 
@@ -117,18 +91,6 @@ class WatchdogTest {
     begin(Underway.beginLongWork("the copy"));
     begin(Underway.beginDiskCall(HOME.currentPairFile()));
     assertThat(after(61)).hasValue(Hang.Level.DEAD);
-  }
-
-  @Test
-  void aDatabaseThatRespondsExcusesNothing() {
-    begin(Underway.beginActorWork("consensus-alpha"));
-    for (int second = 0; second <= Watchdog.PATIENT_SECONDS; second++) {
-      assertThat(watchdog.whyStuck()).isEmpty();
-      begin(Underway.beginRemoteCall());
-      watchdog.sampleOperations();
-      open.removeLast();
-    }
-    assertThat(watchdog.whyStuck().orElseThrow()).contains("consensus-alpha");
   }
 
   @Test

@@ -92,7 +92,6 @@ class GovernorTest extends RestartedActorTest {
                     told.getRef().narrow(),
                     told.getRef().narrow(),
                     Optional.of(told.getRef().narrow()),
-                    environment.keys().or(() -> Optional.of(ValidatorKeys.of(Actors.pair(SELF)))),
                     chain -> true)),
             "governor");
     assertThat(next()).isEqualTo(new Governor.Recovered());

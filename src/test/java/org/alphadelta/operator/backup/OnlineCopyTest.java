@@ -29,12 +29,7 @@ class OnlineCopyTest {
 
     var origin =
         new BackupManifest.Origin(
-            "2026-01-01T00:00:00Z",
-            NetworkId.DEVNET,
-            Optional.empty(),
-            false,
-            false,
-            Optional.empty());
+            "2026-01-01T00:00:00Z", NetworkId.DEVNET, Optional.empty(), false, Optional.empty());
     new OnlineCopy(home, copy, origin, new FileReuse(copy, Optional.empty()))
         .copyBlocks(home, copy);
 

@@ -25,19 +25,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class RemoteRecordsTest {
-  @Test
-  void findsTheMachinesStreamsWhichOlderClientsDoNotSee() throws IOException {
-    List<String> names = List.of("node", "node@m1", "ratifier");
-    try (StubServer node = new StubServer()) {
-      node.on("GET /v1/journal/streams", StreamsJson.of(names));
-      NodeHttpClient client = NodeHttpClient.at(URI.create(node.url()));
-
-      assertThat(client.get("/v1/journal/streams").path("streams"))
-          .hasToString("[\"node\",\"ratifier\"]");
-      assertThat(RemoteRecords.of(client, /* isAdminPort= */ false).allStreams()).isEqualTo(names);
-      client.shutdown();
-    }
-  }
 
   @Test
   void aNodeThatRepeatsAPageIsRefused() throws IOException {
@@ -105,7 +92,7 @@ class RemoteRecordsTest {
         "time_millis":1,"previous":"HASH","link":"HASH","payload":"","reading":"known","sentence":""}]}
         """;
     StubServer node = new StubServer().otherwise(200, page.replace("HASH", "0".repeat(64)));
-    node.on("GET /v1/journal/streams", StreamsJson.of(List.of("governor")));
+    node.on("GET /v1/journal/streams", new StreamsJson(List.of("governor")));
     return node;
   }
 

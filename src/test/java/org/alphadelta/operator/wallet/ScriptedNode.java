@@ -182,8 +182,7 @@ final class ScriptedNode implements AutoCloseable {
     HttpServer open =
         new RestServer(port, NodeEvents.codecs(), List.of(), RestSettings.STANDARD)
             .bind("127.0.0.1", 0);
-    HttpServer admin =
-        new AdminServer(port, Optional.empty(), FakeNode.access(token)).bind(HttpServer::listen, 0);
+    HttpServer admin = new AdminServer(port, FakeNode.access(token)).bind(HttpServer::listen, 0);
     servers.addAll(List.of(open, admin));
     url = "http://" + open;
     AdminFile.write(

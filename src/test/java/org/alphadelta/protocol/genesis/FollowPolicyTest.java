@@ -61,7 +61,6 @@ class FollowPolicyTest {
             follows,
             key == 0 ? Optional.empty() : Optional.of(new ValidatorId(Actors.v(key))),
             network -> runsMainnet || network != NetworkId.MAINNET,
-            Optional.empty(),
             false);
     assertThat(
             followPolicy(rule, key, Optional.empty())
@@ -70,46 +69,9 @@ class FollowPolicyTest {
         .isEqualTo(LINE.prefix(joined));
   }
 
-  @Test
-  void aMachineWithoutItsValidatorsKeyStaysUnlessTheValidatorWasReplaced() {
-    for (boolean isReplaced : List.of(false, true)) {
-      FollowRule rule =
-          Records.with(following(4), "cluster", Optional.of(new Line(isReplaced, List.of())));
-      assertThat(followPolicy(rule, 9, Optional.empty()).upgradesToJoin(LINE, any -> false))
-          .isEqualTo(isReplaced ? LINE : LINE.prefix(0));
-    }
-  }
-
-  @Test
-  void aMachineThatIsToldToStayJoinsTheChainsForWhichItsValidatorHasVoted() {
-    FollowRule rule =
-        new FollowRule(
-            false,
-            following(1).validator(),
-            any -> true,
-            Optional.of(new Line(false, List.of())),
-            false);
-    FollowPolicy machine = followPolicy(rule, 1, Optional.of(SOURCE.id()));
-
-    assertThat(machine.upgradesToJoin(LINE, SOURCE.id()::equals)).isEqualTo(LINE.prefix(0));
-    assertThat(machine.upgradesToJoin(LINE, FIRST.target().id()::equals)).isEqualTo(LINE.prefix(1));
-  }
-
-  private record Line(boolean isReplaced, List<UpgradeCertificate> certificates)
-      implements ClusterLine {
-    @Override
-    public boolean hasMovedTo(GenesisPairId pair) {
-      return false;
-    }
-  }
-
   private static FollowRule following(int validator) {
     return new FollowRule(
-        true,
-        Optional.of(new ValidatorId(Actors.v(validator))),
-        any -> true,
-        Optional.empty(),
-        false);
+        true, Optional.of(new ValidatorId(Actors.v(validator))), any -> true, false);
   }
 
   private static FollowPolicy followPolicy(
@@ -137,8 +99,7 @@ class FollowPolicyTest {
     GenesisPair source = Pairs.testnet(4);
     Optional<GenesisPairId> current = Optional.of(source.id());
     TestChains chains = Pairs.chains(source);
-    FollowRule testnetOnly =
-        new FollowRule(false, Optional.empty(), any -> false, Optional.empty(), false);
+    FollowRule testnetOnly = new FollowRule(false, Optional.empty(), any -> false, false);
     FollowPolicy sentry = followPolicy(testnetOnly, 0, current);
     assertThat(sentry.shouldInvalidBlockStopNode(source.id(), chains.alpha)).isTrue();
 
@@ -150,8 +111,7 @@ class FollowPolicyTest {
             followPolicy(following(4), 4, current)
                 .shouldInvalidBlockStopNode(source.id(), chains.alpha))
         .isTrue();
-    FollowRule archive =
-        new FollowRule(false, Optional.empty(), any -> false, Optional.empty(), true);
+    FollowRule archive = new FollowRule(false, Optional.empty(), any -> false, true);
     assertThat(sentry.stopsChainsAtUpgrade(source.id(), chains.alpha)).isFalse();
     assertThat(followPolicy(archive, 0, current).stopsChainsAtUpgrade(source.id(), chains.alpha))
         .isTrue();
@@ -200,36 +160,6 @@ class FollowPolicyTest {
         .as("its own step")
         .isEqualTo(line.prefix(0));
     assertThat(rule.upgradesToJoin(line, pair -> pair.generation() < 2)).isEqualTo(line);
-  }
-
-  @ParameterizedTest(name = "validator {0} with {1}")
-  @CsvSource({
-    "1, behind left genesis, AS_YES_VOTER",
-    "1, behind left genesis open, NONE",
-    "1, behind left, NONE",
-    "1, behind genesis, NONE",
-    "1, left genesis, NONE",
-    "9, behind left genesis, NONE",
-    "4, behind left genesis open, NONE",
-    "4, behind left open states, AS_REMAINING",
-    "4, behind retired genesis, AS_REMAINING",
-    "4, behind retired, NONE"
-  })
-  void aLostUpgradeIsRepeatedOnlyIfItsTracesShowIt(
-      int key, String facts, FollowPolicy.Recall expected) {
-    GenesisPairId target = FIRST.target().id();
-    var traces =
-        new FollowPolicy.Traces(
-            Optional.of(facts.contains("behind") ? SOURCE.id() : target),
-            pair -> facts.contains("retired"),
-            pair -> facts.contains("open"),
-            pair -> facts.contains("genesis"),
-            pair -> pair.equals(target) && facts.contains("states"));
-    FollowPolicy policy =
-        followPolicy(
-            following(key), key, Optional.of(facts.contains("left") ? target : SOURCE.id()));
-
-    assertThat(policy.decideRepeatOfLostUpgrade(FIRST.certificate(), traces)).isEqualTo(expected);
   }
 
   @ParameterizedTest(name = "validator {0} with {1}")

@@ -180,9 +180,7 @@ class UpgradeAfterChangesTest {
   @Test
   void aVoterThatHasRotatedCarriesOutTheUpgradeItself() {
     Succession line = new Succession(Pairs.pins(SOURCE), List.of(CERTIFICATE));
-    FollowRule rule =
-        new FollowRule(
-            true, Optional.of(new ValidatorId(v(2))), any -> true, Optional.empty(), false);
+    FollowRule rule = new FollowRule(true, Optional.of(new ValidatorId(v(2))), any -> true, false);
     FollowPolicy rotated =
         new FollowPolicy(
             rule, Optional.of(ValidatorKeys.of(Actors.pair(6))), line.pinned(), Optional.empty());

@@ -21,9 +21,6 @@ import org.alphadelta.core.Signature;
 import org.alphadelta.core.SignerRefused;
 import org.alphadelta.core.SignerUnavailable;
 import org.alphadelta.core.ValidatorId;
-import org.alphadelta.core.chain.Committee;
-import org.alphadelta.core.chain.Member;
-import org.alphadelta.core.chain.Role;
 import org.alphadelta.core.crypto.KeyPair;
 import org.alphadelta.core.crypto.NodeTls;
 import org.alphadelta.core.crypto.PublicKeyFile;
@@ -175,23 +172,21 @@ class SignerLinkTest {
   }
 
   @Test
-  void aStandbyLearnsFromAPongThatTheTokenIsGone() throws IOException {
-    List<Committee> own =
-        List.of(Committee.of(List.of(new Member(validator.publicKey(), Role.GOVERNOR))));
+  void aNodeLearnsFromAPongThatTheTokenIsGone() throws IOException {
     var gone =
         new SignerMessage.UnusableKey(validator.publicKey(), SignerRefused.TOKEN_AWAY, "No token.");
-    assertThat(link.keys().findSigningObstacle(List.of())).as("not connected").isPresent();
+    assertThat(link.keys().current().reasonUnableToSign()).as("not connected").isPresent();
 
     try (SignerConnection signer = hello(validator.publicKey())) {
       long ping = next(signer, SignerMessage.Ping.class).id();
-      assertThat(link.keys().findSigningObstacle(own)).isEmpty();
+      assertThat(link.keys().current().reasonUnableToSign()).isEmpty();
       signer.write(new SignerFrame(ping, new SignerMessage.Pong(List.of(), List.of(gone), 0)));
 
-      assertThat(Waiting.until(PATIENCE, () -> link.keys().findSigningObstacle(own).isPresent()))
+      assertThat(
+              Waiting.until(PATIENCE, () -> link.keys().current().reasonUnableToSign().isPresent()))
           .isTrue();
-      assertThat(link.keys().findSigningObstacle(own).map(Rejection::code))
+      assertThat(link.keys().current().reasonUnableToSign().map(Rejection::code))
           .contains(SignerRefused.TOKEN_AWAY);
-      assertThat(link.keys().findSigningObstacle(List.of())).as("no member").isEmpty();
     }
   }
 }

@@ -117,39 +117,12 @@ class SigningCheckTest {
     log.close();
   }
 
-  private List<Path> damagedInTerm() {
-    List<Path> found = new ArrayList<>();
-    SigningCheck.runForSeatTakeover(home, damage -> found.add(damage.file()));
-    return found;
-  }
-
   @Test
-  void aTermChecksItsSigningFilesButNotTheBlocks() throws IOException {
-    OwnMessage later = vote(VoteType.PREVOTE, 9, Optional.empty());
-    logs(9, later);
-    assertThat(damagedInTerm()).containsExactly(home.signState(ALPHA, new ValidatorId(KEY)));
-    hasSigned(later);
-    assertThat(damagedInTerm()).isEmpty();
-    Path slot = home.attestation(NetworkId.DEVNET.number(), 0, KEY);
-    Path log = home.consensusLog(PAIR.id(), ChainKind.ALPHA);
-    Files.delete(slot);
-    Files.delete(log);
-    assertThat(damagedInTerm()).containsExactly(slot, log);
-  }
-
-  @Test
-  void chainsShowALostSigningStateInAClusterOnlyIfTheOriginListsThem() throws IOException {
+  void chainsShowALostSigningState() throws IOException {
     new FileTree(disk, home.signing()).delete();
     SigningOrigin origin = new SigningOrigin(disk, home, new ValidatorId(KEY));
     origin.declareNeverSigned();
     assertThat(origin.tryInitializeNodeStates(PAIR.id(), false)).isFalse();
-    Files.write(home.clusterKey(), new byte[1]);
-    assertThat(damages()).isEmpty();
-    assertThat(damagedInTerm()).isEmpty();
-    assertThat(origin.tryInitializeNodeStates(PAIR.id(), false)).isTrue();
-    Files.delete(home.signState(ALPHA, new ValidatorId(KEY)));
-    assertThat(origin.tryInitializeNodeStates(PAIR.id(), false)).isFalse();
-    assertThat(damages()).hasSize(1);
   }
 
   private List<String> damages() {
@@ -253,17 +226,12 @@ class SigningCheckTest {
   }
 
   @Test
-  void aClusterOrARemoteSignerMayAttestAfterTheChainsHaveOpened() throws IOException {
+  void aRemoteSignerMayAttestAfterTheChainsHaveOpened() throws IOException {
     Files.delete(home.attestation(NetworkId.DEVNET.number(), 0, KEY));
-    Files.createFile(home.clusterKey());
-    assertThat(missesAttestation()).as("a cluster that has signed").isTrue();
 
     Files.delete(signState(ChainKind.ALPHA).path());
     signState(ChainKind.ALPHA).create();
-    assertThat(missesAttestation()).as("a new cluster").isFalse();
-
-    Files.delete(home.clusterKey());
-    assertThat(missesAttestation()).as("a single machine").isTrue();
+    assertThat(missesAttestation()).as("with a key file").isTrue();
 
     Files.delete(home.validatorKey());
     Files.writeString(

@@ -1,6 +1,5 @@
 package org.alphadelta.chaos.supervisor;
 
-import java.nio.file.Files;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -49,7 +48,7 @@ public record OwnValidator(NodeConfig config, PublicKey key, GenesisPair genesis
     NodeConfig config = HomeFiles.loadConfig(home, Main.context(shell));
     refuseMainnet(home, config.network());
     refuseMainnet(home, HomeFiles.readCurrentNetwork(config));
-    if (Files.exists(home.clusterKey())) {
+    if (config.hasSiblings()) {
       throw refusal(
           home,
           "belongs to a clustered validator, whose other machines would not know what it signs."

@@ -7,23 +7,18 @@ import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import org.alphadelta.Records;
 import org.alphadelta.cli.Responses;
 import org.alphadelta.cli.StubServer;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.Address;
-import org.alphadelta.core.chain.Role;
 import org.alphadelta.node.api.json.ChainApi.BlockJson;
 import org.alphadelta.node.api.json.ChainApi.ChainIdJson;
 import org.alphadelta.node.api.json.ChainApi.HeadJson;
-import org.alphadelta.node.api.json.ChainApi.MemberJson;
 import org.alphadelta.node.api.json.Json;
 import org.alphadelta.node.home.PreflightResult.Answer;
 import org.alphadelta.node.home.PreflightResult.Check;
@@ -115,22 +110,6 @@ class NodeChecksTest {
                 .checkClock()
                 .answer())
         .isEqualTo(Answer.NOT_YET);
-  }
-
-  @Test
-  void aStandbyIgnoresItsHoldersBlocksAlsoAfterARotation() throws Exception {
-    Address rotated = Responses.address(7);
-    var member =
-        new MemberJson(rotated, rotated.key(), Role.GOVERNOR, SELF.key(), Optional.empty());
-    node.on(
-            "GET /v1/node/status",
-            Records.with(Responses.status("running"), "validator", Optional.empty()))
-        .on(
-            "GET /network/alpha/committee/latest",
-            200,
-            Json.write(Map.of("members", List.of(member))).utf8());
-    assertThat(clock(TIME, rotated, Duration.ofMillis(500)).answer()).isEqualTo(Answer.NOT_YET);
-    assertThat(clock(TIME, OTHER, Duration.ofMinutes(1)).answer()).isEqualTo(Answer.OK);
   }
 
   private NodeHttpClient client() {

@@ -17,8 +17,6 @@ import org.alphadelta.journal.inspect.read.RecordSource;
 import org.alphadelta.journal.inspect.read.Timeline;
 import org.alphadelta.protocol.governance.Actors;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class ConditionStoryTest {
   private static final String STALL = "chain-stalled";
@@ -74,45 +72,22 @@ class ConditionStoryTest {
             over -> assertThat(over).contains(Timeline.formatTime(101 * MINUTE), "1 h 30 min"));
   }
 
-  private void takes(long minute, String machine) {
-    at(minute, new NodeEvent.SeatTaken(machine, minute, "free"));
-  }
-
   private List<Story.Sentence> lastStop() {
     return NodeStories.explainStop(Optional.empty(), RecordSource.of(records), Histories.CODECS)
         .sentences();
   }
 
-  @ParameterizedTest(name = "with a start before each takeover, as in old journals: {0}")
-  @ValueSource(booleans = {false, true})
-  void aTakeoverIsNotToldAsAKill(boolean restarts) {
+  @Test
+  void theLastLossOfTheSeatEndsTheRunOfAFormerCluster() {
     starts(0);
-    takes(1, "m1");
+    at(1, new NodeEvent.SeatTaken("m2", 1, "free"));
     stalls(10, 7);
-    if (restarts) {
-      starts(20);
-    }
-    takes(20, "m2");
-    ends(20, Optional.empty());
-    assertThat(told().getLast()).contains("m1", Timeline.formatTime(20 * MINUTE));
-    assertThat(lastStop().getFirst().toString()).contains("node@m1", "[node 4]");
-
-    stalls(21, 7);
-    at(30, new NodeEvent.SeatLost("m2", 20, "maintenance"));
+    at(30, new NodeEvent.SeatLost("m2", 1, "maintenance"));
     assertThat(told().getLast()).contains("m2", "20 min 0 s");
 
     starts(40); // after 'adn cluster leave'
+
     assertThat(lastStop().getFirst().text()).contains("m2", "maintenance");
-  }
-
-  @Test
-  void aMachineRunsOnWhenItLosesTheSeat() {
-    starts(0);
-    stalls(10, 7);
-    at(20, new NodeEvent.SeatLost("m1", 1, "moved"));
-
-    assertThat(lastStop()).first().asString().contains("left the seat");
-    assertThat(told().getLast()).doesNotContain("m1");
   }
 
   @Test

@@ -5,10 +5,7 @@ import static org.alphadelta.journal.inspect.explain.BadNight.ofValidator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.alphadelta.core.chain.ChainKind;
@@ -18,7 +15,6 @@ import org.alphadelta.journal.NodeEvent;
 import org.alphadelta.journal.inspect.Histories;
 import org.alphadelta.journal.inspect.explain.Incident.Kind;
 import org.alphadelta.journal.inspect.read.RecordSource;
-import org.alphadelta.journal.inspect.read.StoredEntry;
 import org.junit.jupiter.api.Test;
 
 class MissedStoryTest {
@@ -39,14 +35,6 @@ class MissedStoryTest {
             .toList());
   }
 
-  private static MissedStory ofCluster(Map<String, BadNight> byStream) {
-    SortedMap<String, List<StoredEntry>> streams = new TreeMap<>();
-    byStream.forEach(
-        (name, night) ->
-            streams.put(name, RecordSource.of(night.records()).readPage("node", 1, 99)));
-    return MissedStory.of(new RecordSource.Listed(streams), Histories.CODECS, Long.MAX_VALUE);
-  }
-
   /** Returns each incident as its kind, its observations, and its unexplained seconds. */
   private static List<String> outline(MissedStory story) {
     return story.incidents().stream()
@@ -55,9 +43,7 @@ class MissedStoryTest {
                 one.kind().label()
                     + " "
                     + one.meanwhile().observations().stream()
-                        .map(
-                            seen ->
-                                (seen.label() + " " + seen.machine().orElse(seen.origin())).strip())
+                        .map(seen -> (seen.label() + " " + seen.origin()).strip())
                         .toList()
                     + one.meanwhile().unexplained().stream()
                         .map(part -> " ?" + part.lengthMillis() / 1_000)
@@ -267,64 +253,5 @@ class MissedStoryTest {
         ofValidator(1).condition("disk-slow", 100, 120).missed(ChainKind.ALPHA, 100, 120);
 
     assertThat(outline(joined(night, night))).containsExactly("missed [disk-slow v1]");
-  }
-
-  @Test
-  void onlyTheHoldersFaultsExplainTheMissesOfACluster() {
-    BadNight shared =
-        ofValidator(1)
-            .at(0, new NodeEvent.SeatTaken("m1", 1, "free"))
-            .condition("disk-slow", 100, 110)
-            .at(110, new NodeEvent.SeatTaken("m2", 2, "m1 was slow"))
-            .missed(ChainKind.ALPHA, 101, 110)
-            .missed(ChainKind.ALPHA, 300, 320);
-    BadNight m1 =
-        new BadNight()
-            .starts(0, "1")
-            .condition("disk-slow", 100, 120)
-            .condition("node-paused", 300, 320);
-
-    assertThat(outline(ofCluster(Map.of("node", shared, "node@m1", m1))))
-        .containsExactly("missed [disk-slow m1, takeover]", "missed [node-paused m1] ?20");
-  }
-
-  @Test
-  void aHoldersKillDoesNotExplainWhatItHasRecordedItself() {
-    BadNight shared =
-        ofValidator(1)
-            .at(0, new NodeEvent.SeatTaken("m1", 1, "free"))
-            .missed(ChainKind.ALPHA, 100, 110);
-    BadNight m1 =
-        new BadNight().at(0, new NodeEvent.JournalBegan(List.of())).starts(0, "1").starts(500, "1");
-
-    assertThat(outline(ofCluster(Map.of("node", shared, "node@m1", m1))))
-        .containsExactly("missed [] ?10", "interrupted [unclean-restart m1]");
-  }
-
-  @Test
-  void withoutItsDatabaseAMachineDoesNotSayThatNothingWasMissed() {
-    MissedStory story =
-        ofCluster(
-            Map.of(
-                "node@m1", new BadNight().starts(5, "1").condition("database-trouble", 100, 139)));
-
-    assertThat(outline(story))
-        .containsExactly("unrecorded []", "interrupted [database-trouble m1]");
-    assertThat(story.summary()).contains("unknown").doesNotContainIgnoringCase("no missed");
-  }
-
-  @Test
-  void aClusterWithoutAHolderDoesNotKnowWhatItMisses() {
-    BadNight shared = ofValidator(1).at(0, new NodeEvent.SeatTaken("m1", 1, "free"));
-    BadNight m1 =
-        new BadNight()
-            .starts(0, "1")
-            .at(100, new NodeEvent.SeatLost("m1", 1, "fenced"))
-            .at(
-                100,
-                new NodeEvent.ConditionStarted(
-                    "no-seat", "node", millis(100), "why", List.of(), Optional.empty(), 0));
-
-    assertUnrecorded(ofCluster(Map.of("node", shared, "node@m1", m1)), millis(100), TimeSpan.OPEN);
   }
 }

@@ -100,19 +100,6 @@ class ProposalStoryTest {
   }
 
   @Test
-  void aTakeoverDuringAProposalIsCited() {
-    List<JournalRecord> records =
-        new ArrayList<>(Histories.stream("governor", Histories.governor().subList(0, 10)));
-    Histories.linked("node", List.of(new NodeEvent.SeatTaken("m2", 2, "moved")), 2_000)
-        .forEach(linked -> records.add(linked.record()));
-
-    assertThat(
-            ProposalStory.of(Histories.PROPOSAL, RecordSource.of(records), Histories.CODECS)
-                .sentences())
-        .anyMatch(sentence -> sentence.events().contains(new EventId("node", 1)));
-  }
-
-  @Test
   void everySentenceCitesExistingEvents() {
     RecordSource source = RecordSource.of(Histories.records());
     Story story = ProposalStory.of(Histories.PROPOSAL, source, Histories.CODECS);

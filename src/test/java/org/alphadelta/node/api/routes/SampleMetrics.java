@@ -2,7 +2,6 @@ package org.alphadelta.node.api.routes;
 
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.alphadelta.core.chain.ChainKind;
@@ -11,7 +10,6 @@ import org.alphadelta.node.metrics.NodeMetrics;
 import org.alphadelta.node.metrics.Scrape;
 import org.alphadelta.node.metrics.SignatureTally;
 import org.alphadelta.node.root.NodeStatus;
-import org.alphadelta.node.root.SeatStatus;
 import org.alphadelta.protocol.governance.Actors;
 
 /** The metrics of an invented clustered validator, on which every metric has a series. */
@@ -24,20 +22,6 @@ public final class SampleMetrics {
 
   public static FakeNode node() {
     FakeNode node = new FakeNode();
-    node.seat =
-        Optional.of(
-            new SeatStatus(
-                "m1",
-                Optional.of("m1"),
-                3,
-                1,
-                2,
-                4,
-                Optional.empty(),
-                false,
-                SeatStatus.Roster.UNKNOWN,
-                Optional.empty(),
-                Optional.empty()));
     NodeMetrics metrics = node.metrics();
     metrics.disk().setVolumes(Path.of("/"), List.of(Path.of("/")));
     metrics.mempool().registerMempool(ChainKind.ALPHA, 1).set(1);

@@ -13,7 +13,6 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.behavior.Forger;
@@ -124,10 +123,9 @@ class ConsensusTest extends ActorSystemTest {
             new Consensus.Bodies(held, new CompactSender(), metrics.chains()),
             new SignatureTally(metrics.chains(), engine.chain(), self.publicKey()::equals),
             new RoundTimer(metrics.chains(), ChainKind.ALPHA, MonotonicClock.system()),
-            false,
             signState::close);
-    consensus = actors.kit.spawn(Consensus.create(ChainKind.ALPHA, demand, pair.getRef()));
-    consensus.tell(new Consensus.Begin(() -> setup));
+    consensus =
+        actors.kit.spawn(Consensus.create(ChainKind.ALPHA, demand, () -> setup, pair.getRef()));
   }
 
   @Test
@@ -163,28 +161,6 @@ class ConsensusTest extends ActorSystemTest {
       assertThat(member.hears(PeerMessage.ConsensusFrame.class).message())
           .isEqualTo(new ConsensusMessage.HeightQuery(1));
     }
-  }
-
-  @Test
-  void onlyAcknowledgesFramesBetweenTerms() {
-    consensus.tell(new Consensus.Start(1, FOUR));
-    consensus.tell(new Consensus.End(() -> {}));
-    member(2).connects().says(nilVote(2)).isHandled(1);
-  }
-
-  @Test
-  void thePauseIncludesTheTimeForWhichAStandbyHadTheBlock() throws Exception {
-    Duration pause = Duration.ofMinutes(30);
-    AtomicLong nanos = new AtomicLong();
-    MemberHeights standby = new MemberHeights(nanos::get);
-    standby.recordStoredBlock(PAIR.id().chain(ChainKind.ALPHA), FOUR, 6);
-    nanos.addAndGet(pause.toNanos());
-    var timeouts = new Timeouts(2 * pause.toMillis(), 500, 500, 2_000, 500, pause.toMillis());
-    spawn(home.resolve("holder"), timeouts, standby);
-
-    consensus.tell(new Consensus.Start(7, Actors.committee(1, 0)));
-
-    assertThat(mempool.expectMessageClass(Mempool.Gather.class).height()).isEqualTo(7);
   }
 
   @Test
@@ -438,9 +414,12 @@ class ConsensusTest extends ActorSystemTest {
   }
 
   @Test
-  void theSharesOfClientsApplyWhileConsensusWorks() {
+  void theSharesOfClientsApplyWhileConsensusWorks() throws Exception {
     CompletableFuture<Long> price = new CompletableFuture<>();
-    consensus.tell(new Consensus.End(() -> price.complete(demand.budgetCostNanos(1, 0.25))));
+    // Consensus reads this clock when it starts a height.
+    MonotonicClock clock = () -> price.complete(demand.budgetCostNanos(1, 0.25)) ? 0 : 1;
+    spawn(home.resolve("other"), Timeouts.STANDARD, new MemberHeights(clock));
+    consensus.tell(new Consensus.Start(1, FOUR));
     assertThat(price).succeedsWithin(Duration.ofMinutes(1)).isEqualTo(4L);
   }
 }

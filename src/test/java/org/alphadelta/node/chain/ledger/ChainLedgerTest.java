@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -66,6 +67,7 @@ class ChainLedgerTest extends ActorSystemTest {
 
   private final Map<Question, Integer> checked = new ConcurrentHashMap<>();
   private volatile CompletableFuture<Boolean> mayCheck = CompletableFuture.completedFuture(true);
+  private volatile Runnable onClockRead = () -> {};
   private ProcessorDemand demand;
   private LevelBlockStore store;
   private ChainHead head;
@@ -95,7 +97,9 @@ class ChainLedgerTest extends ActorSystemTest {
             new VerifiedSignatures(counting),
             Optional.of(Actors.pair(1)),
             Pairs.pins(PAIR));
-    ChainEnvironment environment = new ChainEnvironment(node, Pairs.settings(Actors.v(1)));
+    ChainEnvironment environment =
+        new ChainEnvironment(
+            node, Pairs.settings(Actors.v(1), 100, this::readClock, System::nanoTime));
     demand = node.processorDemand();
     ChainOrigin origin = GenesisGenerator.origin(PAIR.alpha());
     store = openBlockStore();
@@ -328,7 +332,13 @@ class ChainLedgerTest extends ActorSystemTest {
   @Test
   void theSharesOfClientsApplyWhileTheLedgerWorks() {
     CompletableFuture<Long> price = new CompletableFuture<>();
-    ledger.tell(new ChainLedger.StopSharing(() -> price.complete(demand.budgetCostNanos(1, 0.25))));
+    onClockRead = () -> price.complete(demand.budgetCostNanos(1, 0.25));
+    ledger.tell(new ChainLedger.Build(1, 0, List.of(), agreement.getRef()));
     assertThat(price).succeedsWithin(Duration.ofMinutes(1)).isEqualTo(4L);
+  }
+
+  private Instant readClock() {
+    onClockRead.run();
+    return Instant.now();
   }
 }

@@ -17,11 +17,9 @@ import org.alphadelta.core.Hashes;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.node.chain.ChainEnvironment;
-import org.alphadelta.node.chain.mempool.OpenRelays;
 import org.alphadelta.node.chain.monitor.Freshness;
 import org.alphadelta.node.chain.pair.ChainPair;
 import org.alphadelta.node.chain.pair.PairWiring;
-import org.alphadelta.node.chain.pair.Terms;
 import org.alphadelta.node.p2p.mesh.Peers;
 import org.alphadelta.node.runtime.ActorSystemRun;
 import org.alphadelta.node.runtime.Pairs;
@@ -86,11 +84,8 @@ class PinnedLedgerTest {
   }
 
   private void start(ChainEnvironment environment, FollowPolicy followPolicy) {
-    PairWiring links =
-        new PairWiring(
-            node.getRef(), kit.<Peers.Command>createTestProbe().getRef(), new OpenRelays());
-    kit.spawn(ChainPair.create(PAIR, followPolicy, environment, links))
-        .tell(Terms.attach(environment.node()));
+    PairWiring links = Pairs.wiring(node.getRef(), kit.<Peers.Command>createTestProbe().getRef());
+    kit.spawn(ChainPair.create(PAIR, followPolicy, Optional.empty(), environment, links));
   }
 
   @Test

@@ -20,10 +20,8 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.RulesVersion;
 import org.alphadelta.node.chain.ChainEnvironment;
-import org.alphadelta.node.chain.mempool.OpenRelays;
 import org.alphadelta.node.chain.pair.ChainPair;
 import org.alphadelta.node.chain.pair.PairWiring;
-import org.alphadelta.node.chain.pair.Terms;
 import org.alphadelta.node.p2p.mesh.Peers;
 import org.alphadelta.node.runtime.ActorSystemRun;
 import org.alphadelta.node.runtime.ActorSystemTest;
@@ -214,12 +212,8 @@ class UnknownRulesTest extends ActorSystemTest {
   private TestProbe<ChainPair.Notification> start(GenesisPair pair, FollowPolicy followPolicy) {
 
     TestProbe<ChainPair.Notification> node = actors.probe();
-    PairWiring links =
-        new PairWiring(node.getRef(), actors.<Peers.Command>probe().getRef(), new OpenRelays());
-    actors
-        .kit
-        .spawn(ChainPair.create(pair, followPolicy, environment, links))
-        .tell(Terms.attach(environment.node()));
+    PairWiring links = Pairs.wiring(node.getRef(), actors.<Peers.Command>probe().getRef());
+    actors.kit.spawn(ChainPair.create(pair, followPolicy, Optional.empty(), environment, links));
     return node;
   }
 }

@@ -6,10 +6,12 @@ import akka.actor.testkit.typed.javadsl.TestInbox;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.alphadelta.Records;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.crypto.ValidatorKeys;
 import org.alphadelta.node.p2p.Peer;
 import org.alphadelta.node.p2p.PeerConnection;
 import org.alphadelta.node.p2p.PeerRoles;
@@ -40,7 +42,7 @@ class GossipRoutesTest {
           .mapToObj(i -> FakePeer.ofMember(TestInbox.<Peer.Command>create().getRef(), i, PAIR))
           .toList();
   private final List<PeerConnection> peers = new ArrayList<>(members);
-  private final GossipRoutes observer = new GossipRoutes(peers, key -> false);
+  private final GossipRoutes observer = new GossipRoutes(peers, Optional.empty());
   private final SignedTransaction transfer = TRANSFERS.getFirst();
 
   private PeerConnection connect(String name, PeerClass peerClass) {
@@ -111,8 +113,7 @@ class GossipRoutesTest {
         .hasSize(1)
         .isSubsetOf(members.subList(0, 2));
 
-    GossipRoutes validator = new GossipRoutes(peers, key -> false);
-    validator.setSigning(true);
+    GossipRoutes validator = new GossipRoutes(peers, keysOf(9));
     validator.setProposers(Actors.committee(2, 0));
     assertThat(validator.rotateRecipientsOfOverdue(departing, List.of(transfer)))
         .as("it can propose them")
@@ -121,8 +122,7 @@ class GossipRoutesTest {
 
   @Test
   void aSiblingGetsEveryTransferThatOnlyThisMachineMayHave() {
-    GossipRoutes machine = new GossipRoutes(peers, Actors.v(1)::equals);
-    machine.setSigning(true);
+    GossipRoutes machine = new GossipRoutes(peers, keysOf(1));
     Source member = TransactionBatch.sourceOf(members.getLast());
 
     assertThat(machine.recipientsOfNewTransactions(Mempool.PORT).apply(transfer))
@@ -168,12 +168,15 @@ class GossipRoutesTest {
 
   @Test
   void aValidatorSendsToAllUnlessNobodyCountsItAsAMember() {
-    GossipRoutes validator = new GossipRoutes(peers, key -> false);
-    validator.setSigning(true);
+    GossipRoutes validator = new GossipRoutes(peers, keysOf(9));
     PeerRoles.says(Verdict.NO_MEMBER, members.getFirst());
     assertThat(validator.recipientsOfNewTransactions(Mempool.PORT).apply(transfer))
         .isEqualTo(members);
     members.forEach(peer -> PeerRoles.says(Verdict.NO_MEMBER, peer));
     assertThat(validator.recipientsOfNewTransactions(Mempool.PORT).apply(transfer)).hasSize(1);
+  }
+
+  private static Optional<ValidatorKeys> keysOf(int validator) {
+    return Optional.of(ValidatorKeys.of(Actors.pair(validator)));
   }
 }

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.alphadelta.Records;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainId;
@@ -27,7 +28,6 @@ import org.alphadelta.core.chain.Role;
 import org.alphadelta.harness.InterceptedDisk;
 import org.alphadelta.node.chain.ChainEnvironment;
 import org.alphadelta.node.chain.ChainSettings;
-import org.alphadelta.node.chain.pair.Terms;
 import org.alphadelta.node.metrics.Scrape;
 import org.alphadelta.node.runtime.ActorSystemRun;
 import org.alphadelta.node.runtime.ActorSystemTest;
@@ -36,14 +36,11 @@ import org.alphadelta.node.runtime.FakePeer;
 import org.alphadelta.node.runtime.NodeEnvironment;
 import org.alphadelta.node.runtime.Pairs;
 import org.alphadelta.node.runtime.RequestDeadline;
-import org.alphadelta.node.runtime.Stop;
-import org.alphadelta.node.runtime.Term;
 import org.alphadelta.protocol.genesis.GenesisPair;
 import org.alphadelta.protocol.governance.Actors;
 import org.alphadelta.protocol.governance.TermsBuilder;
 import org.alphadelta.protocol.ledger.BlockContext;
 import org.alphadelta.protocol.ledger.TestChains;
-import org.alphadelta.protocol.ledger.block.SharedBlocks;
 import org.alphadelta.protocol.ledger.pool.DropReasons;
 import org.alphadelta.protocol.ledger.pool.GossipPace;
 import org.alphadelta.protocol.ledger.pool.TransactionFate;
@@ -58,7 +55,8 @@ import org.alphadelta.protocol.wire.PeerClass;
 import org.alphadelta.protocol.wire.PeerMessage.TransactionGossip;
 import org.alphadelta.storage.disk.Disk;
 import org.alphadelta.storage.disk.DiskFailure;
-import org.alphadelta.storage.disk.HomeLayout;
+import org.alphadelta.storage.disk.FileDisk;
+import org.alphadelta.storage.disk.FileTree;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -97,7 +95,6 @@ class MempoolTest extends ActorSystemTest {
         actors.kit.spawn(
             TransactionRelay.create(chains.alpha.chain(), mempool, node, actors::after));
     advance();
-    mempool.tell(new Mempool.SignFor(Terms.of(node)));
   }
 
   private void advance(SignedTransaction... included) {
@@ -297,15 +294,6 @@ class MempoolTest extends ActorSystemTest {
   }
 
   @Test
-  void offersPendingTransactionsAgainWhenItsRoleChanges() {
-    FakePeer peer = peer("configured");
-    add(pay(2, 0));
-    peer.reads(TransactionGossip.class);
-    mempool.tell(new Mempool.StopSigning(() -> {}));
-    assertThat(peer.reads(TransactionGossip.class)).isEqualTo(gossip(pay(2, 0)));
-  }
-
-  @Test
   void ownTransactionsTakeTheNextSequenceNumbers() {
     mempool.tell(
         new Mempool.Submit(
@@ -337,26 +325,23 @@ class MempoolTest extends ActorSystemTest {
     return client.receiveMessage();
   }
 
-  /** Moves the term to a machine whose own mempool has seen no transaction. */
-  private void takeOver(String machine) {
-    mempool.tell(new Mempool.StopSigning(() -> {}));
+  /** Restarts after a power cut, which only the outbox survives. */
+  private void restartWithOnlyTheOutbox() {
     gathered(1);
-    NodeEnvironment validator = environment.node();
-    NodeEnvironment own =
-        validator.withHome(validator.disk(), new HomeLayout(home.resolve(machine)));
-    ChainEnvironment other = new ChainEnvironment(own, environment.settings());
-    mempool = actors.kit.spawn(Mempool.create(other, INTERVAL, actors.kit.system().ignoreRef()));
+    actors.kit.stop(mempool);
+    new FileTree(new FileDisk(), environment.node().home().mempools()).delete();
+    mempool =
+        actors.kit.spawn(Mempool.create(environment, INTERVAL, actors.kit.system().ignoreRef()));
     advance();
-    mempool.tell(new Mempool.SignFor(Terms.of(validator)));
   }
 
   @Test
-  void theNextTermContinuesWithThePendingPaymentsOfTheLast() {
+  void theNextRunContinuesWithThePendingPaymentsOfTheLast() {
     orderAccepted();
     orderAccepted();
     block(pay(1, 0));
 
-    takeOver("m2");
+    restartWithOnlyTheOutbox();
 
     assertThat(orderAccepted()).isEqualTo(pay(1, 2).id());
     assertThat(gathered(1)).containsExactly(pay(1, 1), pay(1, 2));
@@ -365,36 +350,36 @@ class MempoolTest extends ActorSystemTest {
 
   /** A client repeats a request whose answer it has missed, which stores the payment again. */
   @Test
-  void theNextTermKeepsThePaymentsAfterOneThatWasRepeated() {
+  void theNextRunKeepsThePaymentsAfterOneThatWasRepeated() {
     orderAccepted();
     orderAccepted();
     assertThat(submit(SOURCE.alpha().hash(), 1, 0, TestChains.pay(Actors.v(4), 1)))
         .isEqualTo(pay(1, 0).id().hex());
 
-    takeOver("m2");
+    restartWithOnlyTheOutbox();
 
     assertThat(gathered(1)).containsExactly(pay(1, 0), pay(1, 1));
     assertThat(orderAccepted()).isEqualTo(pay(1, 2).id());
   }
 
   @Test
-  void theNextTermReportsADropAndDoesNotSendThatPaymentAgain() {
+  void theNextRunReportsADropAndDoesNotSendThatPaymentAgain() {
     Hash dropped = orderAccepted();
     nanos.addAndGet(environment.settings().mempoolLifetime().toNanos());
     actors.time.timePasses(Mempool.SWEEP_INTERVAL);
 
-    takeOver("m2");
+    restartWithOnlyTheOutbox();
 
     assertThat(fate(dropped)).contains(new TransactionFate.Dropped(dropped, DropReasons.EXPIRED));
     assertThat(gathered(1)).isEmpty();
   }
 
   @Test
-  void aPaymentThatWasMadeBetweenTwoTermsIsNotCalledLostForGood() {
+  void aPaymentThatWasMadeBetweenTwoRunsIsNotCalledLostForGood() {
     Hash paid = orderAccepted();
     chains.alphaBlock(pay(1, 0));
 
-    takeOver("m2");
+    restartWithOnlyTheOutbox();
 
     assertThat(fate(paid)).contains(new TransactionFate.Dropped(paid, DropReasons.SEQUENCE_PASSED));
     assertThat(DropReasons.isFinal(DropReasons.SEQUENCE_PASSED.code())).isFalse();
@@ -403,17 +388,16 @@ class MempoolTest extends ActorSystemTest {
   @Test
   void theOutboxDoesNotGrowWithThePaymentsThatAreMade() throws IOException {
     ChainId chain = chains.alpha.chain();
-    Term term = Terms.of(environment.node());
     var waiting = new TransactionFate.Pending(pay(1, 0).id(), pay(1, 0), 60_000);
     var ofAClient = new TransactionFate.Pending(pay(2, 0).id(), pay(2, 0), 60_000);
     var paid = new TransactionFate.Pending(pay(1, 1).id(), pay(1, 1), 60_000);
     List<TransactionFate> local = List.of(waiting, ofAClient);
-    try (Outbox outbox = new Outbox(term, chain, environment.clock(), () -> local)) {
-      outbox.tryStore(waiting);
-      outbox.tryStore(paid);
+    try (Outbox outbox = new Outbox(environment.node(), chain, environment.clock(), () -> local)) {
+      outbox.store(waiting);
+      outbox.store(paid);
       outbox.writeIncludedAndDropped(
           Collections.nCopies(1_000, new TransactionFate.Included(paid.id())));
-      outbox.tryStore(paid);
+      outbox.store(paid);
       outbox.writeIncludedAndDropped(List.of(new TransactionFate.Included(paid.id())));
 
       assertThat(outbox.read()).containsExactly(waiting);
@@ -422,29 +406,29 @@ class MempoolTest extends ActorSystemTest {
   }
 
   @Test
-  void aSignatureThatTheTermCannotStoreGoesNowhere() {
+  void aSignatureThatCannotBeStoredGoesNowhere() {
     NodeEnvironment node = environment.node();
-    Disk fenced =
+    Disk failing =
         InterceptedDisk.of(
             node.disk(),
             (operation, file) -> {
               if (operation.equals("write")) {
-                throw new DiskFailure("write", file, "the seat is at another epoch");
+                throw new DiskFailure("write", file, "the disk is broken");
               }
             });
-    TestProbe<Stop> failures = actors.probe();
-    mempool.tell(
-        new Mempool.SignFor(
-            Terms.of(
-                node.withHome(fenced, node.home()), Optional.empty(), failures.getRef()::tell)));
+    var broken = new ChainEnvironment(Records.with(node, "disk", failing), environment.settings());
+    mempool = actors.kit.spawn(Mempool.create(broken, INTERVAL, actors.kit.system().ignoreRef()));
+    TestProbe<Mempool.News> gossip = actors.probe();
+    mempool.tell(new Mempool.Listen(gossip.getRef()));
+    advance();
+    gossip.expectMessageClass(Mempool.Proposers.class);
+    gossip.expectMessageClass(Mempool.Restored.class);
 
     order(RequestDeadline.NEVER);
 
-    assertThat(failures.receiveMessage().reason()).contains("outbox");
-    assertThat(gathered(1)).isEmpty();
-    assertThat(fate(pay(1, 0).id())).isEmpty();
+    gossip.expectTerminated(mempool);
+    sender.expectNoMessage(ActorSystemRun.SILENCE);
     assertThat(node.home().mempool(chains.alpha.chain())).doesNotExist();
-    assertThat(add(pay(2, 99))).as("the caller got no verdict").isEqualTo("wrong-sequence");
   }
 
   @Test
@@ -511,34 +495,6 @@ class MempoolTest extends ActorSystemTest {
     gather(0);
     add(pay(2, 0));
     assertThat(agreement.receiveMessage().candidates()).containsExactly(pay(2, 0));
-  }
-
-  /** Keeps Delta in step with Alpha, which makes room for a move of the seat. */
-  @ParameterizedTest
-  @CsvSource({"true, 50, true", "true, 5, false", "false, 50, false"})
-  void aClusteredProposerFollowsAnAlphaBlockUnlessTheChainsAreInStep(
-      boolean clustered, int percentOfInterval, boolean proposes) {
-    Duration interval =
-        Duration.ofMillis(
-            chains.alpha.nextBlockContext(Optional.empty()).parameters().blockIntervalMillis());
-    mempool =
-        actors.kit.spawn(Mempool.create(environment, interval, actors.kit.system().ignoreRef()));
-    Optional<SharedBlocks> shared = clustered ? Optional.of(SharedBlocks.NONE) : Optional.empty();
-    advance();
-    mempool.tell(new Mempool.SignFor(Terms.of(environment.node(), shared, why -> {})));
-    block();
-    gather(0);
-    awaitHandled();
-    nanos.set(interval.toNanos() * percentOfInterval / 100);
-
-    mempool.tell(new Mempool.AlphaAdvanced());
-
-    if (proposes) {
-      assertThat(agreement.receiveMessage().candidates()).isEmpty();
-    } else {
-      awaitHandled();
-      agreement.expectNoMessage(ActorSystemRun.SILENCE);
-    }
   }
 
   private void awaitHandled() {

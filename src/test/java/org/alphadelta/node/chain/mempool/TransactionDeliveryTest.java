@@ -21,7 +21,6 @@ import org.alphadelta.core.crypto.ValidatorKeys;
 import org.alphadelta.node.chain.ChainEnvironment;
 import org.alphadelta.node.chain.ChainSettings;
 import org.alphadelta.node.chain.ledger.TroubleProbe;
-import org.alphadelta.node.chain.pair.Terms;
 import org.alphadelta.node.p2p.Peer;
 import org.alphadelta.node.p2p.PeerConnection;
 import org.alphadelta.node.p2p.PeerRoles;
@@ -93,12 +92,10 @@ class TransactionDeliveryTest extends ActorSystemTest {
     settle();
   }
 
-  /** Lets the node sign for validator 1. */
+  /** Restarts the node with the key of validator 1. */
   private void becomeValidator() {
-    mempool.tell(
-        new Mempool.SignFor(
-            Terms.of(Pairs.machine(home, Pairs.pins(SOURCE), Optional.of(Actors.pair(1))))));
-    settle();
+    keys = Optional.of(ValidatorKeys.of(Actors.pair(1)));
+    restartAfter(Duration.ZERO);
   }
 
   private void restartAfter(Duration down) {
@@ -452,7 +449,6 @@ class TransactionDeliveryTest extends ActorSystemTest {
   @Test
   void aValidatorDoesNotEvictWhatAPeerDeliveredFirstOnceAClientHasSentIt() {
     capacity = 8;
-    restartAfter(Duration.ZERO);
     becomeValidator();
     floods(validator(1, "first"), 1, 8);
     assertThat(post(pay(1, 2))).isEqualTo("accepted");
@@ -525,18 +521,6 @@ class TransactionDeliveryTest extends ActorSystemTest {
 
     assertThat(List.of(fate(pay(1, 2)), fate(pay(1, 3))))
         .containsExactly("evicted", "earlier-dropped");
-  }
-
-  @Test
-  void aStandbyThatTakesOverProtectsThePredecessorsOfTheNextTransfer() {
-    capacity = 8;
-    restartAfter(Duration.ZERO);
-    floods(validator(2, "peer"), 2, 2);
-    post(pay(2, 2));
-    becomeValidator();
-    assertThat(post(pay(2, 3))).isEqualTo("accepted");
-
-    assertThat(post(pay(3, 0))).as("all four are in the clients' half").isEqualTo("mempool-full");
   }
 
   /** Fills the clients' half of a small mempool with the transfers of sender 1. */
@@ -615,9 +599,9 @@ class TransactionDeliveryTest extends ActorSystemTest {
 
   @Test
   void nothingIsStuckAtAValidator() {
+    becomeValidator();
     fillClientsShare();
     pass(untilStuck());
-    becomeValidator();
     assertThat(post(pay(2, 0))).isEqualTo("mempool-full");
     pass(untilStuck());
     assertThat(post(pay(2, 0))).isEqualTo("mempool-full");
@@ -728,7 +712,6 @@ class TransactionDeliveryTest extends ActorSystemTest {
   @Test
   void aRefusedRequestTakesNothingFromTheClientsQuota() {
     capacity = 8;
-    restartAfter(Duration.ZERO);
     becomeValidator();
     floods(validator(1, "first"), 1, 5);
     assertThat(post(pay(1, 4))).isEqualTo("mempool-full");

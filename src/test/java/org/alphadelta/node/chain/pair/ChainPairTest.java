@@ -75,22 +75,22 @@ class ChainPairTest extends ActorSystemTest {
             ChainPair.create(
                 genesis,
                 Pairs.staying(genesis),
+                Optional.empty(),
                 new ChainEnvironment(machine, Pairs.settings(Actors.v(1))),
-                new PairWiring(node.getRef(), peers.getRef(), relays)));
-    var links =
-        new ValidatorWiring(
-            Map.of(),
-            (snapshot, submissions) -> governance.getRef().tell(submissions),
-            Optional.empty());
-    pair.tell(new ChainPair.Attach(Terms.of(machine), links, true));
+                new PairWiring(
+                    node.getRef(),
+                    peers.getRef(),
+                    relays,
+                    new ValidatorWiring(
+                        Map.of(),
+                        (snapshot, submissions) -> governance.getRef().tell(submissions),
+                        Optional.empty()))));
   }
 
   @Test
   void repeatsTheStateOfAnIdleChainToGovernance() {
     governance.receiveMessage();
-    await()
-        .atMost(ActorSystemRun.PATIENCE)
-        .until(() -> node.expectMessageClass(ChainPair.Advanced.class).isAttached());
+    node.expectMessageClass(ChainPair.Advanced.class);
     for (int again = 0; again < 2; again++) {
       for (int look = 0; look < PairReports.REPEAT_POLLS; look++) {
         actors.time.timePasses(Duration.ofSeconds(1));

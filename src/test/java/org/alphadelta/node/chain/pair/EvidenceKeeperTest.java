@@ -112,7 +112,7 @@ class EvidenceKeeperTest extends RestartedActorTest {
   }
 
   @Test
-  void aLaterTermMustReplayWhatAnEarlierOneHasWritten() {
+  void aLaterRunMustReplayWhatAnEarlierOneHasWritten() {
     kept();
     actors.kit.stop(keeper);
     Journaling lasting = ActorSystemRun.journaling();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.base.Splitter;
 import java.time.Duration;
 import java.util.EnumSet;
+import java.util.Optional;
 import java.util.Set;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.node.chain.consensus.Consensus;
@@ -20,12 +21,10 @@ class PairStateTest {
 
   /** Words in capitals are facts, which hold from then on. */
   private static PairState after(String story) {
-    PairState state = PairState.OPENED.withTermAttached();
+    PairState state = PairState.opened(Optional.empty());
     Set<Fact> facts = EnumSet.noneOf(Fact.class);
     for (String word : Splitter.on(' ').split(story)) {
       switch (word) {
-        case "attach" -> state = state.withTermAttached();
-        case "detach" -> state = state.withTermDetached();
         case "leave" -> state = state.withLastAlphaHeight(SplitChains.ACTIVATION);
         case "elsewhere" -> state = state.withClosedElsewhere();
         case "alpha" -> state = state.withLastSignableHeightWritten(ChainKind.ALPHA);
@@ -42,30 +41,22 @@ class PairStateTest {
 
   @ParameterizedTest
   @CsvSource({
-    "hour, RUNNING, Attached",
-    "DELTA_ENDED hour, CLOSED, Attached",
-    "DELTA_ENDED REPLACED second, CLOSED, Attached",
-    "DELTA_ENDED REPLACED minute, IDLE, Attached",
-    "DELTA_ENDED REPLACED leave hour, CLOSED, Attached",
-    "REPLACED minute, RUNNING, Attached",
-    "REPLACED hour, IDLE, Attached",
-    "REPLACED ALPHA_SPLIT hour, RUNNING, Attached",
+    "hour, RUNNING, Staying",
+    "DELTA_ENDED hour, CLOSED, Staying",
+    "DELTA_ENDED REPLACED second, CLOSED, Staying",
+    "DELTA_ENDED REPLACED minute, IDLE, Staying",
+    "DELTA_ENDED REPLACED leave hour, CLOSED, Staying",
+    "REPLACED minute, RUNNING, Staying",
+    "REPLACED hour, IDLE, Staying",
+    "REPLACED ALPHA_SPLIT hour, RUNNING, Staying",
     "REPLACED hour leave alpha delta, IDLE, Left",
-    "ALPHA_DEPARTED DELTA_ENDED, RUNNING, Attached",
+    "ALPHA_DEPARTED DELTA_ENDED, RUNNING, Staying",
     "leave alpha alpha BOTH_DEPARTED DELTA_ENDED, RUNNING, Leaving",
     "leave alpha delta, RUNNING, Leaving",
     "leave alpha delta BOTH_DEPARTED, CLOSED, Left",
     "leave alpha elsewhere, RUNNING, Leaving",
     "leave alpha elsewhere delta alpha, CLOSED, Left",
     "leave alpha elsewhere delta REPLACED minute, IDLE, Left",
-    "leave alpha attach, RUNNING, Leaving",
-    "leave alpha detach attach delta BOTH_DEPARTED, RUNNING, Leaving",
-    "detach leave elsewhere alpha delta, RUNNING, Detached",
-    "detach leave DELTA_ENDED REPLACED minute, IDLE, Detached",
-    "leave elsewhere alpha delta detach attach REPLACED hour, CLOSED, Attached",
-    "leave elsewhere alpha delta detach attach alpha delta, CLOSED, Left",
-    "STANDS_BY leave alpha REPLACED hour, RUNNING, Leaving",
-    "STANDS_BY elsewhere REPLACED hour, IDLE, Attached",
   })
   void takesOnlyTheListedTransitions(String story, PairState.Phase phase, String duty) {
     assertThat(after(story).phase()).isEqualTo(phase);

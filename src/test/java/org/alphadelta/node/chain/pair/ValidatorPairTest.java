@@ -23,7 +23,6 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.crypto.KeyPair;
 import org.alphadelta.node.chain.ChainEnvironment;
 import org.alphadelta.node.chain.ledger.LedgerView;
-import org.alphadelta.node.chain.mempool.OpenRelays;
 import org.alphadelta.node.p2p.Peer;
 import org.alphadelta.node.p2p.PeerConnection;
 import org.alphadelta.node.p2p.Recipient;
@@ -94,9 +93,9 @@ class ValidatorPairTest {
             ChainPair.create(
                 PAIR,
                 Pairs.staying(PAIR),
+                Optional.empty(),
                 new ChainEnvironment(environment, Pairs.settings(self.publicKey())),
-                new PairWiring(node.getRef(), peers.getRef(), new OpenRelays())));
-    pair.tell(Terms.attach(environment));
+                Pairs.wiring(node.getRef(), peers.getRef())));
   }
 
   @AfterEach

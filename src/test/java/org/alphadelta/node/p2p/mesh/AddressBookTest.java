@@ -30,7 +30,6 @@ import org.alphadelta.node.p2p.PeerConnection;
 import org.alphadelta.node.p2p.PeerSettings;
 import org.alphadelta.node.p2p.budget.AddressRange;
 import org.alphadelta.node.runtime.FakePeer;
-import org.alphadelta.node.runtime.NodeEnvironment;
 import org.alphadelta.node.runtime.Pairs;
 import org.alphadelta.node.runtime.SignatureChecks;
 import org.alphadelta.protocol.genesis.GenesisPair;
@@ -43,7 +42,6 @@ import org.alphadelta.protocol.wire.PeerClass;
 import org.alphadelta.protocol.wire.Scope;
 import org.alphadelta.protocol.wire.SignedEndpoint;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** A book that knows four members, in a network whose governors they are. */
 class AddressBookTest {
@@ -59,7 +57,7 @@ class AddressBookTest {
 
   /** Returns a registry with testnet's chains and the devnet chains that preceded them. */
   private static ServedPairs served() {
-    ServedPairs served = new ServedPairs(NetworkId.TESTNET);
+    ServedPairs served = new ServedPairs(NetworkId.TESTNET, Optional.empty());
     GenesisPairId here = PAIR.id();
     for (NetworkId network : List.of(NetworkId.DEVNET, NetworkId.TESTNET)) {
       served.registerPair(
@@ -75,22 +73,6 @@ class AddressBookTest {
 
   private static PeerSettings settings(Optional<ListenAddress> advertised) {
     return Records.with(NoPeers.settings(NODE), "advertised", advertised);
-  }
-
-  @Test
-  void aStandbyDialsItsHolderUntilItTakesOver(@TempDir Path home) {
-    ServedPairs served = new ServedPairs(NetworkId.TESTNET);
-    NodeEnvironment machine = Pairs.machine(home, Pairs.pins(PAIR), Optional.of(Actors.pair(1)));
-    AddressBook own = new AddressBook(settings(Optional.empty()), machine, served);
-    SignedEndpoint other = endpoint(Actors.pair(2), 2, 1);
-    own.storeNewEndpoints(List.of(endpoint(Actors.pair(1), 1, 1), other), "the holder", 0);
-    assertThat(own.dialAddressesFor(Set.copyOf(MEMBERS.keys()), 1)).hasSize(2);
-
-    served.setSigningKeys(machine.keys());
-    own.removeOwnAndRetiredEndpoints();
-
-    assertThat(own.dialAddressesFor(Set.copyOf(MEMBERS.keys()), 1))
-        .containsExactly(other.endpoint().address().orElseThrow());
   }
 
   @Test
@@ -221,7 +203,7 @@ class AddressBookTest {
 
   @Test
   void aValidatorSignsItsAddressForANetworkAsSoonAsItHasAChainThere() {
-    ServedPairs served = new ServedPairs(NetworkId.DEVNET);
+    ServedPairs served = new ServedPairs(NetworkId.DEVNET, Optional.empty());
     OwnEndpoints own =
         new OwnEndpoints(settings(Optional.of(new ListenAddress("10.0.0.1", 1))), served);
     List<Signer> keys = List.of(Actors.pair(1));

@@ -43,7 +43,7 @@ import org.junit.jupiter.api.Test;
 class DialPlanTest {
   private static final int PEERS = 100;
 
-  private final ServedPairs served = new ServedPairs(NetworkId.TESTNET);
+  private final ServedPairs served = new ServedPairs(NetworkId.TESTNET, Optional.empty());
   private final Dialing dialing = new Dialing();
 
   /** A plan and the address book that supplies its gossiped addresses. */
@@ -214,7 +214,7 @@ class DialPlanTest {
 
   @Test
   void connectionThatOpensBetweenTwoSearchesReachesTheSearch() {
-    ServedPairs pairs = new ServedPairs(NetworkId.TESTNET);
+    ServedPairs pairs = new ServedPairs(NetworkId.TESTNET, Optional.empty());
     Recipient<?> search =
         Recipient.of(
             Destination.GENESIS_SEARCH,

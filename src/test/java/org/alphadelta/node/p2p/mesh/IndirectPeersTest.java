@@ -38,7 +38,6 @@ import org.alphadelta.node.p2p.PeerConnection;
 import org.alphadelta.node.p2p.PeerInterceptor;
 import org.alphadelta.node.p2p.Recipient;
 import org.alphadelta.node.p2p.SentrySettings;
-import org.alphadelta.node.runtime.NodeEnvironment;
 import org.alphadelta.node.runtime.Pairs;
 import org.alphadelta.protocol.consensus.message.ConsensusMessage;
 import org.alphadelta.protocol.governance.Actors;
@@ -380,24 +379,5 @@ class IndirectPeersTest {
             new SentrySettings(nodeKeys(5), Set.of())
                 .allowsInboundFrom(InetAddresses.forString(host)))
         .isEqualTo(accepted);
-  }
-
-  @Test
-  void aPrivateMachineSendsItsLastFrameAndLaterProvesItsKeyInAnOpenTunnel() {
-    ListeningNode other = validator(2);
-    ListeningNode machine = behind(1, sentry(5, 1, other));
-    delivers(machine, 2, other, QUERY);
-
-    await(machine, member(2)).send(QUERY);
-    machine.peers.tell(new Peers.SignFor(Optional.empty()));
-    other.next(PeerConnection.Received.class).acknowledge();
-    PeerConnection tunnel = await(other, peer -> peer.isTunnel() && peer.keys().isEmpty());
-
-    NodeEnvironment holder =
-        Pairs.machine(
-            homes.resolve("holder"), Pairs.pins(ListeningNode.PAIR), Optional.of(Actors.pair(1)));
-    machine.peers.tell(
-        new Peers.SignFor(Optional.of(ListeningNode.term(holder, Optional.empty()))));
-    assertThat(await(other, member(1))).isEqualTo(tunnel);
   }
 }

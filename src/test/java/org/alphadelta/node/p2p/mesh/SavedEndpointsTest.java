@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.chain.Committee;
@@ -35,7 +36,7 @@ class SavedEndpointsTest {
 
   /** The node from one start to the next. */
   private final class Started {
-    final ServedPairs served = new ServedPairs(NetworkId.TESTNET);
+    final ServedPairs served = new ServedPairs(NetworkId.TESTNET, Optional.empty());
     final NodeEnvironment node = Pairs.observer(home, PAIR);
     final AddressBook book = new AddressBook(NoPeers.settings(Actors.pair(9)), node, served);
     final SavedEndpoints saved = new SavedEndpoints(book, node, this::write, 0);

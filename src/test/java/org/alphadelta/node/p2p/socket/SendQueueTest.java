@@ -92,7 +92,7 @@ class SendQueueTest {
   }
 
   @Test
-  void theGoodbyeOfAFormerHolderFollowsAllQueuedFrames() {
+  void theGoodbyeFollowsAllQueuedFrames() {
     List<WireMessage> messages =
         List.of(URGENT, BULK, new PeerMessage.Goodbye(GoodbyeReason.STOPPING, "done"));
     messages.forEach(this::put);

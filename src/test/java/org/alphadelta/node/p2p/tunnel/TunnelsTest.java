@@ -374,34 +374,4 @@ class TunnelsTest {
     }
     assertThat(honest.got(Routes.class).getLast().near()).containsExactly(v(2));
   }
-
-  @Test
-  void aNewHolderOpensATunnelAsSoonAsTheRelayKnowsItsKey() {
-    all.remove(target);
-    honest.offering(4);
-    plan.onSigningStarted(
-        neighbors, Set.of(new TunnelPlan.Target(FakeNeighbor.PAIR, v(4))), nowMillis);
-    assertThat(advance(4)).isEmpty();
-
-    assertThat(plan.markRecognizesUsAsMember(honest)).isTrue();
-    assertThat(advance(4)).hasSize(1);
-  }
-
-  @Test
-  void aSentryWithAStandbyGuardsALostValidatorForTheTimeOfATakeover() {
-    FakeNeighbor standby = new FakeNeighbor(9);
-    standby.memberKeys = List.of();
-    standby.isPrivatePeer = true;
-    target.isPrivatePeer = true;
-    all.add(standby);
-    advance(3);
-    all.remove(target);
-    advance(3);
-    assertThat(honest.got(Routes.class).getLast().guarded())
-        .containsExactlyInAnyOrder(v(4), TunnelMessage.machineName(v(4), v(4)));
-
-    nowMillis += TunnelPlan.TAKEOVER_MILLIS;
-    advance(3);
-    assertThat(honest.got(Routes.class).getLast().guarded()).isEmpty();
-  }
 }

@@ -209,7 +209,7 @@ class RemoteSigningTest {
     stage.hearsVotes(PREVOTE, 0, VALUE, 3);
     answered();
 
-    assertThat(stage.start(2).current().canVote()).isTrue();
+    assertThat(stage.start(2).current().view().orElseThrow().exchanging()).isFalse();
   }
 
   @Test

@@ -7,12 +7,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.alphadelta.Records;
 import org.alphadelta.core.Hashes;
 import org.alphadelta.core.SignatureVerifier;
-import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.node.runtime.Pairs;
 import org.alphadelta.protocol.genesis.GenesisPair;
@@ -137,26 +135,5 @@ class BlockBatchTest {
     SignatureVerifier noTransfer = (key, bytes, by) -> !by.equals(transfer.signature());
     assertThat(Ledger.apply(before, batch, behind, noTransfer)).isEqualTo(new LedgerStep.Waits(9));
     assertThat(((LedgerStep.Applied) apply(before, batch)).head()).isEqualTo(chains.delta);
-  }
-
-  @Test
-  void anotherMachineOfAClusterReadsTheRestOfASharedBatch() {
-    List<CommittedBlock> rows = new ArrayList<>();
-    SharedBlocks shared =
-        new SharedBlocks() {
-          @Override
-          public void share(ChainId chain, BlockBatch batch) {
-            rows.addAll(batch.toCommittedBlocks());
-          }
-
-          @Override
-          public Optional<CommittedBlock> block(ChainId chain, long height) {
-            return rows.stream().filter(row -> row.block().height() == height).findFirst();
-          }
-        };
-    shared.share(head.chain(), alpha(3, 7));
-    assertThat(shared.batch(head.chain(), 5)).contains(alpha(5, 7));
-    rows.removeLast();
-    assertThat(shared.batch(head.chain(), 5)).isEmpty();
   }
 }

@@ -14,7 +14,7 @@ import org.alphadelta.protocol.ledger.ChainHead;
  * Connects {@link PairLifecycle} and {@link PairState} as {@link ChainPair} does, without actors.
  */
 public final class ReplayedPair {
-  private PairState state = PairState.OPENED.withTermAttached();
+  private PairState state = PairState.opened(Optional.empty());
   private final ValidatorKeys keys;
   private final Function<ChainKind, ChainHead> heads;
 
