@@ -133,7 +133,7 @@ final class TermEngine {
       }
       case Matched(Mempool.Matched(PartialBlock block)) -> rebuilder.onMempoolMatched(block);
       case Answered(ChainLedger.Answer answer) -> onLedgerAnswer(answer);
-      case Consensus.ProposalDue due -> heldProposal.ifPresent(held -> propose(held.built()));
+      case Consensus.ProposalDue due -> heldProposal.ifPresent(held -> buildAgain(held.built()));
       case Consensus.PingAnswered(ProposalHold hold, PublicKey member, long sentMillis) -> {
         hold.recordAnswer(member, blocks.heights().nowMillis() - sentMillis);
         proposeIfReleased();
@@ -180,10 +180,11 @@ final class TermEngine {
   private void onLedgerAnswer(ChainLedger.Answer answer) {
     switch (answer) {
       case ChainLedger.Built built -> {
-        if (engine.hasSiblings()) {
-          holdProposal(built);
-        } else {
+        int heldRound = heldProposal.map(held -> held.built().round()).orElse(-1);
+        if (!engine.hasSiblings() || built.round() == heldRound) {
           propose(built);
+        } else if (built.round() > heldRound) {
+          holdProposal(built);
         }
       }
       case ChainLedger.Validated validated -> onBlockValidated(validated);
@@ -205,6 +206,18 @@ final class TermEngine {
     peers.pingMembers(
         committee, member -> self.tell(new Consensus.PingAnswered(hold, member, nowMillis)));
     proposeIfReleased();
+  }
+
+  /**
+   * Gives a held block the present time. With its old timestamp, the next proposer's clock would
+   * seem ahead, and each hold would cause another.
+   */
+  private void buildAgain(ChainLedger.Built held) {
+    blocks
+        .ledger()
+        .tell(
+            new ChainLedger.Build(
+                held.height(), held.round(), held.block().transactions(), answers));
   }
 
   private void proposeIfReleased() {

@@ -328,6 +328,39 @@ class ConsensusTest extends ActorSystemTest {
     assertThat(member.next()).isInstanceOf(Peer.Handled.class);
   }
 
+  /** The old timestamp would make the next proposer's clock seem ahead, and so on for ever. */
+  @Test
+  void aBlockThatWasHeldUntilItsDeadlineIsBuiltAgain() throws Exception {
+    hasSiblings = true;
+    spawn(
+        home.resolve("machine"),
+        Timeouts.STANDARD.withBlockInterval(0, 8_000),
+        new MemberHeights(() -> 0));
+    FakePeer peer = member(2).connects();
+    NoPeers.recognize(peer.connection, Verdict.MEMBER);
+    Block stale = SampleBlocks.block(1, Actors.v(1), SampleBlocks.transfers(1));
+    Block fresh = Pairs.chains(PAIR).alphaBlocks.getFirst().block();
+    consensus.tell(new Consensus.Start(1, Actors.committee(1, 0)));
+    mempool
+        .expectMessageClass(Mempool.Gather.class)
+        .replyTo()
+        .tell(new Mempool.Gathered(1, 0, stale.transactions(), Set.of()));
+
+    for (Block block : List.of(stale, fresh)) {
+      ChainLedger.Build build = ledger.expectMessageClass(ChainLedger.Build.class);
+      assertThat(build.candidates()).isEqualTo(stale.transactions());
+      build
+          .replyTo()
+          .tell(
+              new ChainLedger.Built(
+                  1, 0, block, block.canonical(), Optional.of(6_000L), Duration.ZERO));
+      standing(); // the hold has begun
+      actors.time.timePasses(Duration.ofMillis(600));
+    }
+
+    assertThat(proposedBlock(peer)).contains(fresh.canonical());
+  }
+
   private static Optional<Bytes> proposedBlock(FakePeer peer) {
     ConsensusMessage message = peer.hears(PeerMessage.ConsensusFrame.class).message();
     return ((ConsensusMessage.ProposalMessage) message).body();
