@@ -219,7 +219,12 @@ final class StartCommand extends AdnCommand {
 
   private static void checkKeys(NodeConfig config) throws KeyFileException {
     LateFiles.requireSecrets(config);
-    HomeFiles.readNodeKey(config);
+    KeyPair nodeKey = HomeFiles.readNodeKey(config);
+    Optional<String> foreignKey =
+        config.hasSiblings() ? StartSettings.checkListedNodeKey(config, nodeKey) : Optional.empty();
+    if (foreignKey.isPresent()) {
+      throw OperatorError.usage(foreignKey.get());
+    }
     if (config.role() == NodeRole.VALIDATOR) {
       HomeFiles.readValidatorId(config);
       HomeFiles.findSigningOrigin(config).ifPresent(SigningOrigin::requireAllSignaturesKnown);

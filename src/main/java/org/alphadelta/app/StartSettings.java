@@ -82,11 +82,7 @@ record StartSettings(CliContext context, NodeConfig config, KeyPair nodeKey) {
   /** Prepares the contact with this machine's siblings. It opens no port, and resolves no name. */
   Siblings siblings(NodeTls tls) {
     MachineAddress own = config.requireOwnMachine();
-    if (!own.nodeKey().equals(nodeKey.publicKey())) {
-      LogCode.CLUSTER_MEMBERSHIP.log(
-          "adn.cluster.addresses lists another node key for {}, so the siblings will refuse this node. Restore that machine's keys/, or use 'adn cluster add --replace'.",
-          own.name());
-    }
+    checkListedNodeKey(config, nodeKey).ifPresent(why -> LogCode.CLUSTER_MEMBERSHIP.log("{}", why));
     int dialed = own.address().port();
     int bound = config.settings().get(ClusterKeys.PORT);
     MembershipSettings membership =
@@ -102,6 +98,17 @@ record StartSettings(CliContext context, NodeConfig config, KeyPair nodeKey) {
         new MachineReports(own.name(), names, MonotonicClock.system()),
         directory -> Membership.createLink(membership, setup, directory),
         MonotonicClock.system());
+  }
+
+  /** Returns why this machine's siblings would refuse its node key, or empty if they accept it. */
+  static Optional<String> checkListedNodeKey(NodeConfig config, KeyPair nodeKey) {
+    MachineAddress own = config.requireOwnMachine();
+    return own.nodeKey().equals(nodeKey.publicKey())
+        ? Optional.empty()
+        : Optional.of(
+            "adn.cluster.addresses lists another node key for "
+                + own.name()
+                + ", so the siblings will refuse this node. Restore that machine's keys/, or use 'adn cluster add --replace'.");
   }
 
   static Retention retention(Settings settings) {

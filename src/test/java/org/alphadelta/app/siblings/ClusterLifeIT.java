@@ -160,6 +160,18 @@ class ClusterLifeIT {
   }
 
   @Test
+  void theCheckOfAStartFailsWithTheNodeKeyOfAnotherMachine() throws IOException {
+    form(NetworkId.DEVNET, 2);
+    assertExit(ExitCode.DONE, first, "start --check");
+
+    EditedConfig.write(
+        new HomeLayout(first.home()),
+        text -> EditedConfig.withValues(text, Map.of(ClusterKeys.MACHINE.key(), second.name())));
+
+    assertExit(ExitCode.USAGE, first, "start --check");
+  }
+
+  @Test
   @Tag("full")
   @NotInMainnetBuild
   void theClusterReachesMainnetAndReplacesAMachineThere() throws IOException {
