@@ -73,6 +73,13 @@ class WallClockTest {
               "org.alphadelta.storage.signing.SigningHistory",
               "the date of a recovery, for people"),
           Map.entry("org.alphadelta.signer.serve.ApprovalRules", "whether an approval has expired"),
+          Map.entry(
+              "org.alphadelta.signer.serve.SigningService$Decision",
+              "whether a command has given up"),
+          Map.entry(
+              "org.alphadelta.signer.client.RemoteKey", "sets that date, for the same process"),
+          Map.entry("org.alphadelta.signer.serve.NewIncarnation", "a number above forgotten ones"),
+          Map.entry("org.alphadelta.cli.signer.UpgradeReview", "whether an approval has expired"),
           Map.entry("org.alphadelta.signer.serve.EarlierFiles", "the same for those of 0.4.0"),
           Map.entry("org.alphadelta.node.cluster.SharedHome", "the same in a cluster"),
           Map.entry("org.alphadelta.node.cluster.Migration", "the date of a move, for people"),

@@ -1,13 +1,14 @@
 package org.alphadelta.signer.serve;
 
+import com.google.common.collect.Maps;
 import com.google.common.hash.HashFunction;
 import com.google.common.hash.Hashing;
 import java.security.MessageDigest;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
@@ -55,7 +56,7 @@ final class SharedValues {
    * The authentic part of what one read has found.
    *
    * @param stored all that was found, by name
-   * @param chains those that the validator's state lists, if they are of its incarnation
+   * @param chains those of the same incarnation as the validator's value
    */
   record Snapshot(
       Map<String, Bytes> stored,
@@ -166,15 +167,20 @@ final class SharedValues {
   Optional<Snapshot> decode(Map<String, Bytes> stored, Optional<Snapshot> known) {
     return decode(stored, validatorName(), VALIDATOR, known.map(Snapshot::validator))
         .map(
-            first -> {
-              Map<ChainId, Value<GuardState>> chains = new HashMap<>();
-              for (ChainId chain : first.state().chains()) {
-                decode(stored, chainName(chain), CHAIN, known.map(all -> all.chains().get(chain)))
-                    .filter(value -> value.incarnation() == first.incarnation())
-                    .ifPresent(value -> chains.put(chain, value));
-              }
-              return new Snapshot(stored, first, chains);
-            });
+            first -> new Snapshot(stored, first, decodeChains(stored, first.incarnation(), known)));
+  }
+
+  private Map<ChainId, Value<GuardState>> decodeChains(
+      Map<String, Bytes> stored, long incarnation, Optional<Snapshot> known) {
+    Map<String, Value<GuardState>> knownByName =
+        Maps.uniqueIndex(known.map(all -> all.chains().values()).orElse(List.of()), Value::name);
+    return stored.keySet().stream()
+        .filter(name -> !name.equals(validatorName()))
+        .flatMap(
+            name ->
+                decode(stored, name, CHAIN, Optional.ofNullable(knownByName.get(name))).stream())
+        .filter(value -> value.incarnation() == incarnation)
+        .collect(Collectors.toMap(value -> value.state().chain(), value -> value));
   }
 
   private <T> Optional<Value<T>> decode(

@@ -4,9 +4,11 @@ import static org.alphadelta.Records.with;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.Rejection;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
@@ -77,9 +79,10 @@ class ClusterHealthTest {
     reports.recordOwn(report(own, NetworkId.TESTNET));
     reports.record("m2", report(other, NetworkId.TESTNET));
 
-    assertThat(reports.health().signs()).isEqualTo(signs);
-    assertThat(reports.health().redundant()).isEqualTo(redundant);
-    assertThat(reports.health().detectLostRedundancy(0).isPresent()).isEqualTo(warns);
+    assertThat(reports.health(Optional.empty()).signs()).isEqualTo(signs);
+    assertThat(reports.health(Optional.empty()).redundant()).isEqualTo(redundant);
+    assertThat(reports.health(Optional.empty()).detectLostRedundancy(0).isPresent())
+        .isEqualTo(warns);
   }
 
   @Test
@@ -87,7 +90,7 @@ class ClusterHealthTest {
     reports.recordOwn(report("ready", NetworkId.TESTNET));
     reports.record("m2", report("ready", NetworkId.MAINNET));
 
-    assertThat(reports.health().machines())
+    assertThat(reports.health(Optional.empty()).machines())
         .map(ClusterHealth.Machine::state)
         .containsExactly(MachineState.OTHER_CHAINS, MachineState.READY);
   }
@@ -98,5 +101,17 @@ class ClusterHealthTest {
     nowNanos += MachineReports.LIFETIME.plusMillis(1).toNanos();
 
     assertThat(reports.own()).isEqualTo(MachineReport.UNKNOWN);
+  }
+
+  @Test
+  void readyMachinesAreNotRedundantWhileEtcdLacksAMember() {
+    MachineReport ready = new MachineReport(MachineState.READY.label(), Optional.empty(), 1);
+    Rejection lost = Rejection.of(ConditionCode.ETCD_MEMBER_LOST.label(), "2 of 3 work.");
+    var signer =
+        new HealthSnapshot.Signer(true, List.of(), Optional.empty(), List.of(lost), List.of());
+    assertThat(
+            ClusterHealth.of("m1", Map.of("m1", ready, "m2", ready), Optional.of(signer))
+                .redundant())
+        .isEqualTo(ClusterHealth.Verdict.NO);
   }
 }

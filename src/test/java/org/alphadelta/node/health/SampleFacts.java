@@ -100,7 +100,7 @@ public final class SampleFacts {
               List.of(new HealthSnapshot.Volume("/data", 1_050, 1_000)),
               new Usage(80, 100),
               new Usage(80, 100),
-              Optional.of(new HealthSnapshot.Signer(true, List.of(), Optional.empty())),
+              Optional.of(signerWith(true, List.of(), Optional.empty())),
               Optional.empty(),
               false),
           Optional.empty());
@@ -187,7 +187,8 @@ public final class SampleFacts {
                           "m1",
                           MachineReport.of(HEALTHY, Optional.empty()),
                           "m2",
-                          MachineReport.UNKNOWN))));
+                          MachineReport.UNKNOWN),
+                      Optional.empty())));
       case NODE_STUCK -> hung(HEALTHY, Hang.Level.STUCK);
       case KEY_STOLEN -> changing(rotation(1, 6), ChangeStatus.OPEN, List.of());
       case NEW_QUORUM_MISSING ->
@@ -209,18 +210,30 @@ public final class SampleFacts {
       case RULES_UNKNOWN ->
           changing(Pairs.toUnknownRules(TestChains.PARAMETERS), ChangeStatus.SCHEDULED, List.of());
       case CHANGE_PENDING -> changing(rotation(2, 6), ChangeStatus.OPEN, List.of());
-      case SIGNER_AWAY -> signer(new HealthSnapshot.Signer(false, List.of(), Optional.empty()));
-      case SIGNER_REFUSES ->
+      case SIGNER_AWAY -> signer(signerWith(false, List.of(), Optional.empty()));
+      case ETCD_FORGED,
+          ETCD_ROLLED_BACK,
+          ETCD_AWAY,
+          ETCD_NEAR_QUOTA,
+          ETCD_MEMBER_LOST,
+          ETCD_SLOW,
+          SIGNER_LOST ->
           signer(
               new HealthSnapshot.Signer(
+                  true,
+                  List.of(),
+                  Optional.empty(),
+                  List.of(Rejection.of(code.label(), "etcd has trouble. Act.")),
+                  List.of()));
+      case SIGNER_REFUSES ->
+          signer(
+              signerWith(
                   true,
                   List.of(),
                   Optional.of(
                       Rejection.of("signer-no-state", "The signer has no signing state."))));
       case APPROVAL_NEEDED ->
-          signer(
-              new HealthSnapshot.Signer(
-                  true, List.of("a transfer needs approval"), Optional.empty()));
+          signer(signerWith(true, List.of("a transfer needs approval"), Optional.empty()));
       case OTHER_NETWORK ->
           with(joiner(List.of()), "peers", with(NO_PEERS, "foreign", List.of("devnet")));
       case OTHER_GOVERNORS -> joiner(List.of(v(8), v(9)));
@@ -392,5 +405,10 @@ public final class SampleFacts {
     ProposalTerms terms = new Samples(1).of(ProposalTerms.class);
     return upgrades(
         "missed", Optional.of(new HealthSnapshot.MissedUpgrade(terms, true, false, follows, true)));
+  }
+
+  private static HealthSnapshot.Signer signerWith(
+      boolean connected, List<String> requests, Optional<Rejection> refusal) {
+    return new HealthSnapshot.Signer(connected, requests, refusal, List.of(), List.of());
   }
 }

@@ -58,7 +58,7 @@ class SignerLinkTest {
     Files.createDirectories(directory.resolve("keys"));
     link =
         new SignerLink(
-            home, List.of(validator.publicKey()), NodeTls.of(newKey()), linkKey.publicKey());
+            home, List.of(validator.publicKey()), NodeTls.of(newKey()), linkKey.publicKey(), false);
     port = link.listen(new InetSocketAddress("127.0.0.1", 0));
     remote = (RemoteSigner) link.keys().current();
   }
@@ -68,7 +68,13 @@ class SignerLinkTest {
     link.close();
   }
 
+  /** Connects as the only signer. */
   private SignerConnection hello(PublicKey... keys) throws IOException {
+    assertThat(Waiting.until(PATIENCE, () -> !remote.isConnected())).isTrue();
+    return connect(keys);
+  }
+
+  private SignerConnection connect(PublicKey... keys) throws IOException {
     Socket plain = new Socket("127.0.0.1", port);
     SignerConnection signer = new SignerConnection(NodeTls.of(linkKey).clientSocket(plain), plain);
     signer.write(new SignerFrame(0, new SignerMessage.Hello(SignerMessage.VERSION, List.of(keys))));
@@ -171,22 +177,90 @@ class SignerLinkTest {
     assertThat(files.readPublicKeys()).as("the home of another validator").containsExactly(other);
   }
 
-  @Test
-  void aNodeLearnsFromAPongThatTheTokenIsGone() throws IOException {
-    var gone =
-        new SignerMessage.UnusableKey(validator.publicKey(), SignerRefused.TOKEN_AWAY, "No token.");
-    assertThat(link.keys().current().reasonUnableToSign()).as("not connected").isPresent();
+  /** A signer that answers pings with its current pong, unless that is empty. */
+  private final class Player implements AutoCloseable {
+    private final SignerConnection connection = connect(validator.publicKey());
+    private final String name;
+    private volatile Optional<SignerMessage.Pong> pong;
 
-    try (SignerConnection signer = hello(validator.publicKey())) {
-      long ping = next(signer, SignerMessage.Ping.class).id();
-      assertThat(link.keys().current().reasonUnableToSign()).isEmpty();
-      signer.write(new SignerFrame(ping, new SignerMessage.Pong(List.of(), List.of(gone), 0)));
+    Player(String name, boolean isShared) throws IOException {
+      this.name = name;
+      this.pong = Optional.of(pong(isShared, List.of()));
+      Thread.startVirtualThread(this::answer);
+    }
 
+    /** The list of requests shows whose pong the node uses. */
+    SignerMessage.Pong pong(boolean isShared, List<SignerMessage.UnusableKey> unusable) {
+      var report = new SignerMessage.EtcdReport(name, List.of("s1", "s2"), 3, List.of());
+      return new SignerMessage.Pong(
+          List.of(name), unusable, 0, isShared ? Optional.of(report) : Optional.empty());
+    }
+
+    private void answer() {
+      try {
+        while (true) {
+          long id = next(connection, SignerMessage.Ping.class).id();
+          for (SignerMessage.Pong answer : pong.stream().toList()) {
+            connection.write(new SignerFrame(id, answer));
+          }
+        }
+      } catch (IOException closed) {
+        // The test is over.
+      }
+    }
+
+    void awaitChosen() {
       assertThat(
-              Waiting.until(PATIENCE, () -> link.keys().current().reasonUnableToSign().isPresent()))
+              Waiting.until(
+                  PATIENCE, () -> remote.describeRequestsAwaitingApproval().contains(name)))
           .isTrue();
-      assertThat(link.keys().current().reasonUnableToSign().map(Rejection::code))
-          .contains(SignerRefused.TOKEN_AWAY);
+    }
+
+    @Override
+    public void close() {
+      connection.close();
+    }
+  }
+
+  @Test
+  void leavesAFrozenSignerAndRepeatsItsRequestsElsewhere() throws IOException {
+    try (Player first = new Player("s1", true)) {
+      first.awaitChosen();
+      RemoteSigner.Request request = remote.request(MESSAGE, Optional.empty());
+      try (Player second = new Player("s2", true)) {
+        first.pong = Optional.empty();
+        second.awaitChosen();
+        assertThat(remote.problems()).map(Rejection::code).containsExactly("signer-lost");
+        assertThatThrownBy(
+                () -> Waiting.until(Duration.ofSeconds(1), () -> request.poll().isPresent()))
+            .isInstanceOf(SignerUnavailable.class);
+      }
+    }
+  }
+
+  @Test
+  void leavesASignerWhoseTokenIsGone() throws IOException {
+    try (Player first = new Player("s1", true)) {
+      first.awaitChosen();
+      try (Player second = new Player("s2", true)) {
+        var gone =
+            new SignerMessage.UnusableKey(
+                validator.publicKey(), SignerRefused.TOKEN_AWAY, "No token.");
+        first.pong = Optional.of(first.pong(true, List.of(gone)));
+        second.awaitChosen();
+      }
+    }
+  }
+
+  @Test
+  void usesNoSignerOnFilesBesideOneThatSharesItsState() throws IOException {
+    try (Player restored = new Player("restored", false)) {
+      restored.awaitChosen();
+      try (Player shared = new Player("s1", true)) {
+        var away = new SignerMessage.UnusableKey(validator.publicKey(), "etcd-away", "No etcd.");
+        shared.pong = Optional.of(shared.pong(true, List.of(away)));
+        shared.awaitChosen();
+      }
     }
   }
 }

@@ -65,7 +65,8 @@ class FileDeliveryTest {
     AttestationSlot slot = new AttestationSlot(disk, home, NetworkId.TESTNET, 1, FIRST);
     CompletableFuture<Exception> failure = new CompletableFuture<>();
     try (SignerLink link =
-        new SignerLink(home, List.of(FIRST, SECOND), NodeTls.of(Actors.pair(2)), Actors.v(3))) {
+        new SignerLink(
+            home, List.of(FIRST, SECOND), NodeTls.of(Actors.pair(2)), Actors.v(3), false)) {
       ListenAddress address =
           new ListenAddress("127.0.0.1", link.listen(new InetSocketAddress("127.0.0.1", 0)));
       try (NodeDialer dialer =

@@ -181,7 +181,7 @@ class HostileNodeTest {
       SignerConnection full = frozen.accept(NODE);
       for (int i = 0; i < 2000; i++) {
         full.write(
-            new SignerFrame(1, i % 20 == 0 ? prevote(ALPHA, "a") : new SignerMessage.Ping()));
+            new SignerFrame(1, i % 20 == 0 ? prevote(ALPHA, "a") : new SignerMessage.Ping(true)));
       }
       CompletableFuture<SignerConnection> again =
           CompletableFuture.supplyAsync(
@@ -217,12 +217,11 @@ class HostileNodeTest {
   void dialsAgainAfterAProtocolError() throws IOException {
     try (Machine machine = new Machine()) {
       SignerConnection first = machine.accept(NODE);
-      first.write(new SignerFrame(1, new SignerMessage.Pong(List.of(), List.of(), 0)));
+      first.write(new SignerFrame(1, SignerMessage.Pong.EMPTY));
       assertThatThrownBy(first::read).isInstanceOf(IOException.class);
       SignerConnection second = machine.accept(NODE);
-      second.write(new SignerFrame(2, new SignerMessage.Ping()));
-      assertThat(second.read())
-          .isEqualTo(new SignerFrame(2, new SignerMessage.Pong(List.of(), List.of(), 0)));
+      second.write(new SignerFrame(2, new SignerMessage.Ping(true)));
+      assertThat(second.read()).isEqualTo(new SignerFrame(2, SignerMessage.Pong.EMPTY));
     }
   }
 

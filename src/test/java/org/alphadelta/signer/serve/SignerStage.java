@@ -79,9 +79,13 @@ final class SignerStage implements AutoCloseable {
 
   /** Serves from a given store. */
   SignerStage(SignerHome home, StateStore store) {
+    this(home, store, false);
+  }
+
+  SignerStage(SignerHome home, StateStore store, boolean isBuiltIn) {
     this.home = home;
     approvals = new Approvals(home, store, () -> {});
-    service = new SigningService(home, store);
+    service = new SigningService(home, store, isBuiltIn);
     for (PublicKey key : List.of(FIRST, SECOND)) {
       service.addKey(Actors.pair(key));
     }
