@@ -27,7 +27,7 @@ import org.w3c.dom.NodeList;
 final class Mutants {
   private static final Pattern PACKAGES =
       Pattern.compile(
-          "org/alphadelta/(protocol/(ledger|governance|genesis)|node/(swap|runtime|p2p|chain|bootstrap|voting|health|root|cluster/machine))(/.*)?");
+          "org/alphadelta/(protocol/(ledger|governance|genesis)|node/(swap|runtime|p2p|chain|bootstrap|voting|health|root|cluster))(/.*)?");
 
   public static void main(String[] arguments) throws Exception {
     GregorMutater pit =

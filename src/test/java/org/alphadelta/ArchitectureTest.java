@@ -74,7 +74,7 @@ public class ArchitectureTest {
           "node.voting",
           "node.health",
           "node.root",
-          "node.cluster.machine");
+          "node.cluster");
 
   /** The package core without its cryptography and its log. */
   private static final String[] VALUES = {
@@ -356,7 +356,7 @@ public class ArchitectureTest {
   static final ArchRule onlyMachinesAreACluster =
       noClasses()
           .that()
-          .resideOutsideOfPackage("org.alphadelta.node.cluster.machine")
+          .resideOutsideOfPackage("org.alphadelta.node.cluster")
           .should()
           .dependOnClassesThat(perClass(resideInAnyPackage("akka.cluster..", "akka.remote..")))
           .because("signing must not wait for cluster membership");
@@ -448,7 +448,6 @@ public class ArchitectureTest {
                               "node.api.routes",
                               "node.api.admin",
                               "node.api.events",
-                              "node.cluster",
                               "node.swap",
                               "cli.swap"))
                       .or(resideInAnyPackage(ACTORS))))

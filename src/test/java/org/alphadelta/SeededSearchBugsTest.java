@@ -26,8 +26,8 @@ import org.junit.platform.launcher.listeners.TestExecutionSummary;
 
 /**
  * Seeds bugs in the actors and the swap, which PIT does not mutate. The replay of the specification
- * and the trust search must find each by themselves, apart from the bugs of terms, which have tests
- * of their own. {@code -Dsearch-bugs.only=REGEX} selects bugs by name.
+ * and the trust search must find each by themselves. {@code -Dsearch-bugs.only=REGEX} selects bugs
+ * by name.
  */
 @Tag("full")
 @NotInMainnetBuild

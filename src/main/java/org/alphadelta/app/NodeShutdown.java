@@ -37,7 +37,7 @@ final class NodeShutdown {
   }
 
   /** Returns the reason for a stop from outside, which names the signal if there was one. */
-  static Stop externalStopReason() {
+  private static Stop externalStopReason() {
     return new Stop(
         ExitCode.DONE,
         StopSignal.received().map(StopSignal::describeStop).orElse(PublicText.of("told to stop")));

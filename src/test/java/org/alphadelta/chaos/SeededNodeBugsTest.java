@@ -228,7 +228,7 @@ class SeededNodeBugsTest {
     JOURNAL_BLAMES_PEERS_FOR_THE_SIGNER(
         "node.root.ConditionWatch",
         "now.code().label();",
-        "BUG && now.code() == ConditionCode.SIGNER_AWAY ? \"quorum-unheard\" : @",
+        "BUG && now.code().label().equals(\"signer-away\") ? \"quorum-unheard\" : @",
         journal(
             "network.remote-signers = [v2]",
             "does = signer-kill, node = v2, for = 6s",

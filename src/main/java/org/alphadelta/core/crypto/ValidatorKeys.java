@@ -76,16 +76,6 @@ public final class ValidatorKeys {
     return findSignerIn(committee).map(Signer::publicKey).or(() -> committee.key(identity()));
   }
 
-  private Rejection unknownKeyRejection(PublicKey key) {
-    return Rejection.of(
-        SignerRefused.UNKNOWN_KEY,
-        "The committee names the validator key "
-            + key.brief()
-            + (areRemote()
-                ? ", which the remote signer lacks."
-                : ", which this machine lacks. Copy its file into keys/, and restart the node."));
-  }
-
   /** Returns the key that Alpha named last, or the oldest key if Alpha has named none. */
   public Signer current() {
     return current;

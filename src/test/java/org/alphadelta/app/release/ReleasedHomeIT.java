@@ -33,6 +33,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  * <p>Each home belongs to the only validator of a devnet, whose keys protect nothing. It has paid
  * on both chains, before and after an upgrade. {@code -Dadn.release=VERSION} records a new home.
  * The converted home has the journal, the signing state and the blocks of an earlier release.
+ * Another ran as a cluster on PostgreSQL, was killed and stopped there, and has left it with {@code
+ * adn cluster leave}.
  */
 @NotInMainnetBuild
 class ReleasedHomeIT {

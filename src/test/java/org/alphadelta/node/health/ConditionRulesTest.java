@@ -146,7 +146,7 @@ class ConditionRulesTest {
   }
 
   @Test
-  void anObserverBlamesOnlyValidatorsThatItHasSeenAndAStandbyNone() {
+  void anObserverBlamesOnlyValidatorsThatItHasSeen() {
     HealthSnapshot.Chain stalled = SampleFacts.causing(CHAIN_STALLED).chains().getFirst();
     List<Liveness.Missing> missing =
         List.of(
@@ -157,10 +157,8 @@ class ConditionRulesTest {
             with(stalled, "signing", Optional.empty()),
             "liveness",
             with(stalled.liveness(), "missing", missing));
-    HealthSnapshot standby = with(HEALTHY, "chains", List.of(observed));
-    assertThat(found(standby).getFirst().validators()).isEmpty();
-    assertThat(found(with(standby, "seat", Optional.empty())).getFirst().validators())
-        .containsExactly(v(4));
+    HealthSnapshot observer = with(HEALTHY, "chains", List.of(observed));
+    assertThat(found(observer).getFirst().validators()).containsExactly(v(4));
   }
 
   @Test

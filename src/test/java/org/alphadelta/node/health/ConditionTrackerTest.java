@@ -108,7 +108,7 @@ class ConditionTrackerTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"NO_SEAT, 60000", "QUORUM_UNHEARD, 60000", "SIGNER_AWAY, 1000"})
+  @CsvSource({"QUORUM_UNHEARD, 60000", "SIGNER_AWAY, 1000"})
   void theJournalGetsWhatIsNotWorthAnAlarm(ConditionCode code, long forMillis) {
     assertThat(holds(causing(code), forMillis)).isEmpty();
     holds(HEALTHY, 60_000);

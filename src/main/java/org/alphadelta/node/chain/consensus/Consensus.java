@@ -163,25 +163,21 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
 
   /** Creates the actor. {@code opening} opens the signing files, inside this actor. */
   public static Behavior<Command> create(
-      ChainKind kind,
-      ProcessorDemand demand,
-      Supplier<Setup> opening,
-      ActorRef<Notification> pair) {
+      ProcessorDemand demand, Supplier<Setup> opening, ActorRef<Notification> pair) {
     return WithTimers.setup(
-        (context, timers) -> new Consensus(context, timers, kind, demand, opening, pair));
+        (context, timers) -> new Consensus(context, timers, demand, opening.get(), pair));
   }
 
   private Consensus(
       ActorContext<Command> context,
       TimerScheduler<Command> timers,
-      ChainKind kind,
       ProcessorDemand demand,
-      Supplier<Setup> opening,
+      Setup setup,
       ActorRef<Notification> pair) {
     super(context);
     this.demand = demand;
-    this.peers = new ConsensusPeers(kind);
-    this.engine = new ChainEngine(context, timers, opening.get(), peers, pair);
+    this.peers = new ConsensusPeers(setup.engine().chain().kind());
+    this.engine = new ChainEngine(context, timers, setup, peers, pair);
   }
 
   @Override

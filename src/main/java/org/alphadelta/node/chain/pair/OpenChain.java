@@ -179,7 +179,6 @@ record OpenChain(
               spawn(
                   Consensus.Command.class,
                   Consensus.create(
-                      head.kind(),
                       environment.node().processorDemand(),
                       () -> openEngine(head.origin(), blocks),
                       consensusListener),

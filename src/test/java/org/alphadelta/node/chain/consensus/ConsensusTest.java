@@ -124,8 +124,7 @@ class ConsensusTest extends ActorSystemTest {
             new SignatureTally(metrics.chains(), engine.chain(), self.publicKey()::equals),
             new RoundTimer(metrics.chains(), ChainKind.ALPHA, MonotonicClock.system()),
             signState::close);
-    consensus =
-        actors.kit.spawn(Consensus.create(ChainKind.ALPHA, demand, () -> setup, pair.getRef()));
+    consensus = actors.kit.spawn(Consensus.create(demand, () -> setup, pair.getRef()));
   }
 
   @Test
