@@ -66,7 +66,7 @@ public enum ConditionCode implements Labeled {
       0,
       "signer",
       "No signer is connected to this machine, so it signs nothing.",
-      "Check that 'adn signer serve' runs, and that it can reach adn.signer.port."),
+      "Check that 'adn signer serve' runs, and that it can reach adn.signer.port. If the signer is built in, check this machine's load."),
   SIGNER_REFUSES(
       CRITICAL,
       3,

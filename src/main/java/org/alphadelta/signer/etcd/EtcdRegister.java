@@ -31,6 +31,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.Printable;
@@ -51,6 +52,9 @@ public final class EtcdRegister implements Register {
   /** Longer than an election, and shorter than a node waits for its signer. */
   private static final Duration CALL_TIMEOUT = Duration.ofSeconds(3);
 
+  /** The first call takes this many times as long, because it loads and starts TLS. */
+  private static final int FIRST_CALL_FACTOR = 4;
+
   private static final Duration INSPECTION_TIMEOUT = Duration.ofSeconds(2);
   private static final int MAX_ANSWER_BYTES = 32 << 20;
   private static final int MAX_ERROR_LENGTH = 200;
@@ -62,6 +66,7 @@ public final class EtcdRegister implements Register {
   private final HttpClient http;
   private final ExecutorService threads =
       Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name("etcd").factory());
+  private final AtomicBoolean isFirstCall = new AtomicBoolean(true);
   private volatile int preferredMember;
 
   private EtcdRegister(EtcdAccess access) {
@@ -69,7 +74,7 @@ public final class EtcdRegister implements Register {
         HttpClient.newBuilder()
             .version(HttpClient.Version.HTTP_1_1)
             .proxy(HttpClient.Builder.NO_PROXY)
-            .connectTimeout(CALL_TIMEOUT);
+            .connectTimeout(CALL_TIMEOUT.multipliedBy(FIRST_CALL_FACTOR));
     access.loadTls().ifPresent(builder::sslContext);
     this.endpoints = access.endpoints();
     this.http = builder.build();
@@ -126,7 +131,9 @@ public final class EtcdRegister implements Register {
   private Answer call(ObjectNode transaction) {
     String body = transaction.toString();
     MonotonicClock clock = MonotonicClock.system();
-    long deadline = clock.millis() + CALL_TIMEOUT.toMillis();
+    int factor = isFirstCall.getAndSet(false) ? FIRST_CALL_FACTOR : 1;
+    Duration timeout = CALL_TIMEOUT.multipliedBy(factor);
+    long deadline = clock.millis() + timeout.toMillis();
     long nextSend = clock.millis();
     int first = preferredMember;
     String problem = "no answer from " + endpoints;
@@ -136,14 +143,15 @@ public final class EtcdRegister implements Register {
       for (long now = clock.millis(); now < deadline; now = clock.millis()) {
         if (now >= nextSend) {
           int member = (first + attempts.size()) % endpoints.size();
-          attempts.add(answers.submit(() -> sendTransaction(member, body)));
-          nextSend = now + NEXT_MEMBER_AFTER.toMillis();
+          attempts.add(answers.submit(() -> sendTransaction(member, body, timeout)));
+          nextSend = now + factor * NEXT_MEMBER_AFTER.toMillis();
         }
         Future<Answer> ended = answers.poll(nextSend - now, TimeUnit.MILLISECONDS);
         try {
           if (ended != null) {
             Answer answer = Futures.getDone(ended);
             preferredMember = answer.member();
+            // The other attempts may finish, so that their connections need no new handshake.
             return answer;
           }
         } catch (ExecutionException failed) {
@@ -157,19 +165,20 @@ public final class EtcdRegister implements Register {
       }
     } catch (InterruptedException stopping) {
       Thread.currentThread().interrupt();
-    } finally {
-      attempts.forEach(attempt -> attempt.cancel(true));
     }
+    attempts.forEach(attempt -> attempt.cancel(true));
     throw new Unavailable(problem);
   }
 
-  private Answer sendTransaction(int member, String body) throws InterruptedException {
+  private Answer sendTransaction(int member, String body, Duration timeout)
+      throws InterruptedException {
     URI endpoint = endpoints.get(member);
     try {
       JsonNode answer =
           JSON.readTree(
               fetch(
                   HttpRequest.newBuilder(endpoint.resolve("/v3/kv/txn"))
+                      .timeout(timeout)
                       .POST(HttpRequest.BodyPublishers.ofString(body))));
       Map<String, Bytes> values = new HashMap<>();
       // The encoding leaves out an empty value.

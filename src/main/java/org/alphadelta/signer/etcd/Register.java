@@ -7,7 +7,7 @@ import org.alphadelta.core.Bytes;
 /**
  * Named values that several signers share. Each call takes effect at one instant, after all calls
  * that had returned before it began, and is durable on return. Thread-safe, and every call blocks
- * for a few seconds at most.
+ * for some seconds at most.
  *
  * <p>Whoever controls the register can break those promises, and can store any bytes.
  */
