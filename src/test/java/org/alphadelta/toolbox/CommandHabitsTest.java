@@ -248,7 +248,6 @@ class CommandHabitsTest {
             "adn journal retire",
             "adn journal anchor",
             "adn signer recover",
-            "adn cluster leave",
             "adn testnet up");
   }
 

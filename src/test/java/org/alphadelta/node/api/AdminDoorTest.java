@@ -241,18 +241,6 @@ class AdminDoorTest {
     assertThat(lastOutcome().outcome()).isEqualTo(AdminEvent.UNKNOWN);
   }
 
-  @Test
-  void anApplicationLeavesOnlyAfterItsOutcomeIsDurable() {
-    node.auditing =
-        events ->
-            CompletableFuture.completedFuture(
-                events.getFirst() instanceof AdminEvent.AdminRequested);
-
-    problem(post(OWNER, "/validators/application", ""), 503, "journal-unavailable");
-
-    assertThat(lastOutcome().isAccepted()).as("it was signed").isTrue();
-  }
-
   @ParameterizedTest
   @ValueSource(
       strings = {

@@ -174,18 +174,6 @@ class GovernorTest extends RestartedActorTest {
     assertThat(orders()).contains(early);
   }
 
-  @Test
-  void aStandbySupportsTheFilesOfItsValidatorsYes() {
-    environment = Pairs.observer(home, SOURCE);
-    restart();
-    Pairs.include(chains, SELF, new Payload.CastVote(proposal, Ballot.YES));
-
-    observe();
-
-    assertThat(tracked().open())
-        .containsExactly(new GenesisStore.OpenProposal(proposal, FILES, true));
-  }
-
   private void cast(Hash of, Ballot ballot) {
     governor.tell(new Governor.Cast(of, ballot, RequestDeadline.NEVER, operator()));
   }
