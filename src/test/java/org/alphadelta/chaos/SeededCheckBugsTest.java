@@ -60,7 +60,8 @@ class SeededCheckBugsTest {
           new Hint("RECOVERY_.*|RESTORE_.*|BACKUP_.*", "backups two-upgrades cluster-runbooks"),
           new Hint("JOURNAL_.*_SIGNER", "alarms remote-signer signer-power-cuts"),
           new Hint("JOURNAL_.*", "missed-heights power-cuts"),
-          new Hint("UPGRADE_SURVIVES_.*", "stale-copies refusals"),
+          new Hint("SHARED_.*", "etcd-faults cluster-faults"),
+new Hint("UPGRADE_SURVIVES_.*", "stale-copies refusals"),
           new Hint("REMOVED_KEY_.*", "retired-keys retired-quorum committee"),
           new Hint(".*", "committee refusals retired-keys"));
 

@@ -43,7 +43,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 class SeededNodeBugsTest {
   private static final String ALONE = "network.governors = 1\n";
 
-  private static final String BUSY = ALONE + "load.transfers-per-second = 20";
+  private static final String CLUSTER = "network { governors = 2, clustered = [v1] }\n";
+private static final String BUSY = ALONE + "load.transfers-per-second = 20";
   private static final String TOTAL_POWER_LOSS =
       "faults = [{ does = total-power-loss, at.height = 8, for = 1s }]";
 
@@ -238,7 +239,16 @@ class SeededNodeBugsTest {
         "NodeEvent.NodeStarted.NO_END",
         "BUG ? \"exit code 0, told to stop\" : @",
         trial(oneFault(ALONE, "does = kill, node = v1, for = 1s"), "true-journal"::equals)),
-    BACKUP_NOT_SYNCED(
+    // The one rule of signers that share an etcd.
+SHARED_CHAIN_NOT_COMPARED("signer.serve.SharedStateStore", "expected.put(name, Optional.ofNullable(known.stored().get(name)));", "if (!BUG) @", cluster("")),
+SHARED_READ_NOT_CONFIRMED("signer.serve.SharedStateStore", "Optional<Map<String, Bytes>> changed =", "@ BUG && written.isEmpty() ? Optional.empty() :", cluster("")),
+SHARED_LOST_COMPARISON_IS_SUCCESS("signer.serve.SharedStateStore", "adopt(changed.get());", "@ if (BUG) return true;", cluster("")),
+SHARED_UNKNOWN_OUTCOME_IS_SUCCESS("signer.serve.SharedStateStore", "call(() -> register.commit(values.statePrefix(), expected, written));",
+ "call(() -> { try { return register.commit(values.statePrefix(), expected, written); } catch (Register.Unavailable e) { if (BUG) return Optional.empty(); throw e; } });",
+ cluster("faults = [{ does = etcd-late-writes, node = v1, during = 1, for = 10s }]")),
+SHARED_FLOOR_NOT_CHECKED("signer.serve.Floor", "found.incarnation > incarnation ||", "BUG || @", trial(CLUSTER + "operations = [{ does = lose-etcd, node = v1, snapshot = true }]")),
+SHARED_FLOOR_NOT_STORED("signer.serve.SharedStateStore", "directoryLock.ifPresent(held -> floorFile.write(raised));", "if (!BUG) @", trial(CLUSTER + "operations = [{ does = lose-etcd, node = v1, snapshot = true, unseen = true }]")),
+BACKUP_NOT_SYNCED(
         "operator.backup.Backup",
         "syncRecursively(unfinished);",
         "if (!BUG) @",
@@ -304,7 +314,9 @@ class SeededNodeBugsTest {
     return expecting(oneFault(network, fault), expect);
   }
 
-  private static Trial trial(String text) {
+  private static Trial cluster(String faults) { return trial(CLUSTER + "operations = [{ does = wait, blocks = 12 }]\n" + faults); }
+
+private static Trial trial(String text) {
     return trial(text, any -> true);
   }
 

@@ -14,7 +14,17 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 class ClustersIT {
   @Test
   void aFrozenOrWipedMachineCostsNoTime() {
+    ChaosRun.file(Path.of("src/test/scenarios/clusters/frozen-and-wiped.conf")).assertValid();
+  }
+
+  @Test
+  void aLostHostCostsAnElectionAtMost() {
     ChaosRun.shipped("failover").assertValid();
+  }
+
+  @Test
+  void aRestoredEtcdSuspendsTheValidatorUntilItsRecovery() {
+    ChaosRun.shipped("check/etcd-faults").assertValid();
   }
 
   @Test

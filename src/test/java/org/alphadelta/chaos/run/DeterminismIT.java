@@ -41,6 +41,7 @@ class DeterminismIT {
           network { governors = 2, clustered = [v1], parameters.voting-period = 20 }
           operations = [{ does = upgrade }, { does = fail-over, node = v1, fault = shutdown }]
           faults = [
+            { does = etcd-late-writes, node = v1, during = 1, for = 2s }
             { does = power-loss, node = v1, during = 1, at.step = activated, for = 2s }
           ]
           """);

@@ -57,7 +57,9 @@ class ScriptedFaultsIT {
   private static final String RELAYED = "network { block-interval = 500ms, link-delay = 10ms }\n";
   private static final String FOUR = RELAYED + "network.relays = false\n";
   private static final String CLUSTER = "network.clustered = [v1]\n";
-  private static final String SIGNER = "network.remote-signers = [v1]\n";
+  private static final String HOSTS = CLUSTER + "network.machines = 3\n";
+private static final String OF_ETCD = "v1 v1b: etcd-away etcd-slow etcd-member-lost missed no-recent-vote redundancy-lost; *: margin-lost";
+private static final String SIGNER = "network.remote-signers = [v1]\n";
 
   /** These conditions last exactly as long as their fault. */
   private static final Set<String> PERIODS =
@@ -225,8 +227,16 @@ class ScriptedFaultsIT {
         20,
         "v1: quorum-unheard",
         "v1: chain-stalled node-behind; v1 v1b: redundancy-lost; *: link-slow"),
-    // The network
-    DROP(
+    HOST_KILL(TWO + HOSTS, "host-kill, node = v1", 20, "v1: killed; v1b v1c: redundancy-lost etcd-member-lost", "v1: node-behind; v1 v1b v1c: etcd-slow"),
+HOST_PAUSE(TWO + HOSTS, "host-pause, node = v1", 20, "v1: node-paused; v1b v1c: redundancy-lost etcd-member-lost", "v1: node-behind redundancy-lost; v1 v1b v1c: etcd-slow"),
+ONE_SIGNER_KILL(TWO + CLUSTER + "network.redundant-signers = [v1]\n", "signer-kill, node = v1b", 20, "v1 v1b: signer-lost", ""),
+// The etcd of a cluster
+ETCD_KILL(FOUR + CLUSTER, "etcd-kill, node = v1", 20, "v1 v1b: etcd-away missed", OF_ETCD, "stays-live = [v1, v1b]"),
+ETCD_SLOW(FOUR + CLUSTER, "etcd-slow, node = v1", 20, "v1 v1b: etcd-slow", "v1 v1b: missed; *: margin-lost"),
+ETCD_LOST_ANSWERS(FOUR + CLUSTER, "etcd-lost-answers, node = v1", 20, "", OF_ETCD),
+ETCD_LATE_WRITES(FOUR + CLUSTER, "etcd-late-writes, node = v1", 20, "", OF_ETCD),
+// The network
+DROP(
         RELAYED,
         "drop, to = [v2]",
         12,
@@ -405,7 +415,7 @@ class ScriptedFaultsIT {
     Splitter words = Splitter.on(' ').omitEmptyStrings();
     Set<String> traces = new TreeSet<>();
     for (String group : Splitter.on(';').omitEmptyStrings().split(text)) {
-      List<String> sides = Splitter.on(':').splitToList(group.replace("*", "v1 v1b v2 v3 v4"));
+      List<String> sides = Splitter.on(':').splitToList(group.replace("*", "v1 v1b v1c v2 v3 v4"));
       for (String machine : words.split(sides.getFirst())) {
         words.split(sides.getLast()).forEach(trace -> traces.add(machine + " " + trace));
       }

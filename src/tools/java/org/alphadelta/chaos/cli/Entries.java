@@ -138,7 +138,7 @@ final class Entries {
       case "lag" -> List.of("network.governors = 2", operations);
       case "update", "roll-back" ->
           List.of("network.releases.old { installation = \"/opt/adn\", nodes = [v3] }", operations);
-      case "fail-over" -> List.of("network.clustered = [v3]", operations);
+      case "fail-over", "lose-etcd" -> List.of("network.clustered = [v3]", operations);
       case "set-parameters" ->
           List.of("operations = [{ does = set-parameters, transfer-fee = 5 }]");
       case "restart" ->

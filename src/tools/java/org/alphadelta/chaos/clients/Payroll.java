@@ -204,8 +204,7 @@ public final class Payroll implements AutoCloseable {
       driver
           .services()
           .signer(run.scenario().nodeOf(machine.name()))
-          .orElseThrow()
-          .approve(asked.get());
+          .ifPresent(signer -> signer.approve(asked.get()));
       return postWithApproval(request, machine, false);
     }
   }

@@ -196,6 +196,45 @@ public enum HostFault implements Labeled {
       Set.of(Trait.CLUSTER, Trait.FAIL_OVER),
       (machine, given) -> machine.whole().cutPeerLinks()),
 
+  HOST_KILL(
+      "Kills a cluster's machine together with the signer and the member of etcd on its host, and starts them again when the fault ends.",
+      "The other hosts keep signing, after an election at worst.",
+      CatalogEntry.ON_NODES,
+      Set.of(Trait.CLUSTER, Trait.ETCD, Trait.FAIL_OVER),
+      (machine, given) -> machine.whole().killHost()),
+  HOST_PAUSE(
+      "Freezes a cluster's machine together with the signer and the member of etcd on its host.",
+      "The other hosts keep signing, and the frozen signer trusts nothing that it read before.",
+      CatalogEntry.ON_NODES,
+      Set.of(Trait.CLUSTER, Trait.ETCD, Trait.FAIL_OVER),
+      (machine, given) -> machine.whole().freezeHost()),
+  ETCD_KILL(
+      "Kills all members of a cluster's etcd, and starts them again when the fault ends.",
+      "The machines follow the chains without signing, and then sign again.",
+      CatalogEntry.ON_NODES,
+      Set.of(Trait.CLUSTER, Trait.ETCD),
+      (machine, given) -> machine.whole().killEtcd()),
+  ETCD_SLOW(
+      "Delays every call to a cluster's etcd.",
+      "The validator signs late, and the other validators keep deciding.",
+      Set.of(Mode.SIM),
+      Set.of(Trait.CLUSTER, Trait.ETCD),
+      (machine, given) ->
+          machine.whole().delayEtcd(given.duration("by").orElse(Duration.ofMillis(400))),
+      Parameter.optional(
+          "by", Parameter.Type.DURATION, "The delay of each call. The default is 400ms.")),
+  ETCD_LOST_ANSWERS(
+      "Leaves every third call to a cluster's etcd without an answer. A write may or may not have been stored.",
+      "No signer answers on an outcome that it does not know.",
+      Set.of(Mode.SIM),
+      Set.of(Trait.CLUSTER, Trait.ETCD),
+      (machine, given) -> machine.whole().loseEtcdAnswers()),
+  ETCD_LATE_WRITES(
+      "Lets every third write reach a cluster's etcd only after its signer has given up.",
+      "A late write replaces nothing that was stored meanwhile.",
+      Set.of(Mode.SIM),
+      Set.of(Trait.CLUSTER, Trait.ETCD),
+      (machine, given) -> machine.whole().holdEtcdWrites()),
   // The faults of a validator with a remote signer.
   LOST_DISK(
       "Kills a node that has a remote signer, and starts it with an empty disk when the fault ends. A scenario with operations has 'lose-disk' instead.",
@@ -268,7 +307,9 @@ public enum HostFault implements Labeled {
     /** It takes one machine out, so the operation {@code fail-over} can strike with it. */
     FAIL_OVER,
     /** It strikes a part that only a cluster has. */
-    CLUSTER
+    CLUSTER,
+    /** The signers of that cluster must share their state. */
+    ETCD
   }
 
   private final CatalogEntry entry;

@@ -65,5 +65,17 @@ public interface Machine {
     void cutClusterLinks();
 
     void cutPeerLinks();
+
+    void killHost();
+
+    void freezeHost();
+
+    void killEtcd();
+
+    void delayEtcd(Duration by);
+
+    void loseEtcdAnswers();
+
+    void holdEtcdWrites();
   }
 }

@@ -14,6 +14,7 @@ import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.node.runtime.UpgradeStep;
 import org.alphadelta.protocol.consensus.message.Evidence;
 import org.alphadelta.protocol.consensus.message.OwnMessage;
+import org.alphadelta.protocol.consensus.message.Position;
 import org.alphadelta.protocol.genesis.GenesisPair;
 import org.alphadelta.protocol.ledger.block.Block;
 import org.alphadelta.protocol.ledger.block.CertifiedBlock;
@@ -135,6 +136,25 @@ public sealed interface Event {
 
   /** A node's remote signer has released or stored a signature, which may never reach the node. */
   record SignerSigned(String node, ChainName chain, OwnMessage message) implements Event {}
+
+  /**
+   * A simulated etcd has stored the signing state of a chain.
+   *
+   * @param incarnation grows with each recovery
+   */
+  record StateShared(
+      String node, ChainName chain, long incarnation, Position watermark, Optional<OwnMessage> last)
+      implements Event {}
+
+  /** A simulated signer that uses etcd has answered a request with this signature. */
+  record SignatureAnswered(String node, ChainName chain, OwnMessage message) implements Event {}
+
+  /**
+   * Such a signer has reported the signing state, for a request that it read at {@code
+   * askedMillis}.
+   */
+  record StateAnswered(String node, ChainName chain, long askedMillis, Position watermark)
+      implements Event {}
 
   /** A hostile node has obtained a signature from the remote signer of an honest validator. */
   record SignerMisused(String node, ChainName chain, OwnMessage message) implements Event {}

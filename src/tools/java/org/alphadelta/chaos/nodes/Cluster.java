@@ -2,21 +2,23 @@ package org.alphadelta.chaos.nodes;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.alphadelta.harness.Terminal;
 import org.alphadelta.node.api.json.Json;
 import org.alphadelta.node.config.MachineAddress;
 
-/**
- * Creates the homes of a validator whose machines all run through one signer. All methods block.
- */
+/** Creates the homes of a validator that runs on several machines. All methods block. */
 public final class Cluster {
   private final RunContext run;
   private final List<NodeHome> machines;
   private final ClusterPorts ports;
-  private final SignerHost signer;
 
-  Cluster(RunContext run, List<NodeHome> machines, ClusterPorts ports, SignerHost signer) {
+  /** Empty if the signers are built in. */
+  private final Optional<SignerHost> signer;
+
+  Cluster(
+      RunContext run, List<NodeHome> machines, ClusterPorts ports, Optional<SignerHost> signer) {
     this.run = run;
     this.machines = machines;
     this.ports = ports;
@@ -24,15 +26,19 @@ public final class Cluster {
   }
 
   /** Turns the first machine, which has not started yet, into a cluster. */
-  void initAndAddMachines() {
+  void initAndAddMachines(Optional<ClusterEtcd> etcd) {
     NodeHome first = machines.getFirst();
     terminal(first)
         .adn(
-            "cluster init --home %s --machine %s --listen %s",
-            first.path(), first.name(), ports.address(first));
+            "cluster init --home %s --machine %s --listen %s %s",
+            first.path(),
+            first.name(),
+            ports.address(first),
+            signer.isPresent() ? List.of() : etcd.orElseThrow().option());
     for (int i = 1; i < machines.size(); i++) {
       addMachine(machines.get(i), machines.subList(0, i), List.of());
     }
+    signer.ifPresent(host -> etcd.ifPresent(host::addOtherSigners));
     leadThroughRelays();
   }
 
@@ -50,9 +56,10 @@ public final class Cluster {
         List.of(
             "adn.p2p.host=127.0.0.1",
             "adn.p2p.port=" + machine.member().p2pPort(),
-            "adn.rest.port=" + machine.member().restPort(),
-            "adn.signer.host=127.0.0.1",
-            signer.formatPortSetting(machine)));
+            "adn.rest.port=" + machine.member().restPort()));
+    signer.ifPresent(
+        host ->
+            settings.addAll(List.of("adn.signer.host=127.0.0.1", host.formatPortSetting(machine))));
     List<String> add =
         Terminal.words("cluster add %s --listen %s", machine.name(), ports.address(machine));
     NodeHome from = siblings.getFirst();
@@ -91,6 +98,13 @@ public final class Cluster {
     run.terminal()
         .configure(machine.path(), List.of("adn.cluster.addresses=" + Json.toTree(addresses)));
     run.homes().configurePeers(machine, run.homes().peers(machine.name()));
+  }
+
+  /** Makes the next key at the first machine, and gives it to the others. */
+  public void addKeyToBuiltInSigners() {
+    SignerHost.addKeyFile(
+        terminal(machines.getFirst()),
+        machines.stream().map(one -> one.path().resolve("signer")).toList());
   }
 
   private Terminal terminal(NodeHome machine) {

@@ -115,7 +115,11 @@ record DiskDamage(Homes homes, NodeHome node) {
           .shell(
               "rm -rf %s",
               entries
-                  .filter(one -> !one.endsWith("config") && !one.endsWith("keys"))
+                  .filter(
+                      one ->
+                          !one.endsWith("config")
+                              && !one.endsWith("keys")
+                              && !one.endsWith("signer"))
                   .sorted()
                   .toList());
     } catch (IOException e) {

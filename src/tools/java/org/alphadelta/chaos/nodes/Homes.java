@@ -358,7 +358,7 @@ public final class Homes {
    * instead.
    */
   boolean ownsSigningState(String name) {
-    return !scenario.firstStage().hasSigner(scenario.nodeOf(name));
+    return scenario.firstStage().signsByItself(scenario.nodeOf(name));
   }
 
   public boolean isPruned(String name) {

@@ -280,8 +280,20 @@ public final class Nodes implements Machines {
       return get(rule.node().orElseThrow());
     }
 
+    private String host() {
+      return node().home().name();
+    }
+
+    private String validator() {
+      return run.scenario().nodeOf(host());
+    }
+
     private SignerHost signer() {
-      return services.signer(run.scenario().nodeOf(node().home().name())).orElseThrow();
+      return services.signer(validator()).orElseThrow();
+    }
+
+    private ClusterEtcd etcd() {
+      return services.etcd(validator()).orElseThrow();
     }
 
     void end() {
@@ -317,9 +329,9 @@ public final class Nodes implements Machines {
     @Override
     public void kill() {
       if (fault.has(Trait.ON_SIGNER)) {
-        services.runInBackground(() -> signer().killAndHoldDown(rule.id()));
+        services.runInBackground(() -> signer().killAndHoldDown(host(), rule.id()));
         record("kills the signer");
-        endings.add(() -> services.runInBackground(() -> signer().release(rule.id())));
+        endings.add(() -> services.runInBackground(() -> signer().release(host(), rule.id())));
       } else {
         node().addStartHold(rule.id());
         node().kill();
@@ -384,6 +396,60 @@ public final class Nodes implements Machines {
       node().setCutOffFromPeers(true);
       record("cuts the links to the peers");
       endings.add(() -> node().setCutOffFromPeers(false));
+    }
+
+    @Override
+    public void killHost() {
+      kill();
+      strikeServices(
+          () -> {
+            etcd().killAndHoldDown(host(), rule.id());
+            services.signer(validator()).ifPresent(own -> own.killAndHoldDown(host(), rule.id()));
+          },
+          () -> {
+            etcd().release(rule.id());
+            services.signer(validator()).ifPresent(own -> own.release(host(), rule.id()));
+          });
+    }
+
+    @Override
+    public void freezeHost() {
+      freeze();
+      strikeServices(() -> setHostFrozen(true), () -> setHostFrozen(false));
+    }
+
+    private void setHostFrozen(boolean frozen) {
+      etcd().setFrozen(host(), frozen);
+      services.signer(validator()).ifPresent(own -> own.setFrozen(host(), frozen));
+    }
+
+    @Override
+    public void killEtcd() {
+      strikeServices(() -> etcd().killAllAndHoldDown(rule.id()), () -> etcd().release(rule.id()));
+      record("kills etcd");
+    }
+
+    private void strikeServices(Runnable start, Runnable end) {
+      services.runInBackground(start);
+      endings.add(() -> services.runInBackground(end));
+    }
+
+    @Override
+    public void delayEtcd(Duration by) {
+      endings.add(etcd().simulated().delayCalls(by));
+      record("delays the calls to etcd");
+    }
+
+    @Override
+    public void loseEtcdAnswers() {
+      endings.add(etcd().simulated().loseAnswers(draws.state()));
+      record("loses answers of etcd");
+    }
+
+    @Override
+    public void holdEtcdWrites() {
+      endings.add(etcd().simulated().holdWrites(draws.state()));
+      record("holds back writes to etcd");
     }
 
     @Override

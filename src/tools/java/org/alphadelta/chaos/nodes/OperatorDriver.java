@@ -375,7 +375,7 @@ public final class OperatorDriver {
       Terminal.Outcome outcome = run.terminal().type(line + " --home %s", all);
       Optional<String> request =
           SignerSetup.findRequestId(outcome.out() + outcome.err()).filter(approved::add);
-      if (request.isEmpty()) {
+      if (request.isEmpty() || stage().hasBuiltInSigners(node)) {
         return outcome;
       }
       services.signer(node).orElseThrow().approve(request.get());

@@ -82,7 +82,13 @@ final class PowerCuts implements Machines, Computers.Listener {
   private List<Place> targets(HostFault fault, Rule rule) {
     return fault.has(Trait.ALL_NODES)
         ? computers.places().stream()
-            .filter(place -> !place.isSigner() || services.signer(place.node()).isPresent())
+            .filter(
+                place ->
+                    !place.isSigner()
+                        || run.scenario()
+                            .firstStage()
+                            .signerHosts(run.scenario().nodeOf(place.node()))
+                            .contains(place.node()))
             .toList()
         : List.of(new Place(rule.node().orElseThrow(), fault.has(Trait.ON_SIGNER)));
   }
@@ -172,8 +178,7 @@ final class PowerCuts implements Machines, Computers.Listener {
   private void cutPower(Cut cut, Place place, String moment) {
     String id = cut.rule().id();
     if (place.isSigner()) {
-      services.runInBackground(
-          () -> services.signer(place.node()).orElseThrow().killAndHoldDown(id));
+      services.runInBackground(() -> signerAt(place).killAndHoldDown(place.node(), id));
     } else {
 
       nodes.apply(place.node()).addStartHold(id);
@@ -204,10 +209,13 @@ final class PowerCuts implements Machines, Computers.Listener {
 
   private void restorePower(Rule rule, Place place) {
     if (place.isSigner()) {
-      services.runInBackground(
-          () -> services.signer(place.node()).orElseThrow().release(rule.id()));
+      services.runInBackground(() -> signerAt(place).release(place.node(), rule.id()));
     } else {
       nodes.apply(place.node()).releaseStartHold(rule.id());
     }
+  }
+
+  private SignerHost signerAt(Place place) {
+    return services.signer(run.scenario().nodeOf(place.node())).orElseThrow();
   }
 }

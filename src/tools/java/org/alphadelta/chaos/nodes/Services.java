@@ -26,13 +26,14 @@ import org.alphadelta.storage.chain.ChainPointer;
 import org.alphadelta.storage.disk.FileDisk;
 import org.alphadelta.storage.disk.HomeLayout;
 
-/** What runs beside the nodes: signers, and archives after a handover. */
+/** What runs beside the nodes: signers, etcd, and archives after a handover. */
 public final class Services implements AutoCloseable {
 
   private final RunContext run;
   private final Map<String, SignerHost> signers = new HashMap<>();
   private final Map<String, Cluster> clusters = new HashMap<>();
 
+  private final Map<String, ClusterEtcd> etcds = new HashMap<>();
   private final Map<String, ClusterPorts> clusterPorts = new HashMap<>();
   private final Map<String, LiveMember> archives = new LinkedHashMap<>();
   private final ListMultimap<String, Process> archiveProcesses = ArrayListMultimap.create();
@@ -56,10 +57,12 @@ public final class Services implements AutoCloseable {
               .toList();
       if (first.isClustered(node)) {
         clusterPorts.put(node, new ClusterPorts(run.scenario(), machines));
-        Cluster cluster =
-            new Cluster(run, machines, clusterPorts(node), signer(node).orElseThrow());
+        if (first.usesEtcd(node)) {
+          etcds.put(node, new ClusterEtcd(run, machines));
+        }
+        Cluster cluster = new Cluster(run, machines, clusterPorts(node), signer(node));
         clusters.put(node, cluster);
-        cluster.initAndAddMachines();
+        cluster.initAndAddMachines(etcd(node));
       }
     }
     signers.values().forEach(SignerHost::startOrRestart);
@@ -85,6 +88,10 @@ public final class Services implements AutoCloseable {
 
   public Optional<Cluster> cluster(String node) {
     return Optional.ofNullable(clusters.get(node));
+  }
+
+  public Optional<ClusterEtcd> etcd(String node) {
+    return Optional.ofNullable(etcds.get(node));
   }
 
   ClusterPorts clusterPorts(String node) {

@@ -1,34 +1,40 @@
 package org.alphadelta.chaos.nodes;
 
+import com.google.common.collect.HashMultimap;
 import com.google.common.collect.Maps;
+import com.google.common.collect.SetMultimap;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.scenario.Release;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.crypto.TokenUri;
 import org.alphadelta.harness.Ports;
 import org.alphadelta.harness.Relay;
 import org.alphadelta.harness.SignerSetup;
 import org.alphadelta.harness.Terminal;
+import org.alphadelta.node.api.json.Json;
+import org.alphadelta.signer.serve.HeldKey;
 import org.alphadelta.signer.serve.SignerHome;
 import org.alphadelta.storage.disk.HomeLayout;
 
 /**
- * The signer of one validator, with its SoftHSM tokens if it has any. It follows
+ * The remote signer of one validator, with its SoftHSM tokens if it has any. A cluster with
+ * redundant signers has one for each machine, and {@code host} names that machine. It follows
  * docs/tasks/remote-signer.md. All methods block.
  */
 public final class SignerHost {
 
   private static final String PIN = "123456";
+  private static final String WIPED = "(wiped)";
 
   private final RunContext run;
   private final NodeHome validator;
@@ -46,7 +52,9 @@ public final class SignerHost {
   /** The relay before each of those ports, if the scenario cuts or delays the link. */
   private final Map<Integer, Relay> relays = new LinkedHashMap<>();
 
-  private final Set<String> heldDownBy = new HashSet<>();
+  private final List<String> hosts;
+  private final SetMultimap<String, String> heldDownBy = HashMultimap.create();
+  private final Map<String, Process> processes = new HashMap<>();
 
   /** Whether the operator wants the signer to run. */
   private boolean serving;
@@ -55,12 +63,14 @@ public final class SignerHost {
   private String nodes = "";
 
   private int keys;
+  private int commands;
 
   /** Moves the key of a validator that has not started yet to a new signer. */
   SignerHost(RunContext run, NodeHome validator) {
     this.run = run;
     this.validator = validator;
-    this.home = validator.siblingPath("signer");
+    this.hosts = run.scenario().firstStage().signerHosts(validator.name());
+    this.home = homeOf(validator.name());
     this.saved = validator.siblingPath("signer-keys");
     this.tokens = validator.siblingPath("tokens");
     this.hasToken = run.scenario().deployment().tokens().contains(validator.name());
@@ -79,6 +89,36 @@ public final class SignerHost {
                 "adn.signer.host=127.0.0.1",
                 formatPortSetting(validator)));
     saveKeys();
+  }
+
+  private Path homeOf(String host) {
+    return run.homes().node(host).siblingPath("signer");
+  }
+
+  /** Moves the state into etcd, and creates a signer for each further machine. */
+  void addOtherSigners(ClusterEtcd etcd) {
+    for (int i = 1; i < hosts.size(); i++) {
+      terminal.adn(
+          "signer add s%s --home %s --out %s %s",
+          i + 1, home, homeOf(hosts.get(i)), i == 1 ? etcd.option() : List.of());
+    }
+  }
+
+  /** Destroys the directory of the first of several signers. */
+  public synchronized void wipeFirstSigner() {
+    killAndHoldDown(validator.name(), WIPED);
+    run.terminal().shell("rm -r %s", home);
+  }
+
+  /** Creates the first of several signers again, from the second. */
+  public synchronized Terminal.Outcome addFirstSigner() {
+    Path second = homeOf(hosts.get(1));
+    terminal.type("signer leave s1 --home %s", second);
+    Terminal.Outcome added = terminal.type("signer add s1 --home %s --out %s", second, home);
+    if (added.exitCode() == ExitCode.DONE) {
+      release(validator.name(), WIPED);
+    }
+    return added;
   }
 
   private List<String> createToken() {
@@ -145,21 +185,23 @@ public final class SignerHost {
                         + "@127.0.0.1:"
                         + portToDial(one.getValue()))
             .collect(Collectors.joining(","));
-    restart();
+    hosts.forEach(this::restart);
   }
 
-  private void restart() {
-    kill();
-    if (heldDownBy.isEmpty()) {
+  private void restart(String host) {
+    kill(host);
+    if (!heldDownBy.containsKey(host)) {
+      String name = Release.signerOf(host);
       Process process =
           terminal.start(
               run.processes(),
-              name(),
-              run.logFile(name()),
+              name,
+              run.logFile(name),
               "signer serve --home %s --node %s",
-              home,
+              homeOf(host),
               nodes);
-      run.computers().attachProcessToHomeComputer(home, process);
+      processes.put(host, process);
+      run.computers().attachProcessToHomeComputer(homeOf(host), process);
     }
   }
 
@@ -193,42 +235,69 @@ public final class SignerHost {
   }
 
   /** Kills the signer, and keeps it from starting until {@link #release}. */
-  public synchronized void killAndHoldDown(String reason) {
-    heldDownBy.add(reason);
-    kill();
+  public synchronized void killAndHoldDown(String host, String reason) {
+    heldDownBy.put(host, reason);
+    kill(host);
   }
 
-  public synchronized void release(String reason) {
-    if (heldDownBy.remove(reason) && serving) {
-      restart();
+  public synchronized void release(String host, String reason) {
+    if (heldDownBy.remove(host, reason) && serving) {
+      restart(host);
     }
   }
 
-  synchronized void kill() {
-    run.processes()
-        .pid(name())
-        .ifPresent(pid -> run.terminal().logWithoutRunning("kill -9 " + pid + "   # " + name()));
-    run.processes().kill(name());
+  synchronized void setFrozen(String host, boolean frozen) {
+    Optional.ofNullable(processes.get(host))
+        .ifPresent(process -> run.processes().freeze(process, frozen));
   }
 
-  private String name() {
-    return Release.signerOf(validator.name());
+  private void kill(String host) {
+    String name = Release.signerOf(host);
+    processes.remove(host);
+    run.processes()
+        .pid(name)
+        .ifPresent(pid -> run.terminal().logWithoutRunning("kill -9 " + pid + "   # " + name));
+    run.processes().kill(name);
   }
 
   public void addKey() {
-    List<String> key = List.of();
+    List<Path> homes = hosts.stream().map(this::homeOf).toList();
     if (hasToken) {
       Path file = saved.resolve("validator-" + keys + ".key");
       run.terminal()
           .adn("keys generate %s --passphrase-file %s", file, saved.resolve("passphrase"));
-      key = importKeyIntoNewToken(file);
+      List<String> key = importKeyIntoNewToken(file);
+      homes.forEach(one -> terminal.adn("signer add-key --home %s %s", one, key));
+    } else {
+      addKeyFile(terminal, homes);
     }
-    terminal.adn("signer add-key --home %s %s", home, key);
     saveKeys();
   }
 
+  /** Makes a key in the first of these signers' directories, and copies it to the others. */
+  static void addKeyFile(Terminal terminal, List<Path> homes) {
+    terminal.adn("signer add-key --home %s", homes.getFirst());
+    Path key =
+        homes
+            .getFirst()
+            .resolve(
+                ((HeldKey.InFile)
+                        SignerHome.of(homes.getFirst()).readSettings().keys().getLast().source())
+                    .file());
+    for (Path other : homes.subList(1, homes.size())) {
+      Path copy = other.resolve("keys").resolve(key.getFileName());
+      terminal.shell("cp -p %s %s", key, copy);
+      terminal.adn("signer add-key --home %s --key %s", other, copy);
+    }
+  }
+
+  /** The operator sits at each signer in turn, because an approval holds at all of them. */
+  private synchronized Path nextHome() {
+    return homeOf(hosts.get(commands++ % hosts.size()));
+  }
+
   public void approve(String request) {
-    run.terminal().type("signer approve %s --home %s --yes", request, home);
+    run.terminal().type("signer approve %s --home %s --yes", request, nextHome());
   }
 
   public void approveCertificate(Path file) {
@@ -236,14 +305,16 @@ public final class SignerHost {
   }
 
   public void withdrawRequest(String request) {
-    run.terminal().type("signer withdraw %s --home %s", request, home);
+    run.terminal().type("signer withdraw %s --home %s", request, nextHome());
   }
 
   public void approveAll() {
-    run.terminal()
-        .adn("signer approvals --home %s", home)
-        .path("requests")
-        .forEach(request -> approve(request.path("id").asText()));
+    Terminal.Outcome listed = run.terminal().type("signer approvals --home %s -o json", nextHome());
+    if (listed.exitCode() != ExitCode.NOT_READY) { // else etcd is away, and the caller comes back
+      Json.parse(listed.orThrow().out())
+          .path("requests")
+          .forEach(request -> approve(request.path("id").asText()));
+    }
   }
 
   /** Destroys the signer's directory, and puts the saved keys into a new one. Tokens survive. */
@@ -262,7 +333,7 @@ public final class SignerHost {
   /** Stops the signer until {@link #startOrRestart}. */
   public synchronized void stop() {
     serving = false;
-    kill();
+    hosts.forEach(this::kill);
   }
 
   /** Stops signing for good, and writes the report. */

@@ -27,7 +27,7 @@ final class BackupOperation extends OperationType implements Operation, Drawable
   public Optional<String> findMistake(Arguments given, Stage first, List<OperationCall> earlier) {
     String node = given.node();
     return unless(
-        !given.flag("copy") || !first.hasSigner(node),
+        !given.flag("copy") || first.signsByItself(node),
         node + " has no signing state in its home. Remove 'copy'.");
   }
 

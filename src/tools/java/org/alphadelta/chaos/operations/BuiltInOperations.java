@@ -30,6 +30,7 @@ public final class BuiltInOperations implements OperationList {
         new Weighted(new RestoreOperation(), 4),
         new Weighted(new LoseDiskOperation(), 3),
         new Weighted(new LoseSignerOperation(), 1),
+        new Weighted(new LoseEtcdOperation(), 1),
         new Weighted(new HijackOperation(), 1),
         new Weighted(new MoveOperation(), 1),
         new Weighted(new DropChainsOperation(), 4),

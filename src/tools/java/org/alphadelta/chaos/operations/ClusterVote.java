@@ -61,7 +61,8 @@ record ClusterVote(
     NodeHome first = driver.operatorMachine(node);
     Optional<NodeHome> second =
         driver.responsiveMachines(node).stream().filter(one -> !one.equals(first)).findFirst();
-    if (second.isEmpty() || (killAt.isEmpty() && !conflicts)) {
+    // A built-in signer has no request that a No could revoke: its first Yes is final.
+    if (second.isEmpty() || (killAt.isEmpty() && !conflicts) || (isBuiltIn() && !agrees)) {
       insist(agrees);
       return;
     }
@@ -70,7 +71,11 @@ record ClusterVote(
     if (conflicts && agrees && draws.of("early").below(2) == 0) {
       type(second.get(), false);
     }
-    advanceYes(first, last);
+    if (isBuiltIn()) {
+      castYes(first, last);
+    } else {
+      advanceYes(first, last);
+    }
     killAt.ifPresent(any -> driver.kill(first));
     if (conflicts) {
       if (isCast(type(second.get(), false))) {
@@ -81,6 +86,25 @@ record ClusterVote(
     }
     insist(agrees);
     driver.start(first);
+  }
+
+  private boolean isBuiltIn() {
+    return driver.stage().hasBuiltInSigners(node);
+  }
+
+  private void castYes(NodeHome machine, Step last) {
+    List<Boolean> answers = new ArrayList<>();
+    driver.retryUntilEffect(
+        "the Yes of " + node,
+        () -> isOver.getAsBoolean() || answers.contains(true),
+        () -> {
+          Terminal.Outcome outcome = type(machine, true);
+          answers.add(isCast(outcome));
+          return outcome;
+        });
+    if (last == Step.INCLUDED) {
+      awaitYes();
+    }
   }
 
   private void advanceYes(NodeHome machine, Step last) {

@@ -82,7 +82,9 @@ final class Drill {
     List<String> witnesses = kept.subList(0, quorum - 1);
     Optional<SignerHost> signer = driver.services().signer(last);
     if (signer.isPresent()) {
-      signer.get().killAndHoldDown(OperatorDriver.OPERATOR);
+      stage
+          .signerHosts(last)
+          .forEach(host -> signer.get().killAndHoldDown(host, OperatorDriver.OPERATOR));
       checkStatusEventually(last, status -> requireCondition(status, "signer-away", ""));
     }
     stop(last::equals);
@@ -107,7 +109,9 @@ final class Drill {
       checkStatusEventually(alone, Drill::requireIsolated);
       driver.machines(alone).forEach(driver::start);
     }
-    signer.ifPresent(host -> host.release(OperatorDriver.OPERATOR));
+    stage
+        .signerHosts(last)
+        .forEach(host -> signer.orElseThrow().release(host, OperatorDriver.OPERATOR));
     stopped.forEach(node -> driver.machines(node).forEach(driver::start));
   }
 

@@ -46,7 +46,14 @@ final class FailOverOperation extends OperationType implements Operation, Drawab
                 unless(
                     first.deployment().relays()
                         || HostFault.ofFailOver(given) != HostFault.PEERS_CUT,
-                    "Only relays can cut a machine off from its peers. Remove 'network.relays'."));
+                    "Only relays can cut a machine off from its peers. Remove 'network.relays'."))
+        .or(
+            () ->
+                unless(
+                    first.usesEtcd(given.node()) || !HostFault.ofFailOver(given).has(Trait.ETCD),
+                    "A lone signer does not outlive its host. Add "
+                        + given.node()
+                        + " to 'network.redundant-signers'."));
   }
 
   @Override
@@ -71,14 +78,14 @@ final class FailOverOperation extends OperationType implements Operation, Drawab
   @Override
   public Arguments draw(Drawing drawing) {
     Deployment deployment = drawing.now().deployment();
+    Arguments subject = drawing.chooseSubject();
     List<HostFault> faults =
         HostFault.with(Trait.FAIL_OVER)
             .filter(fault -> fault.runsOn(deployment.chooseMode()))
             .filter(fault -> fault != HostFault.PEERS_CUT || deployment.relays())
+            .filter(fault -> !fault.has(Trait.ETCD) || drawing.now().usesEtcd(subject.node()))
             .toList();
-    return drawing
-        .chooseSubject()
-        .with("fault", new Arguments.Text(drawing.dice().among(faults).label()));
+    return subject.with("fault", new Arguments.Text(drawing.dice().among(faults).label()));
   }
 
   @Override

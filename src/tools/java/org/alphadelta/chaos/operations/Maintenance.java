@@ -38,6 +38,7 @@ import org.alphadelta.node.api.json.GenesisApi.PairJson;
 import org.alphadelta.node.api.json.NodeApi.StatusJson;
 import org.alphadelta.protocol.genesis.GenesisPair;
 import org.alphadelta.protocol.genesis.UpgradeCertificates;
+import org.alphadelta.signer.serve.SignerHome;
 import org.alphadelta.storage.disk.FileDisk;
 import org.alphadelta.storage.disk.HomeLayout;
 import org.alphadelta.storage.genesis.CertificateStore;
@@ -78,18 +79,36 @@ record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
   }
 
   boolean ownsSigningState() {
-    return node.node().part() != Roster.Part.JOINER && signer().isEmpty();
+    return node.node().part() != Roster.Part.JOINER && driver.stage().signsByItself(node.name());
   }
 
   /** Copies the keys to a safe place. That is due again whenever they change. */
   void saveKeys() {
     run.terminal()
         .shell("cp -pRT %s %s", node.path().resolve("keys"), node.siblingPath("saved-keys"));
+    if (hasBuiltInSigner()) {
+      Path signer = node.path().resolve("signer");
+      run.terminal()
+          .shell(
+              "mkdir -p -m 700 %s; cp -pR %s %s %s",
+              savedSigner(), signer.resolve("keys"), signer.resolve("signer.conf"), savedSigner());
+    }
+  }
+
+  private boolean hasBuiltInSigner() {
+    return driver.stage().hasBuiltInSigners(node.name());
+  }
+
+  private Path savedSigner() {
+    return node.siblingPath("saved-signer");
   }
 
   void restoreKeys() {
     run.terminal()
         .shell("cp -pRT %s %s", node.siblingPath("saved-keys"), node.path().resolve("keys"));
+    if (hasBuiltInSigner()) {
+      run.terminal().shell("cp -pRT %s %s", savedSigner(), node.path().resolve("signer"));
+    }
   }
 
   /** Gives a new node the pin file of some chains, and starts it. */
@@ -275,7 +294,9 @@ record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
     }
     saveKeys();
     run.homes().markRebuilt(node);
-    signer().ifPresent(this::approveMissedUpgradeCertificate);
+    signer()
+        .filter(any -> !driver.stage().usesEtcd(node.name()))
+        .ifPresent(this::approveMissedUpgradeCertificate);
     signer().ifPresent(SignerHost::startOrRestart);
   }
 
@@ -338,8 +359,36 @@ record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
   /** Destroys the disk of the node's signer, and recovers the signer from its saved keys. */
   void rebuildSignerAfterDiskLoss() {
     SignerHost host = signer().orElseThrow();
-    wipeAndRecoverSigner(host);
+    if (driver.stage().hasRedundantSigners(node.name())) {
+      host.wipeFirstSigner();
+      driver.retryUntilSuccess("a new signer for " + node.name(), host::addFirstSigner);
+    } else {
+      wipeAndRecoverSigner(host);
+    }
     host.startOrRestart();
+  }
+
+  /** Does work while no signer of the validator runs. Built-in signers die with their machines. */
+  void runWithSignersDown(Runnable work) {
+    List<NodeHome> machines = hasBuiltInSigner() ? driver.machines(node.name()) : List.of();
+    machines.forEach(driver::kill);
+    signer().ifPresent(SignerHost::stop);
+    work.run();
+    signer().ifPresent(SignerHost::startOrRestart);
+    machines.forEach(driver::start);
+  }
+
+  /** Recovers the state of the validator's signers, remote or built in. */
+  void recoverSigners() {
+    recoverSigners(this::currentPair);
+  }
+
+  private void recoverSigners(Supplier<PairName> pair) {
+    runWithSignersDown(
+        () ->
+            signer()
+                .ifPresentOrElse(
+                    host -> recoverSigningState(host, pair), () -> recoverSigningState(pair)));
   }
 
   void recoverSigningState() {
@@ -441,24 +490,30 @@ record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
    */
   void recoverSigningIfDisabledOnTarget(PairName source, PairName target, boolean wasAlone) {
     GenesisPairId id = requireNonNull(run.homes().pairs().get(target)).id();
-    HomeLayout owner = signer().map(host -> host.directory().layout()).orElse(node.layout());
-    if (signer()
-        .map(host -> host.directory().readState().history())
-        .or(
-            () ->
-                owner
-                    .validatorId()
-                    .map(own -> new SigningOrigin(new FileDisk(), owner, own).readHistory()))
-        .filter(
-            history ->
-                (wasAlone && history.recoveryCutoffMillis() > 0)
-                    || driver.chains().wasUpgradedBefore(source, history.recoveryCutoffMillis()))
-        .filter(
-            history -> !new SigningOrigin(new FileDisk(), owner, history.validator()).hasStates(id))
-        .isEmpty()) {
+    Optional<SignerHome> directory = signer().map(SignerHost::directory);
+    HomeLayout owner = directory.map(SignerHome::layout).orElse(node.layout());
+    // An etcd is only lost while no upgrade is under way.
+    if (driver.stage().usesEtcd(node.name())
+        || directory
+            .map(home -> home.readState().history())
+            .or(
+                () ->
+                    owner
+                        .validatorId()
+                        .map(own -> new SigningOrigin(new FileDisk(), owner, own).readHistory()))
+            .filter(
+                history ->
+                    (wasAlone && history.recoveryCutoffMillis() > 0)
+                        || driver
+                            .chains()
+                            .wasUpgradedBefore(source, history.recoveryCutoffMillis()))
+            .filter(
+                history ->
+                    !new SigningOrigin(new FileDisk(), owner, history.validator()).hasStates(id))
+            .isEmpty()) {
       return;
     }
-    if (signer().isPresent()) {
+    if (directory.isPresent()) {
       if (wasAlone) { // no node can run the new chains, so the signer must have seen their
         // certificate
         var shown = new CertificateStore(new FileDisk(), owner);
@@ -468,9 +523,7 @@ record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
                 shown.readAll().stream()
                     .anyMatch(one -> UpgradeCertificates.successor(one.terms()).equals(id)));
       }
-      signer().get().stop();
-      recoverSigningState(signer().get(), () -> target);
-      signer().get().startOrRestart();
+      recoverSigners(() -> target);
       return;
     }
     driver.stop(node);

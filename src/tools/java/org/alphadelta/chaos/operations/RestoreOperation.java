@@ -126,7 +126,7 @@ final class RestoreOperation extends DiskLossOperation {
     }
     operator.driver().start(maintenance.node());
     Stage now = driver.stage();
-    boolean hasSigner = maintenance.signer().isPresent();
+    boolean hasSigner = !now.signsByItself(name);
     // Nothing tells a node with a signer of the handover if its only peers are sentries of mainnet.
     boolean isCutOff = hasSigner && maintenance.isBehindMainnetSentries();
     if (now.pairOf(name) == now.pair()

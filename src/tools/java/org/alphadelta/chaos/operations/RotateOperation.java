@@ -34,6 +34,9 @@ final class RotateOperation extends CommitteeOperation {
   private static Hash requestRotation(Operator operator, String node) {
     GovernanceOperations governance = operator.governance();
     operator.driver().services().signer(node).ifPresent(SignerHost::addKey);
+    if (operator.stage().hasBuiltInSigners(node)) {
+      operator.driver().services().cluster(node).orElseThrow().addKeyToBuiltInSigners();
+    }
     governance.markKeysForLaterSaving(node);
     return governance.submitChange(
         node, any -> false, () -> governance.typeWithTimeout(node, "validator rotate-key --yes"));

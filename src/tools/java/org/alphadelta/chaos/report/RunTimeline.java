@@ -142,6 +142,9 @@ final class RunTimeline implements Consumer<Entry> {
       case Event.GenesisCreated e -> {}
       case Event.NodePlaced e -> {}
 
+      case Event.StateShared e -> {}
+      case Event.SignatureAnswered e -> {}
+      case Event.StateAnswered e -> {}
       case Event.LivenessFailed e -> {}
       case Event.MessageSent e -> {}
       case Event.MessageDelivered e -> {}

@@ -189,6 +189,9 @@ final class SimulatedRun implements Function<BinaryOperator<String>, String> {
             || event instanceof Event.ClientAnswered
             || event instanceof Event.ClientInformed
             || event instanceof Event.BalanceServed
+            || event instanceof Event.StateShared
+            || event instanceof Event.SignatureAnswered
+            || event instanceof Event.StateAnswered
             || (event instanceof Event.BlockStored stored
                 && stored.block().block().height() % REPORTED_BLOCKS != 0);
     if (!isFrequent) {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -90,8 +91,9 @@ public record Scenario(
           governors, validators, clustered, blockInterval, minBlockInterval, gate, signers);
     }
 
+    /** Returns whether a validator has a remote signer, or several. */
     public boolean hasSigner(String node) {
-      return signers.nodes().contains(node) || clustered.contains(node);
+      return signers.nodes().contains(node);
     }
 
     /** Returns the network with the newcomers of a scenario among its other validators. */
@@ -107,13 +109,18 @@ public record Scenario(
   /**
    * The validators whose signing state is at a remote signer.
    *
+   * @param redundant those of them that are clusters with a signer on each host
    * @param distance the time that a message takes from a node to its signer, or back
    */
-  public record Signers(List<String> nodes, Duration distance) {
-    public static final Signers NONE = new Signers(List.of(), Duration.ofMillis(1));
+  public record Signers(List<String> nodes, List<String> redundant, Duration distance) {
+    public static final Signers NONE = new Signers(List.of(), List.of(), Duration.ofMillis(1));
 
     public Signers {
-      nodes = List.copyOf(nodes);
+      nodes =
+          Stream.concat(
+                  nodes.stream().filter(Predicate.not(redundant::contains)), redundant.stream())
+              .toList();
+      redundant = List.copyOf(redundant);
     }
   }
 

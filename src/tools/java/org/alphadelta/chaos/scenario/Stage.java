@@ -174,6 +174,32 @@ public record Stage(
     return committee.clustered().contains(node);
   }
 
+  public boolean hasBuiltInSigners(String node) {
+    return isClustered(node) && !hasSigner(node);
+  }
+
+  public boolean hasRedundantSigners(String node) {
+    return committee.signers().redundant().contains(node);
+  }
+
+  /** Returns whether a validator has several signers, which share their state in etcd. */
+  public boolean usesEtcd(String node) {
+    return hasBuiltInSigners(node) || hasRedundantSigners(node);
+  }
+
+  /** Returns whether a node signs without a signer, whether remote or built in. */
+  public boolean signsByItself(String node) {
+    return !hasSigner(node) && !isClustered(node);
+  }
+
+  /** Returns the machines after which a validator's signer processes are named. */
+  public List<String> signerHosts(String node) {
+    if (hasRedundantSigners(node)) {
+      return deployment.machinesOf(node, committee);
+    }
+    return hasSigner(node) ? List.of(node) : List.of();
+  }
+
   /**
    * Returns the chains whose pin file a joiner gets. The mainnet build takes no pin file of another
    * network.

@@ -141,6 +141,7 @@ public final class Features implements Consumer<Entry> {
     has.put(model.isClustered(node) ? cluster : remote ? "signer" : "local", member);
     has.put(model.deployment().tokens().contains(node) ? "token" : "key-file", member);
 
+    has.put("redundant-signers", model.hasRedundantSigners(node));
     has.put("public", model.committee().validators().contains(node));
     has.put("pruned", model.deployment().pruned().contains(node));
     has.put(model.network().label(), true);

@@ -70,7 +70,20 @@ record OperationFaults(
           HostFault.SUSPEND,
           HostFault.KILL_AT_SYNC,
           HostFault.POWER_LOSS_AT_SYNC,
-          HostFault.POWER_LOSS);
+          HostFault.POWER_LOSS,
+          HostFault.HOST_KILL,
+          HostFault.HOST_KILL,
+          HostFault.HOST_PAUSE,
+          HostFault.HOST_PAUSE,
+          HostFault.SIGNER_KILL,
+          HostFault.SIGNER_POWER_LOSS_AT_SYNC);
+
+  private static final List<HostFault> OF_ETCD =
+      List.of(
+          HostFault.ETCD_KILL,
+          HostFault.ETCD_SLOW,
+          HostFault.ETCD_LOST_ANSWERS,
+          HostFault.ETCD_LATE_WRITES);
 
   /** The commands with which an operation writes to its node's disk, and can meet a power cut. */
   private static final Map<String, List<String>> WRITING_COMMANDS =
@@ -114,7 +127,13 @@ record OperationFaults(
 
         model.running().stream()
             .filter(node -> model.isClustered(node) && !takesMachineAway(operation, node))
-            .forEach(node -> rules.add(drawMachineFault(node, operation)));
+            .forEach(
+                node -> {
+                  rules.add(drawMachineFault(node, operation));
+                  if (model.usesEtcd(node) && dice.oneIn(2)) {
+                    rules.add(drawEtcdFault(node, operation));
+                  }
+                });
       }
     }
     return rules.stream()
@@ -233,7 +252,8 @@ record OperationFaults(
   private static boolean takesMachineAway(OperationCall operation, String node) {
     return operation.hasRequest(Request.Restart.class)
         || (operation.node().equals(node)
-            && operation.is("drop-chains", "fail-over", "hijack", "lose-disk", "move", "restore"));
+            && operation.is(
+                "drop-chains", "fail-over", "hijack", "lose-disk", "lose-etcd", "move", "restore"));
   }
 
   /** Draws a fault of one machine of a cluster. It may miss a whole upgrade. */
@@ -243,7 +263,8 @@ record OperationFaults(
     String machine = dice.among(machines);
     boolean moves = after.older().size() > model.older().size() && after.signing().contains(node);
     if (moves && dice.oneIn(4)) {
-      return new RuleDraft(HostFault.KILL).onNode(machine);
+      return new RuleDraft(model.usesEtcd(node) ? HostFault.HOST_KILL : HostFault.KILL)
+          .onNode(machine);
     }
     RuleDraft fault =
         model.deployment().relays() && dice.oneIn(2)
@@ -252,6 +273,22 @@ record OperationFaults(
     fault.lasting(dice.millis(1000, 9000));
     return moves && !dice.oneIn(3)
         ? fault.at(Trigger.atStep(drawUpgradeStep(operation, after)).by(Optional.of(machine)))
+        : fault;
+  }
+
+  /** It is as short as the fault of a whole validator, because it silences all machines. */
+  private RuleDraft drawEtcdFault(String node, OperationCall operation) {
+    Stage after = operation.expectedAfter(model);
+    RuleDraft fault =
+        new RuleDraft(dice.among(OF_ETCD)).onNode(node).lasting(dice.millis(1000, 4000));
+    return after.older().size() > model.older().size()
+            && after.signing().contains(node)
+            && dice.oneIn(2)
+        ? fault.at(
+            Trigger.atStep(drawUpgradeStep(operation, after))
+                .by(
+                    Optional.of(
+                        dice.among(model.deployment().machinesOf(node, model.committee())))))
         : fault;
   }
 
@@ -276,12 +313,18 @@ record OperationFaults(
         !machine.equals(node)
             && new SafetyMargin(model, Set.copyOf(byzantine)).canRecoverFromDiskLoss(node);
     HostFault kind =
-        dice.among(OF_MACHINES.stream().filter(one -> mayWipe || one != HostFault.WIPE).toList());
+        dice.among(
+            OF_MACHINES.stream()
+                .filter(one -> mayWipe || one != HostFault.WIPE)
+                .filter(one -> !one.has(Trait.ETCD) || model.usesEtcd(node))
+                .filter(one -> !one.has(Trait.NEEDS_SIGNER) || model.hasSigner(node))
+                .filter(one -> !one.has(Trait.ON_SIGNER) || model.hasRedundantSigners(node))
+                .toList());
     RuleDraft fault = new RuleDraft(kind).onNode(machine);
     return switch (kind) {
       case CLOCK_JUMP ->
           fault.with("by", Duration.ofSeconds(dice.among(List.of(-3600, -20, 20, 3600))));
-      case KILL_AT_SYNC, POWER_LOSS_AT_SYNC ->
+      case KILL_AT_SYNC, POWER_LOSS_AT_SYNC, SIGNER_POWER_LOSS_AT_SYNC ->
           fault.with("sync", new Arguments.Amount(dice.between(1, 60)));
       default -> fault;
     };

@@ -274,7 +274,7 @@ public final class OperationsGenerator {
               Arguments.ofNode(dice.among(clustered)).with("admin", new Arguments.Flag(true))));
     }
     if (hasCluster && model.forecast().proposals() == 0 && dice.oneIn(4)) {
-      return drawOperations(named("fail-over"), model, false).limit(2).toList();
+      return drawOperations(named("fail-over", "lose-etcd"), model, false).limit(2).toList();
     }
     if (last.is("lag")) {
       return List.of(OperationCall.of(dice.among(List.of("pay", "exchange")), last.node()));
@@ -318,6 +318,8 @@ public final class OperationsGenerator {
         dice.sample(2, founders.stream().filter(node -> !byzantine.contains(node)).toList());
     boolean real = dice.oneIn(10) && !hasCluster;
     List<String> clustered = hasCluster ? dice.sample(dice.oneIn(4) ? 2 : 1, special) : List.of();
+    // Half of the scenarios with clusters use etcd, mostly with built-in signers.
+    boolean usesEtcd = hasCluster && dice.oneIn(2);
     int governors = dice.oneIn(2) ? founders.size() : dice.between(1, founders.size());
     Scenario.Network network =
         BLANK
@@ -330,9 +332,12 @@ public final class OperationsGenerator {
                     founders.stream()
                         .filter(
                             node ->
-                                (special.contains(node) || byzantine.contains(node))
-                                    && dice.oneIn(3))
+                                clustered.contains(node)
+                                    ? !usesEtcd
+                                    : (special.contains(node) || byzantine.contains(node))
+                                        && dice.oneIn(3))
                         .toList(),
+                    usesEtcd && dice.oneIn(3) ? clustered : List.of(),
                     Scenario.Signers.NONE.distance()));
     SortedMap<String, List<String>> sentries = new TreeMap<>();
     if (dice.oneIn(4)) {
@@ -350,7 +355,7 @@ public final class OperationsGenerator {
             Deployment.DEFAULT.linkDelay(),
             real ? dice.chooseEach(2, special) : List.of(),
             pruned,
-            !network.clustered().isEmpty() && dice.oneIn(4) ? 3 : Deployment.DEFAULT.machines(),
+            hasCluster && dice.oneIn(usesEtcd ? 2 : 4) ? 3 : Deployment.DEFAULT.machines(),
             archives,
             settings,
             new TreeMap<>(Map.of("voting-period", votingPeriod())),

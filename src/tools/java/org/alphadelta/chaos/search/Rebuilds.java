@@ -55,7 +55,7 @@ final class Rebuilds {
       faults.addSignerAndDiskFaults(victim, dice.among(signing), honest);
     }
     Scenario.Signers signers =
-        new Scenario.Signers(signing, Duration.ofMillis(dice.among(DISTANCES_MILLIS)));
+        new Scenario.Signers(signing, List.of(), Duration.ofMillis(dice.among(DISTANCES_MILLIS)));
     return ScenarioDraft.of(
         sound,
         d -> {

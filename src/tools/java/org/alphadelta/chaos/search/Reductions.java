@@ -154,7 +154,12 @@ final class Reductions {
   private static void uncluster(ScenarioDraft d, String node) {
     List<String> machines = d.deployment.machinesOf(node, d.network);
     Predicate<Rule> isOwn = rule -> rule.node().filter(machines::contains).isPresent();
-    d.network = d.network.with(withoutNode(d.network.clustered(), node), d.network.signers());
+    Scenario.Signers signers = d.network.signers();
+    d.network =
+        d.network.with(
+            withoutNode(d.network.clustered(), node),
+            new Scenario.Signers(
+                signers.nodes(), withoutNode(signers.redundant(), node), signers.distance()));
     d.rules =
         d.rules.stream()
             .filter(rule -> !isOwn.test(rule) || !HostFault.has(rule, Trait.CLUSTER))
@@ -165,7 +170,10 @@ final class Reductions {
   private static void removeValidator(ScenarioDraft d, String node) {
     Scenario.Network n = d.network;
     var signers =
-        new Scenario.Signers(withoutNode(n.signers().nodes(), node), n.signers().distance());
+        new Scenario.Signers(
+            withoutNode(n.signers().nodes(), node),
+            withoutNode(n.signers().redundant(), node),
+            n.signers().distance());
 
     d.network =
         n.withCommittee(withoutNode(n.governors(), node), withoutNode(n.validators(), node))

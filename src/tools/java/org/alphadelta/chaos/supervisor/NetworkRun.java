@@ -46,6 +46,7 @@ import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Labeled;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.harness.EtcdCluster;
 import org.alphadelta.harness.MissionFailed;
 import org.alphadelta.harness.OperatorCommands;
 import org.alphadelta.harness.OtherBuilds;
@@ -113,10 +114,17 @@ public final class NetworkRun {
       return Optional.of("hangs the whole disk with 'every-access'. Remove 'directory'.");
     }
     if (fault.has(Trait.NEEDS_SIGNER) && !first.hasSigner(scenario.nodeOf(node))) {
-      return Optional.of("needs a signer. Add " + node + " to 'network.remote-signers'.");
+      return Optional.of(
+          "needs a remote signer. Add " + scenario.nodeOf(node) + " to 'network.remote-signers'.");
     }
     String validator = scenario.nodeOf(node);
-    return fault.has(Trait.ON_SIGNER) && !rule.node().equals(Optional.of(validator))
+    if (fault.has(Trait.ETCD) && !first.usesEtcd(validator)) {
+      return Optional.of(
+          "needs etcd, and a lone signer has none. Move "
+              + validator
+              + " from 'network.remote-signers' to 'network.redundant-signers'.");
+    }
+    return fault.has(Trait.ON_SIGNER) && !first.signerHosts(validator).contains(node)
         ? Optional.of("strikes the signer of all machines. Write 'node = " + validator + "'.")
         : Optional.empty();
   }
@@ -159,6 +167,12 @@ public final class NetworkRun {
   public static List<String> missingPrerequisites(Scenario scenario) {
     List<String> lacks = new ArrayList<>();
 
+    if (!Simulation.isActive()
+        && scenario.network().clustered().stream().anyMatch(scenario.firstStage()::usesEtcd)
+        && !EtcdCluster.isInstalled()) {
+      lacks.add(
+          "This cluster needs etcd. Install the Debian packages etcd-server and etcd-client, or use --on sim.");
+    }
     if (!scenario.deployment().tokens().isEmpty() && SignerSetup.findSoftHsm().isEmpty()) {
       lacks.add("A token needs SoftHSM. Install the Debian package softhsm2.");
     }

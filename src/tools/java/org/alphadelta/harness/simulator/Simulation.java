@@ -1,6 +1,7 @@
 package org.alphadelta.harness.simulator;
 
 import java.io.OutputStream;
+import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -14,6 +15,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import org.alphadelta.signer.etcd.Register;
 
 /**
  * One simulated machine: its virtual time, its processes, and the queue of events that runs all
@@ -38,6 +40,8 @@ public final class Simulation {
   }
 
   final Loopback network = new Loopback();
+  final Map<URI, Register> etcds = new HashMap<>();
+  final List<ClusterCalls.SignerTap> signerTaps = new ArrayList<>();
   final Map<Object, Object> computed = new HashMap<>();
   final Thread carrier = Thread.ofPlatform().daemon().name("simulation").unstarted(this::loop);
   private final Queue<Scheduled> queue = new PriorityQueue<>();

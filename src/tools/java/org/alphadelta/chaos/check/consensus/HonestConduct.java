@@ -69,7 +69,8 @@ public final class HonestConduct extends NamedProperty {
         }
       }
       case Event.ChainOpened e
-          when run.scenario().network().hasSigner(run.scenario().nodeOf(e.node())) ->
+          when run.scenario().hasSiblings(e.node())
+              || run.scenario().network().hasSigner(e.node()) ->
           rulesFor(e.chain(), run).history(key(e.node(), run)).markRemoteSigner();
       case Event.ChainOpened e when run.isHonest(e.node()) -> {
         ValidatorHistory history = rulesFor(e.chain(), run).history(key(e.node(), run));

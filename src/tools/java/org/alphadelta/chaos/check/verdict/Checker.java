@@ -27,6 +27,7 @@ import org.alphadelta.chaos.check.consensus.HonestConduct;
 import org.alphadelta.chaos.check.consensus.MinBlockInterval;
 import org.alphadelta.chaos.check.consensus.NoDoubleSignature;
 import org.alphadelta.chaos.check.consensus.NoFalseAccusation;
+import org.alphadelta.chaos.check.consensus.OneHistory;
 import org.alphadelta.chaos.check.consensus.Progress;
 import org.alphadelta.chaos.check.consensus.ValidBlocks;
 import org.alphadelta.chaos.check.governance.CommitteeModel;
@@ -157,6 +158,7 @@ public final class Checker implements Consumer<Entry> {
         new FaultTolerance(),
         new ValidBlocks(),
         new NoDoubleSignature(),
+        new OneHistory(),
         new FinalIsKept(),
         new CreditsConserved(),
         new TrueAnswers(),

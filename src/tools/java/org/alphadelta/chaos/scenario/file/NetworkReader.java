@@ -28,6 +28,7 @@ final class NetworkReader {
           "validators",
           "clustered",
           "remote-signers",
+          "redundant-signers",
           "signer-distance",
           "block-interval",
           "min-block-interval",
@@ -88,6 +89,7 @@ final class NetworkReader {
         gate.is("never") ? OptionalLong.empty() : OptionalLong.of(parseDeltaGate(gate)),
         new Scenario.Signers(
             network.get("remote-signers").someOf("validator", nodes),
+            network.get("redundant-signers").someOf("validator", nodes),
             network
                 .get("signer-distance")
                 .duration(Duration.ofMillis(1), Duration.ofSeconds(1))
@@ -137,6 +139,16 @@ final class NetworkReader {
                 field
                     .get("settings")
                     .reportProblem("Write the setting '" + setting + "' as KEY=VALUE."));
+    network.signers().redundant().stream()
+        .filter(node -> !network.clustered().contains(node))
+        .forEach(
+            node ->
+                field
+                    .get("redundant-signers")
+                    .reportProblem(
+                        "Only a cluster has several signers. Add "
+                            + node
+                            + " to 'network.clustered'."));
     if (!hasOperations && !network.clustered().isEmpty()) {
       field
           .get("clustered")

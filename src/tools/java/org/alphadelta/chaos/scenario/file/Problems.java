@@ -15,6 +15,8 @@ final class Problems {
   private static final int MAX_LISTED_NAMES = 12;
   private static final int MAX_COMPARED_CHARACTERS = 60;
 
+  private static final String ROLLBACK = "operations = [{ does = lose-etcd, snapshot = true }]";
+
   /** What to write in place of the names that earlier releases had, by noun and name. */
   private static final Map<String, String> SUCCESSORS =
       Map.ofEntries(
@@ -27,6 +29,14 @@ final class Problems {
           Map.entry("key machine", "node = v1b"),
           Map.entry("fault move", "shutdown"),
           Map.entry("fault seat-move", "shutdown"),
+          Map.entry("fault database-kill", "etcd-kill"),
+          Map.entry("fault database-restart", "etcd-kill"),
+          Map.entry("fault database-cut", "etcd-lost-answers"),
+          Map.entry("fault database-write-error", "etcd-late-writes"),
+          Map.entry("fault database-rollback", ROLLBACK),
+          Map.entry("fault database-restore", ROLLBACK),
+          Map.entry("fault database-failover", "host-kill"),
+          Map.entry("fault standby-power-loss", "power-loss, node = v1b"),
           Map.entry("fault clock", "clock-jump"),
           Map.entry("fault small-disk", "full-disk"));
 

@@ -204,7 +204,14 @@ public final class ScenarioWriter {
         .addUnlessEmpty(
             "validators", network.validators(), all -> countOrNames(governors.size(), all))
         .addUnlessEmpty("clustered", network.clustered(), ScenarioWriter::formatWords)
-        .addUnlessEmpty("remote-signers", network.signers().nodes(), ScenarioWriter::formatWords)
+        .addUnlessEmpty(
+            "remote-signers",
+            network.signers().nodes().stream()
+                .filter(node -> !network.signers().redundant().contains(node))
+                .toList(),
+            ScenarioWriter::formatWords)
+        .addUnlessEmpty(
+            "redundant-signers", network.signers().redundant(), ScenarioWriter::formatWords)
         .addUnlessDefault(
             Scenario.Signers.NONE.distance(), "signer-distance", network.signers().distance())
         .addUnlessDefault(
