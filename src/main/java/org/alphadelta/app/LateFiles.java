@@ -10,8 +10,6 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
-import org.alphadelta.node.cluster.ClusterSettings;
-import org.alphadelta.node.config.ClusterKeys;
 import org.alphadelta.node.config.NodeConfig;
 import org.alphadelta.storage.disk.HomeLayout;
 import org.alphadelta.storage.disk.HomeLock;
@@ -57,21 +55,11 @@ final class LateFiles {
   static void requireSecrets(NodeConfig config) {
     HomeLayout home = config.home();
     List<Path> secrets = new ArrayList<>(List.of(config.passphraseFile(), config.nodeKeyFile()));
-    if (config.hasRemoteSigner()) {
+    if (config.hasSigner()) {
       secrets.add(config.validatorFile());
     }
-    if (config.isClustered()) {
-      // A handover that was interrupted while it left the cluster may have retired the key already.
-      if (Files.notExists(home.retiredClusterKey())) {
-        secrets.add(home.clusterKey());
-      }
-      if (config.settings().get(ClusterKeys.DATABASE_TLS)) {
-        secrets.add(ClusterSettings.authorityFile(home));
-      }
-      // The default file is optional, because a database may need no password.
-      if (!config.settings().entry(ClusterKeys.DATABASE_PASSWORD_FILE).origin().equals("default")) {
-        secrets.add(home.root().resolve(config.settings().get(ClusterKeys.DATABASE_PASSWORD_FILE)));
-      }
+    if (config.hasBuiltInSigner()) {
+      secrets.add(new HomeLayout(home.builtInSigner()).signerSettings());
     }
     for (Path secret : secrets) {
       if (Files.notExists(secret)) {
@@ -79,7 +67,7 @@ final class LateFiles {
       }
     }
     if (config.role() == NodeConfig.NodeRole.VALIDATOR
-        && !config.hasRemoteSigner()
+        && !config.hasSigner()
         && home.validatorKeyFiles().listExistingFiles().isEmpty()) {
       throw notReadyError(
           home.validatorKey()

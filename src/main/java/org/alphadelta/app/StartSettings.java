@@ -21,10 +21,10 @@ import org.alphadelta.core.Sha256;
 import org.alphadelta.core.crypto.KeyPair;
 import org.alphadelta.core.crypto.NodeTls;
 import org.alphadelta.core.log.LogCode;
-import org.alphadelta.node.cluster.machine.ClusterTls;
-import org.alphadelta.node.cluster.machine.Membership;
-import org.alphadelta.node.cluster.machine.MembershipSettings;
-import org.alphadelta.node.cluster.machine.Siblings;
+import org.alphadelta.node.cluster.ClusterTls;
+import org.alphadelta.node.cluster.Membership;
+import org.alphadelta.node.cluster.MembershipSettings;
+import org.alphadelta.node.cluster.Siblings;
 import org.alphadelta.node.config.ClusterKeys;
 import org.alphadelta.node.config.ConfigKeys;
 import org.alphadelta.node.config.MachineAddress;
@@ -82,11 +82,7 @@ record StartSettings(CliContext context, NodeConfig config, KeyPair nodeKey) {
   /** Prepares the contact with this machine's siblings. It opens no port, and resolves no name. */
   Siblings siblings(NodeTls tls) {
     MachineAddress own = config.requireOwnMachine();
-    if (!own.nodeKey().equals(nodeKey.publicKey())) {
-      LogCode.CLUSTER_MEMBERSHIP.log(
-          "adn.cluster.addresses lists another node key for {}, so the siblings will refuse this node. Restore that machine's keys/, or use 'adn cluster add --replace'.",
-          own.name());
-    }
+    checkListedNodeKey(config, nodeKey).ifPresent(why -> LogCode.CLUSTER_MEMBERSHIP.log("{}", why));
     int dialed = own.address().port();
     int bound = config.settings().get(ClusterKeys.PORT);
     MembershipSettings membership =
@@ -102,6 +98,17 @@ record StartSettings(CliContext context, NodeConfig config, KeyPair nodeKey) {
         new MachineReports(own.name(), names, MonotonicClock.system()),
         directory -> Membership.createLink(membership, setup, directory),
         MonotonicClock.system());
+  }
+
+  /** Returns why this machine's siblings would refuse its node key, or empty if they accept it. */
+  static Optional<String> checkListedNodeKey(NodeConfig config, KeyPair nodeKey) {
+    MachineAddress own = config.requireOwnMachine();
+    return own.nodeKey().equals(nodeKey.publicKey())
+        ? Optional.empty()
+        : Optional.of(
+            "adn.cluster.addresses lists another node key for "
+                + own.name()
+                + ", so the siblings will refuse this node. Restore that machine's keys/, or use 'adn cluster add --replace'.");
   }
 
   static Retention retention(Settings settings) {
@@ -134,8 +141,6 @@ record StartSettings(CliContext context, NodeConfig config, KeyPair nodeKey) {
     values.put("akka.persistence.journal.leveldb.dir", home.journal().toString());
     values.put(
         "akka.persistence.journal.leveldb.native", LevelEngine.current() == LevelEngine.NATIVE);
-    // A clustered machine has its own shutdown hook, which waits for a gap between votes.
-    values.put("akka.coordinated-shutdown.run-by-jvm-shutdown-hook", !config.isClustered());
     return ActorSystemSetup.create(
         bootstrap(values, UsedLibraries.OF_NODE), AdnSerialization.ofEvents(context.codecs()));
   }

@@ -11,17 +11,13 @@ import org.alphadelta.cli.ConfirmOption;
 import org.alphadelta.cli.HomeOption;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
-import org.alphadelta.core.ValidatorId;
-import org.alphadelta.core.crypto.KeyFileException;
-import org.alphadelta.node.cluster.Database;
-import org.alphadelta.node.cluster.Migration;
 import org.alphadelta.node.config.ConfigException;
 import org.alphadelta.node.config.MachineAddress;
 import org.alphadelta.node.config.NodeConfig;
 import org.alphadelta.operator.access.HomeFiles;
-import org.alphadelta.operator.access.SharedRecords;
 import org.alphadelta.operator.cluster.ClusterSetup;
-import org.alphadelta.storage.disk.HomeLayout;
+import org.alphadelta.operator.signer.SignerCreation;
+import org.alphadelta.signer.serve.SignerHome;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -33,10 +29,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "leave",
     description =
-        "Remove a machine from this home's cluster, or make this machine the validator's only one. "
-            + "With a database, its signing state (the record that prevents double "
-            + "signing) and event journal move from the database into this home. Stop all machines first. "
-            + "The others can never sign again.",
+        "Remove a machine from this home's cluster, or make this machine the validator's only one. A built-in signer then takes the signing state out of etcd, so stop the node first.",
     footer = "  adn cluster leave --home node1")
 final class LeaveCommand extends AdnCommand {
   @Mixin private final HomeOption home = new HomeOption();
@@ -46,32 +39,21 @@ final class LeaveCommand extends AdnCommand {
   @Parameters(
       arity = "0..1",
       paramLabel = "MACHINE",
-      description =
-          "The machine that leaves (default: all others). Not for a cluster with a database.")
+      description = "The machine that leaves (default: all others).")
   private Optional<String> machine = Optional.empty();
 
   @Override
-  protected int run() throws IOException, ConfigException, KeyFileException {
-    HomeLayout existing = home.requireHome();
-    NodeConfig config = HomeFiles.loadConfig(existing, context());
-    if (config.hasSiblings() || machine.isPresent()) {
-      return removeSiblings(new ClusterSetup(config, context()));
+  protected int run() throws IOException, ConfigException {
+    NodeConfig config = HomeFiles.loadConfig(home.requireHome(), context());
+    boolean takesState =
+        machine.isEmpty()
+            && config.hasBuiltInSigner()
+            && SignerHome.locate(config.home().root()).isShared();
+    if (!config.hasSiblings() && !takesState) {
+      throw OperatorError.usage(
+          config.home() + " is not part of a cluster, so it has none to leave.");
     }
-    if (!config.isClustered() && !SharedRecords.isClustered(existing)) {
-      throw OperatorError.usage(existing + " is not part of a cluster, so it has none to leave.");
-    }
-    Database database = Database.ofValidator(config);
-    ValidatorId validator = HomeFiles.readValidatorId(config);
-    confirmation.warnAndConfirm(
-        shell(),
-        "This machine will be the validator's only one. The other machines and this database can never sign for it again.");
-    new Migration(existing, database, validator).moveIntoHome();
-    record Report(ValidatorId validator) {}
-    print("validator " + validator.hex() + " is now stored in " + existing, new Report(validator));
-    return ExitCode.DONE;
-  }
-
-  private int removeSiblings(ClusterSetup setup) throws IOException {
+    ClusterSetup setup = new ClusterSetup(config, context());
     List<MachineAddress> siblings = setup.config().siblings();
     List<MachineAddress> gone =
         machine.map(name -> setup.findSibling(name).stream().toList()).orElse(siblings);
@@ -81,21 +63,32 @@ final class LeaveCommand extends AdnCommand {
               + machine.get()
               + "'. Check the name, and run this command on the machines that stay.");
     }
-    setup.removeSiblings(gone);
+    if (takesState) {
+      confirmation.warnAndConfirm(shell(), SignerCreation.LEAVE_WARNING);
+    }
+    setup.removeSiblings(gone, takesState);
     List<String> lines = new ArrayList<>();
     lines.add(
         gone.equals(siblings)
             ? "This home is no longer part of a cluster. Restart its node if it is running."
             : "This home no longer lists that machine. Repeat this on the other machine that stays, and restart one at a time.");
-    gone.forEach(one -> lines.add(formatRevocationAdvice(one)));
+    if (config.hasBuiltInSigner() && gone.equals(siblings)) {
+      lines.add(
+          takesState
+              ? "Its signer has the signing state in files, and needs no etcd."
+              : "Its signer still uses etcd. To end that, stop the node and run 'adn cluster leave'.");
+    }
+    gone.forEach(one -> lines.add(formatRevocationAdvice(config, one)));
     record Report(List<String> removed) {}
     print(lines, new Report(gone.stream().map(MachineAddress::name).toList()));
     return ExitCode.DONE;
   }
 
-  static String formatRevocationAdvice(MachineAddress gone) {
-    return lenientFormat(
-        "The former %s can sign as long as the signer dials it. Remove %s from 'adn signer serve --node', and from any sentry.",
-        gone.name(), gone.nodeKey().hex());
+  static String formatRevocationAdvice(NodeConfig config, MachineAddress gone) {
+    return config.hasBuiltInSigner()
+        ? SignerCreation.formatRevocationAdvice(gone.name())
+        : lenientFormat(
+            "The former %s can sign as long as the signer dials it. Remove %s from 'adn signer serve --node', and from any sentry.",
+            gone.name(), gone.nodeKey().hex());
   }
 }

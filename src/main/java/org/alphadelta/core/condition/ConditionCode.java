@@ -7,6 +7,7 @@ import static org.alphadelta.core.condition.Severity.WARNING;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.alphadelta.core.Labeled;
@@ -24,20 +25,6 @@ public enum ConditionCode implements Labeled {
       "resources",
       "A disk of this node has not responded for 5 s, or one of its actors for 20 s.",
       "Check the disk that it names. If it names an actor, run 'adn debug dump' and restart the node."),
-  DATABASE_FORGED(
-      CRITICAL,
-      0,
-      3,
-      "forged-records",
-      "The database of a clustered validator has a file or a journal record that none of its machines wrote. No machine acts on it.",
-      "Change the database's passwords, and remove the row or restore a backup."),
-  DATABASE_TROUBLE(
-      CRITICAL,
-      3,
-      3,
-      "database",
-      "The database of a clustered validator does not respond, or does not allow signing.",
-      "Run 'adn cluster status', and check the database server."),
   KEY_STOLEN(
       CRITICAL,
       3,
@@ -52,19 +39,40 @@ public enum ConditionCode implements Labeled {
       "not-signing",
       "This validator is in the committee, but never signs on the chain again: it was recovered on later chains, or has stopped for a relaunch.",
       "No block ends this. 'adn signer status' shows the chains on which the validator may sign."),
+  ETCD_FORGED(
+      CRITICAL,
+      0,
+      3,
+      "etcd",
+      "A value of the signing state in etcd was written or deleted by somebody other than a signer. Nothing is signed.",
+      "Find out who has access to etcd, and end it. Then stop all signers, and run 'adn signer recover'."),
+  ETCD_ROLLED_BACK(
+      CRITICAL,
+      0,
+      3,
+      "etcd",
+      "etcd is empty, or has an older signing state than a signer has seen. The validator is suspended.",
+      "Stop all signers, and run 'adn signer recover' on one of them."),
+  ETCD_AWAY(
+      CRITICAL,
+      3,
+      3,
+      "etcd",
+      "This machine's signer gets no answer from etcd, so it signs nothing.",
+      "Start a majority of etcd's members, and check the path to them. Never restore etcd from a snapshot."),
   SIGNER_AWAY(
       CRITICAL,
       3,
       0,
       "signer",
-      "This validator's remote signer is not connected, so the validator signs nothing.",
+      "No signer is connected to this machine, so it signs nothing.",
       "Check that 'adn signer serve' runs, and that it can reach adn.signer.port."),
   SIGNER_REFUSES(
       CRITICAL,
       3,
       0,
       "signer",
-      "This validator's remote signer is connected, but refuses to sign its votes.",
+      "This validator's signer is connected, but refuses to sign its votes.",
       "Act on the signer's reason. 'adn signer log' on its host shows what it has refused."),
   OTHER_NETWORK(
       CRITICAL,
@@ -108,7 +116,7 @@ public enum ConditionCode implements Labeled {
       5,
       3,
       "not-signing",
-      "This validator is in the committee but cannot sign: its key file is missing, its watermark was raised, it has signed above its node's height, or none of its machines holds the seat.",
+      "This validator is in the committee but cannot sign: its key file is missing, its watermark was raised, or it has signed above its node's height.",
       "Run 'adn signer status', and check this machine's load, clock and peers."),
   NO_RECENT_VOTE(
       CRITICAL,
@@ -298,6 +306,34 @@ public enum ConditionCode implements Labeled {
       "stuck-mempool",
       "A mempool is at least three quarters full or has no room for clients, but the blocks are nearly empty.",
       "Contact the operator of the validator that is named. If none is, check that this node's peers lead to the validators."),
+  ETCD_NEAR_QUOTA(
+      WARNING,
+      0,
+      3,
+      "etcd",
+      "etcd uses more than half of its quota. At the quota it takes no writes, and the validator signs nothing.",
+      "Compact and defragment etcd, and check that its automatic compaction is on."),
+  ETCD_MEMBER_LOST(
+      WARNING,
+      10,
+      0,
+      "etcd",
+      "A member of etcd does not answer, or knows no leader. The loss of another may stop the signing.",
+      "Start or replace that member. Until then, restart no other host."),
+  ETCD_SLOW(
+      WARNING,
+      15,
+      0,
+      "etcd",
+      "The signer's calls to etcd keep taking more than 250 ms, which delays every vote.",
+      "Check the disks of etcd's members, and the paths between them and the signers."),
+  SIGNER_LOST(
+      WARNING,
+      10,
+      3,
+      "lost-redundancy",
+      "One of several remote signers is not connected to this machine, or cannot sign. Another still signs.",
+      "Start or repair that signer. If it is gone for good, run 'adn signer leave' with its name."),
   REDUNDANCY_LOST(
       WARNING,
       10,
@@ -305,27 +341,6 @@ public enum ConditionCode implements Labeled {
       "lost-redundancy",
       "Only one machine of this validator is known to be ready, so its loss may stop the signing.",
       "Run 'adn cluster status', and start or repair the machine that it names. Until then, restart no other machine."),
-  CANNOT_TAKE_OVER(
-      WARNING,
-      5,
-      3,
-      "not-signing",
-      "This standby machine of a clustered validator lacks the key that the committee names, cannot use the remote signer, or cannot replay the journal.",
-      "Copy the key to this machine and restart it, or repair the signer or the journal. 'adn cluster status' shows which machines are ready."),
-  STANDBY_UNREADY(
-      WARNING,
-      10,
-      3,
-      "not-signing",
-      "This machine holds the seat, but another machine of its validator is down or not ready to take over. The database keeps only the newest 100 blocks of each chain for that machine.",
-      "Run 'adn cluster status', which gives the reason. Start or repair the machine, or remove it from the cluster."),
-  DATABASE_ASYNCHRONOUS(
-      WARNING,
-      3,
-      3,
-      "database",
-      "A clustered validator relies on synchronous failovers, but its database's commits wait for no standby.",
-      "Configure a synchronous standby, or set adn.cluster.database.synchronous-failover to false."),
   PREFLIGHT_FAILED(
       WARNING,
       0,
@@ -345,7 +360,7 @@ public enum ConditionCode implements Labeled {
       0,
       0,
       "signer",
-      "The remote signer has refused a recent request, because its operator has not approved it.",
+      "The signer has refused a recent request, because its operator has not approved it.",
       "If you made the request, approve it on the signer's host. If not, the node may be in other"
           + " hands."),
   VALIDATOR_REMOVED(
@@ -453,13 +468,6 @@ public enum ConditionCode implements Labeled {
       "resources",
       "For at least 2 s in a row, a disk had calls that took 250 ms or more.",
       "Check the disk that it names, and what else uses that disk."),
-  DATABASE_SLOW(
-      WARNING,
-      0,
-      0,
-      "database",
-      "The holder of a cluster's seat waited at least 2 s for one call of its database.",
-      "Check the database server, its synchronous standby, and the path to it."),
   ACTOR_SLOW(
       INFO,
       0,
@@ -473,19 +481,22 @@ public enum ConditionCode implements Labeled {
       0,
       "peers",
       "Other validators have been silent for 2 s, and those that this validator still hears are no quorum.",
-      "Check this machine's network, and that the other validators are running."),
-  NO_SEAT(
-      INFO,
-      0,
-      0,
-      "not-signing",
-      "This machine of a clustered validator does not hold the seat. That is normal for a standby.",
-      "'adn cluster status' shows which machine signs.");
+      "Check this machine's network, and that the other validators are running.");
 
-  private static final Set<ConditionCode> JOURNAL_ONLY = EnumSet.range(NODE_PAUSED, NO_SEAT);
+  private static final Set<ConditionCode> JOURNAL_ONLY = EnumSet.range(NODE_PAUSED, QUORUM_UNHEARD);
 
   private static final Set<ConditionCode> JOURNALED_AT_ONCE =
-      EnumSet.of(DATABASE_TROUBLE, SIGNER_AWAY, SIGNER_REFUSES);
+      EnumSet.of(ETCD_AWAY, SIGNER_AWAY, SIGNER_REFUSES);
+
+  private static final Set<ConditionCode> OF_SIGNER =
+      EnumSet.of(
+          ETCD_FORGED,
+          ETCD_ROLLED_BACK,
+          ETCD_AWAY,
+          ETCD_NEAR_QUOTA,
+          ETCD_MEMBER_LOST,
+          ETCD_SLOW,
+          SIGNER_LOST);
 
   private final Severity severity;
   private final int startSeconds;
@@ -511,6 +522,11 @@ public enum ConditionCode implements Labeled {
 
   public Severity severity() {
     return severity;
+  }
+
+  /** Returns the condition with this label, if it is one that a signer reports. */
+  public static Optional<ConditionCode> ofSigner(String label) {
+    return Labeled.of(ConditionCode.class, label).filter(OF_SIGNER::contains);
   }
 
   /** Returns the codes that the status, the metrics and the alerts show. */

@@ -27,12 +27,11 @@ import org.alphadelta.protocol.ledger.sync.BlockSync;
  * Everything that the conditions depend on, at one moment.
  *
  * @param nowMillis this machine's clock, in milliseconds since 1970
- * @param self this node's validator, also on a standby machine; empty on an observer
+ * @param self this node's validator; empty on an observer
  * @param search present while the node runs no chain and needs its peers for a genesis
  * @param changes present once the current Alpha is open
  * @param awaited the current chain that lacks its inherited accounts
  * @param offenders the validators against which evidence was found recently
- * @param seat present on a machine of a clustered validator
  * @param cluster present on a machine with siblings
  */
 public record HealthSnapshot(
@@ -48,7 +47,6 @@ public record HealthSnapshot(
     Optional<AwaitedAccounts> awaited,
     List<PublicKey> offenders,
     Machine machine,
-    Optional<Seat> seat,
     Optional<ClusterHealth> cluster) {
 
   /** Returns a future height of Alpha with its estimated time. */
@@ -299,11 +297,19 @@ public record HealthSnapshot(
   }
 
   /**
-   * The remote signer of this machine, with a sentence for each request that needs approval, and
-   * its reason for refusing votes.
+   * The signer that this machine uses.
+   *
+   * @param awaitingApproval a sentence for each request that needs approval
+   * @param refusal its reason for refusing votes
+   * @param problems those of etcd or of other signers, by the codes of their conditions
+   * @param singlePointsOfFailure the parts other than machines of which there is only one
    */
   public record Signer(
-      boolean connected, List<String> awaitingApproval, Optional<Rejection> refusal) {}
+      boolean connected,
+      List<String> awaitingApproval,
+      Optional<Rejection> refusal,
+      List<Rejection> problems,
+      List<String> singlePointsOfFailure) {}
 
   /** A volume with the node's data, named by one folder on it, relative to the home. */
   public record Volume(String folder, long freeMib, long warnBelowMib) {}
@@ -312,23 +318,4 @@ public record HealthSnapshot(
   public record Usage(long used, long limit) {
     public static final Usage UNKNOWN = new Usage(0, 0);
   }
-
-  /**
-   * Whether any machine holds the seat, and why the database does not allow signing.
-   *
-   * @param asynchronous a sentence if the database contradicts a declaration of synchronous
-   *     failovers
-   * @param heldHere whether this machine holds the seat
-   * @param obstacle why this machine's keys cannot sign
-   * @param forgery a sentence about a row of the database that no machine of the validator wrote
-   * @param unreadyStandbys on the holder, a sentence about the machines that could not take over
-   */
-  public record Seat(
-      boolean held,
-      Optional<String> trouble,
-      Optional<String> asynchronous,
-      boolean heldHere,
-      Optional<String> obstacle,
-      Optional<String> forgery,
-      Optional<String> unreadyStandbys) {}
 }

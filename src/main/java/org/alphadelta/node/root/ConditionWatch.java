@@ -4,16 +4,12 @@ import akka.actor.typed.ActorRef;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.core.Durations;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.chain.ValidatorNames;
 import org.alphadelta.core.condition.Condition;
-import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.core.condition.Severity;
 import org.alphadelta.core.log.LogCode;
 import org.alphadelta.core.log.LogLine;
@@ -39,32 +35,20 @@ final class ConditionWatch {
   static final Duration INTERVAL = Duration.ofSeconds(1);
 
   private final ConditionTracker tracker = new ConditionTracker();
-  private final Backlog machine;
+  private final ActorRef<NodeJournal.Command> journal;
   private final ActorRef<AuditWriter.Command> audit;
   private final NodeFeed feed;
   private final DutyWatch duties;
   private final MonotonicClock clock;
   private final InstantSource wall;
   private final Watchdog watchdog;
-  private final Map<String, Observed<NodeEvent>> lasting = new LinkedHashMap<>();
-  private Optional<Backlog> validator = Optional.empty();
   private boolean hasDisk = true;
 
   /**
-   * The events that wait until a journal can be written, because a report must not cause a failed
-   * write. The node or its term ends soon if that time does not come, and the tracker limits their
-   * rate.
+   * The events that wait until the journal can be written, because a report must not cause a failed
+   * write. The node ends soon if that time does not come, and the tracker limits their rate.
    */
-  private record Backlog(
-      ActorRef<NodeJournal.Command> journal, List<Observed<NodeEvent>> unwritten) {
-    void addAndFlushIfWritable(List<Observed<NodeEvent>> events, boolean canWrite) {
-      unwritten.addAll(events);
-      if (canWrite && !unwritten.isEmpty()) {
-        journal.tell(new NodeJournal.Happened(List.copyOf(unwritten)));
-        unwritten.clear();
-      }
-    }
-  }
+  private final List<Observed<NodeEvent>> unwritten = new ArrayList<>();
 
   ConditionWatch(
       NodeSetup setup,
@@ -73,10 +57,10 @@ final class ConditionWatch {
       NodeFeed feed) {
     this.audit = audit;
     this.feed = feed;
-    this.duties = new DutyWatch(setup);
-    this.machine = new Backlog(journal, new ArrayList<>());
+    this.duties = new DutyWatch(setup, journal);
+    this.journal = journal;
     this.clock = setup.peers().ticks();
-    this.wall = setup.firstTerm().journaling().clock();
+    this.wall = setup.journaling().clock();
     this.watchdog = setup.watchdog();
   }
 
@@ -85,30 +69,8 @@ final class ConditionWatch {
     return duties;
   }
 
-  /** While this machine holds the seat, its conditions are the validator's too. */
-  void setValidatorJournal(Optional<ActorRef<NodeJournal.Command>> journal) {
-    validator =
-        journal.map(to -> new Backlog(to, new ArrayList<>(withoutNoSeatEvents(lasting.values()))));
-  }
-
-  /** A new holder may not have evaluated the end of its {@code no-seat} yet. */
-  private static List<Observed<NodeEvent>> withoutNoSeatEvents(
-      Collection<Observed<NodeEvent>> events) {
-    return events.stream()
-        .filter(
-            one ->
-                !(one.event() instanceof NodeEvent.OfCondition of
-                    && of.code().equals(ConditionCode.NO_SEAT.label())))
-        .toList();
-  }
-
   Observed<NodeEvent> stampWithCurrentTime(NodeEvent event) {
     return new Observed<>(event, wall.millis());
-  }
-
-  /** Writes an event to this machine's own journal, after the conditions that still wait. */
-  void writeToMachineJournal(Observed<NodeEvent> event) {
-    machine.addAndFlushIfWritable(List.of(event), /* canWrite= */ true);
   }
 
   /**
@@ -117,15 +79,22 @@ final class ConditionWatch {
    */
   void flushBeforeStop(ValidatorNames names) {
     watchdog.queueOngoingSlownessAsCondition();
-    machine.addAndFlushIfWritable(
-        logAndCreateEvents(drainWatchdogConditions(), names), /* canWrite= */ true);
+    unwritten.addAll(logAndCreateEvents(drainWatchdogConditions(), names));
+    flush();
+  }
+
+  private void flush() {
+    if (!unwritten.isEmpty()) {
+      journal.tell(new NodeJournal.Happened(List.copyOf(unwritten)));
+      unwritten.clear();
+    }
   }
 
   /** Evaluates the facts, and returns the active conditions. */
   List<Condition> evaluateAndReport(HealthSnapshot facts, ValidatorNames names) {
     List<Change> changes = drainWatchdogConditions();
     changes.addAll(tracker.evaluateAndListChanges(facts, clock.millis()));
-    List<Observed<NodeEvent>> events = logAndCreateEvents(changes, names);
+    unwritten.addAll(logAndCreateEvents(changes, names));
     boolean hasRoom =
         facts.machine().volumes().stream()
             .allMatch(volume -> volume.freeMib() >= FreeSpaceCheck.FLOOR_MIB);
@@ -134,11 +103,10 @@ final class ConditionWatch {
     if (hasDisk != hadDisk) {
       audit.tell(new AuditWriter.SetPaused(!hasDisk));
     }
-    boolean hasDatabase = hasRoom && facts.seat().flatMap(HealthSnapshot.Seat::trouble).isEmpty();
-    machine.addAndFlushIfWritable(events, hasDisk);
-    validator.ifPresent(
-        shared -> shared.addAndFlushIfWritable(withoutNoSeatEvents(events), hasDatabase));
-    duties.setJournalWritable(validator.isPresent() ? hasDatabase : hasDisk);
+    if (hasDisk) {
+      flush();
+    }
+    duties.setJournalWritable(hasDisk);
     List<Condition> active = tracker.active();
     feed.updateConditions(active, facts.nowMillis());
     return active;
@@ -159,11 +127,6 @@ final class ConditionWatch {
       log(change, names);
       NodeEvent.OfCondition event = toEvent(change);
       events.add(new Observed<>(event, Math.max(0, change.atMillis())));
-      switch (change) {
-        case Started started -> lasting.put(event.key(), events.getLast());
-        case Changed changed -> {}
-        case Ended ended -> lasting.remove(event.key());
-      }
     }
     return events;
   }

@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.core.PublicText;
 import org.alphadelta.core.RemoteSigner;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.ChainId;
@@ -27,11 +26,9 @@ import org.alphadelta.node.p2p.PeerConnection;
 import org.alphadelta.node.p2p.mesh.Peers;
 import org.alphadelta.node.p2p.tunnel.Neighbor;
 import org.alphadelta.protocol.governance.Approval;
-import org.alphadelta.protocol.governance.ChangeProposal;
 import org.alphadelta.protocol.governance.GovernanceState;
 import org.alphadelta.protocol.governance.Proposal;
 import org.alphadelta.protocol.governance.Tally;
-import org.alphadelta.protocol.governance.ValidatorChange;
 import org.alphadelta.protocol.ledger.ChainHead;
 import org.alphadelta.signer.SignerChannels;
 
@@ -42,20 +39,17 @@ import org.alphadelta.signer.SignerChannels;
 final class NodeFacts {
   private final NodeSetup setup;
   private final Map<ChainId, CatchUpMeter> meters = new HashMap<>();
-  private Optional<ValidatorKeys> keys = Optional.empty();
+  private final Optional<ValidatorKeys> keys;
   private HealthSnapshot.Usage heap = HealthSnapshot.Usage.UNKNOWN;
   private HealthSnapshot.Usage descriptors = HealthSnapshot.Usage.UNKNOWN;
 
   NodeFacts(NodeSetup setup) {
     this.setup = setup;
+    this.keys = setup.environment().keys();
   }
 
-  void setKeys(Optional<ValidatorKeys> ofTerm) {
-    keys = ofTerm;
-  }
-
-  /** Returns the validator's current key, if this node may sign now. */
-  Optional<Signer> signer() {
+  /** Returns the validator's current key, or empty on an observer. */
+  private Optional<Signer> signer() {
     return keys.map(ValidatorKeys::current);
   }
 
@@ -66,41 +60,29 @@ final class NodeFacts {
   }
 
   long nowMillis() {
-    return setup.firstTerm().journaling().clock().millis();
+    return setup.journaling().clock().millis();
+  }
+
+  Optional<HealthSnapshot.Signer> signerHealth() {
+    return signer().orElse(null) instanceof RemoteSigner remote
+        ? Optional.of(
+            new HealthSnapshot.Signer(
+                remote.isConnected(),
+                remote.describeRequestsAwaitingApproval(),
+                SignerChannels.of(keys).flatMap(SignerChannels::refusal),
+                remote.problems(),
+                remote.singlePointsOfFailure()))
+        : Optional.empty();
   }
 
   HealthSnapshot.Machine machineHealth() {
-    Optional<HealthSnapshot.Signer> signer =
-        signer().orElse(null) instanceof RemoteSigner remote
-            ? Optional.of(
-                new HealthSnapshot.Signer(
-                    remote.isConnected(),
-                    remote.describeRequestsAwaitingApproval(),
-                    SignerChannels.of(keys).flatMap(SignerChannels::refusal)))
-            : Optional.empty();
     return new HealthSnapshot.Machine(
         setup.volumes().get(),
         heap,
         descriptors,
-        signer,
+        signerHealth(),
         setup.watchdog().worstHang(),
         setup.watchdog().detectRecentProcessPause());
-  }
-
-  Optional<HealthSnapshot.Seat> seatHealth() {
-    return setup
-        .seat()
-        .get()
-        .map(
-            seat ->
-                new HealthSnapshot.Seat(
-                    seat.holder().isPresent(),
-                    seat.trouble().map(PublicText::toString),
-                    seat.asynchronous() ? Optional.of(SeatStatus.ASYNCHRONOUS) : Optional.empty(),
-                    seat.isHeldHere(),
-                    seat.obstacle(),
-                    seat.forgery(),
-                    seat.describeUnreadyStandbys()));
   }
 
   HealthSnapshot.Peers peerHealth(Peers.Connections connections, Optional<GenesisPairId> current) {
@@ -202,33 +184,9 @@ final class NodeFacts {
     return keys.flatMap(own -> own.findSignerIn(committee)).map(Signer::publicKey);
   }
 
-  /** Returns the current key of this node's validator. A standby machine takes it from Alpha. */
-  Optional<PublicKey> currentValidatorKey(Optional<ChainHead> alpha) {
-    return signer()
-        .map(Signer::publicKey)
-        .or(() -> ownKey(alpha.map(ChainHead::committee).orElse(Committee.EMPTY)));
-  }
-
-  /** A successor inherits the identity, but its key is not this validator's. */
-  Optional<PublicKey> ownKey(Committee committee) {
-    return setup
-        .currentNames()
-        .ownKey(setup.chains().heights().isValidatorKeyReplaced() ? Committee.EMPTY : committee);
-  }
-
-  /**
-   * Notes whether a replacement has ended the home's newest key, or a key that it has rotated to.
-   */
-  void markReplacedIfKeyEnded(ChainHead alpha) {
-    var changes = alpha.state().governance().changes();
-    Optional<ChangeProposal> end =
-        setup.currentNames().ownKey(Committee.EMPTY).flatMap(changes::findChangeThatRemoved);
-    while (end.isPresent() && end.get().change() instanceof ValidatorChange.Rotate rotation) {
-      end = changes.findChangeThatRemoved(rotation.application().key());
-    }
-    if (end.isPresent() && end.get().change() instanceof ValidatorChange.Replace) {
-      setup.chains().heights().markValidatorKeyReplaced();
-    }
+  /** Returns the current key of this node's validator. */
+  Optional<PublicKey> currentValidatorKey() {
+    return signer().map(Signer::publicKey);
   }
 
   private HealthSnapshot.CatchUp measureCatchUp(ChainHead head, long lag) {
@@ -280,7 +238,7 @@ final class NodeFacts {
             alpha.committeeBeforeSplit(),
             alpha.parameters().freeze(),
             alpha.height()),
-        currentValidatorKey(Optional.of(alpha))
+        currentValidatorKey()
             .filter(alpha.committee()::contains)
             .filter(self -> state.vote(proposal.id(), self).isEmpty())
             .isPresent(),

@@ -18,6 +18,7 @@ import org.alphadelta.node.chain.pair.PairWiring;
 import org.alphadelta.node.p2p.mesh.Peers;
 import org.alphadelta.node.runtime.NodeEnvironment;
 import org.alphadelta.node.runtime.Stop;
+import org.alphadelta.node.voting.CertificateAssembler;
 import org.alphadelta.protocol.genesis.FollowPolicy;
 import org.alphadelta.protocol.genesis.GenesisPair;
 import org.alphadelta.protocol.genesis.PairStatus;
@@ -60,11 +61,11 @@ final class PairLauncher {
     this.migrators =
         new StateMigrators(
             node, new ChainEnvironment(environment, setup.chains()), children.fetcher(), pairs);
-    this.gate = StartGate.closed(true);
+    this.gate = StartGate.closed(children.validator().upgrade().isPresent());
   }
 
-  StartGate gate() {
-    return gate;
+  OpenPairs pairs() {
+    return pairs;
   }
 
   StateMigrators migrators() {
@@ -147,8 +148,7 @@ final class PairLauncher {
     gate = change.apply(gate);
     if (gate.isOpen() && pairs.current().isEmpty()) {
       StartGate.Start start =
-          gateWithCurrentPairFromDisk()
-              .chooseStart(ChainDirectory.readAllPairs(environment.disk(), environment.home()));
+          gate.chooseStart(ChainDirectory.readAllPairs(environment.disk(), environment.home()));
       if (!needsSnapshot(start)) {
         startChains(start);
       } else if (gate.verified().isPresent()) {
@@ -160,22 +160,6 @@ final class PairLauncher {
           .filter(verified -> !pairs.contains(verified.pair().id()))
           .ifPresent(this::followUpgrade);
     }
-  }
-
-  /**
-   * A cluster's machine starts without its database, so only its files show the upgrades that it
-   * has followed.
-   */
-  private StartGate gateWithCurrentPairFromDisk() {
-    GenesisPairId known =
-        gate.upgraded().orElseGet(() -> gate.verified().orElseThrow().pair().id());
-    Optional<GenesisPairId> later =
-        setup
-            .follow()
-            .cluster()
-            .flatMap(any -> new ChainPointer(environment.disk(), environment.home()).read())
-            .filter(pair -> pair.isLaterThan(known) && setup.follow().runs().test(pair.network()));
-    return later.isPresent() ? gate.withUpgradeRecovered(later) : gate;
   }
 
   /**
@@ -266,11 +250,13 @@ final class PairLauncher {
             ChainPair.create(
                 pair,
                 followPolicy(),
+                pairs.findLastAlphaHeight(id),
                 new ChainEnvironment(environment, setup.chains()),
                 new PairWiring(
                     node.messageAdapter(ChainPair.Notification.class, Node.FromPair::new),
                     children.peers(),
-                    children.relays())),
+                    children.relays(),
+                    children.validator().buildWiring(children.peers()))),
             "pair-" + id.directory(),
             DispatcherSelector.fromConfig("adn-agreement-dispatcher"));
     node.watch(ref);
@@ -278,6 +264,7 @@ final class PairLauncher {
       pairs.startDelta(id);
     }
     pairs.add(id, ref);
+    children.validator().assembler().tell(new CertificateAssembler.Opened(id, ref));
     migrators.onPairOpened(pair);
   }
 

@@ -11,7 +11,6 @@ import java.util.stream.Stream;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
-import org.alphadelta.core.Signer;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
@@ -21,18 +20,15 @@ import org.alphadelta.core.chain.Member;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.ValidatorNames;
 import org.alphadelta.core.condition.Condition;
-import org.alphadelta.core.crypto.ValidatorKeys;
 import org.alphadelta.journal.Streams;
 import org.alphadelta.node.bootstrap.GenesisFetcher;
 import org.alphadelta.node.bootstrap.GenesisStore;
 import org.alphadelta.node.bootstrap.ServedGenesis;
-import org.alphadelta.node.chain.monitor.Activity;
 import org.alphadelta.node.chain.pair.ChainPair;
 import org.alphadelta.node.chain.pair.EvidenceKeeper;
 import org.alphadelta.node.health.AwaitedAccounts;
 import org.alphadelta.node.health.HealthSnapshot;
 import org.alphadelta.node.health.MachineReport;
-import org.alphadelta.node.health.MachineReports;
 import org.alphadelta.node.p2p.mesh.Peers;
 import org.alphadelta.node.p2p.mesh.UpgradeAnnouncements;
 import org.alphadelta.node.root.NodePort.Offence;
@@ -141,9 +137,6 @@ final class StatusBoard {
   void onChainAdvanced(ChainPair.Advanced advanced) {
     ChainPair.Advanced before = chains.put(advanced.pair().chain(advanced.kind()), advanced);
     ChainHead head = advanced.view().head();
-    if (advanced.kind() == ChainKind.ALPHA) {
-      facts.markReplacedIfKeyEnded(head);
-    }
     if (advanced.kind() == ChainKind.ALPHA
         && (before == null || !before.view().head().committee().equals(head.committee()))) {
       long known = before == null ? 0 : before.view().height();
@@ -190,14 +183,6 @@ final class StatusBoard {
             .toList();
   }
 
-  /** Forgets the reports of the last term's actors. Their successors report only changes. */
-  void resetForNewTerm(Optional<ValidatorKeys> keys) {
-    facts.setKeys(keys);
-    aboutProposals = List.of();
-    foreseen.clear();
-    evidence.keySet().forEach(kind -> offenders.expectReplay(Streams.evidence(kind)));
-  }
-
   void setUpgradeObstacles(UpgradeProtocol.Foreseen now) {
     foreseen.put(now.source(), now.obstacles());
   }
@@ -232,16 +217,7 @@ final class StatusBoard {
   }
 
   void onEvidence(EvidenceKeeper.Notification notification) {
-    // The next term's journal may lack the evidence for an alarm that this machine still raises.
-    List<PublicKey> alarming = new ArrayList<>(offenders.expireAndList());
-    notification.evidence().forEach(one -> alarming.remove(one.offender()));
-    evidence.merge(
-        notification.kind(),
-        notification.evidence(),
-        (before, now) ->
-            Stream.concat(
-                    before.stream().filter(one -> alarming.contains(one.offender())), now.stream())
-                .toList());
+    evidence.put(notification.kind(), notification.evidence());
     offenders.recordOffences(
         Streams.evidence(notification.kind()),
         notification.evidence().stream()
@@ -276,7 +252,7 @@ final class StatusBoard {
     return new HealthSnapshot(
         facts.nowMillis(),
         current.map(GenesisPairId::network).orElse(pins.network()),
-        facts.currentValidatorKey(alphaHead(current)),
+        facts.currentValidatorKey(),
         current.isEmpty() && searching
             ? Optional.of(
                 new HealthSnapshot.Search(sought, genesis.have(), genesis.sentence(), unpinned))
@@ -292,8 +268,7 @@ final class StatusBoard {
         current.map(awaited::get),
         offenders.expireAndList(),
         facts.machineHealth(),
-        facts.seatHealth(),
-        setup.machines().map(MachineReports::health));
+        setup.machines().map(reports -> reports.health(facts.signerHealth())));
   }
 
   /** Leaves this machine's state where its siblings get it from, if it has any. */
@@ -355,7 +330,7 @@ final class StatusBoard {
             .flatMap(UpgradeProgress::target)
             .filter(target -> current.filter(target::isLaterThan).isPresent())
             .isPresent();
-    Optional<PublicKey> self = facts.currentValidatorKey(alpha);
+    Optional<PublicKey> self = facts.currentValidatorKey();
     if (hasBegun || setup.follow().isArchive()) {
       return Optional.empty();
     }
@@ -379,7 +354,7 @@ final class StatusBoard {
   }
 
   NodeStatus buildStatus(Optional<GenesisPairId> current, List<Condition> conditions) {
-    Optional<PublicKey> self = facts.signer().map(Signer::publicKey);
+    Optional<PublicKey> self = facts.currentValidatorKey();
     boolean hasSplit = alphaHead(current).filter(head -> head.split().isPresent()).isPresent();
     return new NodeStatus(
         current.map(GenesisPairId::network).orElse(setup.environment().pins().network()),
@@ -388,7 +363,7 @@ final class StatusBoard {
         setup.version(),
         setup.peers().nodeKey(),
         self,
-        facts.currentValidatorKey(alphaHead(current)).map(key -> identity(key, current)),
+        facts.currentValidatorKey().map(key -> identity(key, current)),
         phase(current),
         current,
         genesis,
@@ -411,8 +386,7 @@ final class StatusBoard {
         setup.volumes().get().stream().mapToLong(HealthSnapshot.Volume::freeMib).min().orElse(0)
             << 20,
         conditions,
-        setup.seat().get(),
-        setup.machines().map(MachineReports::health));
+        setup.machines().map(reports -> reports.health(facts.signerHealth())));
   }
 
   private ValidatorId identity(PublicKey key, Optional<GenesisPairId> current) {
@@ -434,21 +408,17 @@ final class StatusBoard {
 
   private ChainProgress progress(ChainPair.Advanced chain) {
     Committee next = chain.view().head().committee();
-    // A chain whose disk hangs cannot report that the machine has lost its seat.
-    Activity activity =
-        facts.signer().isPresent() ? chain.activity() : chain.activity().withoutKey();
     return new ChainProgress(
         chain.pair(),
         chain.kind(),
         chain.view().height(),
         chain.view().headHash(),
         chain.view().head().chain().genesis(),
-        facts
-            .signingKeyIn(next)
-            .or(() -> facts.seatHealth().flatMap(standby -> facts.ownKey(next)))
-            .flatMap(next::role),
-        activity.orStalledOrSyncing(
-            chain.liveness().stalled(), chain.freshness().isBehind(chain.clockAheadMillis())),
+        facts.signingKeyIn(next).flatMap(next::role),
+        chain
+            .activity()
+            .orStalledOrSyncing(
+                chain.liveness().stalled(), chain.freshness().isBehind(chain.clockAheadMillis())),
         chain.disabled(),
         chain.round(),
         chain.view().signedHeight(),

@@ -30,7 +30,7 @@ import org.alphadelta.storage.disk.Underway.Kind;
  * <p>The actor that evaluates conditions may itself be held up by a hang or a pause. So the
  * watchdog keeps each such period, with its own times, until that actor takes it.
  */
-public final class Watchdog implements Vitals, AutoCloseable {
+public final class Watchdog implements AutoCloseable {
   static final int SLOW_SECONDS = 2;
   static final int DISK_SECONDS = 5;
 
@@ -102,7 +102,7 @@ public final class Watchdog implements Vitals, AutoCloseable {
               @Override
               public Behavior<T> aroundReceive(
                   TypedActorContext<T> context, T message, ReceiveTarget<T> target) {
-                try (Underway handling = Underway.beginMessageHandling(name)) {
+                try (Underway handling = Underway.beginActorWork(name)) {
                   return target.apply(context, message);
                 }
               }
@@ -177,14 +177,9 @@ public final class Watchdog implements Vitals, AutoCloseable {
     return hang;
   }
 
-  @Override
+  /** Returns a sentence, without paths, about an actor or disk that does not respond. */
   public Optional<String> whyStuck() {
     return hang.filter(Hang::isStuck).map(Hang::sentence);
-  }
-
-  @Override
-  public boolean isDoingLongWork() {
-    return operations.get().stream().anyMatch(one -> one.kind() == Kind.LONG_WORK);
   }
 
   private void run() {
@@ -206,10 +201,9 @@ public final class Watchdog implements Vitals, AutoCloseable {
     List<Underway> open = operations.get();
     List<Kind> lasting = open.stream().filter(ages::containsKey).map(Underway::kind).toList();
     boolean isBusy = lasting.contains(Kind.LONG_WORK);
-    boolean excusesActors = isBusy || lasting.contains(Kind.REMOTE);
     Map<Underway, Integer> next = new LinkedHashMap<>();
     for (Underway one : open) {
-      int step = one.kind() == Kind.ACTOR && excusesActors ? 0 : 1;
+      int step = one.kind() == Kind.ACTOR && isBusy ? 0 : 1;
       next.put(one, one.takeProgressFlag() ? 0 : ages.getOrDefault(one, -1) + step);
     }
     ages = next;
@@ -248,7 +242,6 @@ public final class Watchdog implements Vitals, AutoCloseable {
     soundDiskSeconds = call.isPresent() ? 0 : IntMath.saturatedAdd(soundDiskSeconds, 1);
     return call.map(
             one -> new Hang(one.kind(), describeComponent(one), slowDiskSeconds, Hang.Level.SLOW))
-        .or(() -> findLongestHang(Kind.REMOTE, PATIENT_SECONDS))
         .or(
             () ->
                 actor.map(
@@ -286,8 +279,6 @@ public final class Watchdog implements Vitals, AutoCloseable {
       return "the actor " + operation.subject();
     } else if (operation.kind() == Kind.LONG_WORK) {
       return operation.subject();
-    } else if (operation.kind() == Kind.REMOTE) {
-      return "the database";
     }
     Path path = Path.of(operation.subject());
     return path.startsWith(home) && !path.equals(home)

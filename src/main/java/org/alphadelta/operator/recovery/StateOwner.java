@@ -1,8 +1,7 @@
 package org.alphadelta.operator.recovery;
 
 import java.io.Closeable;
-import java.io.IOException;
-import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,12 +13,7 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.node.cluster.DatabaseRecords;
-import org.alphadelta.node.cluster.PausedDatabase;
-import org.alphadelta.node.config.NodeConfig;
 import org.alphadelta.operator.access.HomeFiles;
-import org.alphadelta.operator.access.ScratchFolder;
-import org.alphadelta.operator.access.SharedRecords;
 import org.alphadelta.operator.backup.SignStates;
 import org.alphadelta.protocol.consensus.message.Position;
 import org.alphadelta.protocol.consensus.message.SigningStep;
@@ -27,9 +21,11 @@ import org.alphadelta.protocol.consensus.signing.SignRecord;
 import org.alphadelta.protocol.genesis.UpgradeCertificate;
 import org.alphadelta.protocol.genesis.UpgradeCertificates;
 import org.alphadelta.protocol.ledger.proof.CommitteeChange;
+import org.alphadelta.signer.serve.GuardState;
 import org.alphadelta.signer.serve.SignerHome;
 import org.alphadelta.signer.serve.StateMaintenance;
 import org.alphadelta.signer.serve.StateStore;
+import org.alphadelta.signer.serve.ValidatorState;
 import org.alphadelta.storage.chain.ChainPointer;
 import org.alphadelta.storage.chain.StoredBlocks;
 import org.alphadelta.storage.disk.FileDisk;
@@ -38,7 +34,6 @@ import org.alphadelta.storage.disk.HomeLock;
 import org.alphadelta.storage.genesis.CertificateStore;
 import org.alphadelta.storage.genesis.GenesisFiles;
 import org.alphadelta.storage.genesis.GenesisSummary;
-import org.alphadelta.storage.signing.FollowedCommittee;
 import org.alphadelta.storage.signing.Recovery;
 import org.alphadelta.storage.signing.SigningHistory;
 import org.alphadelta.storage.signing.SigningHold;
@@ -52,8 +47,8 @@ sealed interface StateOwner extends Closeable {
   Position CHAIN_START = new Position(1, 0, SigningStep.NONE);
 
   /**
-   * Returns the origin of the owner's files, or of a copy of the database's. That of a signer only
-   * names its directory and its validator.
+   * Returns the origin of the owner's files. That of a signer only names its directory and its
+   * validator.
    */
   SigningOrigin origin();
 
@@ -132,31 +127,32 @@ sealed interface StateOwner extends Closeable {
   }
 
   static StateOwner of(SignerHome signer) {
+    StateStore store = signer.openStateForRecovery();
+    ValidatorState state = store.readValidator();
+    if (state.stopped() || state.hasMovedAway()) {
+      store.close();
+      throw state.stopped()
+          ? stoppedError(signer.root())
+          : OperatorError.no(state.suspension().orElseThrow().message());
+    }
     return new AtSigner(
-        new SigningOrigin(signer.disk(), signer.layout(), signer.readSettings().identity()),
+        new SigningOrigin(signer.disk(), signer.layout(), state.validator()),
         signer.readSettings().publicKeys(),
-        signer.openState());
+        store);
+  }
+
+  static OperatorError stoppedError(Path home) {
+    return OperatorError.no(
+        home
+            + " has stopped signing for good, and no recovery changes that. Go on with docs/runbooks/lost-quorum.md.");
   }
 
   static StateOwner of(HomeLayout home) {
-    SharedRecords.requireNotClustered(home);
     SigningHold.of(home).requireNotRetired();
     return new InHome(
         new SigningOrigin(new FileDisk(), home, requireValidatorId(home)),
         readPublicKeys(home),
         HomeFiles.lock(home));
-  }
-
-  static StateOwner of(NodeConfig machine, PausedDatabase database) throws IOException {
-    ValidatorId validator = requireValidatorId(machine.home());
-    ScratchFolder scratch = new ScratchFolder(Files.createTempDirectory("adn"));
-    HomeLayout copy = new HomeLayout(scratch.path());
-    DatabaseRecords.copySigningFiles(machine, copy);
-    return new InDatabase(
-        database,
-        new SigningOrigin(new FileDisk(), copy, validator),
-        readPublicKeys(machine.home()),
-        scratch);
   }
 
   private static ValidatorId requireValidatorId(HomeLayout home) {
@@ -172,12 +168,17 @@ sealed interface StateOwner extends Closeable {
     return home.validatorKeyFiles().readPublicKeys();
   }
 
-  /** A remote signer. */
+  /** A signer, remote or built in. */
   record AtSigner(SigningOrigin origin, List<PublicKey> keys, StateStore store)
       implements StateOwner {
     @Override
     public SigningHistory readHistory() {
       return store.readValidator().history();
+    }
+
+    @Override
+    public List<SignRecord> readSignStates() {
+      return store.readChains().stream().map(GuardState::record).toList();
     }
 
     @Override
@@ -195,9 +196,10 @@ sealed interface StateOwner extends Closeable {
       List<CommitteeChange> committees = new ArrayList<>();
       heights.alphaSplitIfDeltaOpen().ifPresent(committees::add);
       for (ChainTip tip : tips) {
-        var followed = new FollowedCommittee(origin.disk(), origin.home(), tip.chain());
+        Optional<CommitteeChange> followed =
+            store.readChain(tip.chain()).flatMap(GuardState::lastChange);
         // A node that may be out of date must not lead the signer back to keys that have left.
-        if (tip.hasSafeWatermark() || epoch(tip.lastChange()) >= epoch(followed.read())) {
+        if (tip.hasSafeWatermark() || epoch(tip.lastChange()) >= epoch(followed)) {
           tip.lastChange().ifPresent(committees::add);
         }
       }
@@ -214,22 +216,7 @@ sealed interface StateOwner extends Closeable {
     }
   }
 
-  /** The database of a cluster whose machines have the keys. */
-  record InDatabase(
-      PausedDatabase database, SigningOrigin origin, List<PublicKey> keys, ScratchFolder scratch)
-      implements StateOwner {
-    @Override
-    public void applyRecovery(Recovery recovery) {
-      database.applyRecoveryAndWaiveReports(origin, recovery);
-    }
-
-    @Override
-    public void close() throws IOException {
-      scratch.close();
-    }
-  }
-
-  /** The home of a single machine that has the keys. */
+  /** The home of a node that has the keys. */
   record InHome(SigningOrigin origin, List<PublicKey> keys, HomeLock lock) implements StateOwner {
     /** A home that signs on its own account no longer awaits a move. */
     @Override

@@ -132,8 +132,8 @@ private void store(long incarnation, OwnMessage last) {
   run.add(new Event.StateShared("v1", ChainName.ALPHA, incarnation, last.position(), Optional.of(last)));
 }
 
-private static OwnMessage prevote(long height, Optional<Hash> block) {
-  return PREVOTE;
+private OwnMessage prevote(long height, Optional<Hash> block) {
+  return new OwnMessage.OfVote(run.vote("v1", ChainName.ALPHA, HandMadeRun.prevote(height, 0), block.orElse(null)));
 }
 
 @ParameterizedTest

@@ -104,7 +104,7 @@ public final class Cluster {
   public void addKeyToBuiltInSigners() {
     SignerHost.addKeyFile(
         terminal(machines.getFirst()),
-        machines.stream().map(one -> one.path().resolve("signer")).toList());
+        machines.stream().map(one -> one.layout().builtInSigner()).toList());
   }
 
   private Terminal terminal(NodeHome machine) {

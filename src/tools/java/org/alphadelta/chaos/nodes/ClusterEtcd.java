@@ -1,4 +1,5 @@
 package org.alphadelta.chaos.nodes;
+import org.alphadelta.harness.EtcdCluster;
 import org.alphadelta.signer.etcd.EtcdAccess;
 import org.alphadelta.harness.simulator.Simulation;
 import org.alphadelta.harness.simulator.ClusterCalls;
@@ -15,6 +16,7 @@ import java.util.List;
  */
 public final class ClusterEtcd {
   private static final int QUORUM_HOSTS = 3;
+private static final String OWN_HOST = "(own host)";
 
   private final List<String> hosts;
   private final Path folder;
@@ -24,9 +26,10 @@ public final class ClusterEtcd {
   /** Writes the settings, and starts all members. */
   ClusterEtcd(RunContext run, List<NodeHome> machines) {
     NodeHome first = machines.getFirst();
-    this.hosts = machines.size() < QUORUM_HOSTS ? List.of("etcd") : machines.stream().limit(QUORUM_HOSTS).map(NodeHome::name).toList();
+    this.hosts = machines.size() < QUORUM_HOSTS ? List.of(OWN_HOST) : machines.stream().limit(QUORUM_HOSTS).map(NodeHome::name).toList();
     this.folder = first.siblingPath("etcd");
-    REAL
+    List<String> names = machines.stream().limit(hosts.size()).map(one -> one.name() + "-etcd").toList();
+EtcdCluster.writeSettings(run.terminal(), folder, names, first.member().p2pPort());
     if (Simulation.isActive()) {
       SigningTap tap = new SigningTap(run, first);
       SimulatedEtcd simulated = new SimulatedEtcd(hosts.size(), tap::onStored);
@@ -34,7 +37,9 @@ public final class ClusterEtcd {
       EtcdAccess.read(folder).endpoints().forEach(one -> ClusterCalls.serveEtcd(one, simulated));
       this.members = simulated;
     } else {
-      this.members = REAL2;
+      EtcdCluster real = new EtcdCluster(run.terminal(), run.processes(), folder, names, run::logFile);
+real.startAll();
+this.members = real;
     }
   }
 

@@ -87,7 +87,7 @@ record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
     run.terminal()
         .shell("cp -pRT %s %s", node.path().resolve("keys"), node.siblingPath("saved-keys"));
     if (hasBuiltInSigner()) {
-      Path signer = node.path().resolve("signer");
+      Path signer = node.layout().builtInSigner();
       run.terminal()
           .shell(
               "mkdir -p -m 700 %s; cp -pR %s %s %s",
@@ -107,7 +107,7 @@ record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
     run.terminal()
         .shell("cp -pRT %s %s", node.siblingPath("saved-keys"), node.path().resolve("keys"));
     if (hasBuiltInSigner()) {
-      run.terminal().shell("cp -pRT %s %s", savedSigner(), node.path().resolve("signer"));
+      run.terminal().shell("cp -pRT %s %s", savedSigner(), node.layout().builtInSigner());
     }
   }
 

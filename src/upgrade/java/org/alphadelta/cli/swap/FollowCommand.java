@@ -47,6 +47,9 @@ import org.alphadelta.protocol.genesis.Trust;
 import org.alphadelta.protocol.genesis.UpgradeCertificate;
 import org.alphadelta.protocol.genesis.UpgradeCertificates;
 import org.alphadelta.protocol.governance.Progression;
+import org.alphadelta.signer.serve.Approvals;
+import org.alphadelta.signer.serve.Permission;
+import org.alphadelta.signer.serve.SignerHome;
 import org.alphadelta.storage.disk.HomeLayout;
 import org.alphadelta.storage.disk.ReadOnlyDisk;
 import org.alphadelta.storage.genesis.CertificateStore;
@@ -122,7 +125,7 @@ final class FollowCommand extends AdnCommand {
       return ExitCode.DONE;
     }
     NodeHttpClient admin = AdminAccess.adminClient(existing.root(), shell());
-    StatusJson status = fetchHolderStatus(admin);
+    StatusJson status = admin.get(STATUS, StatusJson.class);
     GenesisPairId current =
         status
             .pair()
@@ -141,7 +144,6 @@ final class FollowCommand extends AdnCommand {
     requireNodeCanRun(missed, status);
     boolean handedOver = Progression.isNeverUpgraded(last.network());
     if (handedOver) {
-      requireSeatHeldIfClustered(admin.get(STATUS, StatusJson.class));
       requireMainnetCanStart(existing);
     }
     if (!config.settings().get(ConfigKeys.P2P_GUARDED_PEERS).isEmpty()) {
@@ -159,7 +161,7 @@ final class FollowCommand extends AdnCommand {
             "note: the node must get the parameter files from its peers: "
                 + notCopied.getMessage());
       }
-      followAndAwaitUpgrade(upgrade, admin);
+      followAndAwaitUpgrade(upgrade, admin, config);
     }
     print(
         handedOver
@@ -232,25 +234,6 @@ final class FollowCommand extends AdnCommand {
     } catch (OperatorError | ConfigException unproven) {
       return false;
     }
-  }
-
-  /** Returns the status of the node that carries out upgrades. In a cluster, that is the holder. */
-  private static StatusJson fetchHolderStatus(NodeHttpClient admin) {
-    StatusJson own = admin.get(STATUS, StatusJson.class);
-    return own.seat().isPresent() ? admin.get("/v1/admin/holder/status", StatusJson.class) : own;
-  }
-
-  private static void requireSeatHeldIfClustered(StatusJson status) {
-    status
-        .seat()
-        .filter(seat -> !seat.held())
-        .ifPresent(
-            seat -> {
-              throw OperatorError.no(
-                  "A handover to mainnet ends the cluster. Stop the standbys, and run the command on the machine that holds the seat"
-                      + seat.holder().map(name -> ", which is " + name).orElse("")
-                      + ".");
-            });
   }
 
   /** Returns the proven upgrades from the current chains on, oldest first. */
@@ -343,10 +326,11 @@ final class FollowCommand extends AdnCommand {
   }
 
   /**
-   * Gives the node the choice, and waits by reading its status. A restart or a takeover forgets the
-   * choice until it is journaled, so the choice is sent again if the status suggests one.
+   * Gives the node the choice, and waits by reading its status. A restart forgets the choice until
+   * it is journaled, so the choice is sent again if the status suggests one.
    */
-  private void followAndAwaitUpgrade(UpgradeCertificate upgrade, NodeHttpClient admin)
+  private void followAndAwaitUpgrade(
+      UpgradeCertificate upgrade, NodeHttpClient admin, NodeConfig config)
       throws InterruptedException {
     GenesisPairId target = UpgradeCertificates.successor(upgrade.terms());
     boolean isHandover = Progression.isNeverUpgraded(target.network());
@@ -359,9 +343,9 @@ final class FollowCommand extends AdnCommand {
     int idlePolls = 0;
     Optional<List<Long>> heights = Optional.empty();
     boolean isAccepted = false;
-    Optional<Long> epoch = Optional.empty();
     do {
-      Optional<StatusJson> now = deadline.tryRequest(() -> Optional.of(fetchHolderStatus(admin)));
+      Optional<StatusJson> now =
+          deadline.tryRequest(() -> Optional.of(admin.get(STATUS, StatusJson.class)));
       if (isHandover
           ? findMainnetPair().isPresent()
           : now.flatMap(StatusJson::pair)
@@ -386,13 +370,11 @@ final class FollowCommand extends AdnCommand {
                 + " before its last recovery. Stop the node, run 'adn signer recover' with a node of those chains, and start it.");
       }
       boolean awaitsSigner = obstacle.equals(Obstacle.Kind.SIGNER_AWAITED.label());
-      if (awaitsSigner && signerPolls == 0) {
+      if (awaitsSigner && signerPolls == 0 && config.hasRemoteSigner()) {
         printNote(
             "Waiting for the signer. Its operator must approve the certificate that 'adn signer approvals' lists.");
       }
-      Optional<Long> epochNow = now.flatMap(StatusJson::seat).map(seat -> seat.epoch());
-      isAccepted &= now.isPresent() && epochNow.equals(epoch);
-      epoch = epochNow;
+      isAccepted &= now.isPresent();
       Optional<List<Long>> heightsNow =
           now.map(one -> Json.mapList(one.chains(), ChainStatusJson::height));
       idlePolls = heightsNow.equals(heights) ? idlePolls + 1 : 0;
@@ -408,6 +390,10 @@ final class FollowCommand extends AdnCommand {
         if (!isAccepted || isReminderDue) {
           admin.post(
               "/v1/admin/upgrades/follow?skip_closing=" + skips, BINARY, upgrade.canonical());
+          if (!isAccepted && config.hasBuiltInSigner()) {
+            Approvals.recordCommand(
+                SignerHome.of(config.home().builtInSigner()), Permission.forCertificate(upgrade));
+          }
           isAccepted = true;
         }
       } catch (OperatorError notNow) {
