@@ -18,7 +18,7 @@ import org.alphadelta.protocol.wire.ListenAddress;
  * content instead of changing one.
  */
 @Encoded(maxBytes = MachineMessage.MAX_BYTES)
-public record MachineMessage(@Field(1) ListenAddress from, @Field(2) Content content)
+public record MachineMessage(@Field(1) ListenAddress from, @Field(9) Content content)
     implements Canonical {
   /** Leaves room for Akka's headers in its frame of 256 KiB. */
   static final int MAX_BYTES = 240 * 1024;

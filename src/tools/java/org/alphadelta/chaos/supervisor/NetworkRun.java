@@ -166,8 +166,13 @@ public final class NetworkRun {
   /** Returns one sentence for each thing that this machine or this build lacks for a scenario. */
   public static List<String> missingPrerequisites(Scenario scenario) {
     List<String> lacks = new ArrayList<>();
+    if (!Simulation.isActive()
+        && scenario.network().clustered().stream().anyMatch(scenario.firstStage()::usesEtcd)
+        && !EtcdCluster.isInstalled()) {
+      lacks.add(
+          "This cluster needs etcd. Install the Debian packages etcd-server and etcd-client, or use --on sim.");
+    }
 
-    
     if (!scenario.deployment().tokens().isEmpty() && SignerSetup.findSoftHsm().isEmpty()) {
       lacks.add("A token needs SoftHSM. Install the Debian package softhsm2.");
     }
