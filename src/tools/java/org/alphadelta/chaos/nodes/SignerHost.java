@@ -99,8 +99,8 @@ public final class SignerHost {
   void addOtherSigners(ClusterEtcd etcd) {
     for (int i = 1; i < hosts.size(); i++) {
       terminal.adn(
-          "signer add s%s --home %s --out %s %s",
-          i + 1, home, homeOf(hosts.get(i)), i == 1 ? etcd.option() : List.of());
+          "signer add %s --home %s --out %s %s",
+          "s" + (i + 1), home, homeOf(hosts.get(i)), i == 1 ? etcd.option() : List.of());
     }
   }
 
