@@ -2,7 +2,7 @@ package org.alphadelta.harness;
 
 /** The members of one etcd, real or simulated. They are numbered from 0, and all methods block. */
 public interface Etcd {
-  /** Starts a member that does not run. */
+  /** Starts a member, unless it runs. */
   void start(int member);
 
   void kill(int member);
