@@ -61,7 +61,7 @@ class SeededCheckBugsTest {
           new Hint("JOURNAL_.*_SIGNER", "alarms remote-signer signer-power-cuts"),
           new Hint("JOURNAL_.*", "missed-heights power-cuts"),
           new Hint("SHARED_.*", "etcd-faults cluster-faults"),
-new Hint("UPGRADE_SURVIVES_.*", "stale-copies refusals"),
+          new Hint("UPGRADE_SURVIVES_.*", "stale-copies refusals"),
           new Hint("REMOVED_KEY_.*", "retired-keys retired-quorum committee"),
           new Hint(".*", "committee refusals retired-keys"));
 

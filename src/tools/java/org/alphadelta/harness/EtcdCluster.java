@@ -63,7 +63,7 @@ public final class EtcdCluster implements Etcd, AutoCloseable {
    */
   public static EtcdCluster start(Path folder, int size) throws IOException {
     Terminal terminal =
-        Terminal.open(folder.resolveSibling(folder.getFileName() + ".sh"), new Terminal.Echo() {});
+        Terminal.open(folder.resolveSibling(folder.getFileName() + ".sh"), command -> {});
     List<String> names = IntStream.range(0, size).mapToObj(member -> "e" + member).toList();
     writeSettings(terminal, folder, names, folder.hashCode());
     EtcdCluster etcd =

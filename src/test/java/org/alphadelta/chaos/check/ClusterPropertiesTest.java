@@ -1,12 +1,10 @@
 package org.alphadelta.chaos.check;
-import org.alphadelta.core.Hash;
-import org.alphadelta.protocol.consensus.message.OwnMessage;
-import java.util.Optional;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.LongStream;
 import org.alphadelta.Records;
 import org.alphadelta.chaos.history.Event;
@@ -16,7 +14,9 @@ import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Observation;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.protocol.consensus.message.OwnMessage;
 import org.alphadelta.protocol.consensus.round.Proposers;
 import org.alphadelta.protocol.genesis.Attestation;
 import org.alphadelta.protocol.genesis.SignedAttestation;
@@ -128,38 +128,42 @@ class ClusterPropertiesTest {
     assertThat(run.verdict("expected-pace/v1")).isEqualTo(expected);
   }
 
-private void store(long incarnation, OwnMessage last) {
-  run.add(new Event.StateShared("v1", ChainName.ALPHA, incarnation, last.position(), Optional.of(last)));
-}
+  private void store(long incarnation, OwnMessage last) {
+    run.add(
+        new Event.StateShared(
+            "v1", ChainName.ALPHA, incarnation, last.position(), Optional.of(last)));
+  }
 
-private OwnMessage prevote(long height, Optional<Hash> block) {
-  return new OwnMessage.OfVote(run.vote("v1", ChainName.ALPHA, HandMadeRun.prevote(height, 0), block.orElse(null)));
-}
+  private OwnMessage prevote(long height, Optional<Hash> block) {
+    return new OwnMessage.OfVote(
+        run.vote("v1", ChainName.ALPHA, HandMadeRun.prevote(height, 0), block.orElse(null)));
+  }
 
-@ParameterizedTest
-@CsvSource({"1, 6, VALID", "1, 5, INVALID", "1, 4, INVALID", "2, 4, VALID", "0, 6, INVALID"})
-void eachStoredStateContinuesTheLastUntilARecovery(long incarnation, long height, Verdict verdict) {
-  store(1, prevote(5, Optional.of(HandMadeRun.A)));
-  store(incarnation, prevote(height, Optional.empty()));
-  assertThat(run.verdict("one-history")).isEqualTo(verdict);
-}
+  @ParameterizedTest
+  @CsvSource({"1, 6, VALID", "1, 5, INVALID", "1, 4, INVALID", "2, 4, VALID", "0, 6, INVALID"})
+  void eachStoredStateContinuesTheLastUntilARecovery(
+      long incarnation, long height, Verdict verdict) {
+    store(1, prevote(5, Optional.of(HandMadeRun.A)));
+    store(incarnation, prevote(height, Optional.empty()));
+    assertThat(run.verdict("one-history")).isEqualTo(verdict);
+  }
 
-@ParameterizedTest
-@CsvSource({"5, VALID", "6, INVALID"})
-void aSignatureIsStoredBeforeItIsGiven(long height, Verdict verdict) {
-  store(1, prevote(5, Optional.empty()));
-  run.add(new Event.SignatureAnswered("v1", ChainName.ALPHA, prevote(height, Optional.empty())));
-  assertThat(run.verdict("one-history")).isEqualTo(verdict);
-}
+  @ParameterizedTest
+  @CsvSource({"5, VALID", "6, INVALID"})
+  void aSignatureIsStoredBeforeItIsGiven(long height, Verdict verdict) {
+    store(1, prevote(5, Optional.empty()));
+    run.add(new Event.SignatureAnswered("v1", ChainName.ALPHA, prevote(height, Optional.empty())));
+    assertThat(run.verdict("one-history")).isEqualTo(verdict);
+  }
 
-@ParameterizedTest
-@CsvSource({"500, VALID", "1500, INVALID"})
-void aReportedStateHasAllThatWasStoredBeforeTheRequest(long askedMillis, Verdict verdict) {
-  store(1, prevote(5, Optional.empty()));
-  run.pass(1_000);
-  store(1, prevote(6, Optional.empty()));
-  run.pass(1_000);
-  run.add(new Event.StateAnswered("v1", ChainName.ALPHA, askedMillis, HandMadeRun.prevote(5, 0)));
-  assertThat(run.verdict("one-history")).isEqualTo(verdict);
-}
+  @ParameterizedTest
+  @CsvSource({"500, VALID", "1500, INVALID"})
+  void aReportedStateHasAllThatWasStoredBeforeTheRequest(long askedMillis, Verdict verdict) {
+    store(1, prevote(5, Optional.empty()));
+    run.pass(1_000);
+    store(1, prevote(6, Optional.empty()));
+    run.pass(1_000);
+    run.add(new Event.StateAnswered("v1", ChainName.ALPHA, askedMillis, HandMadeRun.prevote(5, 0)));
+    assertThat(run.verdict("one-history")).isEqualTo(verdict);
+  }
 }

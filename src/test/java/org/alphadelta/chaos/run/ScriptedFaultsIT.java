@@ -58,8 +58,9 @@ class ScriptedFaultsIT {
   private static final String FOUR = RELAYED + "network.relays = false\n";
   private static final String CLUSTER = "network.clustered = [v1]\n";
   private static final String HOSTS = CLUSTER + "network.machines = 3\n";
-private static final String OF_ETCD = "v1 v1b: etcd-away etcd-slow etcd-member-lost missed no-recent-vote redundancy-lost; *: margin-lost";
-private static final String SIGNER = "network.remote-signers = [v1]\n";
+  private static final String OF_ETCD =
+      "v1 v1b: etcd-away etcd-slow etcd-member-lost missed no-recent-vote redundancy-lost; *: margin-lost";
+  private static final String SIGNER = "network.remote-signers = [v1]\n";
 
   /** These conditions last exactly as long as their fault. */
   private static final Set<String> PERIODS =
@@ -227,16 +228,42 @@ private static final String SIGNER = "network.remote-signers = [v1]\n";
         20,
         "v1: quorum-unheard",
         "v1: chain-stalled node-behind; v1 v1b: redundancy-lost; *: link-slow"),
-    HOST_KILL(TWO + HOSTS, "host-kill, node = v1", 20, "v1: killed; v1b v1c: redundancy-lost etcd-member-lost", "v1: node-behind; v1 v1b v1c: etcd-slow"),
-HOST_PAUSE(TWO + HOSTS, "host-pause, node = v1", 20, "v1: node-paused; v1b v1c: redundancy-lost etcd-member-lost", "v1: node-behind redundancy-lost; v1 v1b v1c: etcd-slow"),
-ONE_SIGNER_KILL(TWO + CLUSTER + "network.redundant-signers = [v1]\n", "signer-kill, node = v1b", 20, "v1 v1b: signer-lost", ""),
-// The etcd of a cluster
-ETCD_KILL(FOUR + CLUSTER, "etcd-kill, node = v1", 20, "v1 v1b: etcd-away missed", OF_ETCD, "stays-live = [v1, v1b]"),
-ETCD_SLOW(FOUR + CLUSTER, "etcd-slow, node = v1", 20, "v1 v1b: etcd-slow", "v1 v1b: missed; *: margin-lost"),
-ETCD_LOST_ANSWERS(FOUR + CLUSTER, "etcd-lost-answers, node = v1", 20, "", OF_ETCD),
-ETCD_LATE_WRITES(FOUR + CLUSTER, "etcd-late-writes, node = v1", 20, "", OF_ETCD),
-// The network
-DROP(
+    HOST_KILL(
+        TWO + HOSTS,
+        "host-kill, node = v1",
+        20,
+        "v1: killed; v1b v1c: redundancy-lost etcd-member-lost",
+        "v1: node-behind; v1 v1b v1c: etcd-slow"),
+    HOST_PAUSE(
+        TWO + HOSTS,
+        "host-pause, node = v1",
+        20,
+        "v1: node-paused; v1b v1c: redundancy-lost etcd-member-lost",
+        "v1: node-behind redundancy-lost; v1 v1b v1c: etcd-slow"),
+    ONE_SIGNER_KILL(
+        TWO + CLUSTER + "network.redundant-signers = [v1]\n",
+        "signer-kill, node = v1b",
+        20,
+        "v1 v1b: signer-lost",
+        ""),
+    // The etcd of a cluster
+    ETCD_KILL(
+        FOUR + CLUSTER,
+        "etcd-kill, node = v1",
+        20,
+        "v1 v1b: etcd-away missed",
+        OF_ETCD,
+        "stays-live = [v1, v1b]"),
+    ETCD_SLOW(
+        FOUR + CLUSTER,
+        "etcd-slow, node = v1",
+        20,
+        "v1 v1b: etcd-slow",
+        "v1 v1b: missed; *: margin-lost"),
+    ETCD_LOST_ANSWERS(FOUR + CLUSTER, "etcd-lost-answers, node = v1", 20, "", OF_ETCD),
+    ETCD_LATE_WRITES(FOUR + CLUSTER, "etcd-late-writes, node = v1", 20, "", OF_ETCD),
+    // The network
+    DROP(
         RELAYED,
         "drop, to = [v2]",
         12,

@@ -1,14 +1,15 @@
 package org.alphadelta.chaos.nodes;
-import org.alphadelta.harness.EtcdCluster;
-import org.alphadelta.signer.etcd.EtcdAccess;
-import org.alphadelta.harness.simulator.Simulation;
-import org.alphadelta.harness.simulator.ClusterCalls;
-import org.alphadelta.harness.SimulatedEtcd;
-import org.alphadelta.harness.Etcd;
+
 import com.google.common.collect.HashMultimap;
 import com.google.common.collect.SetMultimap;
 import java.nio.file.Path;
 import java.util.List;
+import org.alphadelta.harness.Etcd;
+import org.alphadelta.harness.EtcdCluster;
+import org.alphadelta.harness.SimulatedEtcd;
+import org.alphadelta.harness.simulator.ClusterCalls;
+import org.alphadelta.harness.simulator.Simulation;
+import org.alphadelta.signer.etcd.EtcdAccess;
 
 /**
  * The etcd of one cluster. Three or more machines have a member on each of the first three hosts.
@@ -16,7 +17,7 @@ import java.util.List;
  */
 public final class ClusterEtcd {
   private static final int QUORUM_HOSTS = 3;
-private static final String OWN_HOST = "(own host)";
+  private static final String OWN_HOST = "(own host)";
 
   private final List<String> hosts;
   private final Path folder;
@@ -26,10 +27,14 @@ private static final String OWN_HOST = "(own host)";
   /** Writes the settings, and starts all members. */
   ClusterEtcd(RunContext run, List<NodeHome> machines) {
     NodeHome first = machines.getFirst();
-    this.hosts = machines.size() < QUORUM_HOSTS ? List.of(OWN_HOST) : machines.stream().limit(QUORUM_HOSTS).map(NodeHome::name).toList();
+    this.hosts =
+        machines.size() < QUORUM_HOSTS
+            ? List.of(OWN_HOST)
+            : machines.stream().limit(QUORUM_HOSTS).map(NodeHome::name).toList();
     this.folder = first.siblingPath("etcd");
-    List<String> names = machines.stream().limit(hosts.size()).map(one -> one.name() + "-etcd").toList();
-EtcdCluster.writeSettings(run.terminal(), folder, names, first.member().p2pPort());
+    List<String> names =
+        machines.stream().limit(hosts.size()).map(one -> one.name() + "-etcd").toList();
+    EtcdCluster.writeSettings(run.terminal(), folder, names, first.member().p2pPort());
     if (Simulation.isActive()) {
       SigningTap tap = new SigningTap(run, first);
       SimulatedEtcd simulated = new SimulatedEtcd(hosts.size(), tap::onStored);
@@ -37,19 +42,26 @@ EtcdCluster.writeSettings(run.terminal(), folder, names, first.member().p2pPort(
       EtcdAccess.read(folder).endpoints().forEach(one -> ClusterCalls.serveEtcd(one, simulated));
       this.members = simulated;
     } else {
-      EtcdCluster real = new EtcdCluster(run.terminal(), run.processes(), folder, names, run::logFile);
-real.startAll();
-this.members = real;
+      EtcdCluster real =
+          new EtcdCluster(run.terminal(), run.processes(), folder, names, run::logFile);
+      real.startAll();
+      this.members = real;
     }
   }
 
   /** Returns the option that leads a command to this etcd. */
-  List<String> option() { return List.of("--etcd", folder.toString()); }
+  List<String> option() {
+    return List.of("--etcd", folder.toString());
+  }
 
   /** Only faults that need the simulator may ask for this. */
-  SimulatedEtcd simulated() { return (SimulatedEtcd) members; }
+  SimulatedEtcd simulated() {
+    return (SimulatedEtcd) members;
+  }
 
-  /** Kills the member on a machine's host, if it has one, and keeps it down until {@link #release}. */
+  /**
+   * Kills the member on a machine's host, if it has one, and keeps it down until {@link #release}.
+   */
   synchronized void killAndHoldDown(String host, String reason) {
     if (hosts.contains(host)) {
       heldDownBy.put(hosts.indexOf(host), reason);
@@ -57,20 +69,30 @@ this.members = real;
     }
   }
 
-  void killAllAndHoldDown(String reason) { hosts.forEach(host -> killAndHoldDown(host, reason)); }
+  void killAllAndHoldDown(String reason) {
+    hosts.forEach(host -> killAndHoldDown(host, reason));
+  }
 
   synchronized void release(String reason) {
     for (int member = 0; member < hosts.size(); member++) {
-      if (heldDownBy.remove(member, reason) && !heldDownBy.containsKey(member)) { members.start(member); }
+      if (heldDownBy.remove(member, reason) && !heldDownBy.containsKey(member)) {
+        members.start(member);
+      }
     }
   }
 
   synchronized void setFrozen(String host, boolean frozen) {
-    if (hosts.contains(host)) { members.setFrozen(hosts.indexOf(host), frozen); }
+    if (hosts.contains(host)) {
+      members.setFrozen(hosts.indexOf(host), frozen);
+    }
   }
 
   /** Takes a snapshot, and returns how to restore it. */
-  public Runnable takeSnapshot() { return members.takeSnapshot(); }
+  public Runnable takeSnapshot() {
+    return members.takeSnapshot();
+  }
 
-  public void wipe() { members.wipe(); }
+  public void wipe() {
+    members.wipe();
+  }
 }

@@ -238,11 +238,14 @@ final class RelaunchSteps {
           .ifPresent(
               signer -> {
                 reports.add(stopReportFile(node));
-                signer.stopSigningPermanently(stopReportFile(node)); });
-if (driver.stage().hasBuiltInSigners(node)) {
-  reports.add(stopReportFile(node));
-  build.adn("signer stop --home %s --out %s --yes", kept.layout().builtInSigner(), reports.getLast());
-}
+                signer.stopSigningPermanently(stopReportFile(node));
+              });
+      if (driver.stage().hasBuiltInSigners(node)) {
+        reports.add(stopReportFile(node));
+        build.adn(
+            "signer stop --home %s --out %s --yes",
+            kept.layout().builtInSigner(), reports.getLast());
+      }
     }
 
     /** Returns the report of the owner of a node's signing state. */

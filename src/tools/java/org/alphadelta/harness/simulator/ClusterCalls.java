@@ -4,15 +4,15 @@ import akka.actor.setup.ActorSystemSetup;
 import java.io.IOException;
 import java.net.URI;
 import java.util.Objects;
+import org.alphadelta.node.cluster.MachineDirectory;
+import org.alphadelta.node.cluster.MachineLink;
+import org.alphadelta.node.cluster.Membership;
+import org.alphadelta.node.cluster.MembershipSettings;
 import org.alphadelta.signer.SignerConnection;
 import org.alphadelta.signer.SignerFrame;
 import org.alphadelta.signer.etcd.EtcdAccess;
 import org.alphadelta.signer.etcd.EtcdRegister;
 import org.alphadelta.signer.etcd.Register;
-import org.alphadelta.node.cluster.MachineDirectory;
-import org.alphadelta.node.cluster.MachineLink;
-import org.alphadelta.node.cluster.Membership;
-import org.alphadelta.node.cluster.MembershipSettings;
 
 /** What the machines of a cluster need. */
 public final class ClusterCalls {
