@@ -240,13 +240,19 @@ final class RelaunchSteps {
                 reports.add(stopReportFile(node));
                 signer.stopSigningPermanently(stopReportFile(node));
               });
+      if (driver.stage().hasBuiltInSigners(node)) {
+        reports.add(stopReportFile(node));
+        build.adn(
+            "signer stop --home %s --out %s --yes",
+            kept.layout().builtInSigner(), reports.getLast());
+      }
     }
 
     /** Returns the report of the owner of a node's signing state. */
     private Path stopReportFile(String node) {
       return run.homes()
           .node(node)
-          .siblingPath(driver.services().signer(node).isPresent() ? "signer-stop" : "stop");
+          .siblingPath(run.scenario().firstStage().signsByItself(node) ? "stop" : "signer-stop");
     }
 
     private Terminal.Outcome rememberLastBlocks(Terminal.Outcome outcome) {
