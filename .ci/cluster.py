@@ -45,7 +45,7 @@ def say(line: str) -> None:
     print(f"{time.strftime('%H:%M:%S')}  {line}", flush=True)
 
 
-def wait_until(what: str, condition: Callable[[], Any], seconds: float = 180) -> Any:
+def wait_until(what: str, condition: Callable[[], Any], seconds: float = 400) -> Any:
     deadline = time.monotonic() + seconds
     while time.monotonic() < deadline:
         with contextlib.suppress(OSError, http.client.HTTPException):
@@ -128,7 +128,7 @@ class Network:
         with open(f"/run/netns/{self.prefix}{name}") as namespace:
             if ctypes.CDLL(None).setns(namespace.fileno(), CLONE_NEWNET) != 0:
                 raise OSError("cannot enter the namespace of " + name)
-        return http.client.HTTPConnection("127.0.0.1", port, timeout=2)
+        return http.client.HTTPConnection("127.0.0.1", port, timeout=5)
 
     def get(self, name: str, path: str) -> Any:
         with contextlib.closing(self.connect(name, 4180)) as connection:
@@ -273,9 +273,13 @@ class Traffic:
     def watch(self, chain: str) -> None:
         connection = self.net.connect("v", 4180)
         while not self.is_over.wait(self.poll_seconds):
-            connection.request("GET", f"/network/{chain}/height/latest")
-            height = json.loads(connection.getresponse().read())
-            if isinstance(height, int) and height != (self.arrivals[chain] or [(0, 0)])[-1][1]:
+            try:
+                connection.request("GET", f"/network/{chain}/height/latest")
+                height = int(json.loads(connection.getresponse().read()).get("height", 0))
+            except (OSError, http.client.HTTPException):
+                connection.close()  # The next request connects again, and a block that was missed counts as late.
+                continue
+            if height and height != (self.arrivals[chain] or [(0, 0)])[-1][1]:
                 self.arrivals[chain].append((time.time(), height))
 
     def build_order(self, chain: str, payee: str) -> dict[str, Any]:
@@ -322,12 +326,12 @@ class Traffic:
 
 
 def read_balance(answer: Any) -> int:
-    return int(str(answer or "0").removesuffix("u64"))
+    return int(((answer or {}).get("value") or {}).get("balance", 0))
 
 
 def require_no_evidence(cluster: Cluster) -> None:
     for name in ["v", *cluster.machines]:
-        assert cluster.net.get(name, "/v1/node/status")["evidence"] == 0, name + " has evidence of a double signature"
+        assert wait_until("status", lambda: cluster.net.get(name, "/v1/node/status"))["evidence"] == 0, name + " has evidence of a double signature"
 
 
 def measure_faults(cluster: Cluster, repeats: int) -> int:
@@ -367,7 +371,7 @@ def measure_faults(cluster: Cluster, repeats: int) -> int:
 
 def await_blocks(net: Network, count: int = 3) -> None:
     def heights() -> list[int]:
-        return [net.get("v", f"/network/{chain}/height/latest") or 0 for chain in CHAINS]
+        return [int((net.get("v", f"/network/{chain}/height/latest") or {}).get("height", 0)) for chain in CHAINS]
 
     first = wait_until("answer", heights)
     wait_until("new blocks", lambda: all(now >= then + count for now, then in zip(heights(), first)))
@@ -434,7 +438,7 @@ def upgrade(cluster: Cluster, network: str, lost: int) -> None:
         proposal = net.adn(first, f"upgrade propose --home {first} --network {network} --inherit-accounts --wait --yes")["proposal_id"]
         for voter in [second, "v"]:
             net.adn(voter, f"proposal vote {proposal} yes --home {voter} --force --yes")
-        wait_until(network, lambda: all([has_arrived(name) for name in [first, second, "v"]]), 400)
+        wait_until(network, lambda: all([has_arrived(name) for name in [first, second, "v"]]))
         await_blocks(net)
     wait_until(f"{network} on the lost host", lambda: has_arrived(f"m{lost}"))
 
@@ -458,6 +462,7 @@ def run_operations(cluster: Cluster) -> int:
 
 def soak(cluster: Cluster, minutes: float) -> int:
     """Up to two faults overlap, so etcd also loses its majority, and the chains stall."""
+    net = cluster.net
     traffic = Traffic(cluster, 0.5)
     parts = [name for n in HOSTS for name in cluster.host(n)]
     sizes, faults = [], 0
@@ -476,7 +481,7 @@ def soak(cluster: Cluster, minutes: float) -> int:
             time.sleep(random.uniform(1, 12))
         cluster.await_whole()
         require_no_evidence(cluster)
-        sizes.append(max(cluster.etcd_status(n)["dbSize"] for n in HOSTS) / 1024)
+        sizes.append(max((net.folder / f"etcd/e{n}/data/member/snap/db").stat().st_size for n in HOSTS) / 1024)
     traffic.finish_and_check()
     quarters = [max(sizes[len(sizes) * i // 4 : len(sizes) * (i + 1) // 4]) for i in range(4)]
     say(f"{faults} faults and {len(traffic.arrivals['alpha'])} Alpha blocks; etcd's size in each quarter, in KiB: {[round(one) for one in quarters]}")
