@@ -65,7 +65,6 @@ public final class ConditionRules {
   /** Evaluates the conditions that are not {@link ConditionCode#isShownInStatus in the status}. */
   static List<Condition> detectJournalOnlyConditions(HealthSnapshot facts) {
     List<Condition> found = new ArrayList<>();
-    long now = facts.nowMillis();
 
     if (facts.machine().whyMessagesAreUnread().isEmpty()) {
       facts

@@ -497,12 +497,6 @@ class MempoolTest extends ActorSystemTest {
     assertThat(agreement.receiveMessage().candidates()).containsExactly(pay(2, 0));
   }
 
-  private void awaitHandled() {
-    TestProbe<Mempool.Screened> screened = actors.probe();
-    mempool.tell(new Mempool.Screen(List.of(), screened.getRef()));
-    screened.receiveMessage();
-  }
-
   /** After a failover the validator's proposal is already late. */
   @Test
   void proposesImmediatelyAfterARestart() {
