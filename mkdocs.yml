@@ -28,9 +28,7 @@ nav:
       - tasks/run-a-validator.md
       - tasks/remote-signer.md
       - tasks/sentries.md
-      - tasks/active-cluster.md
       - tasks/run-a-clustered-validator.md
-      - tasks/cluster-database.md
       - tasks/kubernetes.md
       - tasks/several-disks.md
       - tasks/run-behind-a-proxy.md
@@ -66,9 +64,7 @@ nav:
           - runbooks/stuck-mempool.md
       - A cluster in trouble:
           - runbooks/lost-redundancy.md
-          - runbooks/database.md
-          - runbooks/restore-the-database.md
-          - runbooks/forged-records.md
+          - runbooks/etcd.md
       - A network in trouble:
           - runbooks/stalled-chain.md
           - runbooks/lost-margin.md
@@ -111,7 +107,6 @@ nav:
       - A node:
           - reference/configuration.md
           - reference/home.md
-          - reference/cluster.md
           - reference/exit-codes.md
           - reference/limits.md
           - reference/memory.md
