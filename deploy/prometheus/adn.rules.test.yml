@@ -7,8 +7,9 @@ tests:
     interval: 5s
     input_series:
       - {series: 'up{job="adn", instance="a"}', values: 1x30}
-      - {series: 'adn_condition{code="database-forged", severity="critical"}', values: 0x11 1x5 0x5}
-      - {series: 'adn_condition{code="database-trouble", severity="critical"}', values: 0x11 1x5 0x5}
+      - {series: 'adn_condition{code="etcd-away", severity="critical"}', values: 0x11 1x5 0x5}
+      - {series: 'adn_condition{code="etcd-rolled-back", severity="critical"}', values: 0x11 1x5 0x5}
+      - {series: 'adn_condition{code="etcd-forged", severity="critical"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="key-stolen", severity="critical"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="new-quorum-missing", severity="critical"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="node-stuck", severity="critical"}', values: 0x11 1x5 0x5}
@@ -43,14 +44,15 @@ tests:
       - {series: 'adn_condition{code="join-incomplete", severity="warning"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="histories-differ", severity="critical"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="attestations-missing", severity="warning"}', values: 0x11 1x5 0x5}
-      - {series: 'adn_condition{code="cannot-take-over", severity="warning"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="history-contested", severity="warning"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="genesis-missing", severity="warning"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="inheritance-awaited", severity="warning"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="node-behind", severity="warning"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="redundancy-lost", severity="warning"}', values: 0x11 1x5 0x5}
-      - {series: 'adn_condition{code="standby-unready", severity="warning"}', values: 0x11 1x5 0x5}
-      - {series: 'adn_condition{code="database-asynchronous", severity="warning"}', values: 0x11 1x5 0x5}
+      - {series: 'adn_condition{code="etcd-slow", severity="warning"}', values: 0x11 1x5 0x5}
+      - {series: 'adn_condition{code="etcd-near-quota", severity="warning"}', values: 0x11 1x5 0x5}
+      - {series: 'adn_condition{code="etcd-member-lost", severity="warning"}', values: 0x11 1x5 0x5}
+      - {series: 'adn_condition{code="signer-lost", severity="warning"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="preflight-failed", severity="warning"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="genesis-differs", severity="warning"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="validator-removed", severity="warning"}', values: 0x11 1x5 0x5}
@@ -69,8 +71,9 @@ tests:
       - expr: count by (alertname, code) (ALERTS{alertstate="firing"})
         eval_time: 75s
         exp_samples:
-          - {labels: '{alertname="AdnDatabaseForged", code="database-forged"}', value: 1}
-          - {labels: '{alertname="AdnDatabaseTrouble", code="database-trouble"}', value: 1}
+          - {labels: '{alertname="AdnEtcdAway", code="etcd-away"}', value: 1}
+          - {labels: '{alertname="AdnEtcdRolledBack", code="etcd-rolled-back"}', value: 1}
+          - {labels: '{alertname="AdnEtcdForged", code="etcd-forged"}', value: 1}
           - {labels: '{alertname="AdnKeyStolen", code="key-stolen"}', value: 1}
           - {labels: '{alertname="AdnNewQuorumMissing", code="new-quorum-missing"}', value: 1}
           - {labels: '{alertname="AdnNodeStuck", code="node-stuck"}', value: 1}
@@ -105,14 +108,15 @@ tests:
           - {labels: '{alertname="AdnJoinIncomplete", code="join-incomplete"}', value: 1}
           - {labels: '{alertname="AdnHistoriesDiffer", code="histories-differ"}', value: 1}
           - {labels: '{alertname="AdnAttestationsMissing", code="attestations-missing"}', value: 1}
-          - {labels: '{alertname="AdnCannotTakeOver", code="cannot-take-over"}', value: 1}
           - {labels: '{alertname="AdnHistoryContested", code="history-contested"}', value: 1}
           - {labels: '{alertname="AdnGenesisMissing", code="genesis-missing"}', value: 1}
           - {labels: '{alertname="AdnInheritanceAwaited", code="inheritance-awaited"}', value: 1}
           - {labels: '{alertname="AdnNodeBehind", code="node-behind"}', value: 1}
           - {labels: '{alertname="AdnRedundancyLost", code="redundancy-lost"}', value: 1}
-          - {labels: '{alertname="AdnStandbyUnready", code="standby-unready"}', value: 1}
-          - {labels: '{alertname="AdnDatabaseAsynchronous", code="database-asynchronous"}', value: 1}
+          - {labels: '{alertname="AdnEtcdSlow", code="etcd-slow"}', value: 1}
+          - {labels: '{alertname="AdnEtcdNearQuota", code="etcd-near-quota"}', value: 1}
+          - {labels: '{alertname="AdnEtcdMemberLost", code="etcd-member-lost"}', value: 1}
+          - {labels: '{alertname="AdnSignerLost", code="signer-lost"}', value: 1}
           - {labels: '{alertname="AdnPreflightFailed", code="preflight-failed"}', value: 1}
           - {labels: '{alertname="AdnGenesisDiffers", code="genesis-differs"}', value: 1}
           - {labels: '{alertname="AdnValidatorRemoved", code="validator-removed"}', value: 1}

@@ -78,21 +78,29 @@ groups:
   # 'adn status' on the node gives the details, such as the chain, the volume or the proposal.
   - name: adn-conditions
     rules:
-      - alert: AdnDatabaseForged
-        expr: adn_condition{code="database-forged"} == 1
+      - alert: AdnEtcdAway
+        expr: adn_condition{code="etcd-away"} == 1
         for: 15s
         annotations:
-          summary: "{{ $labels.instance }} has found a row in its database that none of its machines wrote."
-          next_step: "Lock the intruder out, and keep the holder running."
-          runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/forged-records.md"
+          summary: "{{ $labels.instance }}'s signer gets no answer from etcd."
+          next_step: "Start the etcd members that are down. 'adn signer status' lists them."
+          runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/etcd.md"
 
-      - alert: AdnDatabaseTrouble
-        expr: adn_condition{code="database-trouble"} == 1
+      - alert: AdnEtcdRolledBack
+        expr: adn_condition{code="etcd-rolled-back"} == 1
         for: 15s
         annotations:
-          summary: "{{ $labels.instance }} cannot use its database."
-          next_step: "Run 'adn cluster status', and check the database server."
-          runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/database.md"
+          summary: "{{ $labels.instance }}'s etcd is empty or has gone back in time, so the validator is suspended."
+          next_step: "Stop all signers, and run 'adn signer recover' on one of them."
+          runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/etcd.md"
+
+      - alert: AdnEtcdForged
+        expr: adn_condition{code="etcd-forged"} == 1
+        for: 15s
+        annotations:
+          summary: "{{ $labels.instance }}'s etcd holds a value that none of its signers wrote."
+          next_step: "Stop all signers, lock the intruder out, and then run 'adn signer recover'."
+          runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/etcd.md"
 
       - alert: AdnKeyStolen
         expr: adn_condition{code="key-stolen"} == 1
@@ -392,14 +400,6 @@ groups:
           next_step: "Wait while the height in 'adn status' rises. If it does not, check this node's peers and clock."
           runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/node-behind.md"
 
-      - alert: AdnCannotTakeOver
-        expr: adn_condition{code="cannot-take-over"} == 1
-        for: 15s
-        annotations:
-          summary: "{{ $labels.instance }} is a standby machine that could not sign."
-          next_step: "Copy the key to this machine and restart it, or repair the signer. 'adn cluster status' shows which machines are ready."
-          runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/not-signing.md"
-
       - alert: AdnRedundancyLost
         expr: adn_condition{code="redundancy-lost"} == 1
         for: 15s
@@ -408,21 +408,37 @@ groups:
           next_step: "Run 'adn cluster status', and start or repair the machine that it names. Until then, restart no other machine."
           runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/lost-redundancy.md"
 
-      - alert: AdnStandbyUnready
-        expr: adn_condition{code="standby-unready"} == 1
+      - alert: AdnEtcdSlow
+        expr: adn_condition{code="etcd-slow"} == 1
         for: 15s
         annotations:
-          summary: "{{ $labels.instance }} has a standby that is down or could not take over."
-          next_step: "Run 'adn cluster status', and start or repair the machine that it names."
-          runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/not-signing.md"
+          summary: "{{ $labels.instance }}'s signer waits too long for etcd."
+          next_step: "Check the disks of the etcd members, and the delay between their hosts."
+          runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/etcd.md"
 
-      - alert: AdnDatabaseAsynchronous
-        expr: adn_condition{code="database-asynchronous"} == 1
+      - alert: AdnEtcdNearQuota
+        expr: adn_condition{code="etcd-near-quota"} == 1
         for: 15s
         annotations:
-          summary: "{{ $labels.instance }} relies on synchronous failovers, but its database has no synchronous standby."
-          next_step: "Configure a synchronous standby, or set adn.cluster.database.synchronous-failover to false."
-          runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/database.md"
+          summary: "{{ $labels.instance }}'s etcd has used half of its quota."
+          next_step: "Compact and defragment etcd before it refuses writes."
+          runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/etcd.md"
+
+      - alert: AdnEtcdMemberLost
+        expr: adn_condition{code="etcd-member-lost"} == 1
+        for: 15s
+        annotations:
+          summary: "{{ $labels.instance }}'s etcd has lost a member."
+          next_step: "Start or replace the member that 'adn signer status' names. Until then, stop no other member."
+          runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/etcd.md"
+
+      - alert: AdnSignerLost
+        expr: adn_condition{code="signer-lost"} == 1
+        for: 15s
+        annotations:
+          summary: "{{ $labels.instance }} has lost one of its remote signers."
+          next_step: "Start or repair that signer. Until then, restart no other signer."
+          runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/lost-redundancy.md"
 
       - alert: AdnPreflightFailed
         expr: adn_condition{code="preflight-failed"} == 1

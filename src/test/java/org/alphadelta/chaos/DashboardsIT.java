@@ -57,20 +57,9 @@ class DashboardsIT {
     assertThat(findColour(panel, shown)).isEqualTo(colour);
   }
 
-  /**
-   * A machine is its validator's letter. In a cluster, 1 or 0 says whether it claims the seat. A
-   * higher number is the size of its cluster.
-   */
+  /** A machine is its validator's letter, and in a cluster the number of its machines. */
   @ParameterizedTest
-  @CsvSource({
-    "a1 a0 b1 b0 c, 1, green",
-    "a1 a1 b1, 2, red",
-    "a1 b0 b0, 0, red",
-    "a1 a0 a, 2, red",
-    "a a, 2, red",
-    "a3 a3 a3 b2, 1, green",
-    "a2 a2 a, 2, red"
-  })
+  @CsvSource({"a b c, 1, green", "a a, 2, red", "a3 a3 a3 b2, 1, green", "a2 a2 a, 2, red"})
   void onlyOneSigningMachineForEachValidatorIsGreen(String machines, int shown, String colour)
       throws IOException {
     addMachines(machines);
@@ -83,15 +72,14 @@ class DashboardsIT {
   }
 
   @ParameterizedTest
-  @CsvSource({"a1 a0 b1, 1, green", "a1 a1 a1, 2, red"})
-  void theTimelineMarksMachinesThatClaimTheSameSeat(String machines, int shown, String colour)
+  @CsvSource({"a3 a3 a3 b2 b2 c, 2, green", "a3 a3 a3 b2, 1, orange"})
+  void theClusterWithTheFewestMachinesIsShown(String machines, int shown, String colour)
       throws IOException {
     addMachines(machines);
 
-    JsonNode panel = findPanel("cluster", "Seat");
+    JsonNode panel = findPanel("cluster", "Machines running");
     assertShows(panel, shown);
-    assertThat(panel.at("/fieldConfig/defaults/mappings/0/options/" + shown + "/color").asText())
-        .isEqualTo(colour);
+    assertThat(findColour(panel, shown)).isEqualTo(colour);
   }
 
   private void addMachines(String machines) {
@@ -100,7 +88,7 @@ class DashboardsIT {
       addSeries("validator_info", node, "validator='" + all[node].charAt(0) + "'", 1);
       if (all[node].length() > 1) {
         int number = Integer.parseInt(all[node].substring(1));
-        addSeries(number > 1 ? "cluster_machines" : "seat_held", node, "", number);
+        addSeries("cluster_machines", node, "", number);
       }
     }
   }
