@@ -1,6 +1,6 @@
 """Types the commands of docs/tasks/kubernetes.md. The page's last section says what this proves.
 
-Usage: check_kubernetes.py single|clustered BUNDLE. `adn`, PostgreSQL's programs and those of Kubernetes must be on PATH.
+Usage: check_kubernetes.py single|clustered BUNDLE. `adn`, `etcd`, `jq` and the programs of Kubernetes must be on PATH.
 """
 
 import itertools
@@ -78,7 +78,6 @@ def single():
 
 
 def clustered():
-    start_database()
     init, *rest = commands("A clustered validator")
     found_network(1, init)  # so the chain needs the clustered validator's vote
     type_all(rest)
@@ -91,10 +90,8 @@ def clustered():
 
 def require_cluster():
     """A replaced pod has a new address, so this also shows that its old one is forgotten."""
-    query = ["runuser", "-u", "postgres", "--", "psql", "-h", "/run/db", "-At", "adn", "-c", "SELECT host FROM adn.machine WHERE joined"]
-    wait_for("a cluster of three", lambda: sorted(subprocess.check_output(query, text=True, cwd="/").split())
-             == sorted(pod.address for pod in list(kubelet.pods.values())))
-    require(len(kubelet.pods) == 3, "three pods run")
+    type_all([f"kubectl -n adn exec adn-{n} -- adn cluster status --home /var/lib/adn" for n in range(3)])
+    require(len(kubelet.pods) == 6, "three machines and three etcd members run")
     require_signing()
 
 
@@ -106,18 +103,6 @@ def evict(name):
     return api(f"{NAMESPACE}/pods/{name}/eviction", {"apiVersion": "policy/v1", "kind": "Eviction", "metadata": {"name": name}})["code"]
 
 
-def start_database():
-    shell(f"""
-        exec >database.log 2>&1
-        install -d -o postgres /run/db
-        install -o postgres -m 600 ca.pem ca.key /run/db
-        (cd /run/db && runuser -u postgres -- initdb --no-sync -D data)
-        echo 'hostssl all all {HOST}/24 scram-sha-256' >>/run/db/data/pg_hba.conf
-        (cd /run/db && runuser -u postgres -- pg_ctl -D data start -o \\
-          '-h {HOST} -k /run/db -c ssl=on -c ssl_cert_file=/run/db/ca.pem -c ssl_key_file=/run/db/ca.key')
-        psql -h /run/db -U postgres -f deploy/postgresql/roles.sql""")
-
-
 def require_restricted():
     wait_for("the namespace", lambda: api(NAMESPACE + "/serviceaccounts/default")["kind"] == "ServiceAccount")
     container = {"name": "c", "image": "adn", "securityContext": {"privileged": True}}
@@ -126,7 +111,7 @@ def require_restricted():
 
 
 scenario, bundle = sys.argv[1], os.path.abspath(sys.argv[2])
-isolate({"peer.example": HOST, "db.example": HOST, "validator.example": SINGLE})
+isolate({"peer.example": HOST, "validator.example": SINGLE})
 os.symlink(REPOSITORY / "deploy", "deploy")
 start_control_plane()
 type_all(commands("Before you begin"))

@@ -6,6 +6,7 @@ import os
 import pathlib
 import re
 import shutil
+import socket
 import ssl
 import threading
 import time
@@ -35,14 +36,14 @@ def api(path, body=None, method=None):
 
 
 def start_control_plane():
-    """Starts etcd, the API server and the controllers. The database uses the same certificate."""
+    """Starts etcd, the API server and the controllers."""
     pathlib.Path("tokens.csv").write_text(f"{ADMIN},admin,admin,system:masters\n")
     os.environ["KUBECONFIG"] = os.path.abspath("kubeconfig")
     os.environ["KUBECACHEDIR"] = os.path.abspath("kubecache")
     shell(f"""
         exec >control-plane.log 2>&1
         openssl req -x509 -newkey rsa:2048 -nodes -keyout ca.key -out ca.pem -days 1 -subj /CN=test \\
-          -addext subjectAltName=IP:{HOST},DNS:db.example
+          -addext subjectAltName=IP:{HOST}
         kubectl config set-cluster test --server=https://{HOST}:{PORT} --certificate-authority=ca.pem
         kubectl config set-credentials admin --token={ADMIN}
         kubectl config set-context test --cluster=test --user=admin
@@ -71,10 +72,32 @@ def field(pod, path, address):
 
 
 def files(source):
-    """Returns the contents of a ConfigMap or a Secret, by file name."""
+    """Returns the contents of a ConfigMap, a Secret or a projection of them, by path."""
+    if "projected" in source:
+        return {path: content for part in source["projected"]["sources"] for path, content in files(part).items()}
     if "configMap" in source:
         return {k: v.encode() for k, v in api(f"{NAMESPACE}/configmaps/{source['configMap']['name']}")["data"].items()}
-    return {k: base64.b64decode(v) for k, v in api(f"{NAMESPACE}/secrets/{source['secret']['secretName']}")["data"].items()}
+    secret = source["secret"]
+    data = api(f"{NAMESPACE}/secrets/{secret.get('secretName') or secret['name']}")["data"]
+    paths = {item["key"]: item["path"] for item in secret.get("items", [])} or {key: key for key in data}
+    return {path: base64.b64decode(data[key]) for key, path in paths.items()}
+
+
+def publish(name, address):
+    """Stands in for the cluster's DNS. All containers share this file."""
+    with open("/etc/hosts", "r+") as hosts:
+        others = [line for line in hosts if line.split()[1] != name]
+        hosts.seek(0)
+        hosts.write("".join(others) + f"{address} {name}\n")
+        hosts.truncate()
+
+
+def sub_path(folder, name):
+    """The kubelet creates a missing one as a folder with the volume's mode."""
+    if not (folder / name).exists():
+        (folder / name).mkdir()
+        shutil.copymode(folder, folder / name)
+    return (folder / name).resolve()
 
 
 def volume(source, pod):
@@ -88,15 +111,17 @@ def volume(source, pod):
     folder.mkdir(parents=True, exist_ok=True)
     os.chown(folder, 0, group)
     folder.chmod(0o2775)
-    for kind in {"configMap", "secret"} & source.keys():
+    for kind in {"configMap", "secret", "projected"} & source.keys():
         (folder / "..first").mkdir(mode=0o755)
         (folder / "..data").symlink_to("..first")
         for name, content in files(source).items():
             file = folder / "..first" / name
+            file.parent.mkdir(exist_ok=True)
             file.write_bytes(content)
             shutil.chown(file, 0, group)
             file.chmod(source[kind]["defaultMode"] | 0o440)
-            (folder / name).symlink_to(f"..data/{name}")
+        for entry in (folder / "..first").iterdir():
+            (folder / entry.name).symlink_to(f"..data/{entry.name}")
     return folder
 
 
@@ -108,21 +133,34 @@ class Pod:
         self.spec, security = pod["spec"], pod["spec"]["securityContext"]
         (container,) = self.spec["containers"]
         variables = {}
+
+        def expand(text):
+            return re.sub(r"\$\((\w+)\)", lambda name: variables[name[1]], text)
+
         for one in container.get("env", []):
-            variables[one["name"]] = (
-                re.sub(r"\$\((\w+)\)", lambda name: variables[name[1]], one["value"]) if "value" in one
-                else field(pod, one["valueFrom"]["fieldRef"]["fieldPath"], address))
+            variables[one["name"]] = expand(one["value"]) if "value" in one else field(pod, one["valueFrom"]["fieldRef"]["fieldPath"], address)
+        if "subdomain" in self.spec:
+            publish(f"{self.name}.{self.spec['subdomain']}", address)
         self.container = Container(bundle, container["args"], variables, address)
+        if container.get("command") == ["etcd"]:  # the local program stands in for etcd's image
+            self.container.mount(shutil.which("etcd"), "/etcd", read_only=True)
+            self.container.process.update(args=["/etcd", *container["args"]], cwd=container["workingDir"])
         self.container.process["user"] = {"uid": security["runAsUser"], "gid": security["runAsGroup"]}
         folders = {source["name"]: volume(source, pod) for source in self.spec["volumes"]}
         for mount in container["volumeMounts"]:
-            self.container.mount(folders[mount["name"]], mount["mountPath"], mount.get("readOnly", False))
+            source = sub_path(folders[mount["name"]], expand(mount.get("subPathExpr", mount.get("subPath", "."))))
+            self.container.mount(source, mount["mountPath"], mount.get("readOnly", False))
         self.process = background(self.name, self.container.command())
 
     def passes(self, probe):
         (container,) = self.spec["containers"]
-        request = container[probe]["httpGet"]
+        if probe not in container:
+            return True
+        request = container[probe].get("httpGet") or container[probe]["tcpSocket"]
         (port,) = [port["containerPort"] for port in container["ports"] if port["name"] == request["port"]]
+        if "path" not in request:
+            with socket.socket() as connection:
+                return connection.connect_ex((self.address, port)) == 0
         return get(f"http://{self.address}:{port}{request['path']}", container[probe]["timeoutSeconds"]) is not None
 
     def report(self):

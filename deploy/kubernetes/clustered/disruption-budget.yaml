@@ -4,7 +4,7 @@ metadata:
   name: adn
 spec:
   maxUnavailable: 1
-  # No pod is ready while the chain is stalled or the database is down. That must not block every drain.
+  # No pod is ready while the chain is stalled. That must not block every drain.
   unhealthyPodEvictionPolicy: AlwaysAllow
   selector:
     matchLabels: {app.kubernetes.io/name: adn}

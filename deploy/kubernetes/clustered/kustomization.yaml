@@ -1,4 +1,4 @@
-# A validator with three pods, of which one signs. See docs/tasks/kubernetes.md.
+# A validator with three machines, each with a built-in signer. It needs etcd.yaml, which is applied first. See docs/tasks/kubernetes.md.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:

@@ -11,6 +11,7 @@ spec:
   ports:
     - {name: p2p, port: 4130}
     - {name: rest, port: 4180}
+    - {name: cluster, port: 4133}
 ---
 # The REST API, from pods whose answers are current.
 apiVersion: v1
@@ -22,7 +23,7 @@ spec:
   ports:
     - {name: rest, port: 4180}
 ---
-# One address for each pod, because other validators must reach whichever pod signs.
+# One address for each pod, because other validators connect to every machine.
 # No pod is ready while the chain is stalled, and the chain continues only if peers can still connect. The policy Local
 # keeps the peers' addresses, by which the node limits connections.
 apiVersion: v1

@@ -3,7 +3,7 @@ kind: StatefulSet
 metadata:
   name: adn
 spec:
-  # Keep ADN_CLUSTER_MACHINES equal to this. The Secret needs a node key for each pod.
+  # The ConfigMap and the Secret have files for exactly these pods.
   replicas: 3
   serviceName: adn
   # The pods form their cluster together, so none may wait until another is ready.
@@ -17,7 +17,6 @@ spec:
       labels: {app.kubernetes.io/name: adn}
     spec:
       automountServiceAccountToken: false
-      # After SIGTERM, the signing pod first hands the seat to another one.
       terminationGracePeriodSeconds: 90
       affinity:
         podAntiAffinity:
@@ -42,14 +41,7 @@ spec:
             - name: POD_NAME
               valueFrom:
                 fieldRef: {fieldPath: metadata.name}
-            # Each pod writes its current address into the database, where the others find it.
-            - name: ADN_CLUSTER_HOST
-              valueFrom:
-                fieldRef: {fieldPath: status.podIP}
-            - {name: ADN_CLUSTER_MACHINE, value: $(POD_NAME)}
             - {name: ADN_KEYS_NODE_KEY_FILE, value: keys/$(POD_NAME).key}
-            - {name: ADN_CLUSTER_MACHINES, value: "3"}
-            - {name: ADN_CLUSTER_PORT, value: "4133"}
             - {name: ADN_P2P_HOST, value: 0.0.0.0}
             - {name: ADN_REST_HOST, value: 0.0.0.0}
             - {name: ADN_JAVA_OPTS, value: -Xmx768m}
@@ -85,17 +77,34 @@ spec:
             capabilities: {drop: [ALL]}
           volumeMounts:
             - {name: home, mountPath: /var/lib/adn}
-            - {name: config, mountPath: /var/lib/adn/config, readOnly: true}
+            - {name: config, mountPath: /var/lib/adn/config/adn.conf, subPathExpr: $(POD_NAME).conf, readOnly: true}
+            - {name: config, mountPath: /var/lib/adn/config/pins.json, subPath: pins.json, readOnly: true}
             - {name: keys, mountPath: /var/lib/adn/keys, readOnly: true}
+            # Without this line, signer/ would be created as a mere parent of the next two, and belong to root.
+            - {name: home, mountPath: /var/lib/adn/signer, subPath: signer}
+            - {name: config, mountPath: /var/lib/adn/signer/signer.conf, subPathExpr: $(POD_NAME)-signer.conf, readOnly: true}
+            - {name: signer-keys, mountPath: /var/lib/adn/signer/keys, readOnly: true}
             - {name: tmp, mountPath: /tmp}
       volumes:
         - name: config
           configMap: {name: adn-config}
         - name: keys
           secret: {secretName: adn-keys, defaultMode: 0400}
+        - name: signer-keys
+          projected:
+            defaultMode: 0400
+            sources:
+              - secret: {name: adn-signer-keys}
+              - secret:
+                  name: etcd-client
+                  items:
+                    - {key: endpoints, path: etcd/endpoints}
+                    - {key: ca.pem, path: etcd/ca.pem}
+                    - {key: client.pem, path: etcd/client.pem}
+                    - {key: client.key, path: etcd/client.key}
         - name: tmp
           emptyDir: {sizeLimit: 256Mi}
-  # An empty volume is safe here, because the database has the record of what the validator has signed.
+  # An empty volume is safe here, because etcd has the record of what the validator has signed.
   volumeClaimTemplates:
     - metadata:
         name: home
