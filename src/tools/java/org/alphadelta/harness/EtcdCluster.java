@@ -1,43 +1,52 @@
 package org.alphadelta.harness;
 
 import com.google.common.base.Splitter;
+import com.google.common.base.Strings;
+import com.google.common.collect.Streams;
 import java.io.IOException;
-import java.io.UncheckedIOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.UUID;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.alphadelta.operator.cluster.EtcdSetup;
-import org.alphadelta.protocol.wire.ListenAddress;
 import org.alphadelta.signer.etcd.EtcdAccess;
 import org.alphadelta.signer.etcd.EtcdRegister;
 import org.alphadelta.signer.etcd.Register;
-import org.alphadelta.storage.disk.FileDisk;
-import org.alphadelta.storage.disk.FileTree;
 
-/**
- * A real etcd on loopback, with the settings and certificates that {@code adn cluster etcd} writes.
- * It needs the programs {@code etcd} and {@code etcdctl}. Members are numbered from 0, and all
- * methods block.
- */
-public final class EtcdCluster implements AutoCloseable {
+/** Real members of etcd on loopback, with the settings that {@code adn cluster etcd} writes. */
+public final class EtcdCluster implements Etcd, AutoCloseable {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration POLL = Duration.ofMillis(200);
 
+  private final Terminal terminal;
+  private final Processes processes;
   private final Path folder;
-  private final List<EtcdSetup.Member> members = new ArrayList<>();
-  private final Map<Integer, Process> running = new ConcurrentHashMap<>();
+  private final List<String> names;
+  private final Function<String, Path> logs;
 
-  private EtcdCluster(Path folder) {
-    this.folder = folder.toAbsolutePath();
+  /**
+   * Starts nothing yet.
+   *
+   * @param folder written by {@link #writeSettings} with the same names, which the processes get
+   *     too
+   * @param logs returns the log file of a process
+   */
+  public EtcdCluster(
+      Terminal terminal,
+      Processes processes,
+      Path folder,
+      List<String> names,
+      Function<String, Path> logs) {
+    this.terminal = terminal;
+    this.processes = processes;
+    this.folder = folder;
+    this.names = List.copyOf(names);
+    this.logs = logs;
   }
 
   public static boolean isInstalled() {
@@ -45,22 +54,21 @@ public final class EtcdCluster implements AutoCloseable {
         .allMatch(
             program ->
                 Splitter.on(':')
-                    .splitToStream(System.getenv().getOrDefault("PATH", ""))
-                    .anyMatch(place -> Files.isExecutable(Path.of(place, program))));
+                    .splitToStream(Strings.nullToEmpty(System.getenv("PATH")))
+                    .anyMatch(one -> Files.isExecutable(Path.of(one, program))));
   }
 
-  /** Writes a new folder, starts one or three members, and waits until they have a leader. */
+  /**
+   * Writes a new folder for a test, and starts one or three members. The caller must close them.
+   */
   public static EtcdCluster start(Path folder, int size) throws IOException {
-    EtcdCluster etcd = new EtcdCluster(folder);
-    while (etcd.members.size() < size) {
-      List<Integer> ports = Ports.free(2, folder.hashCode() >>> 16);
-      if (ports.get(1) == ports.get(0) + 1) {
-        etcd.members.add(
-            new EtcdSetup.Member(
-                "e" + etcd.members.size(), new ListenAddress("127.0.0.1", ports.get(0))));
-      }
-    }
-    new EtcdSetup(etcd.folder, new SecureRandom()).write(etcd.members, false);
+    Terminal terminal =
+        Terminal.open(folder.resolveSibling(folder.getFileName() + ".sh"), new Terminal.Echo() {});
+    List<String> names = IntStream.range(0, size).mapToObj(member -> "e" + member).toList();
+    writeSettings(terminal, folder, names, folder.hashCode());
+    EtcdCluster etcd =
+        new EtcdCluster(
+            terminal, new Processes(), folder, names, name -> folder.resolve(name).resolve("log"));
     etcd.startAll();
     return etcd;
   }
@@ -70,124 +78,108 @@ public final class EtcdCluster implements AutoCloseable {
     return folder;
   }
 
-  /** Returns a member's folder, which has its settings, its data and its log. */
-  public Path folderOf(int member) {
-    return folder.resolve(members.get(member).name());
+  /** Gives each member two free ports, searching from {@code nearPort}. */
+  public static void writeSettings(
+      Terminal terminal, Path folder, List<String> names, int nearPort) {
+    List<String> members =
+        names.stream().map(name -> name + "=127.0.0.1:" + reserveAdjacentPorts(nearPort)).toList();
+    terminal.adn("cluster etcd --out %s %s", folder, members);
   }
 
-  /** Starts a member, unless it runs. It does not wait for it. */
-  public void start(int member) {
-    running.computeIfAbsent(member, this::launch);
-  }
-
-  private Process launch(int member) {
-    try {
-      return new ProcessBuilder("etcd", "--config-file", "etcd.yml")
-          .directory(folderOf(member).toFile())
-          .redirectErrorStream(true)
-          .redirectOutput(
-              ProcessBuilder.Redirect.appendTo(folderOf(member).resolve("log").toFile()))
-          .start();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+  private static int reserveAdjacentPorts(int nearPort) {
+    List<Integer> pair;
+    do {
+      pair = Ports.free(2, nearPort);
+    } while (pair.getLast() != pair.getFirst() + 1);
+    return pair.getFirst();
   }
 
   /** Starts the members that do not run, and waits until all know a leader. */
   public void startAll() {
-    IntStream.range(0, members.size()).forEach(this::start);
-    try (Register register = EtcdRegister.connect(EtcdAccess.read(folder))) {
-      if (!Waiting.until(PATIENCE, () -> register.inspect().healthy() == members.size())) {
-        close();
-        throw new IllegalStateException("etcd has not started; see the logs in " + folder);
+    IntStream.range(0, names.size()).forEach(this::start);
+    try (Register etcd = EtcdRegister.connect(EtcdAccess.read(folder))) {
+      if (!Waiting.until(PATIENCE, POLL, () -> etcd.inspect().healthy() == names.size())) {
+        throw new MissionFailed("etcd has not started; see " + logs.apply(names.getFirst()));
       }
-    }
-  }
-
-  public void kill(int member) {
-    Process process = running.remove(member);
-    if (process != null) {
-      process.destroyForcibly();
-      Waiting.until(PATIENCE, () -> !process.isAlive());
-    }
-  }
-
-  public void setFrozen(int member, boolean frozen) {
-    Optional.ofNullable(running.get(member))
-        .ifPresent(
-            process ->
-                SystemCommand.run(
-                    List.of("sh", "-c", "kill -" + (frozen ? "STOP " : "CONT ") + process.pid())));
-  }
-
-  /** Runs {@code etcdctl} against one member, and returns its output. It must succeed. */
-  public String control(int member, String... arguments) {
-    List<String> command = new ArrayList<>(List.of("etcdctl"));
-    command.add("--endpoints=https://" + members.get(member).address());
-    command.add("--cacert=" + folder.resolve(EtcdAccess.AUTHORITY));
-    command.add("--cert=" + folder.resolve(EtcdAccess.CERTIFICATE));
-    command.add("--key=" + folder.resolve(EtcdAccess.KEY));
-    command.addAll(List.of(arguments));
-    return SystemCommand.run(command);
-  }
-
-  /** Returns the leader. All members must be running. */
-  public int findLeader() {
-    return IntStream.range(0, members.size())
-        .filter(
-            one ->
-                Splitter.on(", ")
-                    .splitToList(control(one, "endpoint", "status"))
-                    .get(4)
-                    .equals("true"))
-        .findFirst()
-        .orElseThrow();
-  }
-
-  /** Takes a snapshot, and returns how to put all members back to it. */
-  public Runnable takeSnapshot() {
-    Path file = folder.resolve("snapshot-" + UUID.randomUUID());
-    control(running.keySet().iterator().next(), "snapshot", "save", file.toString());
-    return () -> {
-      deleteData();
-      String all =
-          members.stream()
-              .map(one -> one.name() + "=" + peerUrlOf(one))
-              .collect(Collectors.joining(","));
-      for (int member = 0; member < members.size(); member++) {
-        control(
-            member,
-            "snapshot",
-            "restore",
-            file.toString(),
-            "--name=" + members.get(member).name(),
-            "--data-dir=" + folderOf(member).resolve("data"),
-            "--initial-cluster=" + all,
-            "--initial-advertise-peer-urls=" + peerUrlOf(members.get(member)));
-      }
-      startAll();
-    };
-  }
-
-  private static String peerUrlOf(EtcdSetup.Member member) {
-    return "https://127.0.0.1:" + (member.address().port() + 1);
-  }
-
-  /** Gives all members empty disks, and starts them. */
-  public void wipe() {
-    deleteData();
-    startAll();
-  }
-
-  private void deleteData() {
-    close();
-    for (int member = 0; member < members.size(); member++) {
-      new FileTree(new FileDisk(), folderOf(member).resolve("data")).delete();
     }
   }
 
   @Override
+  public void start(int member) {
+    String name = names.get(member);
+    if (processes.pid(name).isPresent()) {
+      return;
+    }
+    String script =
+        "cd "
+            + SystemCommand.quoted(List.of(folder.resolve(name).toString()))
+            + " && exec etcd --config-file etcd.yml";
+    terminal.logWithoutRunning("(" + script + ") &");
+    processes.start(name, List.of("sh", "-c", script), logs.apply(name));
+  }
+
+  @Override
+  public void kill(int member) {
+    String name = names.get(member);
+    processes
+        .pid(name)
+        .ifPresent(pid -> terminal.logWithoutRunning("kill -9 " + pid + "   # " + name));
+    processes.kill(name);
+  }
+
+  @Override
+  public void setFrozen(int member, boolean frozen) {
+    processes
+        .newest(names.get(member))
+        .filter(Process::isAlive)
+        .ifPresent(process -> processes.freeze(process, frozen));
+  }
+
+  /** Runs {@code etcdctl} against one member. It must succeed. */
+  public void control(int member, String... arguments) {
+    terminal.shell(
+        "(cd %s && etcdctl --endpoints %s --cacert ca.pem --cert client.pem --key client.key %s)",
+        folder, EtcdAccess.read(folder).endpoints().get(member), List.of(arguments));
+  }
+
+  @Override
+  public Runnable takeSnapshot() {
+    Path file = folder.resolve("snapshot.db");
+    List<URI> endpoints = EtcdAccess.read(folder).endpoints();
+    control(0, "snapshot", "save", file.toString());
+    List<String> peers =
+        endpoints.stream().map(one -> "https://127.0.0.1:" + (one.getPort() + 1)).toList();
+    String all =
+        Streams.zip(names.stream(), peers.stream(), (name, peer) -> name + "=" + peer)
+            .collect(Collectors.joining(","));
+    return () ->
+        replaceData(
+            member ->
+                terminal.shell(
+                    "etcdctl snapshot restore %s --name %s --initial-cluster %s --initial-advertise-peer-urls %s --data-dir %s",
+                    file, names.get(member), all, peers.get(member), dataOf(member)));
+  }
+
+  @Override
+  public void wipe() {
+    replaceData(member -> {});
+  }
+
+  private void replaceData(IntConsumer refill) {
+    close();
+    for (int member = 0; member < names.size(); member++) {
+      terminal.shell("rm -r %s", dataOf(member));
+      refill.accept(member);
+    }
+    startAll();
+  }
+
+  private Path dataOf(int member) {
+    return folder.resolve(names.get(member)).resolve("data");
+  }
+
+  @Override
   public void close() {
-    List.copyOf(running.keySet()).forEach(this::kill);
+    IntStream.range(0, names.size()).forEach(this::kill);
   }
 }
