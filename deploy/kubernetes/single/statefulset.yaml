@@ -3,7 +3,7 @@ kind: StatefulSet
 metadata:
   name: adn
 spec:
-  # Never more than one. For failover, use ../clustered.
+  # Never more than one. For several machines, use ../clustered.
   replicas: 1
   serviceName: adn
   # With the default policy, a pod that is not ready would never be replaced by a corrected one.
