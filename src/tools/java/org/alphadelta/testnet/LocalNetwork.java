@@ -39,7 +39,11 @@ import org.alphadelta.storage.disk.FileDisk;
  * @param notes sentences about the copy
  */
 record LocalNetwork(
-    int validators, Optional<String> from, List<String> notes, List<Holder> accounts) {
+    int validators,
+    Optional<String> from,
+    List<String> notes,
+    List<Holder> accounts,
+    Optional<LocalCluster> cluster) {
   /** The first accounts of the well-known phrase, in order. */
   private static final List<String> HOLDERS = List.of("alice", "bob", "carol", "dave");
 
@@ -67,9 +71,16 @@ record LocalNetwork(
     }
   }
 
-  /** Creates the homes, keys and genesis. The first validator gets the public port {@code port}. */
+  /**
+   * Creates the homes, keys and genesis. The first validator gets the public port {@code port}. The
+   * last one becomes a cluster if {@code hasCluster}, and its etcd is left running.
+   */
   static LocalNetwork create(
-      MissionDirectory directory, int validators, OptionalInt port, Optional<Path> from)
+      MissionDirectory directory,
+      int validators,
+      OptionalInt port,
+      Optional<Path> from,
+      boolean hasCluster)
       throws IOException {
     // Everybody knows the keys of the funded accounts, so a copy of mainnet must not look like it.
     NetworkId network =
@@ -98,7 +109,10 @@ record LocalNetwork(
           kind -> standIns.firstGenesisParameters(network, kind, CHAIN, funded));
     }
     LiveNetwork.installGenesis(directory.genesis(), nodes, HomeSetup.QUIET);
-    LocalNetwork created = new LocalNetwork(validators, from.map(Path::toString), notes, holders);
+    Optional<LocalCluster> cluster =
+        hasCluster ? Optional.of(LocalCluster.form(directory, nodes.getLast())) : Optional.empty();
+    LocalNetwork created =
+        new LocalNetwork(validators, from.map(Path::toString), notes, holders, cluster);
     new AtomicFile(new FileDisk(), directory.root().toAbsolutePath().resolve(FILE))
         .replace(Json.write(created));
     return created;

@@ -77,6 +77,11 @@ record MissionDirectory(Path root) {
     return root.resolve("genesis");
   }
 
+  /** Returns the folder that {@code adn cluster etcd} has written for the local network. */
+  Path etcd() {
+    return root.resolve("etcd");
+  }
+
   /** Returns the processes of this run that are still alive. */
   List<StartedProcess> listLiveProcesses() throws IOException {
     return StartedProcess.read(processesFile()).stream()

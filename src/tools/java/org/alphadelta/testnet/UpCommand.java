@@ -41,6 +41,7 @@ import picocli.CommandLine.Option;
     footer = {
       "  adn testnet up",
       "  adn testnet up --reset --validators 4",
+      "  adn testnet up --reset --cluster",
       "  adn testnet up --from node1 --dir copy"
     })
 @ShowsAddresses
@@ -50,6 +51,9 @@ final class UpCommand extends AdnCommand {
 
   private static final int MAX_PORT = 65_535;
 
+  /** The others go on without the cluster, which a recovery of its signing state needs. */
+  private static final int VALIDATORS_WITH_CLUSTER = 4;
+
   /** The first start of a large copy loads all its accounts. */
   private static final Duration PATIENCE = Duration.ofMinutes(30);
 
@@ -58,8 +62,15 @@ final class UpCommand extends AdnCommand {
   @Option(
       names = "--validators",
       paramLabel = "N",
-      description = "Number of validators (default: 1).")
+      description =
+          "Number of validators (default: 1, or " + VALIDATORS_WITH_CLUSTER + " with --cluster).")
   private Optional<Integer> validators = Optional.empty();
+
+  @Option(
+      names = "--cluster",
+      description =
+          "Run the last validator on three machines, each with a built-in signer and an etcd member. Needs the program etcd.")
+  private boolean hasCluster;
 
   @Option(
       names = "--from",
@@ -91,10 +102,14 @@ final class UpCommand extends AdnCommand {
       Optional<LocalNetwork> existing = reset ? Optional.empty() : LocalNetwork.read(run);
       LocalNetwork local =
           existing.isPresent() ? existing.get() : deleteAndCreateNetwork(directory);
+      if (local.cluster().isPresent()) {
+        LocalCluster.startEtcd(run);
+      }
       try (LiveNetwork network = LiveNetwork.open(run.root())) {
         requireOptionsMatchExisting(local, network);
         run.linkAsLatest(where.base());
         progress().showActivity("Starting");
+
         UpReport report =
             UpReport.of(run, local, existing.isEmpty(), start(network), network.members());
         network.leaveRunning();
@@ -106,6 +121,13 @@ final class UpCommand extends AdnCommand {
 
   private void requireValidOptions(MissionDirectory run) throws IOException {
     validators.ifPresent(StandIns::requireCount);
+    if (hasCluster) {
+      if (validators.equals(Optional.of(1))) {
+        throw OperatorError.usage(
+            "--cluster needs at least two validators. Leave out --validators.");
+      }
+      LocalCluster.requireEtcd();
+    }
     if (port.filter(chosen -> chosen < 1 || chosen > MAX_PORT).isPresent()) {
       throw OperatorError.usage("--port", port.get().toString(), "1 to " + MAX_PORT);
     }
@@ -136,13 +158,17 @@ final class UpCommand extends AdnCommand {
     directory.deleteNetwork();
     return LocalNetwork.create(
         directory.run(),
-        validators.orElse(1),
+        validators.orElse(hasCluster ? VALIDATORS_WITH_CLUSTER : 1),
         isFree ? OptionalInt.of(wanted) : OptionalInt.empty(),
-        from);
+        from,
+        hasCluster);
   }
 
   private void requireOptionsMatchExisting(LocalNetwork local, LiveNetwork network) {
     requireOptionsMatchExisting("--validators", validators, Optional.of(local.validators()));
+    if (hasCluster && local.cluster().isEmpty()) {
+      throw otherOptionsError("without --cluster");
+    }
     requireOptionsMatchExisting("--from", from.map(Path::toString), local.from());
     requireOptionsMatchExisting(
         "--port", port, Optional.of(network.members().getFirst().restPort()));
@@ -151,14 +177,15 @@ final class UpCommand extends AdnCommand {
   private <T> void requireOptionsMatchExisting(
       String option, Optional<T> given, Optional<T> created) {
     if (given.isPresent() && !given.equals(created)) {
-      throw OperatorError.usage(
-          "The network in %s was created %s. Add --reset to replace it, or choose another --dir."
-              .formatted(
-                  where.base(),
-                  created
-                      .map(value -> "with " + option + " " + value)
-                      .orElse("without " + option)));
+      throw otherOptionsError(
+          created.map(value -> "with " + option + " " + value).orElse("without " + option));
     }
+  }
+
+  private OperatorError otherOptionsError(String created) {
+    return OperatorError.usage(
+        "The network in %s was created %s. Add --reset to replace it, or choose another --dir."
+            .formatted(where.base(), created));
   }
 
   /** Starts the nodes that do not run, and returns the first one's chains once all serve theirs. */

@@ -1,7 +1,9 @@
 package org.alphadelta.testnet;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.crypto.RecoveryPhrase;
 import org.alphadelta.harness.LiveMember;
@@ -22,6 +24,7 @@ record UpReport(
     String console,
     String pins,
     List<NodeRow> nodes,
+    Optional<LocalCluster> cluster,
     String phrase,
     List<AccountRow> accounts) {
 
@@ -43,13 +46,16 @@ record UpReport(
         nodes.getFirst().node() + "/",
         run.genesis().resolve("pins.json").toString(),
         Json.mapList(
-            nodes,
+            nodes.stream()
+                .sorted(Comparator.comparing(node -> LocalCluster.MACHINES.contains(node.name())))
+                .toList(),
             node ->
                 new NodeRow(
                     node.name(),
                     node.node().toString(),
                     "127.0.0.1:" + node.p2pPort(),
                     run.home(node.name()).toString())),
+        local.cluster(),
         RecoveryPhrase.WELL_KNOWN,
         Json.mapList(
             local.accounts(),
@@ -96,6 +102,18 @@ record UpReport(
             "observe  adn init --network %s --observer --pins %s --peer %s"
                 .formatted(genesis.network(), SystemCommand.quoted(pins), nodes.getFirst().peer()),
             "stop     adn testnet stop" + directoryOption));
+    cluster.ifPresent(one -> lines.addAll(describeCluster(one, directoryOption)));
     return lines;
+  }
+
+  private List<String> describeCluster(LocalCluster one, String directoryOption) {
+    String home = SystemCommand.quoted(nodes.getLast().home());
+    return List.of(
+        "",
+        "The validator %s is a cluster of m1, m2 and m3. Each of these hosts also has an etcd member."
+            .formatted(one.validator()),
+        "check    adn cluster status --home " + home,
+        "kill     adn testnet stop --kill m1 " + LocalCluster.etcdOf("m1") + directoryOption,
+        "restart  adn testnet up" + directoryOption);
   }
 }
