@@ -158,8 +158,9 @@ install_tools() {
 install_tools_of_full_run() {
   local package
   command -v ip >/dev/null || apt_install iproute2 || echo "No iproute2: tests cannot create network namespaces."
+  [ -d /usr/lib/postgresql ] || RUNLEVEL=1 apt_install postgresql || echo "No PostgreSQL: ClusterMigrationIT will be skipped."
   [ -x /lib/systemd/systemd ] || apt_install systemd || echo "No systemd: the packages cannot be installed."
-  for package in umoci crun; do
+  for package in umoci crun jq; do
     command -v $package >/dev/null || apt_install $package || echo "No $package: the packages cannot be installed."
   done
 }

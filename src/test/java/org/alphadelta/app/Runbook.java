@@ -26,7 +26,7 @@ public record Runbook(Path file) {
     }
   }
 
-  String text() {
+  public String text() {
     try {
       return Files.readString(file);
     } catch (IOException e) {
