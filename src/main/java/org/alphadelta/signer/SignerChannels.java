@@ -13,10 +13,7 @@ import org.alphadelta.core.Printable;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.SignerUnavailable;
 import org.alphadelta.core.chain.ChainId;
-import org.alphadelta.core.chain.Committee;
-import org.alphadelta.core.chain.GenesisHeader;
 import org.alphadelta.core.crypto.ValidatorKeys;
-import org.alphadelta.protocol.consensus.message.PolkaCertificate;
 import org.alphadelta.protocol.consensus.signing.DisabledReason;
 import org.alphadelta.protocol.consensus.signing.SignRecord;
 import org.alphadelta.protocol.ledger.ChainOrigin;
@@ -78,39 +75,6 @@ public final class SignerChannels {
   /** Returns the signing states as the signer last reported them. */
   public List<SignRecord> states() {
     return channels.values().stream().flatMap(channel -> channel.state().stream()).toList();
-  }
-
-  /**
-   * Asks for the signer's lock on a chain, which needs no channel. The result is empty if there is
-   * none, or if the signer no longer signs at its height. It fails if the signer is busy, or the
-   * connection ends first.
-   *
-   * @throws SignerUnavailable if the request was not sent
-   */
-  public CompletableFuture<Optional<PolkaCertificate>> fetchLock(
-      GenesisHeader genesis, Committee founders) {
-    return session
-        .get()
-        .orElseThrow(() -> new SignerUnavailable("The remote signer is not connected."))
-        .ask(new SignerMessage.Recall(genesis, founders, List.of(), Optional.empty()))
-        .thenApply(
-            answer -> {
-              if (answer instanceof SignerMessage.Refused refused
-                  && refused.code().equals(SignerMessage.Refused.BUSY)) {
-                throw new SignerUnavailable(refused.text());
-              }
-              return answer instanceof SignerMessage.State state
-                  ? findActiveLock(state.record())
-                  : Optional.empty();
-            });
-  }
-
-  private static Optional<PolkaCertificate> findActiveLock(SignRecord state) {
-    long last = state.lastHeight().orElse(Long.MAX_VALUE);
-    return state
-        .memory()
-        .lock()
-        .filter(lock -> state.disabledReason().isEmpty() && lock.height() <= last);
   }
 
   /** Returns why the signer never signs on a chain again, if it has said so. */

@@ -1,8 +1,6 @@
 package org.alphadelta.signer.serve;
 
 import com.google.common.collect.Maps;
-import com.google.common.hash.HashFunction;
-import com.google.common.hash.Hashing;
 import java.security.MessageDigest;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,14 +10,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
-import org.alphadelta.core.Sha256;
-import org.alphadelta.core.Signer;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Field;
+import org.alphadelta.core.crypto.KeyPair;
+import org.alphadelta.core.crypto.MacKey;
 
 /**
  * The names and the encoding of a validator's values in etcd. A stored value is an HMAC-SHA-256
@@ -85,12 +83,11 @@ final class SharedValues {
   }
 
   private final ValidatorId validator;
-  private final HashFunction mac;
+  private final MacKey key;
 
-  SharedValues(ValidatorId validator, Signer linkKey) {
+  SharedValues(ValidatorId validator, KeyPair linkKey) {
     this.validator = validator;
-    Bytes secret = linkKey.sign(Bytes.utf8("adn/signer-state-key")).bytes();
-    this.mac = Hashing.hmacSha256(Sha256.plain(secret).bytes().toArray());
+    this.key = MacKey.derive(linkKey, "adn/signer-state");
   }
 
   /** Returns the prefix of the values of the signing state. */
@@ -116,7 +113,7 @@ final class SharedValues {
   }
 
   Bytes seal(String name, Bytes content) {
-    return Bytes.join(List.of(Bytes.of(computeMac(name, content)), content));
+    return Bytes.join(List.of(computeMac(name, content), content));
   }
 
   /** Returns the content of a stored value, or empty if no signer has stored it under this name. */
@@ -125,17 +122,14 @@ final class SharedValues {
       return Optional.empty();
     }
     Bytes content = stored.slice(MAC_BYTES, stored.length());
-    return MessageDigest.isEqual(computeMac(name, content), stored.slice(0, MAC_BYTES).toArray())
+    return MessageDigest.isEqual(
+            computeMac(name, content).toArray(), stored.slice(0, MAC_BYTES).toArray())
         ? Optional.of(content)
         : Optional.empty();
   }
 
-  private byte[] computeMac(String name, Bytes content) {
-    return mac.newHasher()
-        .putBytes(Sha256.plain(Bytes.utf8(name)).bytes().toArray())
-        .putBytes(content.toArray())
-        .hash()
-        .asBytes();
+  private Bytes computeMac(String name, Bytes content) {
+    return key.computeMac(List.of(Bytes.utf8(name), content));
   }
 
   /** Returns the stored form of the states that a commit writes, by name. */
