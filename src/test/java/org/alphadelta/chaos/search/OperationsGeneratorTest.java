@@ -138,7 +138,11 @@ class OperationsGeneratorTest {
     }
     assertThat(drawn)
         .anyMatch(one -> one.network().clustered().size() == 2)
+        .anyMatch(one -> !one.network().signers().redundant().isEmpty())
         .anyMatch(one -> one.deployment().sentries().keySet().stream().anyMatch(one::hasSiblings));
+    assertThat(drawn)
+        .filteredOn(one -> one.network().clustered().stream().anyMatch(one.firstStage()::usesEtcd))
+        .hasSizeBetween(12, 28);
   }
 
   @ParameterizedTest
@@ -146,13 +150,13 @@ class OperationsGeneratorTest {
       delimiter = '|',
       textBlock =
           """
- faults = [{ does = signer-kill, node = v1b }] | node = v1
- faults = [{ does = wipe, node = v2 }] | network.clustered
- faults = [{ does = kill, node = v1, machine = holder }] | node = v1b
- faults = [{ does = seat-move, node = v1 }] | shutdown
- network.active-clusters = [v2] | Did you mean 'clustered'
- operations = [{ does = fail-over, node = v2 }] | network.clustered
- """)
+          faults = [{ does = signer-kill, node = v1b }] | node = v1
+          faults = [{ does = wipe, node = v2 }] | network.clustered
+          faults = [{ does = kill, node = v1, machine = holder }] | node = v1b
+          faults = [{ does = seat-move, node = v1 }] | shutdown
+          network.active-clusters = [v2] | Did you mean 'clustered'
+          operations = [{ does = fail-over, node = v2 }] | network.clustered
+          """)
   void saysWhatDoesNotFitACluster(String line, String advice) {
     String text =
         "network { clustered = v1, remote-signers = v1 }, operations = [{ does = wait }]\n" + line;

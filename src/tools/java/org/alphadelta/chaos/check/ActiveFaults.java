@@ -28,7 +28,6 @@ public final class ActiveFaults {
   private final Set<String> faultsOn = new TreeSet<>();
   private final Set<String> behavioursOn = new TreeSet<>();
   private final Set<String> struck = new HashSet<>();
-  private OptionalLong firstMillis = OptionalLong.empty();
   private long lastMillis = Long.MIN_VALUE;
   private long overloadMillis = Long.MIN_VALUE;
   private long disturbedMillis;
@@ -44,7 +43,6 @@ public final class ActiveFaults {
       case Event.RuleStarted e when isBehaviour(e.rule()) -> behavioursOn.add(e.rule());
       case Event.RuleStarted e when !isMomentary(e.rule()) -> faultsOn.add(e.rule());
       case Event.RuleFired e when !isBehaviour(e.rule()) -> {
-        firstMillis = OptionalLong.of(firstMillis.orElse(millis));
         struck.add(e.rule());
         recordLastFaultTime(millis);
       }
@@ -107,11 +105,6 @@ public final class ActiveFaults {
     boolean haveEnded =
         faultsOn.isEmpty() && (isCalm || (!scenario.hasOperations() && behavioursOn.isEmpty()));
     return haveEnded ? OptionalLong.of(disturbedMillis) : OptionalLong.empty();
-  }
-
-  /** Returns when a fault first acted. */
-  public OptionalLong firstFaultMillis() {
-    return firstMillis;
   }
 
   /** Returns whether a fault was on, or the machine was overloaded, at this time or later. */

@@ -9,7 +9,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Queue;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -69,7 +68,7 @@ public final class SupervisedNode {
   private Optional<Process> process = Optional.empty();
   private Optional<NodeWatcher> watcher = Optional.empty();
   private List<StoppedChain> onDisk = List.of();
-  private OptionalInt expectedExit = OptionalInt.empty();
+
   private int cuts;
   private int starts;
   private long sinceMillis;
@@ -190,11 +189,6 @@ public final class SupervisedNode {
                         + "   # "
                         + home.name()));
     process.ifPresent(signal);
-  }
-
-  /** Announces that the process will stop itself with this exit code. */
-  void expectExit(int exitCode) {
-    expectedExit = OptionalInt.of(exitCode);
   }
 
   /** Makes the relays lose all messages from and to this node, or ends that. */
@@ -368,8 +362,8 @@ public final class SupervisedNode {
     watcher.ifPresent(NodeWatcher::close);
     record.onStopped();
     enterState(State.DYING);
-    StopCause cause = ordered ? orderedCause : determineStopCause(ended.exitValue());
-    expectedExit = OptionalInt.empty();
+    StopCause cause = ordered ? orderedCause : coroner.onUnexpectedExit(this, ended.exitValue());
+
     String detail = "exit code " + ended.exitValue() + (ordered ? "" : ": " + readExitReason());
     run.record(new Event.NodeStopped(home.name(), cause, detail));
     if (ended instanceof SimulatedProcess counted) {
@@ -385,12 +379,6 @@ public final class SupervisedNode {
     }
     enterState(State.DOWN);
     prepareStartIfDue();
-  }
-
-  private StopCause determineStopCause(int exitCode) {
-    return expectedExit.equals(OptionalInt.of(exitCode))
-        ? StopCause.PLANNED
-        : coroner.onUnexpectedExit(this, exitCode);
   }
 
   private void enterState(State next) {

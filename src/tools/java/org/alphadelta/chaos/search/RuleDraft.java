@@ -1,6 +1,5 @@
 package org.alphadelta.chaos.search;
 
-import com.google.common.collect.Maps;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -118,11 +117,6 @@ final class RuleDraft {
 
   RuleDraft with(String name, Duration time) {
     return with(name, new Arguments.Time(time));
-  }
-
-  RuleDraft without(String name) {
-    arguments = new Arguments(Maps.filterKeys(arguments.values(), key -> !key.equals(name)));
-    return this;
   }
 
   RuleDraft withFlag(String name) {
