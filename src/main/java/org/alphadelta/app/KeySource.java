@@ -22,6 +22,7 @@ import org.alphadelta.node.config.RemoteSignerKeys;
 import org.alphadelta.node.config.Settings;
 import org.alphadelta.node.runtime.Stop;
 import org.alphadelta.operator.access.HomeFiles;
+import org.alphadelta.operator.access.KeyLoader;
 import org.alphadelta.operator.access.OperatorShell;
 import org.alphadelta.operator.signer.RunningSigner;
 import org.alphadelta.protocol.wire.ListenAddress;
@@ -81,11 +82,7 @@ record KeySource(
   private static KeySource startBuiltInSigner(
       NodeConfig config, KeyPair nodeKey, OperatorShell shell)
       throws IOException, KeyFileException {
-    SignerHome home = SignerHome.of(config.home().builtInSigner());
-    if (config.hasSiblings() && !home.isShared()) {
-      throw OperatorError.usage(
-          "adn.cluster.addresses lists other machines, but the built-in signer has its state in files, so they would sign twice. Run 'adn cluster leave'.");
-    }
+    SignerHome home = requireBuiltInSigner(config);
     List<PublicKey> known = HomeFiles.readSignerPublicKeys(config);
     RunningSigner signer = new RunningSigner(home, SigningService.builtIn(home), shell);
     SignerLink link =
@@ -95,6 +92,22 @@ record KeySource(
     signer.start(
         List.of(new NodeDialer.Node(nodeKey.publicKey(), new ListenAddress(LOOPBACK, port))));
     return new KeySource(Optional.of(link.keys()), Optional.of(link), Optional.of(signer));
+  }
+
+  /** Fails as the start of a built-in signer would, but locks nothing and does not ask etcd. */
+  static void checkBuiltInSigner(NodeConfig config, OperatorShell shell) throws KeyFileException {
+    SignerHome home = requireBuiltInSigner(config);
+    home.checkFiles();
+    new KeyLoader(home, shell).load(home.readSettings().keys().getLast());
+  }
+
+  private static SignerHome requireBuiltInSigner(NodeConfig config) {
+    SignerHome home = SignerHome.of(config.home().builtInSigner());
+    if (config.hasSiblings() && !home.isShared()) {
+      throw OperatorError.usage(
+          "adn.cluster.addresses lists other machines, but the built-in signer has its state in files, so they would sign twice. Run 'adn cluster leave'.");
+    }
+    return home;
   }
 
   /** Completes with the reason to stop the node, if its built-in signer fails. */

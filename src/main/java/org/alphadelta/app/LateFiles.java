@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.node.config.NodeConfig;
+import org.alphadelta.signer.serve.SignerHome;
 import org.alphadelta.storage.disk.HomeLayout;
 import org.alphadelta.storage.disk.HomeLock;
 import org.alphadelta.storage.disk.StoreDamage;
@@ -60,6 +61,7 @@ final class LateFiles {
     }
     if (config.hasBuiltInSigner()) {
       secrets.add(new HomeLayout(home.builtInSigner()).signerSettings());
+      secrets.add(home.builtInSigner().resolve(SignerHome.LINK_KEY));
     }
     for (Path secret : secrets) {
       if (Files.notExists(secret)) {

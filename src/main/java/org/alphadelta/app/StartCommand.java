@@ -207,7 +207,7 @@ final class StartCommand extends AdnCommand {
     }
   }
 
-  private static void checkKeys(NodeConfig config) throws KeyFileException {
+  private void checkKeys(NodeConfig config) throws KeyFileException {
     LateFiles.requireSecrets(config);
     KeyPair nodeKey = HomeFiles.readNodeKey(config);
     Optional<String> foreignKey =
@@ -218,6 +218,9 @@ final class StartCommand extends AdnCommand {
     if (config.role() == NodeRole.VALIDATOR) {
       HomeFiles.readValidatorId(config);
       HomeFiles.findSigningOrigin(config).ifPresent(SigningOrigin::requireAllSignaturesKnown);
+    }
+    if (config.hasBuiltInSigner()) {
+      KeySource.checkBuiltInSigner(config, shell());
     }
   }
 

@@ -75,7 +75,7 @@ final class LeaveCommand extends AdnCommand {
     if (config.hasBuiltInSigner() && gone.equals(siblings)) {
       lines.add(
           takesState
-              ? "Its signer has the signing state in files, and needs no etcd."
+              ? "Its signer has the signing state in files now. Wipe the other machines, and only then delete etcd."
               : "Its signer still uses etcd. To end that, stop the node and run 'adn cluster leave'.");
     }
     gone.forEach(one -> lines.add(formatRevocationAdvice(config, one)));

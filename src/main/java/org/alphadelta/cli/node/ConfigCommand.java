@@ -80,7 +80,11 @@ public final class ConfigCommand extends CommandGroup {
           lenientFormat(
                   "valid: %s g%s, %s pinned governors",
                   pins.network(), pins.generation(), pins.governors().size())
-              + (remote.isEmpty() ? "" : ", validator key at a remote signer"),
+              + (remote.isEmpty()
+                  ? ""
+                  : ", validator key at a "
+                      + (config.hasBuiltInSigner() ? "built-in" : "remote")
+                      + " signer"),
           json);
       return ExitCode.DONE;
     }

@@ -38,9 +38,11 @@ public final class SignerLeave extends AdnCommand {
     record Report(Optional<String> removed) {}
     if (name.isEmpty()) {
       confirmation.warnAndConfirm(shell(), SignerCreation.LEAVE_WARNING);
-      new StateSharing(home).moveToFiles();
+      new StateSharing(home).moveToFiles(shell().random());
       print(
-          "The signing state is now in " + home.root() + ". You can delete etcd.",
+          "The signing state is now in "
+              + home.root()
+              + ". Wipe all other signers, and only then delete etcd.",
           new Report(name));
     } else if (new StateSharing(home).forgetSigner(name.get())) {
       print(SignerCreation.formatRevocationAdvice(name.get()), new Report(name));

@@ -38,6 +38,9 @@ public final class SignerServe extends AdnCommand {
   protected int run() throws Exception {
     List<NodeDialer.Node> targets = nodes.stream().map(SignerServe::parseNode).distinct().toList();
     SignerHome home = directory.newHome();
+    if (!directory.home().root().equals(home.root())) {
+      throw OperatorError.usage(home.root() + " has a built-in signer, which 'adn start' runs.");
+    }
     // The directory stays locked until the process ends, because the dialers may still be signing.
     RunningSigner signer = new RunningSigner(home, new SigningService(home), shell());
     signer.start(targets);

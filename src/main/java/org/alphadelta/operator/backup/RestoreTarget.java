@@ -40,6 +40,7 @@ public record RestoreTarget(HomeLayout home, Optional<NetworkId> network) {
   private static final Set<String> BEFORE_DATA =
       Set.of(
           "keys",
+          "signer",
           ValidatorKeyFiles.SPARE_DIRECTORY,
           "config",
           "signing",

@@ -114,6 +114,14 @@ public record ClusterSetup(NodeConfig config, CommandContext context) {
       new SignerCreation(signer, context.shell())
           .moveKeysFromNode(config, Optional.empty(), () -> {});
     }
+    if (!config.home().validatorKeyFiles().listExistingFiles().isEmpty()) {
+      throw OperatorError.usage(
+          "The key is both in "
+              + config.home().keys()
+              + " and in "
+              + signer.root()
+              + ", as after an interrupted command. Move the second folder out of the home, and repeat this one.");
+    }
     new StateSharing(signer).moveToEtcd(etcd, name);
   }
 
@@ -184,7 +192,7 @@ public record ClusterSetup(NodeConfig config, CommandContext context) {
     if (config.hasBuiltInSigner() && builtInSigner().isShared()) {
       StateSharing sharing = new StateSharing(builtInSigner());
       if (takesState) {
-        sharing.moveToFiles();
+        sharing.moveToFiles(context.shell().random());
       } else {
         gone.forEach(one -> sharing.forgetSigner(one.name()));
       }

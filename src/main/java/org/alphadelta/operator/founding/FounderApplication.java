@@ -83,7 +83,9 @@ public record FounderApplication(FoundingFile founding, Path home, CommandContex
       throw OperatorError.usage(
           "The key of "
               + home
-              + " is in a remote signer. Run this on the signer's host, with its directory as --home.");
+              + (config.hasBuiltInSigner()
+                  ? " is in its built-in signer. Give " + node.builtInSigner() + " as --home."
+                  : " is in a remote signer. Run this on the signer's host, with its directory as --home."));
     }
     requireUnusedHome(config.network(), Files.exists(node.pins()));
     return HomeFiles.readValidatorKeys(config).all().getFirst();

@@ -1,5 +1,6 @@
 package org.alphadelta.signer.client;
 
+import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
 import java.time.Duration;
 import java.util.Comparator;
@@ -32,14 +33,17 @@ final class SignerChoice {
     FIT,
     SLOW,
     CANNOT_SIGN,
-    SILENT,
-
-    /** It may be a copy from before the state was shared, and would then sign twice. */
-    ON_FILES_BESIDE_SHARED
+    SILENT
   }
 
   /** Newest first. */
   private final List<SignerSession> sessions = new CopyOnWriteArrayList<>();
+
+  /**
+   * Once a signer has shared its state, one on files is never used. It may be a copy from before,
+   * and would sign twice.
+   */
+  private boolean hasSeenShared;
 
   private final Supplier<PublicKey> validatorKey;
   private volatile Optional<SignerSession> current = Optional.empty();
@@ -85,9 +89,13 @@ final class SignerChoice {
 
   synchronized void chooseFittest() {
     Optional<SignerSession> before = current;
-    Map<SignerSession, Fitness> judged = Maps.toMap(sessions, this::judge);
+    hasSeenShared |= sessions.stream().anyMatch(SignerSession::isShared);
+    Map<SignerSession, Fitness> judged =
+        Maps.toMap(
+            Iterables.filter(sessions, one -> one.isShared() || !hasSeenShared), this::judge);
     current =
-        Stream.concat(before.filter(judged::containsKey).stream(), sessions.stream())
+        Stream.concat(before.stream(), sessions.stream())
+            .filter(judged::containsKey)
             .min(Comparator.comparing(judged::get));
     if (!current.equals(before)) {
       before.ifPresent(SignerSession::abandonRequests);
@@ -96,10 +104,6 @@ final class SignerChoice {
 
   private Fitness judge(SignerSession session) {
     SignerMessage.Pong pong = session.lastPong();
-    if (pong.etcd().isEmpty()
-        && sessions.stream().anyMatch(other -> other.lastPong().etcd().isPresent())) {
-      return Fitness.ON_FILES_BESIDE_SHARED;
-    }
     if (hasSeveral() && session.silence().compareTo(SILENCE) > 0) {
       return Fitness.SILENT;
     }

@@ -255,9 +255,9 @@ public final class SignerLink implements AutoCloseable {
       session.disconnectIfTimedOut();
       choice.chooseFittest();
       try {
-        session.ping();
+        var unused = session.ping().thenRun(choice::chooseFittest);
         if (choice.isCurrent(session)) {
-          var unused = channels.sendCommitteeExitProofs();
+          unused = channels.sendCommitteeExitProofs();
         }
       } catch (SignerUnavailable notNow) {
         // The next turn repeats both.

@@ -110,8 +110,8 @@ final class SignerSession implements SignerChannels.Session {
   }
 
   /** Sends a ping, whose answer becomes the {@link #lastPong}. */
-  void ping() {
-    var unused = ask(new SignerMessage.Ping(reportsDecisions()));
+  CompletableFuture<SignerMessage> ping() {
+    return ask(new SignerMessage.Ping(reportsDecisions()));
   }
 
   SignerMessage.Pong lastPong() {

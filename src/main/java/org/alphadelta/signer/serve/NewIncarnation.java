@@ -12,8 +12,9 @@ import org.alphadelta.signer.serve.SharedValues.Snapshot;
 import org.alphadelta.storage.disk.HomeLock;
 
 /**
- * A store whose commit replaces the whole shared state by a later incarnation, which every signer
- * then accepts whatever its floor. A recovery uses it, and so does the first move to etcd.
+ * A store whose commit replaces the whole shared state by a later incarnation, which the other
+ * signers accept although its counters begin again. A recovery uses it, and so does the first move
+ * to etcd.
  *
  * <p>It reads the register's state if that is whole and not below this signer's floor, and
  * otherwise the floor. Either may be out of date, so nothing may be signed from it. Not
@@ -46,11 +47,7 @@ final class NewIncarnation implements StateStore {
     this.found =
         shared
             .filter(Snapshot::isComplete)
-            .filter(
-                all ->
-                    floor.stream()
-                        .allMatch(
-                            own -> all.incarnation() > own.incarnation() || all.continues(own)))
+            .filter(all -> floor.stream().allMatch(own -> all.succeeds(own) || all.continues(own)))
             .or(() -> floor);
   }
 

@@ -126,7 +126,7 @@ final class SharedStateStore implements StateStore {
     try {
       adopt(call(() -> register.read(values.statePrefix())));
     } catch (Busy unusable) {
-      // It is recorded as the obstacle.
+      recordObstacle(unusable);
     } finally {
       calling.unlock();
     }
@@ -142,7 +142,7 @@ final class SharedStateStore implements StateStore {
             .filter(Snapshot::isComplete)
             .orElseThrow(() -> recordObstacle(new Busy(SignerRejections.etcdForged())));
     if (floor.isPresent()
-        && found.incarnation() <= floor.get().incarnation()
+        && !found.succeeds(floor.get())
         && (isFloorBroken || !found.continues(floor.get()))) {
       storeFloor(floor.get(), true);
       Busy refusal = recordObstacle(new Busy(SignerRejections.etcdRolledBack()));

@@ -72,9 +72,24 @@ final class SharedValues {
       return Stream.concat(Stream.of(validator), chains.values().stream());
     }
 
-    /** Returns whether this state is the floor, or can have followed from it. */
+    /** Returns whether this state is the floor, or can have followed from it by writes. */
     boolean continues(Snapshot floor) {
       return floor.values().allMatch(own -> values().anyMatch(one -> one.continues(own)));
+    }
+
+    /**
+     * Returns whether this is a later incarnation that has kept the floor's final decisions. It may
+     * have begun at a signer that was down when they were made, and no block would tell it of them.
+     */
+    boolean succeeds(Snapshot floor) {
+      ValidatorState now = validator.state();
+      ValidatorState before = floor.validator.state();
+      return incarnation() > floor.incarnation()
+          && (now.stopped() || !before.stopped())
+          && now.attestations().containsAll(before.attestations())
+          && before.signed().stream()
+              .filter(Permission::isAnyYes)
+              .allMatch(yes -> ApprovalRules.find(now.signed(), yes.id()).isPresent());
     }
 
     Optional<GuardState> chain(ChainId chain) {

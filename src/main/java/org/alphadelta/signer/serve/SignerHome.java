@@ -111,15 +111,29 @@ public record SignerHome(Disk disk, Path root, InstantSource clock) {
   private StateStore openLocked(Function<HomeLock, StateStore> open) {
     HomeLock lock = HomeLock.acquire(layout());
     try {
-      if (FileStateStore.exists(this)) {
-        throw OperatorError.usage(
-            root
-                + " was interrupted while it moved its signing state to or from etcd. Repeat that command.");
-      }
+      requireMoveFinished();
       return open.apply(lock);
     } catch (RuntimeException refused) {
       lock.close();
       throw refused instanceof StateStore.Busy busy ? busy.toOperatorError() : refused;
+    }
+  }
+
+  private void requireMoveFinished() {
+    if (FileStateStore.exists(this)) {
+      throw OperatorError.usage(
+          root
+              + " was interrupted while it moved its signing state to or from etcd. Repeat that command.");
+    }
+  }
+
+  /** Fails if the link key or, for a shared state, a file that leads to etcd is unusable. */
+  public void checkFiles() throws KeyFileException {
+    var unused = readLinkKey();
+    if (isShared()) {
+      requireMoveFinished();
+      new FloorFile(this).read(sharedValues());
+      openRegister().close();
     }
   }
 

@@ -2,6 +2,7 @@ package org.alphadelta.signer.serve;
 
 import static com.google.common.base.Strings.lenientFormat;
 
+import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
@@ -142,12 +143,14 @@ final class SignerRejections {
             signer, key.brief(), signer));
   }
 
-  static Rejection movedToFiles(String signer) {
+  static Rejection movedToFiles(String signer, Bytes token) {
     return Rejection.of(
         MOVED,
         "Signer "
             + signer
-            + " has taken the signing state out of etcd. No other signer of this validator may sign again, so stop them.");
+            + " has taken the signing state out of etcd (move "
+            + token.hex()
+            + "). No other signer of this validator may sign again, so wipe them.");
   }
 
   static Rejection otherSignerRuns() {

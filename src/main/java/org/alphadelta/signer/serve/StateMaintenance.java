@@ -3,6 +3,7 @@ package org.alphadelta.signer.serve;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.protocol.consensus.signing.SignRecord;
 import org.alphadelta.protocol.ledger.proof.CommitteeChange;
 import org.alphadelta.storage.signing.Recovery;
@@ -23,6 +24,9 @@ public final class StateMaintenance {
     return change(
         store,
         state -> {
+          if (state.validator().hasMovedAway()) {
+            throw OperatorError.no(state.validator().suspension().orElseThrow().message());
+          }
           state.edit(next -> next.stopped = true);
           readRecords(state).forEach(record -> putRecord(state, record.withLastSignableHeight(0)));
         });

@@ -1,7 +1,9 @@
 package org.alphadelta.signer.serve;
 
 import java.io.IOException;
+import java.security.SecureRandom;
 import java.util.Optional;
+import org.alphadelta.core.Bytes;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.ValidatorId;
@@ -9,6 +11,7 @@ import org.alphadelta.signer.SignerMessage;
 import org.alphadelta.signer.etcd.EtcdAccess;
 import org.alphadelta.signer.etcd.EtcdRegister;
 import org.alphadelta.signer.etcd.Register;
+import org.alphadelta.storage.disk.AtomicFile;
 import org.alphadelta.storage.disk.HomeLock;
 
 /**
@@ -19,6 +22,7 @@ import org.alphadelta.storage.disk.HomeLock;
  * <p>All methods fail with exit code 13 if etcd cannot be used.
  */
 public record StateSharing(SignerHome home) {
+  private static final int TOKEN_BYTES = 8;
 
   /** Fails unless etcd answers, and holds nothing of this validator. */
   public static void requireRoomIn(EtcdAccess etcd, ValidatorId validator) {
@@ -43,6 +47,12 @@ public record StateSharing(SignerHome home) {
     SignerSettings settings = home.readSettings();
     boolean isRepeated = settings.sharedAs().isPresent();
     if (isRepeated && !FileStateStore.exists(home)) {
+      if (!settings.sharedAs().equals(Optional.of(name))
+          || !EtcdAccess.read(home.etcdFolder()).endpoints().equals(etcd.endpoints())) {
+        throw OperatorError.usage(
+            home.root()
+                + " already shares its state, under another name or in another etcd. Leave out --etcd, or run 'adn signer leave' first.");
+      }
       return;
     }
     try (HomeLock lock = HomeLock.acquire(home.layout());
@@ -66,12 +76,21 @@ public record StateSharing(SignerHome home) {
   }
 
   /** Makes a stopped signer the validator's only one. The others are suspended for good. */
-  public void moveToFiles() {
+  public void moveToFiles(SecureRandom random) {
     SignerSettings settings = home.readSettings();
-    Rejection moved = SignerRejections.movedToFiles(settings.sharedAs().orElseThrow());
     HomeLock lock = HomeLock.acquire(home.layout());
     try (lock;
         StateStore shared = home.connect(Optional.of(lock))) {
+      // Only this very directory may repeat the move. An older copy of it would take an old state.
+      AtomicFile token = new AtomicFile(home.disk(), home.layout().signing().resolve("leaving"));
+      if (token.read(TOKEN_BYTES).isEmpty()) {
+        byte[] drawn = new byte[TOKEN_BYTES];
+        random.nextBytes(drawn);
+        token.replace(Bytes.of(drawn));
+      }
+      Rejection moved =
+          SignerRejections.movedToFiles(
+              settings.sharedAs().orElseThrow(), token.read(TOKEN_BYTES).orElseThrow());
       StateStore.Writes whole = StateTransaction.runCommand(shared, state -> take(state, moved));
       FileStateStore.delete(home);
       try (FileStateStore files = FileStateStore.open(home, lock)) {
@@ -83,6 +102,7 @@ public record StateSharing(SignerHome home) {
               return true;
             });
         home.write(settings.withSharedAs(Optional.empty()));
+        token.delete();
       }
     }
   }

@@ -53,6 +53,7 @@ public final class Volumes {
     folders.addAll(List.of(home.mempools(), home.parameters(), home.state(), home.quarantine()));
 
     folders.addAll(List.of(home.root(), home.signing(), home.certificates(), home.journal()));
+    folders.add(new HomeLayout(home.builtInSigner()).signing());
     return folders.stream().distinct().toList();
   }
 

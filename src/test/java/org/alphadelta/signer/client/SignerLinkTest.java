@@ -261,6 +261,7 @@ class SignerLinkTest {
         shared.pong = Optional.of(shared.pong(true, List.of(away)));
         shared.awaitChosen();
       }
+      assertThat(Waiting.until(PATIENCE, () -> !remote.isConnected())).isTrue();
     }
   }
 }

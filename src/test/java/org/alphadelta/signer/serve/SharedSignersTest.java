@@ -222,6 +222,15 @@ class SharedSignersTest {
   }
 
   @Test
+  void aRecoveryThatHasMissedAYesSuspendsAgain() throws IOException {
+    second.vote(TARGET);
+    register.values.clear();
+    recoverAtFirst();
+    assertThat(problems(second)).containsExactly(ROLLED_BACK);
+    assertThat(first.answer(typed(NO))).isEqualTo(ROLLED_BACK);
+  }
+
+  @Test
   void theIncarnationBeforeARecoverySuspends() {
     Runnable restore = register.takeSnapshot();
     recoverAtFirst();

@@ -161,6 +161,10 @@ final class FollowCommand extends AdnCommand {
             "note: the node must get the parameter files from its peers: "
                 + notCopied.getMessage());
       }
+      if (config.hasBuiltInSigner()) {
+        Approvals.recordCommand(
+            SignerHome.of(config.home().builtInSigner()), Permission.forCertificate(upgrade));
+      }
       followAndAwaitUpgrade(upgrade, admin, config);
     }
     print(
@@ -390,10 +394,6 @@ final class FollowCommand extends AdnCommand {
         if (!isAccepted || isReminderDue) {
           admin.post(
               "/v1/admin/upgrades/follow?skip_closing=" + skips, BINARY, upgrade.canonical());
-          if (!isAccepted && config.hasBuiltInSigner()) {
-            Approvals.recordCommand(
-                SignerHome.of(config.home().builtInSigner()), Permission.forCertificate(upgrade));
-          }
           isAccepted = true;
         }
       } catch (OperatorError notNow) {
