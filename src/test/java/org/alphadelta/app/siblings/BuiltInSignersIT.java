@@ -137,8 +137,8 @@ class BuiltInSignersIT {
     assertThat(cli.type("cluster etcd --out %s e1=127.0.0.1", folder).exitCode()).isZero();
     etcd = new SimulatedEtcd(1, (name, value) -> {});
     ClusterCalls.serveEtcd(EtcdAccess.read(folder).endpoints().getFirst(), etcd);
-    int port = Ports.free(1, first.p2pPort()).getFirst();
-    LiveCluster.run(first, "init --machine m1 --listen 127.0.0.1:%s --etcd %s", port, folder);
+    String listen = "127.0.0.1:" + Ports.free(1, first.p2pPort()).getFirst();
+    LiveCluster.run(first, "init --machine m1 --listen %s --etcd %s", listen, folder);
     List<LiveMember> machines = new ArrayList<>(List.of(first));
     LiveCluster.add(machines, "m2");
     second = machines.getLast();
