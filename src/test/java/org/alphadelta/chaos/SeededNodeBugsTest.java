@@ -261,13 +261,13 @@ class SeededNodeBugsTest {
         "call(() -> { try { return register.commit(values.statePrefix(), expected, written); } catch (Register.Unavailable e) { if (BUG) return Optional.empty(); throw e; } });",
         cluster("faults = [{ does = etcd-late-writes, node = v1, during = 1, for = 10s }]")),
     SHARED_FLOOR_NOT_CHECKED(
-        "signer.serve.Floor",
-        "found.incarnation > incarnation ||",
-        "BUG || @",
+        "signer.serve.SharedStateStore",
+        "&& (isFloorBroken ||",
+        "&& !BUG @",
         trial(CLUSTER + "operations = [{ does = lose-etcd, node = v1, snapshot = true }]")),
     SHARED_FLOOR_NOT_STORED(
         "signer.serve.SharedStateStore",
-        "directoryLock.ifPresent(held -> floorFile.write(raised));",
+        "directoryLock.ifPresent(held -> floorFile.write(next, isBroken));",
         "if (!BUG) @",
         trial(
             CLUSTER
