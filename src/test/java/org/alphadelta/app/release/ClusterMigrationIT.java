@@ -57,10 +57,11 @@ class ClusterMigrationIT {
     buildOldRelease();
     Path local = directory.resolve("adn-testnet/local");
     Path first = local.resolve("v1");
-    formOldCluster(first, directory.resolve("standby"));
+    require("adn testnet up --port " + ports.get(1) + " && adn testnet stop");
 
     try (LiveNetwork network = LiveNetwork.open(local)) {
-      LiveMember m1 = LiveMember.in(first);
+      LiveMember m1 = network.members().getFirst();
+      formOldCluster(first, directory.resolve("standby"));
       network.start("v1", oldCommand("start --home %s", first));
       long oldHeight = awaitBlocksAbove(m1, 2);
       network.stop(List.of(m1));
@@ -110,18 +111,14 @@ class ClusterMigrationIT {
           $as psql -q -h "$PWD" -p %2$s -d postgres <%3$s/deploy/postgresql/roles.sql)
         install -m 600 db/*-password .
         adn cluster schema $server --password-file owner-password
-        adn testnet up --port %4$s
-        adn testnet stop
-        mv database-password %5$s/keys/
-        adn cluster init --home %5$s --machine m1 --machines 2 --listen 127.0.0.1:%6$s $server
-        adn cluster add m2 --home %5$s --out %7$s --listen 127.0.0.1:%8$s
+        mv database-password %4$s/keys/
+        adn cluster init --home %4$s --machine m1 --machines 2 --listen 127.0.0.1:%5$s $server
+        adn cluster add m2 --home %4$s --out %6$s --listen 127.0.0.1:%7$s
         """
             .formatted(
                 AS_SERVER,
                 ports.get(0),
-                old,
-                ports.get(1),
-                first,
+                old, first,
                 ports.get(2),
                 second,
                 ports.get(3)));

@@ -74,8 +74,8 @@ class EtcdRunbookIT {
 
   @AfterEach
   void theConditionEndsAndTheValidatorSigns() {
-    await("the end", () -> conditions().stream().noneMatch(code -> code.startsWith("etcd-")));
     awaitBlocks();
+    await("the end", () -> conditions().stream().noneMatch(code -> code.startsWith("etcd-")));
     assertThat(peer.status().orElseThrow().evidence()).isZero();
   }
 
