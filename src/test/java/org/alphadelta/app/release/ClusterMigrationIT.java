@@ -68,7 +68,11 @@ class ClusterMigrationIT {
 
       for (Path home : List.of(first, directory.resolve("standby"))) {
         Map<Path, String> before = Fixture.contents(home);
-        cli.type("start --home %s", home).isRefused(ExitCode.WRONG_BUILD, "adn cluster leave");
+        LiveMember refused = LiveMember.of("refused", home, 0, 0, "");
+        network.start(refused);
+        await("the refusal", () -> network.exitCode(refused).isPresent());
+        assertThat(network.exitCode(refused)).contains(ExitCode.WRONG_BUILD);
+        assertThat(network.logTail(refused)).contains("adn cluster leave");
         assertThat(Fixture.contents(home)).isEqualTo(before);
       }
 
