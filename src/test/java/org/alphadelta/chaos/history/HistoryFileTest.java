@@ -118,6 +118,12 @@ class HistoryFileTest {
                     new Claim.BlockTime("vote-recorded", FromBlock.Place.onAlpha(1, A), 7))),
             new Event.OperationStarted(1),
             new Event.NodePlaced("v1", PairName.TARGET),
+            new Event.StateShared("v1", ALPHA, 7, HandMadeRun.prevote(2, 1), Optional.empty()),
+            new Event.SignatureAnswered(
+                "v1",
+                ALPHA,
+                new OwnMessage.OfVote(run.vote("v1", ALPHA, HandMadeRun.prevote(2, 1), B))),
+            new Event.StateAnswered("v1", ALPHA, 5, HandMadeRun.prevote(2, 1)),
             new Event.LivenessFailed("v1", "status 503"),
             new Event.ShutdownStarted(Event.EndCause.FINISHED),
             new Event.Interrupted(),

@@ -79,6 +79,7 @@ class ExpectedObservationsTest {
             List.of(
                 new Claim.Missed(ChainName.ALPHA, HandMadeRun.key("v2"), 1, 1, 1, true),
                 new Claim.ConditionStarted(0, "disk-slow", "node"))));
+    run.add(new Event.NodeStopped("v1", Event.StopCause.KILLED, ""));
     run.add(new Event.JournalRead("v1", List.of()));
 
     assertThat(run.result().verdict()).as(run.result().summary()).isEqualTo(verdict);
