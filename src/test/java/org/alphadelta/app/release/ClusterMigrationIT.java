@@ -119,13 +119,7 @@ class ClusterMigrationIT {
         adn cluster init --home %4$s --machine m1 --machines 2 --listen 127.0.0.1:%5$s $server
         adn cluster add m2 --home %4$s --out %6$s --listen 127.0.0.1:%7$s
         """
-            .formatted(
-                AS_SERVER,
-                ports.get(0),
-                old, first,
-                ports.get(2),
-                second,
-                ports.get(3)));
+            .formatted(AS_SERVER, ports.get(0), old, first, ports.get(2), second, ports.get(3)));
   }
 
   /** Forms the smallest cluster, of two machines and one etcd member. Returns the new machine. */
