@@ -59,7 +59,7 @@ final class CommandList {
           "adn signer",
               ImmutableMap.of(
                   "Run a remote signer",
-                  "init serve add-key",
+                  "init serve add-key add leave",
                   "Decide what it signs",
                   "approvals approve withdraw log",
                   "Any validator's signing state",

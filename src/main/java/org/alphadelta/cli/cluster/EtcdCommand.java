@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "etcd",
     description =
-        "Write the settings and TLS certificates of an etcd for this validator's signers. It has one member, or three to survive the loss of a host.",
+        "Write the settings and TLS certificates of an etcd for the signers. It has one member, or three to survive the loss of a host.",
     footer = "  adn cluster etcd --out etcd m1=10.0.0.1 m2=10.0.0.2 m3=10.0.0.3")
 final class EtcdCommand extends AdnCommand {
   @Parameters(

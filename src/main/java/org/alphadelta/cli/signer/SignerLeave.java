@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "leave",
     description =
-        "Forget a signer that is gone for good, so that no rotation waits for it. Without a name, move the state from etcd into the files of this stopped signer, which ends the signing of all others.",
+        "Forget a signer that is gone for good. No rotation then waits for it. Without a name, move the state from etcd into the files of this stopped signer, which ends the signing of all others.",
     footer = "  adn signer leave s2 --home signer1")
 public final class SignerLeave extends AdnCommand {
   @Mixin private final SignerHomeOption directory = new SignerHomeOption();

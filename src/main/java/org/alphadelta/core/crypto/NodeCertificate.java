@@ -31,10 +31,10 @@ import org.bouncycastle.operator.ContentSigner;
  */
 public final class NodeCertificate {
   private static final X500Name NAME = new X500Name("CN=adn node");
-  private static final Date NOT_BEFORE = Date.from(Instant.parse("2020-01-01T00:00:00Z"));
+  static final Date NOT_BEFORE = Date.from(Instant.parse("2020-01-01T00:00:00Z"));
 
   /** The date that means "no expiry" (RFC 5280, 4.1.2.5). */
-  private static final Date NOT_AFTER = Date.from(Instant.parse("9999-12-31T23:59:59Z"));
+  static final Date NOT_AFTER = Date.from(Instant.parse("9999-12-31T23:59:59Z"));
 
   private static final int SERIAL_BYTES = 16;
 

@@ -5,22 +5,14 @@ import static java.util.stream.Collectors.joining;
 
 import com.google.common.net.InetAddresses;
 import java.io.IOException;
-import java.io.StringWriter;
-import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.KeyPair;
-import java.security.KeyPairGenerator;
-import java.security.PrivateKey;
 import java.security.SecureRandom;
-import java.security.spec.ECGenParameterSpec;
-import java.time.Instant;
-import java.util.Date;
 import java.util.List;
 import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.crypto.CertificateAuthority;
 import org.alphadelta.core.crypto.PemTls;
 import org.alphadelta.core.crypto.SyncedFiles;
 import org.alphadelta.node.config.NodeConfig;
@@ -28,20 +20,6 @@ import org.alphadelta.operator.access.HomeFiles;
 import org.alphadelta.protocol.wire.ListenAddress;
 import org.alphadelta.signer.etcd.EtcdAccess;
 import org.alphadelta.storage.disk.AtomicFile;
-import org.bouncycastle.asn1.x500.X500Name;
-import org.bouncycastle.asn1.x509.BasicConstraints;
-import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
-import org.bouncycastle.asn1.x509.Extension;
-import org.bouncycastle.asn1.x509.GeneralName;
-import org.bouncycastle.asn1.x509.GeneralNames;
-import org.bouncycastle.asn1.x509.KeyPurposeId;
-import org.bouncycastle.asn1.x509.KeyUsage;
-import org.bouncycastle.cert.X509v3CertificateBuilder;
-import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
-import org.bouncycastle.operator.OperatorCreationException;
-import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
-import org.bouncycastle.util.io.pem.PemObject;
-import org.bouncycastle.util.io.pem.PemWriter;
 
 /**
  * Writes the settings and certificates of an etcd for one validator's signers. The folder itself is
@@ -52,11 +30,7 @@ import org.bouncycastle.util.io.pem.PemWriter;
  */
 public record EtcdSetup(Path folder, SecureRandom random) {
   private static final String AUTHORITY_KEY = "ca.key";
-  private static final X500Name AUTHORITY = new X500Name("CN=adn etcd authority");
   private static final int DEFAULT_PORT = 2379;
-  private static final int SERIAL_BITS = 127;
-  private static final Date NOT_BEFORE = Date.from(Instant.parse("2020-01-01T00:00:00Z"));
-  private static final Date NOT_AFTER = Date.from(Instant.parse("9999-12-31T23:59:59Z"));
 
   private static final String SETTINGS =
       """
@@ -143,19 +117,30 @@ public record EtcdSetup(Path folder, SecureRandom random) {
       throw OperatorError.usage(
           "--join needs the folder that was written for the running etcd, with its ca.key. Give that with --out.");
     }
-    try {
-      if (isNew) {
-        createAuthority();
-      }
-      PrivateKey authority = PemTls.readKey(pem(EtcdAccess.AUTHORITY), pem(AUTHORITY_KEY));
-      for (Member member : members) {
-        writeMember(member, authority);
-        writeFile(
-            folder.resolve(member.name()).resolve("etcd.yml"),
-            formatSettings(member, members, joins));
-      }
-    } catch (GeneralSecurityException | OperatorCreationException e) {
-      throw new IllegalStateException("every JDK supports ECDSA on P-256", e);
+    if (isNew) {
+      createAuthority();
+    }
+    var authority =
+        new CertificateAuthority(
+            PemTls.readKey(pem(EtcdAccess.AUTHORITY), pem(AUTHORITY_KEY)), random);
+    if (Files.notExists(folder.resolve(EtcdAccess.KEY))) {
+      writePair(
+          folder.resolve(EtcdAccess.CERTIFICATE),
+          folder.resolve(EtcdAccess.KEY),
+          authority.issueClient("adn signer"));
+    }
+    for (Member member : members) {
+      Path own = folder.resolve(member.name());
+      SyncedFiles.createPrivateDirectory(own);
+      // A member is also a client: of the other members, and of itself for the JSON API.
+      writePair(
+          own.resolve("member.pem"),
+          own.resolve("member.key"),
+          authority.issueServer(member.name(), member.address().host()));
+      writeFile(
+          own.resolve(EtcdAccess.AUTHORITY),
+          Files.readString(folder.resolve(EtcdAccess.AUTHORITY)));
+      writeFile(own.resolve("etcd.yml"), formatSettings(member, members, joins));
     }
     writeFile(
         folder.resolve(EtcdAccess.ENDPOINTS),
@@ -178,51 +163,13 @@ public record EtcdSetup(Path folder, SecureRandom random) {
     }
   }
 
-  /** The authority's key comes last, because it marks the other files as complete. */
-  private void createAuthority()
-      throws IOException, GeneralSecurityException, OperatorCreationException {
+  private void createAuthority() throws IOException {
     HomeFiles.requireAbsentOrEmpty(folder);
     SyncedFiles.createPrivateDirectory(folder);
-    KeyPair authority = generateKey();
-    writeCertificate(
+    writePair(
         folder.resolve(EtcdAccess.AUTHORITY),
-        describe(AUTHORITY, authority)
-            .addExtension(Extension.basicConstraints, true, new BasicConstraints(0))
-            .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign)),
-        authority.getPrivate());
-    KeyPair client = generateKey();
-    writeCertificate(
-        folder.resolve(EtcdAccess.CERTIFICATE),
-        describe(new X500Name("CN=adn signer"), client)
-            .addExtension(
-                Extension.extendedKeyUsage,
-                false,
-                new ExtendedKeyUsage(KeyPurposeId.id_kp_clientAuth)),
-        authority.getPrivate());
-    writeKey(folder.resolve(EtcdAccess.KEY), client);
-    writeKey(folder.resolve(AUTHORITY_KEY), authority);
-  }
-
-  /** A member is also a client: of the other members, and of itself for the JSON API. */
-  private void writeMember(Member member, PrivateKey authority)
-      throws IOException, GeneralSecurityException, OperatorCreationException {
-    Path own = folder.resolve(member.name());
-    SyncedFiles.createPrivateDirectory(own);
-    KeyPair key = generateKey();
-    KeyPurposeId[] purposes = {KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth};
-    var host =
-        new GeneralName(
-            member.hasHostName() ? GeneralName.dNSName : GeneralName.iPAddress,
-            member.address().host());
-    writeCertificate(
-        own.resolve("member.pem"),
-        describe(new X500Name("CN=" + member.name()), key)
-            .addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(purposes))
-            .addExtension(Extension.subjectAlternativeName, false, new GeneralNames(host)),
-        authority);
-    writeKey(own.resolve("member.key"), key);
-    writeFile(
-        own.resolve(EtcdAccess.AUTHORITY), Files.readString(folder.resolve(EtcdAccess.AUTHORITY)));
+        folder.resolve(AUTHORITY_KEY),
+        CertificateAuthority.create(random));
   }
 
   private static String formatSettings(Member member, List<Member> all, boolean joins) {
@@ -237,35 +184,10 @@ public record EtcdSetup(Path folder, SecureRandom random) {
         joins ? "existing" : "new");
   }
 
-  private KeyPair generateKey() throws GeneralSecurityException {
-    KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
-    generator.initialize(new ECGenParameterSpec("secp256r1"), random);
-    return generator.generateKeyPair();
-  }
-
-  private X509v3CertificateBuilder describe(X500Name subject, KeyPair key) {
-    BigInteger serial = new BigInteger(SERIAL_BITS, random).add(BigInteger.ONE);
-    return new JcaX509v3CertificateBuilder(
-        AUTHORITY, serial, NOT_BEFORE, NOT_AFTER, subject, key.getPublic());
-  }
-
-  private static void writeCertificate(
-      Path file, X509v3CertificateBuilder content, PrivateKey authority)
-      throws IOException, OperatorCreationException {
-    var signer = new JcaContentSignerBuilder("SHA256withECDSA").build(authority);
-    writePem(file, "CERTIFICATE", content.build(signer).getEncoded());
-  }
-
-  private static void writeKey(Path file, KeyPair key) throws IOException {
-    writePem(file, "PRIVATE KEY", key.getPrivate().getEncoded());
-  }
-
-  private static void writePem(Path file, String type, byte[] content) throws IOException {
-    StringWriter text = new StringWriter();
-    try (PemWriter out = new PemWriter(text)) {
-      out.writeObject(new PemObject(type, content));
-    }
-    writeFile(file, text.toString());
+  /** The key comes last, because it marks the pair as complete. */
+  private static void writePair(Path certificate, Path key, CertificateAuthority.Issued issued) {
+    writeFile(certificate, issued.certificate());
+    writeFile(key, issued.key());
   }
 
   private static void writeFile(Path file, String text) {

@@ -9,7 +9,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.base.Ascii;
 import com.google.common.base.Throwables;
 import com.google.common.primitives.Doubles;
-import com.google.common.util.concurrent.Futures;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -149,7 +148,7 @@ public final class EtcdRegister implements Register {
         Future<Answer> ended = answers.poll(nextSend - now, TimeUnit.MILLISECONDS);
         try {
           if (ended != null) {
-            Answer answer = Futures.getDone(ended);
+            Answer answer = ended.get();
             preferredMember = answer.member();
             // The other attempts may finish, so that their connections need no new handshake.
             return answer;
@@ -158,7 +157,7 @@ public final class EtcdRegister implements Register {
           if (failed.getCause() instanceof Unavailable refusal && refusal.isFull()) {
             throw refusal;
           }
-          problem = String.valueOf(failed.getCause().getMessage());
+          problem = String.valueOf(Throwables.getRootCause(failed).getMessage());
           // Each member is tried at once. Further attempts keep their distance.
           nextSend = attempts.size() <= endpoints.size() ? now : nextSend;
         }

@@ -29,9 +29,10 @@ import org.objectweb.asm.Opcodes;
 class NodeIsolationTest {
   private static final Path PRODUCT = Path.of(System.getProperty("adn.classes"));
 
-  /** Jetty and IPFS run only on real processes. */
+  /** Jetty, IPFS and the client of etcd run only on real processes. */
   private static final Pattern REAL_ONLY =
-      Pattern.compile("/(ipfs|proto)/|/api/http/(ClientTimeShare|ClientConnection|SlotConnector)");
+      Pattern.compile(
+          "/(ipfs|proto)/|/EtcdRegister|/api/http/(ClientTimeShare|ClientConnection|SlotConnector)");
 
   /**
    * The JDK's sources of time, randomness, threads, sockets, file changes and hash order, as in a

@@ -259,7 +259,7 @@ class ConditionRulesTest {
   }
 
   @Test
-  void aRaisedWatermarkOrAVacantSeatMeansNotSigning() {
+  void aRaisedWatermarkMeansNotSigning() {
     assertThat(
             codes(
                 chain(

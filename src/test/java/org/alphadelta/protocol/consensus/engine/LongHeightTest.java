@@ -191,7 +191,7 @@ class LongHeightTest {
     assertThat(held(List.of(BODY_A, BODY_B))).containsExactly(0);
   }
 
-  /** A machine that takes over a cluster's seat has just these entries, and the signing state. */
+  /** A node that restarts has just these entries, and the signing state. */
   @Test
   void keepsTheLockedBlockIfNothingAfterItsPrecommitBecameDurable() {
     Bytes full = Bytes.of(new byte[BodyRetention.BLOCK_BYTES]);

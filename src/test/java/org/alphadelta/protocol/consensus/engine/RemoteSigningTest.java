@@ -459,7 +459,7 @@ class RemoteSigningTest {
 
   /** How the log of a locked validator comes to lack its lock. */
   private enum Loss {
-    /** A machine that takes over a cluster's seat also gets only the synced entries. */
+    /** A node that restarts after a power cut has only the synced entries. */
     POWER_CUT_OR_TAKEOVER,
     RESTORED_LOG,
     EMPTY_LOG
