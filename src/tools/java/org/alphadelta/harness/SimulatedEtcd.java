@@ -166,7 +166,11 @@ public final class SimulatedEtcd implements Etcd, Register {
     if (held.isPresent()) {
       long giveUpMillis = drawGiveUpMillis(held.get());
       late.add(
-          new LateWrite(giveUpMillis + held.get().nextInt(LATEST_WRITE_MILLIS), transaction::get));
+          new LateWrite(
+              giveUpMillis + held.get().nextInt(LATEST_WRITE_MILLIS),
+              () -> {
+                var unused = transaction.get();
+              }));
       throw giveUpAt(giveUpMillis);
     }
     return call(transaction);
