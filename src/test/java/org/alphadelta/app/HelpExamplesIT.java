@@ -33,12 +33,12 @@ import picocli.CommandLine.Model.CommandSpec;
  */
 class HelpExamplesIT {
   /**
-   * Examples that never end, or need a database, an IPFS node, an upgrade or a second machine. They
-   * are only parsed.
+   * Examples that never end, or need etcd, an IPFS node, an upgrade or a second machine. They are
+   * only parsed.
    */
   private static final Pattern NOT_RUN =
       Pattern.compile(
-          "^adn (start|cluster|verify certificate|genesis found|proposal (publish|add-|remove-|replace-|set-)|validator (?!list)|journal serve|signer (serve|approv|withdraw|log|stop|add-key|init .*--(from|key))|testnet|upgrade (rehearse|follow)|bench|chaos|backup (restore|ticket))|watch( |$)| -f |--move-to|--fork|signer recover");
+          "^adn (start|cluster|verify certificate|genesis found|proposal (publish|add-|remove-|replace-|set-)|validator (?!list)|journal serve|signer (serve|approv|withdraw|log|stop|add|leave|init .*--(from|key))|testnet|upgrade (rehearse|follow)|bench|chaos|backup (restore|ticket))|watch( |$)| -f |--move-to|--fork|signer recover");
 
   /** The input that a command creates, and that must therefore not exist. */
   private static final Map<String, String> CREATES =

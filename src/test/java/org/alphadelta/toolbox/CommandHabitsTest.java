@@ -126,8 +126,7 @@ class CommandHabitsTest {
               String name = command.qualifiedName();
               boolean mayBeFinal =
                   command.findOption("--yes") != null
-                      || name.matches(
-                          "adn (tx (transfer|send)|token revoke|signer withdraw|cluster schema)");
+                      || name.matches("adn (tx (transfer|send)|token revoke|signer withdraw)");
               String typed = command.name().replaceFirst(".", "$0q");
               tree.type(command.parent().qualifiedName() + " " + typed)
                   .isRefused(2, mayBeFinal ? "'" + typed + "' (see " : "'" + name + "'");
