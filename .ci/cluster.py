@@ -296,7 +296,7 @@ class Traffic:
             self.paid[chain] += 1
 
     def pay_through_other(self, chain: str) -> None:
-        while not self.is_over.wait(0.2):
+        while not self.is_over.wait(0.5):
             self.net.order("v", self.build_order(chain, self.other_payee))
 
     def longest_wait(self, since: float) -> float:
@@ -473,11 +473,13 @@ def soak(cluster: Cluster, minutes: float) -> int:
             for _ in range(random.choice([1, 2])):
                 names = [one for one in random.choice([cluster.host(random.choice(HOSTS)), [random.choice(parts)]]) if one in free]
                 free -= set(names)
+                if not names:
+                    continue
                 kind = random.choice(["killed", "frozen", "frozen", "cut off", "cut off", *(["wiped"] if all(one[0] != "e" for one in names) else [])])
                 time.sleep(random.uniform(0, 2))
                 struck.enter_context(cluster.fault(kind, names))
                 say(f"{kind}: {' '.join(names)}")
-                faults += bool(names)
+                faults += 1
             time.sleep(random.uniform(1, 12))
         cluster.await_whole()
         require_no_evidence(cluster)

@@ -45,6 +45,10 @@ record JoinRule(ListenAddress self, List<MachineDirectory.Listed> listed) {
     return listed.stream().anyMatch(other -> !other.address().equals(self));
   }
 
+  boolean hasOtherJoinedMachines() {
+    return joinedAddresses().anyMatch(other -> !other.equals(self));
+  }
+
   private Stream<ListenAddress> joinedAddresses() {
     return listed.stream()
         .filter(MachineDirectory.Listed::joined)

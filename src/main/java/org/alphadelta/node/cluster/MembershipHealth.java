@@ -11,7 +11,13 @@ final class MembershipHealth {
   /** How long the machines may form two Akka clusters before the losing one dissolves. */
   static final int POLLS_APART = 20;
 
-  /** How long this machine may fail to join. Akka resolves a partition in less than half of it. */
+  /**
+   * How long this machine may fail to join, or stay alone beside another cluster. Akka resolves a
+   * partition in less than half of it.
+   *
+   * <p>Two machines that have downed each other hear each other no more. Both can then take
+   * themselves for the winner of a tie, which only a new actor system ends.
+   */
   static final int POLLS_OUTSIDE = 60;
 
   private int apart;
@@ -20,7 +26,11 @@ final class MembershipHealth {
   /** Advances time by one poll. {@code members} is empty unless this machine has joined them. */
   void recordPoll(JoinRule rule, Set<ListenAddress> members) {
     apart = !members.isEmpty() && rule.mustDissolve(members) ? apart + 1 : 0;
-    outside = members.isEmpty() && rule.hasOtherMachines() ? outside + 1 : 0;
+    boolean isOutside =
+        members.isEmpty()
+            ? rule.hasOtherMachines()
+            : members.size() == 1 && rule.hasOtherJoinedMachines();
+    outside = isOutside ? outside + 1 : 0;
   }
 
   boolean mustRejoin() {

@@ -29,9 +29,15 @@ class MembershipHealthTest {
 
   @Test
   void oneOfTwoSeparateClustersDissolves() {
-    assertThat(isLostAfter(1_000, rule(LOW, true, true), LOW)).isFalse();
+    assertThat(isLostAfter(2 * MembershipHealth.POLLS_APART, rule(LOW, true, true), LOW)).isFalse();
     assertThat(isLostAfter(1_000, rule(HIGH, true, true), LOW, HIGH)).isFalse();
     assertThat(isLostAfter(MembershipHealth.POLLS_APART, rule(HIGH, true, true), HIGH)).isTrue();
+  }
+
+  @Test
+  void theWinnerOfATieGivesUpIfTheOtherClusterStays() {
+    assertThat(isLostAfter(1_000, rule(LOW, true, false), LOW)).isFalse();
+    assertThat(isLostAfter(MembershipHealth.POLLS_OUTSIDE, rule(LOW, true, true), LOW)).isTrue();
   }
 
   @Test
