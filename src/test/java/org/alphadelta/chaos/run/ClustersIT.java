@@ -24,7 +24,7 @@ class ClustersIT {
 
   @Test
   void aRestoredEtcdSuspendsTheValidatorUntilItsRecovery() {
-    ChaosRun.shipped("check/etcd-faults").assertValid();
+    ChaosRun.file(Path.of("src/tools/resources/chaos/check/etcd-faults.conf")).assertValid();
   }
 
   @Test
