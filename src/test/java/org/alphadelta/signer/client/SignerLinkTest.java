@@ -261,7 +261,8 @@ class SignerLinkTest {
         shared.pong = Optional.of(shared.pong(true, List.of(away)));
         shared.awaitChosen();
       }
-      assertThat(Waiting.until(PATIENCE, () -> !remote.isConnected())).isTrue();
+      Waiting.until(PATIENCE, () -> !remote.describeRequestsAwaitingApproval().contains("s1"));
+      assertThat(remote.isConnected()).isFalse();
     }
   }
 }
