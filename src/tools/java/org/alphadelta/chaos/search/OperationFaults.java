@@ -67,6 +67,7 @@ record OperationFaults(
           HostFault.CLOCK_JUMP,
           HostFault.SIGNER_CUT,
           HostFault.MACHINES_CUT,
+          HostFault.PEERS_CUT,
           HostFault.SUSPEND,
           HostFault.KILL_AT_SYNC,
           HostFault.POWER_LOSS_AT_SYNC,
@@ -316,6 +317,7 @@ record OperationFaults(
         dice.among(
             OF_MACHINES.stream()
                 .filter(one -> mayWipe || one != HostFault.WIPE)
+                .filter(one -> one != HostFault.PEERS_CUT || model.deployment().relays())
                 .filter(one -> !one.has(Trait.ETCD) || model.usesEtcd(node))
                 .filter(one -> !one.has(Trait.NEEDS_SIGNER) || model.hasSigner(node))
                 .filter(one -> !one.has(Trait.ON_SIGNER) || model.hasRedundantSigners(node))
