@@ -71,7 +71,7 @@ final class Reference {
         openApi(RestServer.endpoints(node, NodeEvents.codecs(), List.of())));
     Files.writeString(
         folder.resolve("admin-openapi.json"),
-        openApi(new AdminRoutes(node, Optional.empty(), AccessRoutes.forDocumentation()).endpoints()));
+        openApi(new AdminRoutes(node, AccessRoutes.forDocumentation()).endpoints()));
   }
 
   private static String help(CommandLine command) {
