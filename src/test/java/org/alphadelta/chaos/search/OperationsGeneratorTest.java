@@ -222,14 +222,17 @@ class OperationsGeneratorTest {
             "signer-power-loss-at-sync");
     EnumSet.complementOf(EnumSet.of(UpgradeStep.ANNOUNCED))
         .forEach(step -> assertThat(drawn).contains("outage at " + step));
-    Stream.of(HostFault.values())
-        .filter(
-            fault ->
-                fault.has(Trait.CLUSTER)
-                    || fault == HostFault.HUNG_DISK
-                    || fault == HostFault.SUSPEND)
-        .filter(fault -> !fault.has(Trait.DRAWN_APART))
-        .forEach(fault -> assertThat(drawn).contains(fault.label()));
+    assertThat(drawn)
+        .containsAll(
+            Stream.of(HostFault.values())
+                .filter(
+                    fault ->
+                        fault.has(Trait.CLUSTER)
+                            || fault == HostFault.HUNG_DISK
+                            || fault == HostFault.SUSPEND)
+                .filter(fault -> !fault.has(Trait.DRAWN_APART))
+                .map(HostFault::label)
+                .toList());
   }
 
   private static Set<String> traits(Scenario scenario) {

@@ -67,7 +67,6 @@ record OperationFaults(
           HostFault.CLOCK_JUMP,
           HostFault.SIGNER_CUT,
           HostFault.MACHINES_CUT,
-          HostFault.PEERS_CUT,
           HostFault.SUSPEND,
           HostFault.KILL_AT_SYNC,
           HostFault.POWER_LOSS_AT_SYNC,
@@ -299,6 +298,9 @@ record OperationFaults(
           .with(dice.oneIn(2) ? "from" : "to", List.of(machine))
           .with("by", dice.millis(200, 3000));
     }
+    if (dice.oneIn(2)) {
+      return new RuleDraft(HostFault.PEERS_CUT).onNode(machine);
+    }
     List<String> others =
         model.running().stream()
             .flatMap(node -> model.deployment().machinesOf(node, model.committee()).stream())
@@ -317,7 +319,6 @@ record OperationFaults(
         dice.among(
             OF_MACHINES.stream()
                 .filter(one -> mayWipe || one != HostFault.WIPE)
-                .filter(one -> one != HostFault.PEERS_CUT || model.deployment().relays())
                 .filter(one -> !one.has(Trait.ETCD) || model.usesEtcd(node))
                 .filter(one -> !one.has(Trait.NEEDS_SIGNER) || model.hasSigner(node))
                 .filter(one -> !one.has(Trait.ON_SIGNER) || model.hasRedundantSigners(node))
