@@ -262,7 +262,8 @@ class Traffic:
         self.paid = dict.fromkeys(CHAINS, 0)
         self.is_over = threading.Event()
         self.payee, self.other_payee = (self.create_address(name) for name in ["payee", "other-payee"])
-        tasks = [self.watch, self.pay_through_cluster, self.pay_through_other]
+        # A remote signer would want each payment approved.
+        tasks = [self.watch, self.pay_through_other, *([] if cluster.has_remote_signers else [self.pay_through_cluster])]
         self.threads = [threading.Thread(target=task, args=[chain], daemon=True) for task in tasks for chain in CHAINS]
         for thread in self.threads:
             thread.start()
@@ -317,7 +318,7 @@ class Traffic:
         for thread in self.threads:
             thread.join(120)
             assert not thread.is_alive(), "an order was never paid"
-        for chain in CHAINS:
+        for chain in filter(self.paid.get, CHAINS):
             path = f"/network/program/credits.{chain}/mapping/account/{self.payee}"
             balance = wait_until("balance", lambda: (found := read_balance(self.net.get("v", path))) >= self.paid[chain] and found)
             assert balance == self.paid[chain], f"{self.paid[chain]} orders have paid {balance} credits on {chain}"
