@@ -61,7 +61,6 @@ nav:
           - runbooks/resources.md
           - runbooks/limits.md
           - runbooks/time.md
-          - runbooks/stuck-mempool.md
       - A cluster in trouble:
           - runbooks/lost-redundancy.md
           - runbooks/etcd.md

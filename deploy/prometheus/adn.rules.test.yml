@@ -39,7 +39,6 @@ tests:
       - {series: 'adn_condition{code="too-few-peers", severity="warning"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="no-committee-peers", severity="warning"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="margin-lost", severity="warning"}', values: 0x11 1x5 0x5}
-      - {series: 'adn_condition{code="mempool-stuck", severity="warning"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="left-behind", severity="warning"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="join-incomplete", severity="warning"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="histories-differ", severity="critical"}', values: 0x11 1x5 0x5}
@@ -103,7 +102,6 @@ tests:
           - {labels: '{alertname="AdnTooFewPeers", code="too-few-peers"}', value: 1}
           - {labels: '{alertname="AdnNoCommitteePeers", code="no-committee-peers"}', value: 1}
           - {labels: '{alertname="AdnMarginLost", code="margin-lost"}', value: 1}
-          - {labels: '{alertname="AdnMempoolStuck", code="mempool-stuck"}', value: 1}
           - {labels: '{alertname="AdnLeftBehind", code="left-behind"}', value: 1}
           - {labels: '{alertname="AdnJoinIncomplete", code="join-incomplete"}', value: 1}
           - {labels: '{alertname="AdnHistoriesDiffer", code="histories-differ"}', value: 1}

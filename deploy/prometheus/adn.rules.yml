@@ -336,14 +336,6 @@ groups:
           next_step: "Contact the operators of the validators that do not sign. Until they are back, restart no other validator."
           runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/lost-margin.md"
 
-      - alert: AdnMempoolStuck
-        expr: adn_condition{code="mempool-stuck"} == 1
-        for: 15s
-        annotations:
-          summary: "{{ $labels.instance }} has a full mempool beside empty blocks."
-          next_step: "Contact the operator of the validator that is named. If none is, check that this node's peers lead to the validators."
-          runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/stuck-mempool.md"
-
       - alert: AdnGenesisMissing
         expr: adn_condition{code="genesis-missing"} == 1
         for: 15s

@@ -22,12 +22,12 @@ import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.Simulated;
 import org.alphadelta.harness.Waiting;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** One validator of four leaves transfers stuck at an observer whose only peer is a sentry. */
+/** One validator of four tries to leave transfers stuck at an observer with a single peer. */
 @NotInMainnetBuild
 class RivalTransfersIT {
   private static final long BLOCK_MILLIS = 2_000;
@@ -44,19 +44,24 @@ class RivalTransfersIT {
    */
   private static final Duration DETOUR = Duration.ofSeconds(4);
 
-  /** The time after which a transfer is late, and the sweep that finds it. */
+  /** The time after which a transfer is overdue, and the sweep that finds it. */
   private static final Duration UNTIL_STUCK = Duration.ofSeconds(4);
 
   private static final int QUEUE = 10;
 
-  /** Simulated clients are all local, and the queues fill their quota, which is twice this size. */
-  private static final int SMALL_MEMPOOL = RivalSender.ACCOUNTS * QUEUE / 2;
+  /** The queues fill the reserve of the attacker's subnet, and all that remote clients share. */
+  private static final int SMALL_MEMPOOL = 2 * (RivalSender.ACCOUNTS * QUEUE - 20);
 
   @TempDir private Path directory;
 
-  @Test
+  private boolean isPeerASentry;
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
   @Simulated
-  void twinsWhoseRivalsExpireNeitherShutOutNorDelayAClient() throws IOException {
+  void twinsWhoseRivalsExpireNeitherShutOutNorDelayAClient(boolean throughSentry)
+      throws IOException {
+    isPeerASentry = throughSentry;
     assertServes(How.EXPIRING, QUEUE, SMALL_MEMPOOL, 2, USUAL);
   }
 
@@ -85,16 +90,18 @@ class RivalTransfersIT {
       throws IOException {
     try (LiveNetwork network = LiveNetwork.found(directory, 4, BLOCK_MILLIS)) {
       LiveMember hidden = network.members().getFirst();
-      LiveMember sentry = observer(network, "sentry", network.members().get(1));
+      LiveMember sentry = observer(network, "relay", network.members().get(1));
       LiveMember observer = observer(network, "observer", sentry);
       set(observer, "mempool.max-transactions = " + capacity);
-      set(sentry, "p2p.guarded-peers = [\"" + hidden.nodeKeys().publicKey().hex() + "\"]");
-      set(hidden, "p2p.peers = []");
+      set(observer, "rest.trusted-proxies = [\"127.0.0.1\"]");
       // Otherwise the observer would dial the public validators too.
       String address = sentry.nodeKeys().publicKey().hex() + "@127.0.0.1:" + sentry.p2pPort();
       set(observer, "p2p.peers = []");
-      for (LiveMember node : List.of(hidden, observer)) {
-        set(node, "p2p.sentries = [\"" + address + "\"]");
+      set(observer, "p2p.sentries = [\"" + address + "\"]");
+      if (isPeerASentry) {
+        set(sentry, "p2p.guarded-peers = [\"" + hidden.nodeKeys().publicKey().hex() + "\"]");
+        set(hidden, "p2p.peers = []");
+        set(hidden, "p2p.sentries = [\"" + address + "\"]");
       }
       network.members().forEach(network::start);
       List.of(sentry, observer).forEach(network::start);
@@ -112,28 +119,38 @@ class RivalTransfersIT {
         assertThat(observer.peerAddresses()).hasSize(1);
         attacker.fundAndConnect();
         for (int i = 0; i < payments; i++) {
-          awaitStuckTwins(attacker, how);
+          if (isPeerASentry) {
+            attacker.sendConflictingTransfers();
+          } else {
+            awaitStuckTwins(attacker, how);
+          }
 
           assertThat(attacker.measureHonestPaymentLatency())
               .as("payment %s", i)
               .hasValueSatisfying(time -> assertThat(time).isLessThan(within));
         }
         if (how == How.EXPIRING) {
+          // A sentry stores no rival, and its validator takes none that expires so soon.
           assertThat(
-                  observer
-                      .node()
-                      .getBytesIfFound("/metrics")
-                      .orElseThrow()
-                      .utf8()
-                      .lines()
-                      .filter(
-                          line ->
-                              line.contains("adn_transactions_") || line.contains("adn_mempool_")))
-              .as("the quota was full, and a twin gave way")
-              .anyMatch(line -> line.contains("reason=\"evicted\""));
+                  countRefusals(
+                      isPeerASentry ? hidden : sentry,
+                      isPeerASentry ? "expires-too-soon" : "sequence-taken"))
+              .as("the rivals have arrived")
+              .isPositive();
         }
       }
     }
+  }
+
+  private static double countRefusals(LiveMember node, String reason) {
+    return node.node()
+        .getBytesIfFound("/metrics")
+        .orElseThrow()
+        .utf8()
+        .lines()
+        .filter(line -> line.startsWith("adn_transactions_rejected_total") && line.contains(reason))
+        .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' '))))
+        .sum();
   }
 
   /** A twin can slip through between two rivals. It then pays, and the attacker blocks the next. */

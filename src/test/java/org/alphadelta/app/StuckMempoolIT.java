@@ -37,7 +37,9 @@ class StuckMempoolIT {
       List.of("-Xmx184m", "-Xmn80m", "-XX:SurvivorRatio=3", "-XX:+ExitOnOutOfMemoryError");
   private static final List<KeyPair> SENDERS =
       IntStream.range(0, 5).mapToObj(i -> key("sender " + i)).toList();
-  private static final int EACH = 1_000;
+
+  /** With the longest memos, that is all the room that one validator has. */
+  private static final int EACH = 230;
 
   @TempDir private Path directory;
 

@@ -299,13 +299,6 @@ public enum ConditionCode implements Labeled {
       "lost-margin",
       "So many validators do not sign that one more failure would stall a chain. A committee of up to three has no margin to lose.",
       "Contact the operators of the validators that do not sign. Until they are back, restart no other validator."),
-  MEMPOOL_STUCK(
-      WARNING,
-      5,
-      5,
-      "stuck-mempool",
-      "A mempool is at least three quarters full or has no room for clients, but the blocks are nearly empty.",
-      "Contact the operator of the validator that is named. If none is, check that this node's peers lead to the validators."),
   ETCD_NEAR_QUOTA(
       WARNING,
       0,

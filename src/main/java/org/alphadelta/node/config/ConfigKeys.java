@@ -175,8 +175,8 @@ public final class ConfigKeys {
           "adn.mempool.max-transactions",
           "5000",
           ValueFormat.integer(1, 1_000_000),
-          "Maximum number of pending transactions per chain. Remote clients may fill half. In a full mempool, a new transfer evicts from the peer with the largest share."
-              + " Clients on the same machine have a separate quota of twice as many.");
+          "Number of pending transfers that all peers share on each chain. Remote clients share half as many, and clients on the same machine twice as many."
+              + " Each peer and each subnet also has a small reserve.");
   public static final Setting<Duration> MEMPOOL_LIFETIME =
       KEYS.add(
           "adn.mempool.expire-after",

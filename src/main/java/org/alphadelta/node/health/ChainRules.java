@@ -20,7 +20,6 @@ import org.alphadelta.node.chain.monitor.Liveness;
 import org.alphadelta.node.health.HealthSnapshot.Chain;
 import org.alphadelta.protocol.consensus.signing.DisabledReason;
 import org.alphadelta.protocol.ledger.BlockAge;
-import org.alphadelta.protocol.ledger.pool.FullPool;
 
 /** The conditions of consensus: stalls, a node that lags or does not sign, and evidence. */
 final class ChainRules {
@@ -38,7 +37,6 @@ final class ChainRules {
                         detectStall(facts, c),
                         detectLag(facts, c),
                         detectPermanentSigningBan(facts, c).or(() -> detectNotSigning(facts, c)),
-                        detectStuckMempool(facts, c),
                         detectSnapshotFailure(facts, c)))
             .flatMap(Optional::stream),
         Stream.concat(detectNoFaultToleranceLeft(facts).stream(), detectEvidence(facts).stream()));
@@ -383,39 +381,6 @@ final class ChainRules {
     return Quorum.isConsensusQuorum((int) connected + 1, chain.committee().size())
         ? "it is connected to enough validators"
         : "it is connected to too few validators, and only downloads the final blocks";
-  }
-
-  /** Missing or old blocks say nothing about the transactions that the proposers have. */
-  private static Optional<Condition> detectStuckMempool(HealthSnapshot facts, Chain chain) {
-    return chain
-        .passedOver()
-        .filter(pool -> !chain.liveness().stalled() && detectLag(facts, chain).isEmpty())
-        .map(pool -> stuckMempoolCondition(facts, chain.name(), pool));
-  }
-
-  private static Condition stuckMempoolCondition(
-      HealthSnapshot facts, String chain, FullPool pool) {
-    List<PublicKey> named = pool.largest().validator().stream().toList();
-    String holder =
-        switch (pool.largest().kind()) {
-          case VALIDATOR -> ConditionRules.formatAddresses(facts, named);
-          case CONFIGURED -> "a configured peer";
-          case UNTRUSTED -> "untrusted peers";
-          case CLIENTS -> "this node's clients";
-        };
-    String sentence =
-        lenientFormat(
-            "%s transactions wait in the mempool of %s, but its blocks are nearly empty; %s came from %s; %s",
-            pool.pending(),
-            chain,
-            pool.ofLargest(),
-            holder,
-            pool.clientRoom() > 0 ? "clients still have room" : "clients are refused");
-    return Condition.of(ConditionCode.MEMPOOL_STUCK, chain, facts.nowMillis(), sentence)
-        .with("pending", pool.pending())
-        .with("largest_share", pool.ofLargest())
-        .with("client_room", pool.clientRoom())
-        .withValidators(named);
   }
 
   private static Optional<Condition> detectEvidence(HealthSnapshot facts) {

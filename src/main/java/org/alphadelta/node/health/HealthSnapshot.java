@@ -20,7 +20,6 @@ import org.alphadelta.protocol.genesis.Dispute;
 import org.alphadelta.protocol.genesis.Pins;
 import org.alphadelta.protocol.governance.GovernanceState;
 import org.alphadelta.protocol.governance.ProposalTerms;
-import org.alphadelta.protocol.ledger.pool.FullPool;
 import org.alphadelta.protocol.ledger.sync.BlockSync;
 
 /**
@@ -89,7 +88,6 @@ public record HealthSnapshot(
    * @param signing present if this process holds the key of a member of that committee
    * @param clockAheadMillis this machine's clock minus the clocks that the members announce
    * @param gap the peers that have pruned the next block
-   * @param passedOver present if the mempool is full, and the last block was nearly empty
    * @param snapshotFailure on Alpha, why the last snapshot of both chains was not written
    */
   public record Chain(
@@ -103,7 +101,6 @@ public record HealthSnapshot(
       long clockAheadMillis,
       CatchUp catchUp,
       BlockSync.Gap gap,
-      Optional<FullPool> passedOver,
       Optional<String> snapshotFailure) {}
 
   /**

@@ -29,7 +29,7 @@ public final class MempoolMetrics {
     capacity =
         create.gauge(
             "adn_mempool_max_transactions",
-            "Number of transactions that the mempool can hold",
+            "Number of transfers that peers share in the mempool. Clients and reserves add to it",
             "chain");
     rejected =
         create.counter(

@@ -67,8 +67,11 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
    */
   public record Handled(long delivery) implements Command {}
 
+  /** See {@link PeerConnection.Received#setAside}. */
+  public record SetAside(long delivery) implements Command {}
+
   /** Pings the peer. {@code answered} runs when its pong arrives, which may be never. */
-  record Probe(Runnable answered) implements Command {}
+  public record Probe(Runnable answered) implements Command {}
 
   /** Sends a goodbye and closes the connection. */
   public record Close(GoodbyeReason reason, String text) implements Command {}
@@ -142,8 +145,8 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
    */
   private static final Duration HANDLING_TIME = Duration.ofMinutes(1);
 
-  /** Alpha and Delta each need only their newest probe. */
-  private static final int MAX_PROBES = 8;
+  /** Each chain needs only its newest probes: one for consensus, and a few for gossip. */
+  private static final int MAX_PROBES = 32;
 
   private final BoundedMap<Long, Runnable> probes = new BoundedMap<>(MAX_PROBES);
 
@@ -268,6 +271,7 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
         reader.onDeliveryHandled(handled.delivery());
         return stopIfDrained();
       }
+      case SetAside(long delivery) -> reader.onDeliverySetAside(delivery);
       case RecipientStopped stopped -> {
         reader.onRecipientStopped(stopped.recipient());
         return stopIfDrained();

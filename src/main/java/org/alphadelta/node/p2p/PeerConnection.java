@@ -137,7 +137,11 @@ public record PeerConnection(
   }
 
   public void send(PeerMessage message) {
-    peer.tell(new Peer.Send(new SharedFrame(message), Optional.empty()));
+    send(new SharedFrame(message));
+  }
+
+  public void send(SharedFrame frame) {
+    peer.tell(new Peer.Send(frame, Optional.empty()));
   }
 
   /**
@@ -287,6 +291,14 @@ public record PeerConnection(
     /** Charges the peer for a response that has failed its checks. */
     public void chargeAsInvalid() {
       connection.chargeCpu(Cost.verifyingNanos(bytes));
+    }
+
+    /**
+     * Lets the connection read on although this message stays unhandled for long. Its memory stays
+     * charged to the peer, and the recipient must limit how many it sets aside.
+     */
+    public void setAside() {
+      connection.peer().tell(new Peer.SetAside(delivery));
     }
 
     public void acknowledge() {

@@ -161,6 +161,11 @@ final class PeerReader {
     readFrames();
   }
 
+  void onDeliverySetAside(long delivery) {
+    gate.setAside(delivery);
+    readFrames();
+  }
+
   void onRecipientStopped(ActorRef<?> recipient) {
     gate.onRecipientStopped(recipient);
     readFrames();

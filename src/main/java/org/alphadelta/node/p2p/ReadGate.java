@@ -1,10 +1,12 @@
 package org.alphadelta.node.p2p;
 
 import akka.actor.typed.ActorRef;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.alphadelta.node.p2p.budget.PeerMemory;
 import org.alphadelta.protocol.wire.FrameKind;
 import org.alphadelta.protocol.wire.Limits;
@@ -48,6 +50,10 @@ final class ReadGate {
   private final PeerMemory.Holder memory;
 
   private final Map<Long, Delivery> unhandled = new LinkedHashMap<>();
+
+  /** The unhandled deliveries that take memory, but no room in the window. */
+  private final Set<Long> aside = new HashSet<>();
+
   private boolean paused;
   private long bytes;
   private long last;
@@ -95,13 +101,21 @@ final class ReadGate {
   void markHandled(long delivery) {
     Delivery done = unhandled.remove(delivery);
     if (done != null) {
-      bytes -= done.bytes();
+      bytes -= aside.remove(delivery) ? 0 : done.bytes();
       weight -= done.weight();
       memory.setUnhandledMessageBytes(weight);
       done.lease()
           .filter(
               lease -> unhandled.values().stream().noneMatch(d -> d.lease().equals(done.lease())))
           .ifPresent(PeerMemory.Lease::release);
+    }
+  }
+
+  /** Takes an unhandled delivery out of the window. Repeated calls have no effect. */
+  void setAside(long delivery) {
+    Delivery waiting = unhandled.get(delivery);
+    if (waiting != null && aside.add(delivery)) {
+      bytes -= waiting.bytes();
     }
   }
 
@@ -137,7 +151,7 @@ final class ReadGate {
   boolean isOpen() {
     return !paused
         && bytes <= WINDOW_BYTES
-        && unhandled.size() <= WINDOW_MESSAGES
+        && unhandled.size() - aside.size() <= WINDOW_MESSAGES
         && !memory.isClosed()
         && (bytes <= TIGHT_WINDOW_BYTES || !memory.isMemoryLow());
   }

@@ -110,6 +110,7 @@ final class RemotePeer {
                 : Optional.empty(),
             shaken.peer().listen());
     proven.standing().setAnnouncedActivationHeight(shaken.peer().activation());
+    proven.standing().setProtocol(shaken.protocol());
     connection = Optional.of(proven);
     return proven;
   }

@@ -42,6 +42,7 @@ import org.alphadelta.node.runtime.StreamStates;
 import org.alphadelta.protocol.consensus.message.Offence;
 import org.alphadelta.protocol.genesis.UpgradeCertificate;
 import org.alphadelta.protocol.governance.Ballot;
+import org.alphadelta.protocol.ledger.pool.Source;
 import org.alphadelta.protocol.ledger.pool.TransactionFate;
 import org.alphadelta.protocol.ledger.state.Account;
 import org.alphadelta.protocol.ledger.transaction.Draft;
@@ -184,26 +185,26 @@ public final class LiveNode implements NodePort {
   }
 
   @Override
-  public CompletionStage<CommandResult> broadcast(SignedTransaction transaction, boolean isLocal) {
+  public CompletionStage<CommandResult> broadcast(SignedTransaction transaction, Source source) {
     Optional<ActorRef<TransactionRelay.Command>> relay =
         services.relays().findRelay(transaction.transaction().chain());
     return relay.isPresent()
         ? askForBlockingCaller(
-            relay.get(), replyTo -> new TransactionRelay.Submit(transaction, isLocal, replyTo))
-        : ask(replyTo -> new NodeQueries.Broadcast(transaction, isLocal, replyTo));
+            relay.get(), replyTo -> new TransactionRelay.Submit(transaction, source, replyTo))
+        : ask(replyTo -> new NodeQueries.Broadcast(transaction, source, replyTo));
   }
 
   @Override
   public CompletionStage<List<CommandResult>> broadcastBatch(
-      List<SignedTransaction> transactions, boolean isLocal) {
+      List<SignedTransaction> transactions, Source source) {
     ChainId chain = transactions.getFirst().transaction().chain();
     List<SignedTransaction> ofChain =
         transactions.stream().takeWhile(one -> one.transaction().chain().equals(chain)).toList();
     Optional<ActorRef<TransactionRelay.Command>> relay = services.relays().findRelay(chain);
     return relay.isPresent()
         ? askForBlockingCaller(
-            relay.get(), replyTo -> new TransactionRelay.SubmitBatch(ofChain, isLocal, replyTo))
-        : broadcast(transactions.getFirst(), isLocal).thenApply(List::of);
+            relay.get(), replyTo -> new TransactionRelay.SubmitBatch(ofChain, source, replyTo))
+        : broadcast(transactions.getFirst(), source).thenApply(List::of);
   }
 
   @Override

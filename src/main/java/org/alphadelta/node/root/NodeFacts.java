@@ -151,7 +151,6 @@ final class NodeFacts {
         chain.clockAheadMillis(),
         measureCatchUp(chain.view().head(), chain.trouble().lag().blocks()),
         chain.trouble().lag().gap(),
-        chain.trouble().passedOver(),
         chain.trouble().snapshotFailure());
   }
 

@@ -27,6 +27,7 @@ import org.alphadelta.protocol.consensus.message.Evidence;
 import org.alphadelta.protocol.genesis.DoubleAttestation;
 import org.alphadelta.protocol.genesis.UpgradeCertificate;
 import org.alphadelta.protocol.governance.Ballot;
+import org.alphadelta.protocol.ledger.pool.Source;
 import org.alphadelta.protocol.ledger.pool.TransactionFate;
 import org.alphadelta.protocol.ledger.state.Account;
 import org.alphadelta.protocol.ledger.transaction.Draft;
@@ -88,16 +89,16 @@ public interface NodePort {
    * Submits a signed transaction from the public port. {@code Accepted} means that it is in the
    * mempool.
    *
-   * @param isLocal whether the client is a program on this machine that does not relay for others
+   * @param source the account in the mempool for the client's transfers
    */
-  CompletionStage<CommandResult> broadcast(SignedTransaction transaction, boolean isLocal);
+  CompletionStage<CommandResult> broadcast(SignedTransaction transaction, Source source);
 
   /**
    * Submits a client's transactions together. Returns the results of the first ones, at least one.
    * The caller must submit the others again.
    */
   CompletionStage<List<CommandResult>> broadcastBatch(
-      List<SignedTransaction> transactions, boolean isLocal);
+      List<SignedTransaction> transactions, Source source);
 
   /**
    * Returns whether a transaction is pending or dropped on this node, or empty if it is neither.

@@ -28,6 +28,7 @@ import org.alphadelta.node.voting.ChangeVoter;
 import org.alphadelta.node.voting.Governor;
 import org.alphadelta.protocol.genesis.UpgradeCertificate;
 import org.alphadelta.protocol.governance.Ballot;
+import org.alphadelta.protocol.ledger.pool.Source;
 import org.alphadelta.protocol.ledger.transaction.Draft;
 import org.alphadelta.protocol.ledger.transaction.Payload;
 import org.alphadelta.protocol.ledger.transaction.SignedTransaction;
@@ -59,7 +60,7 @@ record NodeQueries(
   record AskView(PairSelector pair, ChainKind kind, ActorRef<Optional<LedgerView>> replyTo)
       implements Query {}
 
-  record Broadcast(SignedTransaction transaction, boolean isLocal, ActorRef<CommandResult> replyTo)
+  record Broadcast(SignedTransaction transaction, Source source, ActorRef<CommandResult> replyTo)
       implements Query {}
 
   /** A request that makes the validator act. */
@@ -194,7 +195,7 @@ record NodeQueries(
             pair ->
                 pair.tell(
                     new ChainPair.Broadcast(
-                        broadcast.transaction(), broadcast.isLocal(), broadcast.replyTo())),
+                        broadcast.transaction(), broadcast.source(), broadcast.replyTo())),
             () ->
                 broadcast
                     .replyTo()

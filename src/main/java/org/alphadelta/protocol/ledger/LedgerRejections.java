@@ -141,6 +141,12 @@ public final class LedgerRejections {
             waiting, what, most));
   }
 
+  /** The source has used up its reserve in the mempool, and the common part is full. */
+  public static final Rejection NO_ROOM =
+      Rejection.of(
+          MEMPOOL_FULL,
+          "The mempool has no room for more transfers from this client. Try again after the next block.");
+
   public static Rejection sequenceTaken(long sequence) {
     return Rejection.of(
         SEQUENCE_TAKEN,

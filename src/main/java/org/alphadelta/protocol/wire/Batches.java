@@ -7,7 +7,7 @@ import org.alphadelta.core.codec.Canonical;
 /** Splits lists of values into batches that each fit in one frame. */
 public final class Batches {
   /** The bytes allowed for the tag and length of each element. */
-  private static final int ELEMENT_OVERHEAD = 8;
+  static final int ELEMENT_OVERHEAD = 8;
 
   private Batches() {}
 

@@ -57,6 +57,8 @@ import org.alphadelta.protocol.wire.PeerMessage.BlocksResponse;
 import org.alphadelta.protocol.wire.PeerMessage.ChainStatus;
 import org.alphadelta.protocol.wire.PeerMessage.Goodbye;
 import org.alphadelta.protocol.wire.PeerMessage.KeyProof;
+import org.alphadelta.protocol.wire.PeerMessage.More;
+import org.alphadelta.protocol.wire.PeerMessage.MoreRequest;
 import org.alphadelta.protocol.wire.PeerMessage.Ping;
 import org.alphadelta.protocol.wire.PeerMessage.Pong;
 import org.alphadelta.protocol.wire.PeerMessage.Recognition;
@@ -171,6 +173,9 @@ public enum FrameKind {
   MISSING_REQUEST(44, MissingRequest.class, URGENT, UNASKED, checksAndLogWrite(1), CONSENSUS),
   MISSING_RESPONSE(
       45, MissingResponse.class, PROPOSALS, OF_MEMBERS, checksAndLogWrite(1), CONSENSUS),
+  /** It must not overtake the gossip before it, so it has the same lane. */
+  MORE_REQUEST(46, MoreRequest.class, REST, UNASKED, NOTHING, MEMPOOL),
+  MORE(47, More.class, URGENT, UNASKED, NOTHING, MEMPOOL),
   /**
    * Tunnels use connections of any chains, so that they work while a relay is on the other side of
    * an upgrade.

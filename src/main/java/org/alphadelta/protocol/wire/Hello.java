@@ -34,7 +34,7 @@ public record Hello(
   /** The oldest version of the peer protocol that this build supports. */
   public static final int OLDEST_PROTOCOL = 2;
 
-  public static final int NEWEST_PROTOCOL = 2;
+  public static final int NEWEST_PROTOCOL = 3;
 
   public Hello {
     checkArgument(

@@ -23,6 +23,12 @@ public final class Limits {
 
   public static final int MAX_GOSSIPED_TRANSACTIONS = 100;
 
+  /**
+   * A node gossips transfers of a chain to a peer only while less than this is unanswered. That is
+   * about 500 transfers for each round trip.
+   */
+  public static final int GOSSIP_CREDIT_BYTES = 128 * 1024;
+
   public static final int MAX_ENDPOINTS = Committee.MAX_MEMBERS;
   public static final int MAX_CERTIFICATES = 4;
 

@@ -44,7 +44,13 @@ public sealed interface PeerMessage extends WireMessage
 
   /** A message that concerns only Alpha or only Delta. {@link #chain} says which. */
   sealed interface OfChain extends PeerMessage
-      permits ConsensusFrame, ChainStatus, BlocksRequest, BlocksResponse, CompactMessage {
+      permits ConsensusFrame,
+          ChainStatus,
+          BlocksRequest,
+          BlocksResponse,
+          CompactMessage,
+          MoreRequest,
+          More {
     ChainKind chain();
   }
 
@@ -116,6 +122,14 @@ public sealed interface PeerMessage extends WireMessage
       @Field(value = 1, max = Limits.MAX_GOSSIPED_TRANSACTIONS)
           List<SignedTransaction> transactions)
       implements PeerMessage {
+    /** Transactions of this many bytes always fit into one frame. */
+    public static final int CONTENT_BYTES =
+        Limits.UNASKED_BYTES
+            - Codec.SMALL_BYTES
+            - Limits.MAX_GOSSIPED_TRANSACTIONS * Batches.ELEMENT_OVERHEAD;
+
+    /** A small frame takes this much credit, which limits the number of frames that wait. */
+    private static final int MIN_CREDIT_BYTES = 1_024;
 
     public TransactionGossip {
       transactions = Bounds.requireAtMost(transactions, Limits.MAX_GOSSIPED_TRANSACTIONS);
@@ -130,6 +144,20 @@ public sealed interface PeerMessage extends WireMessage
           .stream()
           .map(TransactionGossip::new)
           .toList();
+    }
+
+    /** Returns false for a frame of governance transactions, which never waits for room. */
+    public boolean needsCredit() {
+      return transactions.stream().anyMatch(SignedTransaction::isTransfer);
+    }
+
+    /** Returns the part of {@link Limits#GOSSIP_CREDIT_BYTES} that this frame takes. */
+    public int creditBytes() {
+      int bytes = 0;
+      for (SignedTransaction signed : transactions) {
+        bytes += signed.size();
+      }
+      return Math.max(MIN_CREDIT_BYTES, bytes);
     }
 
     @Override
@@ -155,6 +183,23 @@ public sealed interface PeerMessage extends WireMessage
           : frameKind().memoryBytes(length);
     }
   }
+
+  /**
+   * Asks for a {@link More} once the receiver has handled the sender's earlier gossip.
+   *
+   * @param position the sum of the {@link TransactionGossip#creditBytes} that the sender has
+   *     gossiped for this chain on this connection
+   */
+  record MoreRequest(@Field(1) ChainKind chain, @Field(2) long position) implements OfChain {
+    /** Older peers close the connection after a frame that they do not know. */
+    public static final int SINCE_PROTOCOL = 3;
+  }
+
+  /**
+   * Returns the credit up to the position of a {@link MoreRequest}. It does not say that the
+   * transactions were accepted.
+   */
+  record More(@Field(1) ChainKind chain, @Field(2) long position) implements OfChain {}
 
   /**
    * Announces the height and hash of the sender's latest committed block, without proof. At height

@@ -21,6 +21,7 @@ import org.alphadelta.node.api.http.HttpOperation;
 import org.alphadelta.node.api.json.AccessApi.Scope;
 import org.alphadelta.node.api.json.Json;
 import org.alphadelta.node.runtime.RequestDeadline;
+import org.alphadelta.protocol.ledger.pool.Source;
 
 /** Validates responses against the OpenAPI document of one port. Unknown keys are errors too. */
 final class ApiSchemas {
@@ -37,7 +38,8 @@ final class ApiSchemas {
   private ApiSchemas(List<HttpOperation> operations) {
     this.operations = operations;
     Call call =
-        new Call("GET", List.of(), Map.of(), Map.of(), "", Bytes.EMPTY, Optional.empty(), false);
+        new Call(
+            "GET", List.of(), Map.of(), Map.of(), "", Bytes.EMPTY, Optional.empty(), Source.LOCAL);
     Call.Caller reader = new Call.Caller("reader", "", Set.of(Scope.READ), () -> true);
     Bytes body =
         operations

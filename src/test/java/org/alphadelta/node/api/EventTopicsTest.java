@@ -34,6 +34,7 @@ import org.alphadelta.protocol.genesis.GenesisPair;
 import org.alphadelta.protocol.governance.Actors;
 import org.alphadelta.protocol.governance.governor.GovernorEvent;
 import org.alphadelta.protocol.ledger.SplitChains;
+import org.alphadelta.protocol.ledger.pool.Source;
 import org.alphadelta.protocol.wire.GoodbyeReason;
 import org.alphadelta.protocol.wire.PeerClass;
 import org.alphadelta.protocol.wire.Scope;
@@ -67,7 +68,8 @@ class EventTopicsTest {
 
   private Answer batch(Map<String, String> query, String lastId) {
     Call call =
-        new Call("GET", List.of(), Map.of(), query, "", Bytes.EMPTY, Optional.of(lastId), false);
+        new Call(
+            "GET", List.of(), Map.of(), query, "", Bytes.EMPTY, Optional.of(lastId), Source.LOCAL);
     return route.handler().handle(call);
   }
 

@@ -77,6 +77,7 @@ import org.alphadelta.protocol.ledger.AccountIndex;
 import org.alphadelta.protocol.ledger.TestChains;
 import org.alphadelta.protocol.ledger.block.CertifiedBlock;
 import org.alphadelta.protocol.ledger.block.CommittedBlock;
+import org.alphadelta.protocol.ledger.pool.Source;
 import org.alphadelta.protocol.ledger.pool.TransactionFate;
 import org.alphadelta.protocol.ledger.state.Account;
 import org.alphadelta.protocol.ledger.state.ChainState;
@@ -260,16 +261,17 @@ public final class FakeNode implements NodePort {
   }
 
   @Override
-  public CompletionStage<CommandResult> broadcast(SignedTransaction transaction, boolean isLocal) {
+  public CompletionStage<CommandResult> broadcast(SignedTransaction transaction, Source source) {
     return verdict(
-        (isLocal ? "broadcast " : "remote broadcast ") + transaction.id(), transaction.id());
+        (source.equals(Source.LOCAL) ? "broadcast " : "remote broadcast ") + transaction.id(),
+        transaction.id());
   }
 
   @Override
   public CompletionStage<List<CommandResult>> broadcastBatch(
-      List<SignedTransaction> transactions, boolean isLocal) {
+      List<SignedTransaction> transactions, Source source) {
     batchSizes.add(transactions.size());
-    return broadcast(transactions.getFirst(), isLocal).thenApply(List::of);
+    return broadcast(transactions.getFirst(), source).thenApply(List::of);
   }
 
   @Override

@@ -27,8 +27,6 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.core.condition.Condition;
-import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.journal.NodeEvents;
 import org.alphadelta.node.api.http.BindFailure;
 import org.alphadelta.node.api.http.HttpServer;
@@ -326,16 +324,6 @@ class RestServerTest {
     assertThat(servers.get("/network/alpha/height/latest").statusCode()).isEqualTo(503);
     assertThat(servers.get("/readyz").statusCode()).isEqualTo(503);
     assertThat(servers.get("/livez").statusCode()).isEqualTo(200);
-  }
-
-  @ParameterizedTest
-  @CsvSource({"1, 200", "0, 503"})
-  void aStuckMempoolEndsReadinessOnlyIfItRefusesClients(int room, int status) {
-    servers.node.conditions =
-        List.of(
-            Condition.of(ConditionCode.MEMPOOL_STUCK, "alpha g0", 0, "stuck")
-                .with("client_room", room));
-    assertThat(servers.get("/readyz").statusCode()).isEqualTo(status);
   }
 
   @Test

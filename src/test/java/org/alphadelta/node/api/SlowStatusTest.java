@@ -12,6 +12,7 @@ import org.alphadelta.journal.NodeEvents;
 import org.alphadelta.node.api.http.Call;
 import org.alphadelta.node.api.http.Turn;
 import org.alphadelta.node.runtime.RequestDeadline;
+import org.alphadelta.protocol.ledger.pool.Source;
 import org.junit.jupiter.api.Test;
 
 class SlowStatusTest {
@@ -35,7 +36,7 @@ class SlowStatusTest {
             "",
             Bytes.EMPTY,
             Optional.empty(),
-            false,
+            Source.LOCAL,
             Optional.empty(),
             RequestDeadline.NEVER,
             turn);

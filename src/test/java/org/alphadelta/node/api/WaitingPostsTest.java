@@ -98,11 +98,11 @@ class WaitingPostsTest {
         .ids()
         .forEach(
             id ->
-                watch.recordExit(id, new Exit(Optional.empty(), Optional.of(DropReasons.EVICTED))));
+                watch.recordExit(id, new Exit(Optional.empty(), Optional.of(DropReasons.EXPIRED))));
     JsonNode results = json(read(client)).path("results");
     assertThat(results)
         .map(one -> one.at("/dropped/reason").asText())
-        .containsExactly("evicted", "", "evicted");
+        .containsExactly("expired", "", "expired");
     assertThat(results)
         .map(one -> one.path("height").asLong())
         .containsExactly(0L, view.height(), 0L);

@@ -36,8 +36,6 @@ import org.alphadelta.protocol.governance.GovernanceState;
 import org.alphadelta.protocol.governance.ProposalTerms;
 import org.alphadelta.protocol.governance.ValidatorChange;
 import org.alphadelta.protocol.ledger.TestChains;
-import org.alphadelta.protocol.ledger.pool.FullPool;
-import org.alphadelta.protocol.ledger.pool.Share;
 import org.alphadelta.protocol.ledger.proof.History;
 import org.alphadelta.protocol.ledger.sync.BlockSync;
 import org.alphadelta.protocol.wire.Samples;
@@ -59,7 +57,6 @@ public final class SampleFacts {
           0,
           new HealthSnapshot.CatchUp(0, Optional.empty(), Optional.empty()),
           BlockSync.Gap.NONE,
-          Optional.empty(),
           Optional.empty());
 
   public static final HealthSnapshot HEALTHY =
@@ -263,11 +260,6 @@ public final class SampleFacts {
       case CHAIN_STALLED -> stalled(List.of(v(3), v(4)), List.of());
       case EVIDENCE_FOUND -> with(HEALTHY, "offenders", List.of(v(2)));
       case MARGIN_LOST -> notSigning(4, v(4));
-      case MEMPOOL_STUCK ->
-          chain(
-              "passedOver",
-              Optional.of(
-                  new FullPool(5_000, new Share(Share.Kind.VALIDATOR, v(4)), 5_000, 2_500)));
       case LEFT_BEHIND -> missed(true);
       case STAYING_BEHIND -> missed(false);
       case DISK_LOW -> disk(999);

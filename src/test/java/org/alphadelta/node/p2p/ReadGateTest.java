@@ -33,6 +33,21 @@ class ReadGateTest {
   }
 
   @Test
+  void messagesThatAreSetAsideLeaveTheWholeWindowToOthers() {
+    for (int i = 0; i <= ReadGate.WINDOW_MESSAGES; i++) {
+      long waiting = delivered(ONE, 1_024);
+      gate.setAside(waiting);
+      gate.setAside(waiting);
+    }
+    delivered(OTHER, ReadGate.WINDOW_BYTES);
+    assertThat(gate.isOpen()).isTrue();
+
+    gate.onRecipientStopped(ONE);
+    delivered(OTHER, 1);
+    assertThat(gate.isOpen()).isFalse();
+  }
+
+  @Test
   void smallMessagesCountToo() {
     long last = 0;
     for (int i = 0; i <= ReadGate.WINDOW_MESSAGES; i++) {

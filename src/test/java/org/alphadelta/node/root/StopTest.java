@@ -30,6 +30,7 @@ import org.alphadelta.node.runtime.Stop;
 import org.alphadelta.node.runtime.UpgradeProtocol;
 import org.alphadelta.protocol.genesis.GenesisPair;
 import org.alphadelta.protocol.governance.Actors;
+import org.alphadelta.protocol.ledger.pool.Source;
 import org.alphadelta.protocol.ledger.transaction.Payload;
 import org.alphadelta.protocol.ledger.transaction.SignedTransaction;
 import org.alphadelta.protocol.ledger.transaction.Transaction;
@@ -180,7 +181,9 @@ class StopTest {
           .tell(
               new Node.Asked(
                   new NodeQueries.Broadcast(
-                      SignedTransaction.sign(transfer, SteeredNode.SELF), true, client.getRef())));
+                      SignedTransaction.sign(transfer, SteeredNode.SELF),
+                      Source.LOCAL,
+                      client.getRef())));
       assertThat(
               client
                   .expectMessageClass(CommandResult.Refused.class, ActorSystemRun.PATIENCE)

@@ -67,6 +67,7 @@ import org.alphadelta.protocol.ledger.TestChains;
 import org.alphadelta.protocol.ledger.block.Block;
 import org.alphadelta.protocol.ledger.block.CertifiedBlock;
 import org.alphadelta.protocol.ledger.block.CommittedBlock;
+import org.alphadelta.protocol.ledger.pool.Source;
 import org.alphadelta.protocol.ledger.pool.TransactionFate;
 import org.alphadelta.protocol.ledger.pool.TransactionPool;
 import org.alphadelta.protocol.ledger.proof.CommitteeChange;
@@ -342,8 +343,7 @@ final class ScriptedNode implements AutoCloseable {
     var pool =
         new TransactionPool(
             10, head.state(), head.nextBlockContext(Optional.empty()), (dropped, why) -> {});
-    if (pool.check(signed, TransactionPool.Source.LOCAL)
-        instanceof TransactionPool.Check.Refused(Rejection why)) {
+    if (pool.check(signed, Source.LOCAL) instanceof TransactionPool.Check.Refused(Rejection why)) {
       return new CommandResult.Refused(why);
     }
     chains().alphaBlock(signed);

@@ -10,6 +10,7 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.protocol.governance.Actors;
 import org.alphadelta.protocol.ledger.pool.Share;
+import org.alphadelta.protocol.ledger.pool.Source;
 import org.alphadelta.protocol.ledger.pool.TransactionPool;
 import org.alphadelta.protocol.ledger.transaction.Payload;
 import org.alphadelta.protocol.ledger.transaction.SignedTransaction;
@@ -22,8 +23,8 @@ import org.junit.jupiter.params.provider.CsvSource;
  * account 100. Keys 1 to 4 start with 1000 credits, and key 9 has no account.
  */
 class FeesTest {
-  private static final TransactionPool.Source MEMBER =
-      new TransactionPool.Source("member", true, new Share(Share.Kind.VALIDATOR, "member"));
+  private static final Source MEMBER =
+      new Source("member", true, new Share(Share.Kind.VALIDATOR, "member"));
 
   private TestChains chains = chains(2);
 

@@ -68,6 +68,11 @@ public final class RivalSender implements AutoCloseable {
 
   public static final int DEFAULT_QUEUE = 500;
 
+  /** A node tells these subnets apart only if it trusts this machine as a proxy. */
+  private static final String ATTACKER_ADDRESS = "192.0.2.1";
+
+  private static final String BYSTANDER_ADDRESS = "198.51.100.1";
+
   private static final long FUNDS = 1_000_000_000L;
   private static final Duration PATIENCE = Duration.ofSeconds(30);
   private static final Duration RENEWAL = Duration.ofMillis(50);
@@ -192,12 +197,20 @@ public final class RivalSender implements AutoCloseable {
       if (how == How.LASTING) {
         gossipToRelays(List.of(signConflictingTransfer(account, first, 0)));
       }
-      if (Waiting.until(
-          Duration.ofSeconds(1),
-          () -> atRelays.stream().allMatch(relay -> readNextSequence(relay, account) > first))) {
-        fillObserverMempool(account, first + queue);
-      }
     }
+    // A sentry never shows a rival, because it passes it on to its validator unstored.
+    Waiting.until(Duration.ofSeconds(1), this::doAllRelaysHoldRivals);
+    for (KeyPair account : accounts) {
+      fillObserverMempool(account, blocked.getOrDefault(account, 0L) + queue);
+    }
+  }
+
+  private boolean doAllRelaysHoldRivals() {
+    return blocked.entrySet().stream()
+        .allMatch(
+            one ->
+                atRelays.stream()
+                    .allMatch(relay -> readNextSequence(relay, one.getKey()) > one.getValue()));
   }
 
   /** Returns how many twins of the last strike the observer holds, and no relay has taken. */
@@ -234,7 +247,7 @@ public final class RivalSender implements AutoCloseable {
   public Optional<Duration> measureHonestPaymentLatency() throws IOException {
     long start = System.nanoTime();
     SignedTransaction payment = signTransfer(bystander, readNextSequence(bystander));
-    return tryPost("broadcast", payment.canonical())
+    return tryPost("broadcast", payment.canonical(), BYSTANDER_ADDRESS)
             && Waiting.until(PATIENCE, () -> nodeReportsStatus(atObserver, payment, "included"))
         ? Optional.of(Duration.ofNanos(System.nanoTime() - start))
         : Optional.empty();
@@ -297,17 +310,17 @@ public final class RivalSender implements AutoCloseable {
 
   private void submitToObserver(List<SignedTransaction> transfers) throws IOException {
     for (List<SignedTransaction> batch : Lists.partition(transfers, BatchBody.MAX_TRANSACTIONS)) {
-      tryPost("batch", BatchBody.encode(batch));
+      tryPost("batch", BatchBody.encode(batch), ATTACKER_ADDRESS);
     }
   }
 
   /** Returns whether the request succeeded. A forwarded one gets the quota of remote clients. */
-  private boolean tryPost(String route, Bytes body) throws IOException {
+  private boolean tryPost(String route, Bytes body, String from) throws IOException {
     HttpRequest request =
         HttpRequest.newBuilder(observer.rest().resolve("/network/transaction/" + route))
             .timeout(PATIENCE)
             .header("Content-Type", "application/octet-stream")
-            .header("X-Forwarded-For", "192.0.2.1")
+            .header("X-Forwarded-For", from)
             .POST(HttpRequest.BodyPublishers.ofByteArray(body.toArray()))
             .build();
     try {

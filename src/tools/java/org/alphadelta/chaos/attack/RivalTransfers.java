@@ -30,7 +30,7 @@ final class RivalTransfers extends Attack {
   RivalTransfers() {
     super(
         "rival-transfers",
-        "Gives sentries rivals of its own transfers, and submits their twins to an observer behind them, where they stay without paying.",
+        "Gives sentries rivals of its own transfers, and submits their twins to an observer behind them, so that they stay there without paying.",
         "The observer accepts the transfers of other clients, and they become final.",
         CatalogEntry.ON_NODES,
         Need.MEMBER);

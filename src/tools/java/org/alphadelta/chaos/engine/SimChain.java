@@ -138,6 +138,8 @@ final class SimChain {
         }
       }
       case CompactMessage compact -> {} // a simulated node asks for the whole block
+      case PeerMessage.MoreRequest request -> {} // and it has no mempool
+      case PeerMessage.More more -> {}
       case PeerMessage.ChainStatus status -> sync.onPeerHeight(from, status.height());
       case PeerMessage.BlocksRequest request -> sync.serveBlocks(from, request);
       case PeerMessage.BlocksResponse response -> sync.onBlocksResponse(from, response);

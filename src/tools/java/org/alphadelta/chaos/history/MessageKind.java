@@ -37,6 +37,8 @@ public enum MessageKind implements Labeled {
       case CompactMessage.CompactBody m -> PROPOSAL;
       case CompactMessage m -> REPAIR;
       case PeerMessage.TransactionGossip m -> TRANSACTIONS;
+      case PeerMessage.MoreRequest m -> TRANSACTIONS;
+      case PeerMessage.More m -> TRANSACTIONS;
       case PeerMessage.ChainStatus m -> STATUS;
       case PeerMessage.BlocksRequest m -> BLOCKS;
       case PeerMessage.BlocksResponse m -> BLOCKS;

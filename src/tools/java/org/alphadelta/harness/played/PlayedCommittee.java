@@ -233,6 +233,8 @@ public final class PlayedCommittee implements AutoCloseable {
                           kind,
                           new ConsensusMessage.ValueResponse(
                               block.height(), block.hash(), block.canonical())));
+      case PeerMessage.MoreRequest(var kind, long position) ->
+          member.send(new PeerMessage.More(kind, position));
       case CompactMessage.MissingRequest request ->
           member.send(
               request.answer(

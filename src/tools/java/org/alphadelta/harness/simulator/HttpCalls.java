@@ -34,6 +34,8 @@ import org.alphadelta.node.api.http.EventStream;
 import org.alphadelta.node.api.http.HttpGateway;
 import org.alphadelta.node.api.http.HttpPort;
 import org.alphadelta.node.api.http.HttpServer;
+import org.alphadelta.node.p2p.budget.AddressRange;
+import org.alphadelta.protocol.ledger.pool.Source;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -203,7 +205,13 @@ public final class HttpCalls {
         request.headers().firstValue("Content-Type").orElse("none"),
         request.bodyPublisher().map(HttpCalls::readRequestBody).orElse(Bytes.EMPTY),
         lastEventId,
-        true);
+        // As behind a proxy, so that a script can act as a remote client.
+        request
+            .headers()
+            .firstValue("X-Forwarded-For")
+            .flatMap(AddressRange::ofLiteral)
+            .map(range -> Source.ofRemoteClients(range.subnet().hex()))
+            .orElse(Source.LOCAL));
   }
 
   private static Bytes readRequestBody(HttpRequest.BodyPublisher body) {

@@ -22,6 +22,7 @@ import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.node.api.json.AccessApi.Scope;
 import org.alphadelta.node.api.json.Json;
 import org.alphadelta.node.runtime.RequestDeadline;
+import org.alphadelta.protocol.ledger.pool.Source;
 
 /**
  * An HTTP request, with methods that parse its parts. These methods throw a {@link
@@ -30,7 +31,7 @@ import org.alphadelta.node.runtime.RequestDeadline;
  * @param segments the decoded path, split at slashes
  * @param path the path parameters by name; empty until a route has matched
  * @param lastEventId the {@code Last-Event-ID} header, with which a client resumes an event stream
- * @param isLocal whether the client is a program on this machine that does not relay for others
+ * @param source the account in the mempool for the client's transfers
  * @param caller present on the admin port, where the token has identified it
  * @param deadline after which an admin request must not be begun
  * @param turn lets the handler wait without holding up other requests
@@ -43,7 +44,7 @@ public record Call(
     String contentType,
     Bytes body,
     Optional<String> lastEventId,
-    boolean isLocal,
+    Source source,
     Optional<Caller> caller,
     RequestDeadline deadline,
     Turn turn) {
@@ -67,7 +68,7 @@ public record Call(
       String contentType,
       Bytes body,
       Optional<String> lastEventId,
-      boolean isLocal) {
+      Source source) {
     this(
         method,
         segments,
@@ -76,7 +77,7 @@ public record Call(
         contentType,
         body,
         lastEventId,
-        isLocal,
+        source,
         Optional.empty(),
         RequestDeadline.NEVER,
         Turn.UNLIMITED);
@@ -97,7 +98,7 @@ public record Call(
         contentType,
         body,
         lastEventId,
-        isLocal,
+        source,
         caller,
         deadline,
         turn);
@@ -113,7 +114,7 @@ public record Call(
         contentType,
         body,
         lastEventId,
-        isLocal,
+        source,
         Optional.of(known),
         due,
         turn);
@@ -128,7 +129,7 @@ public record Call(
         contentType,
         body,
         lastEventId,
-        isLocal,
+        source,
         caller,
         deadline,
         taken);
@@ -143,7 +144,7 @@ public record Call(
         contentType,
         content,
         lastEventId,
-        isLocal,
+        source,
         caller,
         deadline,
         turn);

@@ -2,6 +2,7 @@ package org.alphadelta.node.api.http;
 
 import java.net.InetAddress;
 import org.alphadelta.node.p2p.budget.AddressRange;
+import org.alphadelta.protocol.ledger.pool.Source;
 
 /**
  * The sender of a request, as the limits see it.
@@ -12,5 +13,10 @@ import org.alphadelta.node.p2p.budget.AddressRange;
 record Client(AddressRange range, boolean isLocal) {
   static Client remote(InetAddress address) {
     return new Client(AddressRange.of(address), false);
+  }
+
+  /** Returns the account in the mempool for this client's transfers. */
+  Source source() {
+    return isLocal ? Source.LOCAL : Source.ofRemoteClients(range.subnet().hex());
   }
 }

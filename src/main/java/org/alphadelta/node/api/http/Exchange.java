@@ -178,7 +178,7 @@ final class Exchange {
         contentType,
         Bytes.EMPTY,
         lastEventId,
-        connection().client().isLocal());
+        connection().client().source());
   }
 
   private List<String> parsePath() {

@@ -70,7 +70,7 @@ final class BatchSubmission {
       List<SignedTransaction> part =
           List.copyOf(waiting.subList(0, Math.min(most, waiting.size())));
       List<CommandResult> verdicts =
-          call.turn().submit(part.size(), () -> client.node().broadcastBatch(part, call.isLocal()));
+          call.turn().submit(part.size(), () -> client.node().broadcastBatch(part, call.source()));
       most = 2 * verdicts.size();
       for (CommandResult verdict : verdicts) {
         results.add(recordResult(waiting.removeFirst(), verdict));

@@ -328,7 +328,7 @@ public record ChainRoutes(NodeClient client) {
     }
     client.requireNetwork(call);
     CommandResult result =
-        call.turn().submit(1, () -> client.node().broadcast(transaction, call.isLocal()));
+        call.turn().submit(1, () -> client.node().broadcast(transaction, call.source()));
     if (result instanceof CommandResult.Refused refused) {
       metrics.recordRejected(
           transaction.transaction().chain().kind(), MempoolMetrics.Origin.CLIENT, refused.code());

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.core.condition.Condition;
 import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.node.api.http.Answer;
 import org.alphadelta.node.api.http.Status;
@@ -36,7 +35,6 @@ final class Health {
                 checkCaughtUp(status, ChainKind.ALPHA),
                 checkCaughtUp(status, ChainKind.DELTA),
                 checkUpgradeNotBlocked(status),
-                checkMempool(status),
                 new CheckJson("journal", journalAnswered, journalAnswered ? "ok" : "no response")));
     status.conditions().stream()
         .filter(one -> one.code() == ConditionCode.NODE_STUCK)
@@ -50,24 +48,6 @@ final class Health {
                 ? Optional.of(NodeResponses.conditions(status).conditions())
                 : Optional.empty());
     return Answer.of(ready ? Status.OK : Status.UNAVAILABLE, Answer.JSON, Json.write(json));
-  }
-
-  /**
-   * Fails only while a stuck mempool refuses clients, or a peer could take this node out of
-   * service. This check does wait for the condition, because a burst fills a healthy mempool too.
-   */
-  private static CheckJson checkMempool(NodeStatus status) {
-    List<Condition> stuck =
-        status.conditions().stream()
-            .filter(one -> one.code() == ConditionCode.MEMPOOL_STUCK)
-            .toList();
-    return new CheckJson(
-        "mempool",
-        stuck.stream().allMatch(one -> one.number("client_room").orElse(0L) > 0),
-        stuck.stream()
-            .map(Condition::sentence)
-            .reduce((one, other) -> one + "; " + other)
-            .orElse("ok"));
   }
 
   /** Returns the chain from which the node answers. Earlier and later chains may be open too. */

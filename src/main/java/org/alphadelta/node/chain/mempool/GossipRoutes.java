@@ -17,7 +17,7 @@ import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.crypto.ValidatorKeys;
 import org.alphadelta.node.p2p.PeerConnection;
 import org.alphadelta.node.runtime.BoundedMap;
-import org.alphadelta.protocol.ledger.pool.TransactionPool.Source;
+import org.alphadelta.protocol.ledger.pool.Source;
 import org.alphadelta.protocol.ledger.transaction.SignedTransaction;
 import org.alphadelta.protocol.wire.PeerClass;
 import org.alphadelta.protocol.wire.PeerMessage.Recognition.Verdict;
@@ -31,7 +31,10 @@ import org.alphadelta.protocol.wire.PeerMessage.Recognition.Verdict;
  *       validator, because their proposals may always be signed first.
  *   <li>An observer sends a transfer to one member, the sender's <em>entry</em>. Each time the
  *       sender is overdue, the next member becomes its entry.
- *   <li>An observer that reaches no member sends to all its configured peers.
+ *   <li>An observer that reaches no member sends to all its configured peers. Without those, it
+ *       repeats to one untrusted peer after the other.
+ *   <li>A sentry passes its peers' transfers to its validator, and does not store them. It could
+ *       not get rid of those that the validator refuses, so they would take the room of others.
  *   <li>An observer passes on a member's transaction only once it is overdue. An honest member has
  *       sent it to the others, but a dishonest one may have given it to this node alone, to block
  *       another transaction with the same sequence number.
@@ -61,7 +64,7 @@ final class GossipRoutes {
   }
 
   /** Returns whether a peer can get new transactions. Other peers would only send them back. */
-  static boolean receivesGossip(PeerConnection peer) {
+  private static boolean receivesGossip(PeerConnection peer) {
     return peer.peerClass() != PeerClass.UNTRUSTED || !peer.guardedMembers().isEmpty();
   }
 
@@ -71,7 +74,7 @@ final class GossipRoutes {
       List<PeerConnection> all = recipientsAsMember(source, false);
       return signed -> all;
     }
-    if (isOtherMember(source)) {
+    if (source.member()) {
       return signed -> List.of();
     }
     List<PeerConnection> all = peersExceptSource(source, GossipRoutes::receivesGossip);
@@ -87,24 +90,53 @@ final class GossipRoutes {
   /**
    * Returns the recipients of one sender's overdue transactions, and moves the sender to its next
    * entry. Configured observers get them too, because they may know better members.
+   *
+   * @param earlier the number of earlier repeats, in case other senders have displaced its record
    */
   List<PeerConnection> rotateRecipientsOfOverdue(
-      Source source, List<SignedTransaction> transactions) {
+      Source source, List<SignedTransaction> transactions, int earlier) {
     if (isSeenAsMember()) {
       return recipientsAsMember(source, true);
     }
-
+    PublicKey sender = transactions.getFirst().transaction().sender();
+    int moved = moves.get(sender).orElse(earlier) + 1;
+    moves.put(sender, moved);
     List<PeerConnection> all = peersExceptSource(source, GossipRoutes::receivesGossip);
+    if (all.isEmpty()) {
+      List<PeerConnection> untrusted = peersExceptSource(source, peer -> true);
+      return untrusted.isEmpty()
+          ? untrusted
+          : List.of(untrusted.get(Math.floorMod(moved, untrusted.size())));
+    }
     Map<PublicKey, List<PeerConnection>> ways = connectionsByProposer(all);
     if (ways.isEmpty() || !transactions.stream().allMatch(SignedTransaction::isTransfer)) {
       return all;
     }
-    PublicKey sender = transactions.getFirst().transaction().sender();
-    moves.put(sender, moves.get(sender).orElse(0) + 1);
     PeerConnection entry = selectPeerBySenderHash(sender, ways);
     return all.stream()
         .filter(peer -> peer.equals(entry) || (!isMember(peer) && peer.guardedMembers().isEmpty()))
         .toList();
+  }
+
+  /**
+   * Returns the machine of this sentry's validator that gets a peer's transfers. It is empty on
+   * other nodes, and while the validator is away, because a sentry is then an ordinary observer.
+   */
+  Optional<PeerConnection> findPipe(PeerConnection from) {
+    if (signs || from.isPrivatePeer()) {
+      return Optional.empty();
+    }
+    List<PeerConnection> guarded = new ArrayList<>(0);
+    for (PeerConnection peer : peers) {
+      if (peer.isPrivatePeer()
+          && !peer.isProbablyDead()
+          && peer.memberKeys().stream().anyMatch(proposes)) {
+        guarded.add(peer);
+      }
+    }
+    return guarded.isEmpty()
+        ? Optional.empty()
+        : Optional.of(guarded.get(Math.floorMod(from.nodeKey().hashCode(), guarded.size())));
   }
 
   /**
@@ -124,18 +156,9 @@ final class GossipRoutes {
     return peer.peerClass() == PeerClass.MEMBER;
   }
 
-  private static boolean isOtherMember(Source source) {
-    return source.member() && !source.equals(Mempool.OWN);
-  }
-
-  /** Returns whether this node proposes a source's transactions, and need not pass them on. */
-  boolean isFinalHopFor(Source source) {
-    return isSeenAsMember() && isOtherMember(source);
-  }
-
   /** Configured peers get a copy, so that the operator's observers know what is pending. */
   private List<PeerConnection> recipientsAsMember(Source source, boolean isOverdue) {
-    boolean entersHere = !isOtherMember(source);
+    boolean entersHere = !source.member();
     return peersExceptSource(
         source,
         peer ->

@@ -1,181 +1,198 @@
 package org.alphadelta.node.chain.mempool;
 
 import akka.actor.typed.ActorRef;
+import com.google.common.collect.Collections2;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.crypto.ValidatorKeys;
-import org.alphadelta.node.chain.mempool.TransactionRelay.GossipDue;
-import org.alphadelta.node.chain.mempool.TransactionRelay.Offered;
 import org.alphadelta.node.p2p.PeerConnection;
+import org.alphadelta.node.p2p.socket.SharedFrame;
+import org.alphadelta.node.p2p.socket.SocketLoop;
 import org.alphadelta.protocol.ledger.pool.GossipPace;
-import org.alphadelta.protocol.ledger.pool.TransactionPool.Source;
-import org.alphadelta.protocol.ledger.pool.TransactionTracker;
+import org.alphadelta.protocol.ledger.pool.Source;
+import org.alphadelta.protocol.ledger.pool.TransactionTracker.Entry;
+import org.alphadelta.protocol.ledger.pool.TransactionTracker.Repeat;
+import org.alphadelta.protocol.ledger.pool.WaitingFrame;
 import org.alphadelta.protocol.ledger.transaction.SignedTransaction;
 import org.alphadelta.protocol.wire.Limits;
 import org.alphadelta.protocol.wire.PeerMessage.TransactionGossip;
 
 /**
- * Sends the mempool's transactions to peers: new ones in batches, overdue ones again, and the
- * backlog to each new peer. {@link GossipRoutes} chooses the recipients. It runs inside {@link
- * TransactionRelay}.
+ * Sends the mempool's transactions to peers: new ones in batches, and overdue ones again. {@link
+ * GossipRoutes} chooses the recipients, and each {@link GossipLink} has its own queue and pace. It
+ * runs inside {@link Mempool}.
+ *
+ * <p>Governance transactions are sent at once. One that depends on transfers also follows them
+ * through the queue.
  */
 final class GossipSender {
-  private final ActorRef<TransactionRelay.Command> relay;
-  private final TransactionRelay.Timer timer;
-  private final Map<String, PeerConnection> connections = new LinkedHashMap<>();
+  private final ActorRef<Mempool.Command> mempool;
+  private final Mempool.Timer timer;
+  private final ChainKind chain;
+
+  /** The newest connection to each peer, by its node key. */
+  private final Map<PublicKey, GossipLink> links = new LinkedHashMap<>();
+
   private final GossipRoutes routes;
 
-  /**
-   * The new transactions that wait for the end of the interval, in order of arrival. They do not
-   * wait if nothing was gossiped recently, if one is urgent, or if they fill a message.
-   */
-  private final Map<PeerConnection, List<SignedTransaction>> fresh = new LinkedHashMap<>();
-
-  /** The peers that have not read their last repeated offer. They get no other until they have. */
-  private final Set<PeerConnection> unread = new HashSet<>();
-
-  /** Whether a {@link GossipDue} is on its way. */
+  /** Whether a {@link Mempool.GossipDue} is on its way. New transactions then wait for it. */
   private boolean collecting;
 
-  private Duration gossipInterval = GossipPace.MIN_INTERVAL;
+  private Duration interval = GossipPace.MIN_INTERVAL;
 
   GossipSender(
-      ActorRef<TransactionRelay.Command> relay,
-      TransactionRelay.Timer timer,
+      ActorRef<Mempool.Command> mempool,
+      Mempool.Timer timer,
+      ChainKind chain,
       Optional<ValidatorKeys> keys) {
-    this.relay = relay;
+    this.mempool = mempool;
     this.timer = timer;
-    this.routes = new GossipRoutes(connections.values(), keys);
+    this.chain = chain;
+    this.routes = new GossipRoutes(Collections2.transform(links.values(), link -> link.peer), keys);
   }
 
-  void onPeerConnected(PeerConnection connection) {
-    connections.put(connection.name(), connection);
+  void setProposers(Committee committee) {
+    routes.setProposers(committee);
   }
 
-  void onPeerDisconnected(PeerConnection connection) {
-    connections.remove(connection.name(), connection);
-    unread.remove(connection);
-    fresh.remove(connection);
+  /** A new peer gets what is pending with the next repeats. */
+  void onPeerConnected(PeerConnection peer) {
+    if (findLink(peer).isEmpty()) {
+      var link =
+          new GossipLink(peer, chain, position -> mempool.tell(new Mempool.Credit(peer, position)));
+      Optional.ofNullable(links.put(peer.nodeKey(), link)).ifPresent(GossipLink::close);
+    }
   }
 
-  void onOfferWritten(PeerConnection peer) {
-    unread.remove(peer);
+  void onPeerDisconnected(PeerConnection peer) {
+    findLink(peer).ifPresent(GossipLink::close);
+    links.values().removeIf(link -> link.peer.equals(peer));
+  }
+
+  /** Returns empty once the connection has closed or was replaced. */
+  Optional<GossipLink> findLink(PeerConnection peer) {
+    return Optional.ofNullable(links.get(peer.nodeKey())).filter(link -> link.peer.equals(peer));
+  }
+
+  private GossipLink linkOf(PeerConnection routed) {
+    return Objects.requireNonNull(links.get(routed.nodeKey()));
+  }
+
+  void onMore(PeerConnection peer, long position) {
+    findLink(peer)
+        .ifPresent(
+            link -> {
+              boolean wasPaused = !link.hasCredit();
+              link.onMore(position);
+              if (wasPaused) {
+                link.sendQueued(SharedFrame::new);
+              }
+            });
+  }
+
+  /** Returns whether this node is a sentry, which passes this peer's transfers on unstored. */
+  boolean isPipeFor(PeerConnection from) {
+    return routes.findPipe(from).isPresent();
+  }
+
+  /** Queues a frame for this sentry's validator. Call it only if {@link #isPipeFor} the peer. */
+  void pipe(PeerConnection from, WaitingFrame frame) {
+    GossipLink link = linkOf(routes.findPipe(from).orElseThrow());
+    link.queue.addPiped(frame);
+    link.sendQueued(SharedFrame::new);
+  }
+
+  /**
+   * Gossips transactions that have just entered the mempool. They wait for the end of the interval,
+   * unless nothing was gossiped recently, they are urgent, or they fill a frame.
+   */
+  void sendNew(List<Entry> fresh, boolean isUrgent, Duration pace) {
+    interval = pace;
+    Map<Source, Function<SignedTransaction, List<PeerConnection>>> bySource = new HashMap<>();
+    Map<GossipLink, List<SignedTransaction>> governance = new LinkedHashMap<>();
+    boolean hasFullFrame = false;
+    for (Entry entry : fresh) {
+      SignedTransaction signed = entry.signed();
+      var route = bySource.computeIfAbsent(entry.source(), routes::recipientsOfNewTransactions);
+      for (PeerConnection peer : route.apply(signed)) {
+        GossipLink link = linkOf(peer);
+        if (signed.isTransfer()) {
+          link.queue.addNew(entry);
+          hasFullFrame |= link.queue.size() >= Limits.MAX_GOSSIPED_TRANSACTIONS && link.hasCredit();
+        } else {
+          governance.computeIfAbsent(link, first -> new ArrayList<>()).add(signed);
+        }
+      }
+    }
+    if (isUrgent || hasFullFrame || !collecting || !governance.isEmpty()) {
+      sendQueued();
+    }
+    governance.forEach(GossipLink::sendGovernance);
+  }
+
+  /** Repeats overdue transactions, and asks each paused link again. Call it once a second. */
+  void sendRepeats(List<Repeat> repeats) {
+    for (GossipLink link : links.values()) {
+      link.queue.removeGone();
+      if (!link.hasCredit()) {
+        link.requestMore();
+      }
+    }
+    Map<GossipLink, List<SignedTransaction>> governance = new LinkedHashMap<>();
+    for (Repeat repeat : repeats) {
+      List<SignedTransaction> governing =
+          repeat.transactions().stream().filter(signed -> !signed.isTransfer()).toList();
+      for (PeerConnection peer :
+          routes.rotateRecipientsOfOverdue(
+              repeat.from(), repeat.transactions(), repeat.earlier())) {
+        GossipLink link = linkOf(peer);
+        if (governing.size() < repeat.entries().size()) {
+          link.queue.addRepeat(repeat);
+        }
+        if (!governing.isEmpty()) {
+          governance.computeIfAbsent(link, first -> new ArrayList<>()).addAll(governing);
+        }
+      }
+    }
+    if (!repeats.isEmpty()) {
+      sendQueued();
+    }
+    governance.forEach(GossipLink::repeatGovernance);
   }
 
   void onIntervalEnded() {
     collecting = false;
-    flushNewTransactions();
+    sendQueued();
   }
 
-  void onMempoolUpdate(Mempool.GossipNews news) {
-    switch (news) {
-      case Mempool.Fresh added -> enqueueNew(added);
-      case Mempool.Proposers(Committee committee) -> routes.setProposers(committee);
-      case Mempool.Restored(List<TransactionTracker.Offer> offers) ->
-          connections.values().stream()
-              .filter(GossipRoutes::receivesGossip)
-              .forEach(to -> sendBacklog(to, offers));
-      case Mempool.Backlog(String peer, List<TransactionTracker.Offer> offers) ->
-          Optional.ofNullable(connections.get(peer)).ifPresent(to -> sendBacklog(to, offers));
-      case Mempool.Overdue(List<TransactionTracker.Offer> offers) -> resendOverdue(offers);
-    }
-  }
-
-  /** Sends a new peer the pending transactions that it would get if they were new. */
-  private void sendBacklog(PeerConnection peer, List<TransactionTracker.Offer> offers) {
-    Map<Source, Function<SignedTransaction, List<PeerConnection>>> bySource = new HashMap<>();
-    List<SignedTransaction> missed = new ArrayList<>();
-    for (TransactionTracker.Offer offer : offers) {
-      var route =
-          bySource.computeIfAbsent(
-              offer.from().orElse(Mempool.PORT), routes::recipientsOfNewTransactions);
-      offer.transactions().stream()
-          .filter(signed -> route.apply(signed).contains(peer))
-          .forEach(missed::add);
-    }
-    if (!missed.isEmpty()) {
-      sendUnlessBusy(peer, missed);
-    }
-  }
-
-  /**
-   * Gossips overdue transactions. If they have no route, an untrusted peer may be the only way to
-   * the committee.
-   */
-  private void resendOverdue(List<TransactionTracker.Offer> offers) {
-    Optional<PeerConnection> lastResort = pickRandomUntrustedPeer();
-    Map<PeerConnection, List<SignedTransaction>> byPeer = new LinkedHashMap<>();
-    for (TransactionTracker.Offer offer : offers) {
-      Source source = offer.from().orElse(Mempool.PORT);
-      List<PeerConnection> peers = routes.rotateRecipientsOfOverdue(source, offer.transactions());
-      if (peers.isEmpty() && !routes.isFinalHopFor(source)) {
-        peers = lastResort.filter(peer -> !peer.name().equals(source.name())).stream().toList();
-      }
-      for (PeerConnection peer : peers) {
-        byPeer.computeIfAbsent(peer, key -> new ArrayList<>()).addAll(offer.transactions());
-      }
-    }
-    byPeer.forEach(this::sendUnlessBusy);
-  }
-
-  /** Picks at random, because a rotation could give one sender the same peer every time. */
-  private Optional<PeerConnection> pickRandomUntrustedPeer() {
-    List<PeerConnection> untrusted =
-        connections.values().stream().filter(peer -> !GossipRoutes.receivesGossip(peer)).toList();
-    return untrusted.isEmpty()
-        ? Optional.empty()
-        : Optional.of(untrusted.get(ThreadLocalRandom.current().nextInt(untrusted.size())));
-  }
-
-  private void sendUnlessBusy(PeerConnection peer, List<SignedTransaction> transactions) {
-    if (unread.add(peer)) {
-      List<TransactionGossip> frames = TransactionGossip.batches(transactions);
-      frames.subList(0, frames.size() - 1).forEach(peer::send);
-      peer.send(frames.getLast(), relay, new Offered(peer));
-    }
-  }
-
-  private void enqueueNew(Mempool.Fresh news) {
-    var route = routes.recipientsOfNewTransactions(news.source());
-    boolean full = false;
-    for (SignedTransaction signed : news.transactions()) {
-      for (PeerConnection peer : route.apply(signed)) {
-        List<SignedTransaction> waiting = fresh.computeIfAbsent(peer, key -> new ArrayList<>());
-        waiting.add(signed);
-        full |= waiting.size() >= Limits.MAX_GOSSIPED_TRANSACTIONS;
-      }
-    }
-    gossipInterval = news.interval();
-    if (news.urgent() || full || !collecting) {
-      flushNewTransactions();
-    }
-  }
-
-  private void flushNewTransactions() {
-    if (fresh.isEmpty()) {
-      return;
-    }
-    if (!collecting) {
+  private void sendQueued() {
+    List<SharedFrame> frames = new ArrayList<>();
+    SocketLoop.runWithDeferredWakeups(
+        () -> links.values().forEach(link -> link.sendQueued(gossip -> share(frames, gossip))));
+    if (!frames.isEmpty() && !collecting) {
       collecting = true;
-      timer.schedule(gossipInterval, () -> relay.tell(new GossipDue()));
+      timer.schedule(interval, () -> mempool.tell(new Mempool.GossipDue()));
     }
-    while (!fresh.isEmpty()) {
-      // Equal lists hold the same objects, so comparing them is cheaper than hashing them.
-      List<SignedTransaction> waiting = fresh.values().iterator().next();
-      List<PeerConnection> alike =
-          fresh.keySet().stream().filter(peer -> waiting.equals(fresh.get(peer))).toList();
-      TransactionGossip.batches(waiting).forEach(batch -> PeerConnection.broadcast(alike, batch));
-      alike.forEach(fresh::remove);
+  }
+
+  /** Equal frames hold the same objects, so comparing them is cheaper than hashing them. */
+  private static SharedFrame share(List<SharedFrame> frames, TransactionGossip gossip) {
+    for (SharedFrame frame : frames) {
+      if (frame.message().equals(gossip)) {
+        return frame;
+      }
     }
+    frames.add(new SharedFrame(gossip));
+    return frames.getLast();
   }
 }

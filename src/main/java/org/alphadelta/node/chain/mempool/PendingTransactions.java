@@ -1,13 +1,11 @@
 package org.alphadelta.node.chain.mempool;
 
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.MonotonicClock;
@@ -26,13 +24,13 @@ import org.alphadelta.node.runtime.NodeEnvironment;
 import org.alphadelta.protocol.governance.Ballot;
 import org.alphadelta.protocol.ledger.BlockContext;
 import org.alphadelta.protocol.ledger.pool.DropReasons;
-import org.alphadelta.protocol.ledger.pool.FullPool;
-import org.alphadelta.protocol.ledger.pool.Share;
+import org.alphadelta.protocol.ledger.pool.Source;
 import org.alphadelta.protocol.ledger.pool.TransactionFate;
 import org.alphadelta.protocol.ledger.pool.TransactionPool;
 import org.alphadelta.protocol.ledger.pool.TransactionPool.Check;
-import org.alphadelta.protocol.ledger.pool.TransactionPool.Source;
 import org.alphadelta.protocol.ledger.pool.TransactionTracker;
+import org.alphadelta.protocol.ledger.pool.WaitingFrame;
+import org.alphadelta.protocol.ledger.pool.WaitingRoom;
 import org.alphadelta.protocol.ledger.state.Account;
 import org.alphadelta.protocol.ledger.state.ChainState;
 import org.alphadelta.protocol.ledger.transaction.Payload;
@@ -42,8 +40,9 @@ import org.alphadelta.storage.chain.MempoolFile;
 
 /**
  * The state of a {@link Mempool}. It keeps the {@link TransactionPool}, its {@link
- * TransactionTracker}, the {@link MempoolFile} and the validator's {@link Outbox} in step. Each
- * method writes its changes to the files before it returns, so before a client learns of them.
+ * TransactionTracker} and {@link WaitingRoom}, the {@link MempoolFile} and the validator's {@link
+ * Outbox} in step. Each method writes its changes to the files before it returns, so before a
+ * client learns of them.
  */
 final class PendingTransactions implements AutoCloseable {
   /** See {@link MempoolFile#MempoolFile}. */
@@ -54,24 +53,11 @@ final class PendingTransactions implements AutoCloseable {
   private final long lifetimeMillis;
   private final MonotonicClock clock;
   private final List<TransactionFate> unsaved = new ArrayList<>();
-  private final UnpaidGossip unpaid = new UnpaidGossip();
+  private final List<TransactionTracker.Entry> fresh = new ArrayList<>();
+  private final WaitingRoom waiting = new WaitingRoom(this::tryTakeFromPeer);
   private final TransactionTracker tracker;
   private final TransactionPool pool;
   private final TransactionWatches watches;
-
-  /**
-   * Whether the first of the transactions that are being dropped was evicted before it was late.
-   */
-  private boolean wasEvictedInTime;
-
-  /** Whether blocks had room at the last {@link #recomputeStuckTransfers}. */
-  private boolean chainHasRoom;
-
-  /**
-   * At the last {@link #recomputeStuckTransfers}, transfers that were due by this time were late.
-   */
-  private long overdueAtMillis = Long.MIN_VALUE;
-
   private final boolean hasSigner;
   private final MempoolFile file;
   private final ChainId chain;
@@ -132,27 +118,14 @@ final class PendingTransactions implements AutoCloseable {
   }
 
   private void onDropped(SignedTransaction signed, Rejection reason) {
-    PublicKey sender = signed.transaction().sender();
-    boolean fallsWithEarlier = reason.equals(DropReasons.EARLIER_DROPPED);
-    if (!fallsWithEarlier) {
-      // A transfer that is evicted in good time can still pay, at a node that has received it.
-      wasEvictedInTime =
-          reason.equals(DropReasons.EVICTED) && !tracker.isStuck(sender, overdueAtMillis);
-    }
-    // Clients' transfers that fall with another one always count. An attacker could otherwise keep
-    // their quota full for free, behind a peer's transfer that it evicts and renews.
-    tracker
-        .shareOf(signed)
-        .filter(
-            share -> !wasEvictedInTime || (fallsWithEarlier && share.kind() == Share.Kind.CLIENTS))
-        .ifPresent(share -> unpaid.chargeUnpaidTransfer(share, sender, clock.nanos()));
     tracker.onDropped(signed, reason, clock.millis());
     metrics.recordDropped(kind, reason);
   }
 
   /** Counts a rejection. The public port counts its own, because it has further reasons. */
   private Check recordRejectionMetric(Check check, Source source) {
-    if (check instanceof Check.Refused(Rejection reason) && !Mempool.isFromHttpPort(source)) {
+    if (check instanceof Check.Refused(Rejection reason)
+        && (!source.isClient() || source.equals(Source.OWN))) {
       metrics.recordRejected(kind, source.isClient() ? Origin.CLIENT : Origin.PEER, reason.code());
     }
     return check;
@@ -167,13 +140,11 @@ final class PendingTransactions implements AutoCloseable {
       // Another machine may have replaced this vote. If it stands, it is signed again.
       return;
     }
-    Source source =
-        own.test(transaction.sender()) ? Mempool.OWN : selectSourceWithRoom(before.transaction());
-    Check check = pool.add(before.transaction(), source, verifier);
+    Check check = pool.add(before.transaction(), Source.RESTORED, verifier);
     if (check instanceof Check.Applies) {
-      tracker.restore(before, source, clock.millis());
+      tracker.restore(before, clock.millis());
     } else if (check instanceof Check.Known) {
-      tracker.onSubmitted(before.transaction(), true, clock.millis());
+      tracker.onSubmitted(before.transaction(), clock.millis());
     } else if (check instanceof Check.Refused(Rejection rejection)) {
       boolean used = transaction.sequence() < state.account(transaction.sender()).nextSequence();
       var dropped =
@@ -183,69 +154,8 @@ final class PendingTransactions implements AutoCloseable {
     }
   }
 
-  /** The file does not say under which quota a transaction was accepted. */
-  private Source selectSourceWithRoom(SignedTransaction signed) {
-    return Stream.of(Mempool.PORT, Source.LOCAL)
-        .filter(source -> pool.check(signed, source) instanceof Check.Applies)
-        .findFirst()
-        .orElse(Mempool.OWN);
-  }
-
   int size() {
     return pool.size();
-  }
-
-  int sizeWithoutLargestValidatorShares() {
-    return pool.sizeWithoutLargestValidatorShares();
-  }
-
-  boolean hasTransfersOfClients() {
-    return pool.hasTransfersOfClients();
-  }
-
-  Optional<FullPool> occupancyIfNearlyFull() {
-    return pool.usageIfNearlyFull();
-  }
-
-  /** Returns those of a source's new transactions that may be gossiped at once. */
-  List<SignedTransaction> selectForImmediateGossip(List<SignedTransaction> fresh, Source source) {
-    return source.isClient() || !unpaid.isInDebt(source.share(), clock.nanos())
-        ? fresh
-        : fresh.stream().filter(signed -> !isUnlikelyToPay(signed)).toList();
-  }
-
-  /** Returns whether a pending transfer is in a share that is in debt, and has no credit. */
-  private boolean isUnlikelyToPay(SignedTransaction signed) {
-    long now = clock.nanos();
-    return unpaid.hasDebts(now)
-        && signed.isTransfer()
-        && tracker.shareOf(signed).filter(share -> unpaid.isInDebt(share, now)).isPresent()
-        && !unpaid.isSenderExpectedToPay(
-            signed.transaction().sender(), tracker.countPredecessors(signed), now);
-  }
-
-  /** See {@link TransactionPool#setProposes}. */
-  void setProposes(boolean now) {
-    pool.setProposes(now);
-  }
-
-  /**
-   * Decides which transfers are stuck: the late ones, and after them those that are unlikely to
-   * pay, which could otherwise be renewed before they are late. None is, unless the chain has room.
-   *
-   * @param minBlockInterval the time that any transfer may have to wait for the next block
-   */
-  void recomputeStuckTransfers(boolean hasRoom, Duration minBlockInterval) {
-    chainHasRoom = hasRoom;
-    overdueAtMillis = clock.millis() - minBlockInterval.toMillis();
-    pool.markSendersEvictable(hasRoom ? tracker.stuckSenders(overdueAtMillis) : List.of());
-    tracker.allPending().forEach(this::addStuckIfUnlikelyToPay);
-  }
-
-  private void addStuckIfUnlikelyToPay(SignedTransaction signed) {
-    if (chainHasRoom && isUnlikelyToPay(signed)) {
-      pool.markEvictable(signed);
-    }
   }
 
   Account accountAfterPending(PublicKey sender) {
@@ -256,45 +166,69 @@ final class PendingTransactions implements AutoCloseable {
     return pool.checkNonce(sender, nonce);
   }
 
-  /** Runs the cheap checks. A pending transaction that a client sends again is offered again. */
+  /** Runs the cheap checks. A pending transaction that a client sends becomes local. */
   List<Check> runCheapChecks(Mempool.Batch batch) {
-    List<Check> checks = new ArrayList<>(pool.check(batch.transactions(), batch.source()));
+    List<Check> checks = pool.check(batch.transactions(), batch.source());
     for (int i = 0; i < checks.size(); i++) {
-      checks.set(
-          i,
-          pool.moveToClientQuotaIfPending(
-              batch.transactions().get(i), batch.source(), checks.get(i)));
       if (recordRejectionMetric(checks.get(i), batch.source()) instanceof Check.Known
           && batch.source().isClient()) {
-        tracker.onSubmitted(batch.transactions().get(i), true, clock.millis());
+        tracker.onSubmitted(batch.transactions().get(i), clock.millis());
       }
     }
     persistChanges();
     return checks;
   }
 
-  /** Adds transactions of clients or peers, which have passed their costly checks. */
-  List<Check> add(Mempool.Batch batch) {
+  /** Adds a client's transactions, which have passed their costly checks. */
+  List<Check> addOfClient(Mempool.Batch batch) {
     List<Check> checks = new ArrayList<>();
-    batch.transactions().forEach(signed -> checks.add(add(signed, batch.source())));
+    for (SignedTransaction signed : batch.transactions()) {
+      checks.add(
+          recordAdmissionResult(signed, batch.source(), pool.addVerified(signed, batch.source())));
+    }
     persistChanges();
     return checks;
   }
 
-  private Check add(SignedTransaction signed, Source source) {
-    if (!source.isClient() && tracker.isRecentlyExpiredLocal(signed, clock.millis())) {
-      return recordRejectionMetric(new Check.Refused(DropReasons.EXPIRED), source);
+  /**
+   * Adds a peer's transactions as far as it has room. The others wait for {@link #admitWaiting}.
+   */
+  void addOfPeer(WaitingFrame frame) {
+    waiting.add(frame);
+    persistChanges();
+  }
+
+  /** Lets waiting peers have the room that has become free. */
+  void admitWaiting() {
+    waiting.admitWaiting();
+    persistChanges();
+  }
+
+  private boolean tryTakeFromPeer(SignedTransaction signed, Source source) {
+    if (tracker.isRecentlyExpiredLocal(signed, clock.millis())) {
+      recordRejectionMetric(new Check.Refused(DropReasons.EXPIRED), source);
+    } else if (pool.mustWait(signed, source)) {
+      return false;
+    } else {
+      recordAdmissionResult(signed, source, pool.addVerified(signed, source));
     }
-    return recordAdmissionResult(signed, source, pool.addVerified(signed, source));
+    return true;
+  }
+
+  /** Returns the transactions that were added since the last call, in order. */
+  List<TransactionTracker.Entry> takeFresh() {
+    List<TransactionTracker.Entry> taken = List.copyOf(fresh);
+    fresh.clear();
+    return taken;
   }
 
   /** Checks a transaction that the validator has signed, stores it in the outbox, and adds it. */
   Check addOwn(SignedTransaction signed) {
-    Check check = pool.add(signed, Mempool.OWN, verifier);
+    Check check = pool.add(signed, Source.OWN, verifier);
     if (!(check instanceof Check.Refused)) {
       outbox.orElseThrow().store(new TransactionFate.Pending(signed.id(), signed, lifetimeMillis));
     }
-    recordAdmissionResult(signed, Mempool.OWN, check);
+    recordAdmissionResult(signed, Source.OWN, check);
     persistChanges();
     return check;
   }
@@ -302,11 +236,10 @@ final class PendingTransactions implements AutoCloseable {
   private Check recordAdmissionResult(SignedTransaction signed, Source source, Check check) {
     long now = clock.millis();
     if (check instanceof Check.Applies) {
-      tracker.onAdded(signed, source, now);
-      addStuckIfUnlikelyToPay(signed);
+      fresh.add(tracker.onAdded(signed, source, now));
     }
     if (source.isClient() && !(check instanceof Check.Refused)) {
-      tracker.onSubmitted(signed, check instanceof Check.Known, now);
+      tracker.onSubmitted(signed, now);
     }
     return recordRejectionMetric(check, source);
   }
@@ -319,10 +252,6 @@ final class PendingTransactions implements AutoCloseable {
     List<SignedTransaction> candidates = pool.selectForNextBlock();
     persistChanges();
     return candidates;
-  }
-
-  TransactionTracker.Offer asOffer(SignedTransaction signed) {
-    return tracker.asOffer(signed);
   }
 
   void onBlockCommitted(ChainState state, BlockContext next, List<SignedTransaction> included) {
@@ -345,15 +274,15 @@ final class PendingTransactions implements AutoCloseable {
   }
 
   /**
-   * Returns the transactions that are due to be offered again. If there are any, it syncs the file.
-   * A sync for every transaction would cost much of the throughput, and most are in a block sooner.
+   * Returns the repeats that are due. If there are any, it syncs the file. A sync for every
+   * transaction would cost much of the throughput, and most are in a block sooner.
    */
-  List<TransactionTracker.Offer> takeDueRegossipAndSyncFile() {
-    List<TransactionTracker.Offer> offers = tracker.takeDueRebroadcasts(clock.millis());
-    if (!offers.isEmpty()) {
+  List<TransactionTracker.Repeat> takeDueRepeatsAndSyncFile() {
+    List<TransactionTracker.Repeat> repeats = tracker.takeDueRepeats(clock.millis());
+    if (!repeats.isEmpty()) {
       file.sync();
     }
-    return offers;
+    return repeats;
   }
 
   Iterable<SignedTransaction> all() {

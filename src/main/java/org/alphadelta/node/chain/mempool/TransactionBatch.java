@@ -8,16 +8,19 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.node.p2p.PeerConnection;
 import org.alphadelta.node.p2p.budget.AddressRange;
 import org.alphadelta.node.runtime.CommandResult;
 import org.alphadelta.protocol.ledger.pool.Share;
+import org.alphadelta.protocol.ledger.pool.Source;
 import org.alphadelta.protocol.ledger.pool.TransactionPool.Check;
-import org.alphadelta.protocol.ledger.pool.TransactionPool.Source;
 import org.alphadelta.protocol.ledger.transaction.SignedTransaction;
 import org.alphadelta.protocol.wire.GoodbyeReason;
 import org.alphadelta.protocol.wire.Limits;
 import org.alphadelta.protocol.wire.PeerClass;
+import org.alphadelta.protocol.wire.PeerMessage.More;
+import org.alphadelta.protocol.wire.PeerMessage.MoreRequest;
 
 /**
  * Transactions that reached a {@link TransactionRelay} together, with the callbacks that inform
@@ -36,9 +39,10 @@ sealed interface TransactionBatch {
   Source source();
 
   /** Returns the name under which the batch takes turns at the signature checks. */
-  default String owner() {
-    return queueName();
-  }
+  String owner();
+
+  /** Returns some of the transactions as the mempool takes them. */
+  Mempool.Batch forMempool(List<SignedTransaction> some);
 
   /** Returns the source of a peer's transactions. A new node key gives the peer no new share. */
   static Source sourceOf(PeerConnection peer) {
@@ -64,17 +68,20 @@ sealed interface TransactionBatch {
         && transactions().stream().allMatch(SignedTransaction::isTransfer);
   }
 
-  /**
-   * Tells the submitter whether the mempool accepted each transaction. {@code results} is empty if
-   * the chain is not open.
-   */
+  /** Tells a client whether the mempool accepted each transaction. */
   void sendResults(Supplier<List<Check>> results);
 
   /** Called by the {@link TransactionRelay} when it has finished with this batch. */
   void acknowledge();
 
-  /** Transactions that a peer gossiped, in one or more messages on one connection. */
-  record Gossiped(List<PeerConnection.Received> messages, List<SignedTransaction> transactions)
+  /**
+   * Transactions that a peer gossiped, in one or more messages on one connection. A {@link
+   * MoreRequest} is such a message too, without transactions, so it is answered in its order.
+   */
+  record Gossiped(
+      String queueName,
+      List<PeerConnection.Received> messages,
+      List<SignedTransaction> transactions)
       implements TransactionBatch {
     /**
      * Returns this batch followed by {@code next}, or empty if they came on different connections
@@ -86,7 +93,8 @@ sealed interface TransactionBatch {
         return Optional.empty();
       }
       return Optional.of(
-          new Gossiped(concat(messages, next.messages), concat(transactions, next.transactions)));
+          new Gossiped(
+              queueName, concat(messages, next.messages), concat(transactions, next.transactions)));
     }
 
     private static <T> List<T> concat(List<T> first, List<T> second) {
@@ -100,8 +108,8 @@ sealed interface TransactionBatch {
     }
 
     @Override
-    public String queueName() {
-      return connection().name();
+    public Mempool.Batch forMempool(List<SignedTransaction> some) {
+      return new Mempool.Batch(some, source(), Optional.of(connection()));
     }
 
     @Override
@@ -132,23 +140,34 @@ sealed interface TransactionBatch {
 
     @Override
     public void acknowledge() {
-      messages.forEach(PeerConnection.Received::acknowledge);
+      for (PeerConnection.Received received : messages) {
+        if (received.message() instanceof MoreRequest(ChainKind chain, long position)) {
+          connection().send(new More(chain, position));
+        }
+        received.acknowledge();
+      }
     }
   }
 
   /** At least one transaction from the public HTTP port. */
   record Submitted(
-      List<SignedTransaction> transactions, boolean isLocal, Consumer<List<CommandResult>> reply)
+      List<SignedTransaction> transactions, Source source, Consumer<List<CommandResult>> reply)
       implements TransactionBatch {
 
     @Override
     public String queueName() {
-      return (isLocal ? "local " : "port ") + transactions.getFirst().transaction().sender().hex();
+      return source.name() + " " + transactions.getFirst().transaction().sender().hex();
+    }
+
+    /** Accounts cost little, so all senders of a remote subnet have one turn. */
+    @Override
+    public String owner() {
+      return source.equals(Source.LOCAL) ? queueName() : source.name();
     }
 
     @Override
-    public Source source() {
-      return isLocal ? Source.LOCAL : Mempool.PORT;
+    public Mempool.Batch forMempool(List<SignedTransaction> some) {
+      return new Mempool.Batch(some, source, Optional.empty());
     }
 
     /**
@@ -157,20 +176,16 @@ sealed interface TransactionBatch {
      */
     @Override
     public PeerClass senderClass() {
-      return isLocal ? PeerClass.PINNED : PeerClass.UNTRUSTED;
+      return source.equals(Source.LOCAL) ? PeerClass.PINNED : PeerClass.UNTRUSTED;
     }
 
     @Override
     public void sendResults(Supplier<List<Check>> results) {
       List<Check> checks = results.get();
       reply.accept(
-          checks.isEmpty()
-              ? List.of(
-                  CommandResult.notReady(
-                      "The chain is not open on this node yet. Try again later."))
-              : IntStream.range(0, checks.size())
-                  .mapToObj(i -> Mempool.toCommandResult(transactions.get(i), checks.get(i)))
-                  .toList());
+          IntStream.range(0, checks.size())
+              .mapToObj(i -> Mempool.toCommandResult(transactions.get(i), checks.get(i)))
+              .toList());
     }
 
     @Override

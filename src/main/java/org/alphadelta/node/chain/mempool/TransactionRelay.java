@@ -5,16 +5,17 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.ChainId;
@@ -27,16 +28,19 @@ import org.alphadelta.node.runtime.SignatureChecks;
 import org.alphadelta.protocol.ledger.TransactionRules;
 import org.alphadelta.protocol.ledger.pool.CostlyCheck;
 import org.alphadelta.protocol.ledger.pool.PartialBlock;
+import org.alphadelta.protocol.ledger.pool.Source;
 import org.alphadelta.protocol.ledger.pool.TransactionPool.Check;
 import org.alphadelta.protocol.ledger.transaction.BlockLimits;
 import org.alphadelta.protocol.ledger.transaction.SignedTransaction;
 import org.alphadelta.protocol.wire.Limits;
 import org.alphadelta.protocol.wire.PeerClass;
+import org.alphadelta.protocol.wire.PeerMessage;
+import org.alphadelta.protocol.wire.PeerMessage.More;
+import org.alphadelta.protocol.wire.PeerMessage.MoreRequest;
 import org.alphadelta.protocol.wire.PeerMessage.TransactionGossip;
 
 /**
- * Passes transactions from peers and from the public HTTP port to the {@link Mempool}. {@link
- * GossipSender} gossips those that the mempool has accepted.
+ * Passes transactions from peers and from the public HTTP port to the {@link Mempool}.
  *
  * <p>Each batch goes through three steps. First the mempool screens it, which means running the
  * cheap checks. Then {@link SignatureChecks} runs the {@link CostlyCheck}s of the transactions that
@@ -47,6 +51,10 @@ import org.alphadelta.protocol.wire.PeerMessage.TransactionGossip;
  *
  * <p>Senders are served round-robin. Batches from the same sender are handled in order, because a
  * transaction may depend on an earlier transaction.
+ *
+ * <p>If the mempool has no room for a peer, its batch waits there, and its later frames wait here.
+ * An honest peer stops when its credit is used up ({@link GossipLink}), and frames beyond that are
+ * dropped. The connection goes on reading, because it also carries the votes that will make room.
  */
 public final class TransactionRelay extends AbstractOnMessageBehavior<TransactionRelay.Command> {
 
@@ -55,10 +63,10 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
   /**
    * Submits a signed transaction from the public port. The reply says whether it was accepted.
    *
-   * @param isLocal whether the client is a program on this machine that does not relay for others
+   * @param source the client
    */
   public record Submit(
-      SignedTransaction transaction, boolean isLocal, ActorRef<CommandResult> replyTo)
+      SignedTransaction transaction, Source source, ActorRef<CommandResult> replyTo)
       implements Command {}
 
   /**
@@ -66,7 +74,7 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
    * one that fails a costly check, because the later ones were screened as if that one were valid.
    */
   public record SubmitBatch(
-      List<SignedTransaction> transactions, boolean isLocal, ActorRef<List<CommandResult>> replyTo)
+      List<SignedTransaction> transactions, Source source, ActorRef<List<CommandResult>> replyTo)
       implements Command {}
 
   public record Event(PeerConnection.Event event) implements Command {}
@@ -76,34 +84,20 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
   /** The mempool has received the valid transactions of this batch. */
   private record Handled(TransactionBatch batch) implements Command {}
 
-  private record News(Mempool.News news) implements Command {}
+  /** The mempool lets this batch wait. */
+  private record Stalled(TransactionBatch batch) implements Command {}
 
-  /** The last repeated offer to a peer has been written to its socket. */
-  record Offered(PeerConnection peer) implements Command {}
-
-  record GossipDue() implements Command {}
-
-  /** Runs a task after a delay. */
-  public interface Timer {
-    /**
-     * The JDK's timer. Akka's would take 10 to 20 ms for a delay of 4 ms, because it ticks every 10
-     * ms, and faster ticks would keep an idle node busy.
-     */
-    Timer PRECISE =
-        (delay, task) ->
-            CompletableFuture.delayedExecutor(delay.toNanos(), TimeUnit.NANOSECONDS, Runnable::run)
-                .execute(task);
-
-    void schedule(Duration delay, Runnable task);
-  }
+  private record Incomplete(Mempool.Incomplete match) implements Command {}
 
   private final ChainId chain;
   private final ActorRef<Mempool.Command> mempool;
   private final SignatureChecks checks;
   private final MempoolMetrics metrics;
-  private final GossipSender sender;
   private final ActorRef<Mempool.Screened> screened;
   private final Map<String, Deque<TransactionBatch>> queues = new LinkedHashMap<>();
+
+  /** The names of the queues whose first batch waits in the mempool. */
+  private final Set<String> stalled = new HashSet<>();
 
   /**
    * The batches that are waiting for the mempool's preliminary check, which comes before signature
@@ -115,13 +109,12 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
   private final List<TransactionBatch> asked = new ArrayList<>();
 
   public static Behavior<Command> create(
-      ChainId chain, ActorRef<Mempool.Command> mempool, NodeEnvironment node, Timer timer) {
-    return Behaviors.setup(context -> new TransactionRelay(context, timer, chain, mempool, node));
+      ChainId chain, ActorRef<Mempool.Command> mempool, NodeEnvironment node) {
+    return Behaviors.setup(context -> new TransactionRelay(context, chain, mempool, node));
   }
 
   private TransactionRelay(
       ActorContext<Command> context,
-      Timer timer,
       ChainId chain,
       ActorRef<Mempool.Command> mempool,
       NodeEnvironment node) {
@@ -130,28 +123,26 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
     this.mempool = mempool;
     this.checks = node.checks();
     this.metrics = node.metrics().mempool();
-    this.sender = new GossipSender(context.getSelf(), timer, node.keys());
     this.screened = context.messageAdapter(Mempool.Screened.class, Screened::new);
-    mempool.tell(new Mempool.Listen(context.messageAdapter(Mempool.News.class, News::new)));
+    mempool.tell(
+        new Mempool.Listen(context.messageAdapter(Mempool.Incomplete.class, Incomplete::new)));
   }
 
   @Override
   public Behavior<Command> onMessage(Command command) {
     switch (command) {
-      case Submit(SignedTransaction transaction, boolean isLocal, var replyTo) ->
+      case Submit(SignedTransaction transaction, Source source, var replyTo) ->
           enqueueBatch(
               new TransactionBatch.Submitted(
-                  List.of(transaction), isLocal, results -> replyTo.tell(results.getFirst())));
-      case SubmitBatch(List<SignedTransaction> transactions, boolean isLocal, var replyTo) ->
-          enqueueBatch(new TransactionBatch.Submitted(transactions, isLocal, replyTo::tell));
+                  List.of(transaction), source, results -> replyTo.tell(results.getFirst())));
+      case SubmitBatch(List<SignedTransaction> transactions, Source source, var replyTo) ->
+          enqueueBatch(new TransactionBatch.Submitted(transactions, source, replyTo::tell));
       case Event event -> onEvent(event.event());
       case Screened(Mempool.Screened result) -> onScreened(result.checks());
       case Handled(TransactionBatch batch) -> acknowledgeAndStartNextBatch(batch);
-      case News(Mempool.GossipNews news) -> sender.onMempoolUpdate(news);
-      case News(Mempool.Incomplete(PartialBlock block, var replyTo)) ->
+      case Stalled(TransactionBatch batch) -> onStalled(batch);
+      case Incomplete(Mempool.Incomplete(PartialBlock block, var replyTo)) ->
           replyTo.tell(new Mempool.Matched(block.with(queuedFromMembers())));
-      case Offered(PeerConnection peer) -> sender.onOfferWritten(peer);
-      case GossipDue gossipDue -> sender.onIntervalEnded();
     }
     return this;
   }
@@ -172,33 +163,86 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
   private void onEvent(PeerConnection.Event event) {
     PeerConnection connection = event.connection();
     switch (event) {
-      case PeerConnection.Opened opened -> {
-        sender.onPeerConnected(connection);
-        if (GossipRoutes.receivesGossip(connection)) {
-          mempool.tell(new Mempool.AskBacklog(TransactionBatch.sourceOf(connection)));
-        }
-      }
+      case PeerConnection.Opened opened -> mempool.tell(new Mempool.PeerConnected(connection));
       case PeerConnection.Closed closed -> {
-        sender.onPeerDisconnected(connection);
-        Optional.ofNullable(queues.get(connection.name()))
-            .ifPresent(TransactionRelay::dropAllButFirst);
-      }
-      case PeerConnection.Received received -> {
-        if (received.message() instanceof TransactionGossip gossip) {
-          onGossip(
-              new TransactionBatch.Gossiped(
-                  List.of(received),
-                  gossip.transactions().stream()
-                      .filter(t -> t.transaction().chain().kind() == chain.kind())
-                      .toList()));
+        mempool.tell(new Mempool.PeerDisconnected(connection));
+        for (PeerConnection.Received waiting : removeAllButFirst(connection.name())) {
+          if (waiting.connection().equals(connection)) {
+            waiting.acknowledge();
+          } else {
+            onReceived(waiting);
+          }
         }
       }
+      case PeerConnection.Received received -> onReceived(received);
     }
   }
 
-  /** Queues a peer's transactions, unless one of them could never be valid on this chain. */
-  private void onGossip(TransactionBatch batch) {
-    for (SignedTransaction signed : batch.transactions()) {
+  private void onReceived(PeerConnection.Received received) {
+    String queue = received.connection().name();
+    if (received.message() instanceof More more) {
+      mempool.tell(new Mempool.Credit(received.connection(), more.position()));
+      received.acknowledge();
+    } else if (!stalled.contains(queue)) {
+      enqueueGossip(queue, received);
+    } else if (received.message() instanceof TransactionGossip gossip && !gossip.needsCredit()) {
+      enqueueGossip("governance of " + queue, received);
+    } else if (mayWait(received.message(), messagesIn(Objects.requireNonNull(queues.get(queue))))) {
+      received.setAside();
+      enqueueGossip(queue, received);
+    } else {
+      received.acknowledge();
+    }
+  }
+
+  /** Returns whether a message may wait behind these. A sender repeats its request for credit. */
+  private static boolean mayWait(PeerMessage message, List<PeerConnection.Received> earlier) {
+    if (message instanceof MoreRequest) {
+      return !(earlier.getLast().message() instanceof MoreRequest);
+    }
+    long bytes = 0;
+    for (PeerConnection.Received one : earlier) {
+      bytes += one.message() instanceof TransactionGossip gossip ? gossip.creditBytes() : 0;
+    }
+    return bytes < Limits.GOSSIP_CREDIT_BYTES;
+  }
+
+  private void onStalled(TransactionBatch batch) {
+    stalled.add(batch.queueName());
+    messagesIn(List.of(batch)).forEach(PeerConnection.Received::setAside);
+    removeAllButFirst(batch.queueName()).forEach(this::onReceived);
+  }
+
+  /** Removes the messages that wait behind a peer's batch in progress. */
+  private List<PeerConnection.Received> removeAllButFirst(String name) {
+    Deque<TransactionBatch> queue = queues.get(name);
+    if (queue == null) {
+      return List.of();
+    }
+    queues.put(name, new ArrayDeque<>(List.of(queue.remove())));
+    return messagesIn(queue);
+  }
+
+  private static List<PeerConnection.Received> messagesIn(Collection<TransactionBatch> batches) {
+    List<PeerConnection.Received> messages = new ArrayList<>();
+    for (TransactionBatch batch : batches) {
+      if (batch instanceof TransactionBatch.Gossiped gossiped) {
+        messages.addAll(gossiped.messages());
+      }
+    }
+    return messages;
+  }
+
+  /** Queues a peer's message, unless one of its transactions could never be valid on this chain. */
+  private void enqueueGossip(String queue, PeerConnection.Received received) {
+    List<SignedTransaction> transactions =
+        received.message() instanceof TransactionGossip gossip
+            ? gossip.transactions().stream()
+                .filter(t -> t.transaction().chain().kind() == chain.kind())
+                .toList()
+            : List.of();
+    var batch = new TransactionBatch.Gossiped(queue, List.of(received), transactions);
+    for (SignedTransaction signed : transactions) {
       Optional<Rejection> misdirected = TransactionRules.checkChain(signed.transaction(), chain);
       if (misdirected.isPresent()) {
         rejectInvalidGossip(batch, misdirected.get());
@@ -214,13 +258,6 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
     if (batch instanceof TransactionBatch.Gossiped gossiped) {
       metrics.recordRejected(chain.kind(), MempoolMetrics.Origin.PEER, reason.code());
       gossiped.disconnectSender(reason);
-    }
-  }
-
-  /** Drops the queued batches of a disconnected peer, except the batch that is in progress. */
-  private static void dropAllButFirst(Deque<TransactionBatch> queue) {
-    while (queue.size() > 1) {
-      queue.removeLast().acknowledge();
     }
   }
 
@@ -264,7 +301,7 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
     do {
       TransactionBatch next = due.remove();
       asked.add(next);
-      batches.add(new Mempool.Batch(next.transactions(), next.source()));
+      batches.add(next.forMempool(next.transactions()));
       room -= Math.max(1, next.transactions().size());
     } while (!due.isEmpty() && due.getFirst().transactions().size() < room);
     mempool.tell(new Mempool.Screen(batches, screened));
@@ -312,13 +349,15 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
     if (valid.isEmpty()) {
       finish.accept(List.of());
     } else {
-      mempool.tell(new Mempool.Add(new Mempool.Batch(valid, batch.source()), finish));
+      mempool.tell(
+          new Mempool.Add(batch.forMempool(valid), () -> self.tell(new Stalled(batch)), finish));
     }
   }
 
   /** Finishes a batch of transactions and starts the next queued batch from the same sender. */
   private void acknowledgeAndStartNextBatch(TransactionBatch batch) {
     batch.acknowledge();
+    stalled.remove(batch.queueName());
     Deque<TransactionBatch> queue = queues.get(batch.queueName());
     if (queue != null) {
       queue.remove();

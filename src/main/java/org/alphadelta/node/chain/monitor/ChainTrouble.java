@@ -1,20 +1,17 @@
 package org.alphadelta.node.chain.monitor;
 
 import java.util.Optional;
-import org.alphadelta.protocol.ledger.pool.FullPool;
 import org.alphadelta.protocol.ledger.sync.BlockSync;
 
 /**
- * The latest reports of a chain's fetcher, mempool and snapshot writer, for the node's conditions.
+ * The latest reports of a chain's fetcher and snapshot writer, for the node's conditions.
  *
- * @param passedOver the mempool, if it is full although the chain's blocks are nearly empty
  * @param snapshotFailure why the pair's last snapshot has failed; always empty for Delta
  */
-public record ChainTrouble(
-    Lag lag, Optional<FullPool> passedOver, Optional<String> snapshotFailure) {
+public record ChainTrouble(Lag lag, Optional<String> snapshotFailure) {
 
   public static final ChainTrouble NONE =
-      new ChainTrouble(new Lag(0, BlockSync.Gap.NONE), Optional.empty(), Optional.empty());
+      new ChainTrouble(new Lag(0, BlockSync.Gap.NONE), Optional.empty());
 
   public sealed interface Report {}
 
@@ -25,15 +22,12 @@ public record ChainTrouble(
    */
   public record Lag(long blocks, BlockSync.Gap gap) implements Report {}
 
-  public record PoolSwept(Optional<FullPool> passedOver) implements Report {}
-
   public record SnapshotEnded(Optional<String> failure) implements Report {}
 
   public ChainTrouble with(Report report) {
     return switch (report) {
-      case Lag now -> new ChainTrouble(now, passedOver, snapshotFailure);
-      case PoolSwept(var pool) -> new ChainTrouble(lag, pool, snapshotFailure);
-      case SnapshotEnded(var failure) -> new ChainTrouble(lag, passedOver, failure);
+      case Lag now -> new ChainTrouble(now, snapshotFailure);
+      case SnapshotEnded(var failure) -> new ChainTrouble(lag, failure);
     };
   }
 }

@@ -44,6 +44,7 @@ import org.alphadelta.protocol.genesis.Inheritance;
 import org.alphadelta.protocol.genesis.SignedAttestation;
 import org.alphadelta.protocol.genesis.UpgradeCertificate;
 import org.alphadelta.protocol.ledger.block.CertifiedBlock;
+import org.alphadelta.protocol.ledger.pool.Source;
 import org.alphadelta.protocol.ledger.transaction.Draft;
 import org.alphadelta.protocol.ledger.transaction.Payload;
 import org.alphadelta.protocol.ledger.transaction.SignedTransaction;
@@ -93,7 +94,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
   }
 
   public record Broadcast(
-      SignedTransaction transaction, boolean isLocal, ActorRef<CommandResult> replyTo)
+      SignedTransaction transaction, Source source, ActorRef<CommandResult> replyTo)
       implements Command {}
 
   public record AskView(ChainKind kind, ActorRef<Optional<LedgerView>> replyTo)

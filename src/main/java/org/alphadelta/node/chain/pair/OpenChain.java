@@ -215,7 +215,7 @@ record OpenChain(
               "adn-agreement-dispatcher"),
           spawn(
               Mempool.Command.class,
-              Mempool.create(environment, emptyBlockInterval, ledgers.narrow()),
+              Mempool.create(environment, emptyBlockInterval, Mempool.Timer.PRECISE),
               "mempool",
               kind,
               "adn-agreement-dispatcher"),
@@ -240,11 +240,7 @@ record OpenChain(
               "adn-serving-dispatcher"),
           spawn(
               TransactionRelay.Command.class,
-              TransactionRelay.create(
-                  head.chain(),
-                  blocks.mempool(),
-                  environment.node(),
-                  TransactionRelay.Timer.PRECISE),
+              TransactionRelay.create(head.chain(), blocks.mempool(), environment.node()),
               "relay",
               kind,
               "adn-agreement-dispatcher"));

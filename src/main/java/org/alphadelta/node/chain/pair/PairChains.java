@@ -74,7 +74,7 @@ final class PairChains {
   void submitSigned(ChainPair.Broadcast signed) {
     ChainKind kind = signed.transaction().transaction().chain().kind();
     var submit =
-        new TransactionRelay.Submit(signed.transaction(), signed.isLocal(), signed.replyTo());
+        new TransactionRelay.Submit(signed.transaction(), signed.source(), signed.replyTo());
     find(kind)
         .ifPresentOrElse(
             chain -> chain.peerSide().relay().tell(submit),

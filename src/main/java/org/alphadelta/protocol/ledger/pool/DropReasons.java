@@ -12,11 +12,6 @@ public final class DropReasons {
       Rejection.of(
           "expired", "No block included the transaction in time. Send it again, or replace it.");
 
-  public static final Rejection EVICTED =
-      Rejection.of(
-          "evicted",
-          "The mempool was full, and the transaction gave way to a newer one. Send it again, or to a validator.");
-
   public static final Rejection EARLIER_DROPPED =
       Rejection.of(
           "earlier-dropped",

@@ -8,12 +8,10 @@ import org.alphadelta.protocol.ledger.transaction.SignedTransaction;
  * @param size its encoded size in bytes
  * @param cost the balance that it needs: amount plus the highest possible fee for a transfer, or 0
  *     for governance
- * @param source the peer or local port that delivered it, or the port of a client that has since
- *     submitted it
+ * @param share the account of the peer or client that delivered it
  * @param arrival a number that grows with each transaction that the mempool takes
  */
-record PooledTransaction(
-    SignedTransaction signed, int size, long cost, TransactionPool.Source source, long arrival) {
+record PooledTransaction(SignedTransaction signed, int size, long cost, Share share, long arrival) {
   /** The mempool holds each entry once. A sender cannot choose its arrival. */
   @Override
   public int hashCode() {
@@ -25,16 +23,12 @@ record PooledTransaction(
     return this == other;
   }
 
-  PooledTransaction with(long otherCost, TransactionPool.Source otherSource) {
-    return new PooledTransaction(signed, size, otherCost, otherSource, arrival);
+  PooledTransaction withCost(long other) {
+    return new PooledTransaction(signed, size, other, share, arrival);
   }
 
   long sequence() {
     return signed.transaction().sequence();
-  }
-
-  boolean isTransferOfPeer() {
-    return !isGovernance() && !source.isClient();
   }
 
   boolean isGovernance() {

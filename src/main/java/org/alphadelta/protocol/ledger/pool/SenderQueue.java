@@ -16,9 +16,6 @@ final class SenderQueue {
   private long reserved;
   private int governing;
 
-  /** The number of transfers that are charged to peers. */
-  private int ofPeers;
-
   int size() {
     return waiting.size();
   }
@@ -47,23 +44,6 @@ final class SenderQueue {
     return waiting.isEmpty() ? Optional.empty() : Optional.of(waiting.getLast());
   }
 
-  /** Returns the last transfer that is charged to a share, which must have one. */
-  PooledTransaction lastTransferOf(Share share) {
-    return waiting.reversed().stream()
-        .filter(one -> !one.isGovernance() && one.source().share().equals(share))
-        .findFirst()
-        .orElseThrow();
-  }
-
-  /** Returns the transfers up to a sequence number that are charged to peers, in order. */
-  List<PooledTransaction> peerTransfersUpTo(long sequence) {
-    return ofPeers == 0
-        ? List.of()
-        : waiting.subList(0, countBelow(sequence + 1)).stream()
-            .filter(PooledTransaction::isTransferOfPeer)
-            .toList();
-  }
-
   /** Returns the account as it will be after all pending transactions. */
   Account accountAfterPending(Account account) {
     return waiting.isEmpty()
@@ -76,14 +56,12 @@ final class SenderQueue {
     peak = Math.max(peak, size());
     reserved += last.cost();
     governing += last.isGovernance() ? 1 : 0;
-    ofPeers += last.isTransferOfPeer() ? 1 : 0;
   }
 
-  /** Replaces a transfer with the same transfer at another cost or from another source. */
+  /** Replaces a transfer with the same transfer at another cost. */
   void replace(PooledTransaction old, PooledTransaction priced) {
     waiting.set(countBelow(old.sequence()), priced);
     reserved += priced.cost() - old.cost();
-    ofPeers += (priced.isTransferOfPeer() ? 1 : 0) - (old.isTransferOfPeer() ? 1 : 0);
   }
 
   /**
@@ -115,7 +93,6 @@ final class SenderQueue {
     for (PooledTransaction gone : removed) {
       reserved -= gone.cost();
       governing -= gone.isGovernance() ? 1 : 0;
-      ofPeers -= gone.isTransferOfPeer() ? 1 : 0;
     }
     return removed;
   }

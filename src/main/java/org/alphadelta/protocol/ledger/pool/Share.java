@@ -1,10 +1,8 @@
 package org.alphadelta.protocol.ledger.pool;
 
-import java.util.Optional;
-import org.alphadelta.core.PublicKey;
-
 /**
- * The part of a mempool to which a transfer is charged.
+ * The account to which a transfer is charged. It has a reserve in the mempool ({@link
+ * PoolCapacity}), and a turn wherever transfers wait ({@link RoundRobin}).
  *
  * @param holder a validator's key, or any value that tells the holders of one kind apart
  */
@@ -12,12 +10,18 @@ public record Share(Kind kind, Object holder) {
   public enum Kind {
     /** A validator, with all its connections and sentries. */
     VALIDATOR,
-    /** A configured peer. All of them together weigh as much as one validator. */
+    /** A peer that the operator has configured. */
     CONFIGURED,
-    /** The untrusted peers of a subnet. All subnets together weigh as much as one validator. */
+    /** The untrusted peers of one subnet. */
     UNTRUSTED,
-    /** Clients of this node, or its own validator. */
-    CLIENTS
+    /** The clients of one subnet. */
+    REMOTE_CLIENTS,
+    /** The clients on the node's own machine. */
+    LOCAL_CLIENTS,
+    /** The validator that this node signs for. */
+    OWN,
+    /** Clients of an earlier run, whose addresses the node has not stored. */
+    RESTORED
   }
 
   // Written out, because the generated methods are slow with the launcher's limits on inlining.
@@ -29,11 +33,5 @@ public record Share(Kind kind, Object holder) {
   @Override
   public int hashCode() {
     return holder.hashCode();
-  }
-
-  public Optional<PublicKey> validator() {
-    return kind == Kind.VALIDATOR && holder instanceof PublicKey key
-        ? Optional.of(key)
-        : Optional.empty();
   }
 }

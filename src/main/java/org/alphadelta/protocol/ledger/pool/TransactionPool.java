@@ -1,7 +1,6 @@
 package org.alphadelta.protocol.ledger.pool;
 
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -31,7 +30,8 @@ import org.alphadelta.protocol.ledger.transaction.Transaction;
 
 /**
  * The mempool of one chain. Each transaction is validated against the state that the earlier
- * pending transactions lead to. Not thread-safe.
+ * pending transactions lead to. Nothing is evicted: a transaction leaves only through a block that
+ * includes it or makes it invalid, or when the caller drops it. Not thread-safe.
  *
  * <p>Adding a transaction costs one signature check and O(log n) work. After a new block, only the
  * transfers of that block's senders are checked again. This suffices because a sender's balance
@@ -41,42 +41,6 @@ import org.alphadelta.protocol.ledger.transaction.Transaction;
  * the mempool check all transfers again.
  */
 public final class TransactionPool {
-  /**
-   * The peer or HTTP port that delivered a transaction.
-   *
-   * @param member whether it is a committee member, which gossips to the other members itself
-   */
-  public record Source(String name, boolean member, Share share) {
-    /** The clients on the node's own machine, which have a quota of their own. */
-    public static final Source LOCAL = ofClients("local", false);
-
-    /** All other clients of the public port. */
-    public static final Source PORT = ofClients("port", false);
-
-    public static Source ofClients(String name, boolean member) {
-      return new Source(name, member, new Share(Share.Kind.CLIENTS, name));
-    }
-
-    // Written out, because the generated methods are slow with the launcher's limits on inlining.
-    @Override
-    public boolean equals(Object other) {
-      return other instanceof Source that
-          && name.equals(that.name)
-          && member == that.member
-          && share.equals(that.share);
-    }
-
-    @Override
-    public int hashCode() {
-      return name.hashCode();
-    }
-
-    /** Returns whether this is a port of this node or its own validator, and not a peer. */
-    public boolean isClient() {
-      return share.kind() == Share.Kind.CLIENTS;
-    }
-  }
-
   public sealed interface Check {
     /**
      * The transaction can be executed after those already in the mempool, provided that it passes
@@ -109,7 +73,6 @@ public final class TransactionPool {
   private ChainState state;
   private BlockContext next;
   private long arrivals;
-  private boolean proposes;
 
   /** The governance state as it will be once all transactions in the mempool have been executed. */
   private GovernanceState governance;
@@ -117,7 +80,7 @@ public final class TransactionPool {
   /**
    * Creates an empty mempool.
    *
-   * @param most the maximum number of pending transfers
+   * @param most the number of transfers that peers have in common; see {@link PoolCapacity}
    * @param next the context of the block that will follow {@code state}
    * @param dropped receives each transaction that leaves the mempool without a block, and the
    *     reason
@@ -128,71 +91,14 @@ public final class TransactionPool {
       BlockContext next,
       BiConsumer<SignedTransaction, Rejection> dropped) {
     this.dropped = dropped;
-    this.capacity = new PoolCapacity(most);
+    this.capacity = new PoolCapacity(most, next.committee().size());
     this.state = state;
     this.next = next;
     this.governance = governanceAtBlockStart();
   }
 
-  /**
-   * Sets whether this node proposes blocks, which at first it does not. Only then does it bound the
-   * wait of an accepted transfer, and protect from eviction the peers' transfers on which it
-   * depends.
-   */
-  public void setProposes(boolean now) {
-    proposes = now;
-    if (proposes) {
-      capacity.clearStuckMarks();
-    }
-  }
-
-  /**
-   * Lets the present transfers of these senders give way to newcomers of the same share, in this
-   * order, and each sender's last one first. It replaces the earlier list. A node that proposes
-   * ignores it.
-   */
-  public void markSendersEvictable(List<PublicKey> senders) {
-    capacity.clearStuckMarks();
-    for (PublicKey sender : senders) {
-      queueOf(sender).waiting().forEach(this::markEvictable);
-    }
-  }
-
-  /** Lets one more pending transfer give way, until the next {@link #markSendersEvictable}. */
-  public void markEvictable(SignedTransaction signed) {
-    queueOf(signed.transaction().sender())
-        .at(signed.transaction().sequence())
-        .ifPresent(this::markEvictable);
-  }
-
-  private void markEvictable(PooledTransaction one) {
-    if (!proposes
-        && !one.isGovernance()
-        && !isExemptFromEviction(queueOf(one.signed().transaction().sender()))) {
-      capacity.markEvictableAsStuck(one);
-    }
-  }
-
   public int size() {
-    return capacity.countAll();
-  }
-
-  /**
-   * Returns the number of pending transactions without the shares that dishonest validators may
-   * have filled.
-   */
-  public int sizeWithoutLargestValidatorShares() {
-    return size()
-        - capacity.countTransfersOfTopValidators(Math.max(1, next.committee().toleratedFaults()));
-  }
-
-  public boolean hasTransfersOfClients() {
-    return capacity.countClientTransfers() > 0;
-  }
-
-  /** Returns empty while the mempool has ample room. */
-  public Optional<FullPool> usageIfNearlyFull() {
-    return capacity.usageIfNearlyFull();
+    return capacity.size();
   }
 
   /**
@@ -203,8 +109,31 @@ public final class TransactionPool {
     return queueOf(sender).accountAfterPending(state.account(sender));
   }
 
-  /** Checks everything about a transaction except its {@link CostlyCheck}s. */
+  /**
+   * Checks everything about a transaction except its {@link CostlyCheck}s. Only a client is refused
+   * for lack of room. A peer {@link #mustWait} instead.
+   */
   public Check check(SignedTransaction signed, Source source) {
+    Check check = checkWithoutRoom(signed, source);
+    return source.isClient() ? refuseWithoutRoom(signed, source, check) : check;
+  }
+
+  /** Returns whether a transfer is valid, but its source has no room for it now. */
+  public boolean mustWait(SignedTransaction signed, Source source) {
+    return lacksRoom(signed, source) && checkWithoutRoom(signed, source) instanceof Check.Applies;
+  }
+
+  private boolean lacksRoom(SignedTransaction signed, Source source) {
+    return signed.isTransfer() && !capacity.hasRoom(source.share());
+  }
+
+  private Check refuseWithoutRoom(SignedTransaction signed, Source source, Check check) {
+    return check instanceof Check.Applies && lacksRoom(signed, source)
+        ? new Check.Refused(LedgerRejections.NO_ROOM)
+        : check;
+  }
+
+  private Check checkWithoutRoom(SignedTransaction signed, Source source) {
     Transaction transaction = signed.transaction();
     SenderQueue queue = queueOf(transaction.sender());
     Optional<PooledTransaction> twin = queue.at(transaction.sequence());
@@ -217,7 +146,7 @@ public final class TransactionPool {
     Optional<Rejection> refused =
         TransactionRules.checkChainSizeAndSequence(signed, signed.size(), next.chain(), account);
     if (refused.isEmpty()) {
-      refused = capacity.check(!signed.isTransfer(), queue, source);
+      refused = capacity.checkSender(!signed.isTransfer(), queue);
     }
     if (refused.isEmpty()) {
       refused = checkPayload(transaction, account, source);
@@ -267,7 +196,7 @@ public final class TransactionPool {
       return Optional.of(LedgerRejections.expired(transfer.lastValidHeight()));
     }
     long least = next.height() + MIN_VALID_BLOCKS - 1;
-    return transfer.isExpiredAt(least) && !source.member() && !source.equals(Source.LOCAL)
+    return transfer.isExpiredAt(least) && !source.isTrusted()
         ? Optional.of(LedgerRejections.expiresTooSoon(transfer.lastValidHeight(), least))
         : Optional.empty();
   }
@@ -301,7 +230,7 @@ public final class TransactionPool {
     GovernanceState before = governance;
     List<Check> checks = new ArrayList<>();
     List<PooledTransaction> held = new ArrayList<>();
-    boolean interact = mayAffectEachOther(batch, source);
+    boolean interact = mayAffectEachOther(batch);
     for (SignedTransaction signed : batch) {
       Check check = check(signed, source);
       checks.add(check);
@@ -314,24 +243,22 @@ public final class TransactionPool {
     return List.copyOf(checks);
   }
 
-  /** Transfers of different senders affect each other only through the room that they take. */
-  private boolean mayAffectEachOther(List<SignedTransaction> batch, Source source) {
+  /** Transfers of different senders compete only for room, which adding them checks again. */
+  private static boolean mayAffectEachOther(List<SignedTransaction> batch) {
     Set<PublicKey> senders = new LinkedHashSet<>(2 * batch.size());
-    long bytes = 0;
     for (SignedTransaction signed : batch) {
       if (!signed.isTransfer() || !senders.add(signed.transaction().sender())) {
         return true;
       }
-      bytes += signed.size();
     }
-    return !capacity.hasRoomFor(source, batch.size(), bytes);
+    return false;
   }
 
   /** Checks a transaction, including its signature, and adds it if it is valid. */
   public Check add(SignedTransaction signed, Source source, SignatureVerifier verifier) {
     Check check = check(signed, source);
     if (!(check instanceof Check.Applies)) {
-      return moveToClientQuotaIfPending(signed, source, check);
+      return check;
     }
     for (CostlyCheck step : CostlyCheck.of(signed, next.committee())) {
       Optional<Rejection> invalid = step.run(verifier);
@@ -339,125 +266,33 @@ public final class TransactionPool {
         return new Check.Refused(invalid.get());
       }
     }
-    return makeRoomAndInsert(signed, source, check);
+    return addVerified(signed, source);
   }
 
-  /** Adds a transaction that has passed its {@link CostlyCheck}s, if it still applies. */
+  /** Adds a transaction that has passed its {@link CostlyCheck}s, if it applies and has room. */
   public Check addVerified(SignedTransaction signed, Source source) {
-    Check check = check(signed, source);
-    return check instanceof Check.Applies
-        ? makeRoomAndInsert(signed, source, check)
-        : moveToClientQuotaIfPending(signed, source, check);
-  }
-
-  /**
-   * Accepts a transfer that is already pending from a client too. Returns the result of its check,
-   * or a refusal if the client's quota has no room for it.
-   */
-  public Check moveToClientQuotaIfPending(SignedTransaction signed, Source source, Check check) {
-    Transaction transaction = signed.transaction();
-    List<PooledTransaction> claimed =
-        check instanceof Check.Known
-                && queueOf(transaction.sender()).at(transaction.sequence()).isPresent()
-            ? peerTransfersToChargeToClient(signed, source)
-            : List.of();
-    if (claimed.isEmpty()) {
+    Check check = refuseWithoutRoom(signed, source, checkWithoutRoom(signed, source));
+    if (!(check instanceof Check.Applies)) {
       return check;
     }
-    Optional<Rejection> full =
-        capacity.checkClientQuota(source, claimed.subList(0, claimed.size() - 1));
-    if (full.isPresent()) {
-      return new Check.Refused(full.get());
+    Optional<Rejection> hopeless = checkApprovalPossible(signed.transaction());
+    if (hopeless.isPresent()) {
+      return new Check.Refused(hopeless.get());
     }
-    moveToClientQuota(claimed, source);
+    insert(signed, source);
     return check;
   }
 
   /**
-   * Returns the peers' transfers that a client must take over: its own and those of its sender
-   * before it. Otherwise other senders could evict an accepted transfer. A node that proposes
-   * nothing takes over none, because they might never leave the clients' quota.
+   * Refuses a proposal that this committee cannot approve. That is no {@link CostlyCheck}, because
+   * an honest peer may still have another committee. It need not be repeated: scheduling a
+   * validator change drops every pending proposal.
    */
-  private List<PooledTransaction> peerTransfersToChargeToClient(
-      SignedTransaction signed, Source source) {
-    Transaction transaction = signed.transaction();
-    return proposes && source.isClient() && signed.isTransfer()
-        ? queueOf(transaction.sender()).peerTransfersUpTo(transaction.sequence())
-        : List.of();
-  }
-
-  /** Charges transfers to a client. Only an accepted request may do so. */
-  private void moveToClientQuota(List<PooledTransaction> claimed, Source source) {
-    for (PooledTransaction one : claimed) {
-      replace(one, one.with(one.cost(), source));
-    }
-  }
-
-  private void replace(PooledTransaction old, PooledTransaction changed) {
-    queueOf(old.signed().transaction().sender()).replace(old, changed);
-    capacity.onRemoved(old);
-    capacity.onAdded(changed);
-  }
-
-  /**
-   * Holds a transaction, unless it is a proposal that this committee cannot approve. That is no
-   * {@link CostlyCheck}, because an honest peer may still have another committee. It need not be
-   * repeated: scheduling a validator change drops every pending proposal.
-   */
-  private Check makeRoomAndInsert(SignedTransaction signed, Source source, Check applies) {
-    if (signed.isTransfer()) {
-      freeQuotaFor(signed, source);
-    }
-    List<PooledTransaction> claimed = peerTransfersToChargeToClient(signed, source);
-    Optional<Rejection> refused =
-        signed.transaction().payload() instanceof Payload.SubmitProposal(ProposalTerms terms)
-            ? ProposalRules.checkApprovalPossible(terms, next.committee())
-                .or(() -> ProposalRules.checkIdentities(terms, next.committee()))
-            : signed.isTransfer() ? capacity.checkClientQuota(source, claimed) : Optional.empty();
-    if (refused.isPresent()) {
-      return new Check.Refused(refused.get());
-    }
-    if (signed.isTransfer()
-        && capacity.mustEvict(source)
-        && !evictFor(signed, capacity.evictableTransfers(source.share()))
-        && !evictFor(signed, capacity.stuckTransfers(source.share()))) {
-      return new Check.Refused(capacity.poolFullRejection());
-    }
-    moveToClientQuota(claimed, source);
-    insert(signed, source);
-    return applies;
-  }
-
-  /** Evicts stuck transfers of a client's share until its quota has room, or none is left. */
-  private void freeQuotaFor(SignedTransaction newcomer, Source source) {
-    boolean evicted = true;
-    while (evicted && capacity.checkClientQuota(source, List.of()).isPresent()) {
-      evicted = evictFor(newcomer, capacity.stuckTransfers(source.share()));
-    }
-  }
-
-  /**
-   * Finds the first transfer that can give way to a verified one, and evicts its sender's last one
-   * in that share, because all later ones would fall with it. Returns false if none can.
-   */
-  private boolean evictFor(SignedTransaction newcomer, Collection<PooledTransaction> transfers) {
-    for (PooledTransaction one : transfers) {
-      PublicKey sender = one.signed().transaction().sender();
-      if (!sender.equals(newcomer.transaction().sender())
-          && !isExemptFromEviction(queueOf(sender))) {
-        drop(queueOf(sender).lastTransferOf(one.source().share()).signed(), DropReasons.EVICTED);
-        return true;
-      }
-    }
-    return false;
-  }
-
-  /**
-   * A vote would be dropped with the transfers before it. Only a short queue is spared, or a vote
-   * could shield a flood.
-   */
-  private static boolean isExemptFromEviction(SenderQueue queue) {
-    return queue.governanceCount() > 0 && queue.size() <= PoolCapacity.MAX_GOVERNANCE_PER_SENDER;
+  private Optional<Rejection> checkApprovalPossible(Transaction transaction) {
+    return transaction.payload() instanceof Payload.SubmitProposal(ProposalTerms terms)
+        ? ProposalRules.checkApprovalPossible(terms, next.committee())
+            .or(() -> ProposalRules.checkIdentities(terms, next.committee()))
+        : Optional.empty();
   }
 
   private PooledTransaction insert(SignedTransaction signed, Source source) {
@@ -465,7 +300,7 @@ public final class TransactionPool {
         signed.transaction().payload() instanceof Payload.TransferPublic transfer
             ? transfer.amount() + worstCaseFee(transfer)
             : 0;
-    var one = new PooledTransaction(signed, signed.size(), cost, source, arrivals++);
+    var one = new PooledTransaction(signed, signed.size(), cost, source.share(), arrivals++);
     queues.computeIfAbsent(signed.transaction().sender(), key -> new SenderQueue()).add(one);
     capacity.onAdded(one);
     conditional.add(signed);
@@ -485,6 +320,7 @@ public final class TransactionPool {
     boolean hasNewParameters = !context.parameters().equals(next.parameters());
     state = after;
     next = context;
+    capacity.setCommitteeSize(next.committee().size());
     Map<PublicKey, SenderQueue> served = new LinkedHashMap<>(2 * included.size());
     for (SignedTransaction signed : included) {
       Transaction used = signed.transaction();
@@ -519,8 +355,8 @@ public final class TransactionPool {
           dropFrom(one.signed(), refused.get());
           return;
         }
-        PooledTransaction priced = one.with(transfer.amount() + fee, one.source());
-        replace(one, priced);
+        PooledTransaction priced = one.withCost(transfer.amount() + fee);
+        queueOf(sender).replace(one, priced);
         left = new Account(left.balance() - priced.cost(), left.nextSequence());
       }
     }

@@ -1,9 +1,9 @@
 package org.alphadelta.protocol.ledger.pool;
 
 import com.google.common.collect.Iterables;
+import com.google.common.collect.Lists;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,38 +17,22 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.protocol.ledger.LedgerRejections;
-import org.alphadelta.protocol.ledger.pool.TransactionPool.Source;
 import org.alphadelta.protocol.ledger.transaction.SignedTransaction;
 
 /**
- * Follows the transactions of a {@link TransactionPool} over time: when each is offered to peers
- * again, when it is stuck or expires, and why it was dropped. Times are milliseconds on the
- * caller's monotonic clock. Not thread-safe.
+ * Follows the transactions of a {@link TransactionPool} over time: when they are repeated to peers,
+ * when they expire, and why they were dropped. Times are milliseconds on the caller's monotonic
+ * clock. Not thread-safe.
  *
- * <p>Gossip has no acknowledgement, so a transaction counts as lost while no block includes it. An
- * offer always starts at its sender's first pending transaction, because a peer refuses
- * transactions after a gap.
+ * <p>No peer promises to keep a transaction, so it counts as lost while no block includes it. A
+ * repeat has all transactions of a sender, because a peer refuses those after a gap.
  *
  * <p>A transaction is <em>local</em> if a client submitted it, or a later one of the same sender,
  * to this node.
  */
 public final class TransactionTracker {
-  /** The wait before a transaction is offered again. It doubles with each offer. */
-  public static final long FIRST_PAUSE_MILLIS = 3_000;
-
-  public static final long MAX_PAUSE_MILLIS = 12_000;
-
-  /** The most transactions that one call of {@link #takeDueRebroadcasts} returns. */
-  public static final int MAX_OFFERED = 300;
-
-  static final int MAX_OFFERED_PER_SENDER = 100;
-
-  /**
-   * The time that a transaction may take for each earlier one of its sender, before it counts as
-   * {@link #stuckSenders}. A long queue therefore stays in good standing while blocks take 50 a
-   * second.
-   */
-  static final long MILLIS_PER_PREDECESSOR = 20;
+  /** How long a sender's first transaction waits before a repeat, and between two repeats. */
+  public static final long REPEAT_MILLIS = 3_000;
 
   /**
    * The number of dropped transactions that are remembered. Those of peers have their own limit, so
@@ -59,42 +43,78 @@ public final class TransactionTracker {
   static final int MAX_DROPPED_OF_PEERS = 5_000;
 
   /**
-   * The first pending transactions of one sender, in order.
+   * All pending transactions of one sender, in order.
    *
-   * @param from the peer that delivered them all, or a member if only members did; otherwise empty
+   * @param from the peer that delivered them all, or a member if only members did; otherwise {@link
+   *     Source#LOCAL}, because no peer is known to have them
+   * @param earlier the number of repeats before this one, since the sender last had nothing pending
    */
-  public record Offer(List<SignedTransaction> transactions, Optional<Source> from) {}
+  public record Repeat(Sender sender, List<Entry> entries, Source from, int earlier) {
+    public List<SignedTransaction> transactions() {
+      return Lists.transform(entries, Entry::signed);
+    }
+  }
 
-  private static final class Entry {
-    final Hash id;
-    final SignedTransaction signed;
-    final Source source;
-    final long expiresAt;
-    long offerAt;
-    long pause = FIRST_PAUSE_MILLIS;
-    boolean local;
+  /** A transaction from its arrival until it leaves the mempool. */
+  public static final class Entry implements LinkQueue.Item {
+    private final SignedTransaction signed;
+    private final Source source;
+    private final Sender sender;
+    private final long expiresAt;
+    private final long overdueAt;
+    private boolean local;
+    private boolean gone;
 
-    /** The time by which a block should hold it. */
-    long stuckAt;
-
-    Entry(SignedTransaction signed, Source source, long expiresAt, long offerAt) {
-      this.id = signed.id();
+    private Entry(
+        SignedTransaction signed, Source source, Sender sender, long expiresAt, long overdueAt) {
       this.signed = signed;
       this.source = source;
+      this.sender = sender;
       this.expiresAt = expiresAt;
-      this.offerAt = offerAt;
+      this.overdueAt = overdueAt;
     }
 
-    PublicKey sender() {
-      return signed.transaction().sender();
+    public SignedTransaction signed() {
+      return signed;
     }
 
-    long sequence() {
-      return signed.transaction().sequence();
+    public Source source() {
+      return source;
     }
 
-    TransactionFate fate(long now) {
-      return new TransactionFate.Pending(id, signed, Math.max(0, expiresAt - now));
+    Sender sender() {
+      return sender;
+    }
+
+    @Override
+    public boolean isGone() {
+      return gone;
+    }
+
+    private TransactionFate fate(long now) {
+      return new TransactionFate.Pending(signed.id(), signed, Math.max(0, expiresAt - now));
+    }
+  }
+
+  /** An account, for as long as it has pending transactions without a break. */
+  public static final class Sender implements LinkQueue.Item {
+    private final TreeMap<Long, Entry> bySequence = new TreeMap<>();
+    private long nextRepeatAt = Long.MIN_VALUE;
+    private int repeats;
+
+    private Sender() {}
+
+    private Entry first() {
+      return bySequence.firstEntry().getValue();
+    }
+
+    Share share() {
+      return first().source.share();
+    }
+
+    @Override
+    public boolean isGone() {
+      return bySequence.isEmpty();
     }
   }
 
@@ -119,7 +139,7 @@ public final class TransactionTracker {
   /** The pending transactions, in order of arrival. */
   private final Map<Hash, Entry> pending = new LinkedHashMap<>();
 
-  private final Map<PublicKey, TreeMap<Long, Entry>> senders = new LinkedHashMap<>();
+  private final Map<PublicKey, Sender> senders = new LinkedHashMap<>();
   private final SequencedMap<Hash, Drop> droppedLocal = new LinkedHashMap<>();
   private final SequencedMap<Hash, Drop> droppedOfPeers = new LinkedHashMap<>();
   private long height;
@@ -136,16 +156,14 @@ public final class TransactionTracker {
   }
 
   /** Starts to follow a transaction that has just entered the mempool. */
-  public void onAdded(SignedTransaction signed, Source source, long now) {
-    track(new Entry(signed, source, now + lifetimeMillis, now + FIRST_PAUSE_MILLIS), now);
+  public Entry onAdded(SignedTransaction signed, Source source, long now) {
+    return track(signed, source, now + lifetimeMillis, now + REPEAT_MILLIS);
   }
 
-  /** Follows a local transaction that waited before a restart. It is due to be offered. */
-  public void restore(TransactionFate.Pending before, Source source, long now) {
+  /** Follows a local transaction that waited before a restart. It is due to be repeated. */
+  public void restore(TransactionFate.Pending before, long now) {
     long remaining = Math.min(before.remainingMillis(), lifetimeMillis);
-    Entry entry = new Entry(before.transaction(), source, now + remaining, now);
-    entry.local = true;
-    track(entry, now);
+    track(before.transaction(), Source.RESTORED, now + remaining, now).local = true;
   }
 
   /**
@@ -158,38 +176,33 @@ public final class TransactionTracker {
     }
   }
 
-  private void track(Entry entry, long now) {
-    forgetDrop(entry.id);
-    pending.put(entry.id, entry);
-    TreeMap<Long, Entry> queue = senders.computeIfAbsent(entry.sender(), key -> new TreeMap<>());
-    entry.stuckAt = now + FIRST_PAUSE_MILLIS + queue.size() * MILLIS_PER_PREDECESSOR;
-    queue.put(entry.sequence(), entry);
+  private Entry track(SignedTransaction signed, Source source, long expiresAt, long overdueAt) {
+    Sender sender = senders.computeIfAbsent(signed.transaction().sender(), key -> new Sender());
+    Entry entry = new Entry(signed, source, sender, expiresAt, overdueAt);
+    forgetDrop(signed.id());
+    pending.put(signed.id(), entry);
+    sender.bySequence.put(signed.transaction().sequence(), entry);
+    return entry;
   }
 
   /**
    * Notes that a client has submitted a pending transaction. It becomes local, with the earlier
    * transactions on which it depends. Its expiry does not change.
-   *
-   * @param again whether it was pending before. Its sender is then due for an offer.
    */
-  public void onSubmitted(SignedTransaction signed, boolean again, long now) {
-    TreeMap<Long, Entry> queue = senders.get(signed.transaction().sender());
-    if (queue == null) {
+  public void onSubmitted(SignedTransaction signed, long now) {
+    Sender sender = senders.get(signed.transaction().sender());
+    if (sender == null) {
       return;
     }
     Deque<Entry> adopted = new ArrayDeque<>(1);
-    for (var at = queue.floorEntry(signed.transaction().sequence());
+    for (var at = sender.bySequence.floorEntry(signed.transaction().sequence());
         at != null && !at.getValue().local;
-        at = queue.lowerEntry(at.getKey())) {
+        at = sender.bySequence.lowerEntry(at.getKey())) {
       adopted.push(at.getValue());
     }
     for (Entry entry : adopted) {
       entry.local = true;
-
       localChanges.accept(entry.fate(now));
-    }
-    if (again) {
-      first(queue).offerAt = Math.min(first(queue).offerAt, now);
     }
   }
 
@@ -225,9 +238,10 @@ public final class TransactionTracker {
     if (entry == null) {
       return false;
     }
-    TreeMap<Long, Entry> queue = senders.get(entry.sender());
-    if (queue != null && queue.remove(entry.sequence(), entry) && queue.isEmpty()) {
-      senders.remove(entry.sender());
+    entry.gone = true;
+    entry.sender.bySequence.remove(entry.signed.transaction().sequence(), entry);
+    if (entry.sender.isGone()) {
+      senders.remove(entry.signed.transaction().sender());
     }
     return entry.local;
   }
@@ -260,116 +274,34 @@ public final class TransactionTracker {
   /** Returns the first pending transaction of each sender, if it has expired. */
   public List<SignedTransaction> findExpired(long now) {
     return senders.values().stream()
-        .map(TransactionTracker::first)
+        .map(Sender::first)
         .filter(entry -> entry.expiresAt <= now)
         .map(entry -> entry.signed)
         .toList();
   }
 
-  /**
-   * Returns the senders whose first transaction should be in a block by now, the latest one last.
-   * Sending a transaction again does not change that time.
-   */
-  public List<PublicKey> stuckSenders(long now) {
-    return senders.values().stream()
-        .map(TransactionTracker::first)
-        .filter(entry -> entry.stuckAt <= now)
-        .sorted(Comparator.comparingLong(entry -> entry.stuckAt))
-        .map(Entry::sender)
-        .toList();
-  }
-
-  /**
-   * Returns the transactions to offer now, and schedules their next offer.
-   *
-   * <p>Half of the room goes to the senders that an offer is most likely to help, so that stuck
-   * transactions do not delay a lost one: those with the fewest offers so far, then those with the
-   * shortest queue. A member's transactions come last there, because an honest member offers them
-   * itself. The rest goes to the senders that have been due for the longest, so each gets its turn.
-   */
-  public List<Offer> takeDueRebroadcasts(long now) {
-    List<Offer> offers = new ArrayList<>();
-    int taken =
-        addDueRebroadcasts(
-            offers,
-            MAX_OFFERED / 2,
-            Comparator.comparing(TransactionTracker::wasGossipedByValidator)
-                .thenComparingLong(queue -> first(queue).pause)
-                .thenComparingInt(TreeMap::size),
-            now);
-    addDueRebroadcasts(
-        offers, MAX_OFFERED - taken, Comparator.comparingLong(queue -> first(queue).offerAt), now);
-    return List.copyOf(offers);
-  }
-
-  /** Adds offers of the due senders in an order, and returns the number of their transactions. */
-  private int addDueRebroadcasts(
-      List<Offer> offers, int room, Comparator<TreeMap<Long, Entry>> order, long now) {
-    List<TreeMap<Long, Entry>> due =
-        senders.values().stream()
-            .filter(queue -> first(queue).offerAt <= now)
-            .sorted(order)
-            .toList();
-    int taken = 0;
-    for (TreeMap<Long, Entry> queue : due) {
-      List<Entry> entries = queue.values().stream().limit(MAX_OFFERED_PER_SENDER).toList();
-      if (taken + entries.size() > room) {
-        break;
+  /** Returns the repeats that are due, and schedules the next ones. */
+  public List<Repeat> takeDueRepeats(long now) {
+    List<Repeat> due = new ArrayList<>();
+    for (Sender sender : senders.values()) {
+      if (Math.max(sender.first().overdueAt, sender.nextRepeatAt) <= now) {
+        sender.nextRepeatAt = now + REPEAT_MILLIS;
+        List<Entry> entries = List.copyOf(sender.bySequence.values());
+        due.add(new Repeat(sender, entries, findCommonPeer(entries), sender.repeats++));
       }
-      taken += entries.size();
-      offers.add(buildOfferAndBackOff(entries, now));
     }
-    return taken;
+    return due;
   }
 
-  /** Returns whether a sender is among the {@link #stuckSenders} ones. */
-  public boolean isStuck(PublicKey sender, long now) {
-    TreeMap<Long, Entry> queue = senders.get(sender);
-    return queue != null && first(queue).stuckAt <= now;
-  }
-
-  /** Returns the share through which a transaction arrived, or empty if it is not pending. */
-  public Optional<Share> shareOf(SignedTransaction signed) {
-    return Optional.ofNullable(pending.get(signed.id())).map(entry -> entry.source.share());
-  }
-
-  /** Returns how many pending transactions of its sender come before a pending transaction. */
-  public long countPredecessors(SignedTransaction signed) {
-    TreeMap<Long, Entry> queue = senders.get(signed.transaction().sender());
-    return queue == null ? 0 : signed.transaction().sequence() - queue.firstKey();
-  }
-
-  private static boolean wasGossipedByValidator(TreeMap<Long, Entry> queue) {
-    return !first(queue).local && queue.lastEntry().getValue().source.member();
-  }
-
-  private static Offer buildOfferAndBackOff(List<Entry> entries, long now) {
-    Entry first = entries.getFirst();
-    first.pause = Math.min(2 * first.pause, MAX_PAUSE_MILLIS);
-    entries.forEach(entry -> entry.offerAt = now + entry.pause);
-    boolean ofPeers =
-        entries.stream()
-            .allMatch(
-                e ->
-                    !e.local
-                        && (e.source.equals(first.source)
-                            || (e.source.member() && first.source.member())));
-    return new Offer(
-        entries.stream().map(entry -> entry.signed).toList(),
-        ofPeers ? Optional.of(first.source) : Optional.empty());
-  }
-
-  /** Returns a pending transaction as an offer to a new peer. Its schedule does not change. */
-  public Offer asOffer(SignedTransaction signed) {
-    return new Offer(
-        List.of(signed),
-        Optional.ofNullable(pending.get(signed.id()))
-            .filter(entry -> !entry.local)
-            .map(entry -> entry.source));
-  }
-
-  private static Entry first(TreeMap<Long, Entry> queue) {
-    return queue.firstEntry().getValue();
+  private static Source findCommonPeer(List<Entry> entries) {
+    Source first = entries.getFirst().source;
+    for (Entry entry : entries) {
+      if (entry.local
+          || !(entry.source.equals(first) || (entry.source.member() && first.member()))) {
+        return Source.LOCAL;
+      }
+    }
+    return first;
   }
 
   /** Returns a view of the pending transactions, oldest first. */

@@ -14,6 +14,7 @@ import org.alphadelta.core.log.LogLimit;
 import org.alphadelta.journal.NodeEvents;
 import org.alphadelta.node.api.FakeNode;
 import org.alphadelta.node.api.RestServer;
+import org.alphadelta.protocol.ledger.pool.Source;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -77,7 +78,7 @@ class RouteTableTest {
             "",
             Bytes.EMPTY,
             Optional.empty(),
-            false);
+            Source.LOCAL);
     ActorTestKit kit = ActorTestKit.create("log");
     try {
       Answer last =

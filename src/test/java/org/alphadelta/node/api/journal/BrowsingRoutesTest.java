@@ -39,6 +39,7 @@ import org.alphadelta.node.api.http.Call;
 import org.alphadelta.node.api.http.HttpOperation;
 import org.alphadelta.node.api.http.ProblemException;
 import org.alphadelta.node.api.json.Json;
+import org.alphadelta.protocol.ledger.pool.Source;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -294,7 +295,8 @@ class BrowsingRoutesTest {
       Optional<Map<String, String>> places = HttpOperation.match(route.templateSegments(), path);
       if (places.isPresent()) {
         Call call =
-            new Call("GET", path, places.get(), query, "", Bytes.EMPTY, Optional.empty(), false);
+            new Call(
+                "GET", path, places.get(), query, "", Bytes.EMPTY, Optional.empty(), Source.LOCAL);
         return Json.parse(route.handler().handle(call).body().utf8());
       }
     }

@@ -105,11 +105,9 @@ class ChainLedgerTest extends ActorSystemTest {
     store = openBlockStore();
     store.initialize(origin);
     head = ChainHead.genesis(origin);
-    mempool =
-        actors.kit.spawn(
-            Mempool.create(environment, Duration.ofMillis(400), actors.kit.system().ignoreRef()));
+    mempool = actors.kit.spawn(Mempool.create(environment, Duration.ofMillis(400), actors::after));
 
-    relay = actors.kit.spawn(TransactionRelay.create(head.chain(), mempool, node, actors::after));
+    relay = actors.kit.spawn(TransactionRelay.create(head.chain(), mempool, node));
     ledger =
         actors.kit.spawn(
             ChainLedger.create(

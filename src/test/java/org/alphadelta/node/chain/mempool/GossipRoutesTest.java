@@ -22,7 +22,7 @@ import org.alphadelta.protocol.governance.Actors;
 import org.alphadelta.protocol.governance.TermsBuilder;
 import org.alphadelta.protocol.ledger.TestChains;
 import org.alphadelta.protocol.ledger.pool.Share;
-import org.alphadelta.protocol.ledger.pool.TransactionPool.Source;
+import org.alphadelta.protocol.ledger.pool.Source;
 import org.alphadelta.protocol.ledger.transaction.Payload;
 import org.alphadelta.protocol.ledger.transaction.SignedTransaction;
 import org.alphadelta.protocol.wire.PeerClass;
@@ -52,7 +52,7 @@ class GossipRoutesTest {
 
   private List<PeerConnection> entries() {
     return TRANSFERS.stream()
-        .map(observer.recipientsOfNewTransactions(Mempool.PORT))
+        .map(observer.recipientsOfNewTransactions(Source.LOCAL))
         .flatMap(List::stream)
         .toList();
   }
@@ -71,18 +71,30 @@ class GossipRoutesTest {
   @Test
   void anOverdueSenderTriesEveryMemberAndItsNewTransfersFollow() {
     List<PeerConnection> tried =
-        new ArrayList<>(observer.recipientsOfNewTransactions(Mempool.PORT).apply(transfer));
+        new ArrayList<>(observer.recipientsOfNewTransactions(Source.LOCAL).apply(transfer));
     for (int i = 1; i < members.size(); i++) {
-      tried.addAll(observer.rotateRecipientsOfOverdue(Mempool.PORT, List.of(transfer)));
+      tried.addAll(observer.rotateRecipientsOfOverdue(Source.LOCAL, List.of(transfer), 0));
       assertThat(entries().getFirst()).isEqualTo(tried.getLast());
     }
     assertThat(tried).containsExactlyInAnyOrderElementsOf(members);
   }
 
   @Test
+  void aSenderWhoseRecordWasDisplacedStillTriesEveryMember() {
+    assertThat(
+            IntStream.range(0, members.size())
+                .mapToObj(
+                    earlier ->
+                        new GossipRoutes(peers, Optional.empty())
+                            .rotateRecipientsOfOverdue(Source.LOCAL, List.of(transfer), earlier))
+                .flatMap(List::stream))
+        .containsExactlyInAnyOrderElementsOf(members);
+  }
+
+  @Test
   void configuredObserversAreTheWayWhenMembersFailOrAreMissing() {
     PeerConnection configured = connect("configured", PeerClass.PINNED);
-    assertThat(observer.rotateRecipientsOfOverdue(Mempool.PORT, List.of(transfer)))
+    assertThat(observer.rotateRecipientsOfOverdue(Source.LOCAL, List.of(transfer), 0))
         .hasSize(2)
         .contains(configured);
     peers.removeAll(members);
@@ -98,7 +110,7 @@ class GossipRoutesTest {
             true,
             new Share(Share.Kind.VALIDATOR, members.getFirst().name()));
     assertThat(observer.recipientsOfNewTransactions(member).apply(transfer)).isEmpty();
-    assertThat(observer.rotateRecipientsOfOverdue(member, List.of(transfer)))
+    assertThat(observer.rotateRecipientsOfOverdue(member, List.of(transfer), 0))
         .hasSize(2)
         .containsAnyElementsOf(members)
         .doesNotContain(members.getFirst());
@@ -109,13 +121,13 @@ class GossipRoutesTest {
     Source departing = TransactionBatch.sourceOf(members.getLast());
 
     observer.setProposers(Actors.committee(2, 0));
-    assertThat(observer.rotateRecipientsOfOverdue(departing, List.of(transfer)))
+    assertThat(observer.rotateRecipientsOfOverdue(departing, List.of(transfer), 0))
         .hasSize(1)
         .isSubsetOf(members.subList(0, 2));
 
     GossipRoutes validator = new GossipRoutes(peers, keysOf(9));
     validator.setProposers(Actors.committee(2, 0));
-    assertThat(validator.rotateRecipientsOfOverdue(departing, List.of(transfer)))
+    assertThat(validator.rotateRecipientsOfOverdue(departing, List.of(transfer), 0))
         .as("it can propose them")
         .isEmpty();
   }
@@ -125,10 +137,10 @@ class GossipRoutesTest {
     GossipRoutes machine = new GossipRoutes(peers, keysOf(1));
     Source member = TransactionBatch.sourceOf(members.getLast());
 
-    assertThat(machine.recipientsOfNewTransactions(Mempool.PORT).apply(transfer))
+    assertThat(machine.recipientsOfNewTransactions(Source.LOCAL).apply(transfer))
         .isEqualTo(members);
     assertThat(machine.recipientsOfNewTransactions(member).apply(transfer)).isEmpty();
-    assertThat(machine.rotateRecipientsOfOverdue(member, List.of(transfer)))
+    assertThat(machine.rotateRecipientsOfOverdue(member, List.of(transfer), 0))
         .containsExactly(members.getFirst());
   }
 
@@ -137,7 +149,7 @@ class GossipRoutesTest {
     peers.retainAll(members.subList(0, 1));
     peers.add(Records.with(members.getFirst(), "nodeKey", Actors.v(9)));
     List<PeerConnection> tried = new ArrayList<>(entries().subList(0, 1));
-    tried.addAll(observer.rotateRecipientsOfOverdue(Mempool.PORT, List.of(transfer)));
+    tried.addAll(observer.rotateRecipientsOfOverdue(Source.LOCAL, List.of(transfer), 0));
     assertThat(tried).containsExactlyInAnyOrderElementsOf(peers);
   }
 
@@ -148,7 +160,7 @@ class GossipRoutesTest {
             TermsBuilder.from(ALPHA, Actors.committee(4, 0)).activation(40).build());
     assertThat(
             observer
-                .recipientsOfNewTransactions(Mempool.PORT)
+                .recipientsOfNewTransactions(Source.LOCAL)
                 .apply(TestChains.sign(ALPHA, Actors.pair(1), 0, proposal)))
         .isEqualTo(members);
   }
@@ -170,10 +182,10 @@ class GossipRoutesTest {
   void aValidatorSendsToAllUnlessNobodyCountsItAsAMember() {
     GossipRoutes validator = new GossipRoutes(peers, keysOf(9));
     PeerRoles.says(Verdict.NO_MEMBER, members.getFirst());
-    assertThat(validator.recipientsOfNewTransactions(Mempool.PORT).apply(transfer))
+    assertThat(validator.recipientsOfNewTransactions(Source.LOCAL).apply(transfer))
         .isEqualTo(members);
     members.forEach(peer -> PeerRoles.says(Verdict.NO_MEMBER, peer));
-    assertThat(validator.recipientsOfNewTransactions(Mempool.PORT).apply(transfer)).hasSize(1);
+    assertThat(validator.recipientsOfNewTransactions(Source.LOCAL).apply(transfer)).hasSize(1);
   }
 
   private static Optional<ValidatorKeys> keysOf(int validator) {

@@ -71,14 +71,9 @@ class LongHaltIT {
   private static final SourceEdit NO_GROWTH =
       new SourceEdit(Timeouts.class, "base + growth", "base");
 
-  /** Lets clients fill the pool of a chain that has already halted. */
-  private static final SourceEdit OPEN_POOL =
-      new SourceEdit(Congestion.class, "waiting < CONGESTED", "true");
-
   private static final List<SourceEdit> OTHER_ROOT =
       List.of(
           NO_GROWTH,
-          OPEN_POOL,
           otherRoot(BlockBuilder.class, "head", "nextHeight()", "hash()"),
           otherRoot(BlockRules.class, "header", "height()", "previous()"));
 
@@ -98,7 +93,7 @@ class LongHaltIT {
             .withOptions(List.of("-XX:TieredStopAtLevel=4"));
     Launch sound =
         fixed.withClassPathPrefix(
-            EditedProduct.of(List.of(NO_GROWTH, OPEN_POOL)).writeTo(folder.resolve("sound")));
+            EditedProduct.of(List.of(NO_GROWTH)).writeTo(folder.resolve("sound")));
     Launch faulty =
         fixed.withClassPathPrefix(EditedProduct.of(OTHER_ROOT).writeTo(folder.resolve("faulty")));
     try (LiveNetwork network =

@@ -43,6 +43,7 @@ import org.alphadelta.protocol.ledger.BlockContext;
 import org.alphadelta.protocol.ledger.TestChains;
 import org.alphadelta.protocol.ledger.pool.DropReasons;
 import org.alphadelta.protocol.ledger.pool.GossipPace;
+import org.alphadelta.protocol.ledger.pool.Source;
 import org.alphadelta.protocol.ledger.pool.TransactionFate;
 import org.alphadelta.protocol.ledger.pool.TransactionPool;
 import org.alphadelta.protocol.ledger.pool.TransactionTracker;
@@ -88,12 +89,9 @@ class MempoolTest extends ActorSystemTest {
         Pairs.settings(
             Actors.v(1), MAX, InstantSource.fixed(Instant.ofEpochMilli(1_000)), nanos::get);
     environment = new ChainEnvironment(node, settings);
-    mempool =
-        actors.kit.spawn(Mempool.create(environment, INTERVAL, actors.kit.system().ignoreRef()));
+    mempool = actors.kit.spawn(Mempool.create(environment, INTERVAL, actors::after));
 
-    relay =
-        actors.kit.spawn(
-            TransactionRelay.create(chains.alpha.chain(), mempool, node, actors::after));
+    relay = actors.kit.spawn(TransactionRelay.create(chains.alpha.chain(), mempool, node));
     advance();
   }
 
@@ -126,7 +124,8 @@ class MempoolTest extends ActorSystemTest {
   }
 
   private String add(SignedTransaction transaction) {
-    relay.tell(new TransactionRelay.Submit(transaction, false, sender.getRef()));
+    relay.tell(
+        new TransactionRelay.Submit(transaction, Source.ofRemoteClients("port"), sender.getRef()));
     return switch (sender.receiveMessage()) {
       case CommandResult.Accepted accepted -> "accepted";
       case CommandResult.Recorded recorded -> throw new AssertionError(recorded);
@@ -155,8 +154,7 @@ class MempoolTest extends ActorSystemTest {
     TestProbe<Mempool.Command> pool = actors.probe();
     relay =
         actors.kit.spawn(
-            TransactionRelay.create(
-                chains.alpha.chain(), pool.getRef(), environment.node(), actors::after));
+            TransactionRelay.create(chains.alpha.chain(), pool.getRef(), environment.node()));
     return pool;
   }
 
@@ -330,8 +328,7 @@ class MempoolTest extends ActorSystemTest {
     gathered(1);
     actors.kit.stop(mempool);
     new FileTree(new FileDisk(), environment.node().home().mempools()).delete();
-    mempool =
-        actors.kit.spawn(Mempool.create(environment, INTERVAL, actors.kit.system().ignoreRef()));
+    mempool = actors.kit.spawn(Mempool.create(environment, INTERVAL, actors::after));
     advance();
   }
 
@@ -417,16 +414,15 @@ class MempoolTest extends ActorSystemTest {
               }
             });
     var broken = new ChainEnvironment(Records.with(node, "disk", failing), environment.settings());
-    mempool = actors.kit.spawn(Mempool.create(broken, INTERVAL, actors.kit.system().ignoreRef()));
-    TestProbe<Mempool.News> gossip = actors.probe();
-    mempool.tell(new Mempool.Listen(gossip.getRef()));
+    mempool = actors.kit.spawn(Mempool.create(broken, INTERVAL, actors::after));
     advance();
-    gossip.expectMessageClass(Mempool.Proposers.class);
-    gossip.expectMessageClass(Mempool.Restored.class);
+    FakePeer member = new FakePeer(actors, "member", PeerClass.MEMBER, event -> {});
+    mempool.tell(new Mempool.PeerConnected(member.connection));
 
     order(RequestDeadline.NEVER);
 
-    gossip.expectTerminated(mempool);
+    sender.expectTerminated(mempool);
+    member.hearsNothing();
     sender.expectNoMessage(ActorSystemRun.SILENCE);
     assertThat(node.home().mempool(chains.alpha.chain())).doesNotExist();
   }
@@ -505,9 +501,7 @@ class MempoolTest extends ActorSystemTest {
 
   @Test
   void restartDoesNotSkipADayLongBlockInterval() {
-    mempool =
-        actors.kit.spawn(
-            Mempool.create(environment, Duration.ofDays(1), actors.kit.system().ignoreRef()));
+    mempool = actors.kit.spawn(Mempool.create(environment, Duration.ofDays(1), actors::after));
     advance();
     gather(0);
     agreement.expectNoMessage(ActorSystemRun.SILENCE);
@@ -567,10 +561,10 @@ class MempoolTest extends ActorSystemTest {
   @ParameterizedTest
   @CsvSource({"true, PINNED", "false, UNTRUSTED"})
   void onlyRemoteClientsShareTheBudgetOfUntrustedPeers(boolean isLocal, PeerClass budget) {
-    var batch = new TransactionBatch.Submitted(List.of(pay(2, 0)), isLocal, results -> {});
+    Source source = isLocal ? Source.LOCAL : Source.ofRemoteClients("port");
+    var batch = new TransactionBatch.Submitted(List.of(pay(2, 0)), source, results -> {});
     assertThat(batch.senderClass()).isEqualTo(budget);
     assertThat(batch.mayUseAllCores()).isEqualTo(isLocal);
-    assertThat(batch.source()).isEqualTo(isLocal ? TransactionPool.Source.LOCAL : Mempool.PORT);
   }
 
   /** A proposer may be waiting for the first transaction. */
@@ -600,8 +594,6 @@ class MempoolTest extends ActorSystemTest {
     settle();
     from.hearsNothing();
     other.hearsNothing();
-    assertThat(peer("newcomer").hears(TransactionGossip.class))
-        .isEqualTo(gossip(pay(2, 0), pay(2, 1)));
   }
 
   @Test
@@ -620,32 +612,6 @@ class MempoolTest extends ActorSystemTest {
     assertThat(member.hears(TransactionGossip.class)).isEqualTo(gossip(pay(1, 0)));
   }
 
-  /** An oversized frame would close the connection of every new peer. */
-  @Test
-  void sendsTheBacklogToANewPeerInFramesThatFit() {
-    TestProbe<Mempool.Command> pool = relayToProbe();
-    Payload large =
-        new Payload.SubmitProposal(
-            Pairs.terms(SOURCE, Pairs.testnet(Actors.committee(24, 0), 1000), 40));
-    List<SignedTransaction> proposals =
-        LongStream.range(0, 60)
-            .mapToObj(i -> TestChains.sign(chains.alpha.chain(), Actors.pair(2), i, large))
-            .toList();
-    ActorRef<Mempool.News> listener = pool.expectMessageClass(Mempool.Listen.class).listener();
-    FakePeer newcomer = peer("newcomer");
-    listener.tell(
-        new Mempool.Backlog(
-            pool.expectMessageClass(Mempool.AskBacklog.class).peer().name(),
-            List.of(new TransactionTracker.Offer(proposals, Optional.empty()))));
-    List<SignedTransaction> heard = new ArrayList<>();
-    while (heard.size() < proposals.size()) {
-      TransactionGossip part = newcomer.hears(TransactionGossip.class);
-      assertThat(part.canonical().length()).isLessThan(part.frameKind().maxBytes());
-      heard.addAll(part.transactions());
-    }
-    assertThat(heard).isEqualTo(proposals);
-  }
-
   @Test
   void aBurstOfOneAccountIsTakenInItsOrderHoweverManyMessagesItNeeds() {
     FakePeer from = peer("from");
@@ -655,30 +621,6 @@ class MempoolTest extends ActorSystemTest {
               LongStream.range(i, i + 10).mapToObj(sequence -> pay(2, sequence)).toList()));
     }
     awaitWaiting(300);
-  }
-
-  @Test
-  void thePortIsRefusedWhileManyWaitForALateBlock() {
-    nanos.addAndGet(Duration.ofHours(1).toNanos());
-    aBurstOfOneAccountIsTakenInItsOrderHoweverManyMessagesItNeeds();
-    assertThat(add(pay(3, 0))).as("after an idle hour").isEqualTo("accepted");
-
-    nanos.addAndGet(Congestion.CONGESTED_AFTER.multipliedBy(2).toNanos());
-    assertThat(add(pay(3, 1))).isEqualTo("mempool-full");
-    assertThat(add(pay(3, 0))).as("it waits already").isEqualTo("accepted");
-    assertThat(addAll(pay(3, 1), pay(3, 1))).containsExactly("mempool-full", "mempool-full");
-    assertThat(add(pay(3, 9))).as("no use trying again").isEqualTo("wrong-sequence");
-    Payload proposal =
-        new Payload.SubmitProposal(
-            TermsBuilder.from(chains.alpha.chain(), Actors.committee(4, 0)).activation(40).build());
-    assertThat(add(TestChains.sign(chains.alpha, Actors.pair(1), proposal)))
-        .as("governance")
-        .isEqualTo("accepted");
-
-    block(pay(2, 0));
-    assertThat(add(pay(3, 1))).isEqualTo("accepted");
-    nanos.addAndGet(Congestion.CONGESTED_AFTER.multipliedBy(2).toNanos());
-    assertThat(add(pay(3, 2))).as("the next block is late too").isEqualTo("mempool-full");
   }
 
   private void blockWithPause(SignedTransaction... included) {
@@ -703,21 +645,26 @@ class MempoolTest extends ActorSystemTest {
             TermsBuilder.from(chains.alpha.chain(), Actors.committee(4, 0)).activation(40).build());
     SignedTransaction signed = TestChains.sign(chains.alpha, Actors.pair(1), proposal);
     assertThat(add(signed)).isEqualTo("accepted");
-    assertThat(peer.hears(TransactionGossip.class)).isEqualTo(gossip(pay(2, 1), signed));
+    assertThat(peer.hears(TransactionGossip.class)).isEqualTo(gossip(pay(2, 1)));
+    assertThat(peer.hears(TransactionGossip.class)).isEqualTo(gossip(signed));
   }
 
   @Test
-  void aNewMemberGetsOnlyTheBacklogThatEnteredHere() {
+  void aMemberRepeatsToMembersOnlyWhatEnteredHere() {
     peer("from", PeerClass.MEMBER).says(gossip(pay(2, 0)));
     add(pay(3, 0));
     awaitWaiting(2);
-    assertThat(peer("new", PeerClass.MEMBER).hears(TransactionGossip.class))
-        .isEqualTo(gossip(pay(3, 0)));
+    FakePeer later = peer("new", PeerClass.MEMBER);
+    settle();
+    nanos.addAndGet(Duration.ofMillis(TransactionTracker.REPEAT_MILLIS).toNanos());
+    actors.time.timePasses(Mempool.SWEEP_INTERVAL);
+    assertThat(later.hears(TransactionGossip.class)).isEqualTo(gossip(pay(3, 0)));
   }
 
   private List<String> addAll(SignedTransaction... transactions) {
     TestProbe<List<CommandResult>> client = actors.probe();
-    relay.tell(new TransactionRelay.SubmitBatch(List.of(transactions), true, client.getRef()));
+    relay.tell(
+        new TransactionRelay.SubmitBatch(List.of(transactions), Source.LOCAL, client.getRef()));
     return client.receiveMessage().stream()
         .map(
             result -> result instanceof CommandResult.Refused refused ? refused.code() : "accepted")
@@ -739,43 +686,15 @@ class MempoolTest extends ActorSystemTest {
     Runnable restart =
         () -> {
           actors.kit.stop(mempool);
-          mempool =
-              actors.kit.spawn(Mempool.create(small, INTERVAL, actors.kit.system().ignoreRef()));
+          mempool = actors.kit.spawn(Mempool.create(small, INTERVAL, actors::after));
           advance();
         };
     restart.run();
-    relay =
-        actors.kit.spawn(
-            TransactionRelay.create(chains.alpha.chain(), mempool, small.node(), actors::after));
+    relay = actors.kit.spawn(TransactionRelay.create(chains.alpha.chain(), mempool, small.node()));
     assertThat(addAll(pay(2, 0), pay(2, 1), pay(2, 2), pay(2, 3))).containsOnly("accepted");
     assertThat(add(pay(3, 0))).isEqualTo("accepted");
     restart.run();
     assertThat(gathered(1)).hasSize(5);
-  }
-
-  @Test
-  void aBlockIsNotLateDuringTheMinimumBlockInterval() {
-    blockWithPause();
-    aBurstOfOneAccountIsTakenInItsOrderHoweverManyMessagesItNeeds();
-
-    assertThat(add(pay(1, 0))).isEqualTo("accepted");
-    nanos.addAndGet(Congestion.CONGESTED_AFTER.plusMillis(1_900).toNanos());
-    assertThat(add(pay(3, 0))).isEqualTo("accepted");
-    nanos.addAndGet(Duration.ofMillis(1).toNanos());
-    assertThat(add(pay(3, 1))).isEqualTo("mempool-full");
-  }
-
-  /** This happens on an observer whose transactions have reached no validator. */
-  @Test
-  void transactionsSkippedByAnEmptyBlockDoNotCountAsCongestion() {
-    aBurstOfOneAccountIsTakenInItsOrderHoweverManyMessagesItNeeds();
-    block();
-    awaitWaiting(300);
-    assertThat(add(pay(1, 0))).isEqualTo("accepted");
-
-    nanos.addAndGet(Congestion.CONGESTED_AFTER.multipliedBy(2).toNanos());
-
-    assertThat(add(pay(3, 0))).isEqualTo("accepted");
   }
 
   @Test
@@ -859,7 +778,9 @@ class MempoolTest extends ActorSystemTest {
     TransactionGossip first = gossip(pay(2, 0));
     TransactionGossip second = gossip(pay(2, 1));
     for (int i = 0; i < peers; i++) {
-      peer("flood " + i, PeerClass.UNTRUSTED).says(first).says(second);
+      new FakePeer(actors, "flood " + i, event -> relay.tell(new TransactionRelay.Event(event)))
+          .says(first)
+          .says(second);
     }
     int questions = 0;
     for (int left = 2 * peers; left > 0; questions++) {
@@ -882,6 +803,7 @@ class MempoolTest extends ActorSystemTest {
     TestProbe<Mempool.Command> busy = relayToProbe();
     busy.expectMessageClass(Mempool.Listen.class);
     FakePeer peer = peer("peer", PeerClass.UNTRUSTED);
+    busy.expectMessageClass(Mempool.PeerConnected.class);
     int messages = Limits.MAX_GOSSIPED_TRANSACTIONS + 3;
     List<SignedTransaction> sent = LongStream.range(0, messages).mapToObj(i -> pay(2, i)).toList();
     sent.forEach(transaction -> peer.says(gossip(transaction)));
@@ -902,18 +824,8 @@ class MempoolTest extends ActorSystemTest {
   @CsvSource({"0, 0, 4", "0, 80, 10", "0, 2000, 20", "1600, 0, 200", "9000, 9000, 250"})
   void collectsGossipForLongerOnASlowerChain(
       long minMillis, long blockMillis, long intervalMillis) {
-    ActorRef<Mempool.News> news =
-        relayToProbe().expectMessageClass(Mempool.Listen.class).listener();
-    FakePeer peer = peer("peer");
-    Duration interval =
-        GossipPace.interval(Duration.ofMillis(minMillis), Duration.ofMillis(blockMillis));
-    news.tell(new Mempool.Fresh(List.of(pay(2, 0)), Mempool.PORT, false, interval));
-    news.tell(new Mempool.Fresh(List.of(pay(2, 1)), Mempool.PORT, false, interval));
-    assertThat(peer.hears(TransactionGossip.class)).isEqualTo(gossip(pay(2, 0)));
-    actors.time.timePasses(Duration.ofMillis(intervalMillis - 1));
-    peer.hearsNothing();
-    actors.time.timePasses(Duration.ofMillis(1));
-    assertThat(peer.hears(TransactionGossip.class)).isEqualTo(gossip(pay(2, 1)));
+    assertThat(GossipPace.interval(Duration.ofMillis(minMillis), Duration.ofMillis(blockMillis)))
+        .hasMillis(intervalMillis);
   }
 
   @Test

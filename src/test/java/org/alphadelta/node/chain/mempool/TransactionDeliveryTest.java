@@ -6,21 +6,19 @@ import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
-import org.alphadelta.Records;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
-import org.alphadelta.core.chain.ChainParameters;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.crypto.ValidatorKeys;
 import org.alphadelta.node.chain.ChainEnvironment;
 import org.alphadelta.node.chain.ChainSettings;
-import org.alphadelta.node.chain.ledger.TroubleProbe;
 import org.alphadelta.node.p2p.Peer;
 import org.alphadelta.node.p2p.PeerConnection;
 import org.alphadelta.node.p2p.PeerRoles;
@@ -34,39 +32,36 @@ import org.alphadelta.node.voting.ScriptedKey;
 import org.alphadelta.protocol.genesis.GenesisPair;
 import org.alphadelta.protocol.governance.Actors;
 import org.alphadelta.protocol.governance.Ballot;
-import org.alphadelta.protocol.ledger.BlockContext;
 import org.alphadelta.protocol.ledger.TestChains;
 import org.alphadelta.protocol.ledger.block.Block;
 import org.alphadelta.protocol.ledger.pool.CompactBlock;
-import org.alphadelta.protocol.ledger.pool.FullPool;
-import org.alphadelta.protocol.ledger.pool.Share;
+import org.alphadelta.protocol.ledger.pool.Source;
 import org.alphadelta.protocol.ledger.pool.TransactionFate;
 import org.alphadelta.protocol.ledger.pool.TransactionTracker;
 import org.alphadelta.protocol.ledger.transaction.Payload;
 import org.alphadelta.protocol.ledger.transaction.SignedTransaction;
 import org.alphadelta.protocol.ledger.transaction.Transaction;
+import org.alphadelta.protocol.wire.GoodbyeReason;
+import org.alphadelta.protocol.wire.Limits;
 import org.alphadelta.protocol.wire.PeerClass;
+import org.alphadelta.protocol.wire.PeerMessage.More;
+import org.alphadelta.protocol.wire.PeerMessage.MoreRequest;
 import org.alphadelta.protocol.wire.PeerMessage.TransactionGossip;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/** A transaction that an observer accepted is offered until it is in a block, or is dropped. */
+/** A transaction that an observer accepted is repeated until it is in a block, or is dropped. */
 @Tag("campaign")
 class TransactionDeliveryTest extends ActorSystemTest {
   private static final GenesisPair SOURCE = Pairs.testnet(4);
-  private static final Duration PAUSE = Duration.ofMillis(TransactionTracker.MAX_PAUSE_MILLIS);
-  private static final Duration FIRST_PAUSE =
-      Duration.ofMillis(TransactionTracker.FIRST_PAUSE_MILLIS);
+  private static final Duration PAUSE = Duration.ofMillis(TransactionTracker.REPEAT_MILLIS);
   private static final Duration HALF_LIFE = Pairs.MEMPOOL_LIFETIME.dividedBy(2);
 
   private final TestChains chains = Pairs.chains(SOURCE);
   private final AtomicLong nanos = new AtomicLong();
   private Optional<ValidatorKeys> keys = Optional.empty();
   private int capacity = 1_000;
-  private final TroubleProbe trouble = new TroubleProbe();
   private ActorRef<Mempool.Command> mempool;
   private ActorRef<TransactionRelay.Command> relay;
 
@@ -84,18 +79,10 @@ class TransactionDeliveryTest extends ActorSystemTest {
     mempool =
         actors.kit.spawn(
             Mempool.create(
-                new ChainEnvironment(node, settings), Duration.ofSeconds(1), trouble.ref()));
-    relay =
-        actors.kit.spawn(
-            TransactionRelay.create(chains.alpha.chain(), mempool, node, actors::after));
+                new ChainEnvironment(node, settings), Duration.ofSeconds(1), actors::after));
+    relay = actors.kit.spawn(TransactionRelay.create(chains.alpha.chain(), mempool, node));
     advance();
     settle();
-  }
-
-  /** Restarts the node with the key of validator 1. */
-  private void becomeValidator() {
-    keys = Optional.of(ValidatorKeys.of(Actors.pair(1)));
-    restartAfter(Duration.ZERO);
   }
 
   private void restartAfter(Duration down) {
@@ -162,7 +149,8 @@ class TransactionDeliveryTest extends ActorSystemTest {
 
   private String post(SignedTransaction transaction) {
     TestProbe<CommandResult> client = actors.probe();
-    relay.tell(new TransactionRelay.Submit(transaction, false, client.getRef()));
+    relay.tell(
+        new TransactionRelay.Submit(transaction, Source.ofRemoteClients("port"), client.getRef()));
     return client.receiveMessage() instanceof CommandResult.Refused refused
         ? refused.code()
         : "accepted";
@@ -187,9 +175,7 @@ class TransactionDeliveryTest extends ActorSystemTest {
     post(pay(1, 0));
     TestProbe<Mempool.Command> stalled = actors.probe();
     NodeEnvironment node = Pairs.machine(home, Pairs.pins(SOURCE), Optional.empty());
-    relay =
-        actors.kit.spawn(
-            TransactionRelay.create(chains.alpha.chain(), stalled.getRef(), node, actors::after));
+    relay = actors.kit.spawn(TransactionRelay.create(chains.alpha.chain(), stalled.getRef(), node));
     mempool.tell(stalled.expectMessageClass(Mempool.Listen.class));
     Map.of(PeerClass.MEMBER, pay(2, 0), PeerClass.UNTRUSTED, pay(3, 0))
         .forEach(
@@ -215,6 +201,7 @@ class TransactionDeliveryTest extends ActorSystemTest {
     LongStream.range(0, 100).forEach(sequence -> post(pay(3, sequence)));
 
     FakePeer validator = peer("validator", PeerClass.MEMBER);
+    pass(PAUSE);
 
     assertThat(reads(validator)).hasSize(100).startsWith(pay(2, 0), pay(3, 0));
     assertThat(reads(validator)).containsExactly(pay(3, 99));
@@ -222,7 +209,7 @@ class TransactionDeliveryTest extends ActorSystemTest {
 
   /** The next hop may have had a full mempool, a gap, or a lagging chain. It never says so. */
   @Test
-  void aRelayOffersAgainUntilABlockHasTheTransaction() {
+  void aRelayRepeatsUntilABlockHasTheTransaction() {
     FakePeer edge = peer("edge", PeerClass.PINNED);
     FakePeer next = peer("next", PeerClass.PINNED);
     gossips(edge, pay(2, 0), pay(2, 1));
@@ -242,12 +229,12 @@ class TransactionDeliveryTest extends ActorSystemTest {
   }
 
   @Test
-  void sendingItAgainOffersItWithItsPredecessorsEvenToTheirSource() {
+  void aClientsTransferIsRepeatedWithItsPredecessorsEvenToTheirSource() {
     FakePeer validator = peer("validator", PeerClass.MEMBER);
     gossips(validator, pay(2, 0), pay(2, 1));
 
     assertThat(post(pay(2, 1))).isEqualTo("accepted");
-    pass(Duration.ZERO);
+    pass(PAUSE);
 
     assertThat(reads(validator)).containsExactly(pay(2, 0), pay(2, 1));
     restartAfter(Duration.ZERO);
@@ -255,9 +242,15 @@ class TransactionDeliveryTest extends ActorSystemTest {
   }
 
   @Test
-  void aPeerThatDoesNotReadGetsNoFurtherOffer() {
-    post(pay(2, 0));
+  void aPeerThatDoesNotReadGetsNoFurtherRepeatOfGovernance() {
+    Hash proposal =
+        Pairs.propose(chains, 1, Pairs.terms(SOURCE, Pairs.successor(SOURCE, 3, 1000), 40));
+    advance();
+    SignedTransaction vote =
+        TestChains.sign(chains.alpha, Actors.pair(2), new Payload.CastVote(proposal, Ballot.NO));
+    post(vote);
     FakePeer slow = peer("slow", PeerClass.MEMBER);
+    pass(PAUSE);
     Runnable read = slow.takesLater(TransactionGossip.class);
 
     pass(PAUSE);
@@ -265,11 +258,11 @@ class TransactionDeliveryTest extends ActorSystemTest {
 
     read.run();
     pass(PAUSE);
-    assertThat(reads(slow)).containsExactly(pay(2, 0));
+    assertThat(reads(slow)).containsExactly(vote);
   }
 
   @Test
-  void anUntrustedPeerGetsOffersOnlyAsTheLastResort() {
+  void anUntrustedPeerGetsRepeatsOnlyAsTheLastResort() {
     FakePeer outsider = peer("stranger", PeerClass.UNTRUSTED);
     post(pay(2, 0));
     pass(PAUSE);
@@ -322,7 +315,9 @@ class TransactionDeliveryTest extends ActorSystemTest {
     assertThat(fate(pay(1, 0))).isEqualTo("sequence-passed");
     assertThat(fate(pay(2, 0))).isEqualTo("none");
     assertThat(fate(pay(3, 0))).isEqualTo("sequence-used");
-    assertThat(reads(peer("validator", PeerClass.MEMBER))).containsExactly(pay(2, 1));
+    FakePeer validator = peer("validator", PeerClass.MEMBER);
+    pass(Duration.ZERO);
+    assertThat(reads(validator)).containsExactly(pay(2, 1));
     restartAfter(HALF_LIFE);
     assertThat(fate(pay(2, 1))).isEqualTo("expired");
   }
@@ -401,63 +396,6 @@ class TransactionDeliveryTest extends ActorSystemTest {
     assertThat(fate(pay(sender, count - 1))).isEqualTo("pending");
   }
 
-  @Test
-  void aValidatorHasOneShareWithItsSentriesAndAClientEvictsFromIt() {
-    capacity = 8;
-    restartAfter(Duration.ZERO);
-    floods(validator(1, "first"), 1, 8);
-    gossips(validator(1, "fresh node key"), pay(2, 0));
-    gossips(
-        connect(
-            peer ->
-                PeerRoles.sentryOf(
-                    Actors.v(1), FakePeer.connection(peer, "sentry", PeerClass.PINNED))),
-        pay(2, 0));
-    assertThat(fate(pay(2, 0))).isEqualTo("none");
-
-    floods(validator(2, "honest"), 2, 1);
-    assertThat(post(pay(3, 0))).isEqualTo("accepted");
-    assertThat(List.of(fate(pay(1, 6)), fate(pay(1, 7)))).containsOnly("evicted");
-    pass(Duration.ZERO);
-    assertThat(trouble.now().passedOver())
-        .contains(new FullPool(8, new Share(Share.Kind.VALIDATOR, Actors.v(1)), 6, 3));
-    block(pay(1, 0));
-    pass(Duration.ZERO);
-    assertThat(trouble.now().passedOver()).isEmpty();
-  }
-
-  @Test
-  void aBlockThatIsWellFilledForItsVotedLimitDoesNotPassOverTheMempool() {
-    capacity = 450;
-    restartAfter(Duration.ZERO);
-    floods(validator(1, "first"), 1, capacity);
-    SignedTransaction[] included =
-        LongStream.range(0, 44).mapToObj(i -> pay(2, i)).toArray(SignedTransaction[]::new);
-    chains.alphaBlock(included);
-    BlockContext next = chains.alpha.nextBlockContext(Optional.empty());
-    ChainParameters small =
-        Records.with(next.parameters(), "maxBlockBytes", ChainParameters.MIN_BLOCK_BYTES);
-
-    mempool.tell(
-        new Mempool.Advanced(
-            chains.alpha.state(), Records.with(next, "parameters", small), List.of(included)));
-    pass(Duration.ZERO);
-
-    assertThat(trouble.now().passedOver()).isEmpty();
-  }
-
-  @Test
-  void aValidatorDoesNotEvictWhatAPeerDeliveredFirstOnceAClientHasSentIt() {
-    capacity = 8;
-    becomeValidator();
-    floods(validator(1, "first"), 1, 8);
-    assertThat(post(pay(1, 2))).isEqualTo("accepted");
-    assertThat(post(pay(2, 0))).isEqualTo("accepted");
-    assertThat(post(pay(1, 3))).as("the clients' half is full").isEqualTo("mempool-full");
-    floods(peer("second", PeerClass.UNTRUSTED), 3, 2);
-    assertThat(List.of(fate(pay(1, 2)), fate(pay(1, 5)))).containsExactly("pending", "evicted");
-  }
-
   /** The sentry may hold a rival of each of them, and never say so. */
   @Test
   void aSeriesOfStuckTransfersDelaysNoClient() {
@@ -468,6 +406,7 @@ class TransactionDeliveryTest extends ActorSystemTest {
     assertThat(reads(sentry)).containsExactly(pay(2, 0));
 
     assertThat(post(pay(3, 0))).isEqualTo("accepted");
+    pass(Duration.ZERO);
 
     assertThat(reads(sentry)).containsExactly(pay(3, 0));
   }
@@ -486,7 +425,7 @@ class TransactionDeliveryTest extends ActorSystemTest {
   }
 
   @Test
-  void aRelayDoesNotAnswerAnOfferOfWhatItHoldsWithAnother() {
+  void aRelayDoesNotAnswerARepeatOfWhatItHoldsWithAnother() {
     FakePeer first = peer("first", PeerClass.PINNED);
     FakePeer second = peer("second", PeerClass.PINNED);
     gossips(first, pay(1, 0));
@@ -499,279 +438,219 @@ class TransactionDeliveryTest extends ActorSystemTest {
     second.hearsNothing();
   }
 
-  @Test
-  void gossipedQueuesDoNotMoveIntoTheClientsShareOfAnObserver() {
-    capacity = 8;
-    restartAfter(Duration.ZERO);
-    floods(validator(1, "byzantine"), 1, 4);
-    assertThat(post(pay(1, 3))).isEqualTo("accepted");
+  private List<SignedTransaction> payments(int sender, int count) {
+    return LongStream.range(0, count).mapToObj(i -> pay(sender, i)).toList();
+  }
 
-    assertThat(LongStream.range(0, 4).mapToObj(i -> post(pay(2, i)))).containsOnly("accepted");
+  /** Makes the mempool so small that peers have two transfers in common, and a validator one. */
+  private void shrinkMempool() {
+    capacity = 2;
+    restartAfter(Duration.ZERO);
   }
 
   @Test
-  void anObserverReportsAnAcceptedTransferThatFellWithAPeersAlsoAfterARestart() {
-    capacity = 4;
-    restartAfter(Duration.ZERO);
-    floods(validator(1, "byzantine"), 1, 3);
-    assertThat(List.of(post(pay(1, 2)), post(pay(1, 3)))).containsOnly("accepted");
+  void aValidatorHasOneReserveWithItsSentriesAndLosesNothingToOthers() {
+    shrinkMempool();
+    floods(validator(1, "first"), 1, 3);
+    FakePeer sentry =
+        connect(
+            peer ->
+                PeerRoles.sentryOf(
+                    Actors.v(1), FakePeer.connection(peer, "sentry", PeerClass.PINNED)));
+    for (FakePeer same : List.of(validator(1, "fresh node key"), sentry)) {
+      same.says(new TransactionGossip(List.of(pay(2, 0))));
+      assertThat(same.next()).isInstanceOf(Peer.SetAside.class);
+    }
+    assertThat(fate(pay(2, 0))).isEqualTo("none");
 
-    assertThat(post(pay(2, 0))).isEqualTo("accepted");
-    restartAfter(Duration.ZERO);
-
-    assertThat(List.of(fate(pay(1, 2)), fate(pay(1, 3))))
-        .containsExactly("evicted", "earlier-dropped");
-  }
-
-  /** Fills the clients' half of a small mempool with the transfers of sender 1. */
-  private void fillClientsShare() {
-    capacity = 8;
-    restartAfter(Duration.ZERO);
-    assertThat(LongStream.range(0, 4).mapToObj(i -> post(pay(1, i)))).containsOnly("accepted");
-  }
-
-  @Test
-  void aStuckTransferGivesWayToAnotherClientOfAnObserver() {
-    fillClientsShare();
-    pass(Duration.ofSeconds(1));
-    assertThat(post(pay(2, 0))).as("none is late yet").isEqualTo("mempool-full");
-
-    post(pay(1, 0));
-    pass(untilStuck());
-
-    assertThat(trouble.now().passedOver().orElseThrow().clientRoom()).isEqualTo(4);
-    assertThat(post(pay(1, 4))).as("it depends on them").isEqualTo("mempool-full");
-    assertThat(post(pay(2, 0))).isEqualTo("accepted");
-    assertThat(List.of(fate(pay(1, 2)), fate(pay(1, 3)))).containsExactly("pending", "evicted");
+    floods(validator(2, "honest"), 3, 1);
+    assertThat(post(pay(4, 0))).isEqualTo("accepted");
+    assertThat(payments(1, 3)).map(this::fate).containsOnly("pending");
   }
 
   @Test
-  void aStuckTransferGivesWayToAnotherOneOfTheSamePeer() {
-    capacity = 4;
+  void aPeerWithoutRoomGetsNoCreditUntilABlockHasMadeRoom() {
+    shrinkMempool();
+    FakePeer peer = validator(1, "eager");
+    peer.says(new TransactionGossip(payments(1, 4)));
+    peer.says(new TransactionGossip(List.of(pay(1, 4))));
+    peer.says(new MoreRequest(ChainKind.ALPHA, 7)).says(new MoreRequest(ChainKind.ALPHA, 7));
+    assertThat(List.of(peer.next(), peer.next(), peer.next()))
+        .as("the connection reads on")
+        .allMatch(Peer.SetAside.class::isInstance);
+    assertThat(peer.next()).as("the second request").isInstanceOf(Peer.Handled.class);
+    assertThat(fate(pay(1, 3))).isEqualTo("none");
+
+    block(pay(1, 0), pay(1, 1));
+
+    assertThat(peer.hears(More.class)).isEqualTo(new More(ChainKind.ALPHA, 7));
+    assertThat(fate(pay(1, 4))).isEqualTo("pending");
+  }
+
+  @Test
+  void aVoteOvertakesTheTransfersThatWaitForRoom() {
+    Hash proposal =
+        Pairs.propose(chains, 1, Pairs.terms(SOURCE, Pairs.successor(SOURCE, 3, 1000), 40));
+    shrinkMempool();
+    SignedTransaction vote =
+        TestChains.sign(chains.alpha, Actors.pair(2), new Payload.CastVote(proposal, Ballot.NO));
+    FakePeer peer = validator(2, "busy");
+
+    peer.says(new TransactionGossip(payments(3, 4))).says(new TransactionGossip(List.of(vote)));
+
+    assertThat(peer.next()).isInstanceOf(Peer.SetAside.class);
+    assertThat(peer.next()).isInstanceOf(Peer.Handled.class);
+    assertThat(List.of(fate(vote), fate(pay(3, 3)))).containsExactly("pending", "none");
+  }
+
+  @Test
+  void framesBeyondTheCreditAreDroppedAndTheOthersEndWithTheConnection() {
+    shrinkMempool();
+    FakePeer peer = validator(1, "greedy");
+    floods(peer, 1, 3);
+    var frame = new TransactionGossip(List.of(pay(2, 0)));
+    int allowed = Limits.GOSSIP_CREDIT_BYTES / frame.creditBytes();
+    for (int i = 0; i < allowed; i++) {
+      assertThat(peer.says(frame).next()).isInstanceOf(Peer.SetAside.class);
+    }
+
+    assertThat(peer.says(frame).next()).isInstanceOf(Peer.Handled.class);
+
+    peer.hangsUp();
+    peer.isHandled(allowed);
+    block(pay(1, 0));
+    assertThat(fate(pay(2, 0))).isEqualTo("none");
+  }
+
+  /** Lets clients post more than the credit of a link, and returns those transfers. */
+  private List<SignedTransaction> postBeyondCredit() {
+    capacity = 5_000;
     restartAfter(Duration.ZERO);
+    List<SignedTransaction> all = new ArrayList<>(payments(1, 450));
+    all.addAll(payments(2, 450));
+    assertThat(all).map(this::post).containsOnly("accepted");
+    return all;
+  }
+
+  /** Reads frames into a list until the credit is used up, and returns the sender's position. */
+  private static long readsUntilPause(FakePeer peer, List<SignedTransaction> into) {
+    long position = 0;
+    while (position < Limits.GOSSIP_CREDIT_BYTES) {
+      TransactionGossip frame = peer.reads(TransactionGossip.class);
+      into.addAll(frame.transactions());
+      position += frame.transactions().isEmpty() ? 0 : frame.creditBytes();
+    }
+    return position;
+  }
+
+  @Test
+  void aLinkPausesWithoutCreditAndALaterAnswerMakesUpForLostOnes() {
+    List<SignedTransaction> all = postBeyondCredit();
+    FakePeer validator = validator(1, "slow");
+    pass(PAUSE);
+    List<SignedTransaction> got = new ArrayList<>();
+    long position = readsUntilPause(validator, got);
+
+    pass(Duration.ZERO);
+    pass(Duration.ZERO);
+    while (validator.hears(MoreRequest.class).position() < position) {}
+    assertThat(validator.next())
+        .as("no further transfers")
+        .isInstanceOfSatisfying(
+            Peer.Send.class,
+            send -> assertThat(send.frame().message()).isInstanceOf(MoreRequest.class));
+    validator.says(new More(ChainKind.ALPHA, position));
+
+    while (got.size() < all.size()) {
+      got.addAll(reads(validator));
+    }
+    assertThat(got).isEqualTo(all);
+  }
+
+  @Test
+  void aPeerOfTheOlderProtocolGetsNoUnknownFrameAndItsPongsPaceTheLink() {
+    List<SignedTransaction> all = postBeyondCredit();
+    FakePeer old = validator(1, "0.4.0");
+    old.connection.standing().setProtocol(2);
+    pass(PAUSE);
+
+    List<SignedTransaction> got = new ArrayList<>();
+    int pings = 0;
+    while (got.size() < all.size()) {
+      switch (old.next()) {
+        case Peer.Send send -> {
+          got.addAll(((TransactionGossip) send.frame().message()).transactions());
+          send.written().ifPresent(Runnable::run);
+        }
+        case Peer.Probe ping -> {
+          pings++;
+          ping.answered().run();
+        }
+        case Peer.Command other -> throw new AssertionError(other);
+      }
+    }
+    assertThat(got).isEqualTo(all);
+    assertThat(pings).isPositive();
+  }
+
+  private FakePeer guardedValidator() {
+    return connect(
+        peer -> {
+          PeerConnection connection = FakePeer.ofMember(peer, 1, "guarded");
+          PeerRoles.makePrivate(connection);
+          return connection;
+        });
+  }
+
+  @Test
+  void aSentryPassesOnItsPeersTransfersAndStoresOnlyThoseOfItsClients() {
+    FakePeer validator = guardedValidator();
+    FakePeer stranger = peer("stranger", PeerClass.UNTRUSTED);
+
+    gossips(stranger, pay(2, 0));
+    gossips(stranger, pay(2, 1));
+    post(pay(3, 0));
+    pass(Duration.ZERO);
+
+    assertThat(List.of(reads(validator), reads(validator), reads(validator)))
+        .containsExactly(List.of(pay(2, 0)), List.of(pay(2, 1)), List.of(pay(3, 0)));
+    assertThat(List.of(fate(pay(2, 0)), fate(pay(3, 0)))).containsExactly("none", "pending");
+
+    var forged = new SignedTransaction(pay(2, 2).transaction(), pay(2, 0).signature());
+    stranger.says(new TransactionGossip(List.of(forged))).isClosed(GoodbyeReason.MISBEHAVED);
+    validator.hearsNothing();
+  }
+
+  @Test
+  void aSentryLetsItsPeersWaitForItsValidatorAndStoresWhenThatIsGone() {
+    FakePeer validator = guardedValidator();
     FakePeer observer = peer("observer", PeerClass.UNTRUSTED);
-    floods(observer, 1, 4);
-    pass(untilStuck());
+    var frame = new TransactionGossip(List.of(pay(2, 0)));
+    for (int i = 0; i < Limits.GOSSIP_CREDIT_BYTES / frame.creditBytes(); i++) {
+      gossips(observer, pay(2, 0));
+    }
+    assertThat(observer.says(frame).next()).isInstanceOf(Peer.SetAside.class);
+    observer.says(frame).says(new MoreRequest(ChainKind.ALPHA, 1));
 
-    floods(peer("fresh node key", PeerClass.UNTRUSTED), 2, 1);
+    validator.hangsUp();
 
-    assertThat(fate(pay(1, 3))).isEqualTo("evicted");
+    observer.hears(More.class);
+    assertThat(fate(pay(2, 0))).isEqualTo("pending");
   }
 
   @Test
-  void aPeersFloodGivesWayBeforeAClientsLateTransfer() {
-    capacity = 8;
-    restartAfter(Duration.ZERO);
-    floods(validator(1, "byzantine"), 1, 7);
-    post(pay(2, 0));
-    pass(untilStuck());
-
-    assertThat(post(pay(3, 0))).isEqualTo("accepted");
-
-    assertThat(List.of(fate(pay(2, 0)), fate(pay(1, 6)))).containsExactly("pending", "evicted");
-  }
-
-  @Test
-  void nothingIsStuckBeforeASlowChainCouldHaveTakenIt() {
-    fillClientsShare();
-    chains.alphaBlock();
-    BlockContext next = chains.alpha.nextBlockContext(Optional.empty());
-    ChainParameters slow =
-        Records.with(
-            Records.with(next.parameters(), "blockIntervalMillis", 10_000L),
-            "minBlockIntervalMillis",
-            10_000L);
-    mempool.tell(
-        new Mempool.Advanced(
-            chains.alpha.state(), Records.with(next, "parameters", slow), List.of()));
-
-    pass(Duration.ofSeconds(10));
-    assertThat(post(pay(2, 0))).isEqualTo("mempool-full");
-    pass(FIRST_PAUSE);
-    assertThat(post(pay(2, 0))).isEqualTo("accepted");
-  }
-
-  /** Returns the time after which a sender's first transfer is stuck. */
-  private Duration untilStuck() {
-    return FIRST_PAUSE.plusMillis(
-        chains.alpha.nextBlockContext(Optional.empty()).parameters().minBlockIntervalMillis());
-  }
-
-  @Test
-  void nothingIsStuckAtAValidator() {
-    becomeValidator();
-    fillClientsShare();
-    pass(untilStuck());
-    assertThat(post(pay(2, 0))).isEqualTo("mempool-full");
-    pass(untilStuck());
-    assertThat(post(pay(2, 0))).isEqualTo("mempool-full");
-  }
-
-  @Test
-  void nothingIsStuckWhileTheChainIsStalled() {
-    fillClientsShare();
-    pass(Mempool.STALLED_AFTER.plusSeconds(1));
-    assertThat(post(pay(2, 0))).isEqualTo("mempool-full");
-  }
-
-  @Test
-  void nothingIsStuckUntilAnHonestProposerHasHadRoom() {
-    fillClientsShare();
-    SignedTransaction[] included =
-        LongStream.range(0, 500).mapToObj(i -> pay(3, i)).toArray(SignedTransaction[]::new);
-    chains.alphaBlock(included);
-    BlockContext next = chains.alpha.nextBlockContext(Optional.empty());
-    ChainParameters small =
-        Records.with(next.parameters(), "maxBlockBytes", ChainParameters.MIN_BLOCK_BYTES);
-    mempool.tell(
-        new Mempool.Advanced(
-            chains.alpha.state(), Records.with(next, "parameters", small), List.of(included)));
-
-    block();
-    pass(untilStuck());
-    assertThat(post(pay(2, 0))).isEqualTo("mempool-full");
-
-    block();
-    pass(Duration.ZERO);
-    assertThat(post(pay(2, 0))).isEqualTo("accepted");
-  }
-
-  /**
-   * The attacker replaces its transfers before they are late. It may send the ones that expire as a
-   * peer, so that only those behind them are in the clients' share.
-   */
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void transfersThatAreRenewedWithoutPayingGiveWayAtOnce(boolean gossipsTheFirst) {
-    int each = UnpaidGossip.BURST / 2 + 5;
-    capacity = 4 * each;
-    restartAfter(Duration.ZERO);
+  void aRestartKeepsAllAcceptedTransfersWhateverTheRoomAndTheirLastHeight() {
     long last = chains.alpha.height() + 3;
-    List<SignedTransaction> rest =
-        LongStream.range(1, each).boxed().flatMap(i -> Stream.of(pay(1, i), pay(2, i))).toList();
-    if (gossipsTheFirst) {
-      gossips(peer("attacker", PeerClass.UNTRUSTED), payUntil(1, last), payUntil(2, last));
-    } else {
-      List.of(payUntil(1, last), payUntil(2, last)).forEach(this::post);
-    }
-    rest.forEach(this::post);
-    pass(Duration.ZERO);
+    List<SignedTransaction> accepted = new ArrayList<>(payments(1, 100));
+    accepted.add(payUntil(2, last));
+    accepted.forEach(this::post);
     block();
     block();
-    block();
-    assertThat(fate(rest.getLast())).isEqualTo("earlier-dropped");
 
-    List.of(pay(1, 0), pay(2, 0)).forEach(this::post);
-    assertThat(rest.stream().map(this::post)).containsOnly("accepted");
+    shrinkMempool();
 
-    assertThat(post(pay(3, 0))).isEqualTo("accepted");
-    assertThat(List.of(fate(pay(1, each - 2)), fate(pay(1, each - 1))))
-        .as("one newcomer costs one transfer")
-        .containsExactly("pending", "evicted");
-    pass(Duration.ZERO);
-    assertThat(post(pay(3, 1))).as("also after a sweep").isEqualTo("accepted");
-  }
-
-  @Test
-  void transfersThatAreRenewedBehindAnEvictedOneGiveWayAtOnce() {
-    int quota = UnpaidGossip.BURST / 2 + 5;
-    capacity = 2 * quota;
-    restartAfter(Duration.ZERO);
-    pass(Duration.ZERO);
-    floods(validator(1, "byzantine"), 3, quota - 1);
-    for (int round = 0; round < 2; round++) {
-      fillClientsShareBehindAPeersTransfer(quota);
-      assertThat(post(pay(2, 0))).isEqualTo("mempool-full");
-      gossips(peer("evicting " + round, PeerClass.UNTRUSTED), pay(4, round));
-      assertThat(List.of(fate(pay(1, 0)), fate(pay(1, quota))))
-          .containsExactly("evicted", "earlier-dropped");
-      block(pay(4, round));
-    }
-
-    fillClientsShareBehindAPeersTransfer(quota);
-
-    assertThat(post(pay(2, 0))).isEqualTo("accepted");
-  }
-
-  private void fillClientsShareBehindAPeersTransfer(int quota) {
-    FakePeer byzantine = validator(1, "byzantine again");
-    gossips(byzantine, pay(1, 0));
-    byzantine.hangsUp();
-    assertThat(LongStream.rangeClosed(1, quota).mapToObj(i -> post(pay(1, i))))
-        .containsOnly("accepted");
-  }
-
-  @Test
-  void anObserverDoesNotTakeStuckTransfersForCongestion() {
-    LongStream.range(0, Congestion.CONGESTED).forEach(i -> post(pay(1, i)));
-    pass(Duration.ofSeconds(1));
-
-    assertThat(post(pay(2, 0))).isEqualTo("accepted");
-  }
-
-  @Test
-  void aRefusedRequestTakesNothingFromTheClientsQuota() {
-    capacity = 8;
-    becomeValidator();
-    floods(validator(1, "first"), 1, 5);
-    assertThat(post(pay(1, 4))).isEqualTo("mempool-full");
-    assertThat(post(pay(1, 5))).isEqualTo("mempool-full");
-
-    assertThat(LongStream.range(0, 4).mapToObj(i -> post(pay(2, i)))).containsOnly("accepted");
-  }
-
-  @Test
-  void aValidatorsTransfersAreNoCongestion() {
-    becomeValidator();
-    floods(validator(1, "flooding"), 1, Congestion.CONGESTED);
-    post(pay(2, 0));
-    pass(PAUSE);
-    assertThat(post(pay(2, 1))).isEqualTo("accepted");
-  }
-
-  @Test
-  void noBlockIsOverdueUnlessAClientWaitsForIt() {
-    becomeValidator();
-    floods(peer("flooding", PeerClass.UNTRUSTED), 1, Congestion.CONGESTED);
-    pass(PAUSE);
-    assertThat(List.of(post(pay(2, 0)), post(pay(2, 1)))).containsOnly("accepted");
-  }
-
-  @Test
-  void aValidatorsTransfersDoNotDelayTheOffersOfClients() {
-    FakePeer flooding = validator(1, "flooding");
-    List.of(1, 2, 3).forEach(sender -> floods(flooding, sender, 100));
-    post(pay(4, 0));
-    assertThat(reads(flooding)).containsExactly(pay(4, 0));
-    pass(PAUSE);
-    assertThat(reads(flooding)).containsExactly(pay(4, 0));
-  }
-
-  @Test
-  void aShareInDebtDelaysOnlyTheSendersThatLeftTransfersUnpaid() {
-    FakePeer edge = peer("edge", PeerClass.UNTRUSTED);
-    List.of(1, 2).forEach(sender -> floods(edge, sender, UnpaidGossip.BURST / 2 + 1));
-    block(pay(1, 0, 999), pay(2, 0, 999));
-    block(TestChains.sign(chains.alpha, Actors.pair(4), TestChains.pay(Actors.v(1), 10)));
-    FakePeer next = peer("next", PeerClass.PINNED);
-
-    gossips(peer("fresh node key", PeerClass.UNTRUSTED), pay(1, 1), pay(3, 0));
-    assertThat(reads(next)).containsExactly(pay(3, 0));
-
-    pass(UnpaidGossip.MAX_DEBT);
-    assertThat(reads(next)).contains(pay(1, 1));
-    block(pay(1, 1), pay(3, 0));
-    gossips(edge, pay(1, 2));
-    assertThat(reads(next)).containsExactly(pay(1, 2));
-  }
-
-  @Test
-  void aValidatorGetsNoFurtherBacklogByReconnecting() {
-    post(pay(2, 0));
-    FakePeer first = validator(1, "first");
-    assertThat(reads(first)).containsExactly(pay(2, 0));
-    first.hangsUp();
-    validator(1, "second").hearsNothing();
+    assertThat(accepted).map(this::fate).containsOnly("pending");
+    assertThat(post(pay(3, 0))).as("within its reserve").isEqualTo("accepted");
   }
 
   @Test

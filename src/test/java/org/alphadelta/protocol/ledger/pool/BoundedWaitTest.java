@@ -32,7 +32,6 @@ import org.alphadelta.protocol.ledger.Execution;
 import org.alphadelta.protocol.ledger.Selection;
 import org.alphadelta.protocol.ledger.TestChains;
 import org.alphadelta.protocol.ledger.pool.TransactionPool.Check;
-import org.alphadelta.protocol.ledger.pool.TransactionPool.Source;
 import org.alphadelta.protocol.ledger.state.Account;
 import org.alphadelta.protocol.ledger.state.ChainState;
 import org.alphadelta.protocol.ledger.transaction.Payload;
@@ -52,7 +51,7 @@ class BoundedWaitTest {
   private static final int LARGE = Payload.TransferPublic.MAX_MEMO_BYTES;
   private static final int ACCOUNTS = 3_000;
   private static final int GOVERNORS = 70;
-  private static final Source PORT = Source.ofClients("port", false);
+  private static final Source PORT = Source.ofRemoteClients("port");
   private static final Source MEMBER =
       new Source("member", true, new Share(Share.Kind.VALIDATOR, "member"));
   private static final Source OBSERVER =
@@ -76,13 +75,10 @@ class BoundedWaitTest {
   private final Map<SignedTransaction, Integer> pending = new HashMap<>();
 
   private ChainState state = funded();
-  private TransactionPool pool = pool(600);
+  private TransactionPool pool = pool(2_500);
 
   private TransactionPool pool(int most) {
-    var created =
-        new TransactionPool(most, state, next, (signed, reason) -> pending.remove(signed));
-    created.setProposes(true);
-    return created;
+    return new TransactionPool(most, state, next, (signed, reason) -> pending.remove(signed));
   }
 
   private static PublicKey account(int number) {
@@ -177,7 +173,7 @@ class BoundedWaitTest {
   @Test
   void governorsWithLongQueuesStarveNeitherAVoteNorATransfer() {
     Payload vote = vote();
-    pool = pool(5_000);
+    pool = pool(12_000);
     assertThat(send(CLIENT, transfer(LARGE), PORT)).isPresent();
     for (int i = 1; i < GOVERNORS; i++) {
       keepWaiting(governor(i), 30, LARGE);
@@ -192,30 +188,6 @@ class BoundedWaitTest {
     assertThat(pending).doesNotContainKey(honest);
   }
 
-  @Test
-  void aFloodEvictsNeitherAnAcceptedTransferNorThoseBeforeIt() {
-    pool = pool(8);
-    IntStream.rangeClosed(1, 6).forEach(i -> send(account(i), transfer(0), MEMBER));
-    SignedTransaction earlier = send(CLIENT, transfer(0), MEMBER).orElseThrow();
-    SignedTransaction accepted = send(CLIENT, transfer(0), PORT).orElseThrow();
-    SignedTransaction known = send(account(7), transfer(0), OBSERVER).orElseThrow();
-    assertThat(pool.addVerified(known, PORT)).isInstanceOf(Check.Known.class);
-
-    IntStream.range(10, 20)
-        .forEach(i -> send(account(i), transfer(0), Source.ofClients("own", true)));
-
-    assertThat(pool.selectForNextBlock()).contains(earlier, accepted, known);
-  }
-
-  @Test
-  void aClientIsRefusedIfItsQuotaCannotHoldTheTransfersThatItDependsOn() {
-    pool = pool(8);
-    keepWaiting(CLIENT, 4, 0);
-    assertThat(send(CLIENT, transfer(0), PORT)).isEmpty();
-    assertThat(pool.addVerified(send(CLIENT, transfer(0), MEMBER).orElseThrow(), PORT))
-        .isInstanceOf(Check.Refused.class);
-  }
-
   /**
    * Each seed mixes old and fresh accounts, queue lengths, memo sizes and sources. The mempool is
    * full, and other proposers include only the newest transfers of the attackers.
@@ -226,6 +198,7 @@ class BoundedWaitTest {
   void everyAcceptedTransferIsInABlockWithinItsBound(long seed) {
     Random random = new Random(seed);
     Payload vote = vote();
+    pool = pool(1_400);
     int attackers = List.of(70, 300, ACCOUNTS - 1).get((int) (seed % 3));
     int largePercent = seed <= 3 ? 95 : 30;
     Map<SignedTransaction, Integer> deadlines = new HashMap<>();

@@ -22,41 +22,41 @@ import org.junit.jupiter.api.Test;
  */
 class PoolCapacityTest {
   private static final Hash PROPOSAL = Sha256.plain(Bytes.EMPTY);
-  private static final TransactionPool.Source MEMBER =
-      new TransactionPool.Source("member", true, new Share(Share.Kind.VALIDATOR, "member"));
+  private static final Source MEMBER =
+      new Source("member", true, new Share(Share.Kind.VALIDATOR, "member"));
 
   private final TestChains chains = new TestChains(committee(4, 0), 0);
-  private final PoolCapacity room = new PoolCapacity(10 * PoolCapacity.MAX_PER_SENDER);
+  private final PoolCapacity room = new PoolCapacity(10 * PoolCapacity.MAX_PER_SENDER, 4);
 
   private PooledTransaction one(long sequence, Payload payload) {
     SignedTransaction signed =
         TestChains.sign(chains.alpha.chain(), Actors.pair(1), sequence, payload);
-    return new PooledTransaction(signed, signed.canonical().length(), 0, MEMBER, sequence);
+    return new PooledTransaction(signed, signed.canonical().length(), 0, MEMBER.share(), sequence);
   }
 
   @Test
   void aSendersQueueIsBoundedWhoeverBringsIt() {
     SenderQueue queue = new SenderQueue();
     for (int i = 0; i < PoolCapacity.MAX_PER_SENDER; i++) {
-      assertThat(room.check(false, queue, MEMBER)).isEmpty();
+      assertThat(room.checkSender(false, queue)).isEmpty();
       queue.add(one(i, TestChains.pay(v(2), 1)));
     }
-    assertThat(room.check(false, queue, MEMBER)).isPresent();
-    assertThat(room.check(true, queue, MEMBER)).isPresent();
-    assertThat(room.check(false, new SenderQueue(), MEMBER)).isEmpty();
+    assertThat(room.checkSender(false, queue)).isPresent();
+    assertThat(room.checkSender(true, queue)).isPresent();
+    assertThat(room.checkSender(false, new SenderQueue())).isEmpty();
   }
 
   @Test
   void governanceHasItsOwnTotalLimit() {
     PooledTransaction vote = one(0, new Payload.CastVote(PROPOSAL, Ballot.YES));
     for (int i = 0; i < PoolCapacity.MAX_GOVERNANCE; i++) {
-      assertThat(room.check(true, new SenderQueue(), MEMBER)).isEmpty();
+      assertThat(room.checkSender(true, new SenderQueue())).isEmpty();
       room.onAdded(vote);
     }
-    assertThat(room.check(true, new SenderQueue(), MEMBER)).isPresent();
-    assertThat(room.check(false, new SenderQueue(), MEMBER)).isEmpty();
+    assertThat(room.checkSender(true, new SenderQueue())).isPresent();
+    assertThat(room.checkSender(false, new SenderQueue())).isEmpty();
     room.onRemoved(vote);
-    assertThat(room.check(true, new SenderQueue(), MEMBER)).isEmpty();
+    assertThat(room.checkSender(true, new SenderQueue())).isEmpty();
   }
 
   @Test
@@ -75,9 +75,9 @@ class PoolCapacityTest {
     Collections.nCopies(PoolCapacity.MAX_GOVERNANCE / 2, one(0, vote)).forEach(room::onAdded);
     SenderQueue queue = new SenderQueue();
     for (int i = 0; i < PoolCapacity.RESERVED_GOVERNANCE; i++) {
-      assertThat(room.check(true, queue, MEMBER)).isEmpty();
+      assertThat(room.checkSender(true, queue)).isEmpty();
       queue.add(one(i, vote));
     }
-    assertThat(room.check(true, queue, MEMBER)).isPresent();
+    assertThat(room.checkSender(true, queue)).isPresent();
   }
 }

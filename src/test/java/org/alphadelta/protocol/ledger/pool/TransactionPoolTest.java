@@ -30,7 +30,6 @@ import org.alphadelta.protocol.governance.TermsBuilder;
 import org.alphadelta.protocol.governance.ValidatorChange;
 import org.alphadelta.protocol.ledger.BlockContext;
 import org.alphadelta.protocol.ledger.Execution;
-import org.alphadelta.protocol.ledger.LedgerRejections;
 import org.alphadelta.protocol.ledger.TestChains;
 import org.alphadelta.protocol.ledger.transaction.Payload;
 import org.alphadelta.protocol.ledger.transaction.SignedTransaction;
@@ -44,12 +43,12 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class TransactionPoolTest {
   private static final int MAX = 100;
-  private static final TransactionPool.Source MEMBER =
-      new TransactionPool.Source("member", true, new Share(Share.Kind.VALIDATOR, "member"));
-  private static final TransactionPool.Source UNTRUSTED =
-      new TransactionPool.Source("one", false, new Share(Share.Kind.UNTRUSTED, "one"));
-  private static final TransactionPool.Source OTHER =
-      new TransactionPool.Source("other", false, new Share(Share.Kind.UNTRUSTED, "other"));
+  private static final Source MEMBER =
+      new Source("member", true, new Share(Share.Kind.VALIDATOR, "member"));
+  private static final Source UNTRUSTED =
+      new Source("one", false, new Share(Share.Kind.UNTRUSTED, "one"));
+  private static final Source OTHER =
+      new Source("other", false, new Share(Share.Kind.UNTRUSTED, "other"));
 
   private final TestChains chains = new TestChains(committee(4, 0), 0);
   private final AtomicInteger checked = new AtomicInteger();
@@ -76,7 +75,7 @@ class TransactionPoolTest {
     return sign(from, sequence, TestChains.pay(v(from % 4 + 1), amount));
   }
 
-  private String add(SignedTransaction transaction, TransactionPool.Source source) {
+  private String add(SignedTransaction transaction, Source source) {
     return code(pool.add(transaction, source, verifier));
   }
 
@@ -111,28 +110,6 @@ class TransactionPoolTest {
     pool.recheckAfterBlock(chains.alpha.state(), next(), List.of());
     assertThat(pool.accountAfterPending(v(1)).balance()).isEqualTo(599);
     assertThat(pool.size()).isEqualTo(1);
-  }
-
-  @ParameterizedTest
-  @ValueSource(ints = {1, 2, 3, 4, 6, 8})
-  void screeningDifferentSendersGivesTheVerdictsOfAddingThem(int most) {
-    for (var source :
-        List.of(
-            MEMBER,
-            TransactionPool.Source.LOCAL,
-            TransactionPool.Source.ofClients("port", false))) {
-      for (int memo : List.of(0, 256)) {
-        Payload payload = new Payload.TransferPublic(v(1), 1, Bytes.of(new byte[memo]));
-        List<SignedTransaction> batch =
-            Stream.of(1, 2, 3, 4).map(from -> sign(from, 0, payload)).toList();
-        pool = pool(most);
-
-        List<TransactionPool.Check> screened = pool.check(batch, source);
-
-        assertThat(batch.stream().map(one -> pool.addVerified(one, source)).toList())
-            .isEqualTo(screened);
-      }
-    }
   }
 
   @Test
@@ -269,7 +246,7 @@ class TransactionPoolTest {
   }
 
   @Test
-  void aBlockEvictsConflictingPendingTransactions() {
+  void aBlockDropsConflictingPendingTransactions() {
     add(pay(2, 0, 100));
     add(pay(2, 1, 100));
     add(pay(2, 2, 100));
@@ -280,7 +257,7 @@ class TransactionPoolTest {
 
   @Test
   void localClientsHaveABoundedQuotaOfTheirOwn() {
-    TransactionPool.Source local = TransactionPool.Source.LOCAL;
+    Source local = Source.LOCAL;
     pool = pool(1);
     assertThat(add(pay(1, 0, 1), local)).isEqualTo("applies");
     assertThat(add(pay(1, 1, 1), local)).isEqualTo("applies");
@@ -294,19 +271,35 @@ class TransactionPoolTest {
   }
 
   @Test
-  void nobodyTakesAllTheRoom() {
-    pool = pool(8);
-    assertThat(fill(1, UNTRUSTED)).isEqualTo(8);
-    assertThat(fill(2, OTHER)).isEqualTo(4);
-    assertThat(fill(3, MEMBER)).as("untrusted peers weigh as one").isEqualTo(4);
-    assertThat(fill(4, TransactionPool.Source.ofClients("port", false))).isEqualTo(4);
-    assertThat(fill(1, UNTRUSTED) + fill(2, OTHER) + fill(3, MEMBER)).isZero();
-    assertThat(Stream.of(1, 2, 3, 4).map(i -> pool.accountAfterPending(v(i)).nextSequence()))
-        .containsExactly(1L, 1L, 2L, 4L);
+  void aSourceHasItsReserveWhenOthersHaveTakenTheCommonPart() {
+    pool = pool(64);
+    assertThat(fill(1, UNTRUSTED)).isEqualTo(20 + 64);
+    assertThat(fill(2, OTHER)).isEqualTo(20);
+    assertThat(fill(2, MEMBER)).as("a quarter of a half").isEqualTo(8);
+    assertThat(fill(3, Source.ofRemoteClients("one"))).isEqualTo(20 + 32);
+    assertThat(fill(3, Source.ofRemoteClients("other"))).isEqualTo(20);
+    assertThat(fill(4, Source.LOCAL)).isEqualTo(128);
+    assertThat(fill(4, Source.OWN)).isEqualTo(2);
+  }
+
+  @Test
+  void aPeerWaitsOnlyForRoomAndAClientIsRefused() {
+    pool = pool(2);
+    Source client = Source.ofRemoteClients("one");
+    int sent = fill(1, UNTRUSTED);
+    fill(2, client);
+
+    assertThat(code(pool.check(pay(3, 0, 1), client))).isEqualTo("mempool-full");
+    assertThat(code(pool.check(pay(3, 0, 1), UNTRUSTED))).isEqualTo("applies");
+    assertThat(pool.mustWait(pay(3, 0, 1), UNTRUSTED)).isTrue();
+    assertThat(List.of(pay(1, 0, 1), pay(1, sent + 1, 1), pay(3, 0, 5_000)))
+        .as("known, after a gap, and not covered")
+        .noneMatch(signed -> pool.mustWait(signed, UNTRUSTED));
+    assertThat(add(pay(1, 0, 1), client)).as("a copy takes no room").isEqualTo("known");
   }
 
   /** Adds a sender's transfers until there is no room, and returns their number. */
-  private int fill(int sender, TransactionPool.Source source) {
+  private int fill(int sender, Source source) {
     int added = 0;
     while (add(pay(sender, pool.accountAfterPending(v(sender)).nextSequence(), 1), source)
         .equals("applies")) {
@@ -318,39 +311,14 @@ class TransactionPoolTest {
   }
 
   @Test
-  void neitherScreeningNorAForgeryNorASuccessorEvicts() {
-    pool = pool(4);
-    fill(1, MEMBER);
-    assertThat(pool.check(List.of(pay(2, 0, 1), pay(2, 1, 1)), OTHER))
-        .map(TransactionPoolTest::code)
-        .containsOnly("applies");
-    assertThat(
-            add(new SignedTransaction(pay(2, 0, 1).transaction(), pay(2, 1, 1).signature()), OTHER))
-        .isEqualTo("bad-signature");
-    assertThat(add(pay(1, 4, 1), OTHER)).isEqualTo("mempool-full");
-    assertThat(pool.accountAfterPending(v(1)).nextSequence()).isEqualTo(4);
-  }
-
-  @Test
-  void anEvictionSparesTheTransferBeforeAVote() {
-    Hash proposal = proposal();
-    pool = pool(2);
-    List.of(pay(3, 0, 1), pay(2, 0, 1), vote(2, 1, proposal, Ballot.YES)).forEach(this::add);
-    assertThat(add(pay(4, 0, 1), OTHER)).isEqualTo("applies");
-    assertThat(pool.selectForNextBlock())
-        .containsExactly(pay(2, 0, 1), vote(2, 1, proposal, Ballot.YES), pay(4, 0, 1));
-  }
-
-  @Test
   void governanceHasRoomWhenTransfersHaveNoneAndComesFirst() {
     Hash proposal = proposal();
     pool = pool(1);
-    assertThat(add(pay(1, 1, 1))).isEqualTo("applies");
-    assertThat(add(pay(2, 0, 1))).isEqualTo("mempool-full");
+    assertThat(fill(1, MEMBER)).isEqualTo(2);
     assertThat(add(vote(2, 0, proposal, Ballot.YES))).isEqualTo("applies");
     assertThat(add(vote(2, 1, proposal, Ballot.YES))).isEqualTo("yes-is-final");
     assertThat(pool.selectForNextBlock())
-        .containsExactly(vote(2, 0, proposal, Ballot.YES), pay(1, 1, 1));
+        .containsExactly(vote(2, 0, proposal, Ballot.YES), pay(1, 1, 1), pay(1, 2, 1));
   }
 
   @Test
@@ -398,10 +366,7 @@ class TransactionPoolTest {
     block();
     ChangeProposal change = chains.alpha.state().governance().changes().openChanges().getFirst();
     Payload confirm = new Payload.ConfirmSync(change.id(), change.challenges().getLast());
-    for (int i = 0; i < 4; i++) {
-      add(pay(2, i, 1));
-    }
-    assertThat(add(pay(3, 0, 1))).isEqualTo(LedgerRejections.MEMPOOL_FULL);
+    fill(2, UNTRUSTED);
     assertThat(add(sign(8, 0, confirm), UNTRUSTED)).isEqualTo("confirmation-not-awaited");
     assertThat(add(sign(9, 0, confirm), UNTRUSTED)).isEqualTo("applies");
     assertThat(add(sign(9, 1, confirm), UNTRUSTED)).isEqualTo("confirmation-not-awaited");

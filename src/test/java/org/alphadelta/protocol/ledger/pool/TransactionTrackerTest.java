@@ -13,10 +13,10 @@ import org.alphadelta.protocol.ledger.transaction.SignedTransaction;
 import org.alphadelta.protocol.ledger.transaction.Transaction;
 import org.junit.jupiter.api.Test;
 
-/** The limits on the tracker's traffic and memory. */
+/** The tracker's repeats, and the limits on its memory. */
 class TransactionTrackerTest {
-  private static final TransactionPool.Source PEER =
-      new TransactionPool.Source("peer", false, new Share(Share.Kind.UNTRUSTED, "peer"));
+  private static final Source PEER =
+      new Source("peer", false, new Share(Share.Kind.UNTRUSTED, "peer"));
   private static final SignedTransaction MODEL =
       TestChains.sign(
           new TestChains(Actors.committee(4, 0), 0).alpha,
@@ -36,68 +36,42 @@ class TransactionTrackerTest {
     return signed;
   }
 
-  private List<SignedTransaction> offered(long second) {
-    return tracker.takeDueRebroadcasts(second * 1_000).stream()
-        .flatMap(offer -> offer.transactions().stream())
+  private List<SignedTransaction> repeated(long second) {
+    return tracker.takeDueRepeats(second * 1_000).stream()
+        .flatMap(repeat -> repeat.transactions().stream())
         .toList();
   }
 
   @Test
-  void offersBackOffToALimit() {
-    add(1, 0);
-
-    assertThat(LongStream.range(0, 50).filter(second -> !offered(second).isEmpty()))
-        .containsExactly(3L, 9L, 21L, 33L, 45L);
-  }
-
-  @Test
-  void aClientThatSendsAgainAndAgainStarvesNobody() {
-    List<SignedTransaction> firsts = new ArrayList<>();
-    for (int sender = 0; sender < 9; sender++) {
-      firsts.add(add(sender, 0));
-      for (int sequence = 1; sequence < 120; sequence++) {
-        add(sender, sequence);
-      }
-    }
-
+  void repeatsAllTransactionsOfEverySenderEveryThreeSeconds() {
     List<SignedTransaction> all = new ArrayList<>();
-    for (long second = 3; second < 6; second++) {
-      for (SignedTransaction eager : firsts.subList(0, 3)) {
-        tracker.onSubmitted(eager, true, second * 1_000);
+    for (int sender = 0; sender < 9; sender++) {
+      for (int sequence = 0; sequence < 500; sequence++) {
+        all.add(add(sender, sequence));
       }
-      List<SignedTransaction> offered = offered(second);
-      assertThat(offered).hasSize(TransactionTracker.MAX_OFFERED);
-      all.addAll(offered);
     }
 
-    assertThat(all).containsAll(firsts);
-  }
-
-  @Test
-  void aLostTransferIsOfferedOnTimeAmongManyStuckOnes() {
-    for (int sender = 1; sender <= 2_000; sender++) {
-      add(sender, 0);
-      add(sender, 1);
+    for (int second = 0; second < 20; second++) {
+      assertThat(repeated(second)).isEqualTo(second > 0 && second % 3 == 0 ? all : List.of());
     }
-    SignedTransaction lost = add(0, 0);
-
-    assertThat(offered(3)).contains(lost).hasSizeLessThanOrEqualTo(TransactionTracker.MAX_OFFERED);
   }
 
+  /** A dishonest entry could otherwise keep a sender by passing on one transfer now and then. */
   @Test
-  void aLongQueueIsStuckOnlyIfBlocksTakeItTooSlowly() {
-    List<SignedTransaction> queue = LongStream.range(0, 200).mapToObj(i -> add(1, i)).toList();
-    queue.subList(0, 100).forEach(tracker::onIncluded);
+  void aBlockThatTakesOnlyTheFirstTransferDoesNotPostponeTheRepeat() {
+    SignedTransaction first = add(1, 0);
+    SignedTransaction second = add(1, 1);
+    assertThat(repeated(2)).isEmpty();
 
-    assertThat(tracker.stuckSenders(4_999)).isEmpty();
-    assertThat(tracker.stuckSenders(5_000))
-        .containsExactly(queue.getFirst().transaction().sender());
+    tracker.onIncluded(first);
+
+    assertThat(repeated(3)).containsExactly(second);
   }
 
   @Test
   void gossipDoesNotPushOutTheRecordOfAClient() {
     SignedTransaction local = add(0, 0);
-    tracker.onSubmitted(local, false, 0);
+    tracker.onSubmitted(local, 0);
     tracker.onDropped(local, DropReasons.EXPIRED, 0);
     List<SignedTransaction> gossip =
         LongStream.rangeClosed(0, TransactionTracker.MAX_DROPPED_OF_PEERS)

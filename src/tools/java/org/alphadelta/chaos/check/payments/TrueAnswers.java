@@ -239,7 +239,7 @@ public final class TrueAnswers extends NamedProperty {
                     one ->
                         one.transaction().equals(transaction())
                             && claim.millis() - one.millis > LEAST_LIFETIME_MILLIS);
-        case "mempool-full", "evicted" ->
+        case "mempool-full" ->
             !run.scenario().byzantine().isEmpty()
                 || run.scenario().transfersPerSecond() > LIGHT_LOAD
                 || !run.scenario().workload().equals(Defaults.WORKLOAD);
