@@ -3,9 +3,9 @@ package org.alphadelta.node.p2p;
 import java.util.Optional;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.node.p2p.budget.AddressRange;
-import org.alphadelta.node.p2p.budget.CostAccount;
 import org.alphadelta.node.p2p.tunnel.Neighbor;
 import org.alphadelta.node.p2p.tunnel.TunnelPlan;
+import org.alphadelta.node.runtime.CostAccount;
 import org.alphadelta.protocol.genesis.Pins;
 import org.alphadelta.protocol.wire.ListenAddress;
 import org.alphadelta.protocol.wire.Side;
@@ -36,7 +36,7 @@ public sealed interface ConnectionOrigin {
   record Listened(String address, AddressRange range) implements ConnectionOrigin {
     @Override
     public CostAccount costAccount() {
-      return CostAccount.of(range);
+      return range.costAccount();
     }
 
     @Override

@@ -1,9 +1,9 @@
 package org.alphadelta.node.p2p;
 
 import java.util.concurrent.atomic.AtomicLong;
-import org.alphadelta.node.p2p.budget.CostAccount;
 import org.alphadelta.node.p2p.budget.CostOwner;
 import org.alphadelta.node.p2p.budget.PeerMemory;
+import org.alphadelta.node.runtime.CostAccount;
 import org.alphadelta.protocol.wire.PeerClass;
 
 /** A memory budget with one untrusted connection, and a clock that the test moves. */

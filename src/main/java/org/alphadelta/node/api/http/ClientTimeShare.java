@@ -6,8 +6,8 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.TokenBucket;
-import org.alphadelta.node.p2p.budget.CostAccount;
-import org.alphadelta.node.p2p.budget.GroupedQueue;
+import org.alphadelta.node.runtime.CostAccount;
+import org.alphadelta.node.runtime.GroupedQueue;
 import org.alphadelta.node.runtime.ProcessorDemand;
 
 /**
@@ -63,7 +63,7 @@ final class ClientTimeShare {
     if (client.isLocal()) {
       return;
     }
-    CostAccount account = CostAccount.of(client.range());
+    CostAccount account = client.range().costAccount();
     Condition ticket = lock.newCondition();
     lock.lock();
     try {

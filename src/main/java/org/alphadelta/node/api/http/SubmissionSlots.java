@@ -2,8 +2,8 @@ package org.alphadelta.node.api.http;
 
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import org.alphadelta.node.p2p.budget.CostAccount;
-import org.alphadelta.node.p2p.budget.GroupedQueue;
+import org.alphadelta.node.runtime.CostAccount;
+import org.alphadelta.node.runtime.GroupedQueue;
 
 /**
  * Bounds the submissions or queries that wait inside the node, whose queues cannot tell one client
@@ -17,7 +17,7 @@ final class SubmissionSlots {
 
   /** Returns false if the client gets no slot in time. */
   boolean tryAcquire(Client client, long timeoutNanos) throws InterruptedException {
-    CostAccount account = CostAccount.of(client.range());
+    CostAccount account = client.range().costAccount();
     CountDownLatch granted = new CountDownLatch(1);
     synchronized (this) {
       if (free > 0) {

@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.node.runtime.CostAccount;
 
 /**
  * The IP addresses that a single untrusted peer is assumed to control: one IPv4 address or an IPv6
@@ -34,6 +35,11 @@ public record AddressRange(Bytes prefix) {
   public Bytes subnet() {
     int length = prefix.length() < IPV6_PREFIX_BYTES ? IPV4_NETWORK_BYTES : IPV6_NETWORK_BYTES;
     return Bytes.of(Arrays.copyOf(prefix.toArray(), length));
+  }
+
+  /** Returns the account of this range. The accounts of one subnet split that subnet's budget. */
+  public CostAccount costAccount() {
+    return new CostAccount(subnet(), this);
   }
 
   /** Returns the range of an IP literal, or empty for a DNS name. */

@@ -2,6 +2,7 @@ package org.alphadelta.node.p2p.budget;
 
 import java.time.Duration;
 import org.alphadelta.node.runtime.BoundedMap;
+import org.alphadelta.node.runtime.CostAccount;
 
 /**
  * The hosts that are banned for a minute because they flooded this node with TLS control records.

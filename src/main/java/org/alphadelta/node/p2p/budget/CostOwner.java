@@ -1,6 +1,7 @@
 package org.alphadelta.node.p2p.budget;
 
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.node.runtime.CostAccount;
 import org.alphadelta.protocol.wire.PeerClass;
 
 /**

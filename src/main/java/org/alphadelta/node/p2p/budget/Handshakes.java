@@ -6,6 +6,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.alphadelta.node.runtime.CostAccount;
+import org.alphadelta.node.runtime.GroupedQueue;
 import org.alphadelta.node.runtime.RateLimiter;
 import org.alphadelta.protocol.wire.Cost;
 import org.alphadelta.protocol.wire.PeerClass;
@@ -71,7 +73,7 @@ public final class Handshakes<C, P> {
    * the new connection. The caller must close it.
    */
   public Optional<C> enqueueOrEvict(AddressRange range, C connection) {
-    CostAccount account = CostAccount.of(range);
+    CostAccount account = range.costAccount();
     if (waiting.size(account) >= MAX_WAITING_PER_RANGE) {
       return Optional.of(connection);
     }

@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import org.alphadelta.core.TokenBucket;
+import org.alphadelta.node.runtime.CostAccount;
 import org.alphadelta.node.runtime.ProcessorDemand;
 import org.alphadelta.protocol.wire.PeerClass;
 

@@ -1,15 +1,16 @@
 package org.alphadelta.node.p2p.budget;
 
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.node.p2p.HeapShare;
+import org.alphadelta.node.runtime.CostAccount;
 import org.alphadelta.protocol.ledger.transaction.BlockLimits;
 import org.alphadelta.protocol.wire.PeerClass;
 import org.junit.jupiter.api.Test;

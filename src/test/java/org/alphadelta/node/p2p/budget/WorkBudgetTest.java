@@ -1,13 +1,14 @@
 package org.alphadelta.node.p2p.budget;
 
+import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.alphadelta.node.runtime.CostAccount;
 import org.alphadelta.node.runtime.ProcessorDemand;
 import org.alphadelta.protocol.wire.PeerClass;
 import org.junit.jupiter.api.Test;

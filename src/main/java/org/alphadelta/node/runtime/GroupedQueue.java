@@ -1,4 +1,4 @@
-package org.alphadelta.node.p2p.budget;
+package org.alphadelta.node.runtime;
 
 import java.util.ArrayDeque;
 import java.util.Comparator;
@@ -20,12 +20,12 @@ public final class GroupedQueue<T> {
     return groups.isEmpty();
   }
 
-  int size() {
+  public int size() {
     return groups.values().stream().mapToInt(GroupedQueue::size).sum();
   }
 
   /** Returns the number of items queued for this account. */
-  int size(CostAccount account) {
+  public int size(CostAccount account) {
     return Optional.ofNullable(groups.get(account.group()))
         .map(holders -> holders.get(account.holder()))
         .map(Deque::size)
@@ -81,7 +81,7 @@ public final class GroupedQueue<T> {
    * then that group's account with the most items, and removes the account's newest item. In a tie,
    * it picks the group or account that would be served last.
    */
-  T removeFromLargest() {
+  public T removeFromLargest() {
     Map.Entry<Object, Map<Object, Deque<T>>> group =
         lastMaxEntry(groups, Comparator.comparingInt(GroupedQueue::size));
     Map.Entry<Object, Deque<T>> holder =

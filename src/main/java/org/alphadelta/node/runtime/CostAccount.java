@@ -1,4 +1,4 @@
-package org.alphadelta.node.p2p.budget;
+package org.alphadelta.node.runtime;
 
 /**
  * The account to which a peer's CPU and memory use is charged. A budget is first divided equally
@@ -9,14 +9,6 @@ package org.alphadelta.node.p2p.budget;
  * @param holder identifies the account within its group, such as an IP range
  */
 public record CostAccount(Object group, Object holder) {
-  /**
-   * Returns the account to which the resource use of untrusted peers in this IP range is charged.
-   * Accounts in the same subnet form one group and split that group's budget.
-   */
-  public static CostAccount of(AddressRange range) {
-    return new CostAccount(range.subnet(), range);
-  }
-
   /**
    * Returns an account that forms a group of its own. CPU and memory budgets are divided equally
    * among groups, so this account gets a whole group's part. {@code holder} identifies the account,
