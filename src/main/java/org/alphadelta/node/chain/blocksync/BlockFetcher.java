@@ -12,6 +12,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
@@ -337,8 +338,10 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
         || !trust.get().maySync(head.chain())) {
       return;
     }
-    sync.takeDueRequest(head, clock.millis())
-        .ifPresent(
+    Stream.generate(() -> sync.takeDueRequest(head, clock.millis()))
+        .takeWhile(Optional::isPresent)
+        .map(Optional::orElseThrow)
+        .forEach(
             ask ->
                 ask.peer()
                     .send(new PeerMessage.BlocksRequest(head.kind(), ask.from(), ask.count())));

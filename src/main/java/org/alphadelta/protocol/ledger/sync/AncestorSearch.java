@@ -19,7 +19,8 @@ import org.alphadelta.core.chain.ChainId;
  *
  * <p>Two peers are asked first: the one that supplied the last proof, and the next one in
  * round-robin order. A peer can thus stay in the lead only by being the fastest. If both lack the
- * proof, or after {@link #HEDGE_MILLIS}, all other peers are asked.
+ * proof, or after {@link #HEDGE_MILLIS}, all other peers are asked. Nobody waits for a peer that
+ * has failed to supply its last proof.
  *
  * @param <P> a connection; a peer that reconnects counts as a new peer
  */
@@ -36,8 +37,13 @@ public final class AncestorSearch<P> {
 
   public record Ask<P>(P peer, AncestorQuery query) {}
 
-  /** A peer's latest request. {@code lacked} is true once it has responded without a proof. */
-  private record Request(AncestorQuery query, long sentMillis, boolean lacked) {
+  /**
+   * A peer's latest request.
+   *
+   * @param lacked whether the peer has responded without a proof
+   * @param hasFailed whether this request or the one before has brought no proof
+   */
+  private record Request(AncestorQuery query, long sentMillis, boolean lacked, boolean hasFailed) {
     boolean isOver(long nowMillis) {
       return nowMillis - sentMillis >= (lacked ? REST_MILLIS : ANSWER_MILLIS);
     }
@@ -98,7 +104,7 @@ public final class AncestorSearch<P> {
             .toList();
     for (P peer : chosen) {
       queue.addLast(peer);
-      requests.put(peer, new Request(query, nowMillis, false));
+      requests.put(peer, new Request(query, nowMillis, false, requests.containsKey(peer)));
       askedMillis = askedMillis.or(() -> Optional.of(nowMillis));
     }
     return chosen.stream().map(peer -> new Ask<>(peer, query)).toList();
@@ -106,7 +112,7 @@ public final class AncestorSearch<P> {
 
   private boolean isAwaitingFirstAskedPeers(long nowMillis) {
     return askedMillis.filter(first -> nowMillis - first < HEDGE_MILLIS).isPresent()
-        && requests.values().stream().anyMatch(one -> !one.lacked() && isGoal(one.query()));
+        && requests.values().stream().anyMatch(one -> !one.hasFailed() && isGoal(one.query()));
   }
 
   private boolean isGoal(AncestorQuery query) {
@@ -131,7 +137,7 @@ public final class AncestorSearch<P> {
     }
     Optional<Rejection> wrong = proof.flatMap(query::check);
     if (proof.isEmpty() || wrong.isPresent()) {
-      requests.put(from, new Request(query, request.sentMillis(), true));
+      requests.put(from, new Request(query, request.sentMillis(), true, true));
       return wrong;
     }
     requests.remove(from);

@@ -27,7 +27,13 @@ import org.alphadelta.protocol.ledger.block.CommittedBlock;
  * gets the same share of the time, not of the requests.
  *
  * <p>A peer that times out or sends useless blocks is suspended, with exponential backoff. A
- * suspended peer is asked only if all other peers that claim to be ahead are suspended too.
+ * suspended peer is asked only if no other peer that claims to be ahead can be asked.
+ *
+ * <p>A pending request holds up those to other peers, with two exceptions. A peer that has failed
+ * since its last good blocks holds up only peers that still owe a response themselves, so that a
+ * slow link is not flooded. And a peer that has got ahead since the request was sent waits for at
+ * most {@link #HEDGE_MILLIS}. Otherwise a false claim would get every new block requested in
+ * advance, and its sender could deliver each just before the timeout.
  *
  * <p>Committee members and configured peers are preferred, because an attacker can create any
  * number of other peers. Another peer is asked only if no preferred peer is available, and waiting
@@ -50,6 +56,7 @@ public final class BlockSync<P> {
    */
   static final long PATIENCE_MILLIS = 400;
 
+  static final long HEDGE_MILLIS = 300;
   static final long ANSWER_MILLIS = 3_000;
   static final long REST_MILLIS = 3_000;
   private static final int MAX_DOUBLINGS = 4;
@@ -106,7 +113,8 @@ public final class BlockSync<P> {
   /** A buffered batch. {@code lastHeight} is the end of the response that contained it. */
   private record Offer<P>(BlockBatch batch, Optional<P> from, long lastHeight) {}
 
-  private record Asked<P>(P peer, long untilMillis) {}
+  /** A request that has not timed out. {@code claimants} were ahead when it was sent. */
+  private record Pending<P>(long sentMillis, List<P> claimants) {}
 
   private final Predicate<PublicKey> own;
   private final Predicate<P> untrusted;
@@ -118,7 +126,7 @@ public final class BlockSync<P> {
   private final Map<P, Long> lacks = new LinkedHashMap<>();
 
   private final Deque<Offer<P>> offers = new ArrayDeque<>();
-  private Optional<Asked<P>> asked = Optional.empty();
+  private final Map<P, Pending<P>> pending = new LinkedHashMap<>();
   private boolean endsAtSplit;
   private boolean wasLastBlockFetched;
   private long turns;
@@ -156,11 +164,11 @@ public final class BlockSync<P> {
 
   public void onPeerLeft(P peer) {
     // Hanging up just before the timeout must not spare a validator its suspension.
-    asked.filter(a -> a.peer().equals(peer)).ifPresent(a -> suspend(peer, a.untilMillis()));
+    Optional.ofNullable(pending.remove(peer))
+        .ifPresent(request -> suspend(peer, request.sentMillis() + ANSWER_MILLIS));
     states.remove(peer);
     standings.remove(peer);
     lacks.remove(peer);
-    asked = asked.filter(a -> !a.peer().equals(peer));
   }
 
   /** Returns the peers to notify when this node has a new block. */
@@ -240,10 +248,10 @@ public final class BlockSync<P> {
 
   /**
    * Returns the block request to send to a peer now, if any. Call it periodically and after each
-   * response.
+   * response, until it returns none.
    */
   public Optional<Ask<P>> takeDueRequest(ChainHead head, long nowMillis) {
-    failRequestIfTimedOut(nowMillis);
+    failTimedOutRequests(nowMillis);
     if (hasEndedByUpgrade(head) || !canBufferAnotherResponse(head)) {
       return Optional.empty();
     }
@@ -252,16 +260,20 @@ public final class BlockSync<P> {
       patientSinceMillis = nowMillis;
     }
     boolean patient = nowMillis - patientSinceMillis < PATIENCE_MILLIS;
+    long above = have + (patient ? 1 : 0);
+    List<P> claimants =
+        states.entrySet().stream()
+            .filter(e -> e.getValue().claim() > above)
+            .map(Map.Entry::getKey)
+            .toList();
     Optional<P> chosen =
-        choosePeer(have + (patient ? 1 : 0), nowMillis)
-            .filter(peer -> offers.isEmpty() || !untrusted.test(peer))
-            .filter(this::isRequestSlotFreeFor);
+        choosePeer(claimants, nowMillis).filter(peer -> offers.isEmpty() || !untrusted.test(peer));
     chosen.ifPresent(
         peer -> {
           states.computeIfPresent(peer, (p, s) -> new PeerState(s.claim(), have + 1, nowMillis));
           turns = Math.max(turns, schedulingStateOf(peer).turn + 1);
           schedulingStateOf(peer).turn = turns++;
-          asked = Optional.of(new Asked<>(peer, nowMillis + ANSWER_MILLIS));
+          pending.put(peer, new Pending<>(nowMillis, claimants));
         });
     return chosen.map(peer -> new Ask<>(peer, have + 1, BlockBatch.MAX_BLOCKS));
   }
@@ -278,32 +290,49 @@ public final class BlockSync<P> {
     return offers.isEmpty() ? head.height() : offers.getLast().lastHeight();
   }
 
-  private boolean isRequestSlotFreeFor(P peer) {
-    return asked.isEmpty() || (untrusted.test(asked.get().peer()) && !untrusted.test(peer));
+  private boolean isSuspended(P peer, long nowMillis) {
+    return schedulingStateOf(peer).suspendedUntilMillis > nowMillis;
   }
 
-  private void failRequestIfTimedOut(long nowMillis) {
-    Optional<Asked<P>> late = asked.filter(a -> nowMillis >= a.untilMillis());
-    late.ifPresent(a -> onPeerFailed(a.peer(), nowMillis));
-    asked = late.isPresent() ? Optional.empty() : asked;
+  private boolean isHeldUp(P peer, long nowMillis) {
+    return pending.entrySet().stream()
+        .anyMatch(request -> holdsUp(request.getKey(), request.getValue(), peer, nowMillis));
   }
 
-  private Optional<P> choosePeer(long above, long nowMillis) {
-    List<P> claimants =
-        states.entrySet().stream()
-            .filter(e -> e.getValue().claim() > above)
-            .map(Map.Entry::getKey)
+  private boolean holdsUp(P asked, Pending<P> request, P other, long nowMillis) {
+    if (untrusted.test(asked) && !untrusted.test(other) && !isSuspended(other, nowMillis)) {
+      return false;
+    }
+    if (schedulingStateOf(asked).failures > 0 && !awaits(other)) {
+      return false;
+    }
+    return nowMillis - request.sentMillis() < HEDGE_MILLIS || request.claimants().contains(other);
+  }
+
+  private void failTimedOutRequests(long nowMillis) {
+    for (Map.Entry<P, Pending<P>> request : List.copyOf(pending.entrySet())) {
+      if (nowMillis - request.getValue().sentMillis() >= ANSWER_MILLIS) {
+        pending.remove(request.getKey());
+        onPeerFailed(request.getKey(), nowMillis);
+      }
+    }
+  }
+
+  private Optional<P> choosePeer(List<P> claimants, long nowMillis) {
+    List<P> free =
+        claimants.stream()
+            .filter(peer -> !pending.containsKey(peer) && !isHeldUp(peer, nowMillis))
             .toList();
     Optional<P> awake =
-        claimants.stream()
-            .filter(peer -> schedulingStateOf(peer).suspendedUntilMillis <= nowMillis)
+        free.stream()
+            .filter(peer -> !isSuspended(peer, nowMillis))
             .min(
                 Comparator.<P, Boolean>comparing(untrusted::test)
                     .thenComparingLong(peer -> schedulingStateOf(peer).turn));
     if (awake.isPresent() || nowMillis < silentUntilMillis) {
       return awake;
     }
-    return claimants.stream()
+    return free.stream()
         .min(Comparator.comparingLong(peer -> schedulingStateOf(peer).suspendedUntilMillis));
   }
 
@@ -329,7 +358,7 @@ public final class BlockSync<P> {
     }
     long from = request.askedFrom();
     states.put(peer, new PeerState(request.claim(), 0, 0));
-    asked = asked.filter(a -> !a.peer().equals(peer));
+    pending.remove(peer);
     if (from >= head.nextHeight() && consecutiveBatches(blocks, from).isEmpty()) {
       lacks.put(peer, from);
       states.put(peer, new PeerState(0, 0, 0));

@@ -122,6 +122,23 @@ class BlockFetcherTest extends ActorSystemTest {
   }
 
   @Test
+  void aValidatorThatHasFailedHoldsUpNoRequestToAnotherPeer() {
+    FakePeer byzantine = peer("byzantine", PeerClass.MEMBER, Long.MAX_VALUE);
+    byzantine.hears(BlocksRequest.class);
+    ChainStatus lie = new ChainStatus(ChainKind.ALPHA, Long.MAX_VALUE, chains.alpha.hash(), 0);
+    nanos.addAndGet(Duration.ofSeconds(3).toNanos());
+    byzantine.says(lie).isHandled(2); // the request has timed out
+    nanos.addAndGet(Duration.ofSeconds(3).toNanos());
+    byzantine.says(lie).hears(BlocksRequest.class);
+
+    FakePeer honest = peer("honest", 4);
+
+    honest.hears(BlocksRequest.class);
+    honest.says(answer(block(1)));
+    reaches(1);
+  }
+
+  @Test
   void chargesForBlocksThatItDidNotRequest() {
     FakePeer byzantine = peer("byzantine", 4);
     byzantine.hears(BlocksRequest.class);

@@ -118,4 +118,15 @@ class AncestorSearchTest {
     search.findHashOrSetGoal(3, TOP);
     assertThat(asked(peers, 0)).containsExactly("fast", "slower");
   }
+
+  @Test
+  void nobodyWaitsForPeersThatHaveFailedBefore() {
+    search.findHashOrSetGoal(1, TOP);
+    assertThat(asked(List.of("silent", "mute"), 0)).hasSize(2);
+    List<String> peers = List.of("silent", "mute", "honest");
+    search.findHashOrSetGoal(2, TOP);
+
+    assertThat(asked(peers, AncestorSearch.ANSWER_MILLIS)).containsExactly("silent", "mute");
+    assertThat(asked(peers, AncestorSearch.ANSWER_MILLIS)).containsExactly("honest");
+  }
 }

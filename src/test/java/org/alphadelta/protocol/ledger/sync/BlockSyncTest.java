@@ -447,4 +447,76 @@ class BlockSyncTest {
     }
     assertThat(asked).containsOnlyOnce("byzantine");
   }
+
+  /**
+   * Makes a block each second for five minutes, and returns the longest time from the announcement
+   * of a block to its request, after the first minute. The Byzantine peer claims a great height.
+   */
+  private long longestDelay(boolean byzantineAnswersJustInTime) {
+    chains.alphaTo(300);
+    List<CommittedBlock> blocks = TestChains.committed(chains.alphaBlocks);
+    joined("byzantine", FAR);
+    joined("honest", 0);
+    ChainHead head = genesis;
+    int askedFrom = 0;
+    long askedMillis = 0;
+    int lies = 0;
+    long longest = 0;
+    for (long now = 0; now < 300_000; now += 50) {
+      int tip = (int) (now / 1_000);
+      sync.onHeightClaimed("honest", tip);
+      if (byzantineAnswersJustInTime && askedFrom > 0 && now == askedMillis + 2_900) {
+        sync.onResponse("byzantine", blocks.subList(askedFrom - 1, tip), head, now);
+      }
+      Optional<String> asked = due(head, now);
+      if (asked.equals(Optional.of("byzantine"))) {
+        askedFrom = (int) head.nextHeight();
+        askedMillis = now;
+        lies++;
+      } else if (asked.isPresent()) {
+        sync.onResponse("honest", blocks.subList((int) head.height(), tip), head, now);
+      }
+      while (sync.nextBatch(head).isPresent()) {
+        head = chains.alphaHeads.get((int) head.nextHeight());
+        longest = now < 60_000 ? 0 : Math.max(longest, now - head.height() * 1_000);
+        sync.onHeadAdvanced(head, now);
+      }
+    }
+    assertThat(lies).isGreaterThan(10);
+    assertThat(head.height()).isGreaterThan(295);
+    return longest;
+  }
+
+  @Test
+  void aPeerThatClaimsAGreatHeightAndNeverAnswersDelaysNoBlock() {
+    assertThat(longestDelay(false)).isLessThanOrEqualTo(50);
+  }
+
+  @Test
+  void aPeerThatClaimsAGreatHeightAndAnswersJustInTimeDelaysBlocksOnlyBriefly() {
+    assertThat(longestDelay(true)).isLessThanOrEqualTo(BlockSync.HEDGE_MILLIS);
+  }
+
+  @Test
+  void aPeerThatHasRestedAfterAFailureHoldsUpNobody() {
+    joined("byzantine", FAR);
+    due(genesis, START);
+    due(genesis, START + BlockSync.ANSWER_MILLIS);
+    joined("honest", 9);
+    long rested = START + BlockSync.ANSWER_MILLIS + BlockSync.REST_MILLIS;
+
+    assertThat(due(genesis, rested)).contains("byzantine");
+    assertThat(due(genesis, rested)).contains("honest");
+    assertThat(due(genesis, rested)).isEmpty();
+  }
+
+  @Test
+  void peersThatAllOweAResponseAreAskedOneAtATime() {
+    List.of("a", "b", "c").forEach(peer -> joined(peer, 9));
+    int requests = 0;
+    for (long now = START; now < START + 20 * BlockSync.ANSWER_MILLIS; now += 50) {
+      requests += due(genesis, now).isPresent() ? 1 : 0;
+    }
+    assertThat(requests).isBetween(15, 22);
+  }
 }
