@@ -22,7 +22,7 @@ record CheckedAttestations(
     PeerConnection from = message.connection();
     checks.verifyAsync(
         from.peerClass(),
-        from.quotaOwnerName(),
+        from.costAccount(),
         claims,
         SignedAttestation::verify,
         result -> replyTo.tell(wrap.apply(new CheckedAttestations(message, result))));

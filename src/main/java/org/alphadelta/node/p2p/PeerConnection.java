@@ -8,10 +8,12 @@ import java.util.Optional;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.node.p2p.budget.AddressRange;
 import org.alphadelta.node.p2p.socket.RoundTrip;
 import org.alphadelta.node.p2p.socket.SharedFrame;
 import org.alphadelta.node.p2p.socket.SocketLoop;
 import org.alphadelta.node.p2p.tunnel.Neighbor;
+import org.alphadelta.node.runtime.CostAccount;
 import org.alphadelta.node.runtime.LocalMessage;
 import org.alphadelta.protocol.wire.Cost;
 import org.alphadelta.protocol.wire.GoodbyeReason;
@@ -258,6 +260,19 @@ public record PeerConnection(
    */
   public String quotaOwnerName() {
     return quotaKey().orElse(nodeKey).hex();
+  }
+
+  /**
+   * Returns the account that pays for this peer's queued work. A validator's connections and
+   * sentries have the same. Node keys cost nothing, so an untrusted inbound peer pays by address.
+   */
+  public CostAccount costAccount() {
+    Optional<PublicKey> validator = quotaKey();
+    return standing
+        .range()
+        .filter(range -> validator.isEmpty() && peerClass() == PeerClass.UNTRUSTED)
+        .map(AddressRange::costAccount)
+        .orElseGet(() -> CostAccount.single(validator.orElse(nodeKey)));
   }
 
   /** An event of a connection, sent to each {@link Recipient}. */

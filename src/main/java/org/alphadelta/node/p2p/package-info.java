@@ -8,7 +8,7 @@
  *
  * <p>Peers fall into three classes: committee members ({@code MEMBER}), peers that the operator
  * configured ({@code PINNED}) and untrusted peers ({@code UNTRUSTED}). Each class has its own
- * limits.
+ * limits. Work that is queued for them shares its time through {@code node/runtime/PeerWork}.
  *
  * <p>This package must not interpret chain and genesis messages. Start reading at {@link
  * org.alphadelta.node.p2p.Peer}.

@@ -5,10 +5,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.alphadelta.core.MonotonicClock;
-import org.alphadelta.protocol.wire.PeerClass;
+import org.alphadelta.node.runtime.PeerWork.Turn;
 
 /**
- * Threads that take turns from one {@link FairQueue}, and charge it their CPU time. They start when
+ * Threads that take turns from one {@link PeerWork}, and charge it their CPU time. They start when
  * there is work for them and end when they are idle. Thread-safe.
  */
 final class CheckThreads {
@@ -19,14 +19,14 @@ final class CheckThreads {
   private final int most;
   private final MonotonicClock clock;
   private final LongSupplier cpuNanos;
-  private final FairQueue<BooleanSupplier> queue;
+  private final PeerWork<BooleanSupplier> queue;
   private int running;
 
   /** Creates up to {@code most} threads that share the budgets of {@code queue}. */
   CheckThreads(
       String name,
       int most,
-      FairQueue<BooleanSupplier> queue,
+      PeerWork<BooleanSupplier> queue,
       MonotonicClock clock,
       LongSupplier cpuNanos) {
     this.name = name;
@@ -36,33 +36,39 @@ final class CheckThreads {
     this.queue = queue;
   }
 
-  /** Queues work. {@code step} runs once in each of the peer's turns, until it returns false. */
-  synchronized void add(PeerClass from, String peer, BooleanSupplier step) {
-    queue.add(from, peer, step);
+  /** Queues work. Its step runs once in each of the account's turns, until it returns false. */
+  synchronized void add(Turn<BooleanSupplier> turn) {
+    queue.add(turn, clock.nanos());
+    wakeThread();
+  }
+
+  /**
+   * Runs brief work of a single step on the calling thread, unless it would overtake others or
+   * exceed the budget.
+   */
+  void runInlineOrEnqueue(Turn<BooleanSupplier> turn) {
+    if (addAndTryTakeAtOnce(turn)) {
+      runAndCharge(turn, cpuNanos.getAsLong());
+    }
+  }
+
+  private synchronized boolean addAndTryTakeAtOnce(Turn<BooleanSupplier> turn) {
+    FairQueue<Turn<BooleanSupplier>> own = queue.queue(turn.from());
+    long now = clock.nanos();
+    boolean isFirst = own.isEmpty();
+    queue.add(turn, now);
+    if (isFirst && own.poll(now).isPresent()) {
+      return true;
+    }
+    wakeThread();
+    return false;
+  }
+
+  private synchronized void wakeThread() {
     notify(); // Any thread can do the work, so waking one is enough.
     if (running < most) {
       startThread();
     }
-  }
-
-  /**
-   * Runs brief work on the calling thread, unless it would overtake others or exceed the budget.
-   */
-  void runInlineOrEnqueue(PeerClass from, String peer, BooleanSupplier step) {
-    if (canRunNow(from)) {
-      long before = cpuNanos.getAsLong();
-      boolean more = step.getAsBoolean();
-      chargeAndRequeue(
-          new FairQueue.Turn<>(from, peer, step), false, cpuNanos.getAsLong() - before);
-      if (!more) {
-        return;
-      }
-    }
-    add(from, peer, step);
-  }
-
-  private synchronized boolean canRunNow(PeerClass from) {
-    return queue.canRunNow(from, clock.nanos());
   }
 
   private void startThread() {
@@ -72,13 +78,10 @@ final class CheckThreads {
 
   private void run() {
     try {
-      Optional<FairQueue.Turn<BooleanSupplier>> turn = awaitWork();
+      Optional<Turn<BooleanSupplier>> turn = awaitWork();
       long chargedNanos = cpuNanos.getAsLong();
       while (turn.isPresent()) {
-        boolean more = turn.get().work().getAsBoolean();
-        long usedNanos = cpuNanos.getAsLong() - chargedNanos;
-        chargedNanos += usedNanos;
-        chargeAndRequeue(turn.get(), more, usedNanos);
+        chargedNanos = runAndCharge(turn.get(), chargedNanos);
         turn = awaitWork();
       }
     } catch (InterruptedException e) {
@@ -89,11 +92,10 @@ final class CheckThreads {
   }
 
   /** Waits for the next piece of work. Returns empty after the idle timeout. */
-  private synchronized Optional<FairQueue.Turn<BooleanSupplier>> awaitWork()
-      throws InterruptedException {
+  private synchronized Optional<Turn<BooleanSupplier>> awaitWork() throws InterruptedException {
     long idleFrom = clock.nanos();
     long now = idleFrom;
-    Optional<FairQueue.Turn<BooleanSupplier>> next = queue.poll(now);
+    Optional<Turn<BooleanSupplier>> next = queue.poll(now);
     while (next.isEmpty() && now - idleFrom < IDLE_NANOS) {
       long pause = queue.delayUntilNextNanos(now).orElse(IDLE_NANOS);
       wait(pause / 1_000_000, (int) (pause % 1_000_000));
@@ -103,12 +105,26 @@ final class CheckThreads {
     return next;
   }
 
-  private synchronized void chargeAndRequeue(
-      FairQueue.Turn<BooleanSupplier> turn, boolean more, long usedNanos) {
-    queue.charge(turn.from(), usedNanos, clock.nanos());
-    if (more) {
-      queue.requeue(turn);
+  /** Runs one step, and charges the thread's CPU time since {@code fromNanos}. Returns its end. */
+  private long runAndCharge(Turn<BooleanSupplier> turn, long fromNanos) {
+    boolean more = false;
+    long untilNanos;
+    try {
+      more = turn.work().getAsBoolean();
+    } finally {
+      untilNanos = cpuNanos.getAsLong();
+      requeueAndCharge(turn, more, untilNanos - fromNanos);
     }
+    return untilNanos;
+  }
+
+  private synchronized void requeueAndCharge(
+      Turn<BooleanSupplier> turn, boolean more, long usedNanos) {
+    long now = clock.nanos();
+    if (more) { // first, so that the account keeps its credit
+      queue.queue(turn.from()).addFirst(turn.account(), turn, now);
+    }
+    queue.charge(turn, usedNanos, now);
   }
 
   /**

@@ -7,11 +7,13 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
- * A fair queue with two levels of round-robin. It rotates over groups (such as subnets), and within
- * each group over accounts (such as IP ranges). Each item is added with a {@link CostAccount} that
- * names its group and account.
+ * A queue with two levels of round-robin. It rotates over groups (such as subnets), and within each
+ * group over accounts (such as IP ranges). Each item is added with a {@link CostAccount} that names
+ * its group and account. It is fair only if all items cost about the same. Otherwise use a {@link
+ * FairQueue}.
  */
 public final class GroupedQueue<T> {
   private final Map<Object, Map<Object, Deque<T>>> groups = new LinkedHashMap<>();
@@ -33,32 +35,57 @@ public final class GroupedQueue<T> {
   }
 
   public void add(CostAccount account, T item) {
-    groups
-        .computeIfAbsent(account.group(), group -> new LinkedHashMap<>())
-        .computeIfAbsent(account.holder(), holder -> new ArrayDeque<>())
-        .add(item);
+    itemsOf(account).addLast(item);
   }
 
-  /** Returns the next item without removing it. The queue must not be empty. */
-  public T peek() {
-    return firstEntry(firstEntry(groups).getValue()).getValue().getFirst();
+  void addFirst(CostAccount account, T item) {
+    itemsOf(account).addFirst(item);
+  }
+
+  private Deque<T> itemsOf(CostAccount account) {
+    return groups
+        .computeIfAbsent(account.group(), group -> new LinkedHashMap<>())
+        .computeIfAbsent(account.holder(), holder -> new ArrayDeque<>());
   }
 
   /**
    * Removes the next item, round-robin over groups (such as subnets) and then over the accounts in
-   * each group.
+   * each group. The queue must not be empty.
    */
   public T removeNext() {
-    Map.Entry<Object, Map<Object, Deque<T>>> group = firstEntry(groups);
-    Map.Entry<Object, Deque<T>> holder = firstEntry(group.getValue());
-    T item = holder.getValue().remove();
-    group.getValue().remove(holder.getKey());
-    if (!holder.getValue().isEmpty()) {
-      group.getValue().put(holder.getKey(), holder.getValue());
+    return removeNext(account -> true).orElseThrow();
+  }
+
+  /** Like {@link #removeNext()}, but skips the accounts that are not due. They keep their place. */
+  Optional<T> removeNext(Predicate<CostAccount> isDue) {
+    return findAccount(isDue).map(this::removeFirstAndRotate);
+  }
+
+  boolean hasAccount(Predicate<CostAccount> test) {
+    return findAccount(test).isPresent();
+  }
+
+  private Optional<CostAccount> findAccount(Predicate<CostAccount> test) {
+    for (Map.Entry<Object, Map<Object, Deque<T>>> group : groups.entrySet()) {
+      for (Object holder : group.getValue().keySet()) {
+        CostAccount account = new CostAccount(group.getKey(), holder);
+        if (test.test(account)) {
+          return Optional.of(account);
+        }
+      }
     }
-    groups.remove(group.getKey());
-    if (!group.getValue().isEmpty()) {
-      groups.put(group.getKey(), group.getValue());
+    return Optional.empty();
+  }
+
+  private T removeFirstAndRotate(CostAccount account) {
+    Map<Object, Deque<T>> holders = Objects.requireNonNull(groups.remove(account.group()));
+    Deque<T> own = Objects.requireNonNull(holders.remove(account.holder()));
+    T item = own.remove();
+    if (!own.isEmpty()) {
+      holders.put(account.holder(), own);
+    }
+    if (!holders.isEmpty()) {
+      groups.put(account.group(), holders);
     }
     return item;
   }
@@ -93,10 +120,6 @@ public final class GroupedQueue<T> {
 
   private static int size(Map<Object, ? extends Deque<?>> holders) {
     return holders.values().stream().mapToInt(Deque::size).sum();
-  }
-
-  private static <V> Map.Entry<Object, V> firstEntry(Map<Object, V> turns) {
-    return turns.entrySet().iterator().next();
   }
 
   private static <V> Map.Entry<Object, V> lastMaxEntry(Map<Object, V> turns, Comparator<V> order) {

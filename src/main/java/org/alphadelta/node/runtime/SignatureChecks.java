@@ -19,8 +19,8 @@ import org.alphadelta.protocol.wire.PeerClass;
  * dedicated thread, so that untrusted peers cannot keep an actor busy. Consensus messages are not
  * verified here.
  *
- * <p>Peers are served round-robin, one signature at a time, within the CPU budgets of a {@link
- * FairQueue}. The node's verifier caches valid signatures, so an actor can later verify the same
+ * <p>Peers are served one signature at a time, and share the CPU budgets of a {@link PeerWork} by
+ * time. The node's verifier caches valid signatures, so an actor can later verify the same
  * signature again at no cost.
  *
  * <p>Transfers from members and local clients have further threads, one for each core.
@@ -76,14 +76,14 @@ public final class SignatureChecks {
         new CheckThreads(
             "adn-signature-checks",
             1,
-            new FairQueue<>(PERCENT, demand, clock.nanos()),
+            new PeerWork<>(PERCENT, demand, clock.nanos()),
             clock,
             cpuNanos);
     this.allCores =
         new CheckThreads(
             "adn-transfer-checks",
             cores,
-            new FairQueue<>(cores * PERCENT_OF_EACH_CORE, demand, clock.nanos()),
+            new PeerWork<>(cores * PERCENT_OF_EACH_CORE, demand, clock.nanos()),
             clock,
             cpuNanos);
   }
@@ -101,12 +101,22 @@ public final class SignatureChecks {
    */
   public <T> void verifyAsync(
       PeerClass from,
-      String peer,
+      CostAccount account,
       List<T> claims,
       BiPredicate<T, SignatureVerifier> rule,
       Consumer<Checked<T>> then) {
     Work<T> work = new Work<>(List.copyOf(claims), rule, then);
-    oneCore.add(from, peer, () -> work.verifyNext(verifier));
+    oneCore.add(new PeerWork.Turn<>(from, account, () -> work.verifyNext(verifier)));
+  }
+
+  /** Like the other {@code verifyAsync}, for a sender that is a group of its own. */
+  public <T> void verifyAsync(
+      PeerClass from,
+      String sender,
+      List<T> claims,
+      BiPredicate<T, SignatureVerifier> rule,
+      Consumer<Checked<T>> then) {
+    verifyAsync(from, CostAccount.single(sender), claims, rule, then);
   }
 
   /**
@@ -140,10 +150,11 @@ public final class SignatureChecks {
             }
             return false;
           };
+      var turn = new PeerWork.Turn<>(PeerClass.MEMBER, CostAccount.single(peer), step);
       if (claims.size() <= FEW) {
-        allCores.runInlineOrEnqueue(PeerClass.MEMBER, peer, step);
+        allCores.runInlineOrEnqueue(turn);
       } else {
-        allCores.add(PeerClass.MEMBER, peer, step);
+        allCores.add(turn);
       }
     }
   }

@@ -108,7 +108,7 @@ class SignatureChecksTest {
             verifier, ProcessorDemand.alwaysBusy(), () -> 0, SignatureChecks::threadCpuNanos);
     BiPredicate<Integer, SignatureVerifier> preempted =
         (claim, with) -> {
-          Uninterruptibles.sleepUninterruptibly(Duration.ofNanos(FairQueue.BURST_NANOS));
+          Uninterruptibles.sleepUninterruptibly(Duration.ofNanos(PeerWork.BURST_NANOS));
           return true;
         };
     CountDownLatch done = new CountDownLatch(1);
@@ -144,7 +144,7 @@ class SignatureChecksTest {
     AtomicLong worked = new AtomicLong();
     SignatureChecks timed =
         new SignatureChecks(verifier, ProcessorDemand.alwaysBusy(), now::get, worked::get);
-    long costNanos = FairQueue.BURST_NANOS * Runtime.getRuntime().availableProcessors();
+    long costNanos = PeerWork.BURST_NANOS * Runtime.getRuntime().availableProcessors();
     List<CompletableFuture<Thread>> threads =
         List.of(new CompletableFuture<>(), new CompletableFuture<>());
     for (CompletableFuture<Thread> thread : threads) {

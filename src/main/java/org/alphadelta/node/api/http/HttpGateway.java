@@ -100,9 +100,11 @@ public final class HttpGateway {
     double share = policy.timePercent() / 100.0;
     MonotonicClock clock = MonotonicClock.system();
     this.turns =
-        new Turns(new ClientTimeShare(share, demand, clock), clock, Turns.QUERY_SLOT_TIMEOUT);
-    this.reading = new ClientTimeShare(share / READING_PART, demand, clock);
-    this.vital = new ClientTimeShare(share / VITAL_PART, ProcessorDemand.alwaysBusy(), clock);
+        new Turns(
+            ClientTimeShare.ofProcessor(share, demand, clock), clock, Turns.QUERY_SLOT_TIMEOUT);
+    this.reading = ClientTimeShare.ofProcessor(share / READING_PART, demand, clock);
+    this.vital =
+        ClientTimeShare.ofProcessor(share / VITAL_PART, ProcessorDemand.alwaysBusy(), clock);
   }
 
   ClientPolicy policy() {

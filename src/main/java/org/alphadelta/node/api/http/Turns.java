@@ -23,6 +23,12 @@ final class Turns {
   /** An estimate of the actors' work for one query. */
   static final long QUERY_NANOS = 1_000_000;
 
+  /** An estimate for copying, encrypting and writing one byte of a response, after the turn. */
+  static final long BYTE_NANOS = 5;
+
+  /** The most local submissions, remote submissions or remote queries inside the node. */
+  static final int SLOTS = 4;
+
   /** How long a query waits for a slot. A node that hangs frees slots only very slowly. */
   static final Duration QUERY_SLOT_TIMEOUT = Duration.ofSeconds(10);
 
@@ -35,14 +41,16 @@ final class Turns {
   private final MonotonicClock clock;
   private final Duration querySlotTimeout;
   private final Semaphore served = new Semaphore(MAX_SERVED, true);
-  private final SubmissionSlots localSlots = new SubmissionSlots();
-  private final SubmissionSlots remoteSlots = new SubmissionSlots();
-  private final SubmissionSlots querySlots = new SubmissionSlots();
+  private final Semaphore localSlots = new Semaphore(SLOTS, true);
+  private final ClientTimeShare remoteSlots;
+  private final ClientTimeShare querySlots;
 
   Turns(ClientTimeShare share, MonotonicClock clock, Duration querySlotTimeout) {
     this.share = share;
     this.clock = clock;
     this.querySlotTimeout = querySlotTimeout;
+    this.remoteSlots = ClientTimeShare.ofSlots(SLOTS, clock);
+    this.querySlots = ClientTimeShare.ofSlots(SLOTS, clock);
   }
 
   /**
@@ -52,11 +60,14 @@ final class Turns {
    *     served
    * @throws ProblemException if the request gets no turn
    */
-  <T> T runRateLimited(Client client, Consumer<Activity> activity, Function<Turn, T> handler) {
+  Answer runRateLimited(
+      Client client, Consumer<Activity> activity, Function<Turn, Answer> handler) {
     RequestTurn turn = new RequestTurn(client, activity);
     try {
       turn.acquire();
-      return handler.apply(turn);
+      Answer answer = handler.apply(turn);
+      turn.releaseAndCharge(answer.body().length() * BYTE_NANOS);
+      return answer;
     } finally {
       turn.releaseAndCharge(0);
     }
@@ -91,13 +102,13 @@ final class Turns {
 
     @Override
     public <T> T submit(int transactions, Supplier<CompletionStage<T>> submission) {
-      SubmissionSlots slots = client.isLocal() ? localSlots : remoteSlots;
       releaseAndCharge(transactions * TRANSACTION_NANOS);
-      acquireSlot(slots, Long.MAX_VALUE);
+      Runnable release =
+          client.isLocal() ? acquireLocalSlot() : acquireSlot(remoteSlots, Long.MAX_VALUE);
       try {
         return submission.get().toCompletableFuture().join();
       } finally {
-        slots.release();
+        release.run();
         reacquireAfterSubmission();
       }
     }
@@ -108,26 +119,40 @@ final class Turns {
         return await(question.get());
       }
       releaseAndCharge(QUERY_NANOS);
-      acquireSlot(querySlots, querySlotTimeout.toNanos());
+      Runnable release = acquireSlot(querySlots, querySlotTimeout.toNanos());
       try {
         return question.get().toCompletableFuture().join();
       } finally {
-        querySlots.release();
+        release.run();
         acquire();
       }
     }
 
-    private void acquireSlot(SubmissionSlots slots, long timeoutNanos) {
+    /** Waits for a slot, and returns the action that frees it. */
+    private Runnable acquireSlot(ClientTimeShare slots, long timeoutNanos) {
       activity.accept(Activity.QUEUED);
       try {
         if (!slots.tryAcquire(client, timeoutNanos)) {
           throw HttpGateway.BUSY.toException();
         }
-      } catch (InterruptedException e) {
+      } catch (InterruptedIOException e) {
         throw HttpGateway.BUSY.toException();
       }
       // A client that disconnects must not free the slot, because its work is still queued.
       activity.accept(Activity.SERVED);
+      long since = clock.nanos();
+      return () -> slots.releaseAndCharge(client, clock.nanos() - since);
+    }
+
+    private Runnable acquireLocalSlot() {
+      activity.accept(Activity.QUEUED);
+      try {
+        localSlots.acquire();
+      } catch (InterruptedException e) {
+        throw HttpGateway.BUSY.toException();
+      }
+      activity.accept(Activity.SERVED);
+      return localSlots::release;
     }
 
     /** Without a turn the handler still reports the result, or the client might pay again. */

@@ -17,8 +17,8 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.node.p2p.PeerConnection;
-import org.alphadelta.node.runtime.FairQueue;
 import org.alphadelta.node.runtime.LocalMessage;
+import org.alphadelta.node.runtime.PeerWork;
 import org.alphadelta.node.runtime.ProcessorDemand;
 import org.alphadelta.node.runtime.WithTimers;
 import org.alphadelta.protocol.ledger.BlockStore;
@@ -29,8 +29,8 @@ import org.alphadelta.protocol.wire.PeerMessage.ChainStatus;
 import org.alphadelta.storage.disk.StoreDamage;
 
 /**
- * Serves one chain's final blocks to peers, round-robin. This actor shares nothing with consensus
- * except the block store.
+ * Serves one chain's final blocks to peers, who share its time. This actor shares nothing with
+ * consensus except the block store.
  *
  * <p>Each peer has at most one response in flight. A request counts as unhandled until its response
  * has been written, and the node stops reading from a peer with too many unhandled messages. This
@@ -58,11 +58,12 @@ public final class BlockServer extends AbstractOnMessageBehavior<BlockServer.Com
   /** A peer may open its chain long after it has connected, and hears nothing of it until then. */
   private static final Duration ANNOUNCE_EVERY = Duration.ofSeconds(1);
 
+  /** The members' share of a core while consensus needs the processor. */
   private static final int PERCENT = 4;
 
   /**
    * The estimated CPU time in nanoseconds for encoding, encrypting and writing one response. It is
-   * charged to the CPU budget for serving blocks. That budget then allows all untrusted peers
+   * charged to the CPU budget for serving blocks. On a busy node, that allows all untrusted peers
    * together at most 20 responses a second, and all configured peers together another 20.
    */
   private static final long ANSWER_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
@@ -77,13 +78,14 @@ public final class BlockServer extends AbstractOnMessageBehavior<BlockServer.Com
   /** The queued requests of each open connection. The first request is being served. */
   private final Map<PeerConnection, Deque<PeerConnection.Received>> requests = new HashMap<>();
 
-  private final FairQueue<PeerConnection.Received> queue;
+  private final PeerWork<PeerConnection.Received> queue;
   private Optional<ChainStatus> last = Optional.empty();
-  private boolean working;
+  private boolean isServeDueInMailbox;
 
-  public static Behavior<Command> create(ChainKind kind, BlockStore store, MonotonicClock clock) {
+  public static Behavior<Command> create(
+      ChainKind kind, BlockStore store, ProcessorDemand demand, MonotonicClock clock) {
     return WithTimers.setup(
-        (context, timers) -> new BlockServer(context, timers, kind, store, clock));
+        (context, timers) -> new BlockServer(context, timers, kind, store, demand, clock));
   }
 
   private BlockServer(
@@ -91,13 +93,14 @@ public final class BlockServer extends AbstractOnMessageBehavior<BlockServer.Com
       TimerScheduler<Command> timers,
       ChainKind kind,
       BlockStore store,
+      ProcessorDemand demand,
       MonotonicClock clock) {
     super(context);
     this.kind = kind;
     this.store = store;
     this.clock = clock;
     this.timers = timers;
-    this.queue = new FairQueue<>(PERCENT, ProcessorDemand.alwaysBusy(), clock.nanos());
+    this.queue = new PeerWork<>(PERCENT, demand, clock.nanos());
   }
 
   @Override
@@ -108,7 +111,7 @@ public final class BlockServer extends AbstractOnMessageBehavior<BlockServer.Com
       case Announce announce -> last = Optional.of(announce.last());
       case AnnounceDue due -> broadcastStatusIfChainEnded(requests.keySet());
       case ServeDue due -> {
-        working = false;
+        isServeDueInMailbox = false;
         queue.poll(clock.nanos()).ifPresent(this::serveRequest);
         scheduleNextResponse();
       }
@@ -128,7 +131,6 @@ public final class BlockServer extends AbstractOnMessageBehavior<BlockServer.Com
         if (dropped != null) {
           dropped.forEach(PeerConnection.Received::acknowledge);
         }
-        queue.removeIf(request -> request.connection().equals(connection));
       }
       case PeerConnection.Received received -> onRequest(received);
     }
@@ -158,7 +160,9 @@ public final class BlockServer extends AbstractOnMessageBehavior<BlockServer.Com
 
   private void enqueue(PeerConnection.Received request) {
     PeerConnection connection = request.connection();
-    queue.add(connection.peerClass(), connection.quotaOwnerName(), request);
+    queue.add(
+        new PeerWork.Turn<>(connection.peerClass(), connection.costAccount(), request),
+        clock.nanos());
     scheduleNextResponse();
   }
 
@@ -178,32 +182,36 @@ public final class BlockServer extends AbstractOnMessageBehavior<BlockServer.Com
    */
   private void scheduleNextResponse() {
     Optional<Long> pause = queue.delayUntilNextNanos(clock.nanos());
-    if (!working && pause.isPresent()) {
-      working = true;
-      if (pause.get() == 0) {
-        getContext().getSelf().tell(new ServeDue());
-      } else {
-        timers.startSingleTimer(new ServeDue(), Duration.ofNanos(pause.get()));
-      }
+    if (isServeDueInMailbox || pause.isEmpty()) {
+      return;
+    }
+    if (pause.get() == 0) {
+      isServeDueInMailbox = true;
+      timers.cancel(new ServeDue());
+      getContext().getSelf().tell(new ServeDue());
+    } else {
+      timers.startSingleTimer(new ServeDue(), Duration.ofNanos(pause.get()));
     }
   }
 
   /**
-   * Reads the requested blocks and sends them to the peer. The time spent is charged to the CPU
-   * budget of the peer's class (for example, all untrusted peers). Later requests from that class
-   * wait if the budget is used up. The {@link Cost} of the request has already paid for one quick
-   * read of each block.
+   * Reads the requested blocks, sends them to the peer, and charges it for the time. The {@link
+   * Cost} of the request has already paid for one quick read of each block.
    */
-  private void serveRequest(FairQueue.Turn<PeerConnection.Received> turn) {
+  private void serveRequest(PeerWork.Turn<PeerConnection.Received> turn) {
+    PeerConnection connection = turn.work().connection();
     long begun = clock.nanos();
+    if (!requests.containsKey(connection)) { // it has closed while its request was queued
+      queue.charge(turn, 0, begun);
+      return;
+    }
     List<Bytes> blocks =
         turn.work().message() instanceof BlocksRequest request ? readBlocks(request) : List.of();
     long besides = ANSWER_NANOS + BYTE_NANOS * blocks.stream().mapToLong(Bytes::length).sum();
     long now = clock.nanos();
     long prepaid =
         Cost.READ.toNanos() * Math.min(turn.work().message().countItems(), blocks.size());
-    queue.charge(turn.from(), Math.max(0, now - begun - prepaid) + besides, now);
-    PeerConnection connection = turn.work().connection();
+    queue.charge(turn, Math.max(0, now - begun - prepaid) + besides, now);
     connection.send(new BlocksResponse(kind, blocks), getContext().getSelf(), new Sent(connection));
   }
 

@@ -234,7 +234,8 @@ record OpenChain(
               "adn-serving-dispatcher"),
           spawn(
               BlockServer.Command.class,
-              BlockServer.create(kind, store, environment.monotonicClock()),
+              BlockServer.create(
+                  kind, store, environment.node().processorDemand(), environment.monotonicClock()),
               "server",
               kind,
               "adn-serving-dispatcher"),

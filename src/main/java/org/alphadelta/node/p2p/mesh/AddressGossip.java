@@ -77,7 +77,7 @@ final class AddressGossip {
     }
     checks.verifyAsync(
         from.peerClass(),
-        from.quotaOwnerName(),
+        from.costAccount(),
         newEndpoints,
         SignedEndpoint::verify,
         result -> then.accept(new Checked(message, result)));

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Timeout;
 class ClientTimeShareTest {
   private final AtomicLong nanos = new AtomicLong(-5);
   private final ClientTimeShare turns =
-      new ClientTimeShare(0.25, ProcessorDemand.alwaysBusy(), nanos::get);
+      ClientTimeShare.ofProcessor(0.25, ProcessorDemand.alwaysBusy(), nanos::get);
   private final List<String> served = new CopyOnWriteArrayList<>();
 
   private Closeable take(String address) throws IOException {
@@ -75,16 +75,18 @@ class ClientTimeShareTest {
   }
 
   @Test
-  void aLongRequestDelaysAllClientsExceptLoopback() throws Exception {
+  void aLongRequestDelaysOnlyItsOwnAddress() throws Exception {
     try (Closeable first = take("10.0.0.1")) {
-      nanos.addAndGet(ClientTimeShare.BURST_NANOS / 3);
+      nanos.addAndGet(ClientTimeShare.BURST_NANOS);
     }
-    Thread next = waiting("10.0.1.1");
+    Thread next = waiting("10.0.0.1");
+    take("10.0.0.2").close();
+    take("10.0.1.1").close();
     take("127.0.0.1").close();
     take("::1").close();
     assertThat(served).isEmpty();
 
-    nanos.addAndGet(ClientTimeShare.BURST_NANOS);
+    nanos.addAndGet(ClientTimeShare.LONGEST_NANOS);
     next.join();
   }
 

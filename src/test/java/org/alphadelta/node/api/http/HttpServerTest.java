@@ -3,6 +3,7 @@ package org.alphadelta.node.api.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
 import org.junit.jupiter.api.AfterEach;
@@ -36,6 +38,7 @@ class HttpServerTest {
   private static final Answer LARGE_ANSWER = done("x".repeat(LARGE));
 
   private final CompletableFuture<Answer> never = new CompletableFuture<>();
+  private final AtomicInteger costly = new AtomicInteger();
   private final List<Socket> clients = new ArrayList<>();
   private final HttpGateway gateway =
       new HttpGateway(
@@ -44,6 +47,7 @@ class HttpServerTest {
                   HttpOperation.get("/livez", "", call -> done("alive")).asHealthCheck(),
                   HttpOperation.get("/small", "", call -> done("small")),
                   HttpOperation.get("/echo/{a}/{b}", "", call -> done(call.segments().toString())),
+                  HttpOperation.get("/costly", "", call -> workLong()),
                   HttpOperation.get("/large", "", call -> LARGE_ANSWER),
                   HttpOperation.get("/never", "", call -> RouteTable.await(never.copy())),
                   HttpOperation.post(
@@ -59,6 +63,11 @@ class HttpServerTest {
           authorization -> authorization.filter(a -> !a.equals(TOKEN)).map(a -> Answer.ok(a)));
   private final HttpServer server =
       HttpServer.listen("127.0.0.1", 0, gateway, new ConnectionEviction(40, 30), DEADLINES).serve();
+
+  private Answer workLong() {
+    Uninterruptibles.sleepUninterruptibly(Duration.ofMillis(200));
+    return done("costly " + costly.incrementAndGet());
+  }
 
   private static Answer done(String text) {
     return Answer.of(Status.OK, "text/plain", Bytes.utf8(text));
@@ -337,6 +346,21 @@ class HttpServerTest {
 
     assertThat(get("127.0.2.1", "/small")).endsWith("small");
     assertThat(System.nanoTime() - begin).isGreaterThan(ClientTimeShare.LONGEST_NANOS);
+  }
+
+  /** Counts requests and not seconds, so a slow machine cannot fail it. */
+  @Tag("slow")
+  @Test
+  void aClientWithCostlyRequestsDoesNotTakeThePort() throws IOException {
+    client("127.0.1.1", "HEAD /costly HTTP/1.1\r\nHost: x\r\n\r\n".repeat(100));
+    await().atMost(PATIENCE).until(() -> costly.get() >= 2);
+    int before = costly.get();
+
+    for (int i = 0; i < 30; i++) {
+      assertThat(get("127.0.1.2", "/small")).endsWith("small");
+    }
+
+    assertThat(costly.get() - before).isLessThan(10);
   }
 
   @Test

@@ -5,11 +5,13 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.common.net.InetAddresses;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import org.alphadelta.core.Bytes;
 import org.alphadelta.node.runtime.ProcessorDemand;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -19,7 +21,7 @@ import org.junit.jupiter.api.Timeout;
 class TurnsTest {
   private final AtomicLong nanos = new AtomicLong();
   private final ProcessorDemand demand = new ProcessorDemand(nanos::get);
-  private final ClientTimeShare share = new ClientTimeShare(0.25, demand, nanos::get);
+  private final ClientTimeShare share = ClientTimeShare.ofProcessor(0.25, demand, nanos::get);
   private Turns turns = new Turns(share, nanos::get, Duration.ofDays(1));
   private final CompletableFuture<String> reply = new CompletableFuture<>();
   private final List<String> seen = new CopyOnWriteArrayList<>();
@@ -29,10 +31,14 @@ class TurnsTest {
       turns.runRateLimited(
           TrustedProxies.NONE.resolveClient(InetAddresses.forString(address)),
           activity -> {},
-          handler);
+          turn -> handler.apply(turn) instanceof Answer answer ? answer : answer(0));
     } catch (ProblemException busy) {
       seen.add("dismissed");
     }
+  }
+
+  private static Answer answer(int bytes) {
+    return Answer.of(Status.OK, "text/plain", Bytes.of(new byte[bytes]));
   }
 
   /** Returns once the request is blocked or has ended. */
@@ -70,7 +76,7 @@ class TurnsTest {
   @Test
   void remoteQueriesAreBoundedAndTheirWaitIsFree() throws InterruptedException {
     demand.beginWork();
-    for (int i = 0; i < SubmissionSlots.SLOTS; i++) {
+    for (int i = 0; i < Turns.SLOTS; i++) {
       start("10.0.0.1", turn -> turn.query(() -> reply));
     }
     Thread surplus =
@@ -95,7 +101,7 @@ class TurnsTest {
     turns = new Turns(share, nanos::get, Duration.ZERO);
     CompletableFuture<String> first = new CompletableFuture<>();
     Thread answered = start("10.0.0.1", turn -> turn.query(() -> first));
-    for (int i = 1; i < SubmissionSlots.SLOTS; i++) {
+    for (int i = 1; i < Turns.SLOTS; i++) {
       start("10.0.0.1", turn -> turn.query(() -> reply));
     }
     start("10.0.0.2", turn -> seen.add(turn.query(() -> first)));
@@ -163,7 +169,7 @@ class TurnsTest {
   void submissionsAreBoundedAndGoRoundRobin() throws InterruptedException {
     CompletableFuture<String> first = new CompletableFuture<>();
     start("10.0.0.1", turn -> turn.submit(1, () -> first));
-    for (int i = 1; i < SubmissionSlots.SLOTS; i++) {
+    for (int i = 1; i < Turns.SLOTS; i++) {
       start("10.0.0.1", turn -> turn.submit(1, () -> reply));
     }
     Thread dismissed = submit("10.0.0.1");
@@ -179,5 +185,44 @@ class TurnsTest {
     reply.complete("reply");
 
     assertThat(seen).containsExactly("127.0.0.1", "dismissed", "10.0.0.2", "10.0.1.1", "10.0.0.3");
+  }
+
+  @Test
+  void theBytesOfAResponseAreCharged() throws InterruptedException {
+    demand.beginWork();
+    serve("10.0.0.1", turn -> answer((int) (ClientTimeShare.BURST_NANOS / Turns.BYTE_NANOS / 3)));
+    Thread paused = start("10.0.0.1", turn -> seen.add("next"));
+    assertThat(seen).isEmpty();
+    nanos.addAndGet(ClientTimeShare.BURST_NANOS);
+    paused.join();
+  }
+
+  @Test
+  void anAddressThatHasHeldAllSlotsLeavesThemToOneThatHasWaited() throws InterruptedException {
+    List<Thread> holders = new ArrayList<>();
+    for (int i = 0; i < Turns.SLOTS; i++) {
+      holders.add(start("10.0.0.1", turn -> turn.submit(1, () -> reply)));
+    }
+    CompletableFuture<String> own = new CompletableFuture<>();
+    start("10.0.1.1", turn -> turn.submit(1, () -> own));
+    List<Thread> others = new ArrayList<>();
+    for (int i = 0; i < 2 * Turns.SLOTS; i++) {
+      others.add(start("10.0.1.1", turn -> turn.submit(1, () -> own)));
+    }
+    nanos.addAndGet(ClientTimeShare.BURST_NANOS);
+    reply.complete("reply");
+    for (Thread holder : holders) {
+      holder.join();
+    }
+    Thread greedy = submit("10.0.0.1");
+
+    own.complete("reply");
+    for (Thread other : others) {
+      other.join();
+    }
+
+    assertThat(seen).isEmpty();
+    nanos.addAndGet(ClientTimeShare.BURST_NANOS);
+    greedy.join();
   }
 }

@@ -9,16 +9,21 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import org.alphadelta.Records;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.node.p2p.Peer;
+import org.alphadelta.node.p2p.PeerClassification;
 import org.alphadelta.node.p2p.PeerConnection;
+import org.alphadelta.node.p2p.budget.AddressRange;
 import org.alphadelta.node.runtime.ActorSystemRun;
 import org.alphadelta.node.runtime.ActorSystemTest;
 import org.alphadelta.node.runtime.FakePeer;
 import org.alphadelta.node.runtime.Pairs;
+import org.alphadelta.node.runtime.ProcessorDemand;
 import org.alphadelta.protocol.genesis.GenesisPair;
 import org.alphadelta.protocol.ledger.TestChains;
 import org.alphadelta.protocol.ledger.block.CommittedBlock;
+import org.alphadelta.protocol.wire.PeerClass;
 import org.alphadelta.protocol.wire.PeerMessage.BlocksRequest;
 import org.alphadelta.protocol.wire.PeerMessage.BlocksResponse;
 import org.alphadelta.protocol.wire.PeerMessage.ChainStatus;
@@ -32,6 +37,7 @@ class BlockServerTest extends ActorSystemTest {
 
   private final TestChains chains = Pairs.chains(PAIR);
   private final AtomicLong nanos = new AtomicLong();
+  private ProcessorDemand demand = ProcessorDemand.alwaysBusy();
   private LevelBlockStore store;
   private ActorRef<BlockServer.Command> server;
 
@@ -40,7 +46,7 @@ class BlockServerTest extends ActorSystemTest {
     actors = new ActorSystemRun(home);
     store = openBlockStore();
     chains.storeAlpha(store);
-    server = actors.kit.spawn(BlockServer.create(ChainKind.ALPHA, store, nanos::get));
+    server = actors.kit.spawn(BlockServer.create(ChainKind.ALPHA, store, demand, nanos::get));
   }
 
   private FakePeer peer(String name) {
@@ -108,16 +114,33 @@ class BlockServerTest extends ActorSystemTest {
     silent.isHandled(1);
   }
 
+  /** Connects from an address, with a node key of its own. */
+  private FakePeer peerAt(String address, String name) {
+    return new FakePeer(
+            actors,
+            ref ->
+                Records.with(
+                    FakePeer.connection(ref, name, PeerClass.UNTRUSTED),
+                    "standing",
+                    new PeerClassification(
+                        PeerClass.UNTRUSTED, List.of(), AddressRange.ofLiteral(address))),
+            event -> server.tell(new BlockServer.Event(event)))
+        .connects();
+  }
+
   @Test
-  void untrustedPeersShareOneCpuBudget() {
-    FakePeer first = peer("first");
+  void anAddressWaitsForItsDebtUnderAnyNodeKeyAndAnotherDoesNot() {
+    FakePeer first = peerAt("10.0.0.1", "first");
     first.says(request(1));
     first.hears(BlocksResponse.class);
-    FakePeer second = peer("second");
+    FakePeer second = peerAt("10.0.0.1", "second");
     second.says(request(1));
+    FakePeer honest = peerAt("10.0.1.1", "honest");
+    honest.says(request(1));
+    honest.hears(BlocksResponse.class);
     new FakePeer(actors, "unknown", event -> server.tell(new BlockServer.Event(event)))
         .says(request(1))
-        .isHandled(1); // so the one before waits for its timer
+        .isHandled(1); // so the timer is set
     second.hearsNothing();
     rest();
     actors.time.timePasses(Duration.ofSeconds(1));
@@ -125,9 +148,20 @@ class BlockServerTest extends ActorSystemTest {
   }
 
   @Test
+  void anIdleNodeServesWithoutPauses() {
+    demand = new ProcessorDemand(nanos::get);
+    server = actors.kit.spawn(BlockServer.create(ChainKind.ALPHA, store, demand, nanos::get));
+    FakePeer peer = peer("peer");
+    for (int i = 0; i < 30; i++) {
+      peer.says(request(1));
+      peer.reads(BlocksResponse.class);
+    }
+  }
+
+  @Test
   void theConnectionsOfAValidatorShareOneTurn() {
     BehaviorTestKit<BlockServer.Command> kit =
-        BehaviorTestKit.create(BlockServer.create(ChainKind.ALPHA, store, nanos::get));
+        BehaviorTestKit.create(BlockServer.create(ChainKind.ALPHA, store, demand, nanos::get));
     List<TestInbox<Peer.Command>> inboxes = new ArrayList<>();
     for (int validator : List.of(1, 1, 2)) {
       inboxes.add(TestInbox.create());
