@@ -10,6 +10,7 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.node.p2p.HeapShare;
+import org.alphadelta.node.runtime.CostAccount;
 import org.alphadelta.protocol.ledger.transaction.BlockLimits;
 import org.alphadelta.protocol.wire.PeerClass;
 import org.junit.jupiter.api.Test;

@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.alphadelta.node.runtime.CostAccount;
 import org.alphadelta.node.runtime.ProcessorDemand;
 import org.alphadelta.protocol.wire.PeerClass;
 import org.junit.jupiter.api.Test;
