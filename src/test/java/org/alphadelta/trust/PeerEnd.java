@@ -62,7 +62,7 @@ final class PeerEnd {
       CompletableFuture<Object> last = new CompletableFuture<>();
       checks.verifyAsync(
           connection.peerClass(),
-          connection.name(),
+          connection.costAccount(),
           List.of(),
           (claim, verifier) -> true,
           last::complete);

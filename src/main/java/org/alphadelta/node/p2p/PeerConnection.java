@@ -259,14 +259,6 @@ public record PeerConnection(
   }
 
   /**
-   * Returns the name under which the peer takes turns. A validator's connections and sentries have
-   * the same.
-   */
-  public String quotaOwnerName() {
-    return quotaKey().orElse(nodeKey).hex();
-  }
-
-  /**
    * Returns the account that pays for this peer's queued work. A validator's connections and
    * sentries have the same. Node keys cost nothing, so an untrusted inbound peer pays by address.
    */

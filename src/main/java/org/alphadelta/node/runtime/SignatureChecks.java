@@ -109,23 +109,13 @@ public final class SignatureChecks {
     oneCore.add(new PeerWork.Turn<>(from, account, () -> work.verifyNext(verifier)));
   }
 
-  /** Like the other {@code verifyAsync}, for a sender that is a group of its own. */
-  public <T> void verifyAsync(
-      PeerClass from,
-      String sender,
-      List<T> claims,
-      BiPredicate<T, SignatureVerifier> rule,
-      Consumer<Checked<T>> then) {
-    verifyAsync(from, CostAccount.single(sender), claims, rule, then);
-  }
-
   /**
    * Like {@link #verifyAsync}, but verifies slices of the items side by side. Use it only for
    * members and local clients, because items after a forged one may be verified in vain. {@code
    * rule} must be thread-safe. A few items may be verified on the calling thread.
    */
   public <T> void verifyOnAllCores(
-      String peer,
+      CostAccount account,
       List<T> claims,
       BiPredicate<T, SignatureVerifier> rule,
       Consumer<Checked<T>> then) {
@@ -150,7 +140,7 @@ public final class SignatureChecks {
             }
             return false;
           };
-      var turn = new PeerWork.Turn<>(PeerClass.MEMBER, CostAccount.single(peer), step);
+      var turn = new PeerWork.Turn<>(PeerClass.MEMBER, account, step);
       if (claims.size() <= FEW) {
         allCores.runInlineOrEnqueue(turn);
       } else {

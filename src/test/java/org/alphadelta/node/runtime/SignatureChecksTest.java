@@ -53,7 +53,11 @@ class SignatureChecksTest {
   private SignatureChecks.Checked<SignedTransaction> check(SignedTransaction... claims)
       throws InterruptedException {
     checks.verifyAsync(
-        PeerClass.UNTRUSTED, "peer", List.of(claims), SignedTransaction::verify, told::add);
+        PeerClass.UNTRUSTED,
+        CostAccount.single("peer"),
+        List.of(claims),
+        SignedTransaction::verify,
+        told::add);
     SignatureChecks.Checked<SignedTransaction> result =
         told.poll(ActorSystemRun.PATIENCE.toSeconds(), TimeUnit.SECONDS);
     assertThat(result).isNotNull();
@@ -95,7 +99,12 @@ class SignatureChecksTest {
     List<Integer> claims = Collections.nCopies(30, 1);
     CountDownLatch done = new CountDownLatch(1);
     long start = System.nanoTime();
-    slow.verifyAsync(PeerClass.UNTRUSTED, "peer", claims, costly, result -> done.countDown());
+    slow.verifyAsync(
+        PeerClass.UNTRUSTED,
+        CostAccount.single("peer"),
+        claims,
+        costly,
+        result -> done.countDown());
     assertThat(done.await(ActorSystemRun.PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
     assertThat(System.nanoTime() - start).isGreaterThan(TimeUnit.MILLISECONDS.toNanos(900));
   }
@@ -113,7 +122,11 @@ class SignatureChecksTest {
         };
     CountDownLatch done = new CountDownLatch(1);
     stopped.verifyAsync(
-        PeerClass.MEMBER, "peer", List.of(1, 2), preempted, result -> done.countDown());
+        PeerClass.MEMBER,
+        CostAccount.single("peer"),
+        List.of(1, 2),
+        preempted,
+        result -> done.countDown());
     assertThat(done.await(ActorSystemRun.PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
   }
 
@@ -122,7 +135,7 @@ class SignatureChecksTest {
     CountDownLatch waiting = new CountDownLatch(1);
     checks.verifyAsync(
         PeerClass.UNTRUSTED,
-        "bug",
+        CostAccount.single("bug"),
         List.of(1),
         (claim, with) -> {
           Thread.currentThread().setUncaughtExceptionHandler((thread, bug) -> {});
@@ -133,7 +146,11 @@ class SignatureChecksTest {
         },
         result -> {});
     checks.verifyAsync(
-        PeerClass.UNTRUSTED, "p", List.of(pay(0)), SignedTransaction::verify, told::add);
+        PeerClass.UNTRUSTED,
+        CostAccount.single("p"),
+        List.of(pay(0)),
+        SignedTransaction::verify,
+        told::add);
     waiting.countDown();
     assertThat(told.poll(ActorSystemRun.PATIENCE.toSeconds(), TimeUnit.SECONDS)).isNotNull();
   }
@@ -149,7 +166,7 @@ class SignatureChecksTest {
         List.of(new CompletableFuture<>(), new CompletableFuture<>());
     for (CompletableFuture<Thread> thread : threads) {
       timed.verifyOnAllCores(
-          "member",
+          CostAccount.single("member"),
           List.of(1),
           (claim, with) -> worked.addAndGet(costNanos) > 0,
           result -> thread.complete(Thread.currentThread()));
@@ -168,7 +185,7 @@ class SignatureChecksTest {
     int forged = SignatureChecks.SLICE + 5;
     CompletableFuture<SignatureChecks.Checked<Integer>> result = new CompletableFuture<>();
     checks.verifyOnAllCores(
-        "member",
+        CostAccount.single("member"),
         claims,
         (claim, with) -> {
           together.countDown();

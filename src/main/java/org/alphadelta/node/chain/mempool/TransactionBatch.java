@@ -12,6 +12,7 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.node.p2p.PeerConnection;
 import org.alphadelta.node.p2p.budget.AddressRange;
 import org.alphadelta.node.runtime.CommandResult;
+import org.alphadelta.node.runtime.CostAccount;
 import org.alphadelta.protocol.ledger.pool.Share;
 import org.alphadelta.protocol.ledger.pool.Source;
 import org.alphadelta.protocol.ledger.pool.TransactionPool.Check;
@@ -38,8 +39,8 @@ sealed interface TransactionBatch {
 
   Source source();
 
-  /** Returns the name under which the batch takes turns at the signature checks. */
-  String owner();
+  /** Returns who pays for the signature checks. */
+  CostAccount account();
 
   /** Returns some of the transactions as the mempool takes them. */
   Mempool.Batch forMempool(List<SignedTransaction> some);
@@ -118,8 +119,8 @@ sealed interface TransactionBatch {
     }
 
     @Override
-    public String owner() {
-      return connection().quotaOwnerName();
+    public CostAccount account() {
+      return connection().costAccount();
     }
 
     @Override
@@ -159,10 +160,10 @@ sealed interface TransactionBatch {
       return source.name() + " " + transactions.getFirst().transaction().sender().hex();
     }
 
-    /** Accounts cost little, so all senders of a remote subnet have one turn. */
+    /** Keys cost nothing, so all senders of a subnet pay together. */
     @Override
-    public String owner() {
-      return source.equals(Source.LOCAL) ? queueName() : source.name();
+    public CostAccount account() {
+      return CostAccount.single(source.share());
     }
 
     @Override

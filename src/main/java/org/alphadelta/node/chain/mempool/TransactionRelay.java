@@ -326,10 +326,10 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
     Consumer<SignatureChecks.Checked<CostlyCheck>> then =
         result -> addValidToMempool(batch, verification, result.valid().size(), self);
     if (batch.mayUseAllCores()) {
-      checks.verifyOnAllCores(batch.owner(), verification.steps(), verification::runStep, then);
+      checks.verifyOnAllCores(batch.account(), verification.steps(), verification::runStep, then);
     } else {
       checks.verifyAsync(
-          batch.senderClass(), batch.owner(), verification.steps(), verification::runStep, then);
+          batch.senderClass(), batch.account(), verification.steps(), verification::runStep, then);
     }
   }
 
