@@ -221,7 +221,12 @@ class Cluster:
             health = (self.net.get(machine, "/v1/node/status") or {}).get("cluster", {})
             return health.get("redundant") == "yes" and all(one["state"] == "ready" for one in health["machines"])
 
-        wait_until("whole cluster", lambda: all(map(is_whole, self.machines)))
+        try:
+            wait_until("whole cluster", lambda: all(map(is_whole, self.machines)))
+        except AssertionError:
+            for machine in self.machines:
+                say(f"{machine} sees {json.dumps(self.net.get(machine, '/v1/node/status')['cluster'])}")
+            raise
 
     def wipe(self, name: str) -> None:
         """Leaves a stopped process only the copies of its settings and keys from before its first start."""

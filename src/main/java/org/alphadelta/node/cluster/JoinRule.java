@@ -41,12 +41,11 @@ record JoinRule(ListenAddress self, List<MachineDirectory.Listed> listed) {
         : outside.size() > members.size();
   }
 
-  boolean hasOtherMachines() {
-    return listed.stream().anyMatch(other -> !other.address().equals(self));
-  }
-
-  boolean hasOtherJoinedMachines() {
-    return joinedAddresses().anyMatch(other -> !other.equals(self));
+  List<ListenAddress> otherMachines() {
+    return listed.stream()
+        .map(MachineDirectory.Listed::address)
+        .filter(other -> !other.equals(self))
+        .toList();
   }
 
   private Stream<ListenAddress> joinedAddresses() {

@@ -35,9 +35,12 @@ class MembershipHealthTest {
   }
 
   @Test
-  void theWinnerOfATieGivesUpIfTheOtherClusterStays() {
-    assertThat(isLostAfter(1_000, rule(LOW, true, false), LOW)).isFalse();
-    assertThat(isLostAfter(MembershipHealth.POLLS_OUTSIDE, rule(LOW, true, true), LOW)).isTrue();
+  void aMachineThatFallsSilentCostsOneNewActorSystem() {
+    var alone = new JoinRule(LOW, List.of(new MachineDirectory.Listed(LOW, true)));
+    assertThat(isLostAfter(1_000, alone, LOW)).as("never heard").isFalse();
+    assertThat(isLostAfter(1, rule(LOW, true, true), LOW, HIGH)).isFalse();
+    assertThat(isLostAfter(MembershipHealth.POLLS_SILENT - 1, alone, LOW)).isFalse();
+    assertThat(isLostAfter(1, alone, LOW)).isTrue();
   }
 
   @Test
