@@ -20,6 +20,7 @@ import org.alphadelta.node.health.HealthSnapshot.Usage;
 import org.alphadelta.node.runtime.Hang;
 import org.alphadelta.protocol.ledger.BlockAge;
 import org.alphadelta.protocol.ledger.BlockExecutor;
+import org.alphadelta.signer.SignerMessage;
 import org.alphadelta.storage.disk.FreeSpaceCheck;
 
 /** The conditions of the machine: its disks, heap, file descriptors, clock and signer. */
@@ -73,7 +74,7 @@ public final class MachineRules {
         .machine()
         .signer()
         .filter(HealthSnapshot.Signer::connected)
-        .flatMap(HealthSnapshot.Signer::refusal)
+        .flatMap(MachineRules::findRefusal)
         .map(
             why ->
                 Condition.of(
@@ -87,6 +88,19 @@ public final class MachineRules {
         .flatMap(problem -> toCondition(problem, now).stream())
         .forEach(found::add);
     return found.stream();
+  }
+
+  /**
+   * A signer is busy while it cannot use etcd. That has critical conditions of its own, which start
+   * and end at other moments. Only a full etcd has none.
+   */
+  private static Optional<Rejection> findRefusal(HealthSnapshot.Signer signer) {
+    boolean mayBeFull =
+        signer.problems().stream()
+            .anyMatch(problem -> problem.code().equals(ConditionCode.ETCD_NEAR_QUOTA.label()));
+    return signer
+        .refusal()
+        .filter(why -> mayBeFull || !why.code().equals(SignerMessage.Refused.BUSY));
   }
 
   private static Optional<Condition> toCondition(Rejection problem, long now) {

@@ -4,10 +4,13 @@ import static org.alphadelta.Records.with;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Optional;
+import org.alphadelta.core.Rejection;
 import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.node.runtime.Hang;
 import org.alphadelta.protocol.consensus.signing.DisabledReason;
 import org.alphadelta.protocol.governance.Actors;
+import org.alphadelta.signer.SignerMessage;
 import org.junit.jupiter.api.Test;
 
 class InhibitionRulesTest {
@@ -56,6 +59,17 @@ class InhibitionRulesTest {
         .containsExactly("signer-away");
     assertThat(shown(signerAway(SampleFacts.stalled(List.of(Actors.v(4)), List.of(Actors.v(1))))))
         .containsExactly("signer-away", "chain-stalled from signer-away");
+  }
+
+  @Test
+  void aBusySignerRefusesOnlyIfEtcdMayBeFull() {
+    Optional<Rejection> busy = Optional.of(Rejection.of(SignerMessage.Refused.BUSY, "No etcd."));
+    var signer = new HealthSnapshot.Signer(true, List.of(), busy, List.of(), List.of());
+    assertThat(shown(SampleFacts.signer(signer))).isEmpty();
+
+    Rejection full = Rejection.of(ConditionCode.ETCD_NEAR_QUOTA.label(), "etcd is full.");
+    assertThat(shown(SampleFacts.signer(with(signer, "problems", List.of(full)))))
+        .contains("signer-refuses");
   }
 
   @Test

@@ -169,7 +169,7 @@ public final class SampleFacts {
             Optional.of(new Hang(Underway.Kind.DISK, "the disk of chains/", 5, level))));
   }
 
-  private static HealthSnapshot signer(HealthSnapshot.Signer signer) {
+  static HealthSnapshot signer(HealthSnapshot.Signer signer) {
     return with(HEALTHY, "machine", with(HEALTHY.machine(), "signer", Optional.of(signer)));
   }
 
