@@ -21,7 +21,7 @@ import picocli.CommandLine.Mixin;
 @Command(
     name = "add-key",
     description =
-        "Add the next key, for 'adn validator rotate-key'. It is new, unless an option names an existing one. A running signer loads it within a second.",
+        "Add the next key, for 'adn validator rotate-key'. It is new, unless an option names an existing one. A running signer loads it within a few seconds.",
     footer = "  adn signer add-key --home signer1")
 public final class SignerAddKey extends AdnCommand {
   @Mixin private final SignerHomeOption directory = new SignerHomeOption();

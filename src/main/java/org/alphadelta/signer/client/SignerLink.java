@@ -240,7 +240,7 @@ public final class SignerLink implements AutoCloseable {
       throw new SignerRefused(
           Rejection.of(
               "no-next-key",
-              "The signer has no unused key. Run 'adn signer add-key' on its host, and try again."));
+              "The signer has no unused key. Run 'adn signer add-key' on its host. If you have just done that, try again in a few seconds."));
     }
     return newest;
   }
