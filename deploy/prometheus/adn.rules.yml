@@ -91,7 +91,7 @@ groups:
         for: 15s
         annotations:
           summary: "{{ $labels.instance }}'s etcd is empty or has gone back in time, so the validator is suspended."
-          next_step: "Stop all signers, and run 'adn signer recover' on one of them."
+          next_step: "Stop all signers, and run 'adn signer recover' at each."
           runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/etcd.md"
 
       - alert: AdnEtcdForged

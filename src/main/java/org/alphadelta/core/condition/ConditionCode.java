@@ -45,14 +45,14 @@ public enum ConditionCode implements Labeled {
       3,
       "etcd",
       "A value of the signing state in etcd was written or deleted by somebody other than a signer. Nothing is signed.",
-      "Find out who has access to etcd, and end it. Then stop all signers, and run 'adn signer recover'."),
+      "Find out who has access to etcd, and end it. Then stop all signers, and run 'adn signer recover' at each."),
   ETCD_ROLLED_BACK(
       CRITICAL,
       0,
       3,
       "etcd",
       "etcd is empty, or has an older signing state than a signer has seen. The validator is suspended.",
-      "Stop all signers, and run 'adn signer recover' on one of them."),
+      "Stop all signers, and run 'adn signer recover' at each."),
   ETCD_AWAY(
       CRITICAL,
       3,

@@ -1,5 +1,6 @@
 package org.alphadelta.signer.serve;
 
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,8 +18,9 @@ import org.alphadelta.storage.disk.HomeLock;
  * to etcd.
  *
  * <p>It reads the register's state if that is whole and not below this signer's floor, and
- * otherwise the floor. Either may be out of date, so nothing may be signed from it. Not
- * thread-safe.
+ * otherwise the floor. Of each chain, it reads the state with the higher watermark. Each signature
+ * is in the floor of its signer, so a recovery at each signer in turn forgets none. Both sources
+ * may be out of date, so nothing may be signed from them. Not thread-safe.
  */
 final class NewIncarnation implements StateStore {
   private final SignerHome home;
@@ -28,6 +30,7 @@ final class NewIncarnation implements StateStore {
   private final HomeLock directoryLock;
   private Map<String, Bytes> stored;
   private final Optional<Snapshot> shared;
+  private final Optional<Snapshot> floor;
   private Optional<Snapshot> found;
 
   /** Takes over the register and the lock. Throws {@link Busy} if the register is away. */
@@ -43,7 +46,7 @@ final class NewIncarnation implements StateStore {
       throw new Busy(SignerRejections.etcdAway(), away);
     }
     this.shared = values.decode(stored, Optional.empty());
-    Optional<Snapshot> floor = floorFile.read(values);
+    this.floor = floorFile.read(values);
     this.found =
         shared
             .filter(Snapshot::isComplete)
@@ -74,7 +77,9 @@ final class NewIncarnation implements StateStore {
 
   @Override
   public Optional<GuardState> readChain(ChainId chain) {
-    return found.flatMap(all -> all.chain(chain));
+    return Stream.of(found, floor, shared)
+        .flatMap(source -> source.flatMap(all -> all.chain(chain)).stream())
+        .max(Comparator.comparing(state -> state.record().watermark()));
   }
 
   @Override
@@ -99,7 +104,10 @@ final class NewIncarnation implements StateStore {
     Map<String, Optional<Bytes>> expected = new LinkedHashMap<>();
     written.keySet().forEach(name -> expected.put(name, Optional.ofNullable(stored.get(name))));
     try {
-      if (register.commit(values.statePrefix(), expected, written).isPresent()) {
+      // A commit that was sent to two members may have failed on its own write.
+      Map<String, Bytes> now =
+          register.commit(values.statePrefix(), expected, written).orElse(written);
+      if (!now.entrySet().containsAll(written.entrySet())) {
         throw new Busy(SignerRejections.otherSignerRuns());
       }
     } catch (Register.Unavailable away) {

@@ -142,7 +142,7 @@ final class SharedStateStore implements StateStore {
             .filter(Snapshot::isComplete)
             .orElseThrow(() -> recordObstacle(new Busy(SignerRejections.etcdForged())));
     if (floor.isPresent()
-        && !found.succeeds(floor.get())
+        && !(found.succeeds(floor.get()) && found.coversSignaturesOf(floor.get()))
         && (isFloorBroken || !found.continues(floor.get()))) {
       storeFloor(floor.get(), true);
       Busy refusal = recordObstacle(new Busy(SignerRejections.etcdRolledBack()));

@@ -92,6 +92,18 @@ final class SharedValues {
               .allMatch(yes -> ApprovalRules.find(now.signed(), yes.id()).isPresent());
     }
 
+    /** Returns whether no chain's watermark is below the floor's last signature there. */
+    boolean coversSignaturesOf(Snapshot floor) {
+      return floor.chains.values().stream()
+          .map(value -> value.state().record())
+          .filter(signed -> signed.last().isPresent())
+          .allMatch(
+              signed ->
+                  chain(signed.chain()).stream()
+                      .allMatch(
+                          now -> now.record().watermark().compareTo(signed.watermark()) >= 0));
+    }
+
     Optional<GuardState> chain(ChainId chain) {
       return Optional.ofNullable(chains.get(chain)).map(Value::state);
     }

@@ -168,19 +168,19 @@ final class SignerRejections {
   static Rejection etcdEmpty() {
     return Rejection.of(
         ConditionCode.ETCD_ROLLED_BACK.label(),
-        "etcd has no signing state of this validator. If the endpoints are right, stop all signers and run 'adn signer recover'.");
+        "etcd has no signing state of this validator. If the endpoints are right, stop all signers and run 'adn signer recover' at each.");
   }
 
   static Rejection etcdRolledBack() {
     return Rejection.of(
         ConditionCode.ETCD_ROLLED_BACK.label(),
-        "etcd has gone back in time, so the validator is suspended. Stop all signers, and run 'adn signer recover'.");
+        "etcd has gone back in time, so the validator is suspended. Stop all signers, and run 'adn signer recover' at each.");
   }
 
   static Rejection etcdForged() {
     return Rejection.of(
         ConditionCode.ETCD_FORGED.label(),
-        "etcd has a value that no signer has written, or lacks one. Secure etcd, stop all signers, and run 'adn signer recover'.");
+        "etcd has a value that no signer has written, or lacks one. Secure etcd, stop all signers, and run 'adn signer recover' at each.");
   }
 
   static Rejection etcdFull() {

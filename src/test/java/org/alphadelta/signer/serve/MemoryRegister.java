@@ -13,6 +13,10 @@ final class MemoryRegister implements Register {
   final Map<String, Bytes> values = new ConcurrentHashMap<>();
   volatile boolean isAway;
   volatile boolean losesAnswers;
+
+  /** Whether the answer to a write is that of its second copy, as when the first member is slow. */
+  volatile boolean sendsTwice;
+
   volatile Members members = new Members(3, 3, 0, 100);
 
   @Override
@@ -35,7 +39,7 @@ final class MemoryRegister implements Register {
     if (losesAnswers) {
       throw new Unavailable("the answer is lost");
     }
-    return Optional.empty();
+    return sendsTwice && !writes.isEmpty() ? Optional.of(read(prefix)) : Optional.empty();
   }
 
   /** Returns how to go back to the present content. */

@@ -23,6 +23,7 @@ import org.alphadelta.Records;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.ValidatorId;
+import org.alphadelta.core.chain.GenesisHeader;
 import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.protocol.consensus.message.Position;
 import org.alphadelta.protocol.consensus.message.SigningStep;
@@ -89,14 +90,19 @@ class SharedSignersTest {
   }
 
   private static String prevote(SignerStage signer, GenesisPair block) {
+    return prevote(signer, SOURCE.alpha().header(), block);
+  }
+
+  private static String prevote(SignerStage signer, GenesisHeader genesis, GenesisPair block) {
     signer.service.syncCommitteeAndReturnState(
-        new SignerMessage.Recall(
-            SOURCE.alpha().header(), SOURCE.committee(), List.of(), Optional.empty()));
+        new SignerMessage.Recall(genesis, SOURCE.committee(), List.of(), Optional.empty()));
     Vote vote = new Vote(VoteType.PREVOTE, 1, 0, Optional.of(block.id().alpha()), FIRST);
     return SignerStage.code(
         signer.service.sign(
             new SignerMessage.SignConsensus(
-                ALPHA, SignRequest.of(vote, Optional.empty(), List.of()), Optional.empty())));
+                genesis.chain(),
+                SignRequest.of(vote, Optional.empty(), List.of()),
+                Optional.empty())));
   }
 
   private static List<String> problems(SignerStage signer) {
@@ -117,16 +123,21 @@ class SharedSignersTest {
   }
 
   private void recoverAtFirst() {
-    first.close();
-    try (StateStore store = SharedHomes.openForRecovery(first.home, register)) {
+    first = recover(first);
+    second.service.poll();
+  }
+
+  /** Accepts the risk, as on a chain that waits for this validator. */
+  private SignerStage recover(SignerStage signer) {
+    signer.close();
+    try (StateStore store = SharedHomes.openForRecovery(signer.home, register)) {
       Position start = new Position(1, 0, SigningStep.NONE);
       StateMaintenance.recover(
           store,
           Recovery.beforeAnyUpgrade(Map.of(ALPHA, start, StateStoreContract.DELTA, start)),
           List.of());
     }
-    first = open(first.home);
-    second.service.poll();
+    return open(signer.home);
   }
 
   @Test
@@ -228,6 +239,38 @@ class SharedSignersTest {
     recoverAtFirst();
     assertThat(problems(second)).containsExactly(ROLLED_BACK);
     assertThat(first.answer(typed(NO))).isEqualTo(ROLLED_BACK);
+  }
+
+  @Test
+  void aRecoveryThatHasMissedASignatureSuspendsAgain() {
+    assertThat(prevote(second, TARGET)).isEqualTo(DONE);
+    register.values.clear();
+    recoverAtFirst();
+    assertThat(List.of(prevote(second, RIVAL), prevote(first, RIVAL)))
+        .containsExactly(BUSY, ROLLED_BACK);
+  }
+
+  @Test
+  void aRecoveryAtEachSignerKeepsTheSignaturesOfAll() {
+    GenesisHeader delta = SOURCE.delta().header();
+    assertThat(List.of(prevote(first, TARGET), prevote(second, delta, TARGET))).containsOnly(DONE);
+    register.values.clear();
+
+    first = recover(first);
+    second = recover(second);
+    first.service.poll();
+
+    assertThat(List.of(problems(first), problems(second))).containsOnly(List.of());
+    assertThat(List.of(prevote(second, RIVAL), prevote(first, delta, RIVAL)))
+        .doesNotContain(DONE, BUSY);
+    assertThat(List.of(prevote(second, TARGET), prevote(first, delta, TARGET))).containsOnly(DONE);
+  }
+
+  @Test
+  void aRecoveryRecognizesItsOwnWrite() {
+    register.sendsTwice = true;
+    first = recover(first);
+    assertThat(prevote(first, TARGET)).isEqualTo(DONE);
   }
 
   @Test

@@ -343,7 +343,11 @@ public final class SignerHost {
     startOrRestart();
   }
 
-  public Terminal.Outcome recover(Path pins, List<String> options) {
-    return terminal.type("signer recover --home %s --pins %s %s --yes", home, pins, options);
+  public List<Path> listDirectories() {
+    return hosts.stream().map(this::homeOf).toList();
+  }
+
+  public Terminal.Outcome recover(Path directory, Path pins, List<String> options) {
+    return terminal.type("signer recover --home %s --pins %s %s --yes", directory, pins, options);
   }
 }

@@ -378,7 +378,7 @@ record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
     machines.forEach(driver::start);
   }
 
-  /** Recovers the state of the validator's signers, remote or built in. */
+  /** Recovers the state at each of the validator's signers, remote or built in. */
   void recoverSigners() {
     recoverSigners(this::currentPair);
   }
@@ -388,7 +388,14 @@ record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
         () ->
             signer()
                 .ifPresentOrElse(
-                    host -> recoverSigningState(host, pair), () -> recoverSigningState(pair)));
+                    host -> recoverSigningState(host, pair),
+                    () ->
+                        driver
+                            .machines(node.name())
+                            .forEach(
+                                machine ->
+                                    new Maintenance(run, driver, machine)
+                                        .recoverSigningState(pair))));
   }
 
   void recoverSigningState() {
@@ -459,13 +466,16 @@ record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
   }
 
   private void recoverSigningState(SignerHost host, Supplier<PairName> pair) {
-    driver.retryUntilSuccess(
-        "the recovery of the signer of " + node.name(),
-        () ->
-            requireValidatorNotReplaced(
-                host.recover(
-                    run.homes().pinFile(choosePinnedPair(false)),
-                    awaitWitnessAndBuildOptions(pair.get()))));
+    for (Path directory : host.listDirectories()) {
+      driver.retryUntilSuccess(
+          "the recovery of the signer of " + node.name(),
+          () ->
+              requireValidatorNotReplaced(
+                  host.recover(
+                      directory,
+                      run.homes().pinFile(choosePinnedPair(false)),
+                      awaitWitnessAndBuildOptions(pair.get()))));
+    }
   }
 
   /**
