@@ -151,7 +151,10 @@ class HeavyPayerIT {
     Waiting.until(time, time, () -> false);
   }
 
-  /** The payer's entry is one of the validators, and each is away for six seconds in turn. */
+  /**
+   * The payer's entry is one of the validators, and each is away for six seconds in turn. It hangs
+   * before it is killed, so that the observer goes on sending to it.
+   */
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void aBusyPayerRecoversFromARollingRestart(boolean hasSentries) throws IOException {
@@ -159,10 +162,14 @@ class HeavyPayerIT {
     KeyPair payer = accounts.getFirst();
     long sent = 0;
     for (int tick = 0; tick < 4 * 60; tick++) {
-      if (tick < 4 * 40 && tick % 40 == 0) {
-        network.kill(network.members().get(tick / 40));
-      } else if (tick < 4 * 40 && tick % 40 == 24) {
-        network.start(network.members().get(tick / 40));
+      if (tick < 4 * 40) {
+        LiveMember away = network.members().get(tick / 40);
+        switch (tick % 40) {
+          case 0 -> network.simulated(away).pause(true);
+          case 20 -> network.kill(away);
+          case 24 -> network.start(away);
+          default -> {}
+        }
       }
       sent += post(pay(payer, sent, sent + 25), LOCAL);
       pause(Duration.ofMillis(250));
