@@ -85,19 +85,21 @@ public final class BlockServer extends AbstractOnMessageBehavior<BlockServer.Com
   public static Behavior<Command> create(
       ChainKind kind, BlockStore store, ProcessorDemand demand, MonotonicClock clock) {
     return WithTimers.setup(
-        (context, timers) -> new BlockServer(context, timers, kind, store, demand, clock));
+        (context, timers) ->
+            new BlockServer(context, timers, new Served(kind, store), demand, clock));
   }
+
+  private record Served(ChainKind kind, BlockStore store) {}
 
   private BlockServer(
       ActorContext<Command> context,
       TimerScheduler<Command> timers,
-      ChainKind kind,
-      BlockStore store,
+      Served served,
       ProcessorDemand demand,
       MonotonicClock clock) {
     super(context);
-    this.kind = kind;
-    this.store = store;
+    this.kind = served.kind();
+    this.store = served.store();
     this.clock = clock;
     this.timers = timers;
     this.queue = new PeerWork<>(PERCENT, demand, clock.nanos());
