@@ -11,7 +11,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.signer.SignerMessage;
 
 /**
@@ -103,18 +102,13 @@ final class SignerChoice {
   }
 
   private Fitness judge(SignerSession session) {
-    SignerMessage.Pong pong = session.lastPong();
     if (hasSeveral() && session.silence().compareTo(SILENCE) > 0) {
       return Fitness.SILENT;
     }
     if (!session.canSignWith(validatorKey.get())) {
       return Fitness.CANNOT_SIGN;
     }
-    return pong.etcd().stream()
-            .flatMap(report -> report.problems().stream())
-            .anyMatch(problem -> problem.code().equals(ConditionCode.ETCD_SLOW.label()))
-        ? Fitness.SLOW
-        : Fitness.FIT;
+    return session.isEtcdSlow() ? Fitness.SLOW : Fitness.FIT;
   }
 
   synchronized void disconnectAll(String reason) {

@@ -13,6 +13,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.SignerUnavailable;
+import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.signer.SignerChannels;
 import org.alphadelta.signer.SignerConnection;
 import org.alphadelta.signer.SignerFrame;
@@ -124,6 +125,13 @@ final class SignerSession implements SignerChannels.Session {
         && lastPong.unusable().stream().noneMatch(one -> one.key().equals(key));
   }
 
+  /** Returns whether the signer's calls to etcd are slow, as of its last pong. */
+  boolean isEtcdSlow() {
+    return lastPong.etcd().stream()
+        .flatMap(report -> report.problems().stream())
+        .anyMatch(problem -> problem.code().equals(ConditionCode.ETCD_SLOW.label()));
+  }
+
   /** Returns the time since the signer's last message. */
   Duration silence() {
     return Duration.ofNanos(MonotonicClock.system().nanos() - lastHeardNanos);
@@ -141,10 +149,15 @@ final class SignerSession implements SignerChannels.Session {
     }
   }
 
-  /** Ends the connection if the signer has left a request unanswered for too long. */
+  /**
+   * Ends the connection if the signer has left a request unanswered for too long. Requests also
+   * queue up behind a slow etcd, and a new connection would only hide that cause.
+   */
   void disconnectIfTimedOut() {
     long now = MonotonicClock.system().nanos();
-    if (open.values().stream().anyMatch(one -> now - one.sentNanos() > ANSWER_TIMEOUT.toNanos())) {
+    if (!isEtcdSlow()
+        && open.values().stream()
+            .anyMatch(one -> now - one.sentNanos() > ANSWER_TIMEOUT.toNanos())) {
       disconnect("a request has had no answer for " + ANSWER_TIMEOUT.toSeconds() + " s");
     }
   }
