@@ -215,31 +215,33 @@ class ScriptedFaultsIT {
         "v1: killed; v1b: redundancy-lost",
         "v1: node-behind",
         "stays-live = [v1, v1b]"),
+    /** The link to the built-in signer times out, and is back a moment after the pause. */
     MACHINE_PAUSE(
         TWO + CLUSTER,
         "pause, node = v1",
         20,
         "v1: node-paused; v1b: redundancy-lost",
-        "v1: node-behind redundancy-lost"),
+        "v1: node-behind redundancy-lost signer-away"),
     MACHINES_CUT(TWO + CLUSTER, "machines-cut, node = v1", 20, "v1 v1b: redundancy-lost", ""),
     PEERS_CUT(
         RELAYED + CLUSTER,
         "peers-cut, node = v1",
         20,
         "v1: quorum-unheard",
-        "v1: chain-stalled node-behind; v1 v1b: redundancy-lost; *: link-slow"),
+        "v1: chain-stalled node-behind not-signing; v1 v1b: redundancy-lost; *: link-slow"),
+    /** Two machines are left, so their redundancy is not lost. */
     HOST_KILL(
         TWO + HOSTS,
         "host-kill, node = v1",
         20,
-        "v1: killed; v1b v1c: redundancy-lost etcd-member-lost",
+        "v1: killed; v1b v1c: etcd-member-lost",
         "v1: node-behind; v1 v1b v1c: etcd-slow"),
     HOST_PAUSE(
         TWO + HOSTS,
         "host-pause, node = v1",
         20,
-        "v1: node-paused; v1b v1c: redundancy-lost etcd-member-lost",
-        "v1: node-behind redundancy-lost; v1 v1b v1c: etcd-slow"),
+        "v1: node-paused; v1b v1c: etcd-member-lost",
+        "v1: node-behind redundancy-lost signer-away; v1 v1b v1c: etcd-slow"),
     ONE_SIGNER_KILL(
         TWO + CLUSTER + "network.redundant-signers = [v1]\n",
         "signer-kill, node = v1b",
