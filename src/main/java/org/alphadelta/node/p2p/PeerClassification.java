@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainKind;
@@ -66,6 +67,7 @@ public final class PeerClassification {
   private volatile Optional<PeerMessage.Recognition.Verdict> recognition = Optional.empty();
   private volatile Optional<Long> activation = Optional.empty();
   private volatile LongConsumer budget = workNanos -> {};
+  private volatile BooleanSupplier memoryLow = () -> false;
   private Departure departure = Departure.LOST;
 
   /**
@@ -184,6 +186,16 @@ public final class PeerClassification {
 
   void chargeCpu(long workNanos) {
     budget.accept(workNanos);
+  }
+
+  /** Sets the source of {@link #isMemoryLow}, which any thread may call. */
+  public void setMemoryLowCheck(BooleanSupplier check) {
+    memoryLow = check;
+  }
+
+  /** Returns whether the memory of connections is so short that this one may soon be closed. */
+  public boolean isMemoryLow() {
+    return memoryLow.getAsBoolean();
   }
 
   public void set(Rank next) {

@@ -141,7 +141,11 @@ final class PeerReader {
     router.setRecipients(recipients);
     other
         .connection()
-        .ifPresent(open -> open.standing().setCpuChargeCallback(meter::chargeCpuBudget));
+        .ifPresent(
+            open -> {
+              open.standing().setCpuChargeCallback(meter::chargeCpuBudget);
+              open.standing().setMemoryLowCheck(meter.budgets().memory()::isMemoryLow);
+            });
     chargeAndThrottle(0);
     readFrames();
   }

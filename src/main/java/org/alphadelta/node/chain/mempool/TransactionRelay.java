@@ -34,7 +34,6 @@ import org.alphadelta.protocol.ledger.transaction.BlockLimits;
 import org.alphadelta.protocol.ledger.transaction.SignedTransaction;
 import org.alphadelta.protocol.wire.Limits;
 import org.alphadelta.protocol.wire.PeerClass;
-import org.alphadelta.protocol.wire.PeerMessage;
 import org.alphadelta.protocol.wire.PeerMessage.More;
 import org.alphadelta.protocol.wire.PeerMessage.MoreRequest;
 import org.alphadelta.protocol.wire.PeerMessage.TransactionGossip;
@@ -55,6 +54,7 @@ import org.alphadelta.protocol.wire.PeerMessage.TransactionGossip;
  * <p>If the mempool has no room for a peer, its batch waits there, and its later frames wait here.
  * An honest peer stops when its credit is used up ({@link GossipLink}), and frames beyond that are
  * dropped. The connection goes on reading, because it also carries the votes that will make room.
+ * For the same reason, later frames are dropped if their memory could cost a peer its connection.
  */
 public final class TransactionRelay extends AbstractOnMessageBehavior<TransactionRelay.Command> {
 
@@ -187,7 +187,7 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
       enqueueGossip(queue, received);
     } else if (received.message() instanceof TransactionGossip gossip && !gossip.needsCredit()) {
       enqueueGossip("governance of " + queue, received);
-    } else if (mayWait(received.message(), messagesIn(Objects.requireNonNull(queues.get(queue))))) {
+    } else if (mayWait(received, messagesIn(Objects.requireNonNull(queues.get(queue))))) {
       received.setAside();
       enqueueGossip(queue, received);
     } else {
@@ -196,15 +196,16 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
   }
 
   /** Returns whether a message may wait behind these. A sender repeats its request for credit. */
-  private static boolean mayWait(PeerMessage message, List<PeerConnection.Received> earlier) {
-    if (message instanceof MoreRequest) {
+  private static boolean mayWait(
+      PeerConnection.Received next, List<PeerConnection.Received> earlier) {
+    if (next.message() instanceof MoreRequest) {
       return !(earlier.getLast().message() instanceof MoreRequest);
     }
     long bytes = 0;
     for (PeerConnection.Received one : earlier) {
       bytes += one.message() instanceof TransactionGossip gossip ? gossip.creditBytes() : 0;
     }
-    return bytes < Limits.GOSSIP_CREDIT_BYTES;
+    return bytes < Limits.GOSSIP_CREDIT_BYTES && !next.connection().standing().isMemoryLow();
   }
 
   private void onStalled(TransactionBatch batch) {

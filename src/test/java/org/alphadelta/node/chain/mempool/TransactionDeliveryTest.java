@@ -522,6 +522,24 @@ class TransactionDeliveryTest extends ActorSystemTest {
     assertThat(fate(pay(2, 0))).isEqualTo("none");
   }
 
+  /** The credit of 99 validators on two chains would not fit, and cost some their connection. */
+  @Test
+  void whileMemoryIsLowOnlyAPeersFirstFrameWaits() {
+    shrinkMempool();
+    FakePeer peer = validator(1, "one of many");
+    peer.connection.standing().setMemoryLowCheck(() -> true);
+    assertThat(peer.says(new TransactionGossip(payments(1, 4))).next())
+        .isInstanceOf(Peer.SetAside.class);
+
+    assertThat(peer.says(new TransactionGossip(List.of(pay(1, 4)))).next())
+        .isInstanceOf(Peer.Handled.class);
+
+    peer.says(new MoreRequest(ChainKind.ALPHA, 7));
+    block(pay(1, 0), pay(1, 1));
+    assertThat(peer.hears(More.class)).isEqualTo(new More(ChainKind.ALPHA, 7));
+    assertThat(List.of(fate(pay(1, 3)), fate(pay(1, 4)))).containsExactly("pending", "none");
+  }
+
   /** Lets clients post more than the credit of a link, and returns those transfers. */
   private List<SignedTransaction> postBeyondCredit() {
     capacity = 5_000;
