@@ -69,6 +69,12 @@ final class GossipLink {
     }
   }
 
+  /** Passes on the frame of another peer, because this link leads to this sentry's validator. */
+  void pipe(WaitingFrame frame) {
+    queue.addPiped(frame);
+    sendQueued(SharedFrame::new);
+  }
+
   void requestMore() {
     long position = sent;
     requested = position;

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Sha256;
@@ -45,6 +46,16 @@ import org.alphadelta.protocol.wire.PeerMessage.Recognition.Verdict;
 final class GossipRoutes {
   /** The number of senders whose change of entry is remembered. */
   private static final int MAX_MOVED_SENDERS = 5_000;
+
+  /** Serves thousands of senders in one sweep, so it does not classify the peers for each. */
+  interface Rotation {
+    /**
+     * Moves one sender to its next entry, and returns the recipients of its transactions.
+     *
+     * @param earlier the number of earlier repeats, in case other senders have displaced its record
+     */
+    List<PeerConnection> rotate(List<SignedTransaction> transactions, int earlier);
+  }
 
   private final Collection<PeerConnection> peers;
   private final BoundedMap<PublicKey, Integer> moves = new BoundedMap<>(MAX_MOVED_SENDERS);
@@ -88,34 +99,33 @@ final class GossipRoutes {
   }
 
   /**
-   * Returns the recipients of one sender's overdue transactions, and moves the sender to its next
-   * entry. Configured observers get them too, because they may know better members.
-   *
-   * @param earlier the number of earlier repeats, in case other senders have displaced its record
+   * Returns the recipients of overdue transactions from this source, for the current peers.
+   * Configured observers get them too, because they may know better members.
    */
-  List<PeerConnection> rotateRecipientsOfOverdue(
-      Source source, List<SignedTransaction> transactions, int earlier) {
+  Rotation recipientsOfOverdue(Source source) {
     if (isSeenAsMember()) {
-      return recipientsAsMember(source, true);
+      List<PeerConnection> all = recipientsAsMember(source, true);
+      return (transactions, earlier) -> all;
     }
-    PublicKey sender = transactions.getFirst().transaction().sender();
-    int moved = moves.get(sender).orElse(earlier) + 1;
-    moves.put(sender, moved);
     List<PeerConnection> all = peersExceptSource(source, GossipRoutes::receivesGossip);
-    if (all.isEmpty()) {
-      List<PeerConnection> untrusted = peersExceptSource(source, peer -> true);
-      return untrusted.isEmpty()
-          ? untrusted
-          : List.of(untrusted.get(Math.floorMod(moved, untrusted.size())));
-    }
+    List<PeerConnection> lastResort =
+        all.isEmpty() ? peersExceptSource(source, peer -> true) : List.of();
+    List<PeerConnection> observers =
+        all.stream().filter(peer -> !isMember(peer) && peer.guardedMembers().isEmpty()).toList();
     Map<PublicKey, List<PeerConnection>> ways = connectionsByProposer(all);
-    if (ways.isEmpty() || !transactions.stream().allMatch(SignedTransaction::isTransfer)) {
-      return all;
-    }
-    PeerConnection entry = selectPeerBySenderHash(sender, ways);
-    return all.stream()
-        .filter(peer -> peer.equals(entry) || (!isMember(peer) && peer.guardedMembers().isEmpty()))
-        .toList();
+    return (transactions, earlier) -> {
+      PublicKey sender = transactions.getFirst().transaction().sender();
+      int moved = moves.get(sender).orElse(earlier) + 1;
+      moves.put(sender, moved);
+      if (!lastResort.isEmpty()) {
+        return List.of(lastResort.get(Math.floorMod(moved, lastResort.size())));
+      }
+      if (ways.isEmpty() || !transactions.stream().allMatch(SignedTransaction::isTransfer)) {
+        return all;
+      }
+      return Stream.concat(Stream.of(selectPeerBySenderHash(sender, ways)), observers.stream())
+          .toList();
+    };
   }
 
   /**

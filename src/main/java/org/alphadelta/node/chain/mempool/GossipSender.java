@@ -22,7 +22,6 @@ import org.alphadelta.protocol.ledger.pool.GossipPace;
 import org.alphadelta.protocol.ledger.pool.Source;
 import org.alphadelta.protocol.ledger.pool.TransactionTracker.Entry;
 import org.alphadelta.protocol.ledger.pool.TransactionTracker.Repeat;
-import org.alphadelta.protocol.ledger.pool.WaitingFrame;
 import org.alphadelta.protocol.ledger.transaction.SignedTransaction;
 import org.alphadelta.protocol.wire.Limits;
 import org.alphadelta.protocol.wire.PeerMessage.TransactionGossip;
@@ -100,16 +99,12 @@ final class GossipSender {
             });
   }
 
-  /** Returns whether this node is a sentry, which passes this peer's transfers on unstored. */
-  boolean isPipeFor(PeerConnection from) {
-    return routes.findPipe(from).isPresent();
-  }
-
-  /** Queues a frame for this sentry's validator. Call it only if {@link #isPipeFor} the peer. */
-  void pipe(PeerConnection from, WaitingFrame frame) {
-    GossipLink link = linkOf(routes.findPipe(from).orElseThrow());
-    link.queue.addPiped(frame);
-    link.sendQueued(SharedFrame::new);
+  /**
+   * Returns the link on which a sentry passes on this peer's transfers unstored. Other threads
+   * classify the peers, so a second call may find none.
+   */
+  Optional<GossipLink> findPipe(PeerConnection from) {
+    return routes.findPipe(from).map(this::linkOf);
   }
 
   /**
@@ -149,12 +144,12 @@ final class GossipSender {
       }
     }
     Map<GossipLink, List<SignedTransaction>> governance = new LinkedHashMap<>();
+    Map<Source, GossipRoutes.Rotation> bySource = new HashMap<>();
     for (Repeat repeat : repeats) {
       List<SignedTransaction> governing =
           repeat.transactions().stream().filter(signed -> !signed.isTransfer()).toList();
-      for (PeerConnection peer :
-          routes.rotateRecipientsOfOverdue(
-              repeat.from(), repeat.transactions(), repeat.earlier())) {
+      var route = bySource.computeIfAbsent(repeat.from(), routes::recipientsOfOverdue);
+      for (PeerConnection peer : route.rotate(repeat.transactions(), repeat.earlier())) {
         GossipLink link = linkOf(peer);
         if (governing.size() < repeat.entries().size()) {
           link.queue.addRepeat(repeat);

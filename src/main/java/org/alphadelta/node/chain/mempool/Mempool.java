@@ -312,14 +312,16 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
 
   /** A sentry lacks the transfers on which its peers' depend, so only its validator can judge. */
   private List<Check> runCheapChecks(Batch batch) {
-    return isPiped(batch)
+    return findPipe(batch).isPresent()
         ? Collections.nCopies(batch.transactions().size(), new Check.Applies(next.committee()))
         : pool.runCheapChecks(batch);
   }
 
-  private boolean isPiped(Batch batch) {
-    return batch.peer().filter(gossip::isPipeFor).isPresent()
-        && batch.transactions().stream().anyMatch(SignedTransaction::isTransfer);
+  private Optional<GossipLink> findPipe(Batch batch) {
+    return batch
+        .peer()
+        .flatMap(gossip::findPipe)
+        .filter(link -> batch.transactions().stream().anyMatch(SignedTransaction::isTransfer));
   }
 
   private void addVerified(Add add) {
@@ -337,11 +339,7 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
     Batch batch = add.batch();
     var frame =
         new WaitingFrame(batch.source(), batch.transactions(), () -> add.onEnd().accept(List.of()));
-    if (isPiped(batch)) {
-      gossip.pipe(from, frame);
-    } else {
-      pool.addOfPeer(frame);
-    }
+    findPipe(batch).ifPresentOrElse(link -> link.pipe(frame), () -> pool.addOfPeer(frame));
     if (!frame.isGone()) {
       add.onWait().run();
       gossip.findLink(from).ifPresentOrElse(link -> link.setIncoming(frame), frame::abandon);

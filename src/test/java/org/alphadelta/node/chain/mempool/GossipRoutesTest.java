@@ -73,7 +73,7 @@ class GossipRoutesTest {
     List<PeerConnection> tried =
         new ArrayList<>(observer.recipientsOfNewTransactions(Source.LOCAL).apply(transfer));
     for (int i = 1; i < members.size(); i++) {
-      tried.addAll(observer.rotateRecipientsOfOverdue(Source.LOCAL, List.of(transfer), 0));
+      tried.addAll(observer.recipientsOfOverdue(Source.LOCAL).rotate(List.of(transfer), 0));
       assertThat(entries().getFirst()).isEqualTo(tried.getLast());
     }
     assertThat(tried).containsExactlyInAnyOrderElementsOf(members);
@@ -86,7 +86,8 @@ class GossipRoutesTest {
                 .mapToObj(
                     earlier ->
                         new GossipRoutes(peers, Optional.empty())
-                            .rotateRecipientsOfOverdue(Source.LOCAL, List.of(transfer), earlier))
+                            .recipientsOfOverdue(Source.LOCAL)
+                            .rotate(List.of(transfer), earlier))
                 .flatMap(List::stream))
         .containsExactlyInAnyOrderElementsOf(members);
   }
@@ -94,7 +95,7 @@ class GossipRoutesTest {
   @Test
   void configuredObserversAreTheWayWhenMembersFailOrAreMissing() {
     PeerConnection configured = connect("configured", PeerClass.PINNED);
-    assertThat(observer.rotateRecipientsOfOverdue(Source.LOCAL, List.of(transfer), 0))
+    assertThat(observer.recipientsOfOverdue(Source.LOCAL).rotate(List.of(transfer), 0))
         .hasSize(2)
         .contains(configured);
     peers.removeAll(members);
@@ -110,7 +111,7 @@ class GossipRoutesTest {
             true,
             new Share(Share.Kind.VALIDATOR, members.getFirst().name()));
     assertThat(observer.recipientsOfNewTransactions(member).apply(transfer)).isEmpty();
-    assertThat(observer.rotateRecipientsOfOverdue(member, List.of(transfer), 0))
+    assertThat(observer.recipientsOfOverdue(member).rotate(List.of(transfer), 0))
         .hasSize(2)
         .containsAnyElementsOf(members)
         .doesNotContain(members.getFirst());
@@ -121,13 +122,13 @@ class GossipRoutesTest {
     Source departing = TransactionBatch.sourceOf(members.getLast());
 
     observer.setProposers(Actors.committee(2, 0));
-    assertThat(observer.rotateRecipientsOfOverdue(departing, List.of(transfer), 0))
+    assertThat(observer.recipientsOfOverdue(departing).rotate(List.of(transfer), 0))
         .hasSize(1)
         .isSubsetOf(members.subList(0, 2));
 
     GossipRoutes validator = new GossipRoutes(peers, keysOf(9));
     validator.setProposers(Actors.committee(2, 0));
-    assertThat(validator.rotateRecipientsOfOverdue(departing, List.of(transfer), 0))
+    assertThat(validator.recipientsOfOverdue(departing).rotate(List.of(transfer), 0))
         .as("it can propose them")
         .isEmpty();
   }
@@ -140,7 +141,7 @@ class GossipRoutesTest {
     assertThat(machine.recipientsOfNewTransactions(Source.LOCAL).apply(transfer))
         .isEqualTo(members);
     assertThat(machine.recipientsOfNewTransactions(member).apply(transfer)).isEmpty();
-    assertThat(machine.rotateRecipientsOfOverdue(member, List.of(transfer), 0))
+    assertThat(machine.recipientsOfOverdue(member).rotate(List.of(transfer), 0))
         .containsExactly(members.getFirst());
   }
 
@@ -149,7 +150,7 @@ class GossipRoutesTest {
     peers.retainAll(members.subList(0, 1));
     peers.add(Records.with(members.getFirst(), "nodeKey", Actors.v(9)));
     List<PeerConnection> tried = new ArrayList<>(entries().subList(0, 1));
-    tried.addAll(observer.rotateRecipientsOfOverdue(Source.LOCAL, List.of(transfer), 0));
+    tried.addAll(observer.recipientsOfOverdue(Source.LOCAL).rotate(List.of(transfer), 0));
     assertThat(tried).containsExactlyInAnyOrderElementsOf(peers);
   }
 
