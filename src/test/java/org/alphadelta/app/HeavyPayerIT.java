@@ -40,6 +40,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Many transfers through an observer, on a chain of four validators with the default timing. */
@@ -139,9 +140,13 @@ class HeavyPayerIT {
   }
 
   private long countPaid(KeyPair account) {
+    return countPaid(account, "alpha");
+  }
+
+  private long countPaid(KeyPair account, String chain) {
     Address address = new Address(network.pair().network(), account.publicKey());
     return observer
-        .ask("/network/program/credits.alpha/mapping/account/" + address)
+        .ask("/network/program/credits." + chain + "/mapping/account/" + address)
         .orElseThrow()
         .at("/value/next_sequence")
         .asLong();
@@ -186,6 +191,22 @@ class HeavyPayerIT {
     assertBurstIsPaid(Duration.ofSeconds(30));
   }
 
+  /** Behind its sentry, a validator that returns no credit also stalls the link to that sentry. */
+  @ParameterizedTest
+  @CsvSource({"false, true", "true, false"})
+  void aBurstIsPaidInFullAlthoughAValidatorSwallowsIt(boolean hasSentries, boolean returnsCredit)
+      throws IOException {
+    start(40, 250, hasSentries);
+    LiveMember dishonest = network.members().getLast();
+    network.kill(dishonest);
+    SwallowingNode.start(network, dishonest, returnsCredit);
+    pause(BLOCK.multipliedBy(5));
+
+    assertBurstIsPaid(Duration.ofSeconds(40));
+
+    assertThat(SwallowingNode.countSwallowed(network, dishonest)).isGreaterThan(400);
+  }
+
   @Test
   @Tag("full")
   @Timeout(1_200)
@@ -194,18 +215,59 @@ class HeavyPayerIT {
     assertBurstIsPaid(Duration.ofSeconds(30));
   }
 
-  private void assertBurstIsPaid(Duration afterTheLast) {
-    int each = 80;
+  /** Each burst is several times a link's credit, and both share the connections. */
+  @Test
+  @Tag("full")
+  void burstsWithTheLongestMemoOnBothChainsArePaidInFull() throws IOException {
+    start(2, 1_000, true);
+    await("Delta at the observer", () -> observer.height(ChainKind.DELTA) > 1);
+    Bytes memo = Bytes.of(new byte[Payload.TransferPublic.MAX_MEMO_BYTES]);
+    var payment =
+        new Payload.TransferPublic(
+            accounts.getFirst().publicKey(), 1, memo, Bytes.EMPTY, 0, false, Long.MAX_VALUE);
+    int each = 600;
     int refusals = 0;
     for (KeyPair account : accounts) {
-      List<SignedTransaction> all = pay(account, 0, each);
-      for (int sent = post(all, LOCAL); sent < each; sent += post(all.subList(sent, each), LOCAL)) {
-        assertThat(++refusals).isLessThan(1_000);
-        pause(Duration.ofMillis(250));
+      for (int first = 0; first < each; first += 50) {
+        for (ChainKind kind : ChainKind.values()) {
+          List<SignedTransaction> all =
+              LongStream.range(first, first + 50)
+                  .mapToObj(i -> TestChains.sign(network.pair().chain(kind), account, i, payment))
+                  .toList();
+          refusals += postAll(all);
+        }
       }
     }
 
     assertThat(refusals).as("the burst had to wait").isPositive();
+    for (String chain : List.of("alpha", "delta")) {
+      Waiting.until(
+          Duration.ofSeconds(30),
+          BLOCK,
+          () -> accounts.stream().allMatch(one -> countPaid(one, chain) == each));
+      assertThat(accounts).map(one -> countPaid(one, chain)).containsOnly((long) each);
+    }
+  }
+
+  /** Posts until all are accepted, and returns how often it had to wait. */
+  private int postAll(List<SignedTransaction> all) {
+    int refusals = 0;
+    int end = all.size();
+    for (int sent = post(all, LOCAL); sent < end; sent += post(all.subList(sent, end), LOCAL)) {
+      assertThat(++refusals).isLessThan(1_000);
+      pause(Duration.ofMillis(250));
+    }
+    return refusals;
+  }
+
+  private void assertBurstIsPaid(Duration afterTheLast) {
+    int each = 80;
+    int refusals = 0;
+    for (KeyPair account : accounts) {
+      refusals += postAll(pay(account, 0, each));
+    }
+
+    assertThat(refusals).as("the burst had to wait").isBetween(1, 999);
     Waiting.until(
         afterTheLast, BLOCK, () -> accounts.stream().allMatch(one -> countPaid(one) == each));
     assertThat(accounts).map(this::countPaid).containsOnly((long) each);
