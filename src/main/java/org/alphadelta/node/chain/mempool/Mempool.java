@@ -181,6 +181,9 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
     void schedule(Duration delay, Runnable task);
   }
 
+  private record Setup(
+      ChainEnvironment environment, Duration emptyBlockInterval, Timer gossipTimer) {}
+
   /** The interval at which transactions are expired and repeated. */
   static final Duration SWEEP_INTERVAL = Duration.ofSeconds(1);
 
@@ -206,12 +209,9 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
    */
   public static Behavior<Command> create(
       ChainEnvironment environment, Duration emptyBlockInterval, Timer gossipTimer) {
+    var setup = new Setup(environment, emptyBlockInterval, gossipTimer);
     return WithTimers.setup(
-        (context, timers) ->
-            awaitFirstBlock(
-                first ->
-                    new Mempool(
-                        context, timers, gossipTimer, environment, emptyBlockInterval, first)));
+        (context, timers) -> awaitFirstBlock(first -> new Mempool(context, timers, setup, first)));
   }
 
   /** The senders' own limits bound what waits meanwhile, as they bound the mailbox. */
@@ -233,13 +233,9 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
   }
 
   private Mempool(
-      ActorContext<Command> context,
-      TimerScheduler<Command> timers,
-      Timer gossipTimer,
-      ChainEnvironment environment,
-      Duration emptyBlockInterval,
-      Advanced first) {
+      ActorContext<Command> context, TimerScheduler<Command> timers, Setup setup, Advanced first) {
     super(context);
+    ChainEnvironment environment = setup.environment();
     this.keys = environment.node().keys();
     this.clock = environment.monotonicClock();
     this.timers = timers;
@@ -250,9 +246,10 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
     if (keys.isPresent()) {
       pool.openOutboxAndRestorePending(environment.node(), state);
     }
-    this.gossip = new GossipSender(context.getSelf(), gossipTimer, next.chain().kind(), keys);
+    this.gossip =
+        new GossipSender(context.getSelf(), setup.gossipTimer(), next.chain().kind(), keys);
     gossip.setProposers(next.committee());
-    this.timing = new ProposalTiming(clock, emptyBlockInterval);
+    this.timing = new ProposalTiming(clock, setup.emptyBlockInterval());
     // After a restart, skip the wait: the other validators' propose timers are already running.
     timing.onBlockCommitted(next.height() > 1);
     timers.startTimerAtFixedRate(new SweepDue(), SWEEP_INTERVAL);

@@ -23,16 +23,16 @@ import org.alphadelta.protocol.ledger.LedgerRejections;
  *
  * <p>A source may add a transfer while its {@link Share} holds less than its <em>reserve</em>, or
  * while its <em>common part</em> has room. The sizes follow from one setting. These are the
- * defaults:
+ * defaults, with which two full mempools fit the heap (docs/reference/memory.md):
  *
  * <pre>
  * source                    reserve                  common part
- * validator                 2,500 / committee size   5,000 for all peers
- * configured peer           156, for 8 at a time     the same
- * subnet of untrusted peers 20, for 128 at a time    the same
+ * validator                 1,250 / committee size   5,000 for all peers
+ * configured peer           78, for 8 at a time      the same
+ * subnet of untrusted peers 20, for 64 at a time     the same
  * subnet of remote clients  20, for 128 at a time    2,500
  * local clients             none                     10,000
- * own validator             156                      the same
+ * own validator             78                       the same
  * </pre>
  *
  * <p>A transfer above {@link #TRANSFER_BYTES} counts as more than one, so that long memos need no
@@ -50,7 +50,8 @@ final class PoolCapacity {
   static final int TRANSFER_BYTES = 256;
 
   static final int SUBNET_RESERVE = 20;
-  static final int RESERVED_SUBNETS = 128;
+  static final int RESERVED_CLIENT_SUBNETS = 128;
+  static final int RESERVED_PEER_SUBNETS = 64;
   static final int RESERVED_CONFIGURED_PEERS = 8;
 
   /** What the shares of one kind hold, in bytes. */
@@ -96,15 +97,15 @@ final class PoolCapacity {
       reserves.put(kind, new Reserves());
     }
     setCommitteeSize(committeeSize);
-    int small = Math.max(1, most / 32);
+    int small = Math.max(1, most / 64);
     of(CONFIGURED).resize(small, RESERVED_CONFIGURED_PEERS);
     of(OWN).resize(small, 1);
-    of(UNTRUSTED).resize(SUBNET_RESERVE, RESERVED_SUBNETS);
-    of(REMOTE_CLIENTS).resize(SUBNET_RESERVE, RESERVED_SUBNETS);
+    of(UNTRUSTED).resize(SUBNET_RESERVE, RESERVED_PEER_SUBNETS);
+    of(REMOTE_CLIENTS).resize(SUBNET_RESERVE, RESERVED_CLIENT_SUBNETS);
   }
 
   void setCommitteeSize(int members) {
-    of(VALIDATOR).resize(Math.max(1, most / 2 / Math.max(1, members)), members);
+    of(VALIDATOR).resize(Math.max(1, most / 4 / Math.max(1, members)), members);
   }
 
   /** Returns whether a share may add one more transfer. What was accepted before always may. */

@@ -65,7 +65,7 @@ class MempoolPropertiesTest {
           peer(Share.Kind.UNTRUSTED, 2));
 
   /** The common parts, and the reserves of these sources. */
-  private static final int ONE_POOL = MOST + MOST / 2 + 2 * MOST + 6 * 20 + 2 * 8 + 2;
+  private static final int ONE_POOL = MOST + MOST / 2 + 2 * MOST + 6 * 20 + 2 * 4 + 1;
 
   private BlockContext next =
       new TestChains(Actors.committee(4, 0), 0).alpha.nextBlockContext(Optional.empty());
@@ -147,8 +147,8 @@ class MempoolPropertiesTest {
   private void assertHasUsedReserve(Source source) {
     int reserve =
         switch (source.share().kind()) {
-          case VALIDATOR -> MOST / 2 / 4;
-          case CONFIGURED, OWN -> MOST / 32;
+          case VALIDATOR -> MOST / 4 / 4;
+          case CONFIGURED, OWN -> MOST / 64;
           case UNTRUSTED, REMOTE_CLIENTS -> 20;
           case LOCAL_CLIENTS, RESTORED -> 2 * MOST;
         };
@@ -259,7 +259,7 @@ class MempoolPropertiesTest {
   @ValueSource(ints = {1, 2, 7})
   void waitingSharesDivideTheFreedRoomHoweverManyFramesEachHas(int freed) {
     Source filler = peer(Share.Kind.VALIDATOR, 0);
-    send(filler, queue(0, MOST + 8, pay(1)));
+    send(filler, queue(0, MOST + 4, pay(1)));
     List<Source> subnets =
         IntStream.range(0, 3).mapToObj(i -> peer(Share.Kind.UNTRUSTED, i)).toList();
     for (int frame = 0; frame < 12; frame++) {

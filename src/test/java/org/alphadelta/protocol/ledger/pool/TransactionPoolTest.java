@@ -275,11 +275,11 @@ class TransactionPoolTest {
     pool = pool(64);
     assertThat(fill(1, UNTRUSTED)).isEqualTo(20 + 64);
     assertThat(fill(2, OTHER)).isEqualTo(20);
-    assertThat(fill(2, MEMBER)).as("a quarter of a half").isEqualTo(8);
+    assertThat(fill(2, MEMBER)).as("one of four members").isEqualTo(4);
     assertThat(fill(3, Source.ofRemoteClients("one"))).isEqualTo(20 + 32);
     assertThat(fill(3, Source.ofRemoteClients("other"))).isEqualTo(20);
     assertThat(fill(4, Source.LOCAL)).isEqualTo(128);
-    assertThat(fill(4, Source.OWN)).isEqualTo(2);
+    assertThat(fill(4, Source.OWN)).isEqualTo(1);
   }
 
   @Test
