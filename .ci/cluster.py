@@ -425,7 +425,8 @@ def recover_from_lost_etcd(cluster: Cluster) -> None:
     wait_until("etcd-rolled-back", lambda: "etcd-rolled-back" in json.dumps(net.get("m1", "/v1/node/conditions")))
     net.kill(*cluster.machines, how=signal.SIGTERM)
     # The chains need this validator, so no height is provably safe.
-    net.adn("v", "signer recover --home m1 --node http://127.0.0.1:4180 --wait 12s --accept-double-signing --yes")
+    for machine in cluster.machines:
+        net.adn("v", f"signer recover --home {machine} --node http://127.0.0.1:4180 --wait 12s --accept-double-signing --yes")
     net.start(*cluster.machines)
 
 
