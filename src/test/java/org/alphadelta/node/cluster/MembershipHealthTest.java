@@ -28,8 +28,12 @@ class MembershipHealthTest {
   }
 
   @Test
+  void theWinnerOfTwoSeparateClustersStays() {
+    assertThat(isLostAfter(1_000, rule(LOW, true, true), LOW)).isFalse();
+  }
+
+  @Test
   void oneOfTwoSeparateClustersDissolves() {
-    assertThat(isLostAfter(2 * MembershipHealth.POLLS_APART, rule(LOW, true, true), LOW)).isFalse();
     assertThat(isLostAfter(1_000, rule(HIGH, true, true), LOW, HIGH)).isFalse();
     assertThat(isLostAfter(MembershipHealth.POLLS_APART, rule(HIGH, true, true), HIGH)).isTrue();
   }
