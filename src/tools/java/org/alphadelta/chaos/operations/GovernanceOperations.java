@@ -59,6 +59,8 @@ import org.alphadelta.protocol.governance.ProposalStatus;
 import org.alphadelta.protocol.governance.ProposalTerms;
 import org.alphadelta.protocol.ledger.transaction.Payload;
 import org.alphadelta.protocol.ledger.transaction.Transaction;
+import org.alphadelta.storage.chain.ChainPointer;
+import org.alphadelta.storage.disk.ReadOnlyDisk;
 
 /**
  * The operations that go through the chain: changes of the committee and its parameters
@@ -448,6 +450,7 @@ final class GovernanceOperations {
                     .thenComparing(node -> !yes.contains(node)))
             .orElseThrow();
     Path folder = run.homes().genesis().findUnusedSuccessorFolder(pair);
+    NodeHome source = awaitMachineOnPair(proposer);
     driver.retryUntilSuccess(
         "the new genesis",
         () ->
@@ -458,9 +461,7 @@ final class GovernanceOperations {
                     run.terminal()
                         .type(
                             "genesis create --from %s --yes --out %s %s",
-                            driver.operatorMachine(proposer).path(),
-                            folder,
-                            genesisOptions(before, terms(upgrade)))));
+                            source.path(), folder, genesisOptions(before, terms(upgrade)))));
     GenesisPair genesis = run.homes().loadDraftGenesis(folder);
     PairName target = driver.nextPair();
     if (before.proposed().isEmpty()) {
@@ -491,6 +492,24 @@ final class GovernanceOperations {
     if (findOpenProposal(proposal).isEmpty()) {
       requireApproved(proposal);
     }
+  }
+
+  /** A machine that has slept through the last upgrade would derive that upgrade again. */
+  private NodeHome awaitMachineOnPair(String node) {
+    Hash alpha = run.homes().id(ChainName.of(pair, ChainKind.ALPHA)).genesis();
+    List<NodeHome> found = new ArrayList<>();
+    driver.await(
+        node,
+        "a machine on the present chains",
+        () -> {
+          NodeHome machine = driver.operatorMachine(node);
+          return new ChainPointer(new ReadOnlyDisk(), machine.layout())
+                  .readIfIntact()
+                  .filter(current -> current.alpha().equals(alpha))
+                  .isPresent()
+              && found.add(machine);
+        });
+    return found.getFirst();
   }
 
   private static Request.Upgrade terms(OperationCall upgrade) {
