@@ -22,9 +22,9 @@
  *       transactions already in the pool had been executed.
  *   <li><b>Gossip.</b> {@code GossipSender} sends the transfer to the other validators. There,
  *       {@code protocol/wire/FrameReader} checks its length, {@code protocol/wire/Envelope} decodes
- *       it, and {@code node/runtime/SignatureChecks} verifies its signature. It waits there if the mempool has no
- *       room. The first node sends the transfer again until it is in a block or expires ({@code
- *       protocol/ledger/pool/TransactionTracker}).
+ *       it, and {@code node/runtime/SignatureChecks} verifies its signature. It waits there if the
+ *       mempool has no room. The first node sends the transfer again until it is in a block or
+ *       expires ({@code protocol/ledger/pool/TransactionTracker}).
  *   <li><b>Proposal.</b> The proposer's {@code Consensus} takes transactions from the mempool,
  *       where {@code protocol/ledger/pool/Candidates} bounds the wait of each. {@code
  *       protocol/ledger/BlockBuilder} builds a block from them. Where it pays, peers get short ids

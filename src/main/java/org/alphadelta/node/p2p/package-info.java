@@ -18,12 +18,13 @@
  * <p>Node keys cost nothing, so every quota belongs to a validator. {@code
  * node/p2p/budget/PeerMemory} charges the bytes of all its connections and tunnels to one share
  * ({@code docs/reference/memory.md}). The largest share gives way. {@code
- * protocol/ledger/pool/PoolCapacity} gives each validator one reserve in the mempool. {@code node/p2p/mesh/ConnectionSlots} gives a
- * validator and its sentries one share of the connections. {@code protocol/wire/FrameKind} says
- * what each frame takes in memory and CPU time, and {@code node/p2p/PeerReader} charges it. A
- * height keeps only a few blocks ({@code protocol/consensus/engine/BodyRetention}) and its recent
- * rounds, however long it lasts. {@code node/p2p/LinkChoice} never gives up a working link for an
- * unproven one, and takes an address that nobody vouches for only as the last resort.
+ * protocol/ledger/pool/PoolCapacity} gives each validator one reserve in the mempool. {@code
+ * node/p2p/mesh/ConnectionSlots} gives a validator and its sentries one share of the connections.
+ * {@code protocol/wire/FrameKind} says what each frame takes in memory and CPU time, and {@code
+ * node/p2p/PeerReader} charges it. A height keeps only a few blocks ({@code
+ * protocol/consensus/engine/BodyRetention}) and its recent rounds, however long it lasts. {@code
+ * node/p2p/LinkChoice} never gives up a working link for an unproven one, and takes an address that
+ * nobody vouches for only as the last resort.
  *
  * <h2>Members without a direct link</h2>
  *
