@@ -1,6 +1,8 @@
 package org.alphadelta.signer.serve;
 
+import java.util.Comparator;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
@@ -23,5 +25,16 @@ public record GuardState(
     implements Canonical {
   ChainId chain() {
     return record.chain();
+  }
+
+  /** Returns a state that has forgotten neither this one nor another of the same chain. */
+  GuardState mergedWith(GuardState other) {
+    boolean isBehind = record.watermark().compareTo(other.record.watermark()) < 0;
+    SignRecord ahead = isBehind ? other.record : record;
+    SignRecord behind = isBehind ? record : other.record;
+    return new GuardState(
+        behind.lastHeight().map(ahead::withLastSignableHeight).orElse(ahead),
+        Stream.concat(lastChange.stream(), other.lastChange.stream())
+            .max(Comparator.comparingLong(change -> change.header().height())));
   }
 }

@@ -1,6 +1,5 @@
 package org.alphadelta.signer.serve;
 
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,9 +17,9 @@ import org.alphadelta.storage.disk.HomeLock;
  * to etcd.
  *
  * <p>It reads the register's state if that is whole and not below this signer's floor, and
- * otherwise the floor. Of each chain, it reads the state with the higher watermark. Each signature
- * is in the floor of its signer, so a recovery at each signer in turn forgets none. Both sources
- * may be out of date, so nothing may be signed from them. Not thread-safe.
+ * otherwise the floor. It adds all that is final in either of them. Each signature is in the floor
+ * of its signer, so a recovery at each signer in turn forgets none. Both sources may be out of
+ * date, so nothing may be signed from them. Not thread-safe.
  */
 final class NewIncarnation implements StateStore {
   private final SignerHome home;
@@ -72,14 +71,20 @@ final class NewIncarnation implements StateStore {
     return found
         .map(all -> all.validator().state())
         .orElseGet(() -> ValidatorState.unknown(home.readSettings().identity()))
-        .edit(next -> next.approvals.values().removeIf(approval -> !approval.isUsed()));
+        .edit(
+            next -> {
+              next.approvals.values().removeIf(approval -> !approval.isUsed());
+              sources().forEach(source -> source.addFinalDecisionsTo(next));
+            });
   }
 
   @Override
   public Optional<GuardState> readChain(ChainId chain) {
-    return Stream.of(found, floor, shared)
-        .flatMap(source -> source.flatMap(all -> all.chain(chain)).stream())
-        .max(Comparator.comparing(state -> state.record().watermark()));
+    return sources().flatMap(source -> source.chain(chain).stream()).reduce(GuardState::mergedWith);
+  }
+
+  private Stream<Snapshot> sources() {
+    return Stream.of(found, floor, shared).flatMap(Optional::stream);
   }
 
   @Override

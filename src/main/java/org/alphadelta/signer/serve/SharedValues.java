@@ -18,6 +18,7 @@ import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.crypto.KeyPair;
 import org.alphadelta.core.crypto.MacKey;
+import org.alphadelta.protocol.consensus.signing.SignRecord;
 
 /**
  * The names and the encoding of a validator's values in etcd. A stored value is an HMAC-SHA-256
@@ -92,16 +93,31 @@ final class SharedValues {
               .allMatch(yes -> ApprovalRules.find(now.signed(), yes.id()).isPresent());
     }
 
-    /** Returns whether no chain's watermark is below the floor's last signature there. */
+    /** Gives a draft all that {@link #succeeds} demands, and this state's keys and chains. */
+    void addFinalDecisionsTo(ValidatorState.Draft next) {
+      ValidatorState state = validator.state();
+      next.stopped |= state.stopped();
+      next.attestations.addAll(state.attestations());
+      state.signed().stream()
+          .filter(Permission::isAnyYes)
+          .forEach(yes -> next.signed.putIfAbsent(yes.id(), yes));
+      next.keys.addAll(state.keys());
+      state.chains().stream().filter(chains::containsKey).forEach(next.chains::add);
+    }
+
+    /** Returns whether each chain has kept the floor's last signature and last signable height. */
     boolean coversSignaturesOf(Snapshot floor) {
-      return floor.chains.values().stream()
-          .map(value -> value.state().record())
-          .filter(signed -> signed.last().isPresent())
-          .allMatch(
-              signed ->
-                  chain(signed.chain()).stream()
-                      .allMatch(
-                          now -> now.record().watermark().compareTo(signed.watermark()) >= 0));
+      return floor.chains.values().stream().map(Value::state).allMatch(this::covers);
+    }
+
+    private boolean covers(GuardState own) {
+      SignRecord now =
+          chain(own.chain())
+              .map(GuardState::record)
+              .orElseGet(() -> SignRecord.initial(own.chain(), own.record().validator()));
+      SignRecord merged = own.mergedWith(new GuardState(now, Optional.empty())).record();
+      return merged.lastHeight().equals(now.lastHeight())
+          && (own.record().last().isEmpty() || merged.watermark().equals(now.watermark()));
     }
 
     Optional<GuardState> chain(ChainId chain) {

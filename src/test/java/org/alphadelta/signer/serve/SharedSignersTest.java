@@ -35,6 +35,7 @@ import org.alphadelta.protocol.governance.Actors;
 import org.alphadelta.protocol.governance.Application;
 import org.alphadelta.protocol.governance.Ballot;
 import org.alphadelta.protocol.governance.GovernanceRejections;
+import org.alphadelta.protocol.ledger.proof.CommitteeChange;
 import org.alphadelta.protocol.ledger.transaction.Payload;
 import org.alphadelta.signer.SignerMessage;
 import org.alphadelta.signer.etcd.Register;
@@ -264,6 +265,75 @@ class SharedSignersTest {
     assertThat(List.of(prevote(second, RIVAL), prevote(first, delta, RIVAL)))
         .doesNotContain(DONE, BUSY);
     assertThat(List.of(prevote(second, TARGET), prevote(first, delta, TARGET))).containsOnly(DONE);
+  }
+
+  /** Each signer has missed a Yes, so neither state has followed from the other. */
+  @Test
+  void aRecoveryAtEachSignerKeepsTheYesVotesOfAll() throws IOException {
+    second.vote(TARGET);
+    register.values.clear();
+    first = recover(first);
+    assertThat(first.answer(typed(yes(1, RIVAL, RIVAL)))).isEqualTo(DONE);
+    second.service.poll();
+    assertThat(problems(second)).containsExactly(ROLLED_BACK);
+
+    first = recover(first);
+    second = recover(second);
+    first.service.poll();
+
+    assertThat(List.of(problems(first), problems(second))).containsOnly(List.of());
+    assertThat(first.answer(NO)).isEqualTo(GovernanceRejections.YES_IS_FINAL);
+  }
+
+  /** Lets the second signer leave Alpha in an upgrade, of which the first knows only the Yes. */
+  private void loseRegisterAfterSplitAtSecond() throws IOException {
+    second.vote(TARGET);
+    first.service.poll();
+    assertThat(second.send(CERTIFICATE)).isEqualTo(DONE);
+    assertThat(second.mark()).contains((long) SignerStage.ACTIVATION);
+    register.values.clear();
+  }
+
+  @Test
+  void aRecoveryAtEachSignerKeepsTheSplitThatOneHasFollowed() throws IOException {
+    loseRegisterAfterSplitAtSecond();
+
+    first = recover(first);
+    second = recover(second);
+
+    assertThat(first.mark()).contains((long) SignerStage.ACTIVATION);
+    assertThat(readAlpha().lastChange().map(CommitteeChange::header))
+        .contains(CERTIFICATE.activation());
+  }
+
+  @Test
+  void aRecoveryThatHasMissedASplitSuspendsAgain() throws IOException {
+    loseRegisterAfterSplitAtSecond();
+    recoverAtFirst();
+    assertThat(problems(second)).containsExactly(ROLLED_BACK);
+  }
+
+  @Test
+  void aRecoveryAtEachSignerKeepsTheChainsThatOneHasBegun() throws IOException {
+    second.vote(TARGET);
+    first.service.poll();
+    assertThat(List.of(second.send(CERTIFICATE), second.send(TARGET))).containsOnly(DONE);
+    assertThat(prevote(second, TARGET.alpha().header(), TARGET)).isEqualTo(DONE);
+    register.values.clear();
+
+    first = recover(first);
+    second = recover(second);
+
+    assertThat(readShared().chain(TARGET.alpha().header().chain()))
+        .hasValueSatisfying(kept -> assertThat(kept.record().last()).isPresent());
+  }
+
+  private SharedValues.Snapshot readShared() {
+    return first.home.sharedValues().decode(register.values, Optional.empty()).orElseThrow();
+  }
+
+  private GuardState readAlpha() {
+    return readShared().chain(ALPHA).orElseThrow();
   }
 
   @Test
