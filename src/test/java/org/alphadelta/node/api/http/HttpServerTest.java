@@ -138,6 +138,19 @@ class HttpServerTest {
     assertThat(Duration.ofNanos(System.nanoTime() - begin)).isLessThan(PATIENCE);
   }
 
+  /** A new request every two seconds would otherwise keep all slots for ever. */
+  @Test
+  void aSubnetThatHoldsAllLargeResponsesGivesWayAtOnce() throws IOException {
+    for (int i = 1; i <= 4; i++) {
+      Socket client = client("127.0.1." + i, "GET /large HTTP/1.1\r\nHost: x\r\n\r\n");
+      assertThat(client.getInputStream().readNBytes(12)).asString().endsWith("200");
+    }
+
+    Socket other = client("127.0.2.1", "GET /large HTTP/1.1\r\nHost: x\r\n\r\n");
+
+    assertThat(other.getInputStream().readNBytes(12)).asString().endsWith("200");
+  }
+
   @Test
   void oneAddressCannotShutOutOthersNorItself() throws IOException {
     for (int i = 0; i < 100; i++) {
