@@ -45,6 +45,9 @@ class SeededNodeBugsTest {
 
   private static final String CLUSTER = "network { governors = 2, clustered = [v1] }\n";
   private static final String BUSY = ALONE + "load.transfers-per-second = 20";
+  private static final String LOST_GOSSIP =
+      ALONE
+          + "joiners = [j1]\nfaults = [{ does = drop, kind = transactions, from = j1, at.height = 20, for = 6s }]\nend.height = 150";
   private static final String TOTAL_POWER_LOSS =
       "faults = [{ does = total-power-loss, at.height = 8, for = 1s }]";
 
@@ -67,9 +70,28 @@ class SeededNodeBugsTest {
         "protocol.ledger.Execution", "bytes + size >", "BUG && size > 1_000 || @", trial(BUSY)),
     TRANSFERS_OF_OBSERVERS_NOT_RELAYED(
         "node.chain.mempool.Mempool",
-        "listener = Optional.of(listen.listener());",
-        "if (!BUG) @",
+        "gossip.onPeerConnected(peer);",
+        "{ if (!BUG) @ }",
         trial(ALONE + "joiners = [j1]")),
+    TRANSFERS_NOT_REPEATED(
+        "node.chain.mempool.Mempool",
+        "gossip.sendRepeats(pool.takeDueRepeatsAndSyncFile());",
+        "if (!BUG) @",
+        trial(LOST_GOSSIP, "transfers-final"::equals)),
+    TRANSFERS_FORGOTTEN(
+        "node.chain.mempool.PendingTransactions",
+        "tracker.findExpired(clock.millis()).forEach(signed -> pool.drop(signed, DropReasons.EXPIRED));",
+        "@ if (BUG) tracker.takeDueRepeats(clock.millis()).forEach(late -> List.copyOf(late.transactions()).forEach(one -> { pool.drop(one, DropReasons.EXPIRED); tracker.onIncluded(one); }));",
+        trial(LOST_GOSSIP, "true-answers"::equals)),
+    TRANSFERS_FORGOTTEN_IN_AN_UPGRADE(
+        "node.chain.mempool.PendingTransactions",
+        "pool.dropAll(reason);",
+        "var all = com.google.common.collect.Lists.newArrayList(all()); @ if (BUG) all.forEach(tracker::onIncluded);",
+        trial(
+            ALONE
+                + "network.sentries.v1 = [s1]\noperations = [{ does = upgrade }]\n"
+                + "faults = [{ does = drop, kind = transactions, from = s1, during = 1 }]",
+            "true-answers"::equals)),
     VOTES_LEFT_OUT(
         "protocol.ledger.Execution",
         "bytes + size >",

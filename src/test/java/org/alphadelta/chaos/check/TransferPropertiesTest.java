@@ -128,6 +128,25 @@ class TransferPropertiesTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"PENDING, false, VALID", "UNKNOWN, false, INVALID", "UNKNOWN, true, VALID"})
+  void aNodeKeepsWhatItHasAccepted(Reply reply, boolean isFinal, Verdict verdict) {
+    SignedTransaction sent = send(transfer(0, 1, 1, 0), "");
+    run.decide(ALPHA, isFinal ? run.next(ALPHA, sent) : run.next(ALPHA));
+    tell(reply, "", 3);
+    assertThat(run.verdict("true-answers")).isEqualTo(verdict);
+  }
+
+  @Test
+  void aTransferMayBePendingUntilItsNodeHasServedItsBlock() {
+    SignedTransaction sent = send(transfer(0, 1, 1, 0), "");
+    tell(Reply.PENDING, "", 4);
+    run.decide(ALPHA, run.next(ALPHA, sent));
+    run.add(new Event.ClientAnswered(requests, OptionalLong.of(3), "included"));
+    grow(1);
+    assertThat(run.violated()).isEmpty();
+  }
+
+  @ParameterizedTest
   @CsvSource({
     "nothing, INVALID",
     "block, VALID",

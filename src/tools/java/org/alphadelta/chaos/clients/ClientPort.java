@@ -68,7 +68,8 @@ record ClientPort(RunContext run, NodeHome node, ChainName chain) {
         .post("/network/transaction/broadcast", "application/octet-stream", transfer);
   }
 
-  void recordTransferStatus(long id, Transaction transfer) {
+  /** Returns whether the node has said that the transfer is pending. */
+  boolean recordTransferStatus(long id, Transaction transfer) {
     try {
       TransactionStatusJson status = probe().status(transfer.id());
       Reply reply =
@@ -87,12 +88,14 @@ record ClientPort(RunContext run, NodeHome node, ChainName chain) {
                   .height()
                   .map(OptionalLong::of)
                   .orElseGet(() -> recordBalanceAndReadHeight(transfer.sender()))));
+      return reply == Reply.PENDING;
     } catch (OperatorError error) {
       if (error.hasCode("unknown-transaction")) {
         record(
             new Event.ClientInformed(
                 id, Reply.UNKNOWN, "", recordBalanceAndReadHeight(transfer.sender())));
       }
+      return false;
     }
   }
 

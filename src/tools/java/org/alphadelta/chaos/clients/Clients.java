@@ -39,6 +39,10 @@ import org.alphadelta.protocol.ledger.transaction.SignedTransaction;
  * Sends the transfers of a {@link Workload} to the honest nodes. A valid transfer is sent again
  * until a block holds it or makes it invalid. Unless noted, only the loop's thread may call a
  * method.
+ *
+ * <p>Sending a transfer to another node would hide a node that loses it or never passes it on. So
+ * some clients are <em>patient</em>: they stay with the node that has accepted their transfer, for
+ * as long as it says that the transfer is pending.
  */
 public final class Clients implements AutoCloseable {
   private static final long TICK_MILLIS = 20;
@@ -51,6 +55,11 @@ public final class Clients implements AutoCloseable {
    * An expected answer is followed by a query in one of so many cases, and any other answer always.
    */
   private static final int QUERY_EVERY = 4;
+
+  /**
+   * The other clients keep the chain busy while the patient ones wait at a node that is cut off.
+   */
+  private static final int PATIENT_EVERY = 3;
 
   private static final int MALFORMED_EVERY = 12;
   private static final int SURGE_TRANSFERS = 75;
@@ -90,7 +99,7 @@ public final class Clients implements AutoCloseable {
   private final List<PublicKey> keys;
   private final Map<Account, List<Open>> open = new LinkedHashMap<>();
 
-  /** The requests whose node has not yet stored the block that decides them. */
+  /** The accepted requests whose node has not yet stored the block that decides them. */
   private final Table<Server, Long, SignedTransaction> undecided = HashBasedTable.create();
 
   private final Map<ChainName, Long> prunedHeights = new EnumMap<>(ChainName.class);
@@ -196,7 +205,7 @@ public final class Clients implements AutoCloseable {
     oldestOpenTransferPerAccount(server.chain())
         .filter(this::isOverdue)
         .findFirst()
-        .ifPresent(late -> resend(late, server));
+        .ifPresent(late -> askOrResend(late, server));
     drawIdleClient(server.chain(), draws).ifPresent(client -> send(server, nextTransfers(client)));
     if (draws.of("malformed").below(MALFORMED_EVERY) == 0) {
       Malformed flaw = draws.of("flaw").among(List.of(Malformed.values()));
@@ -258,6 +267,40 @@ public final class Clients implements AutoCloseable {
     submitInOrder(server, transfers);
   }
 
+  private void askOrResend(Open one, Server other) {
+    Server holder = new Server(one.node, other.chain());
+    Optional<Long> accepted =
+        undecided.row(holder).entrySet().stream()
+            .filter(request -> request.getValue().equals(one.transfer))
+            .map(Map.Entry::getKey)
+            .findFirst();
+    if (accepted.isPresent()
+        && keys.indexOf(one.transfer.transaction().sender()) % PATIENT_EVERY == 0) {
+      markSent(one, holder);
+      askWhetherPending(holder, accepted.get(), one.transfer);
+    } else {
+      resend(one, other);
+    }
+  }
+
+  /** The request counts as undecided again only if the node says so. */
+  private void askWhetherPending(Server holder, long id, SignedTransaction transfer) {
+    undecided.remove(holder, id);
+    ClientPort port = port(holder);
+    senders.execute(
+        () -> {
+          if (port.recordTransferStatus(id, transfer.transaction())) {
+            run.loop().execute(() -> undecided.put(holder, id, transfer));
+          }
+        });
+  }
+
+  /** No block may ever decide the requests that were open when a node left their chain. */
+  private void askAboutAllUndecided(Server left) {
+    new LinkedHashMap<>(undecided.row(left))
+        .forEach((id, transfer) -> askWhetherPending(left, id, transfer));
+  }
+
   private void resend(Open one, Server server) {
     markSent(one, server);
     submitInOrder(server, List.of(one.transfer));
@@ -288,7 +331,6 @@ public final class Clients implements AutoCloseable {
     long id = requests++;
     boolean asksHeight = id % QUERY_EVERY == 0 || !isValid(server.chain(), transfer);
     run.record(new Event.ClientRequested(id, server.node(), server.chain(), transfer));
-    undecided.put(server, id, transfer);
     inFlight++;
     ClientPort port = port(server);
     senders.execute(
@@ -297,20 +339,24 @@ public final class Clients implements AutoCloseable {
           run.loop()
               .execute(
                   () -> {
-                    onSubmitted(server, id, answer);
+                    onSubmitted(server, transfer, answer);
                     submitInOrder(server, transfers.subList(1, transfers.size()));
                   });
         });
   }
 
-  private void onSubmitted(Server server, long id, Optional<Event.ClientInformed> answer) {
+  private void onSubmitted(
+      Server server, SignedTransaction transfer, Optional<Event.ClientInformed> answer) {
     inFlight--;
-    answer.ifPresent(run::record);
-    if (answer.filter(told -> told.reply() == Reply.ACCEPTED).isEmpty()
-        && undecided.remove(server, id) != null) {
-      answer.ifPresent(
-          told -> run.record(new Event.ClientAnswered(id, OptionalLong.empty(), told.reason())));
-    }
+    answer.ifPresent(
+        told -> {
+          run.record(told);
+          if (told.reply() == Reply.ACCEPTED) {
+            undecided.put(server, told.id(), transfer);
+          } else {
+            run.record(new Event.ClientAnswered(told.id(), OptionalLong.empty(), told.reason()));
+          }
+        });
   }
 
   private ClientPort port(Server server) {
@@ -330,6 +376,10 @@ public final class Clients implements AutoCloseable {
                     one.getKey().chain() == stored.chain()
                         && dropLeadingInvalid(one.getKey(), one.getValue()));
       }
+      stored
+          .chain()
+          .previous()
+          .ifPresent(old -> askAboutAllUndecided(new Server(stored.node(), old)));
       Server server = new Server(stored.node(), stored.chain());
       long height = Math.min(books.height(), stored.block().block().height());
       undecided

@@ -354,7 +354,7 @@ public sealed interface Event {
 
   /**
    * A node has said where a client's transfer stands. The client asks for the status only after the
-   * node has stored the block that decides it.
+   * node has accepted the transfer, and records no {@link ClientAnswered} while it waits for it.
    *
    * @param reason the code of a refusal or a drop, or ""
    * @param height the block that holds the transfer, or else the node's height after its answer, if

@@ -37,9 +37,13 @@ public final class TrueAnswers extends NamedProperty {
   /** The default of {@code adn.mempool.expire-after} is far longer. */
   private static final long LEAST_LIFETIME_MILLIS = 600_000;
 
-  /** An answer, with the time at which it came and the sender's other requests until then. */
+  /** An answer, with the time at which it came and what was known until then. */
   private record Claim(
-      Request request, Event.ClientInformed told, long millis, List<Request> others) {
+      Request request,
+      Event.ClientInformed told,
+      long millis,
+      boolean wasServed,
+      List<Request> others) {
     long height() {
       return told.height().orElseThrow();
     }
@@ -51,7 +55,7 @@ public final class TrueAnswers extends NamedProperty {
   public TrueAnswers() {
     super(
         "true-answers",
-        "An honest node accepts no invalid transfer, refuses or drops a transfer only for a true reason, and names the block of a final one.");
+        "An honest node accepts no invalid transfer, forgets no accepted one, refuses or drops a transfer only for a true reason, and names the block of a final one.");
   }
 
   @Override
@@ -67,7 +71,10 @@ public final class TrueAnswers extends NamedProperty {
                       && facts.hasNoNodeRestartSince(one))
           // A status that overtakes the submission may be that of an earlier one.
           .filter(one -> told.reply() == Reply.REFUSED || one.wasAnswered(Reply.ACCEPTED))
-          .map(one -> new Claim(one, told, run.millis(), facts.otherRequestsOfSender(one)))
+          .map(
+              one ->
+                  new Claim(
+                      one, told, run.millis(), one.isServed, facts.otherRequestsOfSender(one)))
           .filter(claim -> !tryCheckClaim(claim, run, findings))
           .ifPresent(claims::add);
     }
@@ -129,14 +136,15 @@ public final class TrueAnswers extends NamedProperty {
     return switch (claim.told().reply()) {
       case ACCEPTED -> views.anyMatch(View::mayAccept);
       case REFUSED -> views.anyMatch(View::isReasonTrue);
-      case DROPPED -> !request.isServed && views.anyMatch(View::isReasonTrue);
-      case PENDING -> !request.isServed;
+      case DROPPED -> !claim.wasServed() && views.anyMatch(View::isReasonTrue);
+      case PENDING -> !claim.wasServed();
       case UNKNOWN ->
-          !request.isServed
-              || run.scenario()
-                  .deployment()
-                  .pruned()
-                  .contains(run.scenario().nodeOf(request.sent.node()));
+          run.transfers().isFinal(request)
+              && (!claim.wasServed()
+                  || run.scenario()
+                      .deployment()
+                      .pruned()
+                      .contains(run.scenario().nodeOf(request.sent.node())));
       case INCLUDED, AFTER_SPLIT ->
           books.heightOf(request.transaction().id()).equals(Optional.of(claim.height()))
               && books.isAfterSplit(claim.height()) == (claim.told().reply() == Reply.AFTER_SPLIT);
