@@ -216,8 +216,17 @@ class Cluster:
     def leader(self) -> int:
         return next(n for n in HOSTS if (status := self.etcd_status(n))["leader"] == status["header"]["member_id"])
 
+    def restart_failed_etcd(self) -> None:
+        """Does what deploy/adn-etcd.service does. A member of etcd 3.4.23 has ended by itself in a soak."""
+        for name in (f"e{n}" for n in HOSTS):
+            if (code := self.net.processes[name].poll()) is not None:
+                assert code != 0, name + " has stopped with exit code 0, which its service would not restart"
+                say(f"{name} has failed with exit code {code}, and is restarted")
+                self.net.start(name)
+
     def await_whole(self) -> None:
         def is_whole(machine: str) -> bool:
+            self.restart_failed_etcd()
             health = (self.net.get(machine, "/v1/node/status") or {}).get("cluster", {})
             return health.get("redundant") == "yes" and all(one["state"] == "ready" for one in health["machines"])
 
