@@ -44,12 +44,18 @@ final class TokenKey {
   private final long handle;
   private final PublicKey publicKey;
 
-  /** Finds both halves. Fails with exit code 2 unless the URI names exactly one Ed25519 pair. */
-  TokenKey(TokenUri uri, Session session) throws PKCS11Exception {
+  /**
+   * Finds both halves. Fails with exit code 2 unless the URI names exactly one Ed25519 pair.
+   *
+   * @param known the public key that the caller expects. If it fits, the token's is not read,
+   *     because the wrapper can spoil that; see {@code
+   *     findings/ipkcs11wrapper-cuts-a-bare-point.sh}.
+   */
+  TokenKey(TokenUri uri, Session session, Optional<PublicKey> known) throws PKCS11Exception {
     this.uri = uri;
     this.session = session;
     this.handle = requirePrivateKeyHandle(uri, session);
-    this.publicKey = readMatchingPublicKey();
+    this.publicKey = findMatchingPublicKey(known);
   }
 
   private static long requirePrivateKeyHandle(TokenUri uri, Session session)
@@ -68,7 +74,7 @@ final class TokenKey {
   }
 
   /** The halves share their CKA_ID. Their labels may differ, and count only if there is no id. */
-  private PublicKey readMatchingPublicKey() throws PKCS11Exception {
+  private PublicKey findMatchingPublicKey(Optional<PublicKey> known) throws PKCS11Exception {
     AttributeVector own = session.getAttrValues(handle, CKA_ID, CKA_LABEL, CKA_KEY_TYPE);
     if (!Objects.equals(own.keyType(), CKK_EC_EDWARDS)) {
       throw unfitKeyError("it is a key of another type");
@@ -78,6 +84,9 @@ final class TokenKey {
             ? AttributeVector.newPublicKey().id(own.id())
             : AttributeVector.newPublicKey().label(own.label());
     Signature probe = signUnchecked(PROBE);
+    if (known.filter(key -> Ed25519.verifier().verify(key, PROBE, probe)).isPresent()) {
+      return known.get();
+    }
     for (long candidate : session.findObjectsSingle(wanted, MAX_CANDIDATES)) {
       Optional<PublicKey> key = readPoint(candidate);
       if (key.isPresent() && Ed25519.verifier().verify(key.get(), PROBE, probe)) {

@@ -99,11 +99,13 @@ public final class TokenModule {
   /**
    * Logs in, finds the key, and checks that its signatures are valid. Once the result has failed to
    * sign, open the key again. That is safe to repeat, also with a wrong PIN.
+   *
+   * @param known the key that the URI should name. The result may have another.
    */
-  public synchronized Signer open(TokenUri uri, Passphrase pin) {
+  public synchronized Signer open(TokenUri uri, Passphrase pin, Optional<PublicKey> known) {
     if (isStarted) {
       try {
-        return connect(uri, pin);
+        return connect(uri, pin, known);
       } catch (OperatorError failure) {
         if (!tryAcquireLibraryRestartPermit(uri)) {
           throw failure;
@@ -111,7 +113,7 @@ public final class TokenModule {
         finalizeLibrary(); // Some libraries look for their tokens only when they start.
       }
     }
-    return connect(uri, pin);
+    return connect(uri, pin, known);
   }
 
   private boolean tryAcquireLibraryRestartPermit(TokenUri uri) {
@@ -126,7 +128,7 @@ public final class TokenModule {
     return true;
   }
 
-  private Signer connect(TokenUri uri, Passphrase pin) {
+  private Signer connect(TokenUri uri, Passphrase pin, Optional<PublicKey> known) {
     try {
       initializeLibrary();
       Optional.ofNullable(sessions.remove(uri)).ifPresent(TokenModule::close);
@@ -140,7 +142,7 @@ public final class TokenModule {
           pin,
           text -> session.login(CKU_USER, text),
           () -> token.getTokenInfo().getFlags());
-      return new OpenKey(this, uri, session, new TokenKey(uri, session));
+      return new OpenKey(this, uri, session, new TokenKey(uri, session, known));
     } catch (TokenException failure) {
       throw unavailableError(uri, failure);
     }

@@ -9,6 +9,7 @@ import java.util.function.Predicate;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.crypto.KeyFile;
 import org.alphadelta.core.crypto.KeyFileException;
@@ -56,20 +57,24 @@ public final class KeyLoader {
 
   /** Loads whichever key a file or a token holds. It may ask for a PIN. */
   public Signer load(HeldKey.Source source) throws KeyFileException {
+    return load(source, Optional.empty());
+  }
+
+  private Signer load(HeldKey.Source source, Optional<PublicKey> known) throws KeyFileException {
     return switch (source) {
       case HeldKey.InFile(Path file, Optional<Path> passphraseFile) ->
           KeyFile.readPlainOrEncrypted(
               home.root().resolve(file), passphraseFile.map(home.root()::resolve));
       case HeldKey.InToken(TokenUri uri) -> {
         Passphrase pin = obtainPin(uri); // first, so that a prompt appears at the start
-        yield loadModule(home.root().resolve(uri.module())).open(uri, pin);
+        yield loadModule(home.root().resolve(uri.module())).open(uri, pin, known);
       }
     };
   }
 
   /** Loads a key at once. Fails with exit code 2 if its file or token holds another key. */
   public Signer loadAndVerify(HeldKey key) throws KeyFileException {
-    Signer signer = load(key.source());
+    Signer signer = load(key.source(), Optional.of(key.publicKey()));
     if (!signer.publicKey().equals(key.publicKey())) {
       throw OperatorError.usage(
           describe(key.source()),

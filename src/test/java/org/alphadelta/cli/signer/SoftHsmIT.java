@@ -1,11 +1,20 @@
 package org.alphadelta.cli.signer;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
 import org.alphadelta.cli.Cli;
 import org.alphadelta.cli.Typed;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.crypto.KeyPair;
 import org.alphadelta.core.crypto.TokenHost;
+import org.alphadelta.core.log.LogCode;
+import org.alphadelta.harness.Launch;
 import org.alphadelta.operator.access.KeyLoader;
 import org.alphadelta.protocol.governance.Actors;
 import org.junit.jupiter.api.Test;
@@ -34,6 +43,42 @@ class SoftHsmIT {
     assertThat(init(host, uri).exitsWith(0).out())
         .startsWith("created a signer")
         .contains(Actors.v(1).hex());
+  }
+
+  /** See {@code findings/ipkcs11wrapper-cuts-a-bare-point.sh}. */
+  @Test
+  void aBarePublicKeyThatLooksLikeAHeaderIsLoadedAfterAnotherKey() throws Exception {
+    KeyPair key = KeyPair.ofSeed(Bytes.of(ByteBuffer.allocate(32).putInt(28, 11_538).array()));
+    assertThat(key.publicKey().hex()).startsWith("041e");
+    TokenHost host = new TokenHost(directory);
+    String uri = host.softHsm("first", key);
+    host.storeBare(key.publicKey());
+    init(host, uri).exitsWith(0);
+    Path signer = directory.resolve("signer");
+    host.adn(
+            Typed.words(
+                "signer add-key --home %s --key %s",
+                signer, host.softHsm("second", Actors.pair(2))))
+        .exitsWith(0);
+
+    host.set("ADN_LOG", "INFO");
+    String[] serve =
+        Typed.words("signer serve --home %s --node %s", signer, Actors.v(3).hex() + "@127.0.0.1:1");
+    Path log = directory.resolve("log");
+    Process process =
+        host.process(Launch.ofBuiltJar().adn(List.of(serve), false))
+            .redirectErrorStream(true)
+            .redirectOutput(log.toFile())
+            .start();
+    try {
+      String lines =
+          await()
+              .atMost(Duration.ofMinutes(1))
+              .until(() -> Files.readString(log), text -> text.contains(key.publicKey().hex()));
+      assertThat(lines).doesNotContain(LogCode.SIGNER_KEY_UNUSABLE.code());
+    } finally {
+      process.destroyForcibly().onExit().join();
+    }
   }
 
   private Cli.Outcome init(TokenHost host, String uri) throws Exception {

@@ -6,11 +6,14 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.alphadelta.cli.Cli;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.harness.Launch;
 import org.alphadelta.harness.SignerSetup;
 import org.alphadelta.operator.access.HomeFiles;
@@ -117,28 +120,56 @@ public final class TokenHost {
 
   /** Gives the public key in the only SoftHSM token a label of its own, as a YubiKey does. */
   public void relabelPublicKey() throws Exception {
-    String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-    run(List.of(
-            java,
-            "-cp",
-            System.getProperty("java.class.path"),
-            Relabel.class.getName(),
-            SignerSetup.findSoftHsm().orElseThrow().toString()))
-        .exitsWith(0);
+    editPublicKey();
   }
 
-  /** The process of {@link #relabelPublicKey}. */
-  public static final class Relabel {
-    private Relabel() {}
+  /** Stores the public key in the only SoftHSM token without the header of an octet string. */
+  public void storeBare(PublicKey key) throws Exception {
+    editPublicKey(key.hex());
+  }
+
+  private void editPublicKey(String... point) throws Exception {
+    String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+    List<String> command =
+        new ArrayList<>(
+            List.of(
+                java,
+                "-cp",
+                System.getProperty("java.class.path"),
+                Edit.class.getName(),
+                SignerSetup.findSoftHsm().orElseThrow().toString()));
+    command.addAll(List.of(point));
+    run(command).exitsWith(0);
+  }
+
+  /** The process of {@link #editPublicKey}. */
+  public static final class Edit {
+    private Edit() {}
 
     public static void main(String[] arguments) throws Exception {
       PKCS11Module module = PKCS11Module.getInstance(arguments[0]);
       module.initialize();
       Session session = module.getSlotList(true)[0].getToken().openSession(true);
       session.login(PKCS11Constants.CKU_USER, PIN.toCharArray());
-      session.setAttributeValues(
-          session.findObjectsSingle(AttributeVector.newPublicKey(), 1)[0],
-          new AttributeVector().label("Public key for PIV Authentication"));
+      long key = session.findObjectsSingle(AttributeVector.newPublicKey(), 1)[0];
+      if (arguments.length == 1) {
+        session.setAttributeValues(
+            key, new AttributeVector().label("Public key for PIV Authentication"));
+      } else {
+        session.destroyObject(key);
+        // Session.createObject would add a header.
+        module
+            .getPKCS11Module()
+            .C_CreateObject(
+                session.getSessionHandle(),
+                AttributeVector.newPublicKey(PKCS11Constants.CKK_EC_EDWARDS)
+                    .token(true)
+                    .id(new byte[] {1})
+                    .ecParams(HexFormat.of().parseHex("06032b6570"))
+                    .ecPoint(HexFormat.of().parseHex(arguments[1]))
+                    .toCkAttributes(),
+                true);
+      }
       module.finalize(null);
     }
   }
