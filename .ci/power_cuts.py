@@ -32,7 +32,7 @@ from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
 ROOT = Path(__file__).resolve().parent.parent
 # With few accounts and few kept states, pages are collected every few seconds.
 RECIPIENTS = [Ed25519PrivateKey.generate().public_key().public_bytes(Encoding.Raw, PublicFormat.Raw) for _ in range(2000)]
-SETTINGS = {"ADN_P2P_HOST": "127.0.0.1", "ADN_STATE_KEEP_HEIGHTS": "100", "ADN_LEDGER_ACCOUNT_INDEX": "true"}
+SETTINGS = {"ADN_P2P_HOST": "127.0.0.1", "ADN_STATE_KEEP_HEIGHTS": "100", "ADN_LEDGER_KEEP_CERTIFICATES": "1s", "ADN_LEDGER_ACCOUNT_INDEX": "true"}
 PAYER = json.loads((ROOT / "examples/wallet/vectors.json").read_text())["key"]
 CHAINS = ("alpha", "delta")
 DEVNET, ALPHA = 2, 1

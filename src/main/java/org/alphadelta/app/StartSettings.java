@@ -113,9 +113,10 @@ record StartSettings(CliContext context, NodeConfig config, KeyPair nodeKey) {
 
   static Retention retention(Settings settings) {
     return Retention.of(
-        settings.get(ConfigKeys.KEPT_STATES),
-        settings.get(ConfigKeys.KEPT_BLOCKS),
-        settings.get(ConfigKeys.SNAPSHOT_HEIGHTS));
+            settings.get(ConfigKeys.KEPT_STATES),
+            settings.get(ConfigKeys.KEPT_BLOCKS),
+            settings.get(ConfigKeys.SNAPSHOT_HEIGHTS))
+        .withCertificatesFor(settings.get(ConfigKeys.KEPT_CERTIFICATES));
   }
 
   /**

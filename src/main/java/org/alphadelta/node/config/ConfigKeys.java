@@ -205,13 +205,20 @@ public final class ConfigKeys {
           ValueFormat.bool(),
           "Whether a joining node executes every block since the genesis. Otherwise it starts from a peer's snapshot "
               + "if that skips at least 10,000 blocks, or if its peers have pruned the first blocks.");
+  public static final Setting<Duration> KEPT_CERTIFICATES =
+      KEYS.add(
+          "adn.ledger.keep-certificates",
+          "2d",
+          ValueFormat.longDuration(),
+          "How long the node keeps every commit certificate, so that the proof of a fork can name who signed twice. "
+              + "Older blocks keep about one in 50, which proves the others too. A pruned block keeps none.");
   public static final Setting<Boolean> ALL_CERTIFICATES =
       KEYS.add(
           "adn.ledger.all-certificates",
           "false",
           ValueFormat.bool(),
-          "Whether the node keeps every commit certificate that it receives, for audits of who signed. Otherwise "
-              + "blocks older than adn.state.keep-heights keep about one in 50, which proves the others too.");
+          "Whether the node keeps every commit certificate for as long as its block, for audits of who signed. "
+              + "It overrides adn.ledger.keep-certificates.");
   public static final Setting<Optional<Boolean>> ACCOUNT_INDEX =
       KEYS.add(
           "adn.ledger.account-index",

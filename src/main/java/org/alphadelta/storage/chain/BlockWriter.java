@@ -16,6 +16,8 @@ import org.alphadelta.storage.chain.records.Retention;
 import org.alphadelta.storage.chain.segments.SegmentRecord;
 import org.alphadelta.storage.chain.segments.Segments;
 import org.alphadelta.storage.chain.segments.WaitingBlocks;
+import org.alphadelta.storage.disk.DiskFailure;
+import org.alphadelta.storage.disk.StoreDamage;
 import org.iq80.leveldb.WriteBatch;
 
 /**
@@ -73,12 +75,30 @@ record BlockWriter(BlockReader stored, Retention retention) {
       batch.put(BlockKeys.certificate(added.height()), certificate.toArray());
     }
     if (!retention.allCertificates()) {
+      long oldMillis = blocks.getLast().header().timeMillis() - retention.certificates().toMillis();
       // Readers see the old head until the commit is over.
       window =
           window.deleteExpired(
-              batch, added.first().height() - 1, stored.readNumber(BlockKeys.DROPPED));
+              batch,
+              added.first().height() - 1,
+              stored.readNumber(BlockKeys.DROPPED),
+              height -> isPrunedOrNoNewerThan(height, oldMillis));
     }
     return write(batch, records, window);
+  }
+
+  /** An old block that cannot be read must not stop the new one. Its certificate then stays. */
+  private boolean isPrunedOrNoNewerThan(long height, long millis) {
+    try {
+      return height <= stored.readNumber(BlockKeys.PRUNED)
+          || Header.CODEC
+                  .decode(stored.segments().read(height, false).header())
+                  .orThrow()
+                  .timeMillis()
+              <= millis;
+    } catch (StoreDamage | DiskFailure unreadable) {
+      return false;
+    }
   }
 
   /** Like {@link #append}, for the block with which a store begins at a snapshot. */

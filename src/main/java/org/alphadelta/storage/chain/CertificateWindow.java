@@ -1,6 +1,7 @@
 package org.alphadelta.storage.chain;
 
 import java.nio.ByteBuffer;
+import java.util.function.LongPredicate;
 import java.util.stream.LongStream;
 import org.alphadelta.protocol.ledger.BlockStore;
 import org.alphadelta.protocol.ledger.block.BlockBatch;
@@ -9,9 +10,9 @@ import org.iq80.leveldb.WriteBatch;
 
 /**
  * Decides which commit certificates stay for as long as their blocks. Those go into the segments.
- * The others wait in LevelDB while their state is kept, and for at least {@link
- * BlockStore#RECENT_BLOCKS}. The blocks up to each lasting certificate always make a legal {@link
- * BlockBatch}, so that block sync can serve every height.
+ * The others wait in LevelDB for the time that {@code Retention} says, while their state is kept,
+ * and for at least {@link BlockStore#RECENT_BLOCKS}. The blocks up to each lasting certificate
+ * always make a legal {@link BlockBatch}, so that block sync can serve every height.
  *
  * @param expired the height up to which LevelDB has no certificates
  * @param blocks the number of blocks after the newest lasting certificate
@@ -73,10 +74,18 @@ record CertificateWindow(long expired, int blocks, int bytes) {
     return blocks == 0;
   }
 
-  /** Adds the deletion of the certificates that are due to a batch, and returns the new window. */
-  CertificateWindow deleteExpired(WriteBatch batch, long height, long oldestState) {
+  /**
+   * Adds the deletion of the certificates that are due to a batch, and returns the new window.
+   *
+   * @param isOldEnough whether the time of a height's certificate is over
+   */
+  CertificateWindow deleteExpired(
+      WriteBatch batch, long height, long oldestState, LongPredicate isOldEnough) {
     long due = Math.min(height - BlockStore.RECENT_BLOCKS, oldestState - 1);
     long last = Math.clamp(due, expired, expired + EXPIRED_AT_ONCE);
+    if (last == expired || !isOldEnough.test(last)) {
+      return this;
+    }
     LongStream.rangeClosed(expired + 1, last)
         .forEach(at -> batch.delete(BlockKeys.certificate(at)));
     return new CertificateWindow(last, blocks, bytes);

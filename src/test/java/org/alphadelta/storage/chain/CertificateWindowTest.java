@@ -7,6 +7,7 @@ import static org.alphadelta.storage.chain.records.SampleStores.grow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -56,6 +57,22 @@ class CertificateWindowTest {
     }
     assertThat(StoredBlocks.read(directory, blocks.keySet()).blocks()).isEqualTo(blocks);
     assertThat(StoredBlocks.readValue(directory, BlockKeys.certificate(HEIGHT - 51))).isEmpty();
+  }
+
+  @Test
+  void everyCertificateStaysForItsTimeThoughTheStatesAreGone() {
+    Duration age =
+        Duration.ofMillis(
+            block(HEIGHT).block().header().timeMillis() - block(100).block().header().timeMillis());
+    try (LevelBlockStore store =
+        LevelBlockStore.open(directory, FEW_STATES.withCertificatesFor(age))) {
+      grow(store, HEIGHT - 1, 1);
+      assertThat(certifiedUpTo(store, HEIGHT - 1))
+          .containsAll(LongStream.range(100, HEIGHT).boxed().toList())
+          .contains(2L);
+      grow(store, HEIGHT, 1);
+      assertThat(certifiedUpTo(store, 101)).containsExactly(1L, (long) SPLIT, 50L, 100L, 101L);
+    }
   }
 
   @Test

@@ -57,7 +57,10 @@ public final class Homes {
 
   /** A header goes only with its state, so a node that keeps few states also prunes headers. */
   private static final List<String> PRUNING =
-      List.of("adn.ledger.keep-blocks=" + Deployment.KEPT_BLOCKS, Deployment.FEW_STATES);
+      Stream.concat(
+              Stream.of("adn.ledger.keep-blocks=" + Deployment.KEPT_BLOCKS),
+              Deployment.FEW_STATES.stream())
+          .toList();
 
   static final int SNAPSHOT_HEIGHTS = 25;
   private static final List<String> SNAPSHOTS =

@@ -41,8 +41,9 @@ public record Deployment(
   /** The blocks that a pruned node keeps of each chain. */
   public static final int KEPT_BLOCKS = 60;
 
-  /** With this setting, a node drops old states and certificates within a scenario. */
-  public static final String FEW_STATES = "adn.state.keep-heights=100";
+  /** With these settings, a node drops old states and certificates within a scenario. */
+  public static final List<String> FEW_STATES =
+      List.of("adn.state.keep-heights=100", "adn.ledger.keep-certificates=1s");
 
   public static final Deployment DEFAULT =
       new Deployment(

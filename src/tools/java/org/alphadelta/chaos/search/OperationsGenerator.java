@@ -168,7 +168,7 @@ public final class OperationsGenerator {
   }
 
   private Optional<Scenario> draw(long seed) {
-    Stage first = drawFirstStage(seed % 2 == 0 ? List.of(Deployment.FEW_STATES) : List.of());
+    Stage first = drawFirstStage(seed % 2 == 0 ? Deployment.FEW_STATES : List.of());
     SafetyMargin now = new SafetyMargin(first, Set.copyOf(byzantine));
     List<Rule> rules = new ArrayList<>();
     int length = dice.between(kind.minLength, kind.maxLength);

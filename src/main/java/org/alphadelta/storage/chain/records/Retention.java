@@ -3,6 +3,7 @@ package org.alphadelta.storage.chain.records;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.math.LongMath;
+import java.time.Duration;
 import org.alphadelta.protocol.genesis.Genesis;
 
 /**
@@ -13,6 +14,7 @@ import org.alphadelta.protocol.genesis.Genesis;
  * @param snapshots the number of Alpha heights between snapshots, or 0 for no snapshots
  * @param accountIndex whether the kept blocks are indexed by account
  * @param allHistory whether the node must never start from a snapshot
+ * @param certificates how long after its block's time a certificate stays at least
  * @param allCertificates whether every stored certificate stays for as long as its block
  */
 public record Retention(
@@ -21,6 +23,7 @@ public record Retention(
     long snapshots,
     boolean accountIndex,
     boolean allHistory,
+    Duration certificates,
     boolean allCertificates) {
   public static final Retention STANDARD = new Retention(1_000, 0, 0);
 
@@ -39,21 +42,28 @@ public record Retention(
         snapshots);
   }
 
-  /** Creates settings without an index by account. */
+  /** Creates settings without an index by account, whose certificates expire with the states. */
   public Retention(long states, long blocks, long snapshots) {
-    this(states, blocks, snapshots, false, false, false);
+    this(states, blocks, snapshots, false, false, Duration.ZERO, false);
   }
 
   public Retention withAccountIndex(boolean isOn) {
-    return new Retention(states, blocks, snapshots, isOn, allHistory, allCertificates);
+    return new Retention(
+        states, blocks, snapshots, isOn, allHistory, certificates, allCertificates);
   }
 
   public Retention withAllHistory(boolean isOn) {
-    return new Retention(states, blocks, snapshots, accountIndex, isOn, allCertificates);
+    return new Retention(
+        states, blocks, snapshots, accountIndex, isOn, certificates, allCertificates);
+  }
+
+  public Retention withCertificatesFor(Duration time) {
+    return new Retention(
+        states, blocks, snapshots, accountIndex, allHistory, time, allCertificates);
   }
 
   public Retention withAllCertificates(boolean isOn) {
-    return new Retention(states, blocks, snapshots, accountIndex, allHistory, isOn);
+    return new Retention(states, blocks, snapshots, accountIndex, allHistory, certificates, isOn);
   }
 
   /**
