@@ -191,6 +191,30 @@ public class ArchitectureTest {
                       target.startsWith("org.alphadelta.operator.access.OperatorShell.printNote(")))
           .because("a node writes its lines through LogCode");
 
+  /** The package {@code storage.disk} implements the rule, and looks for volumes. */
+  @ArchTest
+  static final ArchRule anUnreadableFileIsNeverTakenForAbsent =
+      noClasses()
+          .that()
+          .resideInAnyPackage(
+              in(
+                  "storage",
+                  "journal",
+                  "signer",
+                  "node.home",
+                  "operator.backup",
+                  "operator.recovery"))
+          .and()
+          .resideOutsideOfPackages(in("storage.disk"))
+          .should()
+          .accessTargetWhere(
+              perTarget(
+                  "the JDK says whether a file exists",
+                  target ->
+                      target.matches(
+                          "java\\.nio\\.file\\.Files\\.(exists|isDirectory|isRegularFile)\\(.*")))
+          .because("it also answers no if it cannot tell, and FileStatus does not");
+
   /** A class joins this list when a review has shown that the strings it vouches for are public. */
   @ArchTest
   static void fewClassesDeclareAStringPublic(JavaClasses classes) {

@@ -87,6 +87,10 @@ class WallClockTest {
               "org.alphadelta.cli.journal.JournalRepairCommands$Anchor",
               "the date of a new anchor, for people"),
           Map.entry("org.alphadelta.cli.backup.BackupCreate", "when a backup was made"),
+          Map.entry("org.alphadelta.operator.backup.FileReuse", "the same for its shared files"),
+          Map.entry(
+              "org.alphadelta.operator.access.ScratchFolder",
+              "the age of a folder that another process has left"),
           Map.entry("org.alphadelta.cli.backup.BackupRestore", "whether a move is too old"),
           Map.entry("org.alphadelta.operator.recovery.CertifiedHeights", "whether a block is new"),
           Map.entry("org.alphadelta.cli.journal.EventFilterOptions", "what an hour ago means"),

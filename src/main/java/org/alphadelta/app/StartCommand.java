@@ -36,10 +36,12 @@ import org.alphadelta.node.home.StartCheck;
 import org.alphadelta.node.runtime.UpgradeProtocol;
 import org.alphadelta.operator.access.HomeFiles;
 import org.alphadelta.operator.access.OperatorErrors;
+import org.alphadelta.operator.access.ScratchFolder;
 import org.alphadelta.protocol.genesis.GenesisPair;
 import org.alphadelta.protocol.genesis.Pins;
 import org.alphadelta.storage.chain.ChainDirectory;
 import org.alphadelta.storage.chain.ChainPointer;
+import org.alphadelta.storage.chain.HomeView;
 import org.alphadelta.storage.chain.records.Retention;
 import org.alphadelta.storage.disk.Disk;
 import org.alphadelta.storage.disk.DiskFailure;
@@ -266,6 +268,7 @@ final class StartCommand extends AdnCommand {
     try (HomeLock lock = HomeFiles.lock(existing)) {
       HomeEngine.loadAndRecordLevelDbEngine(disk, config);
       LateFiles.requireChainsVolumeMounted(existing);
+      new HomeView(existing).databases().forEach(ScratchFolder::deleteAbandonedIn);
       List<PublicText> recovered = checkAndRepairHome(existing);
       Optional<GenesisPairId> mainnet = MainnetHandover.findMainnetPair(disk, existing);
       PortCheck.requireFree(config, LogCode.NODE_WAITING::log);

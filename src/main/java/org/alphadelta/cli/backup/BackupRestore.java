@@ -20,6 +20,7 @@ import org.alphadelta.operator.backup.Restore;
 import org.alphadelta.operator.backup.RestoreTarget;
 import org.alphadelta.operator.backup.StoredBackup;
 import org.alphadelta.storage.disk.FileDisk;
+import org.alphadelta.storage.disk.FileStatus;
 import org.alphadelta.storage.disk.HomeLayout;
 import org.alphadelta.storage.disk.HomeLock;
 import picocli.CommandLine.Command;
@@ -78,14 +79,14 @@ final class BackupRestore extends AdnCommand {
   private void restore(StoredBackup backup, HomeLayout layout) throws IOException, ConfigException {
     progress().showActivity("Restoring");
     Restore restore = planRestore(backup, layout);
-    boolean configured = Files.exists(layout.config());
-    boolean pinned = Files.exists(layout.pins());
+    boolean configured = FileStatus.exists(layout.config());
+    boolean pinned = FileStatus.exists(layout.pins());
     restore.run();
     progress().erase();
     if (configured) {
       printNote("note: " + layout.config() + " was already there, and is unchanged.");
     }
-    if (!pinned && Files.exists(layout.pins())) {
+    if (!pinned && FileStatus.exists(layout.pins())) {
       printNote(
           "note: the home now trusts the backup's pin file. If somebody else could have written the backup, replace the files in config/ before you start.");
     }
@@ -117,7 +118,7 @@ final class BackupRestore extends AdnCommand {
 
   private static String describeNextStep(Restore restore, HomeLayout layout) {
     String first =
-        Files.exists(layout.nodeKey()) ? "Next, " : "Next, copy keys/ into the home and ";
+        FileStatus.exists(layout.nodeKey()) ? "Next, " : "Next, copy keys/ into the home and ";
     return switch (restore.outcome()) {
       case MOVED -> "The validator has moved here. " + first + "run 'adn start'.";
       case READY -> first + "run 'adn start'.";

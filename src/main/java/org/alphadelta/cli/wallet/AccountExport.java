@@ -93,7 +93,9 @@ final class AccountExport extends AdnCommand {
       throw notStartedError();
     }
     progress().showActivity("Reading the block store");
-    try (ScratchFolder scratch = ScratchFolder.createPreferablyIn(view.home().temporary());
+    // No other place is sure to be on the store's volume, where the copy consists of hard links.
+    try (ScratchFolder scratch =
+            ScratchFolder.createPreferablyIn(view.home().blocks(pair.id(), chain));
         LevelBlockStore store =
             view.openCopy(pair.id(), chain, scratch.path().resolve("blocks"), Retention.STANDARD)) {
       long at = height.orElse(store.height());

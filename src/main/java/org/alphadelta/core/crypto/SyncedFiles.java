@@ -24,6 +24,7 @@ public final class SyncedFiles {
    * @throws java.nio.file.FileAlreadyExistsException if the file exists
    */
   public static void create(Path file, byte[] content, boolean secret) throws IOException {
+    HomeOwner.requireMayWrite(file);
     try (FileChannel channel =
         FileChannel.open(
             file,
@@ -41,6 +42,7 @@ public final class SyncedFiles {
   /** Creates a directory that only its owner can access, and any missing parents. */
   public static void createPrivateDirectory(Path directory) throws IOException {
     if (!Files.isDirectory(directory)) {
+      HomeOwner.requireMayWrite(directory);
       createDirectories(parent(directory));
       Files.createDirectory(directory, mode("rwx------"));
     }
@@ -50,6 +52,7 @@ public final class SyncedFiles {
   /** Creates a directory and its parents, as far as they are missing. */
   public static void createDirectories(Path directory) throws IOException {
     if (!Files.isDirectory(directory)) {
+      HomeOwner.requireMayWrite(directory);
       createDirectories(parent(directory));
       syncParentDirectory(Files.createDirectories(directory));
     }

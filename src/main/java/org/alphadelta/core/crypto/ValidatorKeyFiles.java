@@ -1,6 +1,7 @@
 package org.alphadelta.core.crypto;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -170,7 +171,7 @@ public record ValidatorKeyFiles(Path first) {
       writeKeyList(keys, replace);
     } catch (IOException e) {
       throw KeyFileException.unusable(
-          keyListFile(), KeyFile.describeFailure(e), "a file that can be written");
+          keyListFile(), KeyFile.describeFailure(e), "a file that can be read and written");
     }
     keys.setRotation(() -> prepareNextKey(keys, passphraseFile, random, replace));
     return keys;
@@ -218,6 +219,15 @@ public record ValidatorKeyFiles(Path first) {
 
   private void writeKeyList(ValidatorKeys keys, BiConsumer<Path, Bytes> replace)
       throws IOException {
+    for (Path folder : List.of(directory(), fallbackKeyDirectory())) {
+      // Only the list knows the destroyed keys, so an unreadable one must not be replaced.
+      Path list = folder.resolve(PublicKeyFile.pathFor(first).getFileName());
+      if (Files.exists(list)) {
+        try (InputStream in = Files.newInputStream(list)) {
+          var unused = in.read();
+        }
+      }
+    }
     List<PublicKey> all = withListedKeys(keys.all().stream().map(Signer::publicKey).toList());
     if (all.size() > 1 && !all.equals(readListedKeys())) {
       Path file = writableDirectory().resolve(PublicKeyFile.pathFor(first).getFileName());

@@ -33,6 +33,7 @@ import org.alphadelta.storage.chain.ChainPointer;
 import org.alphadelta.storage.chain.HomeView;
 import org.alphadelta.storage.disk.AtomicFile;
 import org.alphadelta.storage.disk.FileDisk;
+import org.alphadelta.storage.disk.FileStatus;
 import org.alphadelta.storage.disk.FileTree;
 import org.alphadelta.storage.disk.HomeLayout;
 import org.alphadelta.storage.disk.HomeLock;
@@ -69,10 +70,10 @@ public final class HomeFiles {
   public static void requireAbsentOrEmpty(Path root) {
     requireAccess(root);
     Volumes.requireLinksResolve(new HomeLayout(root));
-    if (!Files.exists(root)) {
+    if (!FileStatus.exists(root)) {
       return;
     }
-    if (!Files.isDirectory(root)) {
+    if (!FileStatus.isDirectory(root)) {
       throw OperatorError.usage(root + " is a file. Choose a new or empty directory.");
     }
     if (new FileTree(new FileDisk(), root).containsAnyFile()) {
@@ -84,7 +85,7 @@ public final class HomeFiles {
 
   /** Fails with exit code 2 if {@code root} is a directory that this user cannot enter. */
   public static void requireAccess(Path root) {
-    if (Files.isDirectory(root) && !Files.isExecutable(root)) {
+    if (FileStatus.isDirectory(root) && !Files.isExecutable(root)) {
       throw OperatorError.usage(
           root
               + " belongs to another user. Run the command as that user, or with sudo if adn is"

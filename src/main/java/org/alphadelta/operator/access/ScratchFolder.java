@@ -3,9 +3,11 @@ package org.alphadelta.operator.access;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.alphadelta.core.crypto.HomeOwner;
 import org.alphadelta.core.crypto.SyncedFiles;
 import org.alphadelta.storage.disk.FileDisk;
 import org.alphadelta.storage.disk.FileTree;
@@ -14,6 +16,9 @@ import org.alphadelta.storage.disk.FileTree;
  * A temporary directory for a command's intermediate files. Closing it deletes it with its content.
  */
 public record ScratchFolder(Path path) implements AutoCloseable {
+  /** Longer than any command uses its folder. */
+  private static final Duration ABANDONED_AFTER = Duration.ofDays(1);
+
   static ScratchFolder createBeside(Path directory) throws IOException {
     Path parent = Objects.requireNonNullElse(directory.toAbsolutePath().getParent(), directory);
     SyncedFiles.createDirectories(parent);
@@ -26,19 +31,35 @@ public record ScratchFolder(Path path) implements AutoCloseable {
    * is created inside it.
    */
   public static ScratchFolder createOnDiskOf(Path directory) throws IOException {
+    HomeOwner.requireMayWrite(directory);
     return Files.isDirectory(directory)
         ? new ScratchFolder(Files.createTempDirectory(directory, ".adn"))
         : createBeside(directory);
   }
 
   /**
-   * Creates a temporary directory in {@code parent} if that can be written, and otherwise in the
-   * system's. It is also deleted if the command is interrupted.
+   * Creates a temporary directory in {@code parent} if this user may write there, and otherwise in
+   * the system's. It is also deleted if the command is interrupted.
    */
   public static ScratchFolder createPreferablyIn(Path parent) throws IOException {
-    return Files.isWritable(parent)
-        ? deleteAtExit(Files.createTempDirectory(parent, ".adn"))
-        : createUntilExit();
+    if (!Files.isWritable(parent) || !HomeOwner.mayWrite(parent)) {
+      return createUntilExit();
+    }
+    deleteAbandonedIn(parent);
+    return deleteAtExit(Files.createTempDirectory(parent, ".adn"));
+  }
+
+  /**
+   * Deletes the folders that killed commands have left. Their hard links would keep files on the
+   * disk that the node has deleted.
+   */
+  public static void deleteAbandonedIn(Path parent) {
+    long before = System.currentTimeMillis() - ABANDONED_AFTER.toMillis();
+    FileDisk disk = new FileDisk();
+    disk.list(parent, name -> name.matches("\\.adn[0-9]+")).stream()
+        .map(parent::resolve)
+        .filter(folder -> folder.toFile().lastModified() < before)
+        .forEach(folder -> new FileTree(disk, folder).delete());
   }
 
   /** Creates a directory in the system's temporary one. It is deleted when the process exits. */

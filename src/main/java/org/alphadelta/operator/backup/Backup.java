@@ -29,6 +29,7 @@ import org.alphadelta.storage.disk.FileTree;
 import org.alphadelta.storage.disk.FormatFile;
 import org.alphadelta.storage.disk.HomeLayout;
 import org.alphadelta.storage.disk.HomeLock;
+import org.alphadelta.storage.disk.Room;
 import org.alphadelta.storage.disk.StoreDamage;
 import org.alphadelta.storage.genesis.GenesisFiles;
 import org.alphadelta.storage.genesis.GenesisSummary;

@@ -1,13 +1,13 @@
 package org.alphadelta.operator.backup;
 
 import com.google.common.base.Splitter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.alphadelta.storage.disk.AtomicFile;
 import org.alphadelta.storage.disk.FileDisk;
+import org.alphadelta.storage.disk.FileStatus;
 
 /**
  * The paths that a backup may hold. The same list chooses the files of a new backup and limits what
@@ -77,8 +77,8 @@ final class Contents {
   /** Returns the allowed files at or below {@code path} in a home, sorted. It follows links. */
   static List<String> listFilesBelow(Path home, String path) {
     Path at = home.resolve(path);
-    if (!Files.isDirectory(at)) {
-      return allows(path) && Files.isRegularFile(at) ? List.of(path) : List.of();
+    if (!FileStatus.isDirectory(at)) {
+      return allows(path) && FileStatus.isRegularFile(at) ? List.of(path) : List.of();
     }
     return new FileDisk()
         .list(at).stream()

@@ -1,10 +1,11 @@
 package org.alphadelta.operator.backup;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributeView;
+import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -22,7 +23,9 @@ import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.storage.chain.StoreFiles;
 import org.alphadelta.storage.disk.DiskFailure;
+import org.alphadelta.storage.disk.FileCopy;
 import org.alphadelta.storage.disk.FileDisk;
+import org.alphadelta.storage.disk.FileStatus;
 import org.alphadelta.storage.disk.HomeLayout;
 
 /**
@@ -76,7 +79,7 @@ final class FileReuse {
           newest = Optional.of(backup);
           since = created;
         }
-      } catch (IOException | OperatorError noBackup) {
+      } catch (IOException | DiskFailure | OperatorError noBackup) {
         // The folder may hold anything else.
       }
     }
@@ -135,10 +138,7 @@ final class FileReuse {
         return;
       }
     }
-    new Room().addRequiredSpace(to, size).requireFreeSpace();
-    try (InputStream in = Files.newInputStream(file)) {
-      Files.copy(in, to);
-    }
+    FileCopy.copy(file, to);
   }
 
   private static boolean linkIfSameDigest(Path candidate, Path link, Path original) {
@@ -149,11 +149,20 @@ final class FileReuse {
           || Files.isSameFile(candidate, original)) {
         return false;
       }
-      Files.createLink(link, candidate);
-      return true;
-    } catch (IOException | DiskFailure | UnsupportedOperationException prunedOrNoHardLinks) {
+      return renewAndLink(candidate, link);
+    } catch (IOException | DiskFailure prunedOrUnusable) {
       return false;
     }
+  }
+
+  /**
+   * Links share their times. With those of the earlier backup, a job that deletes old files would
+   * take this file out of the new backup.
+   */
+  private static boolean renewAndLink(Path candidate, Path link) throws IOException {
+    FileTime now = FileTime.from(Instant.now());
+    Files.getFileAttributeView(candidate, BasicFileAttributeView.class).setTimes(now, now, null);
+    return FileCopy.tryLink(candidate, link);
   }
 
   /** Generations share tables under the same name, and a handover moves chains to the archive. */
@@ -170,7 +179,7 @@ final class FileReuse {
         .filter(
             file ->
                 file.toFile().length() == size
-                    && Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS));
+                    && FileStatus.isRegularFile(file, LinkOption.NOFOLLOW_LINKS));
   }
 
   private static Stream<Path> listChainFolders(HomeLayout home) {
@@ -194,9 +203,8 @@ final class FileReuse {
             .ifPresent(suspects::add);
         return false;
       }
-      Files.createLink(link, candidate);
-      return true;
-    } catch (IOException | UnsupportedOperationException noHardLinks) {
+      return renewAndLink(candidate, link);
+    } catch (IOException unusable) {
       return false;
     }
   }

@@ -1,6 +1,5 @@
 package org.alphadelta.operator.backup;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -21,6 +20,7 @@ import org.alphadelta.protocol.genesis.Pins;
 import org.alphadelta.storage.chain.HomeView;
 import org.alphadelta.storage.disk.Disk;
 import org.alphadelta.storage.disk.FileDisk;
+import org.alphadelta.storage.disk.FileStatus;
 import org.alphadelta.storage.disk.HomeLayout;
 import org.alphadelta.storage.disk.StoreDamage;
 import org.alphadelta.storage.genesis.GenesisFiles;
@@ -104,7 +104,9 @@ public record HomeCheck(JournalVerifier verifier) {
   /** Reads a home's pin file, if it has one. */
   static Optional<Pins> readPins(HomeLayout home) {
     try {
-      return Files.exists(home.pins()) ? Optional.of(PinFile.read(home.pins())) : Optional.empty();
+      return FileStatus.exists(home.pins())
+          ? Optional.of(PinFile.read(home.pins()))
+          : Optional.empty();
     } catch (ConfigException e) {
       throw new StoreDamage(home.pins(), 0, "the pin file is invalid");
     }

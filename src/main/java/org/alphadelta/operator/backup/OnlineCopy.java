@@ -1,11 +1,9 @@
 package org.alphadelta.operator.backup;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +13,9 @@ import org.alphadelta.node.config.ConfigLoader;
 import org.alphadelta.protocol.consensus.signing.SignRecord;
 import org.alphadelta.storage.chain.StoreFiles;
 import org.alphadelta.storage.chain.StoredBlocks;
+import org.alphadelta.storage.disk.FileCopy;
 import org.alphadelta.storage.disk.FileDisk;
+import org.alphadelta.storage.disk.FileStatus;
 import org.alphadelta.storage.disk.FileTree;
 import org.alphadelta.storage.disk.HomeLayout;
 import org.alphadelta.storage.genesis.GenesisFiles;
@@ -72,7 +72,7 @@ record OnlineCopy(HomeLayout from, HomeLayout to, BackupManifest.Origin origin, 
 
   void copyBlocks(HomeLayout source, HomeLayout target) throws IOException {
     for (String pair : target.pairNames(new FileDisk())) {
-      if (!Files.exists(source.chains().resolve(pair))) {
+      if (!FileStatus.exists(source.chains().resolve(pair))) {
         new FileTree(new FileDisk(), target.chains().resolve(pair)).delete(); // archived meanwhile
       }
     }
@@ -108,8 +108,8 @@ record OnlineCopy(HomeLayout from, HomeLayout to, BackupManifest.Origin origin, 
       Path target = to.root().resolve(file);
       boolean copied =
           Contents.isImmutable(file)
-              && Files.exists(source)
-              && Files.exists(target)
+              && FileStatus.exists(source)
+              && FileStatus.exists(target)
               && source.toFile().length() == target.toFile().length();
       if (needsNoSpecialCopyStep(file) && !copied && !isUnusedConfigFile(file)) {
         mirrorFile(source, target);
@@ -132,14 +132,18 @@ record OnlineCopy(HomeLayout from, HomeLayout to, BackupManifest.Origin origin, 
   }
 
   private void mirrorFile(Path source, Path target) throws IOException {
-    try (InputStream in = Files.newInputStream(source)) {
+    if (!FileStatus.exists(source)) {
+      Files.deleteIfExists(target);
+      return;
+    }
+    try {
       Files.createDirectories(target.resolveSibling(".").normalize());
       if (Contents.isImmutable(to.root().relativize(target).toString())) {
         reuse.linkOrCopy(source, target);
       } else {
-        Files.copy(in, target, StandardCopyOption.REPLACE_EXISTING);
+        FileCopy.copy(source, target);
       }
-    } catch (NoSuchFileException absent) {
+    } catch (NoSuchFileException deletedMeanwhile) {
       Files.deleteIfExists(target);
     }
   }

@@ -27,11 +27,14 @@ import org.alphadelta.protocol.consensus.signing.SignRecord;
 import org.alphadelta.storage.disk.AtomicFile;
 import org.alphadelta.storage.disk.Disk;
 import org.alphadelta.storage.disk.DiskFailure;
+import org.alphadelta.storage.disk.FileCopy;
+import org.alphadelta.storage.disk.FileStatus;
 import org.alphadelta.storage.disk.FileTree;
 import org.alphadelta.storage.disk.FormatFile;
 import org.alphadelta.storage.disk.HomeLayout;
 import org.alphadelta.storage.disk.Quarantine;
 import org.alphadelta.storage.disk.ReadOnlyDisk;
+import org.alphadelta.storage.disk.Room;
 import org.alphadelta.storage.disk.StoreDamage;
 import org.alphadelta.storage.disk.Volumes;
 import org.alphadelta.storage.genesis.CertificateStore;
@@ -96,7 +99,7 @@ public final class Restore {
     Restore restore = new Restore(disk, backup, to.home(), now);
     HomeLayout saved = new HomeLayout(scratch);
     backup.extract(path -> isSignState(path) || IDENTIFIES_CHAINS.matcher(path).matches(), saved);
-    if (!Files.exists(saved.config())) {
+    if (!FileStatus.exists(saved.config())) {
       throw backup.invalidBackupError("it has no configuration");
     }
     new FormatFile(to.home()).requireReadable();
@@ -307,11 +310,6 @@ public final class Restore {
 
   private boolean tryHardLink(Path link, Path file) {
     disk.mkdirs(link.resolveSibling(".").normalize());
-    try {
-      Files.createLink(link, file);
-      return true;
-    } catch (IOException | UnsupportedOperationException noHardLinks) {
-      return false;
-    }
+    return FileCopy.tryLink(file, link);
   }
 }

@@ -2,7 +2,6 @@ package org.alphadelta.operator.backup;
 
 import static com.google.common.base.Strings.lenientFormat;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -16,12 +15,14 @@ import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.core.crypto.HomeOwner;
 import org.alphadelta.core.crypto.ValidatorKeyFiles;
 import org.alphadelta.node.home.HomePins;
 import org.alphadelta.protocol.genesis.Pins;
 import org.alphadelta.storage.chain.HomeView;
 import org.alphadelta.storage.disk.Disk;
 import org.alphadelta.storage.disk.FileDisk;
+import org.alphadelta.storage.disk.FileStatus;
 import org.alphadelta.storage.disk.FileTree;
 import org.alphadelta.storage.disk.HomeLayout;
 import org.alphadelta.storage.disk.ReadOnlyDisk;
@@ -55,20 +56,21 @@ public record RestoreTarget(HomeLayout home, Optional<NetworkId> network) {
   public static void requireHomeOrNew(HomeLayout home) {
     Volumes.requireLinksResolve(home);
     Disk disk = new FileDisk();
-    if (Files.isRegularFile(home.root())) {
+    if (FileStatus.isRegularFile(home.root())) {
       throw OperatorError.usage(home.root() + " is a file. Choose a new or empty directory.");
     }
+    HomeOwner.requireMayWrite(home.root()); // before the operator is asked to confirm
     new HomeView(home).requireReadable();
     boolean known =
-        Files.exists(home.config())
-            || Files.exists(home.journalAnchor())
+        FileStatus.exists(home.config())
+            || FileStatus.exists(home.journalAnchor())
             || SigningHold.of(home).restoringMarker().isSet();
     for (String name : disk.list(home.root())) {
       Path entry = home.root().resolve(name);
       boolean foreign = !BEFORE_DATA.contains(name) && !name.startsWith(".");
       if (!known
           && foreign
-          && Files.isDirectory(entry)
+          && FileStatus.isDirectory(entry)
           && new FileTree(disk, entry).containsAnyFile()) {
         throw OperatorError.usage(
             home.root() + " holds " + name + ", and is no node's home. Choose an empty directory.");
@@ -100,7 +102,7 @@ public record RestoreTarget(HomeLayout home, Optional<NetworkId> network) {
     if (HomeCheck.readPins(home).filter(own -> !fitsBackup(own, saved, chains)).isPresent()) {
       throw mismatchError("pins the governors of another network than the backup");
     }
-    if (!Files.exists(home.pins())
+    if (!FileStatus.exists(home.pins())
         && HomeCheck.readPins(saved).filter(pins -> !fitsBackup(pins, saved, chains)).isPresent()) {
       throw OperatorError.no(
           "The backup's pin file is not for the backup's chains, so its node could not start. Put the network's pin file at "

@@ -27,8 +27,10 @@ import org.alphadelta.storage.chain.HomeView;
 import org.alphadelta.storage.disk.Disk;
 import org.alphadelta.storage.disk.DiskFile;
 import org.alphadelta.storage.disk.FileDisk;
+import org.alphadelta.storage.disk.FileStatus;
 import org.alphadelta.storage.disk.FormatFile;
 import org.alphadelta.storage.disk.HomeLayout;
+import org.alphadelta.storage.disk.Room;
 import org.alphadelta.storage.disk.StoreDamage;
 
 /**
@@ -79,10 +81,10 @@ public final class StoredBackup {
 
   /** Reads and verifies only the manifest. It fails like {@link #openAndVerify}. */
   static BackupManifest readManifest(Path directory) throws IOException {
-    if (!Files.exists(directory)) {
+    if (!FileStatus.exists(directory)) {
       throw new NoSuchFileException(directory.toString());
     }
-    if (!Files.isDirectory(directory)) {
+    if (!FileStatus.isDirectory(directory)) {
       throw OperatorError.usage(
           directory
               + " is a file, but a backup is a directory. If you packed it, unpack it first.");
@@ -116,7 +118,7 @@ public final class StoredBackup {
   }
 
   private static Path requireFile(Path directory, String path) {
-    if (!Files.isRegularFile(directory.resolve(path))) {
+    if (!FileStatus.isRegularFile(directory.resolve(path))) {
       throw invalidBackupError(directory, path + " is missing");
     }
     return directory.resolve(path);

@@ -50,6 +50,7 @@ import org.alphadelta.signer.serve.SignerHome;
 import org.alphadelta.signer.serve.StateSharing;
 import org.alphadelta.storage.disk.AtomicFile;
 import org.alphadelta.storage.disk.FileDisk;
+import org.alphadelta.storage.disk.FileStatus;
 import org.alphadelta.storage.disk.FormatFile;
 import org.alphadelta.storage.disk.HomeLayout;
 import org.alphadelta.storage.disk.ReadOnlyDisk;
@@ -377,7 +378,7 @@ public record ClusterSetup(NodeConfig config, CommandContext context) {
     HomeFiles.createFile(added.validatorFile(), publicKeys, false);
     HomeFiles.createFile(home.pins(), PinFile.format(pins), false);
     for (Path included : ConfigLoader.listIncludes(own)) {
-      if (included.startsWith(own.root()) && Files.exists(included)) {
+      if (included.startsWith(own.root()) && FileStatus.exists(included)) {
         AtomicFile.ownerOnly(home.root().resolve(own.root().relativize(included)))
             .replace(Bytes.of(Files.readAllBytes(included)));
       }

@@ -49,6 +49,7 @@ import org.alphadelta.operator.access.HomeFiles;
 import org.alphadelta.operator.access.NameLookup;
 import org.alphadelta.operator.access.ScratchFolder;
 import org.alphadelta.operator.client.NodeHttpClient;
+import org.alphadelta.storage.disk.FileStatus;
 import org.alphadelta.storage.disk.HomeLayout;
 
 /**
@@ -91,7 +92,7 @@ public final class DumpedJournal implements RecordSource {
   private DumpedJournal(Path folder, UnaryOperator<Path> toSeekable) throws IOException {
     this.folder = folder;
     Path file = folder.resolve(EVENTS + EXPORT);
-    if (Files.exists(file)) {
+    if (FileStatus.exists(file)) {
       ExportFile export = ExportFile.open(file, toSeekable.apply(file));
       findings.addAll(export.findings());
       this.events = export;
@@ -106,7 +107,7 @@ public final class DumpedJournal implements RecordSource {
   }
 
   static Optional<DumpedJournal> open(Path file, long maxBytes) throws IOException {
-    if (!Files.isRegularFile(file) || !readText(file, 2).equals("PK")) {
+    if (!FileStatus.isRegularFile(file) || !readText(file, 2).equals("PK")) {
       return Optional.empty();
     }
     try {
@@ -157,7 +158,7 @@ public final class DumpedJournal implements RecordSource {
       return true;
     }
     long freeBytes = maxBytes;
-    for (Path file : Iterables.filter(files, Files::isRegularFile)) {
+    for (Path file : Iterables.filter(files, FileStatus::isRegularFile)) {
       try (InputStream in = Files.newInputStream(file)) {
         freeBytes -= ByteStreams.exhaust(ByteStreams.limit(in, freeBytes + 1));
       }
@@ -172,7 +173,7 @@ public final class DumpedJournal implements RecordSource {
   }
 
   private static String readText(Path file, int maxBytes) throws IOException {
-    if (!Files.isRegularFile(file)) {
+    if (!FileStatus.isRegularFile(file)) {
       return "";
     }
     try (InputStream in = Files.newInputStream(file)) {
@@ -311,7 +312,7 @@ public final class DumpedJournal implements RecordSource {
 
     /** Exports the journal from before a handover to mainnet, if there is one. */
     public static void exportPreMainnetJournal(HomeLayout home, Path file) throws IOException {
-      if (Files.isDirectory(home.archive().journal())) {
+      if (FileStatus.isDirectory(home.archive().journal())) {
         RecordSource source = StoppedJournal.of(home.archive().journal()).source();
         export(source, source.streams(), file);
       }

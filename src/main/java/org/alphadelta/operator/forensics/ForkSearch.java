@@ -3,7 +3,6 @@ package org.alphadelta.operator.forensics;
 import com.google.common.collect.Sets;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -42,6 +41,7 @@ import org.alphadelta.protocol.ledger.proof.ForkProof;
 import org.alphadelta.protocol.ledger.proof.History;
 import org.alphadelta.protocol.ledger.proof.SplitProof;
 import org.alphadelta.storage.chain.StoredBlocks;
+import org.alphadelta.storage.disk.FileStatus;
 import org.alphadelta.storage.disk.HomeLayout;
 import org.alphadelta.storage.genesis.CertificateStore;
 
@@ -95,7 +95,7 @@ public final class ForkSearch {
     ForkProof proof = NOTHING;
     Map<String, Source> files = new HashMap<>();
     for (String location : locations) {
-      if (isUrl(location) || Files.isDirectory(Path.of(location))) {
+      if (isUrl(location) || FileStatus.isDirectory(Path.of(location))) {
         proof = proof.merge(readJournalEvidence(location, context));
       } else {
         files.put(location, Source.of(ofFile(Path.of(location))));
@@ -145,7 +145,7 @@ public final class ForkSearch {
     HomeLayout home = HomeFiles.requireHome(directory);
     return Stream.of(home, home.archive())
         .map(layout -> layout.blocks(pair.id(), kind))
-        .filter(Files::isDirectory)
+        .filter(FileStatus::isDirectory)
         .map(
             store ->
                 new Source(

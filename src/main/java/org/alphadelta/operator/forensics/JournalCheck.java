@@ -1,7 +1,6 @@
 package org.alphadelta.operator.forensics;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,6 +22,7 @@ import org.alphadelta.node.runtime.PendingEvents;
 import org.alphadelta.operator.access.CommandContext;
 import org.alphadelta.operator.access.ProgressDisplay;
 import org.alphadelta.protocol.genesis.Pins;
+import org.alphadelta.storage.disk.FileStatus;
 import org.alphadelta.storage.disk.HomeLayout;
 import org.alphadelta.storage.disk.ReadOnlyDisk;
 
@@ -94,7 +94,7 @@ public final class JournalCheck {
     findings.addAll(
         journal.running() ? FileCheck.checkRunningHome(home) : FileCheck.checkStoppedHome(home));
     Optional<Pins> pins = Optional.empty();
-    if (Files.exists(home.pins())) {
+    if (FileStatus.exists(home.pins())) {
       try {
         pins = Optional.of(PinFile.read(home.pins()));
       } catch (ConfigException e) {

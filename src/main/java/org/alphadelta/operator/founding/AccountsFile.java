@@ -28,6 +28,7 @@ import org.alphadelta.protocol.ledger.tree.StateOutline;
 import org.alphadelta.protocol.ledger.tree.StatePartitioner;
 import org.alphadelta.storage.chain.snapshot.StateFiles;
 import org.alphadelta.storage.disk.FileDisk;
+import org.alphadelta.storage.disk.Room;
 
 /**
  * A text file of genesis accounts, with one {@code ADDRESS=CREDITS} per line. It can have any
@@ -99,6 +100,10 @@ public record AccountsFile(NetworkId network, Path file, List<GenesisAccount> mo
     if (Files.isDirectory(file)) {
       throw OperatorError.usage(file + " is a directory. Give the path of an accounts file.");
     }
+    // The sorted runs and the chunks each take less than the text.
+    new Room()
+        .addRequiredSpace(scratch.path().resolve(STATE), 2 * file.toFile().length())
+        .requireFreeSpace();
     try (AccountSorter sorter = new AccountSorter(scratch.path())) {
       for (GenesisAccount account : more) {
         add(account, 0, sorter);

@@ -4,7 +4,6 @@ import static com.google.common.base.Strings.lenientFormat;
 
 import com.google.common.base.Joiner;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.alphadelta.core.OperatorError;
@@ -23,6 +22,7 @@ import org.alphadelta.operator.access.KeyLoader;
 import org.alphadelta.protocol.genesis.StopReport;
 import org.alphadelta.protocol.governance.Application;
 import org.alphadelta.signer.serve.SignerHome;
+import org.alphadelta.storage.disk.FileStatus;
 import org.alphadelta.storage.disk.HomeLayout;
 
 /**
@@ -87,7 +87,7 @@ public record FounderApplication(FoundingFile founding, Path home, CommandContex
                   ? " is in its built-in signer. Give " + node.builtInSigner() + " as --home."
                   : " is in a remote signer. Run this on the signer's host, with its directory as --home."));
     }
-    requireUnusedHome(config.network(), Files.exists(node.pins()));
+    requireUnusedHome(config.network(), FileStatus.exists(node.pins()));
     return HomeFiles.readValidatorKeys(config).all().getFirst();
   }
 

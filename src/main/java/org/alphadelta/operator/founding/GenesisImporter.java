@@ -3,7 +3,6 @@ package org.alphadelta.operator.founding;
 import static com.google.common.base.Strings.lenientFormat;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -36,6 +35,7 @@ import org.alphadelta.storage.chain.ChainPointer;
 import org.alphadelta.storage.chain.snapshot.StateFiles;
 import org.alphadelta.storage.disk.Disk;
 import org.alphadelta.storage.disk.FileDisk;
+import org.alphadelta.storage.disk.FileStatus;
 import org.alphadelta.storage.disk.HomeLayout;
 import org.alphadelta.storage.disk.HomeLock;
 import org.alphadelta.storage.genesis.CachedGenesis;
@@ -106,7 +106,7 @@ public final class GenesisImporter {
       List<AccountsRoot> missing =
           GenesisAccounts.of(pair, GenesisAccounts.stateFilesBeside(file), progress)
               .verifyAndCopy(Optional.of(new StateFiles(disk, existing.state())));
-      if (!Files.exists(existing.pins())) {
+      if (!FileStatus.exists(existing.pins())) {
         HomeFiles.createFile(
             existing.pins(), PinFile.format(pins.withGenesisIfAbsent(pair.id())), false);
       }
@@ -151,7 +151,7 @@ public final class GenesisImporter {
   /** Returns the home's pins or, if it has none, those of {@code --pins}. */
   private Pins resolvePins(NodeConfig config) throws ConfigException {
     Path own = config.home().pins();
-    if (!Files.exists(own)) {
+    if (!FileStatus.exists(own)) {
       return PinFile.read(
           givenPins.orElseThrow(
               () ->

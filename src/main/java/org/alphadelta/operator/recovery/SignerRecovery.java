@@ -4,7 +4,6 @@ import static com.google.common.base.Strings.lenientFormat;
 
 import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -41,6 +40,7 @@ import org.alphadelta.protocol.governance.Progression;
 import org.alphadelta.signer.serve.SignerHome;
 import org.alphadelta.storage.chain.ChainPointer;
 import org.alphadelta.storage.chain.HomeView;
+import org.alphadelta.storage.disk.FileStatus;
 import org.alphadelta.storage.disk.HomeLayout;
 import org.alphadelta.storage.signing.Recovery;
 import org.alphadelta.storage.signing.SigningHold;
@@ -242,7 +242,7 @@ public final class SignerRecovery {
   private Path pinFile() {
     return request
         .pins()
-        .or(() -> Optional.of(new HomeLayout(request.home()).pins()).filter(Files::exists))
+        .or(() -> Optional.of(new HomeLayout(request.home()).pins()).filter(FileStatus::exists))
         .orElseThrow(() -> OperatorError.usage("Add --pins with the network's pin file."));
   }
 

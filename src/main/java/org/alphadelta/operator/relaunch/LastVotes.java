@@ -1,7 +1,6 @@
 package org.alphadelta.operator.relaunch;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -37,6 +36,7 @@ import org.alphadelta.protocol.ledger.block.CommittedBlock;
 import org.alphadelta.protocol.ledger.proof.SplitProof;
 import org.alphadelta.storage.chain.StoredBlocks;
 import org.alphadelta.storage.disk.FileDisk;
+import org.alphadelta.storage.disk.FileStatus;
 import org.alphadelta.storage.disk.HomeLayout;
 import org.alphadelta.storage.signing.FileConsensusLog;
 
@@ -82,7 +82,7 @@ final class LastVotes {
       last.certified.add(block.block());
       block.certificate().ifPresent(last::add);
     }
-    if (Files.exists(home.consensusLog(pair, kind))) {
+    if (FileStatus.exists(home.consensusLog(pair, kind))) {
       FileConsensusLog log = FileConsensusLog.open(new FileDisk(), home.consensusLog(pair, kind));
       try {
         last.rememberedHeight = log.height();

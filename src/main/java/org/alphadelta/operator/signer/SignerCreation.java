@@ -33,6 +33,7 @@ import org.alphadelta.signer.serve.StateSharing;
 import org.alphadelta.storage.chain.StoredBlocks;
 import org.alphadelta.storage.disk.AtomicFile;
 import org.alphadelta.storage.disk.Disk;
+import org.alphadelta.storage.disk.FileStatus;
 import org.alphadelta.storage.disk.FileTree;
 import org.alphadelta.storage.disk.HomeLayout;
 import org.alphadelta.storage.disk.HomeLock;
@@ -99,7 +100,7 @@ public record SignerCreation(SignerHome home, OperatorShell shell) {
   private void copyFiles(Path from, Path to) throws IOException {
     SyncedFiles.createPrivateDirectory(to);
     for (String name : home.disk().list(from)) {
-      if (Files.isRegularFile(from.resolve(name))) {
+      if (FileStatus.isRegularFile(from.resolve(name))) {
         HomeFiles.createFile(to.resolve(name), Files.readAllBytes(from.resolve(name)), true);
       }
     }

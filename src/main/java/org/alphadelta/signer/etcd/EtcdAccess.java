@@ -14,6 +14,7 @@ import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.crypto.PemTls;
 import org.alphadelta.core.crypto.SyncedFiles;
 import org.alphadelta.storage.disk.AtomicFile;
+import org.alphadelta.storage.disk.FileStatus;
 import org.alphadelta.storage.disk.ReadOnlyDisk;
 
 /**
@@ -101,7 +102,7 @@ public record EtcdAccess(Path folder, List<URI> endpoints) {
     SyncedFiles.createPrivateDirectory(target);
     for (Path file :
         Stream.of(AUTHORITY, CERTIFICATE, KEY, ENDPOINTS).map(folder::resolve).toList()) {
-      if (Files.exists(file)) {
+      if (FileStatus.exists(file)) {
         AtomicFile.ownerOnly(target.resolve(file.getFileName()))
             .replace(Bytes.of(Files.readAllBytes(file)));
       }

@@ -8,6 +8,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.crypto.HomeOwner;
 import org.alphadelta.protocol.genesis.UpgradeCertificate;
 
 /**
@@ -145,6 +146,7 @@ public final class Approvals implements AutoCloseable {
   }
 
   private <T> T decide(Function<ApprovalRules, T> decision) {
+    HomeOwner.requireMayWrite(home.root()); // etcd would change before the log is refused
     beforeChange.run();
     return StateTransaction.runCommand(
         store, state -> decision.apply(new ApprovalRules(state, home, false)));

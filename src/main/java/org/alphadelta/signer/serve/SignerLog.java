@@ -17,6 +17,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.alphadelta.core.Digits;
 import org.alphadelta.storage.disk.DiskFailure;
+import org.alphadelta.storage.disk.FileStatus;
 
 /**
  * The signer's record of approvals and refusals, as lines of text in {@code log/}.
@@ -64,7 +65,7 @@ public record SignerLog(SignerHome home) {
   public List<Entry> readEntries() throws IOException {
     List<Entry> entries = new ArrayList<>();
     for (String name : List.of("refusals.old", "refusals", "approvals")) {
-      if (Files.exists(file(name))) {
+      if (FileStatus.exists(file(name))) {
         Files.readAllLines(file(name), StandardCharsets.ISO_8859_1)
             .forEach(line -> parse(line).ifPresent(entries::add));
       }

@@ -45,7 +45,10 @@ public final class ChainPointer {
   public Optional<GenesisPairId> readIfIntact() {
     try {
       return read();
-    } catch (StoreDamage | DiskFailure damage) {
+    } catch (StoreDamage damage) {
+      return Optional.empty();
+    } catch (DiskFailure failure) {
+      var unused = StoreDamage.of(failure); // It throws the failure unless that is damage.
       return Optional.empty();
     }
   }

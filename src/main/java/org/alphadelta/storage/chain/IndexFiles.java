@@ -19,6 +19,8 @@ import org.alphadelta.storage.chain.index.RunFile;
 import org.alphadelta.storage.chain.index.RunFolder;
 import org.alphadelta.storage.chain.records.BlockKeys;
 import org.alphadelta.storage.disk.Disk;
+import org.alphadelta.storage.disk.FileCopy;
+import org.alphadelta.storage.disk.FileStatus;
 import org.alphadelta.storage.disk.ReadOnlyDisk;
 import org.alphadelta.storage.disk.StoreDamage;
 import org.alphadelta.storage.leveldb.LevelCopy;
@@ -98,7 +100,7 @@ public record IndexFiles(Disk disk, Path store) {
   /** Call it before LevelDB is copied, because a run that ends above the copy's head is useless. */
   void hardLinkDerivedIndexes(Path otherStore) throws IOException {
     for (String folder : DERIVED) {
-      copy(folder, otherStore, LevelCopy::linkOrCopy);
+      copy(folder, otherStore, FileCopy::linkOrCopy);
     }
   }
 
@@ -118,7 +120,7 @@ public record IndexFiles(Disk disk, Path store) {
       for (String name : names) {
         Path copy = Files.createDirectories(to).resolve(name);
         try {
-          if (!Files.exists(copy)) {
+          if (!FileStatus.exists(copy)) {
             copier.copy(store.resolve(folder).resolve(name), copy);
           }
         } catch (NoSuchFileException merged) {

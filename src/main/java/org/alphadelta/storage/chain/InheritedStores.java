@@ -3,8 +3,6 @@ package org.alphadelta.storage.chain;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.primitives.Ints;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -23,6 +21,7 @@ import org.alphadelta.storage.chain.snapshot.SnapshotFiles;
 import org.alphadelta.storage.chain.snapshot.StateFiles;
 import org.alphadelta.storage.disk.Disk;
 import org.alphadelta.storage.disk.DiskFailure;
+import org.alphadelta.storage.disk.FileCopy;
 import org.alphadelta.storage.disk.FileTree;
 import org.alphadelta.storage.disk.FreeSpaceCheck;
 import org.alphadelta.storage.disk.HomeLayout;
@@ -199,9 +198,7 @@ public final class InheritedStores {
   }
 
   private void linkOrCopy(Path file, Path to) {
-    try {
-      Files.createLink(to, file);
-    } catch (IOException | UnsupportedOperationException otherVolume) {
+    if (!FileCopy.tryLink(file, to)) {
       FileTree original = new FileTree(disk, file);
       requireRoom(to.resolveSibling(""), original.bytes());
       original.copyTo(to);

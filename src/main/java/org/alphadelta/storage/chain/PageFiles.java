@@ -4,7 +4,6 @@ import com.google.common.collect.Lists;
 import com.google.common.primitives.Ints;
 import com.google.common.primitives.Longs;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -27,6 +26,7 @@ import org.alphadelta.storage.chain.records.BlockKeys;
 import org.alphadelta.storage.disk.Disk;
 import org.alphadelta.storage.disk.DiskFailure;
 import org.alphadelta.storage.disk.DiskFile;
+import org.alphadelta.storage.disk.FileStatus;
 import org.alphadelta.storage.disk.OpenFiles;
 import org.alphadelta.storage.disk.ReadOnlyDisk;
 import org.alphadelta.storage.disk.StoreDamage;
@@ -398,7 +398,7 @@ final class PageFiles implements AutoCloseable {
   void deleteUnlisted(PageList list) {
     Set<String> listed = list.files().stream().map(PageFile::name).collect(Collectors.toSet());
     for (String name : disk.list(folder)) {
-      if (!listed.contains(name) && !Files.isDirectory(folder.resolve(name))) {
+      if (!listed.contains(name) && !FileStatus.isDirectory(folder.resolve(name))) {
         disk.delete(folder.resolve(name));
       }
     }

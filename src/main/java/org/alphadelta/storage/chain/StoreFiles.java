@@ -12,6 +12,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.storage.chain.PageList.PageFile;
 import org.alphadelta.storage.chain.index.BlockIndexes;
 import org.alphadelta.storage.chain.records.BlockKeys;
@@ -19,7 +20,10 @@ import org.alphadelta.storage.chain.segments.SegmentFile;
 import org.alphadelta.storage.chain.segments.Segments;
 import org.alphadelta.storage.disk.ClosedFile;
 import org.alphadelta.storage.disk.DiskFailure;
+import org.alphadelta.storage.disk.FileCopy;
 import org.alphadelta.storage.disk.FileDisk;
+import org.alphadelta.storage.disk.FileStatus;
+import org.alphadelta.storage.disk.Room;
 import org.alphadelta.storage.disk.StoreDamage;
 import org.alphadelta.storage.leveldb.LevelCopy;
 import org.alphadelta.storage.leveldb.LevelFiles;
@@ -52,7 +56,7 @@ public record StoreFiles(Path directory) {
 
   /** Returns whether the store is still being built. Its files then mean nothing. */
   public boolean isUnfinished() {
-    return Files.exists(directory.resolve(UNFINISHED));
+    return FileStatus.exists(directory.resolve(UNFINISHED));
   }
 
   /**
@@ -61,7 +65,7 @@ public record StoreFiles(Path directory) {
    */
   boolean isUnconverted() {
     // Only a converted store has indexes. That spares most commands the reading of LevelDB's logs.
-    if (isUnfinished() || Files.exists(directory.resolve(BlockIndexes.HASHES))) {
+    if (isUnfinished() || FileStatus.exists(directory.resolve(BlockIndexes.HASHES))) {
       return false;
     }
     try {
@@ -148,10 +152,33 @@ public record StoreFiles(Path directory) {
 
   /**
    * Like {@link #copyTo}, with all indexes, and with hard links where possible. That is no backup.
+   *
+   * @throws OperatorError with exit code 12 unless there is room to make the copy and to open it
    */
   public void copyWithHardLinksTo(Path to) throws IOException {
+    Path probe = Files.createDirectories(to).resolve("probe");
+    Room room = new Room();
+    addRoomForCopy(room, directory, probe);
+    room.requireFreeSpace();
     new IndexFiles(directory).hardLinkDerivedIndexes(to);
-    copyTo(to, (from, copy) -> new LevelCopy(from, copy).updateWithLinks(), LevelCopy::linkOrCopy);
+    copyTo(to, (from, copy) -> new LevelCopy(from, copy).updateWithLinks(), FileCopy::linkOrCopy);
+  }
+
+  /** Tries a link from each folder, because each may be on another volume. */
+  private void addRoomForCopy(Room room, Path folder, Path probe) throws IOException {
+    long bytes = 0;
+    boolean canLink = false;
+    for (String name : new FileDisk().list(folder, name -> !name.startsWith("."))) {
+      Path entry = folder.resolve(name);
+      if (FileStatus.isDirectory(entry)) {
+        addRoomForCopy(room, entry, probe);
+      } else {
+        bytes += entry.toFile().length();
+        canLink = canLink || FileCopy.tryLink(entry, probe);
+      }
+    }
+    Files.deleteIfExists(probe);
+    room.addRequiredSpace(probe, canLink ? 0 : bytes, folder.equals(directory) ? bytes : 0);
   }
 
   /** Without LevelDB no segment counts, so the copy would pass for an intact, empty store. */

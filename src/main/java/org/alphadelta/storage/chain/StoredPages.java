@@ -18,6 +18,7 @@ import org.alphadelta.storage.chain.records.BlockKeys;
 import org.alphadelta.storage.chain.records.CheckedRecords;
 import org.alphadelta.storage.disk.DiskFailure;
 import org.alphadelta.storage.disk.FileDisk;
+import org.alphadelta.storage.disk.FileStatus;
 import org.alphadelta.storage.disk.ReadOnlyDisk;
 import org.alphadelta.storage.disk.StoreDamage;
 import org.alphadelta.storage.disk.Underway;
@@ -81,7 +82,7 @@ final class StoredPages implements AutoCloseable {
     Optional<PageFile> file = list.fileOf(number);
     return file.isEmpty()
         ? records.apply(AccountPages.levelDbPageKey(number))
-        : file.filter(listed -> Files.exists(files.path(listed)))
+        : file.filter(listed -> FileStatus.exists(files.path(listed)))
             .flatMap(listed -> files.find(listed, number));
   }
 

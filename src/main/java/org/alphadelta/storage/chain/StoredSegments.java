@@ -1,11 +1,8 @@
 package org.alphadelta.storage.chain;
 
-import com.google.common.io.ByteStreams;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -25,6 +22,8 @@ import org.alphadelta.storage.chain.records.CheckedRecords;
 import org.alphadelta.storage.chain.segments.Segments;
 import org.alphadelta.storage.chain.segments.WaitingBlocks;
 import org.alphadelta.storage.disk.DiskFailure;
+import org.alphadelta.storage.disk.FileCopy;
+import org.alphadelta.storage.disk.FileStatus;
 import org.alphadelta.storage.disk.ReadOnlyDisk;
 import org.alphadelta.storage.disk.StoreDamage;
 import org.alphadelta.storage.disk.Underway;
@@ -127,7 +126,7 @@ final class StoredSegments implements AutoCloseable {
   static List<StoreDamage> audit(Path directory, Predicate<Path> isReadWhole) {
     try (StoredSegments store = new StoredSegments(directory)) {
       return store.findDamageInCommitted(isReadWhole).stream()
-          .filter(damage -> Files.exists(damage.file()) || !store.isPrunedFurtherIn(directory))
+          .filter(damage -> FileStatus.exists(damage.file()) || !store.isPrunedFurtherIn(directory))
           .toList();
     } catch (StoreDamage damage) {
       return List.of(damage);
@@ -176,12 +175,10 @@ final class StoredSegments implements AutoCloseable {
           Files.deleteIfExists(copy);
           closed.copy(file, copy);
         } else if (first == end.first() && end.length() > 0) {
-          try (InputStream in = ByteStreams.limit(Files.newInputStream(file), end.length())) {
-            Files.copy(in, copy, StandardCopyOption.REPLACE_EXISTING);
-          }
+          FileCopy.copyPrefix(file, copy, end.length());
         }
       } catch (IOException | DiskFailure failure) {
-        if (Files.exists(file)) {
+        if (FileStatus.exists(file)) {
           throw failure;
         }
       }

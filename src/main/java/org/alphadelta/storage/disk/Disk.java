@@ -19,6 +19,7 @@ public interface Disk {
   /** Creates and opens a new file. Its name is durable only after {@link #syncDirectory}. */
   DiskFile create(Path file);
 
+  /** Returns false only if the path is known to be absent. */
   boolean exists(Path path);
 
   /**

@@ -8,10 +8,12 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
+import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -21,11 +23,13 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.crypto.HomeOwner;
 
-/** The real disk, through the JDK's file channels. */
+/** The real disk, through the JDK's file channels. Only a {@link HomeOwner} changes names. */
 public final class FileDisk implements Disk {
   /** Entries that ext4, NFS servers, ZFS, btrfs tools and macOS add to a volume. */
   private static final Set<String> FOREIGN =
@@ -55,13 +59,14 @@ public final class FileDisk implements Disk {
 
   @Override
   public DiskFile create(Path file) {
+    requireOwner(file);
     return openChannel("create", file, READ, WRITE, CREATE_NEW);
   }
 
   @Override
   public boolean exists(Path path) {
     try (Underway call = Underway.beginDiskCall(path)) {
-      return Files.exists(path, LinkOption.NOFOLLOW_LINKS);
+      return FileStatus.exists(path, LinkOption.NOFOLLOW_LINKS);
     }
   }
 
@@ -72,7 +77,7 @@ public final class FileDisk implements Disk {
 
   @Override
   public List<String> list(Path directory, Predicate<String> wanted) {
-    if (!Files.isDirectory(directory)) {
+    if (!FileStatus.isDirectory(directory)) {
       return List.of();
     }
     List<String> names = new ArrayList<>();
@@ -83,6 +88,10 @@ public final class FileDisk implements Disk {
           names.add(name);
         }
       }
+    } catch (NoSuchFileException deletedMeanwhile) {
+      return List.of();
+    } catch (DirectoryIteratorException e) {
+      throw new DiskFailure("list", directory, Objects.requireNonNull(e.getCause()));
     } catch (IOException e) {
       throw new DiskFailure("list", directory, e);
     }
@@ -100,6 +109,7 @@ public final class FileDisk implements Disk {
       at = at.getParent();
     }
     for (Path made : missing) {
+      requireOwner(made);
       try (Underway call = Underway.beginDiskCall(made)) {
         Files.createDirectory(made);
       } catch (java.nio.file.FileAlreadyExistsException e) {
@@ -118,6 +128,7 @@ public final class FileDisk implements Disk {
 
   @Override
   public void rename(Path from, Path to) {
+    requireOwner(to);
     try (Underway call = Underway.beginDiskCall(to)) {
       if (Files.isSymbolicLink(to)) {
         replaceTarget(from, resolveSymlinks(to));
@@ -178,10 +189,17 @@ public final class FileDisk implements Disk {
 
   @Override
   public void delete(Path file) {
+    requireOwner(file);
     try (Underway call = Underway.beginDiskCall(file)) {
       Files.deleteIfExists(file);
     } catch (IOException e) {
       throw new DiskFailure("delete", file, e);
+    }
+  }
+
+  private static void requireOwner(Path path) {
+    try (Underway call = Underway.beginDiskCall(path)) {
+      HomeOwner.requireMayWrite(path);
     }
   }
 

@@ -21,7 +21,7 @@ public record FileTree(Disk disk, Path root) {
 
   /** Returns whether the tree holds a file, and not only directories. */
   public boolean containsAnyFile() {
-    return Files.isDirectory(root)
+    return FileStatus.isDirectory(root)
         ? children().stream().anyMatch(FileTree::containsAnyFile)
         : disk.exists(root);
   }
@@ -57,7 +57,7 @@ public record FileTree(Disk disk, Path root) {
     }
     new FileTree(disk, to).delete();
     copyTo(to);
-    if (Files.isDirectory(root)) {
+    if (FileStatus.isDirectory(root)) {
       disk.create(root.resolve(MOVED)).close();
       disk.syncDirectory(root);
       deleteIfMarkedMoved();
@@ -111,7 +111,7 @@ public record FileTree(Disk disk, Path root) {
   }
 
   private long sumOverFiles(ToLongFunction<Path> size) {
-    return Files.isDirectory(root)
+    return FileStatus.isDirectory(root)
         ? children().stream().mapToLong(child -> child.sumOverFiles(size)).sum()
         : size.applyAsLong(root);
   }
@@ -132,7 +132,7 @@ public record FileTree(Disk disk, Path root) {
   }
 
   private void copyRecursively(Path to) {
-    if (Files.isDirectory(root)) {
+    if (FileStatus.isDirectory(root)) {
       disk.mkdirs(to);
       disk.list(root).forEach(name -> child(name).copyRecursively(to.resolve(name)));
       disk.syncDirectory(to);
@@ -163,7 +163,7 @@ public record FileTree(Disk disk, Path root) {
   }
 
   private void deleteRecursively() {
-    if (Files.isDirectory(root)) {
+    if (FileStatus.isDirectory(root)) {
       children().forEach(FileTree::deleteRecursively);
       disk.syncDirectory(root);
       String[] left = root.toFile().list();

@@ -52,7 +52,7 @@ public record FormatFile(HomeLayout home) {
    */
   public int requireReadable() {
     for (String marker : DATABASE_CLUSTER_MARKERS) {
-      if (Files.exists(home.root().resolve(marker), LinkOption.NOFOLLOW_LINKS)) {
+      if (FileStatus.exists(home.root().resolve(marker), LinkOption.NOFOLLOW_LINKS)) {
         throw databaseClusterError(home.root(), "it has " + marker);
       }
     }
@@ -73,7 +73,7 @@ public record FormatFile(HomeLayout home) {
   }
 
   private int newest() {
-    return Files.exists(home.signerSettings()) ? SIGNER : CURRENT;
+    return FileStatus.exists(home.signerSettings()) ? SIGNER : CURRENT;
   }
 
   /** Fails with exit code 11 unless this build reads the format of a directory or a backup. */
@@ -127,8 +127,8 @@ public record FormatFile(HomeLayout home) {
   }
 
   private boolean hasData() {
-    return Files.exists(home.currentPairFile())
-        || Files.exists(home.journal().resolve("CURRENT"))
+    return FileStatus.exists(home.currentPairFile())
+        || FileStatus.exists(home.journal().resolve("CURRENT"))
         || new ReadOnlyDisk()
             .list(home.signing()).stream().anyMatch(name -> name.endsWith(".state"));
   }

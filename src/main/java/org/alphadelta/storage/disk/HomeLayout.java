@@ -1,6 +1,5 @@
 package org.alphadelta.storage.disk;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -22,7 +21,7 @@ public record HomeLayout(Path root) {
 
   /** Returns whether {@code adn init} has initialized this directory. */
   public boolean exists() {
-    return Files.exists(config());
+    return FileStatus.exists(config());
   }
 
   public Path lockFile() {

@@ -5,7 +5,6 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
@@ -18,6 +17,7 @@ import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.ProcessLocal;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.UnsafeState;
+import org.alphadelta.core.crypto.HomeOwner;
 
 /**
  * Ensures that only one process uses a home, through an operating system lock on the file {@code
@@ -79,6 +79,7 @@ public final class HomeLock implements AutoCloseable {
 
   /** Like {@link #tryAcquire(HomeLayout)}, with a lock file that guards a part of a directory. */
   public static Outcome tryAcquire(Path directory, Path lockFile) {
+    HomeOwner.requireMayWrite(lockFile);
     try {
       Path file = realPath(directory, lockFile);
       if (!HELD.get().add(file)) {
@@ -129,7 +130,7 @@ public final class HomeLock implements AutoCloseable {
    * only read permission and writes nothing.
    */
   public static Optional<InUse> findHolder(HomeLayout home) {
-    if (!Files.exists(home.lockFile())) {
+    if (!FileStatus.exists(home.lockFile())) {
       return Optional.empty();
     }
     try {

@@ -1,15 +1,15 @@
 package org.alphadelta.storage.leveldb;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
+import org.alphadelta.storage.disk.FileCopy;
 import org.alphadelta.storage.disk.FileDisk;
+import org.alphadelta.storage.disk.FileStatus;
 import org.alphadelta.storage.disk.Underway;
 
 /**
@@ -25,7 +25,7 @@ public record LevelCopy(Path from, Path to) {
   private static final int ATTEMPTS = 20;
 
   public static boolean isDatabase(Path directory) {
-    return Files.exists(directory.resolve(CURRENT));
+    return FileStatus.exists(directory.resolve(CURRENT));
   }
 
   /** Copies or links a file, and replaces {@code to}. */
@@ -38,7 +38,7 @@ public record LevelCopy(Path from, Path to) {
    * Such a copy is quick and small, but no backup.
    */
   public void updateWithLinks() throws IOException {
-    update(LevelCopy::linkOrCopy);
+    update(FileCopy::linkOrCopy);
   }
 
   /**
@@ -70,7 +70,7 @@ public record LevelCopy(Path from, Path to) {
     }
     for (Path log : LevelDirectory.listLiveLogs(from, live.get())) {
       copy(log, LevelCopy::copyIfChanged, kept);
-      if (!Files.exists(to.resolve(from.relativize(log)))) {
+      if (!FileStatus.exists(to.resolve(from.relativize(log)))) {
         // Without its newest log, the copy would look intact but be older than this call.
         Files.delete(to.resolve(CURRENT));
         return;
@@ -84,26 +84,15 @@ public record LevelCopy(Path from, Path to) {
       }
     }
     for (String name : new FileDisk().list(to)) {
-      if (!kept.contains(to.resolve(name)) && !Files.isDirectory(to.resolve(name))) {
+      if (!kept.contains(to.resolve(name)) && !FileStatus.isDirectory(to.resolve(name))) {
         Files.delete(to.resolve(name));
       }
     }
   }
 
-  /** Links a file, or copies it if the file system refuses that. */
-  public static void linkOrCopy(Path table, Path link) throws IOException {
-    try {
-      Files.createLink(link, table);
-    } catch (IOException | UnsupportedOperationException otherVolume) {
-      copyIfChanged(table, link);
-    }
-  }
-
   private static void copyIfChanged(Path file, Path copy) throws IOException {
-    if (!Files.exists(copy) || Files.mismatch(file, copy) >= 0) {
-      try (InputStream in = Files.newInputStream(file)) {
-        Files.copy(in, copy, StandardCopyOption.REPLACE_EXISTING);
-      }
+    if (!FileStatus.exists(copy) || Files.mismatch(file, copy) >= 0) {
+      FileCopy.copy(file, copy);
     }
   }
 

@@ -1,7 +1,6 @@
 package org.alphadelta.storage.leveldb;
 
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -10,6 +9,7 @@ import java.util.regex.Pattern;
 import org.alphadelta.core.Digits;
 import org.alphadelta.storage.disk.DiskFailure;
 import org.alphadelta.storage.disk.FileDisk;
+import org.alphadelta.storage.disk.FileStatus;
 
 /**
  * Finds the files that a LevelDB currently uses (its live files). The file {@code CURRENT} names
@@ -68,7 +68,7 @@ final class LevelDirectory {
   }
 
   private Optional<LevelManifest> readLiveManifest() {
-    if (Files.exists(current)) {
+    if (FileStatus.exists(current)) {
       return readManifestPath().flatMap(this::readManifest);
     }
     if (listNames(directory).stream().anyMatch(n -> LOG.matcher(n).matches() || isTable(n))) {
@@ -88,7 +88,7 @@ final class LevelDirectory {
     }
     Optional<Path> named =
         name.matches() ? Optional.of(directory.resolve(name.group(1))) : Optional.empty();
-    if (named.filter(Files::exists).isPresent()) {
+    if (named.filter(FileStatus::exists).isPresent()) {
       return named;
     }
     if (named.isEmpty() || listNames(directory).stream().anyMatch(n -> n.startsWith("MANIFEST-"))) {

@@ -1,6 +1,5 @@
 package org.alphadelta.storage.leveldb;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -17,6 +16,7 @@ import java.util.PriorityQueue;
 import java.util.function.Function;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.storage.disk.DiskFailure;
+import org.alphadelta.storage.disk.FileStatus;
 
 /**
  * Iterates over the entries of a LevelDB by reading its files directly. Entries come in key order,
@@ -233,7 +233,7 @@ public final class LevelEntries {
                     waiting.element().smallest().toArray(), open.element().next.key())
                 <= 0)) {
       Path path = waiting.remove().pathIn(directory);
-      if (Files.isRegularFile(path)) {
+      if (FileStatus.isRegularFile(path)) {
         addRun(new Run(path, range, faults));
       }
     }
@@ -247,7 +247,7 @@ public final class LevelEntries {
 
   private List<Entry> readLogEntries(List<Path> logs, LevelLog.Content origin) {
     List<Entry> found = new ArrayList<>();
-    for (Path log : logs.stream().filter(Files::isRegularFile).toList()) {
+    for (Path log : logs.stream().filter(FileStatus::isRegularFile).toList()) {
       try (LevelInputFile file = LevelInputFile.open(log)) {
         LevelLog.read(file, origin, LevelFiles.BATCH_BYTES, new Batches(log, found));
       }

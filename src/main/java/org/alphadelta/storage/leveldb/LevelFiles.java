@@ -2,7 +2,6 @@ package org.alphadelta.storage.leveldb;
 
 import static com.google.common.base.Strings.lenientFormat;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -10,6 +9,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.alphadelta.storage.disk.DiskFailure;
+import org.alphadelta.storage.disk.FileStatus;
 import org.alphadelta.storage.disk.StoreDamage;
 
 /**
@@ -189,7 +189,7 @@ public final class LevelFiles {
 
   private void checkInKeyOrder(LevelManifest live, Consumer<LevelEntries.Entry> sorted) {
     live.tables().values().stream()
-        .filter(table -> !Files.isRegularFile(table.pathIn(directory)))
+        .filter(table -> !FileStatus.isRegularFile(table.pathIn(directory)))
         .forEach(this::checkTable);
     List<Path> logs = LevelDirectory.listLiveLogs(directory, live);
     try {
@@ -213,7 +213,7 @@ public final class LevelFiles {
 
   private void checkLogs(LevelManifest live) {
     Path first = directory.resolve(String.format(Locale.ROOT, "%06d.log", live.logNumber()));
-    if (live.logNumber() > 0 && !Files.exists(first)) {
+    if (live.logNumber() > 0 && !FileStatus.exists(first)) {
       found.addDamage(first, 0, "the file is missing, although the LevelDB manifest lists it");
       return;
     }
@@ -231,7 +231,7 @@ public final class LevelFiles {
 
   private void checkTable(LevelManifest.Table table) {
     Path path = table.pathIn(directory);
-    if (!Files.exists(path)) {
+    if (!FileStatus.exists(path)) {
       found.addDamage(path, 0, "the file is missing, although the LevelDB manifest lists it");
       return;
     }

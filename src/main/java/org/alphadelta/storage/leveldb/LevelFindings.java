@@ -1,10 +1,10 @@
 package org.alphadelta.storage.leveldb;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.alphadelta.storage.disk.DiskFailure;
+import org.alphadelta.storage.disk.FileStatus;
 import org.alphadelta.storage.disk.StoreDamage;
 
 /** Collects the damage and incomplete writes found in the files of one LevelDB. */
@@ -79,7 +79,7 @@ final class LevelFindings {
    * files that it no longer needs, so their disappearance during a check is not damage.
    */
   void ignoreDeletedFiles() {
-    damages.removeIf(damage -> !Files.exists(damage.file()));
+    damages.removeIf(damage -> !FileStatus.exists(damage.file()));
   }
 
   LevelFiles.Report toReport() {

@@ -2,13 +2,13 @@ package org.alphadelta.storage.leveldb;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.Locale;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.storage.disk.FileStatus;
 
 /**
  * The content of a LevelDB manifest: the table files in use, the oldest write-ahead log in use, and
@@ -33,7 +33,7 @@ final class LevelManifest {
     Path pathIn(Path directory) {
       String name = String.format(Locale.ROOT, "%06d", number);
       Path newer = directory.resolve(name + ".ldb");
-      return Files.exists(newer) ? newer : directory.resolve(name + ".sst");
+      return FileStatus.exists(newer) ? newer : directory.resolve(name + ".sst");
     }
 
     /**

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
@@ -12,6 +11,7 @@ import java.util.regex.Pattern;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.storage.disk.Disk;
 import org.alphadelta.storage.disk.DiskFailure;
+import org.alphadelta.storage.disk.FileStatus;
 
 /**
  * Deals with other LevelDB programs, such as plyvel or classic-level, that open one of the node's
@@ -30,7 +30,7 @@ public final class OtherPrograms {
    */
   public static boolean haveOpen(Path directory) {
     Path file = directory.resolve("LOCK");
-    if (!Files.isRegularFile(file)) {
+    if (!FileStatus.isRegularFile(file)) {
       return false;
     }
     try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ);

@@ -19,6 +19,7 @@ import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.harness.Directories;
+import org.alphadelta.harness.SystemCommand;
 import org.alphadelta.journal.inspect.verify.FileCheck;
 import org.alphadelta.node.runtime.Pairs;
 import org.alphadelta.protocol.governance.Actors;
@@ -31,6 +32,7 @@ import org.alphadelta.storage.chain.LevelBlockStore;
 import org.alphadelta.storage.chain.StoreFiles;
 import org.alphadelta.storage.chain.records.Retention;
 import org.alphadelta.storage.disk.FileDisk;
+import org.alphadelta.storage.disk.FileTree;
 import org.alphadelta.storage.disk.HomeLayout;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -91,6 +93,18 @@ class RepeatedBackupTest extends BackupScene {
             .isEqualTo(chains.alphaBlocks.get(height - 1).block());
       }
     }
+  }
+
+  @Test
+  void aJobThatDeletesOldFilesSparesTheNewestBackup() throws IOException {
+    SystemCommand.run(
+        List.of("find", backup.toString(), "-exec", "touch", "-d", "10 days ago", "{}", "+"));
+    cli.type("backup create %s --home %s", second, old).exitsWith(0);
+    files.forEach(file -> assertThat(FileTree.countHardLinks(in(second, file))).isEqualTo(2));
+
+    SystemCommand.run(List.of("find", second.toString(), "-type", "f", "-mtime", "+7", "-delete"));
+
+    cli.type("backup verify %s", second).exitsWith(0);
   }
 
   /** Counts each file in the home and in all backups together. */

@@ -5,12 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.io.RandomAccessFile;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.alphadelta.TestVolumes;
 import org.alphadelta.cli.Cli;
+import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
@@ -25,6 +29,7 @@ import org.alphadelta.protocol.ledger.state.ChainState;
 import org.alphadelta.storage.chain.ChainDirectory;
 import org.alphadelta.storage.chain.ChainPointer;
 import org.alphadelta.storage.chain.LevelBlockStore;
+import org.alphadelta.storage.chain.StoreFiles;
 import org.alphadelta.storage.chain.records.Retention;
 import org.alphadelta.storage.disk.FileDisk;
 import org.alphadelta.storage.disk.FormatFile;
@@ -116,6 +121,57 @@ class AccountExportTest {
     cli.type("account export --home %s --height 1", home).isRefused(3, "adn.state.keep-heights");
     cli.type("account export --home %s --height 9", home).isRefused(4, "height 8");
     cli.type("account export --home %s --chain delta", home).isRefused(4, "delta");
+  }
+
+  @Test
+  void needsNoRoomInTheHomeAndLinksOnTheVolumeOfTheChains() throws IOException {
+    store.close();
+    try (TestVolumes volumes = new TestVolumes()) {
+      volumes.mount(new HomeLayout(home).temporary(), "size=4k");
+      volumes.mount(new HomeLayout(home).chains(), "size=100m");
+      addLargeFile(alphaFiles().pages(), 50);
+
+      cli.type("account export --home %s", home).exitsWith(0);
+
+      assertThat(alphaFiles().directory()).isDirectoryNotContaining("glob:**/.adn*");
+    }
+  }
+
+  @Test
+  void refusesACopyThatWouldFillTheNodesVolume() throws IOException {
+    store.close();
+    try (TestVolumes volumes = new TestVolumes()) {
+      volumes.mount(new HomeLayout(home).chains(), "size=150m");
+      addLargeFile(volumes.mount(alphaFiles().segments(), "size=100m"), 50);
+
+      cli.type("account export --home %s", home).isRefused(ExitCode.NO_ROOM, "");
+
+      assertThat(alphaFiles().directory()).isDirectoryNotContaining("glob:**/.adn*");
+    }
+  }
+
+  @Test
+  void deletesTheCopyOfAKilledCommandButNotThatOfARunningOne() throws IOException {
+    Path running = Files.createDirectory(alphaFiles().directory().resolve(".adn1"));
+    Path killed = Files.createDirectory(alphaFiles().directory().resolve(".adn2"));
+    Files.setLastModifiedTime(killed, FileTime.fromMillis(0));
+
+    cli.type("account export --home %s", home).exitsWith(0);
+
+    assertThat(running).exists();
+    assertThat(killed).doesNotExist();
+  }
+
+  private StoreFiles alphaFiles() {
+    return new StoreFiles(new HomeLayout(home).blocks(PAIR.id(), ChainKind.ALPHA));
+  }
+
+  /** The file is sparse, so it takes room only in a copy. */
+  private static void addLargeFile(Path folder, long mib) throws IOException {
+    try (var file =
+        new RandomAccessFile(Files.createDirectories(folder).resolve("large").toFile(), "rw")) {
+      file.setLength(mib << 20);
+    }
   }
 
   @Test

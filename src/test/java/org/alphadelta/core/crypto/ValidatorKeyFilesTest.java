@@ -81,6 +81,17 @@ class ValidatorKeyFilesTest {
     assertThat(files.listRotatedFiles()).isEmpty();
   }
 
+  @Test
+  void aListThatCannotBeReadIsNotReplaced() throws Exception {
+    QuickKeys.write(home.resolve("keys").resolve(SECOND), Actors.pair(2), PASSPHRASE);
+    Files.createDirectory(files.keyListFile()); // Even root cannot read this.
+
+    assertThatThrownBy(
+            () ->
+                files.load(home.resolve("keys/passphrase"), new SecureRandom(), (file, list) -> {}))
+        .isInstanceOf(KeyFileException.class);
+  }
+
   private void rotateAndDestroyTheFirstKey() throws Exception {
     QuickKeys.write(home.resolve("keys").resolve(SECOND), Actors.pair(2), PASSPHRASE);
     load();

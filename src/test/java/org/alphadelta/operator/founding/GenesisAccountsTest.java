@@ -13,6 +13,7 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.alphadelta.TestFiles;
+import org.alphadelta.TestVolumes;
 import org.alphadelta.cli.Cli;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
@@ -184,6 +185,14 @@ class GenesisAccountsTest {
     assertThat(amount.exitsWith(2).err()).contains("line 2", limit);
     assertThat(sum.exitsWith(2).err()).contains("line 3", limit);
     assertThat(withOption.exitsWith(2).err()).contains("line 1", limit);
+  }
+
+  @Test
+  void theAccountsAreNotSortedOnANearlyFullVolume() throws IOException {
+    try (TestVolumes volumes = new TestVolumes()) {
+      volumes.mount(directory.resolve("small"), "size=30m");
+      create("small/out", lines(1)).isRefused(12, "small");
+    }
   }
 
   @Test

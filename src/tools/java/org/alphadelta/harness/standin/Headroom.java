@@ -44,7 +44,7 @@ public record Headroom(Path directory, BooleanSupplier interrupted) {
     }
   }
 
-  void requireDisk(long bytes) {
+  private void requireDisk(long bytes) {
     long free = Volumes.freeBytes(directory);
     if (free - SPARE_BYTES < bytes) {
       throw new OperatorError(

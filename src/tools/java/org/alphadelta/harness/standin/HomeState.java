@@ -23,9 +23,7 @@ import org.alphadelta.storage.chain.LevelBlockStore;
 import org.alphadelta.storage.chain.StoreFiles;
 import org.alphadelta.storage.chain.snapshot.StateFiles;
 import org.alphadelta.storage.disk.FileDisk;
-import org.alphadelta.storage.disk.FileTree;
 import org.alphadelta.storage.disk.HomeLayout;
-import org.alphadelta.storage.disk.ReadOnlyDisk;
 import org.alphadelta.storage.disk.Volumes;
 
 /**
@@ -96,10 +94,6 @@ public final class HomeState implements AutoCloseable {
   private void openStoreCopy(ChainKind kind, Path blocks) throws IOException {
     room.requireCanContinue();
     Path copy = Files.createDirectories(scratch.resolve(kind.label()));
-    // Linux links a file only for its owner, and within one mount.
-    if (!Volumes.shareMount(blocks, copy) || !Files.getOwner(blocks).equals(Files.getOwner(copy))) {
-      room.requireDisk(new FileTree(new ReadOnlyDisk(), blocks).bytes());
-    }
     new StoreFiles(blocks).copyWithHardLinksTo(copy);
     // The estimate reads the files, which the open store may compact.
     estimatedAccounts += AccountEstimate.of(copy);

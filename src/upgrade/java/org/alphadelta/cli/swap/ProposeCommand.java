@@ -135,7 +135,10 @@ final class ProposeCommand extends SubmittingCommand {
     try (NewGenesis genesis =
         changes.build(
             Lineage.after(source.chains(), network, Optional.empty()),
-            () -> ScratchFolder.createOnDiskOf(out.orElse(home())),
+            () ->
+                out.isPresent()
+                    ? ScratchFolder.createOnDiskOf(out.get())
+                    : ScratchFolder.createPreferablyIn(home()),
             progress())) {
       return propose(
           source, genesis.pair().orElseThrow(), genesis.scratch().map(ScratchFolder::path));

@@ -3,7 +3,6 @@ package org.alphadelta.journal.inspect.verify;
 import static com.google.common.base.Strings.lenientFormat;
 
 import com.google.common.collect.Lists;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -57,6 +56,7 @@ import org.alphadelta.storage.chain.StoredBlocks;
 import org.alphadelta.storage.chain.snapshot.SnapshotFiles;
 import org.alphadelta.storage.disk.Disk;
 import org.alphadelta.storage.disk.DiskFailure;
+import org.alphadelta.storage.disk.FileStatus;
 import org.alphadelta.storage.disk.HomeLayout;
 import org.alphadelta.storage.disk.ReadOnlyDisk;
 import org.alphadelta.storage.disk.StoreDamage;
@@ -289,7 +289,7 @@ final class HomeComparison implements SemanticCheck {
                 .filter(parameters::contains)
                 .map(home::parameters),
             others.stream().flatMap(c -> c.certificates().stream()).map(store::path))
-        .filter(file -> !Files.exists(file))
+        .filter(file -> !FileStatus.exists(file))
         .forEach(
             file ->
                 findings.addDamage(
@@ -324,7 +324,7 @@ final class HomeComparison implements SemanticCheck {
 
   /** A handover to mainnet moves the journal to a home without keys and signing state. */
   private boolean isPreMainnetArchive() {
-    return !Files.exists(home.nodeKey())
+    return !FileStatus.exists(home.nodeKey())
         && new SigningFolder(home).readEntries().isEmpty()
         && new CertificateStore(new ReadOnlyDisk(), home)
             .readAll().stream()
@@ -349,7 +349,7 @@ final class HomeComparison implements SemanticCheck {
     for (ChainKind kind : ChainKind.values()) {
       boolean hasRun =
           hasSnapshot
-              || Files.exists(home.consensusLog(pair, kind))
+              || FileStatus.exists(home.consensusLog(pair, kind))
               || (inherited.contains(pair.chain(kind)) && !isShared)
               || StoredBlocks.readHeight(home.blocks(pair, ChainKind.DELTA)) > 0;
       if (hasRun && !LevelCopy.isDatabase(home.blocks(pair, kind))) {

@@ -1,6 +1,7 @@
 package org.alphadelta.node.api.admin;
 
 import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_ABSENT;
+import static com.google.common.base.Strings.lenientFormat;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.google.common.util.concurrent.Uninterruptibles;
@@ -27,6 +28,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.log.LogCode;
 import org.alphadelta.journal.AdminEvent;
@@ -72,6 +74,7 @@ public final class AdminTokens implements HttpGateway.Gate {
   private static final Duration STORE_TIMEOUT = Duration.ofSeconds(5);
 
   static final String NOT_STORED = "tokens-not-stored";
+  private static final String UNREADABLE = "tokens-unreadable";
 
   /** A token from before there were scopes has {@code readOnly} in place of {@code scopes}. */
   private record Hashed(
@@ -117,26 +120,28 @@ public final class AdminTokens implements HttpGateway.Gate {
   private final AtomicFile file;
   private final InstantSource clock;
   private final ScopeRefusals refusals = new ScopeRefusals();
-  private volatile List<Hashed> named;
-  private List<Revocation> unjournaled;
+  private volatile List<Hashed> named = List.of();
+  private List<Revocation> unjournaled = List.of();
 
   /** The tokens that a restart would find. */
-  private volatile List<Hashed> stored;
+  private volatile List<Hashed> stored = List.of();
 
-  /** Whether the file may hold tokens that this object does not know. */
-  private volatile boolean isUnreadable;
+  /** Until the file has been read, nothing may replace it, or say which tokens exist. */
+  private volatile boolean isRead;
 
   /** Writes follow one another, and each stores the tokens that are valid when it begins. */
   private CompletableFuture<?> lastWrite = CompletableFuture.completedFuture(true);
 
   /**
-   * Reads the file. If it is damaged, only the owner's token works.
+   * Reads the file. If that fails, only the owner's token works, and each use of the list tries
+   * again.
    *
    * @param machine this machine's name in its cluster, or ""
    * @throws IllegalArgumentException if the owner's token is short enough to be guessed
    */
   public AdminTokens(String ownerToken, String machine, Path file) {
     this(ownerToken, machine, AtomicFile.ownerOnly(file), InstantSource.system());
+    findReadFailure().ifPresent(why -> LogCode.HTTP_TOKENS_UNREADABLE.log("{}", why));
   }
 
   AdminTokens(String ownerToken, String machine, AtomicFile file, InstantSource clock) {
@@ -151,29 +156,48 @@ public final class AdminTokens implements HttpGateway.Gate {
     this.machine = machine;
     this.file = file;
     this.clock = clock;
-    TokenFile content = read(file);
-    this.named = content.tokens();
-    this.stored = content.tokens();
-    this.unjournaled = content.unjournaled().orElse(List.of());
+    var unused = findReadFailure();
   }
 
-  /** Reads the named tokens for a command that does not ask the node. */
+  /** Reads the named tokens for a command that does not ask the node, or fails with exit code 3. */
   public static AdminTokens ofFile(Path file) {
-    return new AdminTokens(generateToken(), "", file);
+    AdminTokens tokens =
+        new AdminTokens(generateToken(), "", AtomicFile.ownerOnly(file), InstantSource.system());
+    Optional<String> failure = tokens.findReadFailure();
+    if (failure.isPresent()) {
+      throw OperatorError.no(failure.get());
+    }
+    return tokens;
   }
 
-  private TokenFile read(AtomicFile file) {
-    TokenFile empty = new TokenFile(List.of(), Optional.empty());
+  /** Reads the file, unless that is done. Returns what is wrong, and the next step. */
+  private Optional<String> findReadFailure() {
     try {
-      return file.read(MAX_FILE_BYTES)
-          .map(content -> Json.read(content.utf8(), TokenFile.class))
-          .orElse(empty);
-    } catch (Json.MalformedException | DiskFailure damaged) {
-      isUnreadable = true;
-      LogCode.HTTP_TOKENS_UNREADABLE.log(
-          "cannot read {}, so no named admin token works. If the file has another owner, change that and restart. Otherwise run 'adn token create' for each.",
-          file.path());
-      return empty;
+      if (!isRead) {
+        adopt(file.read(MAX_FILE_BYTES).map(content -> Json.read(content.utf8(), TokenFile.class)));
+      }
+      return Optional.empty();
+    } catch (Json.MalformedException | DiskFailure failure) {
+      return Optional.of(
+          lenientFormat(
+              "Cannot read %s (%s), so no named token works, and none can be created or revoked. Give the file to the node's user, or delete it and lose all tokens. Then run 'adn token list'.",
+              file.path(), failure instanceof DiskFailure disk ? disk.reason() : "it is damaged"));
+    }
+  }
+
+  private void requireRead() {
+    Optional<String> failure = findReadFailure();
+    if (failure.isPresent()) {
+      throw refusal(Status.CONFLICT, UNREADABLE, failure.get());
+    }
+  }
+
+  private synchronized void adopt(Optional<TokenFile> content) {
+    if (!isRead) {
+      named = content.map(TokenFile::tokens).orElse(List.of());
+      stored = named;
+      unjournaled = content.flatMap(TokenFile::unjournaled).orElse(List.of());
+      isRead = true;
     }
   }
 
@@ -219,7 +243,19 @@ public final class AdminTokens implements HttpGateway.Gate {
 
   @Override
   public Optional<Answer> findRefusal(Optional<String> value) {
-    return findCaller(value).isPresent() ? Optional.empty() : Optional.of(unauthorized());
+    if (findCaller(value).isPresent()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        isRead
+            ? unauthorized()
+            : Problem.of(
+                    Status.UNAVAILABLE,
+                    UNREADABLE,
+                    "The node cannot read its tokens. Run 'adn token list' as the node's user.",
+                    "")
+                .toAnswer()
+                .withHeader("Connection", "close"));
   }
 
   static Answer unauthorized() {
@@ -256,6 +292,7 @@ public final class AdminTokens implements HttpGateway.Gate {
 
   /** Lists the owner's token first. Expired tokens stay listed until they are revoked. */
   public AdminTokensJson list() {
+    requireRead();
     return new AdminTokensJson(
         all()
             .map(
@@ -272,6 +309,7 @@ public final class AdminTokens implements HttpGateway.Gate {
   }
 
   NewTokenJson create(String name, Set<Scope> scopes, Optional<Instant> expires) {
+    requireRead();
     String token = AccessApi.TOKEN_PREFIX + generateToken();
     Hashed added = Hashed.of(name, scopes, expires, token);
     if (added.hasExpired(clock.instant())) {
@@ -345,16 +383,10 @@ public final class AdminTokens implements HttpGateway.Gate {
           "owner-token",
           "The owner's token cannot be revoked. Restart the node to replace it.");
     }
+    requireRead();
     Predicate<Hashed> isMeant = one -> one.name().equals(name);
     if (!remove(isMeant) && stored.stream().noneMatch(isMeant)) {
-      throw isUnreadable
-          ? refusal(
-              Status.UNEXPECTED,
-              NOT_STORED,
-              "Cannot read "
-                  + file.path()
-                  + ", so a restart may bring the token back. Delete the file, or stop the node, repair the file and try again.")
-          : NodeClient.notFoundError("token", name, "a name from 'adn token list'");
+      throw NodeClient.notFoundError("token", name, "a name from 'adn token list'");
     }
     refusals.forget(name);
   }
@@ -413,7 +445,6 @@ public final class AdminTokens implements HttpGateway.Gate {
               TokenFile content = toTokenFile();
               file.replace(Json.write(content), Bytes.utf8("\n"));
               stored = content.tokens();
-              isUnreadable = false;
               return true;
             },
             Thread.ofPlatform().daemon().name("admin-tokens")::start);

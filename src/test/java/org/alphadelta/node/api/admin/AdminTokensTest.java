@@ -8,6 +8,7 @@ import com.google.common.reflect.Reflection;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -19,7 +20,9 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.journal.AdminEvent;
+import org.alphadelta.node.api.http.Answer;
 import org.alphadelta.node.api.http.Call;
+import org.alphadelta.node.api.http.Status;
 import org.alphadelta.node.api.json.AccessApi.Scope;
 import org.alphadelta.storage.disk.AtomicFile;
 import org.alphadelta.storage.disk.Disk;
@@ -56,13 +59,24 @@ class AdminTokensTest {
   }
 
   @Test
-  void anUnreadableFileDoesNotProveThatATokenIsGone() throws IOException {
-    Files.writeString(directory.resolve("tokens"), "damaged");
+  void anUnreadableFileIsNeverReplacedAndWorksAgainOnceItIsRepaired() throws IOException {
+    String alice = start().create("alice", Scope.NAMED, Optional.empty()).token();
+    Path file = directory.resolve("tokens");
+    Path aside = Files.move(file, directory.resolve("aside"));
+    Files.createSymbolicLink(file, file); // Even root cannot read this.
     AdminTokens tokens = start();
-    assertThatThrownBy(() -> tokens.revoke("alice")).hasMessageContaining("tokens-not-stored");
 
+    assertThat(tokens.findRefusal(Optional.of("Bearer " + alice)).map(Answer::status))
+        .contains(Status.UNAVAILABLE);
+    assertThatThrownBy(tokens::list).hasMessageContaining("tokens-unreadable");
+    assertThatThrownBy(() -> tokens.revoke("alice")).hasMessageContaining("tokens-unreadable");
+    assertThatThrownBy(() -> tokens.create("bob", Scope.NAMED, Optional.empty()))
+        .hasMessageContaining("tokens-unreadable");
+
+    Files.move(aside, file, StandardCopyOption.REPLACE_EXISTING);
     tokens.create("bob", Scope.NAMED, Optional.empty());
-    assertThatThrownBy(() -> tokens.revoke("alice")).hasMessageContaining("unknown-token");
+    assertThat(tokens.identify(alice)).isPresent();
+    assertThat(start().identify(alice)).isPresent();
   }
 
   @Test
@@ -150,7 +164,7 @@ class AdminTokensTest {
   @Test
   void aDamagedFileLeavesTheOwner() throws IOException {
     Files.writeString(directory.resolve("tokens"), "{}");
-    assertThat(start().list().tokens()).hasSize(1);
+    assertThatThrownBy(start()::list).hasMessageContaining("tokens-unreadable");
     assertThat(start().identify(OWNERS)).isPresent();
   }
 }

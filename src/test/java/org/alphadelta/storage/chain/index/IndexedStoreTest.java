@@ -34,6 +34,7 @@ import org.alphadelta.storage.chain.LevelBlockStore;
 import org.alphadelta.storage.chain.StoreFiles;
 import org.alphadelta.storage.chain.records.Retention;
 import org.alphadelta.storage.chain.snapshot.SnapshotFiles;
+import org.alphadelta.storage.disk.FileCopy;
 import org.alphadelta.storage.disk.FileDisk;
 import org.alphadelta.storage.disk.FileTree;
 import org.alphadelta.storage.disk.HomeLayout;
@@ -233,7 +234,7 @@ class IndexedStoreTest {
                 while (file.toString().endsWith(".run") && store.height() < 30) {
                   append(store, (int) store.height() + 1);
                 }
-                LevelCopy.linkOrCopy(file, to);
+                FileCopy.linkOrCopy(file, to);
               });
       assertThat(store.prunedHeight()).isEqualTo(26);
     }

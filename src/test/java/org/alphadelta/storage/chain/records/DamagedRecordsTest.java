@@ -36,6 +36,7 @@ import org.alphadelta.storage.chain.LevelBlockStore;
 import org.alphadelta.storage.chain.OpenState;
 import org.alphadelta.storage.chain.RecordAudit;
 import org.alphadelta.storage.chain.StoreFiles;
+import org.alphadelta.storage.disk.FileCopy;
 import org.alphadelta.storage.disk.FileDisk;
 import org.alphadelta.storage.disk.FileTree;
 import org.alphadelta.storage.disk.StoreDamage;
@@ -196,7 +197,7 @@ class DamagedRecordsTest {
           }
           copied.add(from);
         },
-        LevelCopy::linkOrCopy);
+        FileCopy::linkOrCopy);
 
     assertThat(copied).hasSize(2);
     assertThat(copy.audit(file -> false).damages()).isEmpty();

@@ -1,4 +1,4 @@
-package org.alphadelta.operator.backup;
+package org.alphadelta.storage.disk;
 
 import static com.google.common.base.Strings.lenientFormat;
 
@@ -9,20 +9,18 @@ import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
-import org.alphadelta.storage.disk.FreeSpaceCheck;
-import org.alphadelta.storage.disk.Volumes;
 
 /**
  * Adds up what a command is about to write on each volume, so that it can refuse before it starts.
  * It leaves {@link FreeSpaceCheck#SPARE_MIB}, because a node may share the volume.
  */
-final class Room {
+public final class Room {
   private record Need(Path folder, long bytes, long homeBytes) {}
 
   private final Map<Object, Need> volumes = new LinkedHashMap<>();
 
   /** Plans to write {@code bytes} at a path, which need not exist yet. */
-  Room addRequiredSpace(Path path, long bytes) {
+  public Room addRequiredSpace(Path path, long bytes) {
     return addRequiredSpace(path, bytes, 0);
   }
 
@@ -31,7 +29,7 @@ final class Room {
    *
    * @param homeBytes the file's final size. It counts as a database, to be safe.
    */
-  Room addRequiredSpace(Path path, long bytes, long homeBytes) {
+  public Room addRequiredSpace(Path path, long bytes, long homeBytes) {
     Path folder = Volumes.nearestExisting(path.toAbsolutePath().resolve("..").normalize());
     if (!Files.isDirectory(folder) || !Files.isWritable(folder)) {
       throw OperatorError.usage(
@@ -47,7 +45,7 @@ final class Room {
   }
 
   /** Fails with exit code 12 if a volume is too full. */
-  void requireFreeSpace() {
+  public void requireFreeSpace() {
     for (Need need : volumes.values()) {
       long neededMib = (need.bytes() >> 20) + requiredHeadroomMib(need);
       long freeMib = Volumes.freeBytes(need.folder()) >> 20;
@@ -70,7 +68,7 @@ final class Room {
   }
 
   /** Fails with exit code 12 if a write has failed because a planned volume has filled up since. */
-  void throwIfDiskFull(Exception failure) {
+  public void throwIfDiskFull(Exception failure) {
     for (Need need : volumes.values()) {
       if (Volumes.freeBytes(need.folder()) >> 20 == 0) {
         throw new OperatorError(
