@@ -39,6 +39,17 @@ public final class TestVolumes implements AutoCloseable {
     return path;
   }
 
+  /** Makes a mounted volume appear at a second place, until {@link #unmount}. */
+  public void bind(Path volume, Path at) {
+    mountAt(at, "--bind", volume.toString());
+  }
+
+  /** Takes a volume away. Files that are open on it go on working. */
+  public void unmount(Path at) {
+    mounted.remove(at);
+    succeeds(List.of("umount", "-l", at.toString()));
+  }
+
   /** Moves a file or directory to {@code target}, and leaves a relative link in its place. */
   public static Path link(Path path, Path target) throws IOException {
     Files.createDirectories(target.getParent());
@@ -69,7 +80,7 @@ public final class TestVolumes implements AutoCloseable {
   @Override
   public void close() {
     while (!mounted.isEmpty()) {
-      succeeds(List.of("umount", "-l", mounted.pop().toString()));
+      unmount(mounted.getFirst());
     }
   }
 }

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.alphadelta.core.OperatorError;
@@ -103,6 +104,7 @@ record KeySource(
 
   private static SignerHome requireBuiltInSigner(NodeConfig config) {
     SignerHome home = SignerHome.of(config.home().builtInSigner());
+    home.requireMounted();
     if (config.hasSiblings() && !home.isShared()) {
       throw OperatorError.usage(
           "adn.cluster.addresses lists other machines, but the built-in signer has its state in files, so they would sign twice. Run 'adn cluster leave'.");
@@ -128,7 +130,8 @@ record KeySource(
         LockSupport.parkNanos(RETRY.toNanos());
       }
     }
-    throw new OperatorError(failure.join().exitCode(), failure.join().formatLine());
+    Throwable cause = failure.join().cause().orElseThrow();
+    throw cause instanceof RuntimeException own ? own : new CompletionException(cause);
   }
 
   @Override

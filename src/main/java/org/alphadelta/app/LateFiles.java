@@ -1,20 +1,21 @@
 package org.alphadelta.app;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.node.config.NodeConfig;
+import org.alphadelta.operator.access.RestartRule;
 import org.alphadelta.signer.serve.SignerHome;
+import org.alphadelta.storage.chain.ChainPointer;
 import org.alphadelta.storage.disk.HomeLayout;
 import org.alphadelta.storage.disk.HomeLock;
-import org.alphadelta.storage.disk.StoreDamage;
+import org.alphadelta.storage.disk.HomeVolumes;
+import org.alphadelta.storage.disk.ReadOnlyDisk;
+import org.alphadelta.storage.disk.Volumes;
 import org.alphadelta.storage.signing.SigningFolder;
 
 /**
@@ -25,11 +26,11 @@ import org.alphadelta.storage.signing.SigningFolder;
 final class LateFiles {
   private LateFiles() {}
 
-  /** Fails if the home or its configuration is absent, or if a link in the home leads nowhere. */
-  static void requireHome(HomeLayout home) throws IOException {
+  /** Fails if the home or its configuration is absent, or a volume, or file descriptors. */
+  static void requireHome(HomeLayout home) {
     boolean isSomethingElse =
         Files.isRegularFile(home.root())
-            || (!listEntries(home.root()).isEmpty()
+            || (!new ReadOnlyDisk().list(home.root()).isEmpty()
                 && !Files.exists(home.keys())
                 && !Files.isDirectory(home.configDirectory())
                 && !Files.isSymbolicLink(home.configDirectory()));
@@ -39,16 +40,9 @@ final class LateFiles {
               + " is not a node's home: it has no config/adn.conf. Mount its volume, check the"
               + " path, or create a home with 'adn init'.");
     }
-    for (Path folder : List.of(home.root(), home.configDirectory())) {
-      for (Path entry : listEntries(folder)) {
-        if (Files.isSymbolicLink(entry) && Files.notExists(entry)) {
-          throw notReadyError(
-              entry
-                  + " is a link to "
-                  + Files.readSymbolicLink(entry)
-                  + ", which does not exist. Mount its volume, or correct the link.");
-        }
-      }
+    if (!isSomethingElse) {
+      RestartRule.requireResources(home);
+      HomeVolumes.find(new HomeLayout(home.configDirectory())).requirePresent();
     }
   }
 
@@ -78,31 +72,24 @@ final class LateFiles {
   }
 
   /**
-   * Fails if {@code chains/} is an empty directory although the validator has signed. The node
-   * would otherwise fill the mount point and then make a safety stop.
+   * Fails if the chains' folder is empty although the validator has signed. The node would
+   * otherwise fill the mount point and then make a safety stop.
    */
-  static void requireChainsVolumeMounted(HomeLayout home) throws IOException {
-    if (isEmptyDirectory(home.chains())
+  static void requireChainsVolumeMounted(HomeLayout home) {
+    Path folder =
+        new ChainPointer(new ReadOnlyDisk(), home)
+            .readIfIntact()
+            .map(home::pair)
+            .orElse(home.chains());
+    if (Volumes.isEmptyFolder(folder)
         && new SigningFolder(home)
             .readEntries().stream()
                 .anyMatch(
                     entry ->
                         entry instanceof SigningFolder.State state
                             && state.record().last().isPresent())) {
-      throw unmountedError(home.chains());
+      throw Volumes.emptyFolderError(folder);
     }
-  }
-
-  /** Returns the error for a failed start-up check if an empty mount point can explain it. */
-  static Optional<OperatorError> findUnmountedVolume(StoreDamage damage, HomeLayout home)
-      throws IOException {
-    for (Path folder : List.of(home.signing(), home.journal(), home.chains())) {
-      if (isEmptyDirectory(folder)
-          && (damage.file().startsWith(folder) || damage.file().equals(home.journalAnchor()))) {
-        return Optional.of(unmountedError(folder));
-      }
-    }
-    return Optional.empty();
   }
 
   /** Gives a previous process that still holds the home's lock some time to exit. */
@@ -112,27 +99,7 @@ final class LateFiles {
             () -> HomeLock.findHolder(home).isEmpty(), "another process uses this home");
   }
 
-  private static OperatorError unmountedError(Path folder) {
-    return notReadyError(
-        folder
-            + " is empty, although this node has run before. Mount its volume. If the data is"
-            + " lost, see docs/monitoring/damage.md.");
-  }
-
   private static OperatorError notReadyError(String message) {
     return new OperatorError(ExitCode.NOT_READY, message);
-  }
-
-  private static boolean isEmptyDirectory(Path folder) throws IOException {
-    return Files.isDirectory(folder) && listEntries(folder).isEmpty();
-  }
-
-  private static List<Path> listEntries(Path folder) throws IOException {
-    if (!Files.isDirectory(folder)) {
-      return List.of();
-    }
-    try (Stream<Path> entries = Files.list(folder)) {
-      return entries.filter(entry -> !entry.endsWith("lost+found")).sorted().toList();
-    }
   }
 }

@@ -12,7 +12,6 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
@@ -26,7 +25,6 @@ import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.PublicText;
 import org.alphadelta.core.SignatureVerifier;
-import org.alphadelta.core.Stopping;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.NetworkId;
@@ -69,17 +67,17 @@ import org.alphadelta.node.runtime.Stop;
 import org.alphadelta.node.runtime.StreamStates;
 import org.alphadelta.node.runtime.UpgradeProtocol;
 import org.alphadelta.node.runtime.Watchdog;
-import org.alphadelta.operator.access.OperatorErrors;
+import org.alphadelta.operator.access.RestartRule;
 import org.alphadelta.protocol.genesis.FollowRule;
 import org.alphadelta.protocol.genesis.Pins;
 import org.alphadelta.protocol.wire.ListenAddress;
 import org.alphadelta.storage.chain.ChainDirectory;
 import org.alphadelta.storage.disk.AtomicFile;
 import org.alphadelta.storage.disk.Disk;
-import org.alphadelta.storage.disk.DiskFailure;
 import org.alphadelta.storage.disk.FormatFile;
 import org.alphadelta.storage.disk.FreeSpaceCheck;
 import org.alphadelta.storage.disk.HomeLayout;
+import org.alphadelta.storage.disk.HomeVolumes;
 import org.alphadelta.storage.disk.Underway;
 import org.alphadelta.storage.genesis.ParameterStore;
 import org.alphadelta.storage.leveldb.LevelEngine;
@@ -101,6 +99,7 @@ final class NodeProcess {
   private final Optional<ValidatorKeys> validator;
   private final Optional<ValidatorId> self;
   private final HomeLayout home;
+  private final HomeVolumes volumes;
   private final FreeSpaceCheck freeSpace;
   private final Disk disk;
   private final NodeMetrics metrics;
@@ -108,7 +107,7 @@ final class NodeProcess {
   private final SignatureVerifier verifier;
   private final NodeWiring wiring;
   private final InstantSource clock;
-  private final NodeShutdown shutdown = new NodeShutdown(this::withFullDiskCauseIfAny);
+  private final NodeShutdown shutdown = new NodeShutdown(this::applyRestartRule);
   private final JournalAnchorWriter anchor;
   private final Function<Journaling, UpgradeProtocol.Upgrades> upgrades;
   private final StreamStates states;
@@ -171,7 +170,10 @@ final class NodeProcess {
     this.settings = new StartSettings(context, config, nodeKey);
     this.validator = keys.validator();
     this.self = validator.map(ValidatorKeys::identity);
-    this.freeSpace = FreeSpaceCheck.of(home, config.settings().get(ConfigKeys.DISK_WARN));
+    this.volumes = HomeVolumes.find(home);
+    this.freeSpace =
+        new FreeSpaceCheck(
+            volumes.oneFolderPerVolume(), config.settings().get(ConfigKeys.DISK_WARN));
     metrics.disk().setVolumes(home.root(), freeSpace.folders());
     this.anchor =
         JournalAnchorWriter.open(
@@ -181,7 +183,8 @@ final class NodeProcess {
                 shutdown.begin(
                     new Stop(
                         ExitCode.SAFETY_STOP,
-                        PublicText.of("the journal's anchor cannot be written").withDetails(e))));
+                        PublicText.of("the journal's anchor cannot be written").withDetails(e),
+                        Optional.of(e))));
     this.states = new StreamStates(anchor.current());
   }
 
@@ -240,7 +243,7 @@ final class NodeProcess {
             Thread.ofPlatform().daemon().name("native-load")::start);
     NodeTls tls = NodeTls.of(nodeKey);
     PeerSettings peers = settings.peerSettings(reservePeerPort(), tls, wiring);
-    FreeSpaceMonitor space = new FreeSpaceMonitor(home, freeSpace);
+    FreeSpaceMonitor space = new FreeSpaceMonitor(home, volumes, freeSpace);
     // An archive has a copy of its machine's configuration, but is no machine itself.
     Optional<Siblings> siblings =
         config.hasSiblings() && !isArchive ? Optional.of(settings.siblings(tls)) : Optional.empty();
@@ -249,29 +252,26 @@ final class NodeProcess {
     ActorSystem<Node.Command> system =
         ActorSystem.create(Node.create(setup), "adn", settings.actorSystemSetup(home));
     shutdown.registerHooks(system);
-    space.start(system, shortage -> shutdown.begin(ExitCode.NO_ROOM, shortage));
+    space.start(system, shutdown::begin);
     try (Underway starting = Underway.beginLongWork("the start of the node")) {
       signatures.join();
       openPorts(system, setup, rest, siblings);
     } catch (BindFailure e) {
       return abortStart(
           system, new Stop(e.exitCode(), PublicText.of("a port cannot be opened").withDetails(e)));
-    } catch (CompletionException e) {
-      return abortStart(system, toStartFailure(e));
     } catch (IOException | RuntimeException e) {
       // Akka would take the process's exit for a signal, and the journal would say so.
-      Stop own = toStopReason(e);
-      Stop first = abortStart(system, own);
-      if (first.equals(own)) {
-        throw e;
+      Stop first = abortStart(system, toStartFailure(e));
+      if (first.exitCode() == ExitCode.FAILURE && first.cause().equals(Optional.of(e))) {
+        throw e; // for the stack trace
       }
       return first;
     }
     try (HeapWatchdog watch =
         HeapWatchdog.start(line -> ProcessLog.logExitAndFlush(HeapWatchdog.EXIT_CODE, line))) {
-      Stop why = shutdown.await();
+      shutdown.await();
       terminateAndCleanUp(system);
-      return why;
+      return shutdown.await();
     }
   }
 
@@ -313,19 +313,15 @@ final class NodeProcess {
     shutdown.begin(why);
   }
 
-  /**
-   * Returns {@code why}, unless the node is stopping because a write failed on a full disk. In that
-   * case returns a stop with {@link ExitCode#NO_ROOM}, which shows that the node can be restarted
-   * once space is freed.
-   */
-  private Stop withFullDiskCauseIfAny(Stop why) {
-    if (why.exitCode() == ExitCode.DONE) {
+  private Stop applyRestartRule(Stop why) {
+    Optional<OperatorError> end = why.cause().flatMap(cause -> RestartRule.decide(cause, home));
+    if (end.isEmpty()) {
       return why;
     }
-    return freeSpace
-        .explainWriteFailure(why.reason())
-        .map(line -> new Stop(ExitCode.NO_ROOM, line))
-        .orElse(why);
+    String line = end.get().lines().getFirst().replaceFirst("^safety stop: ", "");
+    return end.get().exitCode() == why.exitCode()
+        ? new Stop(why.exitCode(), why.why().withDetails(line))
+        : new Stop(end.get().exitCode(), line);
   }
 
   /**
@@ -338,29 +334,12 @@ final class NodeProcess {
     return shutdown.await();
   }
 
-  /**
-   * Converts an exception during startup into a reason for stopping the node. Its exit code is
-   * {@link ExitCode#FAILURE}, after which a service manager may restart the node.
-   */
-  private static Stop toStartFailure(CompletionException failure) {
-    Throwable cause = failure.getCause() == null ? failure : failure.getCause();
-    return new Stop(
-        ExitCode.FAILURE,
-        PublicText.of("the node did not start").withDetails("the node did not start: " + cause));
-  }
-
   /** Returns the exit code and the words with which {@code adn start} reports an exception. */
-  private static Stop toStopReason(Exception failure) {
-    OperatorError told =
-        OperatorErrors.of(
-            failure instanceof DiskFailure ofDisk
-                ? StartCommand.toSafetyStopIfDiskFault(ofDisk)
-                : failure);
-
-    String details = String.join(" ", told.lines()).replaceFirst("\\.$", "");
-    return failure instanceof Stopping known
-        ? new Stop(told.exitCode(), known.kind().withDetails(details))
-        : new Stop(told.exitCode(), details);
+  private static Stop toStartFailure(Exception failure) {
+    if (!(failure instanceof OperatorError told)) {
+      return Stop.of("start", failure);
+    }
+    return new Stop(told.exitCode(), String.join(" ", told.lines()));
   }
 
   private void openPorts(

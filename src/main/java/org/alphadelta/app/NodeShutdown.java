@@ -18,10 +18,12 @@ import org.alphadelta.node.api.http.HttpPort;
 import org.alphadelta.node.root.Node;
 import org.alphadelta.node.runtime.Replies;
 import org.alphadelta.node.runtime.Stop;
+import org.alphadelta.operator.access.RestartRule;
 
 /**
  * Shuts a node down in order and records why in the journal. The cause may be the node itself, a
- * signal, or an unexpected end of the actor system. Only the first cause is kept.
+ * signal, or an unexpected end of the actor system. Only the first cause is kept, unless a later
+ * one forbids a restart.
  */
 final class NodeShutdown {
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
@@ -29,10 +31,13 @@ final class NodeShutdown {
 
   private final CompletableFuture<Stop> reason = new CompletableFuture<>();
 
+  private final CompletableFuture<Stop> unsafe = new CompletableFuture<>();
+  private final UnaryOperator<Stop> explain;
   private final Supplier<Stop> explained;
 
   /** {@code explain} refines the first cause once, so that the journal and the exit code agree. */
   NodeShutdown(UnaryOperator<Stop> explain) {
+    this.explain = explain;
     this.explained = Suppliers.memoize(() -> explain.apply(reason.join()));
   }
 
@@ -43,11 +48,10 @@ final class NodeShutdown {
         StopSignal.received().map(StopSignal::describeStop).orElse(PublicText.of("told to stop")));
   }
 
-  void begin(int exitCode, String why) {
-    begin(new Stop(exitCode, why));
-  }
-
   void begin(Stop why) {
+    if (why.cause().filter(RestartRule::forbidsRestart).isPresent()) {
+      unsafe.complete(explain.apply(why));
+    }
     reason.complete(why);
   }
 
@@ -63,7 +67,7 @@ final class NodeShutdown {
   /** Blocks until a shutdown is requested, and returns its reason. */
   Stop await() {
     reason.join();
-    return explained.get();
+    return unsafe.getNow(explained.get());
   }
 
   /**

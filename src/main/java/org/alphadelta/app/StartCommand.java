@@ -35,6 +35,7 @@ import org.alphadelta.node.home.MainnetHandover;
 import org.alphadelta.node.home.StartCheck;
 import org.alphadelta.node.runtime.UpgradeProtocol;
 import org.alphadelta.operator.access.HomeFiles;
+import org.alphadelta.operator.access.RestartRule;
 import org.alphadelta.operator.access.OperatorErrors;
 import org.alphadelta.operator.access.ScratchFolder;
 import org.alphadelta.protocol.genesis.GenesisPair;
@@ -44,12 +45,10 @@ import org.alphadelta.storage.chain.ChainPointer;
 import org.alphadelta.storage.chain.HomeView;
 import org.alphadelta.storage.chain.records.Retention;
 import org.alphadelta.storage.disk.Disk;
-import org.alphadelta.storage.disk.DiskFailure;
 import org.alphadelta.storage.disk.FreeSpaceCheck;
 import org.alphadelta.storage.disk.HomeLayout;
 import org.alphadelta.storage.disk.HomeLock;
 import org.alphadelta.storage.disk.ReadOnlyDisk;
-import org.alphadelta.storage.disk.StoreDamage;
 import org.alphadelta.storage.signing.SigningHold;
 import org.alphadelta.storage.signing.SigningOrigin;
 import picocli.CommandLine.Command;
@@ -109,7 +108,15 @@ final class StartCommand extends AdnCommand {
   }
 
   @Override
-  protected int run() throws IOException, ConfigException, KeyFileException {
+  protected int run() throws Exception {
+    try {
+      return start();
+    } catch (Exception failure) {
+      throw check ? failure : RestartRule.applyTo(failure, new HomeLayout(home.path()));
+    }
+  }
+
+  private int start() throws IOException, ConfigException, KeyFileException {
     if (afterHandover && !check) {
       throw OperatorError.usage("--after-handover needs --check. Add that, or leave both out.");
     }
@@ -124,28 +131,7 @@ final class StartCommand extends AdnCommand {
       return checkStart(layout);
     }
     LateFiles.awaitUnlocked(layout, LogCode.NODE_WAITING::log);
-    try {
-      return archive ? runArchiveNode() : runNode();
-    } catch (StoreDamage damage) {
-      Optional<OperatorError> unmounted = LateFiles.findUnmountedVolume(damage, layout);
-      throw unmounted.isPresent() ? unmounted.get() : damage;
-    } catch (DiskFailure failure) {
-      throw toSafetyStopIfDiskFault(failure);
-    }
-  }
-
-  /**
-   * Gives a failing disk the exit code that it has in a running node. A wrong path and a full disk
-   * keep theirs.
-   */
-  static RuntimeException toSafetyStopIfDiskFault(DiskFailure failure) {
-    if (OperatorErrors.of(failure).exitCode() != ExitCode.FAILURE) {
-      return failure;
-    }
-    return OperatorError.safetyStop(
-        "safety stop: cannot "
-            + failure.getMessage()
-            + ". Check the disk, and start the node again.");
+    return archive ? runArchiveNode() : runNode();
   }
 
   /**

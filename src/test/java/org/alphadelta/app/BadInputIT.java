@@ -211,7 +211,7 @@ class BadInputIT {
 
     assertThat(start.exitCode()).isNotZero();
     assertThat(Adn.run("journal", "show", "--home", home.toString()).out())
-        .contains("Stopped with exit code " + start.exitCode() + ": a failed disk operation")
+        .contains("Stopped with exit code " + start.exitCode() + ": start: a failed disk operation")
         .doesNotContain(home.toString());
     assertThat(start.err()).contains("admin.json");
   }

@@ -22,10 +22,13 @@ import java.util.stream.Stream;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.Typed;
+import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.node.config.NodeConfig;
+import org.alphadelta.node.runtime.Stop;
 import org.alphadelta.node.runtime.UpgradeProtocol;
 import org.alphadelta.operator.access.HomeFiles;
+import org.alphadelta.storage.disk.DiskFailure;
 import org.alphadelta.storage.disk.HomeLayout;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -95,6 +98,17 @@ class NodeShutdownTest {
                         .guardian()
                         .tell(PoisonPill.getInstance(), ActorRef.noSender())))
         .isEqualTo(1);
+  }
+
+  @Test
+  void aFailedSyncDuringAHarmlessStopStillForbidsARestart() {
+    NodeShutdown shutdown = new NodeShutdown(why -> why);
+    shutdown.begin(new Stop(ExitCode.NO_ROOM, "the disk is full"));
+    shutdown.begin(Stop.of("pair", new DiskFailure("write", home.root(), "Input/output error")));
+    assertThat(shutdown.await().exitCode()).isEqualTo(ExitCode.NO_ROOM);
+
+    shutdown.begin(Stop.of("pair", new DiskFailure("sync", home.root(), "Input/output error")));
+    assertThat(shutdown.await().exitCode()).isEqualTo(ExitCode.SAFETY_STOP);
   }
 
   /** Exit code 2 would keep a service manager from starting it again. */

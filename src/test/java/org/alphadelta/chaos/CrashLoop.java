@@ -211,7 +211,8 @@ final class CrashLoop {
               switch (one.fault()) {
                 case KILL -> Optional.of(KILLED);
                 case FULL_DISK -> Optional.of(ExitCode.NO_ROOM);
-                case FAILED_SYNC, NO_PERMISSION -> Optional.of(ExitCode.SAFETY_STOP);
+                case FAILED_SYNC -> Optional.of(ExitCode.SAFETY_STOP);
+                case NO_PERMISSION -> Optional.of(ExitCode.NOT_READY);
                 case PARAMETERS_GONE, PARAMETERS_DAMAGED -> Optional.empty();
               });
       network.start(node);

@@ -31,7 +31,7 @@ import org.alphadelta.operator.client.AdminFile;
 import org.alphadelta.storage.disk.FileDisk;
 import org.alphadelta.storage.disk.HomeLayout;
 import org.alphadelta.storage.disk.HomeLock;
-import org.alphadelta.storage.disk.Volumes;
+import org.alphadelta.storage.disk.HomeVolumes;
 import org.alphadelta.storage.signing.SigningHold;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -81,7 +81,7 @@ final class BackupCreate extends AdnCommand {
       AdminAccess.authorizeCaller(
           existing, shell(), Scope.GOVERN); // it hands the validator to another home
     }
-    Volumes.requireLinksResolve(existing);
+    HomeVolumes.find(existing).requirePresent();
     SigningHold.of(existing).requireRestoreFinished();
     requireNewDirectory();
     NodeConfig config = HomeFiles.loadConfig(existing, context());

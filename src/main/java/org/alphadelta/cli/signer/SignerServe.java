@@ -7,6 +7,7 @@ import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.crypto.Ed25519;
 import org.alphadelta.core.log.LogCode;
+import org.alphadelta.operator.access.RestartRule;
 import org.alphadelta.operator.signer.RunningSigner;
 import org.alphadelta.protocol.wire.ListenAddress;
 import org.alphadelta.signer.serve.NodeDialer;
@@ -41,13 +42,24 @@ public final class SignerServe extends AdnCommand {
     if (!directory.home().root().equals(home.root())) {
       throw OperatorError.usage(home.root() + " has a built-in signer, which 'adn start' runs.");
     }
+    try {
+      throw serveUntilFailure(home, targets);
+    } catch (Exception failure) {
+      throw RestartRule.applyTo(failure, home.layout());
+    }
+  }
+
+  private Exception serveUntilFailure(SignerHome home, List<NodeDialer.Node> targets)
+      throws Exception {
+    home.requireMounted();
+    RestartRule.requireResources(home.layout());
     // The directory stays locked until the process ends, because the dialers may still be signing.
     RunningSigner signer = new RunningSigner(home, new SigningService(home), shell());
     signer.start(targets);
     if (!NativeLibrary.unpack(Ed25519::loadNative, home.root().toAbsolutePath())) {
       LogCode.NODE_JAVA_SIGNATURES.log("using the Java implementation of Ed25519, which is slower");
     }
-    throw signer.failure().get();
+    return signer.failure().get();
   }
 
   private static NodeDialer.Node parseNode(String text) {

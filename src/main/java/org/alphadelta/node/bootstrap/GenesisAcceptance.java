@@ -16,7 +16,6 @@ import org.alphadelta.node.runtime.NodeEnvironment;
 import org.alphadelta.protocol.genesis.GenesisEvent;
 import org.alphadelta.protocol.genesis.GenesisState;
 import org.alphadelta.protocol.genesis.SignedAttestation;
-import org.alphadelta.storage.disk.DiskFailure;
 import org.alphadelta.storage.genesis.CachedGenesis;
 import org.alphadelta.storage.genesis.GenesisCache;
 import org.alphadelta.storage.signing.AttestationSlot;
@@ -68,13 +67,9 @@ final class GenesisAcceptance {
       GenesisPairId id, ValidatorKeys keys, GenesisState journal) {
     var origin = new SigningOrigin(environment.disk(), environment.home(), keys.identity());
     boolean isLost = journal.hasAccepted(id) && !keys.areRemote() && !origin.hasStates(id);
-    try {
-      return !isLost && origin.tryInitializeNodeStates(id, keys.areRemote())
-          ? Optional.empty()
-          : Optional.of(origin.recoveryAdvice(id));
-    } catch (DiskFailure failure) {
-      return Optional.of("the signing state cannot be written: " + failure.getMessage());
-    }
+    return !isLost && origin.tryInitializeNodeStates(id, keys.areRemote())
+        ? Optional.empty()
+        : Optional.of(origin.recoveryAdvice(id));
   }
 
   private Outcome attestAndAccept(Verified genesis, Signer governor, GenesisState journal) {

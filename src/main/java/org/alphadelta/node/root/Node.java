@@ -235,7 +235,7 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
             .journal()
             .tell(new NodeJournal.Ending(conditions.stampWithCurrentTime(stop), replyTo));
       }
-      case JournalStopped stopped -> stopOnFailure(new Stop(ExitCode.SAFETY_STOP, JOURNAL_STOPPED));
+      case JournalStopped stopped -> stopOnFailure(new Stop(ExitCode.NOT_READY, JOURNAL_STOPPED));
       case FromPeers(PeerChange change) -> {
         new PeerLog(board.network(), board.names()).log(change);
         feed.peers().add(change);

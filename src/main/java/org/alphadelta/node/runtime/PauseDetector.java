@@ -22,6 +22,9 @@ import org.alphadelta.core.condition.PastCondition;
  * clock is set        -           -        jumps
  * </pre>
  *
+ * <p>The uptime comes from a file, which may be slow or wrong in a container. So it is read only
+ * when the wall clock has run ahead, and believed only as far as the wall clock agrees.
+ *
  * <p>A period is dated at the last check before it, so it may have begun up to a second later.
  */
 final class PauseDetector {
@@ -36,18 +39,23 @@ final class PauseDetector {
 
   private static final int MAX_READINGS = 5;
 
-  private record Reading(long monotonicMillis, OptionalLong uptimeMillis, long wallMillis) {}
+  private record Reading(long monotonicMillis, long wallMillis) {}
 
   private final MonotonicClock monotonic;
   private final Supplier<OptionalLong> uptimeMillis;
   private final InstantSource wall;
   private Reading last;
+
+  /** How far the uptime was ahead of the monotonic clock when it was last read. */
+  private OptionalLong leadMillis;
+
   private OptionalLong thawedMillis = OptionalLong.empty();
 
   PauseDetector(MonotonicClock monotonic, Supplier<OptionalLong> uptimeMillis, InstantSource wall) {
     this.monotonic = monotonic;
     this.uptimeMillis = uptimeMillis;
     this.wall = wall;
+    this.leadMillis = readUptimeLead();
     this.last = readClocks();
   }
 
@@ -55,10 +63,8 @@ final class PauseDetector {
   List<PastCondition> detectPauses() {
     Reading now = readClocks();
     long awake = now.monotonicMillis() - last.monotonicMillis();
-    long elapsed =
-        now.uptimeMillis().isPresent() && last.uptimeMillis().isPresent()
-            ? now.uptimeMillis().getAsLong() - last.uptimeMillis().getAsLong()
-            : awake;
+    long ahead = now.wallMillis() - last.wallMillis() - awake;
+    long elapsed = awake + (ahead >= MIN_SUSPENSION_MILLIS && confirmSuspension(ahead) ? ahead : 0);
     long jump = now.wallMillis() - last.wallMillis() - elapsed;
     List<PastCondition> found = new ArrayList<>();
     if (awake >= MIN_MILLIS) {
@@ -87,12 +93,26 @@ final class PauseDetector {
         && monotonic.millis() - thawedMillis.getAsLong() < time.toMillis();
   }
 
+  private boolean confirmSuspension(long millis) {
+    OptionalLong before = leadMillis;
+    leadMillis = readUptimeLead();
+    if (before.isEmpty() || leadMillis.isEmpty()) {
+      return false;
+    }
+    long gained = leadMillis.getAsLong() - before.getAsLong();
+    return gained >= millis / 2 && Math.abs(gained - millis) < MIN_MILLIS;
+  }
+
+  private OptionalLong readUptimeLead() {
+    return uptimeMillis.get().stream().map(uptime -> uptime - monotonic.millis()).findFirst();
+  }
+
   private Reading readClocks() {
     Reading reading;
     int attempts = 0;
     do {
       long wallMillis = wall.millis(); // first, so that its next value shows any interruption
-      reading = new Reading(monotonic.millis(), uptimeMillis.get(), wallMillis);
+      reading = new Reading(monotonic.millis(), wallMillis);
     } while (Math.abs(wall.millis() - reading.wallMillis()) > MAX_READING_MILLIS
         && ++attempts < MAX_READINGS);
     return reading;

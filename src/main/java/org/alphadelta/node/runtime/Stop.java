@@ -10,8 +10,14 @@ import org.alphadelta.core.Stopping;
 /**
  * The exit code and the reason with which a node stops itself. The journal gets the public wording
  * of {@code why}, and the log gets its details.
+ *
+ * @param cause the exception, if any, from which {@code RestartRule} decides the final code
  */
-public record Stop(int exitCode, PublicText why) {
+public record Stop(int exitCode, PublicText why, Optional<Throwable> cause) {
+  public Stop(int exitCode, PublicText why) {
+    this(exitCode, why, Optional.empty());
+  }
+
   /** Creates a stop of which the journal learns only what the exit code means. */
   public Stop(int exitCode, String details) {
     this(exitCode, describeExitCode(exitCode).withDetails(details));
@@ -39,21 +45,23 @@ public record Stop(int exitCode, PublicText why) {
   }
 
   /**
-   * Maps an actor's failure to an exit code. Only adn's own exceptions and a failed journal are
+   * Maps an actor's failure to an exit code. Only adn's own exceptions and a failed journal can be
    * safety stops.
    *
    * @param who the name of an actor or another part of the node, which is public
    */
   public static Stop of(String who, Throwable failure) {
-    return Throwables.getCausalChain(failure).stream()
-        .flatMap(at -> fromKnownFailure(who, at).stream())
-        .findFirst()
-        .orElseGet(
-            () ->
-                new Stop(
-                    ExitCode.FAILURE,
-                    PublicText.of("%s failed", PublicText.vouchFor(who))
-                        .withDetails(who + " failed: " + failure)));
+    Stop stop =
+        Throwables.getCausalChain(failure).stream()
+            .flatMap(at -> fromKnownFailure(who, at).stream())
+            .findFirst()
+            .orElseGet(
+                () ->
+                    new Stop(
+                        ExitCode.FAILURE,
+                        PublicText.of("%s failed", PublicText.vouchFor(who))
+                            .withDetails(who + " failed: " + failure)));
+    return new Stop(stop.exitCode(), stop.why(), Optional.of(failure));
   }
 
   private static Optional<Stop> fromKnownFailure(String who, Throwable failure) {

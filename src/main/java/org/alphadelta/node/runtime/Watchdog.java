@@ -114,7 +114,11 @@ public final class Watchdog implements AutoCloseable {
   public synchronized Watchdog start(InstantSource clock) {
     wall = clock;
     pauses =
-        Optional.of(new PauseDetector(MonotonicClock.system(), Uptime::readUptimeMillis, clock));
+        Optional.of(
+            new PauseDetector(
+                MonotonicClock.system(),
+                new Uptime(Uptime::readUptimeMillis)::readOrGiveUp,
+                clock));
     thread = Optional.of(Thread.ofPlatform().daemon().name("watchdog").start(this::run));
     return this;
   }

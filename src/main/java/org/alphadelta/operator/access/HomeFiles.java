@@ -37,8 +37,8 @@ import org.alphadelta.storage.disk.FileStatus;
 import org.alphadelta.storage.disk.FileTree;
 import org.alphadelta.storage.disk.HomeLayout;
 import org.alphadelta.storage.disk.HomeLock;
+import org.alphadelta.storage.disk.HomeVolumes;
 import org.alphadelta.storage.disk.ReadOnlyDisk;
-import org.alphadelta.storage.disk.Volumes;
 import org.alphadelta.storage.signing.SigningHold;
 import org.alphadelta.storage.signing.SigningOrigin;
 
@@ -69,7 +69,7 @@ public final class HomeFiles {
    */
   public static void requireAbsentOrEmpty(Path root) {
     requireAccess(root);
-    Volumes.requireLinksResolve(new HomeLayout(root));
+    HomeVolumes.find(new HomeLayout(root)).requirePresent();
     if (!FileStatus.exists(root)) {
       return;
     }

@@ -25,8 +25,8 @@ import org.alphadelta.storage.disk.FileDisk;
 import org.alphadelta.storage.disk.FileStatus;
 import org.alphadelta.storage.disk.FileTree;
 import org.alphadelta.storage.disk.HomeLayout;
+import org.alphadelta.storage.disk.HomeVolumes;
 import org.alphadelta.storage.disk.ReadOnlyDisk;
-import org.alphadelta.storage.disk.Volumes;
 import org.alphadelta.storage.genesis.CertificateStore;
 import org.alphadelta.storage.genesis.GenesisFiles;
 import org.alphadelta.storage.signing.SigningHold;
@@ -54,7 +54,7 @@ public record RestoreTarget(HomeLayout home, Optional<NetworkId> network) {
    * with 11 for a home of another version.
    */
   public static void requireHomeOrNew(HomeLayout home) {
-    Volumes.requireLinksResolve(home);
+    HomeVolumes.find(home).requirePresent();
     Disk disk = new FileDisk();
     if (FileStatus.isRegularFile(home.root())) {
       throw OperatorError.usage(home.root() + " is a file. Choose a new or empty directory.");

@@ -22,6 +22,7 @@ import org.alphadelta.core.codec.Field;
 import org.alphadelta.signer.FileMessage;
 import org.alphadelta.storage.disk.CheckedFile;
 import org.alphadelta.storage.disk.Disk;
+import org.alphadelta.storage.disk.DiskFailure;
 import org.alphadelta.storage.disk.FileTree;
 import org.alphadelta.storage.disk.FormatFile;
 import org.alphadelta.storage.disk.HomeLock;
@@ -257,7 +258,15 @@ final class FileStateStore implements StateStore {
     return file(ReadOnlyDisk.unbuffered())
         .readOrThrow()
         .map(this::decode)
-        .orElseGet(() -> new Content(EarlierFiles.read(home), List.of()));
+        .orElseGet(this::readEarlierFiles);
+  }
+
+  /** A file that was there has gone with its volume. It must not pass for an empty state. */
+  private Content readEarlierFiles() {
+    if (cached.isPresent()) {
+      throw new DiskFailure("read", path(home), "no such file");
+    }
+    return new Content(EarlierFiles.read(home), List.of());
   }
 
   private Content decode(Bytes bytes) {

@@ -1,11 +1,13 @@
 package org.alphadelta.signer.serve;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.Committee;
@@ -26,6 +28,7 @@ import org.alphadelta.storage.disk.FormatFile;
 import org.alphadelta.storage.disk.HomeLayout;
 import org.alphadelta.storage.disk.HomeLock;
 import org.alphadelta.storage.disk.ReadOnlyDisk;
+import org.alphadelta.storage.disk.Volumes;
 import org.alphadelta.storage.signing.FollowedCommittee;
 import org.alphadelta.storage.signing.SigningFolder;
 
@@ -77,6 +80,21 @@ public record SignerHome(Disk disk, Path root, InstantSource clock) {
                             + " is not a signer's directory: it has no signer.conf. Check the path, or create one with 'adn signer init'."));
     new FormatFile(layout()).requireReadable();
     return SignerSettings.parse(settingsFile(), text.utf8());
+  }
+
+  /** Fails with exit code 13 if a signer starts before its directory, keys or state are mounted. */
+  public void requireMounted() {
+    for (Path file : List.of(settingsFile(), root.resolve(LINK_KEY))) {
+      if (Files.notExists(file)) {
+        throw new OperatorError(
+            ExitCode.NOT_READY,
+            file
+                + " is missing. Mount its volume, check the path, or create a signer with 'adn signer init'.");
+      }
+    }
+    if (!isShared() && Volumes.isEmptyFolder(layout().signing())) {
+      throw Volumes.emptyFolderError(layout().signing());
+    }
   }
 
   /** Returns whether the state is in etcd. */

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import org.alphadelta.core.ExitCode;
@@ -56,6 +57,30 @@ public final class DiskFailure extends UncheckedIOException implements Stopping 
     return operation.startsWith("sync");
   }
 
+  /**
+   * Returns whether a sync, or a write of a signing state, has failed. A restart could then rely on
+   * data that the disk does not have, because Linux goes on serving lost writes from memory.
+   */
+  public boolean mayHaveLostWrites() {
+    // A directory is opened for its sync, and only the opening fails with a FileSystemException.
+    return !(getCause() instanceof FileSystemException)
+        && (isSyncFailure() || isWriteOfSigningState());
+  }
+
+  /** A write that finds no room was never accepted, so it means only a full disk. */
+  private boolean isWriteOfSigningState() {
+    return operation.equals("write")
+        && AtomicFile.parentOf(file.toAbsolutePath()).endsWith("signing")
+        && !reason.contains(FreeSpaceCheck.NO_SPACE);
+  }
+
+  /** Returns whether the file could not even be opened, for a reason that says nothing about it. */
+  public boolean isRefusedOpening() {
+    return getCause() instanceof FileSystemException
+        && !(getCause() instanceof NoSuchFileException)
+        && !(operation.equals("open") && Files.isDirectory(file));
+  }
+
   /** Returns the reason, without the operation and the file name. */
   public String reason() {
     return reason;
@@ -77,6 +102,6 @@ public final class DiskFailure extends UncheckedIOException implements Stopping 
 
   @Override
   public int exitCode() {
-    return ExitCode.SAFETY_STOP;
+    return mayHaveLostWrites() ? ExitCode.SAFETY_STOP : ExitCode.NOT_READY;
   }
 }

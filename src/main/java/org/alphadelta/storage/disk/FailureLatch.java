@@ -2,6 +2,7 @@ package org.alphadelta.storage.disk;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
@@ -12,6 +13,7 @@ import java.util.function.Supplier;
 public final class FailureLatch {
   private final Path path;
   private boolean failed;
+  private Optional<RuntimeException> cause = Optional.empty();
 
   public FailureLatch(Path path) {
     this.path = path;
@@ -20,8 +22,7 @@ public final class FailureLatch {
   public <T> T call(Supplier<T> access) throws IOException {
     if (failed) {
       throw new IOException(
-          path
-              + " cannot be used after an earlier I/O failure; check the disk and restart the node");
+          path + " cannot be used after an earlier I/O failure", cause.orElse(null));
     }
     failed = true;
     try {
@@ -29,6 +30,7 @@ public final class FailureLatch {
       failed = false;
       return value;
     } catch (DiskFailure | StoreDamage e) {
+      cause = Optional.of(e);
       throw new IOException(e.getMessage(), e);
     }
   }

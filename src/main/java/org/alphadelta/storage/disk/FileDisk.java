@@ -81,7 +81,8 @@ public final class FileDisk implements Disk {
       return List.of();
     }
     List<String> names = new ArrayList<>();
-    try (DirectoryStream<Path> entries = Files.newDirectoryStream(directory)) {
+    try (Underway call = Underway.beginDiskCall(directory);
+        DirectoryStream<Path> entries = Files.newDirectoryStream(directory)) {
       for (Path entry : entries) {
         String name = String.valueOf(entry.getFileName());
         if (wanted.test(name)) {

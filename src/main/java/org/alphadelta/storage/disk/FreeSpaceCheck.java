@@ -72,7 +72,7 @@ public record FreeSpaceCheck(List<Path> folders, int warnBelowMib) {
 
   /** Checks every volume on which a node stores data. */
   public static FreeSpaceCheck of(HomeLayout home, int warnBelowMib) {
-    return new FreeSpaceCheck(Volumes.oneFolderPerVolume(home), warnBelowMib);
+    return new FreeSpaceCheck(HomeVolumes.find(home).oneFolderPerVolume(), warnBelowMib);
   }
 
   /** Returns the bytes available to this user on the fullest volume, or 0 if that is unknown. */

@@ -43,6 +43,11 @@ public record HomeLayout(Path root) {
     return root.resolve("engine");
   }
 
+  /** Returns the file that lists the home's mount points. Only a home that has had any has it. */
+  public Path mountList() {
+    return root.resolve("volumes");
+  }
+
   public Path formatFile() {
     return root.resolve("format");
   }

@@ -105,10 +105,11 @@ public final class HomeLock implements AutoCloseable {
    * Takes the lock for a command that changes the home, and records the format of a new home.
    *
    * @throws OperatorError with exit code 10 if the home is in use, 11 if it has another format, or
-   *     13 if one of its folders is a link to nothing
+   *     13 if one of its volumes is absent
    */
   public static HomeLock acquire(HomeLayout home) {
-    Volumes.requireLinksResolve(home);
+    HomeVolumes volumes = HomeVolumes.find(home);
+    volumes.requirePresent();
     HomeLock lock =
         switch (tryAcquire(home)) {
           case Taken taken -> taken.lock();
@@ -118,6 +119,7 @@ public final class HomeLock implements AutoCloseable {
       FormatFile format = new FormatFile(home);
       format.requireReadable();
       format.writeIfAbsent(new FileDisk());
+      volumes.recordMountPoints();
       return lock;
     } catch (RuntimeException refused) {
       lock.close();

@@ -1,6 +1,5 @@
 package org.alphadelta.storage.disk;
 
-import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
 import org.alphadelta.core.PublicText;
 import org.alphadelta.core.UnsafeState;
@@ -26,10 +25,11 @@ public final class StoreDamage extends UnsafeState {
    * Converts a failed read, such as an I/O error or a directory in place of a file, to a {@link
    * StoreDamage}.
    *
-   * @throws DiskFailure if the read failed for lack of permission, which the operator can fix
+   * @throws DiskFailure if the system has refused to open the file, as for lack of permission or
+   *     descriptors
    */
   public static StoreDamage of(DiskFailure failure) {
-    if (failure.getCause() instanceof AccessDeniedException) {
+    if (failure.isRefusedOpening()) {
       throw failure;
     }
     return new StoreDamage(failure.file(), 0, "the file cannot be read: " + failure.reason());

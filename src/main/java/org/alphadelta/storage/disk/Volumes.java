@@ -1,7 +1,5 @@
 package org.alphadelta.storage.disk;
 
-import static com.google.common.base.Strings.lenientFormat;
-
 import com.google.common.base.Splitter;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -9,18 +7,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
-import org.alphadelta.core.chain.ChainKind;
 
 /**
  * Finds the mount points and symbolic links with which an operator has spread a home over several
@@ -36,53 +30,18 @@ public final class Volumes {
 
   private Volumes() {}
 
-  /**
-   * Returns the directories in which a running node stores data, parents first. Some may not exist.
-   */
-  public static List<Path> dataFolders(HomeLayout home) {
-    List<Path> folders = new ArrayList<>(List.of(home.root(), home.chains()));
-    for (String pair : home.pairNames(new FileDisk())) {
-      Path directory = home.chains().resolve(pair);
-      if (Files.isDirectory(directory)) {
-        folders.add(directory);
-        for (ChainKind kind : ChainKind.values()) {
-          folders.addAll(List.of(directory.resolve(kind.label()), home.blocks(pair, kind)));
-        }
-      }
-    }
-    folders.addAll(List.of(home.mempools(), home.parameters(), home.state(), home.quarantine()));
-
-    folders.addAll(List.of(home.root(), home.signing(), home.certificates(), home.journal()));
-    folders.add(new HomeLayout(home.builtInSigner()).signing());
-    return folders.stream().distinct().toList();
+  /** Returns whether a path is a directory without entries, as an unused mount point is. */
+  public static boolean isEmptyFolder(Path path) {
+    return Files.isDirectory(path) && new FileDisk().list(path).isEmpty();
   }
 
-  /** Returns the first of the {@link #dataFolders} on each volume. */
-  public static List<Path> oneFolderPerVolume(HomeLayout home) {
-    Map<Object, Path> first = new LinkedHashMap<>();
-    for (Path folder : dataFolders(home)) {
-      if (Files.isDirectory(folder)) {
-        first.putIfAbsent(volumeId(folder), folder);
-      }
-    }
-    return List.copyOf(first.values());
-  }
-
-  /**
-   * Fails with exit code 13 if a folder of the home is a link to nothing. Its volume may be mounted
-   * later, so the folder must not be taken for an empty one.
-   */
-  public static void requireLinksResolve(HomeLayout home) {
-    for (Path folder : dataFolders(home)) {
-      if (Files.isSymbolicLink(folder) && !Files.exists(folder)) {
-        throw new OperatorError(
-            ExitCode.NOT_READY,
-            lenientFormat(
-                "%s is a link to a directory that does not exist. Mount its volume, or create the"
-                    + " directory.",
-                folder));
-      }
-    }
+  /** Returns the error (exit code 13) for an empty folder that must have files. */
+  public static OperatorError emptyFolderError(Path folder) {
+    return new OperatorError(
+        ExitCode.NOT_READY,
+        folder
+            + " is empty, although it has been in use. Mount its volume. If the data is lost, see"
+            + " docs/monitoring/damage.md.");
   }
 
   /** Returns the bytes that this user may still write at {@code path}, which need not exist yet. */

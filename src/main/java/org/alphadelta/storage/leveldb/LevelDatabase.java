@@ -56,7 +56,10 @@ public final class LevelDatabase implements AutoCloseable {
   private volatile @Nullable DB open;
 
   private volatile boolean used;
-  private boolean failed;
+
+  /** Why the last write has failed. It decides the exit code, whichever later write reports it. */
+  private Optional<Throwable> failedWrite = Optional.empty();
+
   private boolean closed;
 
   private LevelDatabase(Path directory, LevelEngine.Tuning tuning) {
@@ -190,19 +193,22 @@ public final class LevelDatabase implements AutoCloseable {
   }
 
   private <T> T write(DB db, Function<WriteBatch, T> filling) {
-    if (failed) {
+    if (failedWrite.isPresent()) {
       throw new UnsafeState(
-          lenientFormat("%s refuses writes because an earlier write failed", directory));
+          lenientFormat("%s refuses writes because an earlier write failed", directory),
+          failedWrite.get());
     }
-    failed = true;
     try (WriteBatch batch = db.createWriteBatch()) {
       T written = filling.apply(batch);
       try (Underway call = Underway.beginDiskCall(directory)) {
         callLocked(writing.asWriteLock(), () -> db.write(batch, SYNCED));
       }
-      failed = false;
       return written;
+    } catch (RuntimeException | Error e) {
+      failedWrite = Optional.of(e);
+      throw e;
     } catch (IOException e) {
+      failedWrite = Optional.of(e);
       throw new UnsafeState("write to " + directory + " failed", e);
     }
   }

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.alphadelta.core.UnsafeState;
 import org.alphadelta.storage.disk.DiskFailure;
+import org.alphadelta.storage.disk.StoreDamage;
 import org.fusesource.leveldbjni.JniDBFactory;
 import org.iq80.leveldb.CompressionType;
 import org.iq80.leveldb.DB;
@@ -128,7 +129,9 @@ public enum LevelEngine {
         return open(directory, tuning, true);
       }
     } catch (IOException e) {
-      throw new DiskFailure("open LevelDB", directory, e);
+      throw LevelDatabase.isCorruption(e)
+          ? new StoreDamage(directory, 0, String.valueOf(e.getMessage()))
+          : new DiskFailure("open LevelDB", directory, e);
     } catch (IllegalStateException failedCheck) {
       throw new UnsafeState(
           "LevelDB in " + directory + ": " + failedCheck.getMessage(), failedCheck);

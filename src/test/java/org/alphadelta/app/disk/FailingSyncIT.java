@@ -59,7 +59,7 @@ class FailingSyncIT {
       assertThat(complaints).as(node.log()).hasSize(1);
       assertThat(complaints.getFirst())
           .startsWith("adn: safety stop: ")
-          .contains("cannot read or write", failing, "Input/output error");
+          .contains("sync", failing, "Input/output error");
 
       reaches(sole, sole.start(), before + 3);
     }

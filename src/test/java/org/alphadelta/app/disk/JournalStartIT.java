@@ -14,6 +14,7 @@ import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.Records;
 import org.alphadelta.app.Adn;
 import org.alphadelta.app.SoleValidator;
+import org.alphadelta.core.ExitCode;
 import org.alphadelta.harness.Directories;
 import org.alphadelta.harness.Simulated;
 import org.alphadelta.journal.JournalRecord;
@@ -108,7 +109,7 @@ class JournalStartIT {
       Files.delete(lock);
       Files.createDirectory(lock);
       Adn.Outcome outcome = Adn.process("start", "--home", network.home().toString());
-      assertThat(outcome.exitCode()).isEqualTo(SAFETY_STOP);
+      assertThat(outcome.exitCode()).isEqualTo(ExitCode.NOT_READY);
       assertThat(outcome.out() + outcome.err())
           .contains(lock.toString(), "adn journal verify")
           .doesNotContain("Replay timed out");

@@ -202,6 +202,8 @@ class SignerCommandTest {
                 assertThat(line)
                     .startsWith("damaged")
                     .contains(delta.toString(), "Is a directory"));
+    recover().exitsWith(ExitCode.NOT_READY); // the link's volume may come back
+    Files.delete(alpha);
     assertThat(recover().errLines())
         .singleElement()
         .asString()

@@ -1,7 +1,10 @@
 package org.alphadelta.node.bootstrap;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -13,6 +16,7 @@ import org.alphadelta.protocol.genesis.GenesisPair;
 import org.alphadelta.protocol.genesis.GenesisState;
 import org.alphadelta.protocol.genesis.SignedAttestation;
 import org.alphadelta.protocol.governance.Actors;
+import org.alphadelta.storage.disk.DiskFailure;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -60,6 +64,14 @@ class GenesisAcceptanceTest {
   void refusesASecondGenesisOfAGeneration() {
     assertThat(refusal(accept(Optional.empty(), OTHER, ACCEPTED)))
         .startsWith("genesis-contradiction");
+  }
+
+  @Test
+  void aSigningStateThatCannotBeCreatedIsNoContradiction() throws IOException {
+    Files.createFile(home.resolve("signing"));
+
+    assertThatThrownBy(() -> accept(GOVERNOR, PAIR, GenesisState.EMPTY))
+        .isInstanceOf(DiskFailure.class);
   }
 
   @Test

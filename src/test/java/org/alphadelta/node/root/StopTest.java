@@ -66,15 +66,15 @@ class StopTest {
   }
 
   @Test
-  void aLogThatCannotBeOpenedIsASafetyStopThatNamesIt() throws IOException {
+  void aLogThatCannotBeOpenedAllowsARestartAndIsNamed() throws IOException {
     Path dangling = directory.resolve("dangling.log");
     Files.createSymbolicLink(dangling, directory.resolve("nowhere"));
     Path folder = Files.createDirectory(directory.resolve("folder.log"));
     assertThat(opening(dangling))
-        .returns(SAFETY_STOP, Stop::exitCode)
+        .returns(ExitCode.NOT_READY, Stop::exitCode)
         .returns("pair: open " + dangling + ": no such file", Stop::reason);
     assertThat(opening(folder))
-        .returns(SAFETY_STOP, Stop::exitCode)
+        .returns(ExitCode.NOT_READY, Stop::exitCode)
         .returns("pair: open " + folder + ": Is a directory", Stop::reason);
   }
 
@@ -112,7 +112,7 @@ class StopTest {
   void diskFailureInTheRootActorStopsTheNode() throws IOException {
     Stop why = stopOf(InterceptedDisk.of(new FileDisk(), StopTest::failAtThePointer), kit -> {});
 
-    assertThat(why.exitCode()).isEqualTo(SAFETY_STOP);
+    assertThat(why.exitCode()).isEqualTo(ExitCode.NOT_READY);
     assertThat(why.reason()).startsWith("node: ").contains("no permission");
   }
 

@@ -76,6 +76,13 @@ class FileStateStoreTest extends StateStoreContract {
   }
 
   @Test
+  void aStateThatHasGoneWithItsVolumeIsNotEmpty() throws IOException {
+    Files.move(home().layout().signing(), directory.resolve("unmounted"));
+
+    assertThatThrownBy(store::readValidator).isInstanceOf(DiskFailure.class);
+  }
+
+  @Test
   void deltaVotesDuringASyncOfAlpha() throws IOException {
     SignerStage signer = serve();
     FutureTask<String> delta =

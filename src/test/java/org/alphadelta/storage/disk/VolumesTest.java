@@ -128,15 +128,36 @@ class VolumesTest {
     Path mempool = volumes.mount(home.root().resolve("mempool"), "size=2g");
     Path other = volumes.mount(directory.resolve("other"), "size=100m");
     TestVolumes.link(home.journal(), other.resolve("journal"));
+    volumes.bind(volumes.mount(home.root().resolve("tls"), "size=1m"), "ro");
+    Path segments = volumes.mount(blocks.resolve("segments"), "size=2g");
+    Files.createSymbolicLink(segments.resolve("circle"), home.root());
     FreeSpaceCheck check = FreeSpaceCheck.of(home, 1024);
 
-    assertThat(check.folders()).containsExactly(home.root(), blocks, mempool, home.journal());
+    assertThat(check.folders())
+        .containsExactly(home.root(), home.journal(), mempool, blocks, segments);
     assertThat(check.freeBytes()).isLessThanOrEqualTo(1 << 20);
     assertThat(check.findLowSpaceWarning().orElseThrow())
         .contains(blocks + " ", home.journal() + " ");
     assertThat(check.findShortage().orElseThrow())
         .contains(blocks + " ")
         .doesNotContain(home.journal() + " ");
+  }
+
+  @Test
+  void aMountPointIsAwaitedUntilTheOperatorGivesItUp() throws IOException {
+    HomeLayout home = new HomeLayout(directory);
+    volumes.mount(home.mempools(), "size=1m");
+    HomeLock.acquire(home).close();
+    HomeVolumes running = HomeVolumes.find(home);
+    assertThat(running.findDetached()).isEmpty();
+
+    volumes.unmount(home.mempools());
+    Files.createFile(home.mempools().resolve("written meanwhile"));
+    assertThat(running.findDetached()).isPresent();
+    assertThat(HomeVolumes.find(home).findAbsent()).isPresent();
+
+    Files.delete(home.mountList());
+    HomeLock.acquire(home).close();
   }
 
   @Test

@@ -24,6 +24,8 @@ import org.alphadelta.storage.chain.StoreFiles;
 import org.alphadelta.storage.chain.snapshot.StateFiles;
 import org.alphadelta.storage.disk.FileDisk;
 import org.alphadelta.storage.disk.HomeLayout;
+import org.alphadelta.storage.disk.HomeVolumes;
+import org.alphadelta.storage.disk.ReadOnlyDisk;
 import org.alphadelta.storage.disk.Volumes;
 
 /**
@@ -46,7 +48,7 @@ public final class HomeState implements AutoCloseable {
   /** Fails with exit code 2 if {@code directory} and any folder of a home contain each other. */
   public static void requireNoPathOverlap(Path home, Path directory) throws IOException {
     Path copy = toRealPath(directory);
-    for (Path folder : Volumes.dataFolders(new HomeLayout(home))) {
+    for (Path folder : HomeVolumes.find(new HomeLayout(home)).folders()) {
       if (copy.startsWith(toRealPath(folder)) || toRealPath(folder).startsWith(copy)) {
         throw OperatorError.usage(
             directory

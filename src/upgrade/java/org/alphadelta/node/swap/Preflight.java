@@ -24,6 +24,7 @@ import org.alphadelta.protocol.genesis.UpgradeCertificates;
 import org.alphadelta.protocol.governance.ProposalTerms;
 import org.alphadelta.storage.disk.DiskFailure;
 import org.alphadelta.storage.disk.HomeLayout;
+import org.alphadelta.storage.disk.HomeVolumes;
 import org.alphadelta.storage.disk.Volumes;
 import org.alphadelta.storage.genesis.GenesisFiles;
 import org.alphadelta.storage.genesis.GenesisSummary;
@@ -42,7 +43,7 @@ public record Preflight(NodeEnvironment environment, int freeSpaceMib, boolean i
     List<Check> checks = new ArrayList<>();
     HomeLayout home = environment.home();
     checks.add(checkWritable(home));
-    for (Path volume : Volumes.oneFolderPerVolume(home)) {
+    for (Path volume : HomeVolumes.find(home).oneFolderPerVolume()) {
       long free = Volumes.freeBytes(volume) / MIB;
       checks.add(
           new Check(

@@ -99,7 +99,7 @@ public record JournalFiles(
             records);
       } catch (DiskFailure failure) {
         // The stream ends here, and the file check reports the damage. This call only rethrows a
-        // permission error.
+        // refused opening.
         StoreDamage.of(failure);
       }
       records.flush();

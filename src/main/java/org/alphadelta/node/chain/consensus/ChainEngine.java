@@ -404,7 +404,7 @@ final class ChainEngine {
           LogCode.CHAIN_MESSAGE_WITHHELD.log(
               "withheld a message from the remote signer: {}", withheld.reason().sentence());
       case Effect.SafetyStop stop ->
-          pair.tell(new SafetyStop(kind, stop.reason(), stop.isOfStorage()));
+          pair.tell(new SafetyStop(kind, stop.reason(), stop.storageFailure()));
     }
   }
 

@@ -8,6 +8,7 @@ import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
+import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -130,7 +131,7 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
   public record Unvoted(ChainKind kind, VoteGaps.Gap gap) implements Notification {}
 
   /** Signing is no longer safe. The engine ignores all further input. */
-  public record SafetyStop(ChainKind kind, String reason, boolean isOfStorage)
+  public record SafetyStop(ChainKind kind, String reason, Optional<IOException> storageFailure)
       implements Notification {}
 
   /**

@@ -66,10 +66,14 @@ final class PairSigning {
       PairMonitor.logIgnoredFault(rules.pair(), stop.reason());
     } else {
       PublicText why =
-          stop.isOfStorage()
+          stop.storageFailure().isPresent()
               ? PublicText.of("the consensus log or the signing state could not be read or written")
               : PublicText.of("consensus has refused to continue");
-      fail(new Stop(ExitCode.SAFETY_STOP, why.withDetails(rules.pair() + ": " + stop.reason())));
+      fail(
+          new Stop(
+              ExitCode.SAFETY_STOP,
+              why.withDetails(rules.pair() + ": " + stop.reason()),
+              stop.storageFailure().map(Throwable.class::cast)));
     }
   }
 
@@ -137,7 +141,8 @@ final class PairSigning {
           new Stop(
               ExitCode.SAFETY_STOP,
               PublicText.of("the signing state cannot be used")
-                  .withDetails(rules.pair() + ": " + failure.getMessage())));
+                  .withDetails(rules.pair() + ": " + failure.getMessage()),
+              Optional.of(failure)));
     }
   }
 

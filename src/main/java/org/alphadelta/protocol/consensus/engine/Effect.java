@@ -1,5 +1,7 @@
 package org.alphadelta.protocol.consensus.engine;
 
+import java.io.IOException;
+import java.util.Optional;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
@@ -76,7 +78,9 @@ public sealed interface Effect {
 
   /**
    * Reports that signing is no longer safe, for example because another process uses this key. The
-   * engine stops, and the process exits with code 10.
+   * engine stops, and so does the process.
+   *
+   * @param storageFailure the failure of the log or the signing state, if that is the reason
    */
-  record SafetyStop(String reason, boolean isOfStorage) implements Effect {}
+  record SafetyStop(String reason, Optional<IOException> storageFailure) implements Effect {}
 }

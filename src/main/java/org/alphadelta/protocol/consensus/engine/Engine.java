@@ -117,12 +117,12 @@ public final class Engine {
       requestBodiesAndValidation();
       return runner.syncAndCollectEffects();
     } catch (SafetyViolation e) {
-      return enterSafetyStop(e.reason(), /* isOfStorage= */ false);
+      return enterSafetyStop(e.reason(), Optional.empty());
     } catch (IOException e) {
       return enterSafetyStop(
           "cannot read or write the consensus log or the signing state; check the disk: "
               + e.getMessage(),
-          /* isOfStorage= */ true);
+          Optional.of(e));
     }
   }
 
@@ -229,10 +229,10 @@ public final class Engine {
     }
   }
 
-  private List<Effect> enterSafetyStop(String reason, boolean isOfStorage) {
+  private List<Effect> enterSafetyStop(String reason, Optional<IOException> storageFailure) {
     stopped = true;
     voteGaps().ifPresent(VoteGaps::stopReportingGaps);
-    return List.of(new Effect.SafetyStop(reason, isOfStorage));
+    return List.of(new Effect.SafetyStop(reason, storageFailure));
   }
 
   private void dispatch(EngineInput input) throws IOException, SafetyViolation {

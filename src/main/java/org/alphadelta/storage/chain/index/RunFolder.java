@@ -131,14 +131,17 @@ public final class RunFolder {
   /** Returns the run that has failed, and leaves it out from now on if the file is at fault. */
   private RunFile findAndDropFailedRun(
       List<? extends IndexRun> suspects, RuntimeException failure) {
-    StoreDamage damage =
+    Path failed =
         failure instanceof DiskFailure unreadable
-            ? StoreDamage.of(unreadable)
-            : (StoreDamage) failure;
+            ? unreadable.file()
+            : ((StoreDamage) failure).file();
     for (IndexRun run : suspects) {
-      if (run instanceof RunFile file && file.path().equals(damage.file())) {
+      if (run instanceof RunFile file && file.path().equals(failed)) {
         if (!isTransient(failure) && removeFromUse(file::equals)) {
-          found.accept(damage);
+          found.accept(
+              failure instanceof DiskFailure unreadable
+                  ? StoreDamage.of(unreadable)
+                  : (StoreDamage) failure);
         }
         return file;
       }

@@ -49,7 +49,7 @@ public final class NoCrash extends NamedProperty {
   public NoCrash() {
     super(
         "no-crash",
-        "No honest node stops, unless a fault has killed it, has made its disk fail (exit code 10 or 12), or has made its disk hang for a minute (exit code 1). A node that stays on chains that an upgrade has left to Byzantine nodes may make a safety stop.");
+        "No honest node stops, unless a fault has killed it, has made its disk fail (exit code 10, 12 or 13), or has made its disk hang for a minute (exit code 1). A node that stays on chains that an upgrade has left to Byzantine nodes may make a safety stop.");
   }
 
   @Override
@@ -115,7 +115,7 @@ public final class NoCrash extends NamedProperty {
   }
 
   private static boolean isExitOfBrokenDisk(String detail) {
-    return IntStream.of(ExitCode.SAFETY_STOP, ExitCode.NO_ROOM, KILLED)
+    return IntStream.of(ExitCode.SAFETY_STOP, ExitCode.NO_ROOM, ExitCode.NOT_READY, KILLED)
         .anyMatch(code -> hasExitCode(detail, code));
   }
 

@@ -1,0 +1,138 @@
+package org.alphadelta.operator.access;
+
+import static java.nio.file.StandardOpenOption.READ;
+
+import com.google.common.base.Throwables;
+import com.google.common.io.Closer;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.FileSystemException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.storage.disk.DiskFailure;
+import org.alphadelta.storage.disk.FreeSpaceCheck;
+import org.alphadelta.storage.disk.HomeLayout;
+import org.alphadelta.storage.disk.HomeVolumes;
+import org.alphadelta.storage.disk.StoreDamage;
+import org.alphadelta.storage.disk.Volumes;
+
+/**
+ * Decides the exit code of a node or a signer that its files have failed, whether it was starting
+ * or running. The code says whether a restart is safe. The first of these lines that fits applies:
+ *
+ * <pre>
+ * 10  a sync has failed, or a write of a signing state for another reason than a full volume
+ * 12  a volume is full
+ * 13  another call of the file system has failed, which leaves no more behind than a crash
+ * 13  a file seems damaged or wrong, but a volume is absent or descriptors are lacking
+ * </pre>
+ *
+ * <p>Every other failure keeps its own code. The last line is safe because each start checks the
+ * files again.
+ */
+public final class RestartRule {
+  /** A start has to open about this many more files before it can tell damage from a shortage. */
+  private static final int SPARE_DESCRIPTORS = 64;
+
+  /**
+   * LevelDB reports only the system's message, and not the call. A sync cannot fail with these, so
+   * any other failed write of LevelDB remains a safety stop.
+   */
+  private static final List<String> REFUSED_OPENINGS =
+      List.of("Too many open files", "No such file or directory", "Permission denied");
+
+  private RestartRule() {}
+
+  /** Fails with exit code 13 if the machine lacks descriptors or a volume of this directory. */
+  public static void requireResources(HomeLayout home) {
+    Optional<OperatorError> lack = findLack(home);
+    if (lack.isPresent()) {
+      throw lack.get();
+    }
+  }
+
+  /** Returns the exception with which the process ends: the rule's, or else {@code failure}. */
+  public static Exception applyTo(Exception failure, HomeLayout home) {
+    return decide(failure, home).map(Exception.class::cast).orElse(failure);
+  }
+
+  /** Returns the exit code and the last line, or empty if the failure keeps its own. */
+  public static Optional<OperatorError> decide(Throwable failure, HomeLayout home) {
+    Optional<DiskFailure> call = findInnermost(failure, DiskFailure.class);
+    Throwable root = Throwables.getRootCause(failure);
+    String what = call.map(one -> "cannot " + one.getMessage()).orElse(root.toString());
+    if (forbidsRestart(failure)) {
+      return Optional.of(
+          OperatorError.safetyStop(
+              "safety stop: " + what + ". See docs/monitoring/damage.md#a-sync-has-failed."));
+    }
+    if (root instanceof IOException && what.contains(FreeSpaceCheck.NO_SPACE)) {
+      return call.map(one -> FreeSpaceCheck.at(one.file()))
+          .orElseGet(() -> FreeSpaceCheck.of(home, 0))
+          .explainWriteFailure(what)
+          .map(line -> new OperatorError(ExitCode.NO_ROOM, line));
+    }
+    if (call.isPresent()
+        || root instanceof FileSystemException
+        || (root instanceof IOException && REFUSED_OPENINGS.stream().anyMatch(what::contains))) {
+      return Optional.of(
+          notReadyError(what + ". A restart is safe; see docs/runbooks/resources.md."));
+    }
+    Optional<StoreDamage> damage = findInnermost(failure, StoreDamage.class);
+    int own = OperatorErrors.of(failure).exitCode();
+    return damage.isPresent() || own == ExitCode.USAGE || own == ExitCode.WRONG_BUILD
+        ? findLack(home).or(() -> damage.flatMap(one -> findEmptyFolder(one, home)))
+        : Optional.empty();
+  }
+
+  /** Returns whether the first line of the rule applies. */
+  public static boolean forbidsRestart(Throwable failure) {
+    return findInnermost(failure, DiskFailure.class)
+        .filter(DiskFailure::mayHaveLostWrites)
+        .isPresent();
+  }
+
+  private static Optional<OperatorError> findLack(HomeLayout home) {
+    try (Closer files = Closer.create()) {
+      for (int i = 0; i < SPARE_DESCRIPTORS; i++) {
+        files.register(FileChannel.open(Path.of("/dev/null"), READ));
+      }
+    } catch (IOException e) {
+      return Optional.of(
+          notReadyError(
+              "cannot open enough files ("
+                  + e.getMessage()
+                  + "). Raise the limit of file descriptors; see docs/runbooks/resources.md."));
+    }
+    try {
+      return HomeVolumes.find(home).findAbsent().map(RestartRule::notReadyError);
+    } catch (DiskFailure failure) {
+      return decide(failure, home);
+    }
+  }
+
+  /** A mount point that the home has never seen mounted shows only in the files that it lacks. */
+  private static Optional<OperatorError> findEmptyFolder(StoreDamage damage, HomeLayout home) {
+    // The anchor is what reveals that a journal has lost its records.
+    return Stream.of(Volumes.nearestExisting(damage.file()), home.journal())
+        .limit(damage.file().equals(home.journalAnchor()) ? 2 : 1)
+        .filter(Volumes::isEmptyFolder)
+        .findFirst()
+        .map(Volumes::emptyFolderError);
+  }
+
+  private static OperatorError notReadyError(String line) {
+    return new OperatorError(ExitCode.NOT_READY, line);
+  }
+
+  private static <T> Optional<T> findInnermost(Throwable failure, Class<T> type) {
+    return Throwables.getCausalChain(failure).reversed().stream()
+        .filter(type::isInstance)
+        .map(type::cast)
+        .findFirst();
+  }
+}
