@@ -32,6 +32,8 @@ tests:
       - {series: 'adn_condition{code="block-from-future", severity="warning"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="approval-needed", severity="warning"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="snapshot-failed", severity="warning"}', values: 0x11 1x5 0x5}
+      - {series: 'adn_condition{code="task-failed", severity="warning"}', values: 0x11 1x5 0x5}
+      - {series: 'adn_condition{code="expiry-near", severity="warning"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="limit-near", severity="warning"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="share-exhausted", severity="warning"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="sentry-down", severity="warning"}', values: 0x11 1x5 0x5}
@@ -95,6 +97,8 @@ tests:
           - {labels: '{alertname="AdnBlockFromFuture", code="block-from-future"}', value: 1}
           - {labels: '{alertname="AdnApprovalNeeded", code="approval-needed"}', value: 1}
           - {labels: '{alertname="AdnSnapshotFailed", code="snapshot-failed"}', value: 1}
+          - {labels: '{alertname="AdnTaskFailed", code="task-failed"}', value: 1}
+          - {labels: '{alertname="AdnExpiryNear", code="expiry-near"}', value: 1}
           - {labels: '{alertname="AdnLimitNear", code="limit-near"}', value: 1}
           - {labels: '{alertname="AdnShareExhausted", code="share-exhausted"}', value: 1}
           - {labels: '{alertname="AdnSentryDown", code="sentry-down"}', value: 1}

@@ -272,6 +272,22 @@ groups:
           next_step: "Remove the reason that the condition gives. The node tries again at the next interval, and after a restart."
           runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/limits.md"
 
+      - alert: AdnTaskFailed
+        expr: adn_condition{code="task-failed"} == 1
+        for: 15s
+        annotations:
+          summary: "{{ $labels.instance }} fails at work in the background, such as pruning."
+          next_step: "Remove the reason that the condition gives. The log names the file, and the runbook says when the node tries again."
+          runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/limits.md"
+
+      - alert: AdnExpiryNear
+        expr: adn_condition{code="expiry-near"} == 1
+        for: 15s
+        annotations:
+          summary: "{{ $labels.instance }} has a token or a certificate that expires within a week, or has expired."
+          next_step: "Replace a token and revoke it. Renew a certificate, and restart the node or signer that uses it."
+          runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/limits.md"
+
       - alert: AdnLimitNear
         expr: adn_condition{code="limit-near"} == 1
         for: 15s

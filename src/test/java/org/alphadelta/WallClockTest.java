@@ -122,7 +122,7 @@ class WallClockTest {
           Map.entry("org.alphadelta.node.api.http.Answer", "the Date field of an answer"),
           Map.entry("org.alphadelta.chaos.nodes.agent.InjectedFaults", "makes a node's clock jump"),
           Map.entry("org.alphadelta.app.NodeWiring", "hands the machine's clock to those above"),
-          Map.entry("org.alphadelta.app.NodeProcess", "whether a certificate has expired"),
+          Map.entry("org.alphadelta.signer.serve.EtcdWatch", "whether a certificate expires"),
           Map.entry(
               "org.alphadelta.cli.swap.NodeChecks",
               "this machine's clock against other validators'"),

@@ -3,11 +3,14 @@ package org.alphadelta.app;
 import akka.actor.typed.ActorSystem;
 import java.io.IOException;
 import java.net.URI;
+import java.util.List;
 import java.util.Optional;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Secrets;
+import org.alphadelta.core.condition.Expiry;
 import org.alphadelta.core.crypto.PemTls;
+import org.alphadelta.core.log.Upkeep;
 import org.alphadelta.node.api.AdminServer;
 import org.alphadelta.node.api.RestServer;
 import org.alphadelta.node.api.RestSettings;
@@ -37,7 +40,8 @@ record HttpPorts(
     HttpPort.Binder<?> binder) {
 
   /** Opens both ports, and returns the address of the public one. */
-  ListenAddress open(ActorSystem<Node.Command> system, LiveNode node, RestSettings settings) {
+  ListenAddress open(
+      ActorSystem<Node.Command> system, LiveNode node, RestSettings settings, Upkeep upkeep) {
     HttpPort rest =
         new RestServer(node, context.codecs(), context.checks(), settings)
             .listen(binder, config.rest().host(), config.rest().port());
@@ -46,11 +50,20 @@ record HttpPorts(
     URI url = config.rest().localUrl(rest.port());
     Optional<Hash> certificate = settings.tls().map(PemTls::fingerprint);
     String machine = config.settings().get(ClusterKeys.MACHINE);
+    AdminTokens tokens = new AdminTokens(token, machine, home.adminTokens());
+    tokens.reportTo(upkeep);
+    // An expired certificate must not keep a validator down.
+    settings
+        .tls()
+        .ifPresent(
+            tls ->
+                upkeep.watchExpiries(
+                    () -> List.of(new Expiry("public port's certificate", tls.expiry()))));
     AdminServer routes =
         new AdminServer(
             node,
             new AccessRoutes(
-                new AdminTokens(token, machine, home.adminTokens()),
+                tokens,
                 new AccessApi.HomeFactsJson(url.toString(), certificate, config.hasRemoteSigner()),
                 () -> ProcessReport.collect(context.build(), config)));
     HttpPort admin = routes.bind(binder, config.settings().get(ConfigKeys.ADMIN_PORT));

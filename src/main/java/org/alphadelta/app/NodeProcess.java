@@ -32,7 +32,6 @@ import org.alphadelta.core.chain.ValidatorNames;
 import org.alphadelta.core.crypto.Ed25519;
 import org.alphadelta.core.crypto.KeyPair;
 import org.alphadelta.core.crypto.NodeTls;
-import org.alphadelta.core.crypto.PemTls;
 import org.alphadelta.core.crypto.ValidatorKeys;
 import org.alphadelta.core.crypto.VerifiedSignatures;
 import org.alphadelta.core.log.LogAppender;
@@ -46,7 +45,6 @@ import org.alphadelta.node.cluster.Siblings;
 import org.alphadelta.node.config.ConfigKeys;
 import org.alphadelta.node.config.IpfsKeys;
 import org.alphadelta.node.config.NodeConfig;
-import org.alphadelta.node.config.RestKeys;
 import org.alphadelta.node.health.MachineReports;
 import org.alphadelta.node.metrics.NodeMetrics;
 import org.alphadelta.node.p2p.PeerPort;
@@ -216,7 +214,7 @@ final class NodeProcess {
     }
     RestSettings rest;
     try {
-      rest = readRestSettings();
+      rest = RestSettings.of(config);
     } catch (OperatorError e) {
       return new Stop(ExitCode.USAGE, String.valueOf(e.getMessage()));
     }
@@ -273,22 +271,6 @@ final class NodeProcess {
       terminateAndCleanUp(system);
       return shutdown.await();
     }
-  }
-
-  /** Reads the public port's settings. An expired certificate must not keep a validator down. */
-  private RestSettings readRestSettings() {
-    RestSettings rest = RestSettings.of(config);
-    rest.tls()
-        .map(PemTls::expiry)
-        .filter(clock.instant()::isAfter)
-        .ifPresent(
-            expiry ->
-                LogCode.HTTP_CERTIFICATE_EXPIRED.log(
-                    RestKeys.TLS_CERTIFICATE_FILE.key()
-                        + ": the certificate expired at "
-                        + expiry
-                        + ", so clients will refuse it. Renew it and restart the node."));
-    return rest;
   }
 
   /** Takes some tenths of a second, so it runs while the actor system starts. */
@@ -384,7 +366,7 @@ final class NodeProcess {
                 siblings.map(Siblings::journals)));
     ListenAddress rest =
         new HttpPorts(context, config, home, shutdown, wiring.http())
-            .open(system, node, restSettings);
+            .open(system, node, restSettings, setup.environment().upkeep());
     ProcessLog.logListening(
         network, peers.listen(), config.rest().scheme() + rest, restSettings.hasConsole());
     siblings.ifPresent(contact -> contact.start(node.journal()));
@@ -440,6 +422,7 @@ final class NodeProcess {
         new NodeEnvironment(disk, home, verifier, Optional.empty(), pins)
             .withKeys(validator)
             .with(budget)
+            .withDiskWarnMib(freeSpace.warnBelowMib())
             .with(metrics)
             .with(IpfsKeys.gateways(config.settings(), context.shell().environment()));
     List<PublicKey> own = self.isPresent() ? home.validatorKeyFiles().readPublicKeys() : List.of();

@@ -54,8 +54,8 @@ public sealed interface AdminEvent extends NodeEvent.Informational {
    *
    * @param outcome {@link #ACCEPTED}, {@link #UNKNOWN}, or the code of the refusal
    * @param result the id in the answer, usually that of a transaction that is not in a block yet
-   * @param skipped how many of this caller's requests were outside its scopes since its previous
-   *     outcome. Old records also count repeats.
+   * @param skipped how many of this caller's requests were refused without a record since its
+   *     previous outcome. Old records also count repeats.
    */
   record AdminOutcome(
       @Field(1) String caller,

@@ -34,7 +34,7 @@ class RestTlsIT {
   private static final String FILES =
       """
       set -e
-      openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=authority -keyout ca.key -out ca.pem
+      openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=authority -days 3 -keyout ca.key -out ca.pem
       openssl ecparam -genkey -name prime256v1 -out node.key
       openssl req -x509 -key node.key -CA ca.pem -CAkey ca.key -subj /CN=node -out node.pem \\
         -addext subjectAltName=DNS:localhost -addext basicConstraints=CA:FALSE
@@ -73,6 +73,13 @@ class RestTlsIT {
   @CsvSource({"ca.pem, ca.key", "ca.pem, pkcs1.key", "ed.pem, ed.key", "both.pem, both.pem"})
   void readsTheCommonKindsOfKeys(String certificate, String key) {
     assertThat(PemTls.loadServer(source(certificate), source(key)).expiry()).isInTheFuture();
+  }
+
+  @Test
+  void aClientExpiresWithItsAuthority() {
+    PemTls client = PemTls.mutualClient(source("node.pem"), source("node.key"), source("ca.pem"));
+    assertThat(client.expiry())
+        .isEqualTo(PemTls.loadServer(source("ca.pem"), source("ca.key")).expiry());
   }
 
   @ParameterizedTest
@@ -130,6 +137,9 @@ class RestTlsIT {
           .isEqualTo("event: position");
       SSLContext otherPin = PemTls.clientPinnedTo(Sha256.plain(Bytes.EMPTY));
       assertThatThrownBy(() -> firstEvent(otherPin, port)).isInstanceOf(SSLException.class);
+      await("the warning of the chain's first end")
+          .atMost(SoleValidator.PATIENCE)
+          .until(() -> node.log().contains("expiry-near"));
       assertThat(node.log()).doesNotContain("jetty");
     }
   }

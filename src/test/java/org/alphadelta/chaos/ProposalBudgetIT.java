@@ -29,6 +29,7 @@ import org.alphadelta.protocol.genesis.GenesisAccount;
 import org.alphadelta.protocol.genesis.GenesisParameters;
 import org.alphadelta.storage.disk.FileDisk;
 import org.alphadelta.storage.disk.HomeLayout;
+import org.alphadelta.storage.genesis.ParameterStore;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -94,7 +95,8 @@ class ProposalBudgetIT {
       withdraw(id, proposer, home);
 
       assertThat(network.members()).allMatch(network::isAlive);
-      assertThat(new FileDisk().list(new HomeLayout(proposer.home()).parameters())).hasSize(4);
+      assertThat(new ParameterStore(new FileDisk(), new HomeLayout(proposer.home())).list())
+          .hasSize(4);
       network.stop(network.members());
       adn("journal", "verify", "--home", voter.home());
     }

@@ -190,6 +190,20 @@ public enum ConditionCode implements Labeled {
       "limits",
       "The last snapshot could not be written, so joining nodes get an old one or none.",
       "Remove the reason that the condition gives. The node tries again at the next interval, and after a restart."),
+  TASK_FAILED(
+      WARNING,
+      3,
+      0,
+      "limits",
+      "Work in the background fails, such as pruning, collecting old states or indexing. The subject names the task.",
+      "Remove the reason that the condition gives. The log names the file, and the runbook says when the node tries again."),
+  EXPIRY_NEAR(
+      WARNING,
+      0,
+      0,
+      "limits",
+      "An admin token, or the TLS certificate of the public port or for etcd, expires within seven days or has expired.",
+      "Replace a token and revoke it. Renew a certificate, and restart the node or signer that uses it."),
   CLOCK_WRONG(
       WARNING,
       5,
@@ -489,6 +503,7 @@ public enum ConditionCode implements Labeled {
           ETCD_NEAR_QUOTA,
           ETCD_MEMBER_LOST,
           ETCD_SLOW,
+          EXPIRY_NEAR,
           SIGNER_LOST);
 
   private final Severity severity;

@@ -20,7 +20,9 @@ import java.security.cert.X509Certificate;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
@@ -41,8 +43,8 @@ import org.bouncycastle.pkcs.PKCS8EncryptedPrivateKeyInfo;
  * TLS for the public HTTP port, its clients and those of etcd, from PEM files (RFC 7468). An
  * unusable file causes an {@link OperatorError} with exit code 2.
  *
- * @param fingerprint the SHA-256 hash of the server's certificate
- * @param expiry the end of that certificate's validity
+ * @param fingerprint the SHA-256 hash of its own certificate
+ * @param expiry the first end of validity in its chain
  */
 public record PemTls(SSLContext context, Hash fingerprint, Instant expiry) {
   private static final int MAX_FILE_BYTES = 4 << 20;
@@ -66,11 +68,21 @@ public record PemTls(SSLContext context, Hash fingerprint, Instant expiry) {
   }
 
   /**
-   * Returns a client context that shows a certificate, and trusts only the file's authorities. The
-   * first two files are read as by {@link #loadServer}.
+   * Returns TLS for a client that shows a certificate, and trusts only the file's authorities. The
+   * first two files are read as by {@link #loadServer}. It expires with the last authority at the
+   * latest.
    */
-  public static SSLContext mutualClient(Source certificates, Source key, Source authorities) {
-    return load(certificates, key, trustOnly(readCertificates(authorities), authorities)).context();
+  public static PemTls mutualClient(Source certificates, Source key, Source authorities) {
+    List<X509Certificate> trusted = readCertificates(authorities);
+    PemTls own = load(certificates, key, trustOnly(trusted, authorities));
+    Instant trustEnds = endsOf(trusted).max(Comparator.naturalOrder()).orElseThrow();
+    return trustEnds.isBefore(own.expiry)
+        ? new PemTls(own.context, own.fingerprint, trustEnds)
+        : own;
+  }
+
+  private static Stream<Instant> endsOf(List<X509Certificate> certificates) {
+    return certificates.stream().map(one -> one.getNotAfter().toInstant());
   }
 
   private static PemTls load(Source certificates, Source key, TrustManager[] trust) {
@@ -85,7 +97,8 @@ public record PemTls(SSLContext context, Hash fingerprint, Instant expiry) {
       keys.init(store, PASSWORD.toCharArray());
       SSLContext context = SSLContext.getInstance("TLS");
       context.init(keys.getKeyManagers(), trust, null);
-      return new PemTls(context, fingerprint(own), own.getNotAfter().toInstant());
+      return new PemTls(
+          context, fingerprint(own), endsOf(chain).min(Comparator.naturalOrder()).orElseThrow());
     } catch (GeneralSecurityException | IOException e) {
       throw certificates.error(
           "is not a certificate chain. Put the server's certificate first, then each issuer.");

@@ -203,7 +203,6 @@ public enum LogCode {
   HTTP_UNTRUSTED_PROXY(WARN, ONCE, "A proxy that is not configured as trusted relays requests."),
   HTTP_TOKENS_UNREADABLE(WARN, ONCE, "No named admin token works."),
   HTTP_TOKENS_ENDED(WARN, ONCE, "The handover to mainnet has deleted the named admin tokens."),
-  HTTP_CERTIFICATE_EXPIRED(WARN, FEW, "The public port's certificate has expired. Renew it."),
 
   // Clustered validators
   SIGNER_CONNECTED(INFO, MANY, "A signer has connected."),

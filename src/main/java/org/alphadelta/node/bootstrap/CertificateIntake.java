@@ -131,7 +131,7 @@ final class CertificateIntake {
     if (certificates.isWriteFailureFatal()) {
       certificates.writePending();
     } else {
-      GenesisStore.runToleratingDiskFailure(certificates::writePending);
+      GenesisStore.runToleratingDiskFailure(environment.upkeep(), certificates::writePending);
     }
 
     if (contradiction.isEmpty()) {

@@ -17,7 +17,8 @@ import org.alphadelta.core.Cid;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.GenesisPairId;
-import org.alphadelta.core.log.LogCode;
+import org.alphadelta.core.log.Upkeep;
+import org.alphadelta.core.log.UpkeepTask;
 import org.alphadelta.node.p2p.PeerConnection;
 import org.alphadelta.node.runtime.LocalMessage;
 import org.alphadelta.node.runtime.NodeEnvironment;
@@ -64,6 +65,7 @@ final class GenesisServer extends AbstractOnMessageBehavior<GenesisServer.Comman
   private record Left(PeerConnection to) implements Command {}
 
   private final ParameterStore parameters;
+  private final Upkeep upkeep;
   private final SnapshotFiles snapshots;
   private final StateFiles state;
   private final OpenStores stores;
@@ -80,6 +82,7 @@ final class GenesisServer extends AbstractOnMessageBehavior<GenesisServer.Comman
 
   private GenesisServer(ActorContext<Command> context, NodeEnvironment environment) {
     super(context);
+    this.upkeep = environment.upkeep();
     this.parameters = new ParameterStore(environment.disk(), environment.home());
     this.snapshots = new SnapshotFiles(environment.disk(), environment.home());
     this.state = snapshots.trees();
@@ -193,11 +196,11 @@ final class GenesisServer extends AbstractOnMessageBehavior<GenesisServer.Comman
   /**
    * A file that cannot be read counts as absent, so that a peer's request cannot stop this node.
    */
-  private static Bytes readOrEmpty(Supplier<Optional<Bytes>> content) {
+  private Bytes readOrEmpty(Supplier<Optional<Bytes>> content) {
     try {
       return content.get().orElse(Bytes.EMPTY);
     } catch (DiskFailure failure) {
-      LogCode.STORAGE_READ_FAILED.log("cannot serve a peer's request: {}", failure.getMessage());
+      upkeep.reportFailedAttempt(UpkeepTask.SERVING, failure);
       return Bytes.EMPTY;
     }
   }

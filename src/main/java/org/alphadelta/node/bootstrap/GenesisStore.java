@@ -19,13 +19,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
-import org.alphadelta.core.log.LogCode;
+import org.alphadelta.core.log.Upkeep;
+import org.alphadelta.core.log.UpkeepTask;
 import org.alphadelta.node.ipfs.Gateways;
 import org.alphadelta.node.p2p.PeerConnection;
 import org.alphadelta.node.p2p.Recipient;
@@ -39,6 +39,7 @@ import org.alphadelta.node.runtime.SignatureChecks;
 import org.alphadelta.node.runtime.WithTimers;
 import org.alphadelta.protocol.genesis.DoubleAttestations;
 import org.alphadelta.protocol.genesis.GenesisPair;
+import org.alphadelta.protocol.genesis.GenesisParameters;
 import org.alphadelta.protocol.genesis.SignedAttestation;
 import org.alphadelta.protocol.genesis.UpgradeCertificate;
 import org.alphadelta.protocol.wire.Destination;
@@ -125,8 +126,12 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
    */
   public record Keep(Map<Cid, Long> pinned) implements Command {}
 
-  /** Stores a parameter file from the operator. */
-  public record Pin(Bytes content, RequestDeadline deadline, ActorRef<CommandResult> replyTo)
+  /** Stores a parameter file of a proven upgrade for ever. */
+  record PinProven(GenesisParameters file) implements Command {}
+
+  /** Stores a parameter file from the admin port. */
+  public record Pin(
+      GenesisParameters file, RequestDeadline deadline, ActorRef<CommandResult> replyTo)
       implements Command {}
 
   /** Fetches a snapshot, or the accounts that a genesis references by their root hash. */
@@ -224,6 +229,7 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
   private final HeldCertificates certificates;
   private final CertificateIntake intake;
   private final TrustStore trust;
+  private final Upkeep upkeep;
   private final AttestationPool pool;
   private final GenesisGossip gossip;
   private final SignatureChecks checks;
@@ -263,6 +269,7 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
             fetcher,
             context.messageAdapter(StateFetcher.Checked.class, AccountsChecked::new));
     this.trust = environment.trust();
+    this.upkeep = environment.upkeep();
     this.certificates = new HeldCertificates(environment);
     this.intake = new CertificateIntake(environment, certificates, pool, node);
     this.server = spawn(GenesisServer.create(environment), "server");
@@ -355,9 +362,10 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
       }
       case Pin late when late.deadline().hasPassed() -> late.replyTo().tell(CommandResult.TOO_LATE);
       case Pin pin -> {
-        pin.replyTo().tell(files.storeOperatorFile(pin.content()));
-        runToleratingDiskFailure(files::reconcileFiles);
+        pin.replyTo().tell(storeSuppliedFile(pin));
+        runToleratingDiskFailure(upkeep, files::reconcileFiles);
       }
+      case PinProven proven -> runAndReconcileFiles(() -> files.storeProvenFile(proven.file()));
       case Served served ->
           served
               .replyTo()
@@ -465,18 +473,34 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
     }
   }
 
+  /** A request must not stop the node, although its file cannot be written. */
+  private CommandResult storeSuppliedFile(Pin pin) {
+    try {
+      return new CommandResult.Accepted(files.storeSuppliedFile(pin.file()).digest());
+    } catch (DiskFailure failure) {
+      if (failure.isSyncFailure()) {
+        throw failure;
+      }
+      upkeep.reportFailedAttempt(UpkeepTask.UPGRADE_FILES, failure);
+      return CommandResult.notReady(
+          "The node cannot store the file in params/ ("
+              + failure.reason()
+              + "). Check that folder and its disk, and try again.");
+    }
+  }
+
   /** Records a change that concerns the files of proposals, and acts on it. */
   private void runAndReconcileFiles(Runnable change) {
-    runToleratingDiskFailure(change);
-    runToleratingDiskFailure(files::reconcileFiles);
+    runToleratingDiskFailure(upkeep, change);
+    runToleratingDiskFailure(upkeep, files::reconcileFiles);
   }
 
   /**
-   * Runs a disk write, and only logs a warning if the disk is full or read-only, because that
+   * Runs a disk write, and only reports a failure if the disk is full or read-only, because that
    * should not stop the running chains. The write is retried later. An upgrade that needs the file
    * waits until then. A failed fsync is still thrown.
    */
-  static void runToleratingDiskFailure(Runnable writing) {
+  static void runToleratingDiskFailure(Upkeep upkeep, Runnable writing) {
     try {
       writing.run();
     } catch (DiskFailure failure) {
@@ -484,7 +508,7 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
         throw failure;
       }
 
-      LogCode.STORAGE_WRITE_FAILED.log("{}; the write will be retried", failure.getMessage());
+      upkeep.reportFailedAttempt(UpkeepTask.UPGRADE_FILES, failure);
     }
   }
 

@@ -1,6 +1,7 @@
 package org.alphadelta.node.bootstrap;
 
 import akka.actor.typed.ActorRef;
+import com.google.common.collect.Sets;
 import com.google.common.math.LongMath;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
@@ -18,7 +20,6 @@ import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.log.LogCode;
 import org.alphadelta.node.bootstrap.GenesisStore.OpenProposal;
-import org.alphadelta.node.runtime.CommandResult;
 import org.alphadelta.node.runtime.NodeEnvironment;
 import org.alphadelta.node.runtime.ProposalBudget;
 import org.alphadelta.protocol.genesis.AccountsRoot;
@@ -27,6 +28,7 @@ import org.alphadelta.protocol.genesis.GenesisParameters;
 import org.alphadelta.protocol.governance.GovernanceRejections;
 import org.alphadelta.storage.chain.snapshot.StateFiles;
 import org.alphadelta.storage.genesis.ParameterStore;
+import org.alphadelta.storage.genesis.SuppliedParameters;
 
 /**
  * Fetches the files of upgrade proposals within the {@link ProposalBudget}, and deletes them when
@@ -41,6 +43,7 @@ final class ProposalFiles {
   private record Summary(long size, Optional<AccountsRoot> accounts) {}
 
   private final ParameterStore files;
+  private final SuppliedParameters supplied;
   private final KeptParameters kept;
   private final StateFiles state;
   private final ProposalBudget budget;
@@ -86,6 +89,7 @@ final class ProposalFiles {
       ActorRef<StateFetcher.Checked> self) {
     this.files = new ParameterStore(environment.disk(), environment.home());
     this.state = new StateFiles(environment.disk(), environment.home().state());
+    this.supplied = new SuppliedParameters(environment.disk(), environment.home());
     this.kept = new KeptParameters(environment.disk(), environment.home());
     this.budget = environment.budget();
     this.requests = requests;
@@ -175,17 +179,28 @@ final class ProposalFiles {
   }
 
   /**
-   * Stores a parameter file that the operator supplied, and never deletes it. Returns its hash, or
-   * a refusal if the file is too large.
+   * Stores a file from the admin port. It stays while it is among {@link SuppliedParameters}, or
+   * for as long as a fetched file would. The file that it displaces goes at once, because a node
+   * without a governor never sweeps.
    */
-  CommandResult storeOperatorFile(Bytes content) {
-    if (content.length() > GenesisParameters.MAX_FILE_BYTES) {
-      return new CommandResult.Refused(GenesisParameters.tooLarge(content.length()));
+  Cid storeSuppliedFile(GenesisParameters file) {
+    Bytes content = file.canonical();
+    Cid cid = Cid.ofContent(content);
+    Set<Cid> before = supplied.list();
+    supplied.add(cid);
+    deleteUnneededFiles(Sets.difference(before, supplied.list())::contains);
+    if (!files.exists(cid)) {
+      files.markProposalOnly(cid);
     }
+    registerFile(files.write(content), content);
+    return cid;
+  }
+
+  void storeProvenFile(GenesisParameters file) {
+    Bytes content = file.canonical();
     Cid cid = files.write(content);
     files.markPermanent(cid);
     registerFile(cid, content);
-    return new CommandResult.Accepted(cid.digest());
   }
 
   /** Starts and cancels downloads, notifies the waiting actors, and deletes unneeded files. */
@@ -207,7 +222,7 @@ final class ProposalFiles {
     sendWantedAccountsIfChanged();
     notifyWaitingActors();
     if (sweepDue && tracked.isPresent()) {
-      deleteUnneededFiles(needed);
+      deleteUnneededFiles(Predicate.not(supplied.list()::contains));
       sweepDue = false;
     }
   }
@@ -363,11 +378,13 @@ final class ProposalFiles {
     return Optional.empty().equals(checked.get(named));
   }
 
-  private void deleteUnneededFiles(Set<Cid> needed) {
+  /** Deletes the chosen files, unless a proposal or a chain needs them. */
+  private void deleteUnneededFiles(Predicate<Cid> isChosen) {
+    Set<Cid> needed = neededFiles();
     for (Cid cid : files.listProposalOnlyFiles()) {
       if (permanent.contains(cid)) {
         files.markPermanent(cid);
-      } else if (!needed.contains(cid)) {
+      } else if (!needed.contains(cid) && isChosen.test(cid)) {
         kept.untrack(cid);
         requests.removeIf(cid::equals);
         files.deleteProposalOnlyFile(cid);

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.GenesisPairId;
-import org.alphadelta.core.log.LogCode;
+import org.alphadelta.core.log.UpkeepTask;
 import org.alphadelta.node.p2p.PeerConnection;
 import org.alphadelta.node.runtime.LocalMessage;
 import org.alphadelta.node.runtime.NodeEnvironment;
@@ -243,7 +243,7 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
     inheritances.resetDownloads();
     timers.startSingleTimer(new RetryDue(), RETRY_DELAY);
 
-    LogCode.STORAGE_WRITE_FAILED.log("{}; the download will be retried", failure.getMessage());
+    environment.upkeep().reportFailedAttempt(UpkeepTask.ACCOUNTS, failure);
   }
 
   private void startSearch(Search wanted) {

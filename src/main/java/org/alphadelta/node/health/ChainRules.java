@@ -36,8 +36,7 @@ final class ChainRules {
                     Stream.of(
                         detectStall(facts, c),
                         detectLag(facts, c),
-                        detectPermanentSigningBan(facts, c).or(() -> detectNotSigning(facts, c)),
-                        detectSnapshotFailure(facts, c)))
+                        detectPermanentSigningBan(facts, c).or(() -> detectNotSigning(facts, c))))
             .flatMap(Optional::stream),
         Stream.concat(detectNoFaultToleranceLeft(facts).stream(), detectEvidence(facts).stream()));
   }
@@ -74,18 +73,6 @@ final class ChainRules {
             .with("needed", Quorum.agreementNeeded(size))
             .with("committee", size)
             .withValidators(absent));
-  }
-
-  private static Optional<Condition> detectSnapshotFailure(HealthSnapshot facts, Chain chain) {
-    return chain
-        .snapshotFailure()
-        .map(
-            why ->
-                Condition.of(
-                    ConditionCode.SNAPSHOT_FAILED,
-                    Condition.NODE,
-                    facts.nowMillis(),
-                    "the last snapshot was not written: " + why));
   }
 
   private static Optional<Condition> detectStall(HealthSnapshot facts, Chain chain) {

@@ -56,6 +56,7 @@ public final class ConditionRules {
             UpgradeRules.evaluate(facts),
             CommitteeRules.evaluate(facts),
             LimitRules.evaluate(facts),
+            UpkeepRules.evaluate(facts),
             MachineRules.evaluate(facts, active))
         .flatMap(Function.identity())
         .sorted(ORDER)

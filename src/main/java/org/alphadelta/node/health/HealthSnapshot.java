@@ -11,6 +11,8 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.core.condition.Expiry;
+import org.alphadelta.core.log.Upkeep;
 import org.alphadelta.node.chain.monitor.Freshness;
 import org.alphadelta.node.chain.monitor.Liveness;
 import org.alphadelta.node.chain.monitor.MemberHeights;
@@ -88,7 +90,6 @@ public record HealthSnapshot(
    * @param signing present if this process holds the key of a member of that committee
    * @param clockAheadMillis this machine's clock minus the clocks that the members announce
    * @param gap the peers that have pruned the next block
-   * @param snapshotFailure on Alpha, why the last snapshot of both chains was not written
    */
   public record Chain(
       String name,
@@ -100,8 +101,7 @@ public record HealthSnapshot(
       Optional<Signing> signing,
       long clockAheadMillis,
       CatchUp catchUp,
-      BlockSync.Gap gap,
-      Optional<String> snapshotFailure) {}
+      BlockSync.Gap gap) {}
 
   /**
    * How far this node is behind on a chain, and how fast it advances.
@@ -284,7 +284,9 @@ public record HealthSnapshot(
       Usage descriptors,
       Optional<Signer> signer,
       Optional<Hang> hang,
-      boolean hasJustThawed) {
+      boolean hasJustThawed,
+      List<Upkeep.Failure> failures,
+      List<Expiry> expiries) {
     /**
      * A node that has not read its messages cannot tell who has sent none. Returns why it has not.
      */

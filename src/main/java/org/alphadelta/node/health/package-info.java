@@ -14,6 +14,10 @@
  * folds effects into their cause, and {@code node/chain/monitor/LivenessTracker} finds the
  * validators that do not sign, from which a committee's margin follows.
  *
+ * <p>Work whose failure must not stop the node reports it to {@code core/log/Upkeep}, which logs it
+ * and keeps it as a fact. So do not only log a failure that may last: add a constant to {@code
+ * core/log/UpkeepTask}. Credentials that expire are listed there too.
+ *
  * <p>Each disk call, and each message of the chains' actors, is a {@code storage/disk/Underway}
  * while it lasts. {@code node/runtime/Watchdog} samples them on its own thread. One that does not
  * end raises a condition, and finally fails {@code /livez}. Wrap work that grows with the data in

@@ -40,6 +40,7 @@ import org.alphadelta.node.runtime.Replies;
 import org.alphadelta.node.runtime.RequestDeadline;
 import org.alphadelta.node.runtime.StreamStates;
 import org.alphadelta.protocol.consensus.message.Offence;
+import org.alphadelta.protocol.genesis.GenesisParameters;
 import org.alphadelta.protocol.genesis.UpgradeCertificate;
 import org.alphadelta.protocol.governance.Ballot;
 import org.alphadelta.protocol.ledger.pool.Source;
@@ -251,9 +252,10 @@ public final class LiveNode implements NodePort {
   }
 
   @Override
-  public CompletionStage<CommandResult> pinParameters(Bytes content, RequestDeadline deadline) {
+  public CompletionStage<CommandResult> pinParameters(
+      GenesisParameters file, RequestDeadline deadline) {
     RequestDeadline due = deadline.atMost(ASK_TIMEOUT);
-    return ask(services.genesisStore(), replyTo -> new GenesisStore.Pin(content, due, replyTo));
+    return ask(services.genesisStore(), replyTo -> new GenesisStore.Pin(file, due, replyTo));
   }
 
   @Override

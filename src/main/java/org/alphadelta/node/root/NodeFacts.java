@@ -82,7 +82,9 @@ final class NodeFacts {
         descriptors,
         signerHealth(),
         setup.watchdog().worstHang(),
-        setup.watchdog().detectRecentProcessPause());
+        setup.watchdog().detectRecentProcessPause(),
+        setup.environment().upkeep().failures(),
+        setup.environment().upkeep().expiries());
   }
 
   HealthSnapshot.Peers peerHealth(Peers.Connections connections, Optional<GenesisPairId> current) {
@@ -149,9 +151,8 @@ final class NodeFacts {
             .filter(self -> chain.liveness().committee() > 0 || chain.activity() == Activity.BARRED)
             .map(self -> signingHealth(chain, self)),
         chain.clockAheadMillis(),
-        measureCatchUp(chain.view().head(), chain.trouble().lag().blocks()),
-        chain.trouble().lag().gap(),
-        chain.trouble().snapshotFailure());
+        measureCatchUp(chain.view().head(), chain.lag().blocks()),
+        chain.lag().gap());
   }
 
   private long remoteSignerWatermarkHeight(ChainPair.Advanced chain) {

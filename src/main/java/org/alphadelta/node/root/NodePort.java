@@ -25,6 +25,7 @@ import org.alphadelta.node.runtime.ProcessorDemand;
 import org.alphadelta.node.runtime.RequestDeadline;
 import org.alphadelta.protocol.consensus.message.Evidence;
 import org.alphadelta.protocol.genesis.DoubleAttestation;
+import org.alphadelta.protocol.genesis.GenesisParameters;
 import org.alphadelta.protocol.genesis.UpgradeCertificate;
 import org.alphadelta.protocol.governance.Ballot;
 import org.alphadelta.protocol.ledger.pool.Source;
@@ -136,7 +137,7 @@ public interface NodePort {
    * Stores a parameter file locally and serves it to peers. An accepted result carries the file's
    * digest.
    */
-  CompletionStage<CommandResult> pinParameters(Bytes content, RequestDeadline deadline);
+  CompletionStage<CommandResult> pinParameters(GenesisParameters file, RequestDeadline deadline);
 
   /**
    * Begins an upgrade of the current chains on the operator's choice, with or without a Yes. The

@@ -10,7 +10,7 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.core.log.LogCode;
+import org.alphadelta.core.log.UpkeepTask;
 import org.alphadelta.node.bootstrap.GenesisFetcher;
 import org.alphadelta.node.chain.ChainEnvironment;
 import org.alphadelta.node.chain.ChainSettings;
@@ -232,9 +232,7 @@ final class StateMigrator extends AbstractOnMessageBehavior<StateMigrator.Comman
 
   private void pauseAfterFailure(RuntimeException failure) {
     pausedTicks = RETRY_TICKS;
-    LogCode.STORAGE_WRITE_FAILED.log(
-        "the inherited accounts cannot be copied: {}; the copy will be retried",
-        failure.getMessage());
+    node.upkeep().reportFailedAttempt(UpkeepTask.ACCOUNTS, failure);
   }
 
   private boolean reportIfChanged(ChainKind kind, AwaitedAccounts.Stage stage) {

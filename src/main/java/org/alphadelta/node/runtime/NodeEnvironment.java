@@ -7,6 +7,7 @@ import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.crypto.ValidatorKeys;
+import org.alphadelta.core.log.Upkeep;
 import org.alphadelta.node.ipfs.Gateways;
 import org.alphadelta.node.metrics.NodeMetrics;
 import org.alphadelta.protocol.genesis.FollowPolicy;
@@ -25,6 +26,8 @@ import org.alphadelta.storage.genesis.TrustStore;
  * @param trust the pin file, and all that this node has verified from it
  * @param budget limits the resources that an upgrade proposal may use
  * @param gateways supply the parameter files that peers do not
+ * @param upkeep receives the failures that must not stop the node
+ * @param diskWarnMib the free space below which a disk is nearly full
  */
 public record NodeEnvironment(
     Disk disk,
@@ -36,7 +39,9 @@ public record NodeEnvironment(
     ProposalBudget budget,
     NodeMetrics metrics,
     Gateways gateways,
-    OpenStores stores) {
+    OpenStores stores,
+    Upkeep upkeep,
+    int diskWarnMib) {
 
   public NodeEnvironment(
       Disk disk,
@@ -44,17 +49,29 @@ public record NodeEnvironment(
       SignatureVerifier verifier,
       Optional<Signer> validator,
       Pins pins) {
+    this(disk, home, verifier, validator, pins, new Upkeep());
+  }
+
+  private NodeEnvironment(
+      Disk disk,
+      HomeLayout home,
+      SignatureVerifier verifier,
+      Optional<Signer> validator,
+      Pins pins,
+      Upkeep upkeep) {
     this(
         disk,
         home,
         verifier,
         new SignatureChecks(verifier, new ProcessorDemand(MonotonicClock.system())),
         validator.map(ValidatorKeys::of),
-        new TrustStore(disk, home, pins, verifier),
+        new TrustStore(disk, home, pins, verifier, upkeep),
         ProposalBudget.STANDARD,
         new NodeMetrics(),
         Gateways.NONE,
-        new OpenStores());
+        new OpenStores(),
+        upkeep,
+        0);
   }
 
   /** Returns the one demand that all budgets of this node follow. */
@@ -88,21 +105,70 @@ public record NodeEnvironment(
 
   public NodeEnvironment withKeys(Optional<ValidatorKeys> other) {
     return new NodeEnvironment(
-        disk, home, verifier, checks, other, trust, budget, metrics, gateways, stores);
+        disk,
+        home,
+        verifier,
+        checks,
+        other,
+        trust,
+        budget,
+        metrics,
+        gateways,
+        stores,
+        upkeep,
+        diskWarnMib);
   }
 
   public NodeEnvironment with(ProposalBudget other) {
     return new NodeEnvironment(
-        disk, home, verifier, checks, keys, trust, other, metrics, gateways, stores);
+        disk,
+        home,
+        verifier,
+        checks,
+        keys,
+        trust,
+        other,
+        metrics,
+        gateways,
+        stores,
+        upkeep,
+        diskWarnMib);
+  }
+
+  public NodeEnvironment withDiskWarnMib(int mib) {
+    return new NodeEnvironment(
+        disk, home, verifier, checks, keys, trust, budget, metrics, gateways, stores, upkeep, mib);
   }
 
   public NodeEnvironment with(NodeMetrics other) {
     return new NodeEnvironment(
-        disk, home, verifier, checks, keys, trust, budget, other, gateways, stores);
+        disk,
+        home,
+        verifier,
+        checks,
+        keys,
+        trust,
+        budget,
+        other,
+        gateways,
+        stores,
+        upkeep,
+        diskWarnMib);
   }
 
   public NodeEnvironment with(Gateways other) {
     return new NodeEnvironment(
-        disk, home, verifier, checks, keys, trust, budget, metrics, other, stores);
+        disk,
+        home,
+        verifier,
+        checks,
+        keys,
+        trust,
+        budget,
+        metrics,
+        other,
+        stores,
+        upkeep,
+        diskWarnMib);
   }
 }

@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import javax.net.ssl.SSLContext;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.crypto.PemTls;
@@ -87,7 +86,7 @@ public record EtcdAccess(Path folder, List<URI> endpoints) {
   }
 
   /** Returns empty if no endpoint uses TLS. Fails with exit code 2 if a PEM file is unusable. */
-  Optional<SSLContext> loadTls() {
+  Optional<PemTls> loadTls() {
     return endpoints.stream().anyMatch(EtcdAccess::isSecure)
         ? Optional.of(PemTls.mutualClient(pem(CERTIFICATE), pem(KEY), pem(AUTHORITY)))
         : Optional.empty();

@@ -34,6 +34,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.Printable;
+import org.alphadelta.core.condition.Expiry;
+import org.alphadelta.core.crypto.PemTls;
 import org.alphadelta.node.p2p.mesh.Members;
 
 /**
@@ -63,6 +65,7 @@ public final class EtcdRegister implements Register {
 
   private final List<URI> endpoints;
   private final HttpClient http;
+  private final Optional<Expiry> expiry;
   private final ExecutorService threads =
       Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name("etcd").factory());
   private final AtomicBoolean isFirstCall = new AtomicBoolean(true);
@@ -74,7 +77,9 @@ public final class EtcdRegister implements Register {
             .version(HttpClient.Version.HTTP_1_1)
             .proxy(HttpClient.Builder.NO_PROXY)
             .connectTimeout(CALL_TIMEOUT.multipliedBy(FIRST_CALL_FACTOR));
-    access.loadTls().ifPresent(builder::sslContext);
+    Optional<PemTls> tls = access.loadTls();
+    tls.map(PemTls::context).ifPresent(builder::sslContext);
+    this.expiry = tls.map(loaded -> new Expiry("signer's certificate for etcd", loaded.expiry()));
     this.endpoints = access.endpoints();
     this.http = builder.build();
   }
@@ -82,6 +87,11 @@ public final class EtcdRegister implements Register {
   /** Sends nothing yet. Fails with exit code 2 if a file of the client is unusable. */
   public static Register connect(EtcdAccess access) {
     return new EtcdRegister(access);
+  }
+
+  @Override
+  public Optional<Expiry> expiry() {
+    return expiry;
   }
 
   @Override

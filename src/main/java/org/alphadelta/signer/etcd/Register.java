@@ -3,6 +3,7 @@ package org.alphadelta.signer.etcd;
 import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.condition.Expiry;
 
 /**
  * Named values that several signers share. Each call takes effect at one instant, after all calls
@@ -32,6 +33,13 @@ public interface Register extends AutoCloseable {
 
   /** Asks each member about itself. One that does not answer counts as unhealthy. */
   Members inspect();
+
+  /**
+   * Returns the end of the certificates that this client has loaded, if it has any. Does not block.
+   */
+  default Optional<Expiry> expiry() {
+    return Optional.empty();
+  }
 
   @Override
   void close();

@@ -1,6 +1,7 @@
 package org.alphadelta.signer.serve;
 
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -26,6 +27,7 @@ final class EtcdWatch {
   private final String name;
   private final SharedStateStore store;
   private final SharedFiles files;
+  private final InstantSource wall;
   private final MonotonicClock clock = MonotonicClock.system();
   private long nextRefreshMillis = clock.millis();
   private long nextInspectionMillis = clock.millis();
@@ -34,6 +36,7 @@ final class EtcdWatch {
   EtcdWatch(String name, SignerHome home, SharedStateStore store) {
     this.name = name;
     this.store = store;
+    this.wall = home.clock();
     this.files = new SharedFiles(home, store);
   }
 
@@ -85,6 +88,12 @@ final class EtcdWatch {
     if (last.healthy() < last.total()) {
       problems.add(SignerRejections.etcdMemberLost(last));
     }
+    store
+        .register()
+        .expiry()
+        .flatMap(end -> end.describeIfNear(wall.instant()))
+        .ifPresent(
+            text -> problems.add(Rejection.of(ConditionCode.EXPIRY_NEAR.label(), text + ".")));
     return new SignerMessage.EtcdReport(
         name,
         state.stream()

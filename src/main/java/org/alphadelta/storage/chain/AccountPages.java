@@ -2,11 +2,13 @@ package org.alphadelta.storage.chain;
 
 import com.google.common.collect.Lists;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Lock;
@@ -65,6 +67,9 @@ public final class AccountPages implements AutoCloseable {
 
   /** Keeps a collection from deleting files that are being shared, and from outliving the store. */
   private final Lock replacing = new ReentrantLock(true);
+
+  /** The files that have left the list, until they are deleted. {@link #replacing} guards it. */
+  private final Queue<PageFile> obsolete = new ArrayDeque<>();
 
   /** Changes only while a batch is filled, which one thread does at a time. */
   private volatile PageList list = PageList.EMPTY;
@@ -274,22 +279,28 @@ public final class AccountPages implements AutoCloseable {
     }
   }
 
-  /** Deletes closed files. If they have pages to keep, they must be neighbours. */
+  /**
+   * Deletes closed files, and those that an earlier call has failed to delete. If they have pages
+   * to keep, they must be neighbours.
+   */
   void replaceFiles(List<PageFile> old, List<Page> kept) {
-    if (old.isEmpty()) {
-      return;
-    }
     replacing.lock();
     try {
       requireOpen();
-      Optional<PageFile> written =
-          kept.isEmpty() ? Optional.empty() : Optional.of(writeNewFile(kept));
-      database.commit(
-          batch -> {
-            PageList rest = list.withoutFiles(old);
-            return putPageList(batch, written.map(rest::withFile).orElse(rest));
-          });
-      old.forEach(files::delete);
+      if (!old.isEmpty()) {
+        Optional<PageFile> written =
+            kept.isEmpty() ? Optional.empty() : Optional.of(writeNewFile(kept));
+        database.commit(
+            batch -> {
+              PageList rest = list.withoutFiles(old);
+              return putPageList(batch, written.map(rest::withFile).orElse(rest));
+            });
+        obsolete.addAll(old);
+      }
+      while (!obsolete.isEmpty()) {
+        files.delete(obsolete.element());
+        obsolete.remove();
+      }
     } finally {
       replacing.unlock();
     }
@@ -302,7 +313,7 @@ public final class AccountPages implements AutoCloseable {
         new FreeSpaceCheck(folder, (int) (FreeSpaceCheck.FLOOR_MIB + mib + 1))
             .findLowSpaceWarning();
     if (full.isPresent()) {
-      throw new DiskFailure("find room in", folder, full.get());
+      throw new DiskFailure("find room in", folder, FreeSpaceCheck.NO_SPACE + "; " + full.get());
     }
     PageFile file = newFile();
     try {

@@ -70,8 +70,8 @@ final class BlockPruning implements AutoCloseable {
             || !blocks.segments().closedSegmentsUpTo(prunedHeaderHeight()).isEmpty());
   }
 
-  /** Blocks until nothing is due, or until {@link #close}. */
-  void run(LongSupplier height) {
+  /** Blocks until nothing is due, and returns true, or until {@link #close}. */
+  boolean run(LongSupplier height) {
     running.lock();
     try {
       for (long newest = height.getAsLong(); isDue(newest); newest = height.getAsLong()) {
@@ -85,6 +85,7 @@ final class BlockPruning implements AutoCloseable {
           pruneBlocks(blockPruneTarget(newest));
         }
       }
+      return !isClosed;
     } finally {
       running.unlock();
     }

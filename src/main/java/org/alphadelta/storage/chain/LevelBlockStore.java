@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
@@ -26,7 +25,8 @@ import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisHeader;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.core.codec.Codec;
-import org.alphadelta.core.log.LogCode;
+import org.alphadelta.core.log.Upkeep;
+import org.alphadelta.core.log.UpkeepTask;
 import org.alphadelta.protocol.genesis.Genesis;
 import org.alphadelta.protocol.genesis.GenesisGenerator;
 import org.alphadelta.protocol.genesis.Inheritance;
@@ -68,9 +68,6 @@ import org.pcollections.TreePSet;
  */
 public final class LevelBlockStore implements BlockStore, AutoCloseable {
 
-  /** After a failure, pruning is tried again when so many blocks have been added. */
-  private static final int PRUNING_RETRY_BLOCKS = 100;
-
   private final CheckedRecords database;
   private final AccountPages pages;
   private final Retention retention;
@@ -82,14 +79,11 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
   private final BlockPruning pruning;
   private final BlockIndexes indexes;
 
-  /** The height from which pruning may be started. None is high enough while it runs. */
-  private final AtomicLong pruneFrom = new AtomicLong();
+  private final Maintenance pruner;
+  private final Maintenance collector;
+  private final long diskWarnBytes;
 
   private volatile long height;
-  private volatile boolean isClosed;
-
-  /** The last collection of garbage. Empty while one runs. */
-  private volatile Optional<Sweep> swept;
 
   /** Each Delta block needs the committee of its anchor, which is rarely another one. */
   private volatile Optional<Map.Entry<Hash, Committee>> lastCommittee = Optional.empty();
@@ -105,23 +99,30 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
   /** The heights of the blocks that change the committee; null until they are first needed. */
   private @Nullable TreePSet<Long> changeHeights;
 
+  private record Settings(Retention retention, Upkeep upkeep, int diskWarnMib) {}
+
   private LevelBlockStore(
       Disk disk,
       CheckedRecords database,
       BlockReader blocks,
       AccountPages pages,
-      Retention retention) {
-
+      Settings settings) {
+    Upkeep upkeep = settings.upkeep();
     this.database = database;
     this.pages = pages;
-    this.retention = retention;
-    this.swept = Optional.of(pages.lastCollectionResult());
+    this.retention = settings.retention();
+    this.diskWarnBytes = (long) settings.diskWarnMib() << 20;
+    this.pruner =
+        Maintenance.onThread("block-pruning", UpkeepTask.PRUNING, database.directory(), upkeep);
+    this.collector =
+        Maintenance.onThread("page-collector", UpkeepTask.COLLECTION, database.directory(), upkeep);
     this.state = new LevelState(database::get, database::reportDamagedRecord, pages, retention);
 
     this.segments = blocks.segments();
     this.blocks = blocks;
     this.writer = new BlockWriter(blocks, retention);
-    this.indexes = BlockIndexes.of(disk, database, this, blocks::readNewAccounts, retention);
+    this.indexes =
+        BlockIndexes.of(disk, database, this, blocks::readNewAccounts, retention, upkeep);
     this.pruning =
         new BlockPruning(database, blocks, retention, indexes::saveTransactionIdsBeforePruning);
     this.height = get(BlockKeys.HEAD).map(BlockKeys::decodeNumber).orElse(0L);
@@ -134,10 +135,17 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
    *
    * @param found receives each damage that a read finds, on the reading thread. The read also
    *     throws it.
+   * @param upkeep receives the failures of the work in the background
+   * @param diskWarnMib the free space that garbage should leave
    * @throws StoreDamage if the verification finds damage
    */
   public static LevelBlockStore open(
-      Disk disk, Path directory, Retention retention, Consumer<StoreDamage> found) {
+      Disk disk,
+      Path directory,
+      Retention retention,
+      Consumer<StoreDamage> found,
+      Upkeep upkeep,
+      int diskWarnMib) {
     CheckedRecords database = CheckedRecords.open(directory, LevelEngine.Tuning.BLOCKS, found);
     Segments segments = new Segments(disk, new StoreFiles(directory).segments());
     List<Runnable> closings = new ArrayList<>(List.of(segments::close, database::close));
@@ -155,7 +163,9 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
       }
       AccountPages pages = AccountPages.open(disk, database, retention);
       closings.addFirst(pages::close);
-      LevelBlockStore store = new LevelBlockStore(disk, database, blocks, pages, retention);
+      LevelBlockStore store =
+          new LevelBlockStore(
+              disk, database, blocks, pages, new Settings(retention, upkeep, diskWarnMib));
       closings.addFirst(store.indexes::close);
       store.indexes.open();
       return store;
@@ -167,6 +177,12 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
 
   StoreFiles files() {
     return new StoreFiles(database.directory());
+  }
+
+  /** Opens a store outside a running node. Failures in the background are only logged. */
+  public static LevelBlockStore open(
+      Disk disk, Path directory, Retention retention, Consumer<StoreDamage> found) {
+    return open(disk, directory, retention, found, new Upkeep(), 0);
   }
 
   /** Opens a store that reports damage only to the reader that finds it. */
@@ -236,9 +252,7 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
             });
     if (mapping == LevelState.ACCOUNTS) {
       // All these pages are live, which a collection need not find out.
-      Sweep none = new Sweep(0, LevelState.recordNumberOf(tree.root()));
-      pages.saveCollectionResult(none);
-      swept = Optional.of(none);
+      pages.saveCollectionResult(new Sweep(0, LevelState.recordNumberOf(tree.root())));
     }
     return tree;
   }
@@ -366,37 +380,26 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
     newestHash = Optional.of(block.block().hash());
     ChainState appended = after.withStoredTrees(state.readTrees(height));
     newest = Optional.of(appended);
-    collectGarbageIfDue(LevelState.recordNumberOf(appended.trees().getFirst().root()));
-    startPruningIfDue(() -> {}, this::logPruningFailure);
+    startPruningIfDue(() -> {});
+    startCollectionIfDue(appended.trees());
     return appended;
   }
 
-  private void collectGarbageIfDue(long newestPage) {
-    swept
-        .filter(last -> newestPage >= PageCollector.nextCollectionPageNumber(last, retention))
-        .ifPresent(
-            last ->
-                state
-                    .createCollectorIfDue(PageCollector.nextCollectionPageNumber(last, retention))
-                    .ifPresent(
-                        collector ->
-                            startGarbageCollection(collector, new Sweep(newestPage, last.live()))));
+  /** The newest page is checked first, because that needs no read. */
+  private void startCollectionIfDue(List<StateTree> trees) {
+    collector.startIfDue(
+        () ->
+            isCollectionDue(LevelState.recordNumberOf(trees.getFirst().root()))
+                && isCollectionDue(state.oldestKeptPageNumber()),
+        () -> state.createCollector()::run);
   }
 
-  /** After a failure, {@code postponed} says when to try again. */
-  private void startGarbageCollection(PageCollector collector, Sweep postponed) {
-    swept = Optional.empty();
-    runInBackground(
-        "page-collector",
-        () -> swept = Optional.of(collector.run()),
-        () -> {},
-        failure -> {
-          swept = Optional.of(postponed);
-          if (!isClosed) {
-            LogCode.STORAGE_PRUNING_FAILED.log(
-                "{} keeps its old states for now: {}", files().pages(), failure.getMessage());
-          }
-        });
+  private boolean isCollectionDue(long page) {
+    return PageCollector.isDue(
+        pages.lastCollectionResult(),
+        page,
+        retention,
+        () -> pages.measureFreeBytes() - diskWarnBytes);
   }
 
   @Override
@@ -614,31 +617,27 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
   }
 
   /**
-   * Starts to delete the blocks that are too old to keep, and to free their disk space, on a
-   * background thread. Each append does so too. Does nothing if there is no backlog. Work that was
-   * interrupted continues at the next call.
+   * Starts the work that a store may have been left with, on background threads: pruning,
+   * collecting old states and indexing. Call it before the first append, because each append starts
+   * what is due from then on.
    *
-   * @param done runs when the space is free
-   * @param stopped receives the reason if the store fails
+   * @param pruned runs when the space of a backlog of old blocks is free
    */
-  public void startPruningIfDue(Runnable done, Consumer<RuntimeException> stopped) {
+  public void startMaintenance(Runnable pruned) {
+    startPruningIfDue(pruned);
+    startCollectionIfDue(state.readTrees(height));
+    startIndexing();
+  }
 
-    long from = pruneFrom.get();
-    if (height >= from && pruning.isDue(height) && pruneFrom.compareAndSet(from, Long.MAX_VALUE)) {
-      runInBackground(
-          "block-pruning",
-          this::prune,
-          () -> {
-            pruneFrom.set(0);
-            if (!isClosed) {
-              done.run();
-            }
-          },
-          failure -> {
-            pruneFrom.set(height + PRUNING_RETRY_BLOCKS);
-            stopped.accept(failure);
-          });
-    }
+  private void startPruningIfDue(Runnable done) {
+    pruner.startIfDue(
+        () -> pruning.isDue(height),
+        () ->
+            () -> {
+              if (pruning.run(this::height)) {
+                done.run();
+              }
+            });
   }
 
   /** Blocks until all that is too old to keep is deleted. */
@@ -646,36 +645,16 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
     pruning.run(this::height);
   }
 
-  private void logPruningFailure(RuntimeException failure) {
-    LogCode.STORAGE_PRUNING_FAILED.log(
-        "{} keeps its old blocks for now: {}", files().segments(), failure.getMessage());
-  }
-
   /** If an index lacks blocks, adds them on a background thread and logs the outcome. */
   public void startIndexing() {
     indexes.startIndexing();
   }
 
-  private static void runInBackground(
-      String name, Runnable work, Runnable done, Consumer<RuntimeException> stopped) {
-    Thread.ofPlatform()
-        .daemon()
-        .name(name)
-        .start(
-            () -> {
-              try {
-                work.run();
-                done.run();
-              } catch (RuntimeException e) {
-                stopped.accept(e);
-              }
-            });
-  }
-
   /** Waits for running reads and closes the store. Later calls are refused. */
   @Override
   public void close() {
-    isClosed = true;
+    pruner.close();
+    collector.close();
     try {
       pruning.close();
       indexes.close();

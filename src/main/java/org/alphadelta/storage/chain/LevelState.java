@@ -168,15 +168,18 @@ final class LevelState {
     }
   }
 
-  /**
-   * Returns a collection of the accounts' garbage, if the states up to the page {@code dueAt} are
-   * no longer kept. Call it between two blocks.
-   */
-  Optional<PageCollector> createCollectorIfDue(long dueAt) {
+  /** Returns the newest page of the oldest kept state, or 0 if no state has been dropped. */
+  long oldestKeptPageNumber() {
     long oldest = oldestKeptHeight();
-    if (oldest == 0 || recordNumberOf(readTrees(oldest).getFirst().root()) < dueAt) {
-      return Optional.empty();
-    }
+    return oldest == 0 ? 0 : recordNumberOf(readTrees(oldest).getFirst().root());
+  }
+
+  /**
+   * Prepares a collection of the accounts' garbage, between two blocks. A state must have been
+   * dropped.
+   */
+  PageCollector createCollector() {
+    long oldest = oldestKeptHeight();
     List<Stored> roots =
         Stream.concat(pinnedHeights().stream().filter(height -> height < oldest), Stream.of(oldest))
             .map(height -> readTrees(height).getFirst().root())
@@ -184,14 +187,13 @@ final class LevelState {
             .map(Stored.class::cast)
             .toList();
     // No page of these trees can be missing, so the height is one that is never dropped.
-    return Optional.of(
-        new PageCollector(
-            pages,
-            page -> read(ACCOUNTS, page, Long.MAX_VALUE),
-            roots,
-            // A thread that waits for the collection can end a pause by unparking.
-            pause -> LockSupport.parkNanos(pause.toNanos()),
-            pages::measureFreeBytes));
+    return new PageCollector(
+        pages,
+        page -> read(ACCOUNTS, page, Long.MAX_VALUE),
+        roots,
+        // A thread that waits for the collection can end a pause by unparking.
+        pause -> LockSupport.parkNanos(pause.toNanos()),
+        pages::measureFreeBytes);
   }
 
   Optional<BlockStore.Hold> tryHoldState(long height) {

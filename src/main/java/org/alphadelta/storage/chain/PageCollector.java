@@ -41,6 +41,9 @@ final class PageCollector {
 
   private static final int MAX_AWAITED_PAGES = 32 * 1024;
 
+  /** The size of a full page, roughly. */
+  private static final int PAGE_BYTES = 1024;
+
   /** A file with no greater share of garbage is left alone, and stays shared. */
   private static final double MIN_GARBAGE = 0.5;
 
@@ -103,9 +106,20 @@ final class PageCollector {
         SPARE_BYTES + files.values().stream().mapToLong(marks -> marks.file().length()).sum();
   }
 
-  /** Returns the page number that the oldest kept state must reach for the next collection. */
-  static long nextCollectionPageNumber(Sweep last, Retention retention) {
-    return last.limit() + Math.max(minGarbagePages(retention), GROWTH * last.live());
+  /**
+   * Returns whether a collection is worth its cost. Garbage may wait only in the free space above
+   * the level of the warning, but a little of it always does, so that collections do not follow
+   * each other without a break.
+   *
+   * @param page the newest page of the oldest kept state
+   * @param spareBytes measures that free space, which is negative on a nearly full disk
+   */
+  static boolean isDue(Sweep last, long page, Retention retention, LongSupplier spareBytes) {
+    long garbage = page - last.limit();
+    long small = minGarbagePages(retention);
+    return garbage >= Math.max(small, GROWTH * last.live())
+        || (garbage >= Math.max(small, last.live()) / GROWTH
+            && garbage * PAGE_BYTES >= spareBytes.getAsLong());
   }
 
   /** Returns the least number of new pages between two collections. */

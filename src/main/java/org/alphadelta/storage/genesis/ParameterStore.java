@@ -54,7 +54,7 @@ public final class ParameterStore {
     return disk.exists(home.parameters(cid));
   }
 
-  /** Records that a file is about to be stored only because an open proposal names it. */
+  /** Records that a file is about to be stored only for a proposal, which may never be approved. */
   public void markProposalOnly(Cid cid) {
     marks.add(cid.toString());
   }
@@ -148,7 +148,7 @@ public final class ParameterStore {
     return parseCids(disk.list(home.parameters()));
   }
 
-  private static List<Cid> parseCids(List<String> names) {
+  static List<Cid> parseCids(List<String> names) {
     List<Cid> cids = new ArrayList<>();
     for (String name : names) {
       try {

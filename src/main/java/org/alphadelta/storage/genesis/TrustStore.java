@@ -10,7 +10,8 @@ import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
-import org.alphadelta.core.log.LogCode;
+import org.alphadelta.core.log.Upkeep;
+import org.alphadelta.core.log.UpkeepTask;
 import org.alphadelta.protocol.genesis.KnownHistories;
 import org.alphadelta.protocol.genesis.Pins;
 import org.alphadelta.protocol.genesis.Trust;
@@ -28,6 +29,7 @@ import org.alphadelta.storage.disk.HomeLayout;
 public final class TrustStore {
   private final Pins pins;
   private final SignatureVerifier verifier;
+  private final Upkeep upkeep;
   private final CheckedFile file;
   private final CertificateStore certificates;
   private final Set<ChainId> unpolled = ConcurrentHashMap.newKeySet();
@@ -35,6 +37,12 @@ public final class TrustStore {
   private KnownHistories written = KnownHistories.NONE;
 
   public TrustStore(Disk disk, HomeLayout home, Pins pins, SignatureVerifier verifier) {
+    this(disk, home, pins, verifier, new Upkeep());
+  }
+
+  public TrustStore(
+      Disk disk, HomeLayout home, Pins pins, SignatureVerifier verifier, Upkeep upkeep) {
+    this.upkeep = upkeep;
     this.pins = pins;
     this.verifier = verifier;
     this.file = new CheckedFile(disk, home.committeeHistoriesFile(), KnownHistories.MAX_BYTES);
@@ -108,7 +116,7 @@ public final class TrustStore {
       if (failure.isSyncFailure()) {
         throw failure;
       }
-      LogCode.STORAGE_WRITE_FAILED.log("{}; the write will be retried", failure.getMessage());
+      upkeep.reportFailedAttempt(UpkeepTask.HISTORIES, failure);
     }
   }
 }

@@ -162,7 +162,7 @@ class InheritedAccountsIT {
     Path blocks = new HomeLayout(stopped.home()).blocks(pair, ChainKind.ALPHA);
     try (LevelBlockStore store = LevelBlockStore.open(blocks, new Retention(1_000, 1, 0))) {
       CompletableFuture<Boolean> pruned = new CompletableFuture<>();
-      store.startPruningIfDue(() -> pruned.complete(true), pruned::completeExceptionally);
+      store.startMaintenance(() -> pruned.complete(true));
       await("the pruning", pruned::isDone);
       assertThat(pruned).isCompletedWithValue(true);
     }

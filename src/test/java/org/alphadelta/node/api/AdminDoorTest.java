@@ -65,7 +65,7 @@ class AdminDoorTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"read", "pay", "operate", "govern"})
-  void aTokenReachesOnlyItsRoutesAndEachChangeIsJournaledOrCounted(String scope) {
+  void aTokenReachesOnlyItsRoutesAndEachChangeIsJournaled(String scope) {
     String token = create(scope, ",\"scopes\":[\"" + scope + "\"]");
     int refused = 0;
     for (HttpOperation route : ApiSchemas.ADMIN.operations) {
@@ -77,7 +77,7 @@ class AdminDoorTest {
       int status = servers.send(isGet ? as(token, path) : posting(token, path, "{}")).statusCode();
 
       assertThat(status == 403).as("%s: %s", path, status).isEqualTo(!isAllowed);
-      assertThat(node.audited).as(path).hasSize(isAllowed && !isGet ? 2 : 0);
+      assertThat(node.audited).as(path).hasSize(isAllowed && isGet ? 0 : 2);
       refused += isAllowed ? 0 : 1;
     }
     assertThat(json(servers.send(as(OWNER, "/tokens"))).path("tokens"))
@@ -87,18 +87,36 @@ class AdminDoorTest {
   }
 
   @Test
-  void theNextOutcomeCountsTheRequestsOutsideTheScope() {
+  void forbiddenRequestsAreJournaledOrCountedAlthoughTheirTokenIsRevoked() {
     String token = create("payroll", ",\"scopes\":[\"pay\"]");
-    problem(post(token, "/validators/departure", "{}"), 403, "out-of-scope");
-    problem(
-        post(token, "/log/levels", "{\"logger\":\"org.eclipse.jetty\",\"level\":\"debug\"}"),
-        403,
-        "out-of-scope");
+    node.forget();
+    for (int i = 0; i < 137; i++) {
+      problem(post(token, "/validators/departure", "{}"), 403, "out-of-scope");
+    }
+    assertThat(node.audited).hasSize(2 * 100);
+    assertThat(lastOutcome().outcome()).isEqualTo("out-of-scope");
 
     post(token, "/transfers", PAYMENT);
-
-    assertThat(lastOutcome().skipped()).isEqualTo(2);
+    assertThat(lastOutcome().skipped()).isEqualTo(37);
     assertThat(node.commands).hasSize(1);
+
+    post(OWNER, "/tokens/payroll/revoke", "");
+    assertThat(lastOutcome().detail()).isEqualTo("name payroll, out_of_scope 137");
+  }
+
+  @Test
+  void aTokenThatFloodsTheJournalShutsOutOnlyThatOperationOfItsOwn() {
+    String thief = create("thief", "");
+    String honest = create("honest", "");
+    for (int i = 0; i < 100; i++) {
+      assertThat(post(thief, "/backups", "").statusCode()).isEqualTo(202);
+    }
+    node.forget();
+
+    problem(post(thief, "/backups", ""), 429, "overloaded");
+    assertThat(node.audited).isEmpty();
+    assertThat(post(thief, "/upgrades/retry", "").statusCode()).isEqualTo(202);
+    assertThat(post(honest, "/backups", "").statusCode()).isEqualTo(202);
   }
 
   @Test

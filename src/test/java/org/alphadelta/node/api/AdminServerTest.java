@@ -16,6 +16,7 @@ import org.alphadelta.node.api.http.HttpServer;
 import org.alphadelta.node.api.json.Json;
 import org.alphadelta.node.api.json.RequestApi;
 import org.alphadelta.node.runtime.CommandResult;
+import org.alphadelta.node.runtime.Pairs;
 import org.alphadelta.protocol.ledger.state.Receipt;
 import org.alphadelta.protocol.ledger.transaction.Draft;
 import org.alphadelta.protocol.ledger.transaction.Payload;
@@ -72,7 +73,7 @@ class AdminServerTest {
     LoopbackServers.problem(servers.send(asBob), 401, "no-token");
     assertThat(servers.node.audited)
         .extracting(AdminEvent::caller)
-        .containsExactly("owner", "owner", "owner", "owner");
+        .containsExactly("owner", "owner", "bob", "bob", "bob", "bob", "owner", "owner");
     assertThat(servers.node.audited.toString()).doesNotContain(token);
   }
 
@@ -183,15 +184,20 @@ class AdminServerTest {
   }
 
   @Test
-  void acceptsAParameterFile() {
-    HttpResponse<String> answer =
-        servers.send(
+  void acceptsAParameterFileAndNoOtherBytes() {
+    assertThat(postParameters(Bytes.of(new byte[300_000]))).isEqualTo(400);
+    assertThat(postParameters(Pairs.testnet(4).alpha().parameters().canonical())).isEqualTo(202);
+    assertThat(servers.node.commands).containsExactly("pin");
+  }
+
+  private int postParameters(Bytes file) {
+    return servers
+        .send(
             servers
                 .authorized("/v1/admin/parameters")
                 .header("Content-Type", "application/octet-stream")
-                .POST(HttpRequest.BodyPublishers.ofByteArray(new byte[300_000])));
-    assertThat(answer.statusCode()).isEqualTo(202);
-    assertThat(servers.node.commands).containsExactly("pin 300000 bytes");
+                .POST(HttpRequest.BodyPublishers.ofByteArray(file.toArray())))
+        .statusCode();
   }
 
   @ParameterizedTest(name = "{0}")

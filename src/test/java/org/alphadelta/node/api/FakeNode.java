@@ -21,7 +21,6 @@ import org.alphadelta.core.Cid;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
-import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.AncestorProof;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
@@ -68,6 +67,7 @@ import org.alphadelta.protocol.consensus.message.VoteType;
 import org.alphadelta.protocol.consensus.signing.DisabledReason;
 import org.alphadelta.protocol.genesis.DoubleAttestation;
 import org.alphadelta.protocol.genesis.Genesis;
+import org.alphadelta.protocol.genesis.GenesisParameters;
 import org.alphadelta.protocol.genesis.SignedAttestation;
 import org.alphadelta.protocol.genesis.UpgradeCertificate;
 import org.alphadelta.protocol.governance.Ballot;
@@ -331,8 +331,9 @@ public final class FakeNode implements NodePort {
   }
 
   @Override
-  public CompletionStage<CommandResult> pinParameters(Bytes content, RequestDeadline deadline) {
-    return verdict("pin " + content.length() + " bytes", Sha256.plain(content));
+  public CompletionStage<CommandResult> pinParameters(
+      GenesisParameters file, RequestDeadline deadline) {
+    return verdict("pin", file.cid().digest());
   }
 
   @Override

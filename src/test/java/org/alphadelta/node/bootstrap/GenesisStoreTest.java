@@ -13,12 +13,16 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
 import org.alphadelta.Records;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.core.log.Upkeep;
+import org.alphadelta.core.log.UpkeepTask;
 import org.alphadelta.node.p2p.mesh.Peers;
 import org.alphadelta.node.runtime.ActorSystemRun;
 import org.alphadelta.node.runtime.CommandResult;
@@ -55,6 +59,7 @@ import org.alphadelta.protocol.wire.StateMessage;
 import org.alphadelta.storage.chain.ChainDirectory;
 import org.alphadelta.storage.chain.snapshot.StateFiles;
 import org.alphadelta.storage.genesis.ParameterStore;
+import org.alphadelta.storage.genesis.SuppliedParameters;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -175,6 +180,9 @@ class GenesisStoreTest extends RestartedActorTest {
     fetch(CID);
     peer.hears(ParametersRequest.class);
     peer.says(new ParametersResponse(CID, FILE)).isHandled(1);
+    assertThat(environment.upkeep().failures())
+        .map(Upkeep.Failure::task)
+        .containsExactly(UpkeepTask.UPGRADE_FILES);
 
     Files.delete(folder);
     tick();
@@ -200,7 +208,8 @@ class GenesisStoreTest extends RestartedActorTest {
   @Test
   void aFileThatWasStoredIsFetchedAgainThoughNobodyNeedsIt() throws IOException {
     TestProbe<CommandResult> operator = actors.probe();
-    genesisStore.tell(new GenesisStore.Pin(FILE, RequestDeadline.NEVER, operator.getRef()));
+    genesisStore.tell(
+        new GenesisStore.Pin(HELD.alpha().parameters(), RequestDeadline.NEVER, operator.getRef()));
     operator.receiveMessage();
     Files.delete(environment.home().parameters(CID));
     givesItBack(peer("having"), environment.home().parameters(CID));
@@ -296,7 +305,8 @@ class GenesisStoreTest extends RestartedActorTest {
   void servesAFileThatTheOperatorPinned() {
     TestProbe<CommandResult> operator = actors.probe();
     fetch(CID);
-    genesisStore.tell(new GenesisStore.Pin(FILE, RequestDeadline.NEVER, operator.getRef()));
+    genesisStore.tell(
+        new GenesisStore.Pin(HELD.alpha().parameters(), RequestDeadline.NEVER, operator.getRef()));
     operator.expectMessage(new CommandResult.Accepted(CID.digest()));
     stored.expectMessage(new GenesisStore.Stored(CID, FILE.length()));
     FakePeer peer = peer("asking");
@@ -342,17 +352,75 @@ class GenesisStoreTest extends RestartedActorTest {
   void aParameterFileIsNotStoredAfterTheDeadline() {
     TestProbe<CommandResult> operator = actors.probe();
     genesisStore.tell(
-        new GenesisStore.Pin(FILE, RequestDeadline.after(Duration.ZERO), operator.getRef()));
+        new GenesisStore.Pin(
+            HELD.alpha().parameters(), RequestDeadline.after(Duration.ZERO), operator.getRef()));
     operator.expectMessage(CommandResult.TOO_LATE);
   }
 
+  private Cid supply(int number) {
+    GenesisParameters file = Records.with(HELD.alpha().parameters(), "generation", number);
+    TestProbe<CommandResult> operator = actors.probe();
+    genesisStore.tell(new GenesisStore.Pin(file, RequestDeadline.NEVER, operator.getRef()));
+    operator.expectMessageClass(CommandResult.Accepted.class);
+    return file.cid();
+  }
+
+  private void track(Cid... files) {
+    TestProbe<GenesisStore.Report> governor = actors.probe();
+    genesisStore.tell(
+        new GenesisStore.Track(
+            List.of(new GenesisStore.OpenProposal(CID.digest(), List.of(files), false)),
+            Set.of(),
+            HELD.id(),
+            governor.getRef()));
+  }
+
+  private List<Cid> storedFiles() {
+    served(HELD);
+    return new ParameterStore(environment.disk(), environment.home()).list();
+  }
+
   @Test
-  void aParameterFileOverTheCapIsRefused() {
+  void onlyTheNewestSuppliedFilesStayAlsoAfterARestart() {
+    List<Cid> all = IntStream.rangeClosed(1, 13).mapToObj(this::supply).toList();
+    List<Cid> expected = all.subList(all.size() - SuppliedParameters.MAX_FILES, all.size());
+    supply(13);
+    assertThat(storedFiles()).hasSameElementsAs(expected);
+
+    actors.close();
+    live();
+    track();
+    assertThat(storedFiles()).hasSameElementsAs(expected);
+  }
+
+  @Test
+  void aDisplacedFileStaysWhileAProposalOrAChainNeedsIt() {
+    Cid proposed = supply(101);
+    track(proposed);
+    Cid proven = Records.with(HELD.alpha().parameters(), "generation", 102).cid();
+    genesisStore.tell(
+        new GenesisStore.PinProven(Records.with(HELD.alpha().parameters(), "generation", 102)));
+    supply(102);
+    for (int number = 1; number <= SuppliedParameters.MAX_FILES; number++) {
+      supply(number);
+    }
+    assertThat(storedFiles()).contains(proposed, proven);
+
+    track();
+    assertThat(storedFiles()).contains(proven).doesNotContain(proposed);
+  }
+
+  @Test
+  void aSuppliedFileThatCannotBeWrittenIsRefusedAndDoesNotStopTheNode() throws IOException {
+    Path folder = Files.createFile(environment.home().parameters());
     TestProbe<CommandResult> operator = actors.probe();
     genesisStore.tell(
-        new GenesisStore.Pin(
-            Bytes.of(new byte[(2 << 20) + 1]), RequestDeadline.NEVER, operator.getRef()));
-    assertThat(operator.receiveMessage().toString()).contains("parameters-too-large");
+        new GenesisStore.Pin(HELD.alpha().parameters(), RequestDeadline.NEVER, operator.getRef()));
+    assertThat(operator.expectMessageClass(CommandResult.Refused.class).code())
+        .isEqualTo(CommandResult.NOT_READY);
+
+    Files.delete(folder);
+    supply(1);
   }
 
   @Test

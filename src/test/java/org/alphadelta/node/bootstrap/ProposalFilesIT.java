@@ -43,6 +43,7 @@ import org.alphadelta.node.runtime.RequestDeadline;
 import org.alphadelta.node.runtime.RestartedActorTest;
 import org.alphadelta.protocol.genesis.AccountsRoot;
 import org.alphadelta.protocol.genesis.GenesisPair;
+import org.alphadelta.protocol.genesis.GenesisParameters;
 import org.alphadelta.protocol.ledger.state.Account;
 import org.alphadelta.protocol.ledger.tree.StateNode.Leaf;
 import org.alphadelta.protocol.ledger.tree.StateOutline;
@@ -450,7 +451,9 @@ class ProposalFilesIT extends RestartedActorTest {
             cid ->
                 store.tell(
                     new GenesisStore.Pin(
-                        files.get(cid), RequestDeadline.NEVER, operator.getRef())));
+                        GenesisParameters.CODEC.decode(files.get(cid)).orThrow(),
+                        RequestDeadline.NEVER,
+                        operator.getRef())));
     operator.receiveSeveralMessages(2);
     state().markPermanent(roots.get(2));
     OpenProposal lying = proposal(roots.get(2), 2);
@@ -467,7 +470,7 @@ class ProposalFilesIT extends RestartedActorTest {
     until(
         () ->
             state().listProposalOnlyTrees().equals(List.of(roots.get(1)))
-                && parameters.listProposalOnlyFiles().size() == 2);
+                && parameters.listProposalOnlyFiles().size() == 4);
     assertThat(roots.stream().map(root -> has(root, 3))).containsExactly(true, true, true, false);
     assertThat(parameters.list())
         .hasSameElementsAs(

@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 import static org.alphadelta.Records.with;
 import static org.alphadelta.protocol.governance.Actors.v;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -12,6 +13,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.PublicText;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.ChainId;
@@ -19,6 +21,9 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.condition.ConditionCode;
+import org.alphadelta.core.condition.Expiry;
+import org.alphadelta.core.log.Upkeep;
+import org.alphadelta.core.log.UpkeepTask;
 import org.alphadelta.node.chain.monitor.Freshness;
 import org.alphadelta.node.chain.monitor.Liveness;
 import org.alphadelta.node.chain.monitor.MemberHeights;
@@ -56,8 +61,7 @@ public final class SampleFacts {
           Optional.of(new HealthSnapshot.Signing(100, 0, 0, Optional.empty(), Optional.empty())),
           0,
           new HealthSnapshot.CatchUp(0, Optional.empty(), Optional.empty()),
-          BlockSync.Gap.NONE,
-          Optional.empty());
+          BlockSync.Gap.NONE);
 
   public static final HealthSnapshot HEALTHY =
       new HealthSnapshot(
@@ -99,7 +103,9 @@ public final class SampleFacts {
               new Usage(80, 100),
               Optional.of(signerWith(true, List.of(), Optional.empty())),
               Optional.empty(),
-              false),
+              false,
+              List.of(),
+              List.of()),
           Optional.empty());
 
   static final HealthSnapshot.Proposal UNVOTED =
@@ -266,7 +272,11 @@ public final class SampleFacts {
       case HEAP_LOW -> machine("heap", new Usage(91, 100));
       case FILE_DESCRIPTORS_LOW -> machine("descriptors", new Usage(91, 100));
       case CLOCK_WRONG -> chain("clockAheadMillis", -10_001L);
-      case SNAPSHOT_FAILED -> chain("snapshotFailure", Optional.of("the disk is full"));
+      case SNAPSHOT_FAILED -> failing(UpkeepTask.SNAPSHOT);
+      case TASK_FAILED -> failing(UpkeepTask.PRUNING);
+      case EXPIRY_NEAR ->
+          machine(
+              "expiries", List.of(new Expiry("token alice", Instant.ofEpochMilli(NOW + 1_000))));
       case LIMIT_NEAR ->
           with(
               HEALTHY,
@@ -332,6 +342,10 @@ public final class SampleFacts {
       case NODE_PAUSED, NODE_SUSPENDED, CLOCK_JUMPED, DISK_SLOW, ACTOR_SLOW ->
           throw new IllegalArgumentException("only the watchdog observes " + code);
     };
+  }
+
+  static HealthSnapshot failing(UpkeepTask task) {
+    return machine("failures", List.of(new Upkeep.Failure(task, PublicText.of("a full disk"))));
   }
 
   static HealthSnapshot stalled(List<PublicKey> missing, List<PublicKey> notVoting) {

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.condition.Expiry;
 import org.alphadelta.node.p2p.mesh.Members;
 import org.alphadelta.signer.etcd.Register;
 
@@ -18,6 +19,12 @@ final class MemoryRegister implements Register {
   volatile boolean sendsTwice;
 
   volatile Members members = new Members(3, 3, 0, 100);
+  volatile Optional<Expiry> expiry = Optional.empty();
+
+  @Override
+  public Optional<Expiry> expiry() {
+    return expiry;
+  }
 
   @Override
   public synchronized Map<String, Bytes> read(String prefix) {

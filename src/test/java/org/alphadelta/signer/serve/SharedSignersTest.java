@@ -16,6 +16,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,6 +26,7 @@ import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.GenesisHeader;
 import org.alphadelta.core.condition.ConditionCode;
+import org.alphadelta.core.condition.Expiry;
 import org.alphadelta.protocol.consensus.message.Position;
 import org.alphadelta.protocol.consensus.message.SigningStep;
 import org.alphadelta.protocol.consensus.message.Vote;
@@ -428,6 +430,12 @@ class SharedSignersTest {
     register.members = new Register.Members(3, 2, 51, 100);
     first.service.poll();
     assertThat(problems(first)).containsExactly("etcd-near-quota", "etcd-member-lost");
+  }
+
+  @Test
+  void reportsACertificateThatExpires() {
+    register.expiry = Optional.of(new Expiry("certificate", Instant.EPOCH));
+    assertThat(problems(first)).containsExactly("expiry-near");
   }
 
   @Test

@@ -286,6 +286,28 @@ class AccountPagesTest {
   }
 
   @Test
+  void theNextCollectionDeletesTheFilesThatAFailedOneHasLeft() {
+    AtomicBoolean refuses = new AtomicBoolean();
+    Disk disk =
+        InterceptedDisk.of(
+            REAL,
+            (operation, path) -> {
+              if (refuses.get() && operation.equals("delete")) {
+                throw new DiskFailure(operation, path, "refused");
+              }
+            });
+    try (OpenState open = open(disk)) {
+      IntStream.range(0, 12).forEach(height -> grow(open, false));
+      refuses.set(true);
+      assertThatThrownBy(open::collect).isInstanceOf(DiskFailure.class);
+
+      refuses.set(false);
+      open.collect();
+      assertThat(REAL.list(store().pages())).hasSameSizeAs(open.list().files());
+    }
+  }
+
+  @Test
   void aReadThatACollectionOvertakesFindsThePageInItsNewFile() {
     List<Runnable> beforeOpen = new ArrayList<>();
     Disk disk =

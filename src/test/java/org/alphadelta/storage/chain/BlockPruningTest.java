@@ -5,6 +5,7 @@ import static org.alphadelta.storage.chain.records.SampleStores.block;
 import static org.alphadelta.storage.chain.records.SampleStores.grow;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -14,6 +15,8 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.alphadelta.TestFiles;
+import org.alphadelta.core.log.Upkeep;
+import org.alphadelta.core.log.UpkeepTask;
 import org.alphadelta.harness.InterceptedDisk;
 import org.alphadelta.storage.chain.records.Retention;
 import org.alphadelta.storage.disk.Disk;
@@ -78,6 +81,25 @@ class BlockPruningTest {
       }
     }
     assertThat(new FileDisk().list(segments())).hasSize(2);
+  }
+
+  @Test
+  void aFailureInTheBackgroundIsReported() {
+    Upkeep upkeep = new Upkeep();
+    Disk disk =
+        InterceptedDisk.of(
+            new FileDisk(),
+            (operation, path) -> {
+              if (operation.equals("delete") && path.startsWith(segments())) {
+                throw new DiskFailure(operation, path, "refused");
+              }
+            });
+    try (LevelBlockStore store =
+        LevelBlockStore.open(disk, directory, FIVE, damage -> {}, upkeep, 0)) {
+      store.startMaintenance(() -> {});
+      await().until(() -> !upkeep.failures().isEmpty());
+      assertThat(upkeep.failures()).map(Upkeep.Failure::task).containsExactly(UpkeepTask.PRUNING);
+    }
   }
 
   /** The block may hold a vote, so it cannot be skipped. The report stops a node. */

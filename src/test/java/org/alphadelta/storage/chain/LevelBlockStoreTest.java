@@ -16,7 +16,10 @@ import org.alphadelta.TestFiles;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.log.Upkeep;
+import org.alphadelta.core.log.UpkeepTask;
 import org.alphadelta.harness.Directories;
+import org.alphadelta.harness.InterceptedDisk;
 import org.alphadelta.node.runtime.Pairs;
 import org.alphadelta.protocol.governance.Actors;
 import org.alphadelta.protocol.ledger.ChainHead;
@@ -29,6 +32,9 @@ import org.alphadelta.protocol.ledger.block.CommittedBlock;
 import org.alphadelta.protocol.ledger.transaction.TransactionLocation;
 import org.alphadelta.storage.chain.records.BlockKeys;
 import org.alphadelta.storage.chain.records.Retention;
+import org.alphadelta.storage.disk.Disk;
+import org.alphadelta.storage.disk.DiskFailure;
+import org.alphadelta.storage.disk.FileDisk;
 import org.alphadelta.storage.disk.StoreDamage;
 import org.alphadelta.storage.leveldb.LevelEngine;
 import org.alphadelta.storage.leveldb.LevelEntries;
@@ -180,6 +186,63 @@ class LevelBlockStoreTest {
       assertThat(List.of(0L, oldest - 1L, store.height() + 1))
           .allMatch(height -> store.state(height).isEmpty());
     }
+  }
+
+  @Test
+  void aNearlyFullDiskStartsACollectionEarly() {
+    assertThat(countBlocksUntilCollection(Integer.MAX_VALUE))
+        .isLessThan(countBlocksUntilCollection(0) / 2);
+  }
+
+  private long countBlocksUntilCollection(int warnMib) {
+    try (LevelBlockStore store = openKeepingOneState(new FileDisk(), new Upkeep(), warnMib)) {
+      grow(store, 0);
+      Path oldest = store.files().pages().resolve("000001.pages");
+      boolean wasWritten = false;
+      while ((!wasWritten || Files.exists(oldest)) && store.height() < 40) {
+        wasWritten |= Files.exists(oldest);
+        append(store);
+        awaitCollections();
+      }
+      return store.height();
+    }
+  }
+
+  @Test
+  void aFailedCollectionIsReportedAndTheNextStartRepeatsIt() {
+    Upkeep upkeep = new Upkeep();
+    Disk refusing =
+        InterceptedDisk.of(
+            new FileDisk(),
+            (operation, path) -> {
+              if (Thread.currentThread().getName().equals("page-collector")) {
+                throw new DiskFailure(operation, path, "refused");
+              }
+            });
+    try (LevelBlockStore store = openKeepingOneState(refusing, upkeep, 0)) {
+      grow(store, 40);
+      awaitCollections();
+      assertThat(upkeep.failures())
+          .map(Upkeep.Failure::task)
+          .containsExactly(UpkeepTask.COLLECTION);
+    }
+    try (LevelBlockStore store = openKeepingOneState(new FileDisk(), upkeep, 0)) {
+      assertThat(store.files().pages().resolve("000001.pages")).exists();
+      store.startMaintenance(() -> {});
+      awaitCollections();
+      assertThat(store.files().pages().resolve("000001.pages")).doesNotExist();
+      assertThat(upkeep.failures()).isEmpty();
+    }
+  }
+
+  private LevelBlockStore openKeepingOneState(Disk disk, Upkeep upkeep, int warnMib) {
+    return LevelBlockStore.open(
+        disk,
+        directory.resolve("warn-" + warnMib),
+        new Retention(1, 0, 0),
+        damage -> {},
+        upkeep,
+        warnMib);
   }
 
   /**

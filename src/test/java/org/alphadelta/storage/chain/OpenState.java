@@ -38,7 +38,7 @@ public final class OpenState implements AutoCloseable {
   }
 
   void collect() {
-    level.createCollectorIfDue(1).orElseThrow().run();
+    level.createCollector().run();
   }
 
   List<Long> numbers() {

@@ -58,7 +58,7 @@ public record AccessRoutes(
             AdminRoute.post(
                     "/tokens/{name}/revoke", "Revoke an admin token", HttpOperation.Body.NONE)
                 .withOperationId("revokeToken", AdminTokensJson.class),
-            call -> new AdminCommand.RevokeToken(parseName(call.pathParam("name"))),
+            this::parseRevocation,
             (revocation, deadline) -> {
               tokens.revoke(revocation.name());
               return Answer.accepted(tokens.list());
@@ -99,6 +99,11 @@ public record AccessRoutes(
                         text,
                         "a time such as 2030-01-31T12:00:00Z",
                         AdminTokens::parseTime)));
+  }
+
+  private AdminCommand.RevokeToken parseRevocation(Call call) {
+    String name = parseName(call.pathParam("name"));
+    return new AdminCommand.RevokeToken(name, tokens.usage().outOfScope(name));
   }
 
   private static String parseName(String name) {

@@ -4,7 +4,6 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Labeled;
 import org.alphadelta.core.PublicKey;
@@ -14,6 +13,7 @@ import org.alphadelta.core.chain.DisplayName;
 import org.alphadelta.core.log.LogLevels;
 import org.alphadelta.node.api.json.AccessApi.Scope;
 import org.alphadelta.node.api.json.ValidatorApi.ChangeRequestJson;
+import org.alphadelta.protocol.genesis.GenesisParameters;
 import org.alphadelta.protocol.genesis.UpgradeCertificate;
 import org.alphadelta.protocol.governance.Ballot;
 import org.alphadelta.protocol.governance.ProposalTerms;
@@ -81,7 +81,7 @@ sealed interface AdminCommand {
     }
   }
 
-  record PinParameters(Bytes content) implements AdminCommand {}
+  record PinParameters(GenesisParameters file) implements AdminCommand {}
 
   record RetryUpgrade() implements AdminCommand {}
 
@@ -157,11 +157,14 @@ sealed interface AdminCommand {
     }
   }
 
-  /** The name has the form {@link AdminTokens#NAME}. */
-  record RevokeToken(String name) implements AdminCommand {
+  /**
+   * The name has the form {@link AdminTokens#NAME}. The token's count of forbidden requests ends
+   * with it, so the journal gets it.
+   */
+  record RevokeToken(String name, long outOfScope) implements AdminCommand {
     @Override
     public String detail() {
-      return "name " + name;
+      return "name " + name + (outOfScope == 0 ? "" : ", out_of_scope " + outOfScope);
     }
   }
 }

@@ -22,6 +22,7 @@ import org.alphadelta.node.api.http.ProblemException;
 import org.alphadelta.node.api.http.Refusals;
 import org.alphadelta.node.api.http.RouteTable;
 import org.alphadelta.node.api.http.Status;
+import org.alphadelta.node.api.json.AccessApi.Scope;
 import org.alphadelta.node.api.json.RequestApi.AcceptedJson;
 import org.alphadelta.node.api.json.RequestApi.ProblemJson;
 import org.alphadelta.node.api.json.RequestApi.RecordedVoteJson;
@@ -34,7 +35,9 @@ import org.alphadelta.node.runtime.RequestDeadline;
  * something takes these steps, also if it repeats an earlier one:
  *
  * <ol>
- *   <li>Check the token's scope. A request outside it is counted, and not journaled.
+ *   <li>Check the token's scope, and its allowance in {@link TokenUsage}. A request outside the
+ *       scope is journaled without arguments, also a query. One beyond the allowance is only
+ *       counted.
  *   <li>Parse it into an {@link AdminCommand}. A malformed request is journaled without arguments.
  *   <li>Journal it, and wait until that is durable.
  *   <li>Check the token again, and the deadline, because the journal may have taken long.
@@ -53,12 +56,12 @@ final class AdminDoor {
       Set.of(Problem.OUTCOME_UNKNOWN, AdminTokens.NOT_STORED);
 
   private final Function<List<AdminEvent>, CompletionStage<Boolean>> journal;
-  private final ScopeRefusals refusals;
+  private final TokenUsage usage;
 
   /** Takes a function that writes events, and tells whether they are durable. */
-  AdminDoor(Function<List<AdminEvent>, CompletionStage<Boolean>> journal, ScopeRefusals refusals) {
+  AdminDoor(Function<List<AdminEvent>, CompletionStage<Boolean>> journal, TokenUsage usage) {
     this.journal = journal;
-    this.refusals = refusals;
+    this.usage = usage;
   }
 
   /** Returns the operation that serves a route. Its summary names the scope. */
@@ -70,28 +73,43 @@ final class AdminDoor {
             new HttpOperation.Handler() {
               @Override
               public Answer handle(Call call) {
-                return refuseIfUnauthorized(route, call)
+                return refuseUnlessAdmitted(route, call)
                     .orElseGet(() -> runQueryOrCommand(route, call));
               }
 
               @Override
               public Answer onMalformed(Call call, Problem problem) {
-                return refuseIfUnauthorized(route, call)
+                return refuseUnlessAdmitted(route, call)
                     .orElseGet(() -> refuseMalformed(route, call, problem));
               }
             });
   }
 
-  private Optional<Answer> refuseIfUnauthorized(AdminRoute route, Call call) {
+  private Optional<Answer> refuseUnlessAdmitted(AdminRoute route, Call call) {
     if (call.caller().filter(caller -> caller.isValid().getAsBoolean()).isEmpty()) {
       return Optional.of(AdminTokens.unauthorized());
     }
     Call.Caller caller = call.caller().get();
-    if (caller.scopes().contains(route.scope())) {
-      return Optional.empty();
+    if (!caller.scopes().contains(route.scope())) {
+      Problem forbidden = AdminTokens.outOfScope(caller, route.scope());
+      return Optional.of(
+          usage.countOutOfScope(caller.name())
+              ? journalRefusal(requestEvent(route, call, "", Optional.empty()), forbidden)
+              : forbidden.toAnswer());
     }
-    refusals.increment(caller.name());
-    return Optional.of(AdminTokens.outOfScope(caller, route.scope()).toAnswer());
+    String operation = route.operation().contract().id();
+    boolean isAdmitted =
+        route instanceof AdminRoute.Query
+            || usage.tryAdmit(caller.name(), operation, route.scope() == Scope.PAY);
+    return isAdmitted ? Optional.empty() : Optional.of(allowanceExhausted(caller));
+  }
+
+  private static Answer allowanceExhausted(Call.Caller caller) {
+    String detail =
+        "The token "
+            + caller.name()
+            + " has sent too many of these requests, so nothing was done. Try again in a minute, or use another token.";
+    return Problem.of(Status.TOO_MANY_REQUESTS, "overloaded", detail, "").toAnswer();
   }
 
   private Answer runQueryOrCommand(AdminRoute route, Call call) {
@@ -196,7 +214,7 @@ final class AdminDoor {
                         : Optional.empty()),
         answer.status().code() < Status.BAD_REQUEST.code() ? AdminEvent.ACCEPTED : failure,
         answer.verdict().flatMap(AdminDoor::findAcceptedId),
-        refusals.takeUnjournaled(request.caller()));
+        usage.takeUnjournaled(request.caller()));
   }
 
   private static Optional<Hash> findAcceptedId(Object verdict) {

@@ -65,7 +65,7 @@ public record AdminRoutes(NodePort node, AccessRoutes access) {
     routes.addAll(machineRoutes());
     routes.addAll(new LogRoutes(LogLevels.ofProcess()).routes());
     routes.addAll(access.routes());
-    AdminDoor door = new AdminDoor(node::appendAudit, access.tokens().refusals());
+    AdminDoor door = new AdminDoor(node::appendAudit, access.tokens().usage());
     List<HttpOperation> all = new ArrayList<>(Json.mapList(routes, door::toGuardedOperation));
     all.add(OpenApi.adminEndpoint(List.copyOf(all), door));
     return all;
@@ -117,8 +117,8 @@ public record AdminRoutes(NodePort node, AccessRoutes access) {
                     "/parameters",
                     "Store a parameter file and serve it to peers",
                     PARAMETERS),
-                call -> new AdminCommand.PinParameters(call.body()),
-                (pin, deadline) -> awaitResponse(node.pinParameters(pin.content(), deadline))),
+                AdminRoutes::parseParameters,
+                (pin, deadline) -> awaitResponse(node.pinParameters(pin.file(), deadline))),
             change(
                 Scope.OPERATE,
                 post(
@@ -187,6 +187,11 @@ public record AdminRoutes(NodePort node, AccessRoutes access) {
     Bytes bytes = call.parseBody(ProposalRequestJson.class).terms();
     return new AdminCommand.SubmitProposal(
         ChainRoutes.requireDecoded(ProposalTerms.CODEC.decode(bytes)));
+  }
+
+  private static AdminCommand.PinParameters parseParameters(Call call) {
+    return new AdminCommand.PinParameters(
+        ChainRoutes.requireDecoded(GenesisParameters.CODEC.decode(call.body())));
   }
 
   private static AdminCommand.FollowUpgrade parseFollow(Call call) {

@@ -28,9 +28,14 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.MonotonicClock;
+import org.alphadelta.core.PublicText;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.Sha256;
+import org.alphadelta.core.condition.Expiry;
 import org.alphadelta.core.log.LogCode;
+import org.alphadelta.core.log.Upkeep;
+import org.alphadelta.core.log.UpkeepTask;
 import org.alphadelta.journal.AdminEvent;
 import org.alphadelta.node.api.http.Answer;
 import org.alphadelta.node.api.http.Call;
@@ -119,7 +124,7 @@ public final class AdminTokens implements HttpGateway.Gate {
   private final String machine;
   private final AtomicFile file;
   private final InstantSource clock;
-  private final ScopeRefusals refusals = new ScopeRefusals();
+  private final TokenUsage usage = new TokenUsage(MonotonicClock.system());
   private volatile List<Hashed> named = List.of();
   private List<Revocation> unjournaled = List.of();
 
@@ -286,8 +291,8 @@ public final class AdminTokens implements HttpGateway.Gate {
         "");
   }
 
-  ScopeRefusals refusals() {
-    return refusals;
+  TokenUsage usage() {
+    return usage;
   }
 
   /** Lists the owner's token first. Expired tokens stay listed until they are revoked. */
@@ -304,8 +309,27 @@ public final class AdminTokens implements HttpGateway.Gate {
                         one.expires(),
                         one.hasExpired(clock.instant()),
                         one.scopes().isEmpty(),
-                        refusals.total(one.name())))
+                        usage.outOfScope(one.name())))
             .toList());
+  }
+
+  /** Lets the node's conditions show the tokens that expire, and a file that cannot be read. */
+  public void reportTo(Upkeep upkeep) {
+    upkeep.watchExpiries(this::expiries);
+    upkeep.watch(
+        new Upkeep.Failure(UpkeepTask.TOKENS, PublicText.of("their file cannot be read")),
+        () -> !isRead);
+  }
+
+  private List<Expiry> expiries() {
+    return named.stream()
+        .flatMap(
+            one ->
+                one
+                    .expires()
+                    .map(time -> new Expiry("token " + one.name(), parseTime(time)))
+                    .stream())
+        .toList();
   }
 
   NewTokenJson create(String name, Set<Scope> scopes, Optional<Instant> expires) {
@@ -388,7 +412,7 @@ public final class AdminTokens implements HttpGateway.Gate {
     if (!remove(isMeant) && stored.stream().noneMatch(isMeant)) {
       throw NodeClient.notFoundError("token", name, "a name from 'adn token list'");
     }
-    refusals.forget(name);
+    usage.forget(name);
   }
 
   /**
@@ -399,7 +423,7 @@ public final class AdminTokens implements HttpGateway.Gate {
       Function<List<AdminEvent>, CompletionStage<Boolean>> journal) {
     List<AdminEvent> events = new ArrayList<>();
     for (Revocation note : unjournaled) {
-      String detail = new AdminCommand.RevokeToken(note.name()).detail() + ", at " + note.at();
+      String detail = new AdminCommand.RevokeToken(note.name(), 0).detail() + ", at " + note.at();
       var request =
           new AdminEvent.AdminRequested(OWNER, machine, "revoke-token", detail, Optional.empty());
       events.addAll(List.of(request, request.toOutcome(AdminEvent.ACCEPTED)));

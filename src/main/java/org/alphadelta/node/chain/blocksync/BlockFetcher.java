@@ -24,7 +24,7 @@ import org.alphadelta.core.log.LogCode;
 import org.alphadelta.node.chain.ChainEnvironment;
 import org.alphadelta.node.chain.consensus.Consensus;
 import org.alphadelta.node.chain.ledger.ChainLedger;
-import org.alphadelta.node.chain.monitor.ChainTrouble;
+import org.alphadelta.node.chain.monitor.ChainLag;
 import org.alphadelta.node.chain.monitor.Freshness;
 import org.alphadelta.node.chain.monitor.MemberHeights;
 import org.alphadelta.node.metrics.GaugeShare;
@@ -117,7 +117,7 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
    */
   private ChainHead announcedHead;
 
-  private ChainTrouble.Lag reportedLag = ChainTrouble.NONE.lag();
+  private ChainLag reportedLag = ChainLag.NONE;
 
   /** The end of the batch for which this actor awaits the ledger's reply, or 0 if none. */
   private long applyingHeight;
@@ -348,8 +348,7 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
   }
 
   private void reportLag() {
-    ChainTrouble.Lag now =
-        new ChainTrouble.Lag(sync.lagBlocks(head), sync.countPeersLackingNextBlock(head));
+    ChainLag now = new ChainLag(sync.lagBlocks(head), sync.countPeersLackingNextBlock(head));
     lag.set(now.blocks());
     if (!now.equals(reportedLag)) {
       reportedLag = now;

@@ -26,7 +26,7 @@ import org.alphadelta.core.codec.Decoded;
 import org.alphadelta.core.log.LogCode;
 import org.alphadelta.node.chain.ChainEnvironment;
 import org.alphadelta.node.chain.ChainSettings;
-import org.alphadelta.node.chain.monitor.ChainTrouble;
+import org.alphadelta.node.chain.monitor.ChainLag;
 import org.alphadelta.node.chain.monitor.Freshness;
 import org.alphadelta.node.chain.monitor.LivenessTracker;
 import org.alphadelta.node.metrics.DiskMetrics;
@@ -157,9 +157,8 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
   public record SyncHeld(ChainKind kind, Optional<Freshness.State> why)
       implements Command, Notification {}
 
-  /** A report of another of the chain's actors. The ledger passes on those of the fetcher. */
-  public record Reported(ChainKind kind, ChainTrouble.Report report)
-      implements Command, Notification {}
+  /** The fetcher's report, which the ledger passes on. */
+  public record Reported(ChainKind kind, ChainLag lag) implements Command, Notification {}
 
   /** {@code BlockFetcher} has proof that the stored blocks do not lead to the pinned block. */
   public record PinContradicted(Rejection why) implements Command {}

@@ -25,7 +25,7 @@ import org.alphadelta.node.chain.consensus.Consensus;
 import org.alphadelta.node.chain.ledger.ChainLedger;
 import org.alphadelta.node.chain.ledger.LedgerView;
 import org.alphadelta.node.chain.monitor.Activity;
-import org.alphadelta.node.chain.monitor.ChainTrouble;
+import org.alphadelta.node.chain.monitor.ChainLag;
 import org.alphadelta.node.chain.monitor.Freshness;
 import org.alphadelta.node.chain.monitor.Liveness;
 import org.alphadelta.node.runtime.ChildFailures;
@@ -167,7 +167,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
       Liveness liveness,
       Freshness freshness,
       long clockAheadMillis,
-      ChainTrouble trouble)
+      ChainLag lag)
       implements Notification {}
 
   /**
@@ -308,7 +308,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
 
     this.snapshots =
         context.spawn(
-            SnapshotWriter.create(id, environment, opener.ledgers().narrow(), snapshotAlarm),
+            SnapshotWriter.create(id, environment, snapshotAlarm),
             "snapshots",
             DispatcherSelector.blocking());
     ActorRef<Command> self = context.getSelf();
@@ -438,7 +438,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
         monitor.onClockCompared(aheadMillis);
         reports.reportClockOffset(aheadMillis);
       }
-      case ChainLedger.Reported reported -> monitor.onTroubleReport(reported);
+      case ChainLedger.Reported reported -> monitor.onLagReport(reported);
       case ChainLedger.SyncHeld held -> monitor.onSyncHeld(held);
       case ChainLedger.Postponed(ChainKind kind, CertifiedBlock decided) ->
           chains.get(kind).peerSide().fetcher().tell(new BlockFetcher.Keep(decided));

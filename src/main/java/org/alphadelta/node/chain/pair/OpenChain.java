@@ -140,7 +140,9 @@ record OpenChain(
               environment.node().disk(),
               environment.node().home().blocks(pair.id(), kind),
               environment.settings().retention(),
-              damage -> ledgers.tell(new ChainLedger.Damaged(String.valueOf(damage.getMessage()))));
+              damage -> ledgers.tell(new ChainLedger.Damaged(String.valueOf(damage.getMessage()))),
+              environment.node().upkeep(),
+              environment.node().diskWarnMib());
       SnapshotFiles files = new SnapshotFiles(environment.node().disk(), environment.node().home());
       ChainOrigin origin = new ChainStart(store, files).openOrInitialize(pair.id(), pair.of(kind));
       StoredAlphaView alpha =
@@ -168,8 +170,12 @@ record OpenChain(
     OpenChain startActors(Loaded loaded) {
       ChainHead head = loaded.head();
       Genesis genesis = pair.of(head.kind());
-      startPruningOldBlocks(loaded.store(), head.chain());
-      loaded.store().startIndexing();
+      loaded
+          .store()
+          .startMaintenance(
+              () ->
+                  LogCode.STORAGE_PRUNED.log(
+                      "{} has deleted its old blocks and freed their disk space", head.chain()));
       Consensus.Blocks blocks =
           spawnLedgerAndMempool(new StoredChain(genesis, head, loaded.store(), loaded.alpha()));
       OpenChain chain =
@@ -189,17 +195,6 @@ record OpenChain(
               spawnPeerActors(head, loaded.store(), blocks));
       environment.node().stores().add(head.chain(), loaded.store());
       return chain;
-    }
-
-    private void startPruningOldBlocks(LevelBlockStore store, ChainId chain) {
-
-      store.startPruningIfDue(
-          () ->
-              LogCode.STORAGE_PRUNED.log(
-                  "{} has deleted its old blocks and freed their disk space", chain),
-          failure ->
-              LogCode.STORAGE_PRUNING_FAILED.log(
-                  "{} stopped deleting old blocks: {}", chain, failure.getMessage()));
     }
 
     private Consensus.Blocks spawnLedgerAndMempool(StoredChain chain) {

@@ -15,9 +15,9 @@ import org.alphadelta.node.chain.ChainEnvironment;
 import org.alphadelta.node.chain.consensus.Consensus;
 import org.alphadelta.node.chain.ledger.ChainLedger;
 import org.alphadelta.node.chain.monitor.Activity;
+import org.alphadelta.node.chain.monitor.ChainLag;
 import org.alphadelta.node.chain.monitor.ChainMonitor;
 import org.alphadelta.node.chain.monitor.ChainSummary;
-import org.alphadelta.node.chain.monitor.ChainTrouble;
 import org.alphadelta.node.chain.monitor.Freshness;
 import org.alphadelta.node.chain.monitor.FreshnessCheck;
 import org.alphadelta.node.chain.monitor.Liveness;
@@ -41,7 +41,7 @@ final class PairMonitor {
   private final RaisedWatermarks watermarks;
   private final Map<ChainKind, ChainMonitor> monitors = new EnumMap<>(ChainKind.class);
   private final Map<ChainKind, FreshnessCheck> checks = new EnumMap<>(ChainKind.class);
-  private final Map<ChainKind, ChainTrouble> troubles = new EnumMap<>(ChainKind.class);
+  private final Map<ChainKind, ChainLag> lags = new EnumMap<>(ChainKind.class);
   private final Map<ChainKind, Liveness> liveness = new EnumMap<>(ChainKind.class);
   private final Map<ChainKind, Freshness.State> held = new EnumMap<>(ChainKind.class);
   private final Map<ChainKind, Integer> rounds = new EnumMap<>(ChainKind.class);
@@ -91,7 +91,7 @@ final class PairMonitor {
             rules.state().isClosed() ? Liveness.IDLE : liveness.getOrDefault(kind, Liveness.IDLE),
             freshness(view, awaited, rules.hasEnded(kind)),
             clockAheadMillis(),
-            trouble(kind)),
+            lags.getOrDefault(kind, ChainLag.NONE)),
         environment.monotonicClock().millis());
   }
 
@@ -144,12 +144,8 @@ final class PairMonitor {
         .orElse(new Freshness(Freshness.State.DISPUTED, ageMillis));
   }
 
-  private ChainTrouble trouble(ChainKind kind) {
-    return troubles.getOrDefault(kind, ChainTrouble.NONE);
-  }
-
-  void onTroubleReport(ChainLedger.Reported now) {
-    troubles.put(now.kind(), trouble(now.kind()).with(now.report()));
+  void onLagReport(ChainLedger.Reported now) {
+    lags.put(now.kind(), now.lag());
   }
 
   /** The keys of chains that the node has left may have leaked, so their faults only stall them. */

@@ -22,14 +22,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.alphadelta.core.PublicText;
-import org.alphadelta.core.Stopping;
 import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.log.LogCode;
+import org.alphadelta.core.log.Upkeep;
+import org.alphadelta.core.log.UpkeepTask;
 import org.alphadelta.node.chain.ChainEnvironment;
 import org.alphadelta.node.chain.ledger.ChainLedger;
-import org.alphadelta.node.chain.monitor.ChainTrouble;
 import org.alphadelta.node.runtime.LocalMessage;
 import org.alphadelta.node.runtime.OpenStores;
 import org.alphadelta.node.runtime.WithTimers;
@@ -147,7 +147,7 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
   private final boolean prunes;
   private final SnapshotFiles files;
   private final FreeSpaceCheck room;
-  private final ActorRef<ChainLedger.Reported> reports;
+  private final Upkeep upkeep;
   private final CoordinatedShutdown shutdown;
   private final TimerScheduler<Command> timers;
   private final InheritedTrees inherited = new InheritedTrees();
@@ -177,37 +177,30 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
    * Creates the actor. It restarts after a failure, because a failed snapshot must not stop the
    * validator or prevent later snapshots.
    */
-  static Behavior<Command> create(
-      GenesisPairId pair,
-      ChainEnvironment environment,
-      ActorRef<ChainLedger.Reported> reports,
-      Alarm alarm) {
+  static Behavior<Command> create(GenesisPairId pair, ChainEnvironment environment, Alarm alarm) {
     return Behaviors.supervise(
             WithTimers.<Command>setup(
-                (context, timers) ->
-                    new SnapshotWriter(
-                        context, timers, environment, new Parent(pair, reports, alarm))))
+                (context, timers) -> new SnapshotWriter(context, timers, environment, pair, alarm)))
         .onFailure(SupervisorStrategy.restart());
   }
-
-  private record Parent(GenesisPairId pair, ActorRef<ChainLedger.Reported> reports, Alarm alarm) {}
 
   private SnapshotWriter(
       ActorContext<Command> context,
       TimerScheduler<Command> timers,
       ChainEnvironment environment,
-      Parent parent) {
+      GenesisPairId pair,
+      Alarm alarm) {
     super(context);
     this.timers = timers;
     this.inheritances = new InheritanceFiles(environment.node().disk(), environment.node().home());
     this.stores = environment.node().stores();
-    this.pair = parent.pair();
+    this.pair = pair;
     this.every = environment.settings().retention().snapshots();
     this.prunes = environment.settings().retention().blocks() > 0;
     this.files = new SnapshotFiles(environment.node().disk(), environment.node().home());
     this.room = new FreeSpaceCheck(environment.node().home().state(), SPARE_MIB);
-    this.reports = parent.reports();
-    this.alarm = parent.alarm();
+    this.upkeep = environment.node().upkeep();
+    this.alarm = alarm;
     alarm.heights = Map.of();
     this.shutdown = CoordinatedShutdown.get(context.getSystem());
     files
@@ -322,10 +315,10 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
       files.changes().write(head.chain(), view.store().changes(), view.store().splitProof());
       offeredChanges.put(head.kind(), last);
       unoffered.remove(head.kind());
+      upkeep.clear(UpkeepTask.VALIDATOR_CHANGES, head.chain());
     } catch (IllegalArgumentException | StoreDamage | DiskFailure unfinished) {
       unoffered.add(head.kind());
-      LogCode.STORAGE_SNAPSHOT_SKIPPED.log(
-          "cannot write the validator changes of {}: {}", head.chain(), unfinished.getMessage());
+      upkeep.reportFailure(UpkeepTask.VALIDATOR_CHANGES, head.chain(), unfinished);
     }
   }
 
@@ -355,11 +348,9 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
           }
         }
       }
+      upkeep.clear(UpkeepTask.INHERITANCE, tree.heir());
     } catch (Abandoned | IllegalArgumentException | DiskFailure unfinished) {
-      LogCode.STORAGE_INHERITANCE_POSTPONED.log(
-          "cannot write the accounts that {} inherits yet: {}",
-          tree.heir(),
-          unfinished.getMessage());
+      reportFailure(UpkeepTask.INHERITANCE, tree.heir(), unfinished);
       timers.startSingleTimer(
           List.of(tree.heir(), inheritance.isRequested()), inheritance, RETRY_DELAY);
     }
@@ -390,22 +381,15 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
             }
             files.replaceServed(pair, snapshot);
           });
-      reportOutcome(Optional.empty());
+      upkeep.clear(UpkeepTask.SNAPSHOT, files.trees().directory());
       LogCode.STORAGE_SNAPSHOT_WRITTEN.log(
           "snapshot written: alpha {}, delta {}", alpha.height(), delta.height());
     } catch (Abandoned
         | IllegalArgumentException
         | IllegalStateException
         | DiskFailure unfinished) {
-      reportOutcome(
-          Optional.of(
-              switch (unfinished) {
-                case Abandoned abandoned -> abandoned.reason;
-                case Stopping known -> known.kind();
-                default -> PublicText.of("an unexpected failure");
-              }));
-      LogCode.STORAGE_SNAPSHOT_SKIPPED.log(
-          "skipped the snapshot at alpha height {}: {}", alpha.height(), unfinished.getMessage());
+      // All pairs report one place, because a pair that has ended never tries again.
+      reportFailure(UpkeepTask.SNAPSHOT, files.trees().directory(), unfinished);
       files.deleteUnfinishedTrees(
           pair,
           Stream.of(alpha, delta)
@@ -415,10 +399,12 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
     }
   }
 
-  private void reportOutcome(Optional<PublicText> failure) {
-    reports.tell(
-        new ChainLedger.Reported(
-            ChainKind.ALPHA, new ChainTrouble.SnapshotEnded(failure.map(PublicText::toString))));
+  private void reportFailure(UpkeepTask task, Object place, RuntimeException failure) {
+    if (failure instanceof Abandoned abandoned) {
+      upkeep.reportFailure(task, place, abandoned.reason);
+    } else {
+      upkeep.reportFailure(task, place, failure);
+    }
   }
 
   private static StateSnapshot buildSnapshot(ChainLedger.View view) {

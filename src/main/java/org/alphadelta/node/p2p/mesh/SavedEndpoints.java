@@ -13,6 +13,8 @@ import java.util.concurrent.Executor;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.log.LogCode;
+import org.alphadelta.core.log.Upkeep;
+import org.alphadelta.core.log.UpkeepTask;
 import org.alphadelta.node.runtime.LocalMessage;
 import org.alphadelta.node.runtime.NodeEnvironment;
 import org.alphadelta.protocol.wire.SignedEndpoint;
@@ -39,9 +41,11 @@ final class SavedEndpoints {
   private final AddressBook book;
   private final ListFile file;
   private final Executor writer;
+  private final Upkeep upkeep;
   private final Map<PublicKey, List<SignedEndpoint>> saved = new TreeMap<>();
   private long dueMillis;
   private boolean changed;
+  private volatile boolean hasWriteFailed;
 
   /**
    * Reads the file, and puts the endpoints with valid signatures into the address book.
@@ -52,6 +56,7 @@ final class SavedEndpoints {
     this.book = book;
     this.file = new ListFile(node.disk(), node.home().endpoints());
     this.writer = writer;
+    this.upkeep = node.upkeep();
     this.dueMillis = nowMillis;
     read().stream().filter(signed -> signed.verify(node.verifier())).forEach(this::addIfNew);
     book.restore(Iterables.concat(saved.values()), nowMillis);
@@ -79,7 +84,7 @@ final class SavedEndpoints {
     for (SignedEndpoint signed : book.endpoints(book::isMemberOrPinnedGovernor, nowMillis)) {
       changed |= addIfNew(signed);
     }
-    if (changed && (nowMillis >= dueMillis || saved.size() > before)) {
+    if ((changed || hasWriteFailed) && (nowMillis >= dueMillis || saved.size() > before)) {
       changed = false;
       dueMillis = nowMillis + PAUSE_MILLIS;
       List<Bytes> values = encodeMostUseful();
@@ -129,12 +134,14 @@ final class SavedEndpoints {
   private void write(List<Bytes> values) {
     try {
       file.replace(values);
+      hasWriteFailed = false;
+      upkeep.clear(UpkeepTask.ADDRESSES, file.path());
     } catch (DiskFailure failure) {
       if (failure.isSyncFailure()) {
         throw failure;
       }
-      LogCode.PEER_ADDRESS_FILE.log(
-          "cannot save the validators' addresses: {}", failure.getMessage());
+      hasWriteFailed = true;
+      upkeep.reportFailure(UpkeepTask.ADDRESSES, file.path(), failure);
     }
   }
 }

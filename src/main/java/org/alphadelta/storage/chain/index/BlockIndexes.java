@@ -17,7 +17,10 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.PublicText;
 import org.alphadelta.core.log.LogCode;
+import org.alphadelta.core.log.Upkeep;
+import org.alphadelta.core.log.UpkeepTask;
 import org.alphadelta.protocol.ledger.AccountIndex;
 import org.alphadelta.protocol.ledger.BlockStore;
 import org.alphadelta.protocol.ledger.IndexUnavailable;
@@ -47,7 +50,7 @@ public final class BlockIndexes {
   /** The number of transactions at which a run in memory is full. It then takes about 1.5 MB. */
   static final int RUN_WEIGHT = 32_000;
 
-  /** After failed work, lookups start no more for this long. */
+  /** After failed work, lookups and new blocks start no more for this long. */
   private static final long RETRY_MILLIS = 10_000;
 
   /**
@@ -63,13 +66,14 @@ public final class BlockIndexes {
       BiFunction<Bytes, Integer, List<Bytes>> keys) {}
 
   /** How large runs in memory get, and where and by which clock the work on them runs. */
-  record Schedule(int runWeight, Executor background, MonotonicClock clock) {}
+  record Schedule(int runWeight, Executor background, MonotonicClock clock, Upkeep upkeep) {}
 
   private final Path directory;
   private final Source source;
   private final BlockStore store;
   private final MonotonicClock clock;
   private final Executor background;
+  private final Upkeep upkeep;
   private final DerivedIndex hashes;
   private final Optional<DerivedIndex> accounts;
   private final List<DerivedIndex> derived;
@@ -82,6 +86,7 @@ public final class BlockIndexes {
   private final AtomicBoolean isQueued = new AtomicBoolean();
 
   private volatile long retryAtMillis;
+  private volatile boolean hasFailed;
   private volatile boolean isClosed;
 
   BlockIndexes(Disk disk, Path directory, Source source, boolean byAccount, Schedule schedule) {
@@ -91,6 +96,7 @@ public final class BlockIndexes {
     this.clock = schedule.clock();
     this.retryAtMillis = clock.millis();
     this.background = schedule.background();
+    this.upkeep = schedule.upkeep();
     this.hashes =
         new DerivedIndex(
             new RunFolder(disk, directory.resolve(HASHES), BlockIndexes::logDamage),
@@ -109,7 +115,7 @@ public final class BlockIndexes {
                     schedule.runWeight()))
             : Optional.empty();
     this.derived = Stream.concat(Stream.of(hashes), accounts.stream()).toList();
-    this.prunedIds = new PrunedIds(disk, directory, PrunedIds.REMEMBERED, BlockIndexes::logLoss);
+    this.prunedIds = new PrunedIds(disk, directory, PrunedIds.REMEMBERED, this::reportLoss);
   }
 
   /** Creates the indexes of a store, and reads nothing yet. */
@@ -118,7 +124,8 @@ public final class BlockIndexes {
       CheckedRecords database,
       BlockStore store,
       LongFunction<BitSet> newAccounts,
-      Retention retention) {
+      Retention retention,
+      Upkeep upkeep) {
     return new BlockIndexes(
         disk,
         database.directory(),
@@ -131,7 +138,8 @@ public final class BlockIndexes {
         new Schedule(
             RUN_WEIGHT,
             work -> Thread.ofPlatform().daemon().name("block-index").start(work),
-            MonotonicClock.system()));
+            MonotonicClock.system(),
+            upkeep));
   }
 
   private static Stream<IndexEntry> hashEntriesOf(Block block) {
@@ -151,8 +159,8 @@ public final class BlockIndexes {
         "{}; the node indexes these blocks again", damage.getMessage());
   }
 
-  private static void logLoss(StoreDamage damage) {
-    LogCode.STORAGE_PRUNED_IDS_LOST.log("{}; see docs/monitoring/damage.md", damage.getMessage());
+  private void reportLoss(StoreDamage damage) {
+    upkeep.reportFailure(UpkeepTask.PRUNED_IDS, directory, damage);
   }
 
   /** Loads the indexes once the store can be read. It starts no thread. */
@@ -161,7 +169,7 @@ public final class BlockIndexes {
     Hash genesis = genesis().orElse(Hash.of(new byte[Hash.LENGTH]));
     prunedIds
         .openAndListLostRanges(genesis, store.prunedHeight())
-        .forEach(gap -> logLoss(PrunedIds.lostIdsError(directory, gap)));
+        .forEach(gap -> reportLoss(PrunedIds.lostIdsError(directory, gap)));
     derived.forEach(DerivedIndex::open);
   }
 
@@ -178,6 +186,10 @@ public final class BlockIndexes {
    * Adds the next blocks in memory. Call it after their commit, before the store's height rises.
    */
   public void add(List<Block> blocks) {
+    if (hasFailed && clock.millis() >= retryAtMillis) {
+      postponeIndexing();
+      startIndexing();
+    }
     for (Block block : blocks) {
       for (DerivedIndex index : derived) {
         if (index.add(block)) {
@@ -285,7 +297,8 @@ public final class BlockIndexes {
               buildAndMergeIndexes();
             } catch (RuntimeException e) {
               if (!isClosed) {
-                postponeIndexing(String.valueOf(e.getMessage()));
+                postponeIndexing();
+                upkeep.reportFailure(UpkeepTask.INDEXING, directory, e);
               }
             }
           });
@@ -311,16 +324,22 @@ public final class BlockIndexes {
         }
       }
       if (hasGaps()) {
-        postponeIndexing("it needs more free space");
-      } else if (hadGaps) {
+        postponeIndexing();
+        upkeep.reportFailure(
+            UpkeepTask.INDEXING, directory, PublicText.of("the disk has too little free space"));
+        return;
+      }
+      hasFailed = false;
+      upkeep.clear(UpkeepTask.INDEXING, directory);
+      if (hadGaps) {
         LogCode.STORAGE_INDEXED.log("{} has indexed its blocks", directory);
       }
     }
   }
 
-  private void postponeIndexing(String reason) {
+  private void postponeIndexing() {
     retryAtMillis = clock.millis() + RETRY_MILLIS;
-    LogCode.STORAGE_INDEXING_FAILED.log("{} stopped indexing its blocks: {}", directory, reason);
+    hasFailed = true;
   }
 
   private boolean hasGaps() {
@@ -345,6 +364,8 @@ public final class BlockIndexes {
   public void close() {
     isClosed = true;
     synchronized (working) {
+      upkeep.clear(UpkeepTask.INDEXING, directory);
+      upkeep.clear(UpkeepTask.PRUNED_IDS, directory);
       for (DerivedIndex index : derived) {
         try {
           index.sealInMemoryRun();

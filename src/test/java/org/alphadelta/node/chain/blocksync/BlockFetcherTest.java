@@ -18,8 +18,8 @@ import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.node.chain.ChainEnvironment;
 import org.alphadelta.node.chain.consensus.Consensus;
 import org.alphadelta.node.chain.ledger.ChainLedger;
+import org.alphadelta.node.chain.ledger.LagReports;
 import org.alphadelta.node.chain.ledger.StoredChain;
-import org.alphadelta.node.chain.ledger.TroubleProbe;
 import org.alphadelta.node.p2p.Peer;
 import org.alphadelta.node.p2p.PeerConnection;
 import org.alphadelta.node.runtime.ActorSystemRun;
@@ -79,8 +79,7 @@ class BlockFetcherTest extends ActorSystemTest {
         new StoredChain(PAIR.alpha(), head, store, new StoredAlphaView(origin, store));
     ActorRef<ChainLedger.Command> ledger =
         actors.kit.spawn(
-            ChainLedger.create(
-                environment, chain, TroubleProbe.withoutReports(actors, pair.getRef())));
+            ChainLedger.create(environment, chain, LagReports.filterOut(actors, pair.getRef())));
     TestProbe<Consensus.EvidenceFound> evidence = actors.probe();
     fetcher = actors.kit.spawn(BlockFetcher.create(environment, head, ledger, evidence.getRef()));
   }

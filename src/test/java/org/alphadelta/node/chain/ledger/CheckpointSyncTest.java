@@ -101,7 +101,7 @@ class CheckpointSyncTest extends ActorSystemTest {
             ChainLedger.create(
                 environment,
                 new StoredChain(PAIR.alpha(), head, store, alpha),
-                TroubleProbe.withoutReports(actors, pair.getRef())));
+                LagReports.filterOut(actors, pair.getRef())));
     pair.expectMessageClass(ChainLedger.Advanced.class);
     TestProbe<Consensus.EvidenceFound> evidence = actors.probe();
     fetcher = actors.kit.spawn(BlockFetcher.create(environment, head, ledger, evidence.getRef()));

@@ -189,11 +189,7 @@ class InheritedTreesTest {
         new ChainEnvironment(Pairs.observer(home, TARGET), Pairs.settings(Actors.v(1)));
     ActorRef<SnapshotWriter.Command> writer =
         actors.kit.spawn(
-            SnapshotWriter.create(
-                TARGET.id(),
-                environment,
-                actors.kit.system().ignoreRef(),
-                new SnapshotWriter.Alarm()));
+            SnapshotWriter.create(TARGET.id(), environment, new SnapshotWriter.Alarm()));
     writer.tell(new SnapshotWriter.Advanced(ALPHA, view));
     await()
         .pollInterval(Duration.ofMillis(10))

@@ -13,10 +13,11 @@ import java.util.concurrent.CompletableFuture;
 import org.alphadelta.Records;
 import org.alphadelta.chaos.engine.SimStore;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.log.Upkeep;
+import org.alphadelta.core.log.UpkeepTask;
 import org.alphadelta.node.chain.ChainEnvironment;
 import org.alphadelta.node.chain.ChainSettings;
 import org.alphadelta.node.chain.ledger.ChainLedger;
-import org.alphadelta.node.chain.ledger.TroubleProbe;
 import org.alphadelta.node.runtime.ActorSystemRun;
 import org.alphadelta.node.runtime.ActorSystemTest;
 import org.alphadelta.node.runtime.Pairs;
@@ -43,7 +44,7 @@ class SnapshotWriterTest extends ActorSystemTest {
   private final SimStore alpha = new SimStore();
   private final SimStore delta = new SimStore();
   private SnapshotFiles files;
-  private final TroubleProbe trouble = new TroubleProbe();
+  private Upkeep upkeep;
   private final SnapshotWriter.Alarm alarm = new SnapshotWriter.Alarm();
   private ActorRef<SnapshotWriter.Command> writer;
 
@@ -60,7 +61,8 @@ class SnapshotWriterTest extends ActorSystemTest {
     Retention retention = new Retention(1_000, 20, interval);
     ChainSettings settings = Records.with(Pairs.settings(Actors.v(1)), "retention", retention);
     ChainEnvironment environment = new ChainEnvironment(Pairs.observer(home, PAIR), settings);
-    writer = actors.kit.spawn(SnapshotWriter.create(PAIR.id(), environment, trouble.ref(), alarm));
+    upkeep = environment.node().upkeep();
+    writer = actors.kit.spawn(SnapshotWriter.create(PAIR.id(), environment, alarm));
   }
 
   private void alphaAdvanced() {
@@ -154,7 +156,10 @@ class SnapshotWriterTest extends ActorSystemTest {
   }
 
   private Optional<String> failure() {
-    return trouble.now().snapshotFailure();
+    return upkeep.failures().stream()
+        .filter(one -> one.task() == UpkeepTask.SNAPSHOT)
+        .map(one -> one.reason().toString())
+        .findAny();
   }
 
   /** Reports both heads again and again, because they are ignored during a snapshot. */

@@ -93,6 +93,18 @@ class SavedEndpointsTest {
   }
 
   @Test
+  void failedWriteIsReportedUntilItsRepetitionSucceeds() throws IOException {
+    Started started = new Started();
+    Path obstacle = Files.createFile(new HomeLayout(home).state());
+    started.learn(1, 10, 1, 0);
+    assertThat(started.node.upkeep().failures()).hasSize(1);
+
+    Files.delete(obstacle);
+    started.saved.saveIfDue(SavedEndpoints.PAUSE_MILLIS);
+    assertThat(started.node.upkeep().failures()).isEmpty();
+  }
+
+  @Test
   void endpointDatedInTheFutureGivesWay() {
     Started node = new Started();
     node.learn(1, 10, Long.MAX_VALUE, 0);

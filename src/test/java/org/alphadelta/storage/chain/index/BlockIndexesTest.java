@@ -28,6 +28,8 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Sha256;
+import org.alphadelta.core.log.Upkeep;
+import org.alphadelta.core.log.UpkeepTask;
 import org.alphadelta.node.runtime.Pairs;
 import org.alphadelta.protocol.governance.Actors;
 import org.alphadelta.protocol.ledger.AccountIndex;
@@ -68,6 +70,7 @@ class BlockIndexesTest {
   private BlockIndexes indexes = open();
 
   private static final class Chain {
+    final Upkeep upkeep = new Upkeep();
     List<Block> blocks = BLOCKS;
     volatile int height;
     volatile int pruned;
@@ -117,7 +120,7 @@ class BlockIndexesTest {
           directory,
           source,
           true,
-          new BlockIndexes.Schedule(27, background, () -> millis * 1_000_000));
+          new BlockIndexes.Schedule(27, background, () -> millis * 1_000_000, upkeep));
     }
   }
 
@@ -488,6 +491,22 @@ class BlockIndexesTest {
     chain.damaged = 0;
     chain.millis += 10_000;
     assertHeals();
+  }
+
+  @Test
+  void failedWorkIsReportedUntilALaterBlockRepeatsIt() {
+    disk.limitFreeSpace(0);
+    append(3);
+    work();
+    assertThat(chain.upkeep.failures())
+        .map(Upkeep.Failure::task)
+        .containsExactly(UpkeepTask.INDEXING);
+
+    disk.limitFreeSpace(Integer.MAX_VALUE);
+    chain.millis += 10_000;
+    append(1);
+    work();
+    assertThat(chain.upkeep.failures()).isEmpty();
   }
 
   @Test

@@ -194,7 +194,7 @@ class RetentionTest {
     }
     try (LevelBlockStore store = LevelBlockStore.open(directory, SHORT)) {
       CompletableFuture<Boolean> done = new CompletableFuture<>();
-      store.startPruningIfDue(() -> done.complete(true), done::completeExceptionally);
+      store.startMaintenance(() -> done.complete(true));
       done.join();
       assertThat(kept(store)).hasSizeLessThan((int) store.height() / 2).contains((long) ACTIVATION);
     }
