@@ -36,7 +36,6 @@ import org.alphadelta.node.home.StartCheck;
 import org.alphadelta.node.runtime.UpgradeProtocol;
 import org.alphadelta.operator.access.HomeFiles;
 import org.alphadelta.operator.access.RestartRule;
-import org.alphadelta.operator.access.OperatorErrors;
 import org.alphadelta.operator.access.ScratchFolder;
 import org.alphadelta.protocol.genesis.GenesisPair;
 import org.alphadelta.protocol.genesis.Pins;

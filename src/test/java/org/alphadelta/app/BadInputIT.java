@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.cli.Typed;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Sha256;
@@ -400,7 +401,7 @@ class BadInputIT {
               "/v1/node/status",
               a -> a.body().path("genesis").path("sentence").asText().equals("0 of 3 needed"));
       Adn.Outcome status = Adn.run("status", "--home", home.toString());
-      assertThat(status.exitCode()).isZero();
+      assertThat(status.exitCode()).isEqualTo(ExitCode.CANNOT_TELL);
       assertThat(status.out()).contains("unknown").contains("0 of 3 needed");
       assertThat(validator().get(node, "/readyz").status()).isEqualTo(503);
       assertThat(node.isAlive()).isTrue();

@@ -105,7 +105,7 @@ class PrivateDataIT {
       readPublicPort("without the disk and the signer");
       published.put("the export", adn("journal export"));
 
-      status = adn("status");
+      status = OperatorCommands.status(home.root());
       dump = dump();
       log = node.log();
 

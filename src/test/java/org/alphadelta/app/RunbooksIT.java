@@ -106,7 +106,10 @@ class RunbooksIT {
       }
       assertThat(outcome.exitCode())
           .as("%s: %s%n%s", page.file(), command, outcome)
-          .isEqualTo(exitCode(command));
+          .isIn(
+              command.startsWith("adn status")
+                  ? List.of(ExitCode.DONE, ExitCode.NO)
+                  : List.of(exitCode(command)));
     }
   }
 

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.alphadelta.core.ExitCode;
 import org.alphadelta.harness.Launch;
 import org.alphadelta.harness.SignerSetup;
 import org.alphadelta.harness.SystemCommand;
@@ -25,7 +26,8 @@ class StopSignalIT {
     try (SoleValidator sole = SoleValidator.found(directory)) {
       Adn.RunningNode node = sole.start(INFO);
       sendSignal("HUP", node.pid());
-      SoleValidator.command("status", "--home", sole.home().toString());
+      assertThat(Adn.run("status", "--home", sole.home().toString()).exitCode())
+          .isIn(ExitCode.DONE, ExitCode.CANNOT_TELL);
 
       sendSignal("TERM", node.pid());
 

@@ -62,7 +62,7 @@ class DoubleAttestationIT {
       await(() -> proofs(witness).equals(before) && attested(witness) == 4, witness);
       shows(witness, network.pair(), villain);
       assertThat(journaled(witness)).as("once").isEqualTo(1);
-      assertThat(OperatorCommands.run(List.of("status", "--home", witness.home().toString())))
+      assertThat(OperatorCommands.status(witness.home()))
           .containsPattern("evidence +1 against " + Pattern.quote(villain.label()));
       network.stop(network.members());
       assertThat(

@@ -23,6 +23,7 @@ import org.alphadelta.harness.OperatorCommands;
 import org.alphadelta.harness.Simulated;
 import org.alphadelta.harness.Waiting;
 import org.alphadelta.harness.WireClient;
+import org.alphadelta.node.api.json.Json;
 import org.alphadelta.protocol.consensus.message.BlockProposal;
 import org.alphadelta.protocol.consensus.message.ConsensusMessage;
 import org.alphadelta.protocol.consensus.message.SignedProposal;
@@ -150,10 +151,9 @@ class EvidenceIT {
   }
 
   private static void tells(LiveMember witness, LiveMember villain, String count) {
-    List<String> status = List.of("status", "--home", witness.home().toString());
-    assertThat(OperatorCommands.run(status))
+    assertThat(OperatorCommands.status(witness.home()))
         .containsPattern("evidence +" + count + " against " + Pattern.quote(villain.label()));
-    JsonNode json = OperatorCommands.json(status);
+    JsonNode json = Json.parse(OperatorCommands.status(witness.home(), "--output=json"));
     assertThat(json.path("evidence").asText()).isEqualTo(count);
     assertThat(json.path("offenders").get(0).asText()).isEqualTo(villain.address());
   }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.core.chain.ChainKind;
@@ -44,7 +43,7 @@ class StaleIT {
         two.send(new PeerMessage.UpgradeScheduled(77));
 
         assertThat(Waiting.until(PATIENCE, () -> stalePeers(node) == 1)).isTrue();
-        assertThat(OperatorCommands.run(List.of("status", "--home", node.home().toString())))
+        assertThat(OperatorCommands.status(node.home()))
             .containsPattern("height 77, .*STALE")
             .contains("3, STALE: 127.0.0.1");
       }

@@ -113,7 +113,7 @@ class StandstillIT {
     LiveMember first = network.members().getFirst();
     ProposedUpgrade upgrade = ProposedUpgrade.submit(network, TIMING);
     await("a needed vote", () -> condition(first, "vote-needed", upgrade.id()).isPresent());
-    assertThat(OperatorCommands.run(List.of("status", "--home", first.home().toString())))
+    assertThat(OperatorCommands.status(first.home()))
         .contains("disk-low", "docs/runbooks/full-disk.md", "adn proposal show " + upgrade.id());
     upgrade.vote(first, "no");
     await("the vote", () -> condition(first, "proposal-open", upgrade.id()).isPresent());
@@ -121,15 +121,16 @@ class StandstillIT {
   }
 
   private static void explains(LiveMember member, List<LiveMember> gone) {
-    List<String> explain =
-        List.of("journal", "explain", "stall", "--home", member.home().toString());
+    List<String> explain = List.of("journal", "explain", "--home", member.home().toString());
     String[] names = gone.stream().map(LiveMember::label).toArray(String[]::new);
     Awaitility.await()
         .atMost(PATIENCE)
         .pollInSameThread()
         .untilAsserted(
             () ->
-                assertThat(OperatorCommands.run(explain)).contains(names).contains("It ended at"));
+                assertThat(OperatorCommands.run(explain))
+                    .contains(names)
+                    .containsPattern(", for [^:]*: chain-stalled"));
   }
 
   private void reports(LiveNetwork network, LiveMember member, List<LiveMember> gone)

@@ -21,7 +21,7 @@ final class ConditionsPage {
       | `GET /v1/node/conditions`, `/v1/node/status`, `/readyz?verbose` | the same as JSON, with numbers and validators ([REST API](rest.md)) |
       | `/metrics` | the gauge `adn_condition`, which is 1 for each active code |
       | the log | a line at the start, with the next step, and a line at the end |
-      | the journal | an event at the start and at the end; `adn journal explain stall` and `adn journal explain conditions` explain them |
+      | the journal | an event at the start and at the end; `adn journal explain` tells the troubles among them as incidents |
 
       Act on a `critical` condition now, and on a `warning` before it does harm. An `info` is not a fault. Permanent facts, such as a
       committee that is too small to tolerate a fault, are not conditions; the status shows them in its other lines.

@@ -349,7 +349,7 @@ class GenesisCommandsTest {
     cli.type(line, pair, pins, home).exitsWith(0);
     cli.type(line, pair, theirs, home).isRefused(2, own.toString());
     assertThat(own).hasSameTextualContentAs(pins);
-    assertThat(cli.type("status --home %s", home).exitsWith(0).out()).contains("adn start");
+    assertThat(cli.type("status --home %s", home).exitsWith(5).out()).contains("adn start");
   }
 
   @Test

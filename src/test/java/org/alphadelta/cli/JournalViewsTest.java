@@ -7,12 +7,15 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.alphadelta.core.ValidatorId;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.journal.HashChain;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.NodeEvent;
 import org.alphadelta.journal.inspect.Histories;
 import org.alphadelta.journal.inspect.read.Timeline;
 import org.alphadelta.node.api.json.Json;
+import org.alphadelta.protocol.governance.Actors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -65,13 +68,8 @@ class JournalViewsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "node 1, 10, conditions",
-    "node 1, 10, missed",
-    "node 2, 80, stall",
-    "node 3, 90, stop"
-  })
-  void everyViewGivesAnEventTheSameTime(String id, long second, String topic) {
+  @CsvSource({"node 1, 10", "node 3, 90", "node 4, 30"})
+  void everyViewGivesAnEventTheSameTime(String id, long second) {
     String time = Timeline.formatTime(1_000 * second);
     String show = "show --since " + time + " --until " + time;
 
@@ -79,14 +77,20 @@ class JournalViewsTest {
     assertThat(query(show, "occurred")).containsExactly(time);
     assertThat(run("event " + id)).contains("\n" + time);
     assertThat(Json.parse(run("event -o json " + id)).path("occurred").asText()).isEqualTo(time);
-    assertThat(run("explain " + topic).lines().filter(line -> line.endsWith("[" + id + "]")))
-        .isNotEmpty()
-        .allMatch(line -> line.startsWith(time, line.indexOf("1970")));
+    assertThat(run("explain").lines().filter(line -> line.contains("[" + id)))
+        .singleElement()
+        .asString()
+        .contains(time.substring(time.indexOf('T') + 1));
   }
 
   @Test
   void showAndExplainPutAnotherNodesPauseBesideAStall() throws IOException {
     List<JournalRecord> frozen = new ArrayList<>();
+    append(
+        frozen,
+        1,
+        new NodeEvent.SignStateCreated(
+            Histories.PAIR.chain(ChainKind.ALPHA), new ValidatorId(Actors.v(2))));
     append(
         frozen,
         11,
@@ -99,7 +103,7 @@ class JournalViewsTest {
     assertThat(query(stall, "meanwhile").getFirst()).contains("No recorded observation");
     assertThat(run(stall + other)).contains("node-paused on two").doesNotContain("No recorded");
     assertThat(
-            Json.parse(run("explain missed -o json" + other))
+            Json.parse(run("explain -o json" + other))
                 .at("/incidents/0/observations")
                 .findValuesAsText("label"))
         .contains("chain-stalled", "node-paused");

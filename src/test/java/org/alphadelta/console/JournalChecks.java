@@ -57,7 +57,7 @@ final class JournalChecks implements PageChecks {
     tab.inspect("journal-event");
     explainTheUpgrade(scene, tab);
     tab.inspect("journal-explanation");
-    link(tab, "Missed").click();
+    link(tab, "Incidents").click();
     assertThat(
             tab.main().locator(".missed-lane").getByText(scene.movers().getLast().name()).first())
         .isVisible();
@@ -145,7 +145,7 @@ final class JournalChecks implements PageChecks {
               Pattern.compile("/v1/journal/missed"),
               route -> route.fulfill(new Route.FulfillOptions().setBody("{\"state\":\"running\"}")),
               new Page.RouteOptions().setTimes(1));
-      link(tab, "Missed").click();
+      link(tab, "Incidents").click();
       Locator marks = tab.main().locator("button[data-kind=missed]");
       Locator obstacles = tab.main().locator("button[data-kind=observed]");
       assertThat(marks).hasCount(2);

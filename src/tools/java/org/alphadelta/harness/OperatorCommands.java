@@ -3,6 +3,7 @@ package org.alphadelta.harness;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +31,11 @@ public final class OperatorCommands {
               .formatted(arguments, outcome.exitCode(), outcome.err() + outcome.out()));
     }
     return outcome.out();
+  }
+
+  /** Returns the output of {@code adn status}, whose exit code depends on the node's health. */
+  public static String status(Path home, String... options) {
+    return runForOutcome(Terminal.words("status --home %s %s", home, List.of(options))).out();
   }
 
   /** Runs a command (see {@link Terminal#words}), and returns whether its exit code is 0. */

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.Labeled;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Address;
@@ -17,8 +18,9 @@ import org.alphadelta.core.chain.ValidatorNames;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.Streams;
-import org.alphadelta.journal.inspect.explain.MissedStory;
+import org.alphadelta.journal.inspect.explain.IncidentStory;
 import org.alphadelta.journal.inspect.explain.Question;
+import org.alphadelta.journal.inspect.explain.Question.Topic;
 import org.alphadelta.journal.inspect.explain.Story;
 import org.alphadelta.node.api.json.JournalViewApi.MissedReportJson;
 import org.alphadelta.node.api.json.Json;
@@ -41,30 +43,27 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "explain",
     description =
-        "Explain in words what happened, and why. Ask what happened in an upgrade, to an upgrade proposal, in a validator change, to a validator, at "
-            + "a block height, when the node joined the network, or when it stopped. 'missed' lists missed heights and stalls with what the node observed meanwhile, and also joins several journals. 'stall' explains when and why chains stalled. 'conditions' explains every condition. 'evidence' names the validators that signed twice. The verdict comes first. Each "
-            + "sentence of the output cites the events that it is based on.",
+        "Explain in words what happened. Without a topic, tell all incidents: missed heights, stalls, stops and conditions, also from several journals. "
+            + "With a topic, tell what happened in an upgrade, to an upgrade proposal, in a validator change, to a validator, when the node joined the network, "
+            + "or at a block height. 'evidence' names the validators that signed twice. The verdict comes first, and the sentences cite their events.",
     footer = {
-      "  adn journal explain missed --since 12h --home node1",
-      "  adn journal explain missed --home node1 --file node1.jsonl",
+      "  adn journal explain --since 12h --home node1",
+      "  adn journal explain --home node1 --file node1.jsonl",
       "  adn journal explain upgrade --home node1",
       "  adn journal explain change --home node1",
       "  adn journal explain validator alice --home node1",
       "  adn journal explain join --home node1",
-      "  adn journal explain height 1200 --home node1",
-      "  adn journal explain stop --home node1",
-      "  adn journal explain stall --home node1",
-      "  adn journal explain conditions disk-low --home node1"
+      "  adn journal explain height 1200 --home node1"
     })
 final class JournalExplain extends AdnCommand {
   @Mixin private final JournalSources sources = new JournalSources();
 
   @Parameters(
       index = "0",
-      paramLabel =
-          "upgrade|proposal|change|validator|join|height|stop|missed|stall|evidence|conditions",
-      description = "Topic to explain.")
-  private Question.Topic topic = Question.Topic.UPGRADE;
+      arity = "0..1",
+      paramLabel = "upgrade|proposal|change|validator|join|height|evidence",
+      description = "Topic to explain (default: all incidents).")
+  private Optional<String> topicName = Optional.empty();
 
   @Parameters(
       index = "1",
@@ -73,21 +72,21 @@ final class JournalExplain extends AdnCommand {
       description =
           "The item to explain (default: the newest). For 'upgrade' and 'proposal', give "
               + "a proposal id or its prefix. For 'change', give a change id or its prefix. For 'validator', an address, a key or a configured name is required. For 'join', give Alpha's genesis hash or its "
-              + "prefix. For 'stop', give an event id such as 'node 7'. For 'height', a block "
-              + "height is required. For 'conditions', give a code (default: all).")
+              + "prefix. For 'height', a block "
+              + "height is required.")
   private List<String> words = new ArrayList<>();
 
   @Option(
       names = "--since",
       paramLabel = "TIME",
       description =
-          "For 'missed': leave out what ended before this time, such as 12h (ago) or yesterday.")
+          "Without a topic: leave out what ended before this time, such as 12h (ago) or yesterday.")
   private Optional<String> since = Optional.empty();
 
   @Option(
       names = "--until",
       paramLabel = "TIME",
-      description = "For 'missed': leave out what began after this time.")
+      description = "Without a topic: leave out what began after this time.")
   private Optional<String> until = Optional.empty();
 
   private List<FollowedJournal> journals = List.of();
@@ -100,10 +99,11 @@ final class JournalExplain extends AdnCommand {
 
   @Override
   protected int run() {
+    Optional<Topic> topic = topicName.map(JournalExplain::parseTopic);
     List<JournalSource> given = sources.list(context());
-    if (given.size() > 1 && topic != Question.Topic.MISSED) {
+    if (topic.isPresent() && given.size() > 1) {
       throw OperatorError.usage(
-          "Only the topic 'missed' joins several journals. Give exactly one of --home, --node and --file, without --cluster.");
+          "A topic is explained from one journal. Give exactly one of --home, --node and --file, without --cluster.");
     }
     List<String> notes = new ArrayList<>();
     journals =
@@ -123,7 +123,8 @@ final class JournalExplain extends AdnCommand {
                     Json.mapList(journals, FollowedJournal::validatorNames)));
     int exitCode = ExitCode.DONE;
     try {
-      printAnswer(given.getFirst().home());
+      Optional<Path> home = given.getFirst().home();
+      topic.ifPresentOrElse(asked -> printAnswer(asked, home), () -> printIncidents(home));
     } finally {
       // Report damage even if the command failed, because it may explain a missing event.
       progress().erase();
@@ -135,27 +136,38 @@ final class JournalExplain extends AdnCommand {
     return exitCode;
   }
 
+  private static Topic parseTopic(String name) {
+    if (Topic.isToldAsIncidents(name)) {
+      throw OperatorError.usage(
+          "The topic '"
+              + name
+              + "' is gone. Run 'adn journal explain' without a topic, which tells all incidents.");
+    }
+    String known = String.join(", ", Json.mapList(List.of(Topic.values()), Topic::label));
+    return Labeled.of(Topic.class, name)
+        .orElseThrow(
+            () ->
+                OperatorError.usage(
+                    "There is no topic '"
+                        + name
+                        + "'. Give none for all incidents, or one of: "
+                        + known
+                        + "."));
+  }
+
   private boolean hasSiblings(Path home) {
     return !ConfigLoader.readOneOrDefault(
             new HomeLayout(home), context().shell().environment(), ClusterKeys.ADDRESSES)
         .isEmpty();
   }
 
-  private void printAnswer(Optional<Path> directory) {
+  private void printAnswer(Topic topic, Optional<Path> directory) {
     Optional<String> id = words.isEmpty() ? Optional.empty() : Optional.of(String.join(" ", words));
     Question question =
-        new Question(topic, topic == Question.Topic.VALIDATOR ? id.map(this::resolveKeyHex) : id);
-    if (topic == Question.Topic.MISSED) {
-      printMissedHeightIncidents();
-      if (journals.size() == 1 && directory.filter(this::hasSiblings).isPresent()) {
-        printNote(
-            "note: the other machines may have recorded further missed heights. Add --cluster.");
-      }
-      return;
-    }
+        new Question(topic, topic == Topic.VALIDATOR ? id.map(this::resolveKeyHex) : id);
     if (since.isPresent() || until.isPresent()) {
       throw OperatorError.usage(
-          "Only the topic 'missed' takes --since and --until. Leave them out, or use 'adn journal show'.");
+          "A topic takes neither --since nor --until. Leave them out, or use 'adn journal show'.");
     }
     Journal journal = journals.getFirst().journalWithContinuityCheck(progress());
     EventCodecs codecs = journals.getFirst().networkAwareCodecs();
@@ -169,12 +181,12 @@ final class JournalExplain extends AdnCommand {
     }
     if (story.sentences().isEmpty()) {
       String answer =
-          topic == Question.Topic.EVIDENCE
+          topic == Topic.EVIDENCE
               ? "The journal records no double signing"
               : "The journal has no events for "
                   + topic.label()
                   + id.map(text -> " " + text).orElse("");
-      throw OperatorError.no(answer + ". " + suggestOtherJournal(home));
+      throw OperatorError.no(answer + ". " + suggestOtherJournal(topic, home));
     }
     List<Story.Sentence> cited = story.sentences();
     record Sentence(String text, List<String> events) {}
@@ -184,7 +196,7 @@ final class JournalExplain extends AdnCommand {
     print(Json.mapList(cited, Story.Sentence::toString), Map.of("sentences", sentences));
   }
 
-  private String suggestOtherJournal(Optional<HomeLayout> home) {
+  private String suggestOtherJournal(Topic topic, Optional<HomeLayout> home) {
     Optional<HomeLayout> archive =
         home.map(HomeLayout::archive).filter(old -> Files.isDirectory(old.journal()));
     if (archive.isPresent()) {
@@ -193,12 +205,12 @@ final class JournalExplain extends AdnCommand {
           + "/";
     }
     return "'adn journal explain join' shows where the journal begins."
-        + (home.isEmpty() && topic == Question.Topic.UPGRADE
+        + (home.isEmpty() && topic == Topic.UPGRADE
             ? " After a handover to mainnet, the earlier journal is in archive/ in the node's home."
             : "");
   }
 
-  private void printMissedHeightIncidents() {
+  private void printIncidents(Optional<Path> home) {
     long from =
         since.map(text -> TypedTime.parseFromNow("--since", text, this::printNote)).orElse(0L);
     long to =
@@ -211,11 +223,13 @@ final class JournalExplain extends AdnCommand {
     if (journals.size() == 1) {
       journals.getFirst().journal().ifPresent(one -> one.requireStream(Streams.NODE));
     }
-    MissedStory story =
+    IncidentStory story =
         FollowedJournal.readIncidents(journals, Long.MAX_VALUE, progress()).limitToPeriod(from, to);
-    print(
-        Json.mapList(story.toStory().sentences(), Story.Sentence::toString),
-        MissedReportJson.of(story, Integer.MAX_VALUE));
+    print(story.toText(), MissedReportJson.of(story, Integer.MAX_VALUE));
+    if (journals.size() == 1 && home.filter(this::hasSiblings).isPresent()) {
+      printNote(
+          "note: the other machines may have recorded further missed heights. Add --cluster.");
+    }
   }
 
   /** Returns the key of the validator with this address or name, or else the text itself. */

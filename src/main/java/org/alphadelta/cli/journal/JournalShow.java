@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.OutputFormat;
@@ -27,8 +28,7 @@ import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.ValidatorNames;
 import org.alphadelta.core.condition.Severity;
 import org.alphadelta.journal.JournalRecord;
-import org.alphadelta.journal.inspect.explain.Incident;
-import org.alphadelta.journal.inspect.explain.MissedStory;
+import org.alphadelta.journal.inspect.explain.IncidentStory;
 import org.alphadelta.journal.inspect.read.EventFilter;
 import org.alphadelta.journal.inspect.read.MergedTimeline;
 import org.alphadelta.journal.inspect.read.MergedTimeline.Copy;
@@ -115,7 +115,7 @@ final class JournalShow extends AdnCommand {
   private Consumer<String> notes = this::printNote;
 
   /** Read when the first line of a gap needs them, and again after each poll. */
-  private Optional<Map<Hash, Incident>> incidents = Optional.empty();
+  private Optional<Map<Hash, Supplier<String>>> incidents = Optional.empty();
 
   private long shown;
   private boolean hasOmittedAudit;
@@ -326,7 +326,7 @@ final class JournalShow extends AdnCommand {
     return json.toString();
   }
 
-  /** For missed heights or a stall, returns what the nodes observed during that incident. */
+  /** For missed heights or a stall, returns what the nodes observed at that time. */
   private Optional<String> describeConcurrentObservations(Line line) {
     Optional<JournalRecord> gap =
         line.firstCopy()
@@ -334,16 +334,16 @@ final class JournalShow extends AdnCommand {
             .asRecord()
             .filter(
                 record ->
-                    MissedStory.isMissOrStallEvent(
+                    IncidentStory.isMissOrStallEvent(
                         line.firstCopy().origin().codecs().decode(record)));
     if (gap.isPresent() && incidents.isEmpty()) {
-      long maxEvents = follow || last.isPresent() ? MissedStory.RECENT_EVENTS : Long.MAX_VALUE;
+      long maxEvents = follow || last.isPresent() ? IncidentStory.RECENT_EVENTS : Long.MAX_VALUE;
       incidents =
           Optional.of(
               FollowedJournal.readIncidents(journals, maxEvents, progress()).indexByRecord());
     }
     return gap.map(record -> incidents.orElseThrow().get(record.link()))
-        .map(Incident::describeConcurrentObservations)
+        .map(Supplier::get)
         .filter(text -> !text.isEmpty());
   }
 

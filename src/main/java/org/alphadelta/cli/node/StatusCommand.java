@@ -18,6 +18,7 @@ import org.alphadelta.cli.Table;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.core.condition.Severity;
 import org.alphadelta.node.api.json.NodeApi.ConditionJson;
 import org.alphadelta.node.api.json.NodeApi.StatusJson;
 import org.alphadelta.node.config.BuildInfo;
@@ -47,7 +48,8 @@ import picocli.CommandLine.Option;
 @Command(
     name = "status",
     description =
-        "Show the status of a node: what is wrong and what to do, its chains, peers and upgrades.",
+        "Show the status of a node: what is wrong and what to do, its chains, peers and upgrades. "
+            + "Exits with 3 if a condition is critical, with 4 if the node runs no chains yet, and with 5 if it is stopped or does not answer.",
     footer = {"  adn status --home node1", "  adn status --node http://127.0.0.1:4180 --watch"})
 public final class StatusCommand extends AdnCommand {
 
@@ -69,22 +71,31 @@ public final class StatusCommand extends AdnCommand {
     home.ifPresent(own -> setNameSource(() -> NameLookup.askNodeOrReadHome(new HomeLayout(own))));
     String path = nodeOption.home().isPresent() ? "/v1/admin/status" : "/v1/node/status";
     AtomicBoolean first = new AtomicBoolean(true);
-    Watch.pollAndPrintChanges(
-        status -> !watch,
-        () -> node.get(path, StatusJson.class),
-        StatusText::of,
-        status -> {
-          if (!first.getAndSet(false) && format() == OutputFormat.TEXT) {
-            shell().out().println();
-          }
-          print(
-              StatusText.of(status),
-              format() == OutputFormat.JSON
-                  ? JsonShape.mergeWithNullDefaults(
-                      StatusJson.class, status, homeJsonFields(home.map(HomeLayout::new)))
-                  : status);
-        });
-    return ExitCode.DONE;
+    StatusJson last =
+        Watch.pollAndPrintChanges(
+            status -> !watch,
+            () -> node.get(path, StatusJson.class),
+            StatusText::of,
+            status -> {
+              if (!first.getAndSet(false) && format() == OutputFormat.TEXT) {
+                shell().out().println();
+              }
+              print(
+                  StatusText.of(status),
+                  format() == OutputFormat.JSON
+                      ? JsonShape.mergeWithNullDefaults(
+                          StatusJson.class, status, homeJsonFields(home.map(HomeLayout::new)))
+                      : status);
+            });
+    return exitCodeOf(last);
+  }
+
+  private static int exitCodeOf(StatusJson status) {
+    if (status.conditions().stream()
+        .anyMatch(one -> one.severity().equals(Severity.CRITICAL.label()))) {
+      return ExitCode.NO;
+    }
+    return status.chains().isEmpty() ? ExitCode.CANNOT_TELL : ExitCode.DONE;
   }
 
   /** Returns the keys that only a home can fill: its path, and the directory of its chains. */
@@ -136,7 +147,7 @@ public final class StatusCommand extends AdnCommand {
             StatusJson.class,
             new Report(network, phase, conditions),
             homeJsonFields(Optional.of(home))));
-    return ExitCode.DONE;
+    return ExitCode.UNREACHABLE;
   }
 
   private static String describeMissingChains(HomeLayout home) {

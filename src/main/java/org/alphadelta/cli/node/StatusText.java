@@ -134,7 +134,7 @@ final class StatusText {
     int absent = chain.liveness().notSigning().size();
     return "committee of "
         + chain.committeeSize()
-        + (absent == 0 ? "" : " (" + absent + " not signing)")
+        + (absent == 0 ? "" : " (no votes from " + absent + ")")
         + " tolerates "
         + chain.tolerates();
   }

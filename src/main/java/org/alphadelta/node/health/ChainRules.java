@@ -109,7 +109,7 @@ final class ChainRules {
             .with("not_voting", now.notVoting().size())
             .with("needed", Quorum.agreementNeeded(now.committee()))
             .with("committee", now.committee())
-            .withValidators(own.isPresent() ? List.of() : absentValidators(now)));
+            .withValidators(own.isPresent() ? List.of() : now.notSigning()));
   }
 
   private static Condition blocksPrunedCondition(HealthSnapshot facts, Chain chain) {
@@ -161,16 +161,10 @@ final class ChainRules {
       text.append("; they have not agreed on a block in ").append(chain.round() + 1);
       text.append(" rounds");
     }
-    if (!blamableValidators(facts, chain).equals(absentValidators(now))) {
+    if (!blamableValidators(facts, chain).equals(now.notSigning())) {
       text.append("; this node's own links may be the reason");
     }
     return text.toString();
-  }
-
-  static List<PublicKey> absentValidators(Liveness now) {
-    return Stream.concat(
-            now.missing().stream().map(Liveness.Missing::validator), now.notVoting().stream())
-        .toList();
   }
 
   /** One fault of this node is more likely than a fault of each of several others. */
@@ -179,7 +173,7 @@ final class ChainRules {
         chain.committee().keys().stream()
             .filter(key -> !facts.self().equals(Optional.of(key)))
             .toList();
-    return others.size() > 1 && absentValidators(chain.liveness()).containsAll(others);
+    return others.size() > 1 && chain.liveness().notSigning().containsAll(others);
   }
 
   /** A node that does not vote may never have had a connection to a working validator. */
@@ -188,7 +182,7 @@ final class ChainRules {
       return List.of();
     }
     Liveness now = chain.liveness();
-    return absentValidators(now).stream()
+    return now.notSigning().stream()
         .filter(
             key ->
                 chain.signing().isPresent()

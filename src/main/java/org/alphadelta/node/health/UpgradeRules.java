@@ -135,7 +135,7 @@ final class UpgradeRules {
   }
 
   private static String describeMissingVoters(HealthSnapshot facts, Liveness liveness) {
-    List<PublicKey> keys = ChainRules.absentValidators(liveness);
+    List<PublicKey> keys = liveness.notSigning();
     return keys.isEmpty()
         ? ""
         : ", on which this node lacks the votes of " + ConditionRules.formatAddresses(facts, keys);

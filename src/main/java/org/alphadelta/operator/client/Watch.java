@@ -22,10 +22,10 @@ public final class Watch {
   private Watch() {}
 
   /**
-   * Polls a node until a response satisfies {@code last}. A response is printed only if it differs
-   * from the previous one in the part that {@code watched} extracts.
+   * Polls a node until a response satisfies {@code last}, and returns it. A response is printed
+   * only if it differs from the previous one in the part that {@code watched} extracts.
    */
-  public static <T> void pollAndPrintChanges(
+  public static <T> T pollAndPrintChanges(
       Predicate<T> last, Request<T> request, Function<T, List<?>> watched, Consumer<T> print)
       throws IOException, InterruptedException {
     List<?> shown = List.of();
@@ -37,7 +37,7 @@ public final class Watch {
         shown = now;
       }
       if (last.test(json)) {
-        return;
+        return json;
       }
       Thread.sleep(INTERVAL);
       json = retryWhileNotReady(request);

@@ -26,7 +26,7 @@ import org.alphadelta.journal.Bookmark;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.JournalRecord;
-import org.alphadelta.journal.inspect.explain.MissedStory;
+import org.alphadelta.journal.inspect.explain.IncidentStory;
 import org.alphadelta.journal.inspect.explain.ObservedJournal;
 import org.alphadelta.journal.inspect.explain.Story;
 import org.alphadelta.journal.inspect.read.MergedTimeline.Copy;
@@ -216,7 +216,7 @@ public final class FollowedJournal {
    * Joins the incidents in the last {@code maxEvents} of each stream. The missed heights of a
    * journal that fails count as unknown.
    */
-  public static MissedStory readIncidents(
+  public static IncidentStory readIncidents(
       List<FollowedJournal> journals, long maxEvents, ProgressDisplay progress) {
     List<ObservedJournal> read = new ArrayList<>();
     for (FollowedJournal one : journals) {
@@ -232,7 +232,7 @@ public final class FollowedJournal {
               .orElseGet(
                   () -> ObservedJournal.read(name, RecordSource.of(List.of()), one.codecs, 0)));
     }
-    return MissedStory.of(read);
+    return IncidentStory.of(read);
   }
 
   /** Chooses where to begin in some streams. */

@@ -2,8 +2,8 @@
 //   #/journal?stream=&type=&subject=&text=&since=&until=   the events, newest first
 //            &severity=&origin=
 //   #/journal/STREAM/SEQUENCE                              one event
-//   #/journal/missed?hours=&until=                         `adn journal explain missed`
-//   #/journal/explain/TOPIC?id=                            `adn journal explain`
+//   #/journal/missed?hours=&until=                         `adn journal explain`
+//   #/journal/explain/TOPIC?id=                            `adn journal explain TOPIC`
 //   #/journal/verify                                       `adn journal verify`
 import { stylesheet } from '../ui.js';
 import { openEvent } from './journal/event.js';

@@ -130,7 +130,7 @@ function committee({ committee_size: size, tolerates, liveness }) {
   const faults = tolerates === 'none' ? 'no fault' : format.count(tolerates, 'fault');
   const absent = liveness.not_signing.length;
   return html`<a href=${href(['validators'])}>${format.count(size, 'validator')}</a>,
-    tolerates ${faults} ${absent ? badge(`${absent} not signing`, 'warning') : nothing}`;
+    tolerates ${faults} ${absent ? badge(`no votes from ${absent}`, 'warning') : nothing}`;
 }
 
 function conditionsCard(conditions) {

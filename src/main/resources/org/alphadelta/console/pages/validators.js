@@ -61,7 +61,7 @@ function committee(chain) {
   const faults = tolerates === 'none' ? 'no fault' : format.count(tolerates, 'fault');
   const absent = chain.liveness.not_signing.length;
   return `The committee has ${format.count(size, 'validator')} and tolerates ${faults}. `
-    + (absent ? `That allows for ${absent} not signing. ` : '')
+    + (absent ? `This node has no votes from ${absent} of them. ` : '')
     + format.governors(bound, size);
 }
 
@@ -75,11 +75,11 @@ function misses({ blocks, validators }) {
   return `No miss was seen in ${span}.`;
 }
 
-function stall({ idle_seconds: idleSeconds, missing }) {
-  const silent = html`This node hears nothing from
-    ${missing.map(({ validator }, index) => html`${index ? ', ' : ''}${account(validator)}`)}.`;
+function stall({ idle_seconds: idleSeconds, not_signing: absent }) {
+  const silent = html`This node has no votes from
+    ${absent.map((validator, index) => html`${index ? ', ' : ''}${account(validator)}`)}.`;
   return notice('bad', html`No block has come for ${format.duration(1000 * idleSeconds)}.
-    ${missing.length ? silent : nothing}`);
+    ${absent.length ? silent : nothing}`);
 }
 
 function offences(evidence) {

@@ -181,7 +181,9 @@ class LostDiskIT {
             .replace("10.0.0.2:4180", "127.0.0.1:" + other.restPort());
     Adn.Outcome outcome = Adn.run(Runbook.arguments(line));
     System.out.println("$ " + command + "\n" + outcome.out());
-    assertThat(outcome.exitCode()).as(line + "\n" + outcome.err()).isZero();
+    assertThat(outcome.exitCode())
+        .as(line + "\n" + outcome.err())
+        .isEqualTo(command.startsWith("adn status") ? ExitCode.NO : ExitCode.DONE);
     return outcome.out();
   }
 

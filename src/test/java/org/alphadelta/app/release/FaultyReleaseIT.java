@@ -11,9 +11,11 @@ import java.util.regex.Pattern;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.app.Mainnet;
 import org.alphadelta.app.Runbook;
+import org.alphadelta.cli.Cli;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.harness.LiveMember;
+import org.alphadelta.node.config.BuildInfo;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -54,7 +56,10 @@ class FaultyReleaseIT {
       assertThat(mainnet.network().log(v1)).content().contains("wrong-state-root");
       for (String command : RUNBOOK.commands()) {
         if (command.matches("adn (signer )?status .*")) {
-          Mainnet.adn(Runbook.arguments(command.replace("node1", v1.home().toString())));
+          new Cli()
+              .build(BuildInfo.Kind.MAINNET)
+              .run((Object[]) Runbook.arguments(command.replace("node1", v1.home().toString())))
+              .exitsWith(command.startsWith("adn status") ? ExitCode.NO : ExitCode.DONE);
         }
       }
       mainnet.start(v2, fixed);

@@ -220,10 +220,12 @@ class HomeCommandsTest {
   void statusOfAStoppedNodeReadsItsHome() throws Exception {
     Path home = home();
 
-    assertThat(cli.run("status", "--home", home).out()).contains("stopped", "none yet");
+    assertThat(cli.run("status", "--home", home).exitsWith(5).out())
+        .contains("stopped", "none yet");
     try (HomeLock lock = ((HomeLock.Taken) HomeLock.tryAcquire(new HomeLayout(home))).lock()) {
       assertThat(lock).isNotNull();
-      assertThat(cli.run("status", "--home", home).out()).contains("starting or offline work");
+      assertThat(cli.run("status", "--home", home).exitsWith(5).out())
+          .contains("starting or offline work");
     }
   }
 

@@ -16,6 +16,7 @@ import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.Memory;
 import org.alphadelta.harness.OperatorCommands;
 import org.alphadelta.harness.Waiting;
+import org.alphadelta.node.api.json.Json;
 import org.alphadelta.node.api.json.NodeApi.ChainStatusJson;
 import org.alphadelta.node.api.json.NodeApi.StatusJson;
 
@@ -144,7 +145,9 @@ final class FloodMeter implements ToLongFunction<ChainKind> {
         problems.add("/readyz of " + victim.name() + " did not respond with status 200");
       }
       long half = System.nanoTime();
-      if (!OperatorCommands.succeeds("status --home %s -o json", victim.home())) {
+      if (Json.parse(OperatorCommands.status(victim.home(), "--output=json"))
+          .path("chains")
+          .isEmpty()) {
         problems.add("adn status of " + victim.name() + " failed");
       }
       slowest = Math.max(slowest, Math.max(half - begin, System.nanoTime() - half));

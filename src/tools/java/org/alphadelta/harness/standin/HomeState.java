@@ -25,7 +25,6 @@ import org.alphadelta.storage.chain.snapshot.StateFiles;
 import org.alphadelta.storage.disk.FileDisk;
 import org.alphadelta.storage.disk.HomeLayout;
 import org.alphadelta.storage.disk.HomeVolumes;
-import org.alphadelta.storage.disk.ReadOnlyDisk;
 import org.alphadelta.storage.disk.Volumes;
 
 /**

@@ -85,14 +85,6 @@ class GoldenStoriesTest {
         "joined",
         JournalBook.upgraded(),
         (source, codecs) -> NodeStories.explainJoin(Optional.empty(), source, codecs));
-    tell(
-        "stopped",
-        JournalBook.handedOver(),
-        (source, codecs) -> NodeStories.explainStop(Optional.empty(), source, codecs));
-    tell(
-        "killed",
-        JournalBook.stayed(),
-        (source, codecs) -> NodeStories.explainStop(Optional.empty(), source, codecs));
     StringBuilder all = new StringBuilder();
     stories.forEach((title, story) -> all.append("# " + title + "\n" + story + "\n\n"));
     if (Boolean.getBoolean("adn.docs.write")) {

@@ -1,154 +1,261 @@
 package org.alphadelta.journal.inspect.explain;
 
+import com.google.common.collect.Range;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.alphadelta.core.Durations;
-import org.alphadelta.core.Hash;
 import org.alphadelta.core.Labeled;
 import org.alphadelta.core.chain.Address;
-import org.alphadelta.core.chain.ChainId;
-import org.alphadelta.journal.EventId;
+import org.alphadelta.core.condition.Condition;
+import org.alphadelta.core.condition.ConditionCode;
+import org.alphadelta.journal.inspect.explain.Observation.Role;
 import org.alphadelta.journal.inspect.read.Timeline;
 
 /**
- * A gap or an interruption, with what the nodes have observed at that time.
+ * Observations whose times overlap, and how they are told. None of them need be another's cause.
  *
- * @param origin the name of the journal that {@code sentence} cites; empty if only one is read
- * @param validator by its first key; present if there are {@code heights}
- * @param links the hashes of the records that report the gap, in any journal
+ * @param observations in the order of their beginnings
+ * @param lasting the obstacles that an earlier incident has told, and that had not ended
+ * @param unexplained the parts of its gaps at which no obstacle to voting is recorded
  */
 public record Incident(
-    Kind kind,
-    String origin,
-    TimeSpan span,
-    Optional<Address> validator,
-    List<Heights> heights,
-    Story.Sentence sentence,
-    Set<Hash> links,
-    Meanwhile meanwhile) {
+    List<Observation> observations, List<Observation> lasting, List<TimeSpan> unexplained) {
+  /** So many lines fit on a screen. */
+  private static final int MAX_LINES = 16;
+
+  /** An incident has the first of these kinds for which it has an observation. */
   public enum Kind implements Labeled {
-    /** The journal's own validator did not vote. */
+    /** A journal's own validator did not vote. */
     MISSED,
     /** No block arrived. */
     STALLED,
-    /** A fault that overlaps no recorded gap. */
-    INTERRUPTED,
-    /** The journal cannot know what was missed. */
-    UNRECORDED,
     /** A node saw no vote of another validator. */
-    ABSENT
-  }
+    ABSENT,
+    /** The journal cannot know what happened. */
+    UNRECORDED,
+    /** Any other trouble. */
+    INTERRUPTED;
 
-  /**
-   * The {@code missed} heights of a range.
-   *
-   * @param guess the cause that an old journal has stored for the first of them
-   */
-  public record Heights(ChainId chain, long first, long last, long missed, Optional<String> guess) {
-    Heights plus(Heights other) {
-      return new Heights(
-          chain,
-          Math.min(first, other.first),
-          Math.max(last, other.last),
-          missed + other.missed,
-          guess);
-    }
-
-    String text() {
-      return chain.kind().label()
-          + " g"
-          + chain.generation()
-          + " "
-          + first
-          + (last == first ? "" : " to " + last)
-          + (missed == last - first + 1 ? "" : " (" + missed + " of them)");
+    static Kind of(Observation one) {
+      return one.is(Observation.STALLED)
+          ? STALLED
+          : Labeled.of(Kind.class, one.label()).orElse(INTERRUPTED);
     }
   }
 
-  /**
-   * The observations that overlap an incident. They need not be its causes.
-   *
-   * @param observations in the order of their beginnings
-   * @param omitted the number of further observations
-   * @param unexplained the parts of a gap at which no obstacle to voting is recorded
-   */
-  public record Meanwhile(List<Observation> observations, int omitted, List<TimeSpan> unexplained) {
-    static final Meanwhile NOTHING = new Meanwhile(List.of(), 0, List.of());
+  /** One thing that happened, with its reports from both chains and from all nodes. */
+  public record Line(List<Observation> reports) {
+    /** Returns the report that names the most validators, and Alpha's before Delta's. */
+    public Observation best() {
+      return Collections.min(
+          reports,
+          Comparator.comparingInt((Observation one) -> -one.validators().size())
+              .thenComparing(Observation::subject));
+    }
+
+    public TimeSpan span() {
+      return reports.stream().map(Observation::span).reduce(TimeSpan::extendTo).orElseThrow();
+    }
+
+    /** The sentence cites the journal that it names first. */
+    public Story.Sentence sentence() {
+      Observation best = best();
+      String places =
+          joinDistinct(Stream.concat(Stream.of(best), reports.stream()), Observation::origin);
+      String otherChain =
+          joinDistinct(
+              reports.stream()
+                  .map(Observation::subject)
+                  .filter(other -> !other.equals(best.subject())),
+              other -> other);
+      return new Story.Sentence(
+          (best.is(Observation.UNCLEAN_STOP)
+                  ? "After " + Timeline.formatTime(span().fromMillis())
+                  : span())
+              + (places.isEmpty() ? "" : ", on " + places)
+              + ": "
+              + best.text()
+              + (otherChain.isEmpty() ? "" : " Likewise " + otherChain + "."),
+          reports.stream()
+              .filter(one -> one.origin().equals(best.origin()))
+              .flatMap(one -> one.events().stream())
+              .distinct()
+              .toList());
+    }
+
+    /** A stall begins with the last block, so one that began at another time is another stall. */
+    private boolean accepts(Observation other) {
+      TimeSpan own = reports.getFirst().span();
+      return other.is(Observation.STALLED)
+          ? TimeSpan.at(own.fromMillis()).isNear(TimeSpan.at(other.span().fromMillis()))
+          : own.range().isConnected(other.span().range());
+    }
   }
 
-  static Incident of(
-      Kind kind, String origin, TimeSpan span, String text, List<EventId> events, Set<Hash> links) {
-    return new Incident(
-        kind,
-        origin,
-        span,
-        Optional.empty(),
-        List.of(),
-        new Story.Sentence(span + ": " + text, events),
-        links,
-        Meanwhile.NOTHING);
+  static Incident of(Observation alone) {
+    return new Incident(List.of(alone), List.of(), List.of());
   }
 
-  static Incident ofUnrecordedPeriod(
-      String origin, TimeSpan span, String why, List<EventId> events) {
-    return of(
-        Kind.UNRECORDED,
-        origin,
-        span,
-        (origin.isEmpty() ? "" : "on " + origin + ", ") + why,
-        events,
-        Set.of());
+  boolean hasStall() {
+    return observations.stream().anyMatch(one -> one.is(Observation.STALLED));
   }
 
-  Incident withConcurrentObservations(Meanwhile found) {
-    return new Incident(kind, origin, span, validator, heights, sentence, links, found);
+  public Kind kind() {
+    return Kind.of(lead());
   }
 
-  /**
-   * Returns the sentences that follow the observations: what is left out, and what is unexplained.
-   */
-  public List<String> describeOmittedAndUnexplained() {
+  /** Returns the first observation that gives the incident its kind. */
+  public Observation lead() {
+    return observations.stream()
+        .min(Comparator.comparing(Kind::of).thenComparing(Observation::role))
+        .orElseThrow();
+  }
+
+  /** Returns the time of its gaps, or else that of its most important observations. */
+  public TimeSpan span() {
+    return having(lead().role())
+        .map(Observation::certainSpan)
+        .reduce(TimeSpan::extendTo)
+        .orElseThrow();
+  }
+
+  private Stream<Observation> having(Role role) {
+    return observations.stream().filter(one -> one.role() == role);
+  }
+
+  private List<Address> absentValidators() {
+    return having(Role.GAP).flatMap(one -> one.validators().stream()).distinct().toList();
+  }
+
+  /** Says what the incident cost, and whose votes were lacking. */
+  public String headline() {
+    if (kind() == Kind.UNRECORDED) {
+      return lines().getFirst().sentence().text();
+    }
+    String validators = joinDistinct(absentValidators().stream(), Address::toString);
+    List<String> costs = new ArrayList<>();
+    if (!validators.isEmpty()) {
+      costs.add("no votes from " + validators);
+    }
+    if (hasStall()) {
+      costs.add("blocks stopped arriving" + (costs.isEmpty() ? "" : " meanwhile"));
+    }
+    return span()
+        + ": "
+        + (costs.isEmpty()
+            ? joinDistinct(having(lead().role()), Observation::brief)
+            : String.join("; ", costs))
+        + ".";
+  }
+
+  /** If there are too many lines, repetitions give way first, and then the less important. */
+  public List<Line> lines() {
+    List<List<Line>> topics = linesByTopic();
+    return Stream.iterate(0, n -> n + 1)
+        .limit(MAX_LINES)
+        .flatMap(n -> topics.stream().filter(all -> n < all.size()).map(all -> all.get(n)))
+        .limit(MAX_LINES)
+        .sorted(Comparator.comparingLong(line -> line.span().fromMillis()))
+        .toList();
+  }
+
+  private List<List<Line>> linesByTopic() {
+    List<Address> absent = absentValidators();
+    Map<List<String>, List<Line>> byTopic = new HashMap<>();
+    List<List<Line>> topics = new ArrayList<>();
+    for (Observation one : observations) {
+      if (one.is(ConditionCode.MARGIN_LOST.label())
+          && !absent.isEmpty()
+          && absent.containsAll(one.validators())) {
+        continue; // it only repeats whose votes were lacking
+      }
+      List<Line> lines = byTopic.computeIfAbsent(one.topic(), first -> new ArrayList<>());
+      if (lines.isEmpty()) {
+        topics.add(lines);
+      }
+      if (lines.isEmpty() || one.is(Observation.MISSED) || !lines.getLast().accepts(one)) {
+        lines.add(new Line(new ArrayList<>()));
+      }
+      lines.getLast().reports().add(one);
+    }
+    topics.sort(Comparator.comparing(lines -> lines.getFirst().best().role()));
+    return topics;
+  }
+
+  /** Returns the sentences that follow the lines. */
+  public List<String> remarks() {
     List<String> remarks = new ArrayList<>();
-    if (meanwhile.omitted() > 0) {
-      remarks.add("'adn journal show' has " + meanwhile.omitted() + " more from this time.");
+    int omitted = linesByTopic().stream().mapToInt(List::size).sum() - MAX_LINES;
+    if (omitted > 0) {
+      remarks.add("'adn journal show' has " + omitted + " more from this time.");
+    }
+    if (!lasting.isEmpty()) {
+      remarks.add(
+          "Not ended since an earlier incident: "
+              + joinDistinct(lasting.stream(), Observation::brief)
+              + ".");
     }
     describeUnexplained().ifPresent(remarks::add);
     return remarks;
   }
 
-  /** Returns the observations in one line, for a list that has their events too. */
-  public String describeConcurrentObservations() {
+  /** Returns the part that overlaps one of its observations. */
+  Incident around(Observation centre) {
+    Range<Long> time = centre.span().range();
+    return new Incident(
+        observations.stream()
+            .filter(
+                one ->
+                    one.equals(centre)
+                        || (one.role().canPreventVoting() && one.affectedTimes().isConnected(time)))
+            .toList(),
+        lasting,
+        unexplained.stream().filter(part -> part.range().isConnected(time)).toList());
+  }
+
+  /** Returns the obstacles in one line, for a list that has their events too. */
+  String describeObstacles() {
     String observed =
-        meanwhile.observations().stream()
-            .filter(one -> one.role() != Observation.Role.CONTEXT)
-            .map(Observation::brief)
-            .distinct()
-            .collect(Collectors.joining(", "));
+        joinDistinct(
+            Stream.concat(observations.stream(), lasting.stream())
+                .filter(one -> one.role().canPreventVoting()),
+            Observation::brief);
     return ((observed.isEmpty() ? "" : "Meanwhile: " + observed + ". ")
             + describeUnexplained().orElse(""))
         .strip();
   }
 
   private Optional<String> describeUnexplained() {
-    List<TimeSpan> parts = meanwhile.unexplained();
-    if (parts.isEmpty()) {
+    if (unexplained.isEmpty()) {
       return Optional.empty();
     }
-    if (parts.contains(span)) {
+    if (unexplained.contains(span())) {
       return Optional.of("No recorded observation explains this.");
     }
     String amount =
-        parts.getLast().isOpen()
+        unexplained.getLast().isOpen()
             ? "the rest"
-            : Durations.format(parts.stream().mapToLong(TimeSpan::lengthMillis).sum());
+            : Durations.format(unexplained.stream().mapToLong(TimeSpan::lengthMillis).sum());
     return Optional.of(
         "No recorded observation explains "
             + amount
             + " of this, from "
-            + Timeline.formatTime(parts.getFirst().fromMillis())
+            + Timeline.formatTime(unexplained.getFirst().fromMillis())
             + ".");
+  }
+
+  private static <T> String joinDistinct(Stream<T> items, Function<T, String> name) {
+    List<String> all = items.map(name).filter(text -> !text.isEmpty()).distinct().toList();
+    int more = all.size() - Condition.MAX_NAMED;
+    return all.stream().limit(Condition.MAX_NAMED).collect(Collectors.joining(", "))
+        + (more > 0 ? " and " + more + " more" : "");
   }
 }

@@ -15,7 +15,6 @@ import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.HomeEvent;
-import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.NodeEvent;
 import org.alphadelta.journal.Streams;
 import org.alphadelta.journal.inspect.read.EventJson;
@@ -24,7 +23,10 @@ import org.alphadelta.journal.inspect.read.Timeline;
 import org.alphadelta.protocol.consensus.message.Offence;
 import org.alphadelta.protocol.genesis.GenesisEvent;
 
-/** Explains how a node joined its network, why it stopped, and what happened at a given height. */
+/**
+ * Explains how a node joined its network, the evidence that it has, and what happened at a given
+ * height.
+ */
 public final class NodeStories {
   private NodeStories() {}
 
@@ -68,95 +70,6 @@ public final class NodeStories {
                             accepted.pair().alpha(), signed.attestation().governor()))
                 .toList())
         + ".";
-  }
-
-  /**
-   * Explains why the node stopped. {@code event} is the id of the journal record of the stop; if it
-   * is empty, the latest stop is explained. A killed process writes no such record, so its stop is
-   * identified by the record of the next start.
-   */
-  public static Story explainStop(
-      Optional<EventId> event, RecordSource source, EventCodecs codecs) {
-    Ends ends = new Ends(event, codecs);
-    Timeline.withoutAudit(source).forEachEvent(codecs, ends::onEvent);
-    return ends.story;
-  }
-
-  private static final class Ends {
-    private final Optional<EventId> wanted;
-    private final EventCodecs codecs;
-    private Optional<JournalRecord> before = Optional.empty();
-    private final List<JournalRecord> losses = new ArrayList<>();
-    private boolean running;
-    private Story story = Story.NONE;
-
-    private Ends(Optional<EventId> wanted, EventCodecs codecs) {
-      this.wanted = wanted;
-      this.codecs = codecs;
-    }
-
-    private void onEvent(JournalRecord record, Object event) {
-      switch (event) {
-        case NodeEvent.NodeStopped stopped -> onRunEnded(record, Optional.empty());
-        case NodeEvent.SeatLost lost -> onRunEnded(record, Optional.empty());
-        case NodeEvent.NodeStarted started -> onRunStarted(record, running);
-        case NodeEvent.SeatTaken taken -> running = true;
-        case HomeEvent home -> {
-          if (home.mayHaveLostEvents()) {
-            losses.add(record);
-          }
-          return; // it belongs to the next run
-        }
-        default -> {}
-      }
-      before = Optional.of(record);
-    }
-
-    private void onRunStarted(JournalRecord record, boolean lacksEnd) {
-      if (!losses.isEmpty()) {
-        onRunEnded(
-            record,
-            Optional.of(
-                "When and why the node stopped is unknown, because the journal may have lost events."));
-      } else if (lacksEnd) {
-        onRunEnded(
-            record,
-            Optional.of(
-                "When and why the node stopped is unknown, because no end is recorded."
-                    + " A kill, a power loss or a failed disk leaves none."));
-      }
-      losses.clear();
-      running = true;
-    }
-
-    private void onRunEnded(JournalRecord record, Optional<String> inferred) {
-      buildStoryIfWanted(record, inferred);
-      running = false;
-    }
-
-    /**
-     * {@code inferred} describes an end that has no record, so that only the next beginning shows
-     * it.
-     */
-    private void buildStoryIfWanted(JournalRecord record, Optional<String> inferred) {
-      if (wanted.filter(id -> !id.equals(record.id())).isPresent()) {
-        return;
-      }
-      Story.Draft draft = new Story.Draft(codecs);
-      draft.addSentence(inferred.orElseGet(() -> codecs.describe(record)), record.id());
-      losses.forEach(draft::addSentence);
-      before.ifPresent(
-          last ->
-              draft.addSentence(
-                  lenientFormat(
-                      "The last event before that was at %s: %s",
-                      Timeline.formatTime(codecs.occurredMillis(last)), codecs.describe(last)),
-                  last.id()));
-      if (inferred.isPresent()) {
-        draft.addSentence(record);
-      }
-      story = draft.toStory();
-    }
   }
 
   /** Explains the evidence against validators, on both chains and in genesis attestations. */

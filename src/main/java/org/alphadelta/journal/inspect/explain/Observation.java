@@ -2,38 +2,53 @@ package org.alphadelta.journal.inspect.explain;
 
 import com.google.common.collect.Range;
 import java.util.List;
-import org.alphadelta.core.Durations;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.journal.EventId;
 
 /**
- * Something that a node has recorded about itself, such as a condition or a stop.
+ * Something that a node has recorded, such as a condition, a stop or missed heights.
  *
  * @param origin the name of the journal; empty if only one is read
  * @param label a condition's code, or a word such as {@code stopped}
- * @param earliestMillis the beginning of {@code span}, or earlier for what is noticed late. For
- *     example, only the next start shows a kill, which may lie anywhere after the last record.
+ * @param subject what it is about, such as a disk or a chain
+ * @param span for an unclean stop, from the last event of its run to the next start
  * @param text what was observed, in whole sentences
- * @param link the hash of its first record, which is the same in every copy of the journal
+ * @param links the hashes of the records that report it, which are the same in every copy
+ * @param validators the validators whose votes were lacking, by their first keys
  */
 public record Observation(
     String origin,
     String label,
+    String subject,
     Role role,
     TimeSpan span,
-    long earliestMillis,
     String text,
     List<EventId> events,
-    Hash link) {
-  /** What an observation means for a reader who looks for the reason of a gap. */
+    List<Hash> links,
+    List<Address> validators,
+    List<Heights> heights) {
+  static final String MISSED = "missed";
+  static final String ABSENT = "absent";
+  static final String STALLED = ConditionCode.CHAIN_STALLED.label();
+  static final String STOPPED = "stopped";
+  static final String UNCLEAN_STOP = "unclean-restart";
+
+  /** What an observation means for a reader, the most important first. */
   public enum Role {
+    /** Votes or blocks were lacking, which asks for an explanation. */
+    GAP,
     /** It can keep a validator from voting, and is an incident even if it has cost nothing. */
     FAULT,
-    /** It can keep a validator from voting, but also occurs in normal operation, like a stop. */
+    /** It can keep a validator from voting, but is part of normal operation, like an upgrade. */
     OBSTACLE,
     /** It is an incident, but explains no gap, like a jump of the clock. */
     NOTABLE,
-    /** It may be a mere effect of the gap. */
+    /** It is shown only in an incident that something else has caused. */
     CONTEXT;
 
     public boolean canPreventVoting() {
@@ -41,43 +56,100 @@ public record Observation(
     }
 
     boolean isIncident() {
-      return this == FAULT || this == NOTABLE;
+      return this != OBSTACLE && this != CONTEXT;
     }
   }
 
-  /** Like {@link TimeSpan#affectedBlockTimeRange}, from {@link #earliestMillis} on. */
-  Range<Long> widestAffectedTimeRange() {
-    return new TimeSpan(earliestMillis, span.untilMillis()).affectedBlockTimeRange();
+  /**
+   * The {@code missed} heights of a range.
+   *
+   * @param guess the cause that an old journal has stored for the first of them
+   */
+  public record Heights(
+      Address validator,
+      ChainId chain,
+      long first,
+      long last,
+      long missed,
+      Optional<String> guess) {
+    Heights plus(Heights other) {
+      return new Heights(
+          validator,
+          chain,
+          Math.min(first, other.first),
+          Math.max(last, other.last),
+          missed + other.missed,
+          guess);
+    }
+
+    String text() {
+      return chain.kind().label()
+          + " g"
+          + chain.generation()
+          + " "
+          + first
+          + (last == first ? "" : " to " + last)
+          + (missed == last - first + 1 ? "" : " (" + missed + " of them)");
+    }
   }
 
-  /** Returns a few words, such as "node-paused on v2 for 57 s". */
+  boolean is(String wanted) {
+    return label.equals(wanted);
+  }
+
+  /** Returns the time at which it certainly held. An unclean stop is known only at its end. */
+  public TimeSpan certainSpan() {
+    return is(UNCLEAN_STOP) ? TimeSpan.at(span.untilMillis()) : span;
+  }
+
+  /**
+   * Returns what its reports have in common. Both chains of a pair are one topic, and so is what
+   * several nodes say about the chains or about other validators.
+   */
+  List<String> topic() {
+    if (is(ConditionCode.QUORUM_UNHEARD.label())) {
+      return List.of(text); // only its sentence names the validators
+    }
+    boolean isShared = is(STALLED) || (!validators.isEmpty() && !is(MISSED));
+    return List.of(label, subject.replaceFirst("^(alpha|delta) ", ""), isShared ? "" : origin);
+  }
+
+  /** Returns the times of the blocks that it can have cost, if it is an obstacle. */
+  Range<Long> affectedTimes() {
+    Range<Long> times = span.affectedBlockTimeRange();
+    return is(UNCLEAN_STOP) ? times.intersection(Range.greaterThan(span.fromMillis())) : times;
+  }
+
+  /** Returns a few words, such as "node-paused on v2". */
   String brief() {
-    return label
-        + (origin.isEmpty() ? "" : " on " + origin)
-        + (span.isOpen() || span.lengthMillis() < 1_000
-            ? ""
-            : " for " + Durations.format(span.lengthMillis()));
-  }
-
-  public Story.Sentence sentence() {
-    return new Story.Sentence(
-        span + (origin.isEmpty() ? "" : ", on " + origin) + ": " + text, events);
+    return label + (origin.isEmpty() ? "" : " on " + origin);
   }
 
   Observation endingAt(long millis, String remark, EventId end) {
     return new Observation(
         origin,
         label,
+        subject,
         role,
         new TimeSpan(span.fromMillis(), millis),
-        earliestMillis,
         text + remark,
         List.of(events.getFirst(), end),
-        link);
+        links,
+        validators,
+        heights);
   }
 
-  Observation withEarliestMillis(long millis) {
+  Observation naming(List<Address> named, String newText) {
     return new Observation(
-        origin, label, role, span, Math.min(millis, span.fromMillis()), text, events, link);
+        origin,
+        label,
+        subject,
+        role,
+        span,
+        newText,
+        events,
+        links,
+        Stream.concat(validators.stream(), named.stream()).distinct().toList(),
+        heights);
   }
 }

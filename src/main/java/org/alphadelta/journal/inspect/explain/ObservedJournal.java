@@ -1,20 +1,23 @@
 package org.alphadelta.journal.inspect.explain;
 
-import com.google.common.collect.Maps;
 import com.google.common.math.LongMath;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.Comparator;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Labeled;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainId;
-import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.core.condition.Severity;
 import org.alphadelta.journal.AdminEvent;
@@ -26,13 +29,16 @@ import org.alphadelta.journal.HomeEvent;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.NodeEvent;
 import org.alphadelta.journal.Streams;
+import org.alphadelta.journal.inspect.explain.Observation.Heights;
 import org.alphadelta.journal.inspect.explain.Observation.Role;
 import org.alphadelta.journal.inspect.read.RecordSource;
 import org.alphadelta.journal.inspect.read.Timeline;
+import org.alphadelta.protocol.governance.ValidatorChange;
+import org.alphadelta.protocol.governance.governor.ChangeEvent;
 
 /**
- * What one journal says about its node over time: observations, missed heights, and the periods
- * that it cannot know about. {@link IncidentJoiner} puts these side by side.
+ * What one journal says about its node over time: observations, and the periods that it cannot know
+ * about. {@link IncidentJoiner} joins these to incidents.
  */
 public final class ObservedJournal {
   /**
@@ -69,8 +75,8 @@ public final class ObservedJournal {
           ConditionCode.SWAP_BLOCKED,
           ConditionCode.LEFT_BEHIND);
 
-  /** These last for a day or more, and would stand beside every gap. */
-  private static final Set<ConditionCode> LONG_LASTING =
+  /** These belong to governance, and are no trouble. */
+  private static final Set<ConditionCode> ROUTINE =
       EnumSet.of(
           ConditionCode.VOTE_NEEDED,
           ConditionCode.PROPOSAL_OPEN,
@@ -79,10 +85,22 @@ public final class ObservedJournal {
           ConditionCode.CHANGE_VOTE_NEEDED,
           ConditionCode.CHANGE_PENDING);
 
+  /** The subject of missed heights that are many short stretches, and no outage. */
+  static final String SUM_OF_STRETCHES = "short stretches";
+
+  private static final int MAX_CITED = 20;
+
   /** Missed heights of the journal's own validator, or an absence of another. */
-  record Stretch(DutyEvent event, TimeSpan span, EventId id, Hash link) {
-    Address validator() {
-      return new Address(event.chain().network(), event.validator().firstKey());
+  private record Stretch(Heights heights, TimeSpan span, boolean isDated, Entry entry) {}
+
+  /** The stretches that may be parts of one observation. */
+  private record Lane(String label, String subject) {}
+
+  /** A condition that has not ended. Its measured length counts from {@code startedMillis}. */
+  private record OpenCondition(Observation observation, long startedMillis) {
+    /** Adds the validators that it names, and takes its newest sentence. */
+    OpenCondition naming(List<Address> named, String sentence) {
+      return new OpenCondition(observation.naming(named, sentence), startedMillis);
     }
   }
 
@@ -90,15 +108,14 @@ public final class ObservedJournal {
   private record Entry(EventId id, JournalRecord record, String sentence, long millis) {}
 
   final List<Observation> observations = new ArrayList<>();
-  final List<Stretch> stretches = new ArrayList<>();
-  final List<Incident> unrecorded = new ArrayList<>();
+  final List<Observation> unrecorded = new ArrayList<>();
 
   private final String origin;
   private final EventCodecs codecs;
   private final boolean knowsMisses;
 
-  /** When the validator got its signing state for each Alpha chain. */
-  private final Map<ChainId, Long> joinedMillis = new LinkedHashMap<>();
+  /** The first key of each validator that has rotated its key, by its later keys. */
+  private final Map<PublicKey, PublicKey> firstKeys = new HashMap<>();
 
   private Optional<Address> validator = Optional.empty();
   private long beginsMillis;
@@ -111,28 +128,24 @@ public final class ObservedJournal {
   }
 
   /**
-   * Reads the stream {@code node}, and the steps of upgrades.
+   * Reads the stream {@code node}, the rotations of keys, and the steps of upgrades.
    *
    * @param origin the journal's name among several, or else empty
    * @param maxEvents how many of the newest events of each stream are read
    */
   public static ObservedJournal read(
       String origin, RecordSource source, EventCodecs codecs, long maxEvents) {
-    List<String> streams = source.streams();
-    ObservedJournal journal = new ObservedJournal(origin, codecs, streams.contains(Streams.NODE));
+    ObservedJournal journal =
+        new ObservedJournal(origin, codecs, source.streams().contains(Streams.NODE));
+    readNewest(source, Streams.VALIDATORS, maxEvents).forEach(journal::noteRotation);
     if (journal.knowsMisses) {
       journal.new NodeStream().read(source, maxEvents);
     } else {
       journal.unrecorded.add(
-          Incident.ofUnrecordedPeriod(
-              origin,
-              new TimeSpan(journal.beginsMillis, TimeSpan.OPEN),
-              "the stream 'node' could not be read.",
-              List.of()));
+          journal.unrecordedPeriod(
+              0, TimeSpan.OPEN, "the stream 'node' could not be read.", List.of()));
     }
-    if (streams.contains(Streams.SUCCESSION)) {
-      journal.addUpgradeObservations(source, maxEvents);
-    }
+    journal.addUpgradeObservations(readNewest(source, Streams.SUCCESSION, maxEvents));
     return journal;
   }
 
@@ -160,20 +173,44 @@ public final class ObservedJournal {
     return endsMillis;
   }
 
-  /**
-   * Returns false if, at that time, this node ran chains that {@code other} had never joined. The
-   * reverse proves nothing, because new chains may wait for a validator that is late.
-   */
-  boolean canCauseStallOf(ObservedJournal other, long millis) {
-    List<ChainId> own = listChainsJoinedBy(millis);
-    List<ChainId> others = other.listChainsJoinedBy(millis);
-    return own.isEmpty()
-        || others.isEmpty()
-        || others.contains(Collections.max(own, ChainId.BY_SUCCESSION));
+  Observation unrecordedPeriod(long from, long until, String why, List<EventId> events) {
+    return observe(
+        Incident.Kind.UNRECORDED.label(),
+        "",
+        Role.NOTABLE,
+        new TimeSpan(from, until),
+        why,
+        events,
+        List.of());
   }
 
-  private List<ChainId> listChainsJoinedBy(long millis) {
-    return List.copyOf(Maps.filterValues(joinedMillis, joined -> joined <= millis).keySet());
+  private Observation observe(
+      String label,
+      String subject,
+      Role role,
+      TimeSpan span,
+      String text,
+      List<EventId> events,
+      List<Hash> links) {
+    return new Observation(
+        origin, label, subject, role, span, text, events, links, List.of(), List.of());
+  }
+
+  private static Stream<JournalRecord> readNewest(
+      RecordSource source, String stream, long maxEvents) {
+    return source.streams().contains(stream)
+        ? Timeline.forwardFrom(
+                source, Map.of(stream, countEventsToSkip(source, stream, maxEvents)), Map.of())
+            .records()
+        : Stream.of();
+  }
+
+  private void noteRotation(JournalRecord record) {
+    if (codecs.decode(record) instanceof EventReading.Known known
+        && known.event() instanceof ChangeEvent.ChangeEffective effective
+        && effective.change() instanceof ValidatorChange.Rotate(var old, var application)) {
+      firstKeys.put(application.key(), firstKeys.getOrDefault(old, old));
+    }
   }
 
   private static long countEventsToSkip(RecordSource source, String stream, long maxEvents) {
@@ -183,27 +220,23 @@ public final class ObservedJournal {
   }
 
   /** Goes by the events' names, because the mainnet build lacks their classes. */
-  private void addUpgradeObservations(RecordSource source, long maxEvents) {
+  private void addUpgradeObservations(Stream<JournalRecord> steps) {
     Optional<Observation> open = Optional.empty();
-    Map<String, Long> start =
-        Map.of(Streams.SUCCESSION, countEventsToSkip(source, Streams.SUCCESSION, maxEvents));
-    for (var records = Timeline.forwardFrom(source, start, Map.of()).records().iterator();
-        records.hasNext(); ) {
+    for (var records = steps.iterator(); records.hasNext(); ) {
       JournalRecord record = records.next();
       String kind = EventCodecs.kindOf(record.manifest());
       long millis = codecs.occurredMillis(record);
       if (kind.equals("activated")) {
         open =
             Optional.of(
-                new Observation(
-                    origin,
+                observe(
                     "upgrade",
+                    "",
                     Role.OBSTACLE,
                     new TimeSpan(millis, TimeSpan.OPEN),
-                    millis,
                     "The validator was switching to new chains.",
                     List.of(record.id()),
-                    record.link()));
+                    List.of(record.link())));
       } else if (open.isPresent() && (kind.equals("completed") || kind.equals("handed-over"))) {
         // A late validator completes the upgrade long after the block that dates this event.
         observations.add(open.get().endingAt(record.timeMillis(), "", record.id()));
@@ -214,15 +247,66 @@ public final class ObservedJournal {
   }
 
   private static Role classify(ConditionCode code) {
+    if (code == ConditionCode.CHAIN_STALLED) {
+      return Role.GAP;
+    }
     if (OBSTACLES.contains(code)) {
       return code == ConditionCode.ACTOR_SLOW ? Role.OBSTACLE : Role.FAULT;
     }
-    return code == ConditionCode.CLOCK_JUMPED ? Role.NOTABLE : Role.CONTEXT;
+    return code.severity() == Severity.INFO ? Role.CONTEXT : Role.NOTABLE;
+  }
+
+  /** Joins the stretches that are near in time, or whose heights follow each other. */
+  private void addStretches(Lane lane, List<Stretch> stretches) {
+    List<List<Stretch>> groups = new ArrayList<>();
+    Map<ChainId, Long> nextHeights = new HashMap<>();
+    TimeSpan span = TimeSpan.at(0);
+    stretches.sort(Comparator.comparingLong(one -> one.span().fromMillis()));
+    for (Stretch one : stretches) {
+      Heights heights = one.heights();
+      boolean continues = nextHeights.getOrDefault(heights.chain(), -1L) == heights.first();
+      if (groups.isEmpty() || !(continues || span.isNear(one.span()))) {
+        groups.add(new ArrayList<>());
+        nextHeights.clear();
+      }
+      groups.getLast().add(one);
+      span = span.extendTo(one.span());
+      nextHeights.put(heights.chain(), heights.last() + 1);
+    }
+    groups.forEach(group -> observations.add(toObservation(lane, group)));
+  }
+
+  private Observation toObservation(Lane lane, List<Stretch> group) {
+    Map<String, Heights> byChain = new TreeMap<>();
+    group.forEach(
+        one -> byChain.merge(one.heights().chain().toString(), one.heights(), Heights::plus));
+    Address absent = group.getLast().heights().validator();
+    return new Observation(
+        origin,
+        lane.label(),
+        lane.subject(),
+        Role.GAP,
+        group.stream().map(Stretch::span).reduce(TimeSpan::extendTo).orElseThrow(),
+        (lane.label().equals(Observation.MISSED) ? "missed " : "saw no vote of " + absent + " at ")
+            + byChain.values().stream().map(Heights::text).collect(Collectors.joining(" and "))
+            + "."
+            + (group.stream().allMatch(Stretch::isDated)
+                ? ""
+                : " The node lacked the first block, so this may have begun earlier."),
+        group.stream().limit(MAX_CITED).map(one -> one.entry().id()).toList(),
+        group.stream().map(one -> one.entry().record().link()).toList(),
+        List.of(absent),
+        List.copyOf(byChain.values()));
   }
 
   /** Reads the stream {@code node}. */
   private final class NodeStream {
-    private final Map<String, Observation> conditions = new LinkedHashMap<>();
+    private final Map<String, OpenCondition> conditions = new LinkedHashMap<>();
+    private final Map<Lane, List<Stretch>> lanes = new LinkedHashMap<>();
+
+    /** The first report of each chain's newest stall. */
+    private final Map<String, NodeEvent.ConditionStarted> stalls = new HashMap<>();
+
     private Optional<Observation> stop = Optional.empty();
     private Optional<Story.Sentence> unread = Optional.empty();
 
@@ -235,7 +319,7 @@ public final class ObservedJournal {
         unread =
             Optional.of(
                 new Story.Sentence(
-                    "only 'adn journal explain missed' reads these older events.",
+                    "only 'adn journal explain' reads these older events.",
                     List.of(new EventId(Streams.NODE, older))));
       }
       Timeline.forwardFrom(source, Map.of(Streams.NODE, older), Map.of())
@@ -243,8 +327,9 @@ public final class ObservedJournal {
       endsMillis = Math.max(endsMillis, lastAliveMillis());
       closeUnreadPeriodAsUnrecorded(TimeSpan.OPEN);
 
-      observations.addAll(conditions.values());
+      conditions.values().forEach(open -> observations.add(open.observation()));
       stop.ifPresent(observations::add);
+      lanes.forEach(ObservedJournal.this::addStretches);
     }
 
     private void readItem(Timeline.Item item) {
@@ -275,12 +360,9 @@ public final class ObservedJournal {
       switch (event) {
         case DutyEvent duty -> addMissedHeightRange(duty, entry);
         case HomeEvent home -> onHomeEvent(home, entry);
-        case NodeEvent.SignStateCreated created -> {
-          validator = Optional.of(new Address(created.chain().network(), created.key().firstKey()));
-          if (created.chain().kind() == ChainKind.ALPHA) {
-            joinedMillis.putIfAbsent(created.chain(), entry.millis());
-          }
-        }
+        case NodeEvent.SignStateCreated created ->
+            validator =
+                Optional.of(new Address(created.chain().network(), created.key().firstKey()));
         case NodeEvent.SignStateRaised raised -> onWatermarkRaised(raised, entry);
         case NodeEvent.JournalBegan began -> {
           if (!began.before().isEmpty()) {
@@ -293,15 +375,14 @@ public final class ObservedJournal {
         }
         case NodeEvent.NodeStarted started -> onNodeStarted(started, entry);
         case NodeEvent.SeatTaken taken -> closePreviousRunObservations(entry, "");
-        case NodeEvent.NodeStopped stopped ->
-            openDowntimeObservation(
-                "stopped",
-                codecs.severity(entry.record()) == Severity.INFO ? Role.OBSTACLE : Role.FAULT,
-                entry);
-        case NodeEvent.SeatLost lost -> openDowntimeObservation("seat-lost", Role.OBSTACLE, entry);
+        case NodeEvent.NodeStopped stopped -> openDowntimeObservation(Observation.STOPPED, entry);
+        case NodeEvent.SeatLost lost -> openDowntimeObservation("seat-lost", entry);
         case NodeEvent.ConditionStarted started -> onConditionStarted(started, entry);
         case NodeEvent.ConditionEnded ended -> onConditionEnded(ended, entry);
-        case NodeEvent.ConditionChanged changed -> {}
+        case NodeEvent.ConditionChanged changed ->
+            conditions.computeIfPresent(
+                changed.key(),
+                (key, open) -> open.naming(toAddresses(changed.validators()), entry.sentence()));
         case NodeEvent.SignStateEnded ended -> {}
         case NodeEvent.AccountsInherited inherited -> {}
         case AdminEvent request -> {}
@@ -309,16 +390,28 @@ public final class ObservedJournal {
     }
 
     private void addMissedHeightRange(DutyEvent duty, Entry entry) {
-      Stretch stretch =
-          new Stretch(
-              duty,
-              new TimeSpan(entry.millis(), duty.lastBlockMillis()),
-              entry.id(),
-              entry.record().link());
-      stretches.add(stretch);
-      if (duty instanceof DutyEvent.HeightsMissed) {
-        validator = Optional.of(stretch.validator());
+      Address absent = new Address(duty.chain().network(), duty.validator().firstKey());
+      Lane lane = new Lane(Observation.ABSENT, absent.key().hex());
+      Optional<String> guess = Optional.empty();
+      if (duty instanceof DutyEvent.HeightsMissed own) {
+        validator = Optional.of(absent);
+        lane = new Lane(Observation.MISSED, duty.isUnbroken() ? "" : SUM_OF_STRETCHES);
+        guess = own.cause();
       }
+      lanes
+          .computeIfAbsent(lane, first -> new ArrayList<>())
+          .add(
+              new Stretch(
+                  new Heights(
+                      absent,
+                      duty.chain(),
+                      duty.firstHeight(),
+                      duty.lastHeight(),
+                      duty.missed(),
+                      guess),
+                  new TimeSpan(entry.millis(), duty.lastBlockMillis()),
+                  duty.firstBlockMillis() > 0,
+                  entry));
     }
 
     private void onHomeEvent(HomeEvent home, Entry entry) {
@@ -385,22 +478,20 @@ public final class ObservedJournal {
                 entry.millis(),
                 "The node started, and this journal has no earlier run."));
       } else if (last.isPresent() && stop.isEmpty()) {
-        addUncleanStopObservation(
-            "unclean-restart",
-            entry,
-            "The node started again."
-                + repairs
-                + " Its previous run has no recorded stop, as after a kill, a power cut, a failed disk or a restore. It ended some time after "
-                + Timeline.formatTime(lastAliveMillis())
-                + ".");
+        observations.add(
+            observe(
+                Observation.UNCLEAN_STOP,
+                "",
+                Role.FAULT,
+                new TimeSpan(Math.min(lastAliveMillis(), entry.millis()), entry.millis()),
+                "Ended without a recorded stop, as after a kill or a power cut. Started again at "
+                    + Timeline.formatTime(entry.millis())
+                    + "."
+                    + repairs,
+                List.of(last.get().id(), entry.id()),
+                List.of(entry.record().link())));
       }
       closePreviousRunObservations(entry, repairs);
-    }
-
-    private void addUncleanStopObservation(String label, Entry next, String text) {
-      observations.add(
-          newObservation(label, Role.FAULT, next, next.millis(), text)
-              .withEarliestMillis(lastAliveMillis()));
     }
 
     private void closePreviousRunObservations(Entry entry, String remark) {
@@ -409,9 +500,9 @@ public final class ObservedJournal {
       stop = Optional.empty();
     }
 
-    private void openDowntimeObservation(String label, Role role, Entry entry) {
+    private void openDowntimeObservation(String label, Entry entry) {
       closeOpenConditionsAt(entry);
-      stop = Optional.of(newObservation(label, role, entry, TimeSpan.OPEN, entry.sentence()));
+      stop = Optional.of(newObservation(label, Role.FAULT, entry, TimeSpan.OPEN, entry.sentence()));
     }
 
     private void onConditionStarted(NodeEvent.ConditionStarted started, Entry entry) {
@@ -420,29 +511,61 @@ public final class ObservedJournal {
         // The condition lasts for a day, but the offence does not.
         observations.add(
             newObservation(started.code(), Role.NOTABLE, entry, entry.millis(), entry.sentence()));
-      } else if (code.filter(LONG_LASTING::contains).isEmpty()) {
-        Role role = started.currentCode().map(ObservedJournal::classify).orElse(Role.CONTEXT);
+      } else if (code.filter(ROUTINE::contains).isEmpty()) {
+        Observation open =
+            observe(
+                started.code(),
+                started.subject(),
+                started.currentCode().map(ObservedJournal::classify).orElse(Role.NOTABLE),
+                new TimeSpan(
+                    code.equals(Optional.of(ConditionCode.CHAIN_STALLED))
+                        ? dateStall(started)
+                        : entry.millis(),
+                    TimeSpan.OPEN),
+                entry.sentence(),
+                List.of(entry.id()),
+                List.of(entry.record().link()));
         conditions.put(
             started.key(),
-            newObservation(started.code(), role, entry, TimeSpan.OPEN, entry.sentence()));
+            new OpenCondition(open, entry.millis())
+                .naming(toAddresses(started.validators()), entry.sentence()));
       }
+    }
+
+    /** A chain that is stalled at the same height as before a restart had no block in between. */
+    private long dateStall(NodeEvent.ConditionStarted started) {
+      return stalls
+          .merge(
+              started.key(),
+              started,
+              (first, next) ->
+                  first.height().isPresent() && first.height().equals(next.height()) ? first : next)
+          .sinceMillis();
+    }
+
+    private List<Address> toAddresses(List<PublicKey> keys) {
+      return codecs.network().or(() -> validator.map(Address::network)).stream()
+          .flatMap(
+              network ->
+                  keys.stream().map(key -> new Address(network, firstKeys.getOrDefault(key, key))))
+          .toList();
     }
 
     /** The length is the measured one, because the wall clock may have jumped since the start. */
     private void onConditionEnded(NodeEvent.ConditionEnded ended, Entry entry) {
-      Observation open = conditions.remove(ended.key());
+      OpenCondition open = conditions.remove(ended.key());
       if (open != null) {
-        long until =
-            LongMath.saturatedAdd(open.span().fromMillis(), ended.lastedMillis().orElse(0L));
-        observations.add(open.endingAt(until, "", entry.id()));
+        long until = LongMath.saturatedAdd(open.startedMillis(), ended.lastedMillis().orElse(0L));
+        observations.add(open.observation().endingAt(until, "", entry.id()));
       }
     }
 
     /** A condition is known to have lasted only until the last record of its run. */
     private void closeOpenConditionsAt(Entry end) {
-      for (Observation open : conditions.values()) {
+      for (OpenCondition open : conditions.values()) {
         observations.add(
-            open.endingAt(end.record().timeMillis(), " It may have lasted longer.", end.id()));
+            open.observation()
+                .endingAt(end.record().timeMillis(), " It may have lasted longer.", end.id()));
       }
       conditions.clear();
     }
@@ -453,29 +576,26 @@ public final class ObservedJournal {
 
     private Observation newObservation(
         String label, Role role, Entry entry, long untilMillis, String text) {
-      return new Observation(
-          origin,
+      return observe(
           label,
+          "",
           role,
           new TimeSpan(entry.millis(), untilMillis),
-          entry.millis(),
           text,
           List.of(entry.id()),
-          entry.record().link());
+          List.of(entry.record().link()));
     }
 
     private void closeUnreadPeriodAsUnrecorded(long millis) {
       unread.ifPresent(
           why ->
               unrecorded.add(
-                  Incident.ofUnrecordedPeriod(
-                      origin, new TimeSpan(lastAliveMillis(), millis), why.text(), why.events())));
+                  unrecordedPeriod(lastAliveMillis(), millis, why.text(), why.events())));
       unread = Optional.empty();
     }
 
     private void addUnrecordedPeriod(long from, long until, String why, EventId event) {
-      unrecorded.add(
-          Incident.ofUnrecordedPeriod(origin, new TimeSpan(from, until), why, List.of(event)));
+      unrecorded.add(unrecordedPeriod(from, until, why, List.of(event)));
     }
   }
 }

@@ -11,11 +11,8 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.Labeled;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.journal.Correlation;
 import org.alphadelta.journal.EventCodecs;
-import org.alphadelta.journal.EventId;
-import org.alphadelta.journal.Streams;
 import org.alphadelta.journal.inspect.read.RecordSource;
 import org.alphadelta.journal.inspect.read.Timeline;
 
@@ -35,16 +32,17 @@ public record Question(Topic topic, Optional<String> id) {
     VALIDATOR("a validator's address, key or name"),
     JOIN(DIGITS),
     HEIGHT("a block height, such as 1200"),
-    STOP("an event id, such as 'node 7'"),
-    MISSED("no id"),
-    STALL("no id"),
-    EVIDENCE("no id"),
-    CONDITIONS("a code of docs/reference/conditions.md, such as disk-low");
+    EVIDENCE("no id");
 
     private final String form;
 
     Topic(String form) {
       this.form = form;
+    }
+
+    /** Returns whether 0.4.0 had this topic, whose answer is now among the incidents. */
+    public static boolean isToldAsIncidents(String label) {
+      return List.of("missed", "stall", "stop", "conditions").contains(label);
     }
 
     public String form() {
@@ -58,17 +56,14 @@ public record Question(Topic topic, Optional<String> id) {
    * @throws OperatorError if the id does not fit the topic
    */
   public Question {
-    id =
-        id.map(text -> text.toLowerCase(Locale.ROOT).replaceAll("^node[ :/]|([.]{3}|\u2026)$", ""));
+    id = id.map(text -> text.toLowerCase(Locale.ROOT).replaceAll("([.]{3}|\u2026)$", ""));
     String text = id.orElse("");
     boolean fits =
         switch (topic) {
           case UPGRADE, PROPOSAL, CHANGE, JOIN -> id.isEmpty() || text.matches("[0-9a-f]{4,64}");
           case VALIDATOR -> text.matches("[0-9a-f]{64}");
           case HEIGHT -> text.matches("[0-9]{1,18}");
-          case STOP -> id.isEmpty() || text.matches("[0-9]{1,18}");
-          case MISSED, STALL, EVIDENCE -> id.isEmpty();
-          case CONDITIONS -> id.isEmpty() || Labeled.of(ConditionCode.class, text).isPresent();
+          case EVIDENCE -> id.isEmpty();
         };
     if (!fits) {
       throw OperatorError.usage("The topic '" + topic.label() + "' takes " + topic.form() + ".");
@@ -99,13 +94,7 @@ public record Question(Topic topic, Optional<String> id) {
           answerWithResolvedId(source, named -> NodeStories.explainJoin(named, source, codecs));
       case VALIDATOR -> ChangeStory.ofValidator(PublicKey.ofHex(id.orElseThrow()), source, codecs);
       case HEIGHT -> NodeStories.explainHeight(Digits.toLong(id.orElseThrow()), source, codecs);
-      case STOP ->
-          NodeStories.explainStop(
-              id.map(number -> new EventId(Streams.NODE, Digits.toLong(number))), source, codecs);
-      case MISSED -> MissedStory.of(source, codecs, MissedStory.RECENT_EVENTS).toStory();
-      case STALL -> ConditionStory.of(ConditionCode.CHAIN_STALLED.label()::equals, source, codecs);
       case EVIDENCE -> NodeStories.explainEvidence(source, codecs);
-      case CONDITIONS -> ConditionStory.of(code -> id.orElse(code).equals(code), source, codecs);
     };
   }
 

@@ -16,7 +16,7 @@ import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.Streams;
-import org.alphadelta.journal.inspect.explain.MissedStory;
+import org.alphadelta.journal.inspect.explain.IncidentStory;
 import org.alphadelta.journal.inspect.explain.Question;
 import org.alphadelta.journal.inspect.explain.Question.Topic;
 import org.alphadelta.journal.inspect.explain.Story;
@@ -51,7 +51,7 @@ final class Analyses {
   private final MonotonicClock clock;
   private final WholeReads reads;
   private final WholeReads.Task<JournalVerdictJson> verification;
-  private final WholeReads.Task<MissedStory> missed;
+  private final WholeReads.Task<IncidentStory> missed;
   private final Map<Question, WholeReads.Task<Explanation>> explanations =
       CacheBuilder.newBuilder()
           .concurrencyLevel(1)
@@ -69,13 +69,13 @@ final class Analyses {
     this.missed =
         reads
         .new Task<>(
-            records -> MissedStory.of(records, journal.codecs(), MissedStory.RECENT_EVENTS));
+            records -> IncidentStory.of(records, journal.codecs(), IncidentStory.RECENT_EVENTS));
   }
 
   /** All periods are cut from one result, so only a new event causes another read. */
   MissedJson pollMissedHeights(long sinceMillis, long untilMillis) {
     Map<String, Long> ends = journal.lastSequences();
-    WholeReads.Progress<MissedStory> progress =
+    WholeReads.Progress<IncidentStory> progress =
         missed.pollAndRerunIfOutdated(found -> isCurrent(found, ends));
     return new MissedJson(
         progress.state(),
@@ -128,7 +128,9 @@ final class Analyses {
                             Status.NOT_FOUND,
                             "unknown-topic",
                             Call.truncate(name),
-                            "one of " + Json.mapList(TOPICS, Topic::label))
+                            Topic.isToldAsIncidents(name)
+                                ? "the route /v1/journal/missed, which has replaced this topic"
+                                : "one of " + Json.mapList(TOPICS, Topic::label))
                         .toException());
     Question question = mapUsageErrorToBadRequest(topic, id, () -> new Question(topic, id));
     Map<String, Long> ends = journal.lastSequences();

@@ -87,7 +87,7 @@ public final class BrowsingRoutes {
             .withQuery("id", "The item, as for `adn journal explain`. Default: the newest."),
         jsonRoute(
                 "/v1/journal/missed",
-                "List the incidents in which validators missed heights",
+                "List the incidents: missed heights, stalls, stops and conditions",
                 call ->
                     analyses.pollMissedHeights(
                         call.queryNumber("since_millis", 0, 0, Long.MAX_VALUE),

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.alphadelta.core.chain.ValidatorNames;
-import org.alphadelta.journal.inspect.explain.MissedStory;
+import org.alphadelta.journal.inspect.explain.IncidentStory;
 import org.alphadelta.journal.inspect.explain.ObservedJournal;
 import org.alphadelta.journal.inspect.read.EventFilter;
 import org.alphadelta.journal.inspect.read.MergedTimeline.Line;
@@ -83,7 +83,7 @@ public record MergedRoutes(
     all.add(
         HttpOperation.get("/console/merged", "Their events", call -> Answer.ok(search(call)))
             .withAnyQuery());
-    Supplier<MissedStory> story = Suppliers.memoize(this::readIncidentsOfAllJournals);
+    Supplier<IncidentStory> story = Suppliers.memoize(this::readIncidentsOfAllJournals);
     all.add(
         HttpOperation.get(
                 "/console/missed",
@@ -93,8 +93,8 @@ public record MergedRoutes(
     return all;
   }
 
-  private MissedStory readIncidentsOfAllJournals() {
-    return MissedStory.of(
+  private IncidentStory readIncidentsOfAllJournals() {
+    return IncidentStory.of(
         Json.mapList(
             journals.entrySet(),
             one ->
@@ -102,11 +102,11 @@ public record MergedRoutes(
                     one.getKey(),
                     one.getValue().records(),
                     one.getValue().codecs(),
-                    MissedStory.RECENT_EVENTS)));
+                    IncidentStory.RECENT_EVENTS)));
   }
 
-  private static MissedJson selectIncidents(MissedStory story, Call call) {
-    MissedStory period =
+  private static MissedJson selectIncidents(IncidentStory story, Call call) {
+    IncidentStory period =
         story.limitToPeriod(
             call.queryNumber("since_millis", 0, 0, Long.MAX_VALUE),
             call.queryNumber("until_millis", Long.MAX_VALUE, 0, Long.MAX_VALUE));

@@ -11,7 +11,7 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.condition.Severity;
 import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.inspect.explain.Incident;
-import org.alphadelta.journal.inspect.explain.MissedStory;
+import org.alphadelta.journal.inspect.explain.IncidentStory;
 import org.alphadelta.journal.inspect.explain.Observation;
 import org.alphadelta.journal.inspect.explain.ObservedJournal;
 import org.alphadelta.journal.inspect.explain.Story;
@@ -103,7 +103,7 @@ public interface JournalViewApi {
           int omitted,
       @JsonPropertyDescription("The journals that were read.") List<ReadJournalJson> journals) {
     /** The limit is for each kind, so that other validators' absences cannot hide own misses. */
-    public static MissedReportJson of(MissedStory story, int limit) {
+    public static MissedReportJson of(IncidentStory story, int limit) {
       List<IncidentJson> kept =
           Stream.of(Incident.Kind.values())
               .map(story::incidentsOf)
@@ -145,73 +145,78 @@ public interface JournalViewApi {
 
   record ObservationJson(
       @JsonPropertyDescription(
-              "A condition's code, or a word such as `stopped` or `unclean-restart`.")
+              "A condition's code, or a word such as `missed`, `absent`, `stopped` or `unclean-restart`.")
           String label,
       @JsonPropertyDescription("The journal's name among several, or else empty.") String origin,
-      TimeSpanJson span,
+      @JsonPropertyDescription("An unclean stop is dated from the last event before it.")
+          TimeSpanJson span,
       @JsonPropertyDescription("Whether it can keep the journal's validator from voting.")
           boolean obstacle,
       String sentence,
-      List<String> events) {
-    static ObservationJson of(Observation one) {
+      List<String> events,
+      @JsonPropertyDescription("The validators that it names, by their first keys.")
+          List<Address> validators) {
+    static ObservationJson of(Incident.Line line) {
+      Observation one = line.best();
       return new ObservationJson(
           one.label(),
           one.origin(),
-          TimeSpanJson.of(one.span()),
+          TimeSpanJson.of(line.span()),
           one.role().canPreventVoting(),
-          one.sentence().text(),
-          Json.mapList(one.events(), EventId::toString));
+          line.sentence().text(),
+          Json.mapList(line.sentence().events(), EventId::toString),
+          one.validators());
     }
   }
 
   record IncidentJson(
       @JsonPropertyDescription(
-              "`missed`, `stalled`, `interrupted` (a fault beside no recorded gap), `unrecorded` (the journal cannot know) or `absent` (another validator).")
+              "The first that applies of `missed`, `stalled`, `absent` (another validator), `unrecorded` (the journal cannot know) and `interrupted` (any other trouble).")
           String kind,
-      Optional<Address> validator,
+      @JsonPropertyDescription("The validator of the first `heights`.") Optional<Address> validator,
       @Numeric long fromMillis,
       @JsonPropertyDescription("Null if the journal records no end.") @Numeric
           Optional<Long> untilMillis,
       @JsonPropertyDescription(
               "A guess that only old journals have stored. Null for other events; see `observations`.")
           Optional<String> cause,
-      List<MissedHeightsJson> heights,
+      @JsonPropertyDescription("The heights that give it the kind `missed` or `absent`.")
+          List<MissedHeightsJson> heights,
       String sentence,
-      @JsonPropertyDescription("The first 20 events that it is based on.") List<String> events,
+      @JsonPropertyDescription("The events of the first observation that gives it its kind.")
+          List<String> events,
       @JsonPropertyDescription("The sentences of `observations`.") List<CitedSentenceJson> related,
       @JsonPropertyDescription("The journal that `events` belong to; empty if only one is read.")
           String origin,
-      @JsonPropertyDescription("What the nodes observed at that time, which need not be causes.")
+      @JsonPropertyDescription("What the nodes observed, each once. None need be another's cause.")
           List<ObservationJson> observations,
       @JsonPropertyDescription("The parts of a gap at which no obstacle is recorded.")
           List<TimeSpanJson> unexplained,
-      @JsonPropertyDescription("Sentences about what is left out or unexplained.")
+      @JsonPropertyDescription("Sentences about what is left out, still lasts or is unexplained.")
           List<String> remarks) {
     static IncidentJson of(Incident one) {
+      Observation lead = one.lead();
+      List<Incident.Line> lines = one.lines();
+      List<MissedHeightsJson> heights =
+          one.observations().stream()
+              .filter(seen -> seen.label().equals(lead.label()))
+              .flatMap(seen -> seen.heights().stream())
+              .map(MissedHeightsJson::of)
+              .toList();
       return new IncidentJson(
           one.kind().label(),
-          one.validator(),
+          heights.stream().map(MissedHeightsJson::validator).findFirst(),
           one.span().fromMillis(),
           TimeSpanJson.of(one.span()).untilMillis(),
-          one.heights().stream().flatMap(part -> part.guess().stream()).findFirst(),
-          Json.mapList(
-              one.heights(),
-              part ->
-                  new MissedHeightsJson(
-                      part.chain().kind(),
-                      part.chain().generation(),
-                      part.first(),
-                      part.last(),
-                      part.missed(),
-                      part.guess())),
-          one.sentence().text(),
-          Json.mapList(one.sentence().events(), EventId::toString),
-          Json.mapList(
-              one.meanwhile().observations(), seen -> CitedSentenceJson.of(seen.sentence())),
-          one.origin(),
-          Json.mapList(one.meanwhile().observations(), ObservationJson::of),
-          Json.mapList(one.meanwhile().unexplained(), TimeSpanJson::of),
-          one.describeOmittedAndUnexplained());
+          heights.stream().flatMap(part -> part.cause().stream()).findFirst(),
+          heights,
+          one.headline(),
+          Json.mapList(lead.events(), EventId::toString),
+          Json.mapList(lines, line -> CitedSentenceJson.of(line.sentence())),
+          lead.origin(),
+          Json.mapList(lines, ObservationJson::of),
+          Json.mapList(one.unexplained(), TimeSpanJson::of),
+          one.remarks());
     }
   }
 
@@ -221,7 +226,19 @@ public interface JournalViewApi {
       long firstHeight,
       long lastHeight,
       @Numeric long missed,
-      Optional<String> cause) {}
+      Optional<String> cause,
+      Address validator) {
+    static MissedHeightsJson of(Observation.Heights part) {
+      return new MissedHeightsJson(
+          part.chain().kind(),
+          part.chain().generation(),
+          part.first(),
+          part.last(),
+          part.missed(),
+          part.guess(),
+          part.validator());
+    }
+  }
 
   record JournalVerificationJson(
       @JsonPropertyDescription("`done`, or `running` if the client should ask again.") String state,

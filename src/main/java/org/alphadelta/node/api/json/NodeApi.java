@@ -123,7 +123,8 @@ public interface NodeApi {
   /**
    * Whether a chain is making progress. {@code missing} lists the validators from which this node
    * has received nothing recently, and {@code online} counts the other validators. {@code
-   * notSigning} lists those that have neither voted for nor proposed a recent block.
+   * notSigning} lists those that have neither voted for nor proposed a recent block, or on a
+   * stalled chain those whose votes this node lacks.
    */
   record LivenessJson(
       boolean stalled,

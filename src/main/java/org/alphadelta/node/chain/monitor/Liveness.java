@@ -2,6 +2,7 @@ package org.alphadelta.node.chain.monitor;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.alphadelta.core.PublicKey;
 
 /**
@@ -14,7 +15,9 @@ import org.alphadelta.core.PublicKey;
  * @param missing the committee members from which this node receives no messages
  * @param notVoting on a stalled chain, the members that send messages but whose votes the current
  *     round still lacks. Only a validator that takes part in the round knows them.
- * @param notSigning the members that have neither voted for nor proposed any recent block
+ * @param notSigning the members whose votes this node lacks, for every view that names or counts
+ *     them. They have neither voted for nor proposed any recent block. A stalled chain has no
+ *     recent block, so there they are the {@code missing} and the {@code notVoting}.
  */
 public record Liveness(
     long idleMillis,
@@ -38,7 +41,10 @@ public record Liveness(
   public Liveness {
     missing = List.copyOf(missing);
     notVoting = List.copyOf(notVoting);
-    notSigning = List.copyOf(notSigning);
+    notSigning =
+        stalled
+            ? Stream.concat(missing.stream().map(Missing::validator), notVoting.stream()).toList()
+            : List.copyOf(notSigning);
   }
 
   /** Returns the number of active committee members, including this validator. */

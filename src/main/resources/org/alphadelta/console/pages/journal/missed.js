@@ -1,4 +1,4 @@
-// `adn journal explain missed` as lanes over time, with the same incidents in words below them.
+// `adn journal explain` as lanes over time, with the same incidents in words below them.
 // The period is the ?hours= before ?until= (Unix milliseconds). Several journals share the lanes.
 import { html, nothing, repeat } from '../../lit.js';
 import { get, node } from '../../api.js';
@@ -15,6 +15,7 @@ const MAX_TICKS = 5;
 const MAX_HOURS = 24 * 366;
 
 const TONES = { missed: 'bad', stalled: 'warning', observed: 'info' };
+const GAPS = { missed: 'missed', absent: 'absent', 'chain-stalled': 'stalled' };
 const LEGEND = {
   missed: 'missed heights', stalled: 'no blocks', observed: 'obstacle that the node observed',
   interrupted: 'interruption', unrecorded: 'not recorded', absent: 'absence that another node saw',
@@ -27,7 +28,7 @@ const address = (hours, until) => href(['journal', 'missed'], { hours, until });
 
 /** Opens the view. */
 export function openMissed(view) {
-  const waiting = frame('Missed', loading('the journal'));
+  const waiting = frame('Incidents', loading('the journal'));
   view.show(waiting);
   const askAgain = view.live(['journal'], async () => {
     const bounds = await read({ until_millis: 0 });
@@ -35,7 +36,7 @@ export function openMissed(view) {
     const answer = await read({ since_millis: period.since, until_millis: period.until });
     if ([bounds, answer].some(({ state }) => state === 'running')) askAgain();
     if (!bounds.report || !answer.report) return waiting;
-    return frame('Missed', page(period, answer.report, await committee()));
+    return frame('Incidents', page(period, answer.report, await committee()));
   });
 }
 
@@ -68,7 +69,7 @@ function page(period, { summary, journals, incidents, omitted }, members) {
     return listed.length ? card(title, html`<ol class="journal-story missed-list">
       ${repeat(listed, anchor, (one) => entry(one, period))}</ol>`) : nothing;
   };
-  return html`${card('Missed heights', html`
+  return html`${card('Timeline', html`
       <p>${named(summary)}</p>
       ${omitted ? notice('warning', `${format.count(omitted, 'older incident')} did not fit, so the
         lanes are incomplete. Choose a shorter period.`) : nothing}
@@ -76,9 +77,8 @@ function page(period, { summary, journals, incidents, omitted }, members) {
       <p class="muted small">An empty lane means that nothing is recorded. A node records a stretch
         with a delay. It sees only long absences of others, and only while it takes part.</p>`,
     periods(period))}
-    ${section('Incidents', 'missed', 'stalled', 'interrupted')}
-    ${section('What the journal cannot know', 'unrecorded')}
-    ${section('Absences of other validators', 'absent')}`;
+    ${section('Incidents', 'missed', 'stalled', 'absent', 'interrupted')}
+    ${section('What the journal cannot know', 'unrecorded')}`;
 }
 
 function periods({ length, until, end }) {
@@ -97,7 +97,7 @@ function pager({ since, until, length, end }) {
 
 /**
  * Returns {title, marks} for the journals' own nodes, the other validators, and stalls. A mark is
- * an incident, or an obstacle beside one. Its `target` is the id of that incident's entry.
+ * a gap, an obstacle, or an incident without a gap. Its `target` is the id of the incident's entry.
  */
 function lanes(journals, incidents, members) {
   const all = new Map();
@@ -116,9 +116,13 @@ function lanes(journals, incidents, members) {
   journals.forEach(lane);
   for (const one of incidents) {
     const target = anchor(one);
-    add(one.kind === 'stalled' ? stalls : lane(one), { ...one, label: one.kind, target });
-    one.observations.filter(({ obstacle }) => obstacle)
-      .forEach((seen) => add(lane(seen), { ...seen, ...seen.span, kind: 'observed', target }));
+    if (!Object.values(GAPS).includes(one.kind)) add(lane(one), { ...one, label: one.kind, target });
+    for (const seen of one.observations.filter(({ label, obstacle }) => obstacle || GAPS[label])) {
+      const kind = GAPS[seen.label] ?? 'observed';
+      const validator = kind === 'absent' ? seen.validators[0] : null;
+      const mark = { ...seen, ...seen.span, kind, target };
+      add(kind === 'stalled' ? stalls : lane({ ...seen, validator }), mark);
+    }
   }
   members.forEach((validator) => lane({ validator }));
   return [...all.values(), stalls].map(({ title, marks }) => ({ title, marks: [...marks.values()] }));
@@ -166,14 +170,16 @@ function legend(rows) {
 function entry(one, period) {
   const cited = ({ sentence, events, origin }) => html`${named(sentence)}
     ${events.map((event) => html`${eventLink(event, origin || undefined)} `)}`;
+  const isSingle = one.observations.length === 1;
   const hours = Math.ceil((2 * (one.until_millis - one.from_millis) + MINUTE) / HOUR * 100) / 100;
   const until = Math.round((one.from_millis + one.until_millis + hours * HOUR) / 2);
   return html`<li id=${anchor(one)} tabindex="-1">
-    ${badge(foreign(one.kind), tone(one))} ${cited(one)}
+    ${badge(foreign(one.kind), tone(one))}
+    ${isSingle ? cited(one.observations[0]) : named(one.sentence)}
     ${one.until_millis && hours * HOUR < period.length / 2
       ? html`<a class="small" href=${address(hours, until)} @click=${() => scrollTo(0, 0)}>Zoom</a>`
       : nothing}
-    ${one.observations.map((seen) => html`<p class="small">${cited(seen)}</p>`)}
+    ${isSingle ? nothing : one.observations.map((seen) => html`<p class="small">${cited(seen)}</p>`)}
     ${one.remarks.map((remark) => html`<p class="small"><strong>${remark}</strong></p>`)}
   </li>`;
 }

@@ -5,7 +5,7 @@ import * as format from '../../format.js';
 import { badge, foreign, heading, href, named, notice } from '../../ui.js';
 
 const MAX_PROBLEMS = 3;
-const SECTIONS = { Events: [], Missed: ['missed'], Explain: ['explain'], Integrity: ['verify'] };
+const SECTIONS = { Events: [], Incidents: ['missed'], Explain: ['explain'], Integrity: ['verify'] };
 const STREAM_TONES = new Map([
   ['governor', 'governance'], ['ratifier', 'governance'], ['validators', 'governance'],
   ['succession', 'info'],

@@ -15,10 +15,7 @@ const TOPICS = new Map(Object.entries({
   proposal: ['How was a proposal decided?', 'Proposal id', 'The journal records no such proposal.'],
   join: ['Why is the genesis trusted?', 'Alpha genesis hash', 'The node accepted no such genesis.'],
   height: ['What happened at a height?', 'Alpha height', 'No event concerns this height.'],
-  stop: ['Why did the node stop?', 'Event number', 'The journal records no stop.'],
-  stall: ['Why did a chain stall?', null, 'This node has seen no chain stall.'],
   evidence: ['Has anybody signed twice?', null, 'The journal records no evidence.'],
-  conditions: ['Which conditions arose?', 'Condition code', 'The journal records no condition.'],
 }));
 
 const MAX_CITATIONS = 6;
@@ -34,7 +31,7 @@ const VERDICTS = {
 export function openExplanation(view, topic) {
   const { id } = view.query;
   const page = (content) => explanationPage(topic, id, content);
-  if (!TOPICS.has(topic)) return view.show(page(empty('Choose one of the questions.')));
+  if (!TOPICS.has(topic)) return view.show(page(empty('Choose a question, or see Incidents.')));
   const needsId = topic === 'height' && !id;
   view.show(page(needsId ? empty('Enter a height of Alpha.') : loading('the explanation')));
   resetForm();
@@ -58,7 +55,7 @@ function explanationPage(topic, id, content) {
   const link = ([name, [question]]) => html`<a href=${href(['journal', 'explain', name])}
     aria-current=${name === topic ? 'true' : nothing}>${question}</a>`;
   const [question, idName] = TOPICS.get(topic) ?? ['No such question'];
-  const usual = { height: '', conditions: 'All' }[topic] ?? 'The newest';
+  const usual = topic === 'height' ? '' : 'The newest';
   const form = html`<form class="row small journal-form"
       @submit=${submitTo(['journal', 'explain', topic])}>
     <label for="journal-subject" class="muted">${idName}</label>

@@ -3,8 +3,8 @@ package org.alphadelta.journal.inspect.explain;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.alphadelta.core.ValidatorId;
-import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.journal.DutyEvent;
 import org.alphadelta.journal.HashChain;
@@ -80,22 +80,32 @@ public final class BadNight {
         new NodeEvent.NodeStarted("b", version, Histories.CHAIN, "unknown", List.of(), List.of()));
   }
 
-  BadNight upgrades(long second) {
-    ChainId source = Histories.PAIR.chain(ChainKind.ALPHA);
-    ChainId target =
-        new ChainId(source.network(), source.generation() + 1, source.kind(), source.genesis());
-    return at(second, new NodeEvent.SignStateCreated(target, validator(own)));
-  }
-
   public BadNight condition(String code, long from, long until) {
     return condition(code, from, until, "why");
   }
 
-  BadNight condition(String code, long from, long until, String sentence) {
+  BadNight stallsAtHeight(long second, long height) {
+    return at(
+        second,
+        new NodeEvent.ConditionStarted(
+            "chain-stalled", "alpha g0", millis(second), "why", List.of(), Optional.of(height), 0));
+  }
+
+  BadNight stall(long from, long until, int... missing) {
+    return condition("chain-stalled", from, until, "why", missing);
+  }
+
+  BadNight condition(String code, long from, long until, String sentence, int... named) {
     return at(
             from,
             new NodeEvent.ConditionStarted(
-                code, "alpha g0", millis(from), sentence, List.of(), Optional.empty(), 0))
+                code,
+                "alpha g0",
+                millis(from),
+                sentence,
+                IntStream.of(named).mapToObj(number -> validator(number).firstKey()).toList(),
+                Optional.empty(),
+                0))
         .at(
             until,
             new NodeEvent.ConditionEnded(code, "alpha g0", Optional.of(1_000 * (until - from))));

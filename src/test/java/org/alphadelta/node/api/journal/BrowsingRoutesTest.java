@@ -198,8 +198,7 @@ class BrowsingRoutesTest {
     "streams/governor/events/99, unknown-event",
     "explain/weather, unknown-topic",
     "explain/height, malformed-id",
-    "explain/stop?id=governor 1, malformed-id",
-    "explain/conditions?id=rain, malformed-id"
+    "explain/stop, unknown-topic"
   })
   void isRefused(String target, String code) {
     if (journal.records.isEmpty()) {
