@@ -398,9 +398,11 @@ public final class TrueJournal extends NamedProperty {
         said.reason().startsWith(TOLD_TO_STOP)
             ? cause != Event.StopCause.KILLED && cause != Event.StopCause.POWER_LOSS
             : said.exitCode() != ExitCode.DONE;
-    // A signal may reach a process that has journaled another end.
+    // After a process has journaled its end, a signal may reach it, or a sync may fail.
+    boolean isOvertaken =
+        code > SIGNALLED || (code == ExitCode.SAFETY_STOP && cause == Event.StopCause.DISK_FAULT);
     return flawUnless(
-        hasTrueReason && (!run.isSimulated() || said.exitCode() == code || code > SIGNALLED),
+        hasTrueReason && (!run.isSimulated() || said.exitCode() == code || isOvertaken),
         "explains the stop at %s (%s, exit code %s) with exit code %s and '%s'",
         Durations.formatExact(process.endMillis()),
         cause.label(),
