@@ -12,6 +12,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
@@ -257,6 +258,8 @@ final class NodeProcess {
     } catch (BindFailure e) {
       return abortStart(
           system, new Stop(e.exitCode(), PublicText.of("a port cannot be opened").withDetails(e)));
+    } catch (CompletionException e) {
+      return abortStart(system, toStartFailure(e)); // The stack trace would show only the wait.
     } catch (IOException | RuntimeException e) {
       // Akka would take the process's exit for a signal, and the journal would say so.
       Stop first = abortStart(system, toStartFailure(e));
