@@ -149,9 +149,22 @@ public final class ConditionTracker {
   public List<Condition> active() {
     return episodes.values().stream()
         .filter(episode -> episode.active && episode.condition.code().isShownInStatus())
+        .filter(episode -> !isSuperseded(episode))
         .map(episode -> episode.condition)
         .sorted(ConditionRules.ORDER)
         .toList();
+  }
+
+  /**
+   * A condition that only waits for its end has an old sentence. That could contradict the newer
+   * condition that has taken its place, as a lost margin would the stall that follows it.
+   */
+  private boolean isSuperseded(Episode old) {
+    return old.end.isPresent()
+        && episodes.values().stream()
+            .filter(other -> other.active && other.end.isEmpty())
+            .anyMatch(
+                other -> InhibitionRules.canExplain(other.condition.code(), old.condition.code()));
   }
 
   private boolean isActive(ConditionCode code, String subject) {

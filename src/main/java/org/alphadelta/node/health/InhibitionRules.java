@@ -128,6 +128,11 @@ final class InhibitionRules {
 
   private InhibitionRules() {}
 
+  static boolean canExplain(ConditionCode cause, ConditionCode effect) {
+    return RULES.stream()
+        .anyMatch(rule -> rule.cause() == cause && rule.effects().contains(effect));
+  }
+
   private static Rule rule(ConditionCode cause, ConditionCode... effects) {
     return rule(cause, (facts, any, effect) -> true, effects);
   }

@@ -70,6 +70,14 @@ class ConditionTrackerTest {
   }
 
   @Test
+  void aStallIsNeverShownBesideTheLostMarginThatCameBeforeIt() {
+    holds(causing(ConditionCode.MARGIN_LOST), 60_000);
+
+    assertThat(holds(causing(ConditionCode.CHAIN_STALLED), 0))
+        .containsExactly(ConditionCode.CHAIN_STALLED);
+  }
+
+  @Test
   void aValueNearItsLimitKeepsTheCondition() {
     assertThat(holds(SampleFacts.disk(1_000), 60_000)).isEmpty();
     holds(SampleFacts.disk(999), 0);

@@ -243,13 +243,18 @@ public record Incident(
     String amount =
         unexplained.getLast().isOpen()
             ? "the rest"
-            : Durations.format(unexplained.stream().mapToLong(TimeSpan::lengthMillis).sum());
+            : formatPart(unexplained.stream().mapToLong(TimeSpan::lengthMillis).sum());
     return Optional.of(
         "No recorded observation explains "
             + amount
             + " of this, from "
             + Timeline.formatTime(unexplained.getFirst().fromMillis())
             + ".");
+  }
+
+  /** A single missed height has no length. */
+  private static String formatPart(long millis) {
+    return millis < 1_000 ? "a moment" : Durations.format(millis);
   }
 
   private static <T> String joinDistinct(Stream<T> items, Function<T, String> name) {

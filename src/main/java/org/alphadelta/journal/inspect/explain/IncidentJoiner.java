@@ -99,9 +99,11 @@ final class IncidentJoiner {
   /** Returns whether it is an absence that the absent validator has recorded itself. */
   private boolean repeatsOwnRecord(Observation one) {
     return one.is(Observation.ABSENT)
-        && missed
-            .getOrDefault(Subject.of(one.validators().getFirst()), TreeRangeSet.create())
-            .encloses(one.span().range());
+        && missedTimes(Subject.of(one.validators().getFirst())).encloses(one.span().range());
+  }
+
+  private RangeSet<Long> missedTimes(Subject subject) {
+    return missed.getOrDefault(subject, TreeRangeSet.create());
   }
 
   private Subject reporterOf(Observation one) {
@@ -135,10 +137,14 @@ final class IncidentJoiner {
   }
 
   /** Returns the time in which an observation belongs together with others. */
-  private static TimeSpan joiningSpan(Observation one) {
+  private TimeSpan joiningSpan(Observation one) {
     long from = one.span().fromMillis();
     long until = one.span().untilMillis();
     if (one.is(Observation.UNCLEAN_STOP)) {
+      if (one.role() != Role.FAULT || missedTimes(reporterOf(one)).contains(until)) {
+        // It has cost nothing, or its missed heights show since when it has.
+        return one.certainSpan();
+      }
       // The node still ran at its last event, which is often the end of the incident before.
       long earliest = Math.max(from + 2 * TimeSpan.NEAR_MILLIS, until - MAX_JOINING_MILLIS);
       return new TimeSpan(Math.min(earliest, until), until);

@@ -125,6 +125,14 @@ public record Observation(
     return label + (origin.isEmpty() ? "" : " on " + origin);
   }
 
+  /** The chains do not need an observer, so its downtime is told but explains nothing. */
+  Observation ofObserver() {
+    return is(STOPPED) || is(UNCLEAN_STOP)
+        ? new Observation(
+            origin, label, subject, Role.NOTABLE, span, text, events, links, validators, heights)
+        : this;
+  }
+
   Observation endingAt(long millis, String remark, EventId end) {
     return new Observation(
         origin,

@@ -330,6 +330,9 @@ public final class ObservedJournal {
       conditions.values().forEach(open -> observations.add(open.observation()));
       stop.ifPresent(observations::add);
       lanes.forEach(ObservedJournal.this::addStretches);
+      if (validator.isEmpty()) {
+        observations.replaceAll(Observation::ofObserver);
+      }
     }
 
     private void readItem(Timeline.Item item) {

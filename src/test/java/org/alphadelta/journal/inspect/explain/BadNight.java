@@ -38,6 +38,10 @@ public final class BadNight {
                 Histories.PAIR.chain(ChainKind.ALPHA), validator(number)));
   }
 
+  static BadNight ofObserver() {
+    return new BadNight().at(0, new NodeEvent.JournalBegan(List.of())).starts(0, "1");
+  }
+
   /** Returns two incidents, a stall, a restore, and another validator's absence. */
   public static List<JournalRecord> sample(String detail) {
     return new BadNight()

@@ -1,6 +1,7 @@
 package org.alphadelta.journal.inspect.explain;
 
 import static org.alphadelta.journal.inspect.explain.BadNight.millis;
+import static org.alphadelta.journal.inspect.explain.BadNight.ofObserver;
 import static org.alphadelta.journal.inspect.explain.BadNight.ofValidator;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -160,14 +161,48 @@ class IncidentStoryTest {
         List.of(ofValidator(1).stall(100, 158), ofValidator(1).stall(100, 158, 3))) {
       for (BadNight observer :
           List.of(
-              new BadNight().starts(0, "1").at(90, stop),
-              new BadNight().starts(0, "1").starts(160, "1"),
+              ofObserver().at(90, stop),
+              ofObserver().starts(160, "1"),
               new BadNight().condition("too-few-peers", 90, 160))) {
         assertThat(joined(waiting, observer).incidentsOf(Kind.STALLED))
             .flatExtracting(Incident::unexplained)
             .containsExactly(new TimeSpan(millis(100), millis(158)));
       }
     }
+  }
+
+  @Test
+  void anObserverThatWasOffDoesNotExplainTheStallThatItSawItself() {
+    BadNight stopped = ofObserver().stallsAtHeight(100, 7);
+    stopped.at(110, new NodeEvent.NodeStopped(0, "told to stop"));
+    for (BadNight observer : List.of(stopped, ofObserver().stallsAtHeight(100, 7))) {
+      observer
+          .starts(150, "1")
+          .stallsAtHeight(151, 7)
+          .at(160, new NodeEvent.ConditionEnded("chain-stalled", "alpha g0", Optional.of(9_000L)));
+
+      assertThat(told(observer.records()).incidents())
+          .flatExtracting(Incident::unexplained)
+          .containsExactly(new TimeSpan(millis(100), millis(160)));
+    }
+  }
+
+  @Test
+  void aKillDoesNotDrawInWhatHappenedWhileItsValidatorStillVoted() {
+    BadNight killed = ofValidator(2).starts(300, "1").missed(ChainKind.ALPHA, 200, 303);
+    BadNight other = ofValidator(1).missed(ChainKind.ALPHA, 100, 100);
+
+    assertThat(outline(joined(other, killed)))
+        .containsExactly("missed [missed v1] ?0", "missed [unclean-restart v2, missed v2]");
+  }
+
+  @Test
+  void aKilledObserverDoesNotJoinTheIncidentsBeforeItsStart() {
+    BadNight validator = ofValidator(1).stall(100, 120).stall(200, 220);
+
+    assertThat(joined(validator, ofObserver().starts(300, "1")).incidents())
+        .extracting(Incident::kind)
+        .containsExactly(Kind.STALLED, Kind.STALLED, Kind.INTERRUPTED);
   }
 
   /** It may be a candidate, may have left the committee, or may run other chains. */
