@@ -21,6 +21,7 @@ public enum UpkeepTask implements Labeled {
   UPGRADE_FILES(
       LogCode.STORAGE_WRITE_FAILED, "a parameter file or an upgrade certificate cannot be stored"),
   ACCOUNTS(LogCode.STORAGE_WRITE_FAILED, "the accounts of a new chain cannot be stored"),
+  EVIDENCE(LogCode.STORAGE_WRITE_FAILED, "the proof of a rival upgrade or history cannot be saved"),
   SERVING(LogCode.STORAGE_READ_FAILED, "a file that a peer asks for cannot be read"),
   TOKENS(LogCode.HTTP_TOKENS_UNREADABLE, "no named admin token works");
 

@@ -13,6 +13,8 @@ import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.codec.Decoded;
 import org.alphadelta.core.log.LogCode;
+import org.alphadelta.core.log.Upkeep;
+import org.alphadelta.core.log.UpkeepTask;
 import org.alphadelta.node.p2p.PeerConnection;
 import org.alphadelta.node.runtime.NodeEnvironment;
 import org.alphadelta.protocol.genesis.Trust;
@@ -62,6 +64,7 @@ final class ChangeSearch {
   record Proofs(ChainTrust trust, PVector<CommitteeChange> changes, long bytes) {}
 
   private final TrustStore trust;
+  private final Upkeep upkeep;
   private final ChainId chain;
 
   /** The changes that this node has executed. Peers are asked only for later ones. */
@@ -80,6 +83,7 @@ final class ChangeSearch {
 
   ChangeSearch(NodeEnvironment environment, ChainId chain, Committee founders) {
     this.trust = environment.trust();
+    this.upkeep = environment.upkeep();
     this.chain = chain;
     this.forkFile = new AtomicFile(environment.disk(), environment.home().forkProof(chain));
     this.own = readExecutedChanges(environment, chain, founders);
@@ -249,12 +253,13 @@ final class ChangeSearch {
           ForkProof.of(known, split.map(SplitProof::asChange))
               .merge(ForkProof.of(rival.changes(), rivalSplit.map(SplitProof::asChange)))
               .canonical());
+      upkeep.clear(UpkeepTask.EVIDENCE, forkFile.path());
       LogCode.GENESIS_RIVAL_HISTORY.log(
           "peers have proven two histories of {}; to name the guilty keys, run 'adn verify proof --fork {} --genesis FILE'",
           chain,
           forkFile.path());
     } catch (DiskFailure failure) {
-      LogCode.STORAGE_WRITE_FAILED.log("cannot keep a rival history: {}", failure.getMessage());
+      upkeep.reportFailure(UpkeepTask.EVIDENCE, forkFile.path(), failure);
     }
   }
 

@@ -28,6 +28,7 @@ import org.alphadelta.node.p2p.PeerConnection;
 import org.alphadelta.node.p2p.Recipient;
 import org.alphadelta.node.p2p.mesh.Peers;
 import org.alphadelta.node.runtime.NodeEnvironment;
+import org.alphadelta.node.runtime.RequestDeadline;
 import org.alphadelta.protocol.genesis.DoubleAttestation;
 import org.alphadelta.protocol.genesis.GenesisEvent;
 import org.alphadelta.protocol.genesis.GenesisPair;
@@ -243,7 +244,10 @@ final class GenesisBootstrap {
     } else if (running.isPresent() || disk.exists(home.currentPairFile())) {
       Stream.of(target.alpha(), target.delta())
           .filter(genesis -> !disk.exists(home.parameters(new Cid(genesis.header().parameters()))))
-          .map(genesis -> new GenesisStore.PinProven(genesis.parameters()))
+          .map(
+              genesis ->
+                  new GenesisStore.Pin(
+                      genesis.parameters(), RequestDeadline.NEVER, context.getSystem().ignoreRef()))
           .forEach(links.genesisStore()::tell);
     } else if (target.id().network() == MainnetHandover.TARGET
         && upgrade.isSourceClosed()

@@ -126,10 +126,7 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
    */
   public record Keep(Map<Cid, Long> pinned) implements Command {}
 
-  /** Stores a parameter file of a proven upgrade for ever. */
-  record PinProven(GenesisParameters file) implements Command {}
-
-  /** Stores a parameter file from the admin port. */
+  /** Stores a parameter file from the admin port, or from the signer. */
   public record Pin(
       GenesisParameters file, RequestDeadline deadline, ActorRef<CommandResult> replyTo)
       implements Command {}
@@ -365,7 +362,6 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
         pin.replyTo().tell(storeSuppliedFile(pin));
         runToleratingDiskFailure(upkeep, files::reconcileFiles);
       }
-      case PinProven proven -> runAndReconcileFiles(() -> files.storeProvenFile(proven.file()));
       case Served served ->
           served
               .replyTo()
@@ -476,7 +472,7 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
   /** A request must not stop the node, although its file cannot be written. */
   private CommandResult storeSuppliedFile(Pin pin) {
     try {
-      return new CommandResult.Accepted(files.storeSuppliedFile(pin.file()).digest());
+      return files.storeSuppliedFile(pin.file());
     } catch (DiskFailure failure) {
       if (failure.isSyncFailure()) {
         throw failure;

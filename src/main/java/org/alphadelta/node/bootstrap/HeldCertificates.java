@@ -2,12 +2,14 @@ package org.alphadelta.node.bootstrap;
 
 import static com.google.common.base.Strings.lenientFormat;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.log.LogCode;
+import org.alphadelta.core.log.UpkeepTask;
 import org.alphadelta.node.runtime.NodeEnvironment;
 import org.alphadelta.protocol.genesis.Trust;
 import org.alphadelta.protocol.genesis.UpgradeCertificate;
@@ -102,15 +104,16 @@ final class HeldCertificates {
   }
 
   private void writeEvidence(UpgradeCertificate rival, Rejection why) {
+    Path folder = environment.home().rivalCertificates();
     try {
       evidence.save(rival);
+      environment.upkeep().clear(UpkeepTask.EVIDENCE, folder);
       LogCode.GENESIS_RIVAL_CERTIFICATE.log(
           "ignoring an upgrade certificate ({}); kept as evidence in {}",
           why.sentence(),
           evidence.path(rival));
     } catch (DiskFailure failure) {
-      LogCode.STORAGE_WRITE_FAILED.log(
-          "cannot keep a rival upgrade certificate: {}", failure.getMessage());
+      environment.upkeep().reportFailure(UpkeepTask.EVIDENCE, folder, failure);
     }
   }
 

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
@@ -20,15 +19,18 @@ import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.log.LogCode;
 import org.alphadelta.node.bootstrap.GenesisStore.OpenProposal;
+import org.alphadelta.node.runtime.CommandResult;
 import org.alphadelta.node.runtime.NodeEnvironment;
 import org.alphadelta.node.runtime.ProposalBudget;
 import org.alphadelta.protocol.genesis.AccountsRoot;
+import org.alphadelta.protocol.genesis.GenesisGenerator;
 import org.alphadelta.protocol.genesis.GenesisPair;
 import org.alphadelta.protocol.genesis.GenesisParameters;
 import org.alphadelta.protocol.governance.GovernanceRejections;
 import org.alphadelta.storage.chain.snapshot.StateFiles;
 import org.alphadelta.storage.genesis.ParameterStore;
 import org.alphadelta.storage.genesis.SuppliedParameters;
+import org.alphadelta.storage.genesis.TrustStore;
 
 /**
  * Fetches the files of upgrade proposals within the {@link ProposalBudget}, and deletes them when
@@ -45,6 +47,7 @@ final class ProposalFiles {
   private final ParameterStore files;
   private final SuppliedParameters supplied;
   private final KeptParameters kept;
+  private final TrustStore trust;
   private final StateFiles state;
   private final ProposalBudget budget;
   private final ParameterRequests requests;
@@ -91,6 +94,7 @@ final class ProposalFiles {
     this.state = new StateFiles(environment.disk(), environment.home().state());
     this.supplied = new SuppliedParameters(environment.disk(), environment.home());
     this.kept = new KeptParameters(environment.disk(), environment.home());
+    this.trust = environment.trust();
     this.budget = environment.budget();
     this.requests = requests;
     this.fetcher = fetcher;
@@ -179,28 +183,31 @@ final class ProposalFiles {
   }
 
   /**
-   * Stores a file from the admin port. It stays while it is among {@link SuppliedParameters}, or
-   * for as long as a fetched file would. The file that it displaces goes at once, because a node
-   * without a governor never sweeps.
+   * Stores a valid file that was not fetched, and returns its hash. It stays while it is among
+   * {@link SuppliedParameters}, and then for as long as a fetched file would.
    */
-  Cid storeSuppliedFile(GenesisParameters file) {
-    Bytes content = file.canonical();
-    Cid cid = Cid.ofContent(content);
-    Set<Cid> before = supplied.list();
-    supplied.add(cid);
-    deleteUnneededFiles(Sets.difference(before, supplied.list())::contains);
-    if (!files.exists(cid)) {
-      files.markProposalOnly(cid);
+  CommandResult storeSuppliedFile(GenesisParameters file) {
+    Optional<Rejection> invalid = GenesisGenerator.checkParameters(file);
+    if (invalid.isPresent()) {
+      return new CommandResult.Refused(invalid.get());
     }
-    registerFile(files.write(content), content);
-    return cid;
-  }
-
-  void storeProvenFile(GenesisParameters file) {
+    Cid cid = file.cid();
+    if (!permanentFiles().contains(cid)) {
+      if (tracked.isEmpty() && !supplied.hasRoomFor(cid)) {
+        return CommandResult.notReady(
+            "The node does not know yet which of its parameter files it may delete. Try again when it runs its chains, or copy the file to params/"
+                + cid
+                + ".");
+      }
+      supplied.add(cid);
+      sweepDue = true;
+      if (!files.exists(cid)) {
+        files.markProposalOnly(cid);
+      }
+    }
     Bytes content = file.canonical();
-    Cid cid = files.write(content);
-    files.markPermanent(cid);
-    registerFile(cid, content);
+    registerFile(files.write(content), content);
+    return new CommandResult.Accepted(cid.digest());
   }
 
   /** Starts and cancels downloads, notifies the waiting actors, and deletes unneeded files. */
@@ -222,7 +229,7 @@ final class ProposalFiles {
     sendWantedAccountsIfChanged();
     notifyWaitingActors();
     if (sweepDue && tracked.isPresent()) {
-      deleteUnneededFiles(Predicate.not(supplied.list()::contains));
+      deleteUnneededFiles(Sets.union(needed, supplied.list()));
       sweepDue = false;
     }
   }
@@ -378,13 +385,19 @@ final class ProposalFiles {
     return Optional.empty().equals(checked.get(named));
   }
 
-  /** Deletes the chosen files, unless a proposal or a chain needs them. */
-  private void deleteUnneededFiles(Predicate<Cid> isChosen) {
-    Set<Cid> needed = neededFiles();
+  /** A node that follows an upgrade by its certificate may have no proposal that names them. */
+  private Set<Cid> permanentFiles() {
+    Set<Cid> all = new HashSet<>(permanent);
+    trust.get().undisputedCertificates().forEach(one -> all.addAll(one.terms().parameterFiles()));
+    return all;
+  }
+
+  private void deleteUnneededFiles(Set<Cid> needed) {
+    Set<Cid> neededForEver = permanentFiles();
     for (Cid cid : files.listProposalOnlyFiles()) {
-      if (permanent.contains(cid)) {
+      if (neededForEver.contains(cid)) {
         files.markPermanent(cid);
-      } else if (!needed.contains(cid) && isChosen.test(cid)) {
+      } else if (!needed.contains(cid)) {
         kept.untrack(cid);
         requests.removeIf(cid::equals);
         files.deleteProposalOnlyFile(cid);

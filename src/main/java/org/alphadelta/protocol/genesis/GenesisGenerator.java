@@ -242,7 +242,8 @@ public final class GenesisGenerator {
                         .header()));
   }
 
-  private static Optional<Rejection> checkParameters(GenesisParameters parameters) {
+  /** Returns the first reason why no working chain can start from these parameters. */
+  public static Optional<Rejection> checkParameters(GenesisParameters parameters) {
     ChainKind kind = parameters.kind();
     if (parameters.committee().keys(Role.GOVERNOR).isEmpty()) {
       return rejectParameters(kind, "committee without a governor", "at least one governor");

@@ -52,6 +52,12 @@ public final class SuppliedParameters {
     }
   }
 
+  /** Returns whether {@link #add} would displace no other file. */
+  public boolean hasRoomFor(Cid cid) {
+    Set<Cid> all = list();
+    return all.size() < MAX_FILES || all.contains(cid);
+  }
+
   public Set<Cid> list() {
     return Set.copyOf(
         ParameterStore.parseCids(readNewestFirst().stream().map(Entry::cid).toList()));

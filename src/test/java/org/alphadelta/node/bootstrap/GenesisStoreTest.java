@@ -357,12 +357,29 @@ class GenesisStoreTest extends RestartedActorTest {
     operator.expectMessage(CommandResult.TOO_LATE);
   }
 
-  private Cid supply(int number) {
-    GenesisParameters file = Records.with(HELD.alpha().parameters(), "generation", number);
+  private CommandResult pin(GenesisParameters file) {
     TestProbe<CommandResult> operator = actors.probe();
     genesisStore.tell(new GenesisStore.Pin(file, RequestDeadline.NEVER, operator.getRef()));
-    operator.expectMessageClass(CommandResult.Accepted.class);
-    return file.cid();
+    return operator.receiveMessage();
+  }
+
+  private static GenesisParameters numberedFile(int number) {
+    return Records.with(HELD.alpha().parameters(), "generation", number);
+  }
+
+  private Cid supply(int number) {
+    assertThat(pin(numberedFile(number))).isInstanceOf(CommandResult.Accepted.class);
+    return numberedFile(number).cid();
+  }
+
+  private void displaceSuppliedFiles() {
+    IntStream.rangeClosed(1, SuppliedParameters.MAX_FILES).forEach(this::supply);
+  }
+
+  private void certify(GenesisPair target) {
+    genesisStore.tell(
+        new GenesisStore.Certified(
+            List.of(Pairs.certificate(HELD, target, 100, List.of(1, 2, 3, 4, 5)))));
   }
 
   private void track(Cid... files) {
@@ -382,6 +399,7 @@ class GenesisStoreTest extends RestartedActorTest {
 
   @Test
   void onlyTheNewestSuppliedFilesStayAlsoAfterARestart() {
+    track();
     List<Cid> all = IntStream.rangeClosed(1, 13).mapToObj(this::supply).toList();
     List<Cid> expected = all.subList(all.size() - SuppliedParameters.MAX_FILES, all.size());
     supply(13);
@@ -394,20 +412,49 @@ class GenesisStoreTest extends RestartedActorTest {
   }
 
   @Test
-  void aDisplacedFileStaysWhileAProposalOrAChainNeedsIt() {
+  void aDisplacedFileStaysWhileAProposalNeedsItAlsoDuringARestart() {
     Cid proposed = supply(101);
     track(proposed);
-    Cid proven = Records.with(HELD.alpha().parameters(), "generation", 102).cid();
-    genesisStore.tell(
-        new GenesisStore.PinProven(Records.with(HELD.alpha().parameters(), "generation", 102)));
+    displaceSuppliedFiles();
+    assertThat(storedFiles()).contains(proposed);
+
+    actors.close();
+    live();
+    assertThat(pin(numberedFile(102))).isInstanceOf(CommandResult.Refused.class);
+    track(proposed, numberedFile(1).cid());
     supply(102);
-    for (int number = 1; number <= SuppliedParameters.MAX_FILES; number++) {
-      supply(number);
-    }
-    assertThat(storedFiles()).contains(proposed, proven);
+    assertThat(storedFiles()).contains(proposed, numberedFile(1).cid());
 
     track();
-    assertThat(storedFiles()).contains(proven).doesNotContain(proposed);
+    assertThat(storedFiles()).hasSize(SuppliedParameters.MAX_FILES).doesNotContain(proposed);
+  }
+
+  /** This is the order of 'adn upgrade follow', after which a handover may take long. */
+  @Test
+  void aDisplacedFileStaysIfAChainOrACertificateNamesIt() {
+    GenesisPair target = Pairs.successor(HELD, 5, 1000);
+    track();
+    pin(HELD.alpha().parameters());
+    pin(target.alpha().parameters());
+    hold(List.of());
+    certify(target);
+    displaceSuppliedFiles();
+    assertThat(storedFiles()).contains(CID, target.alpha().parameters().cid());
+  }
+
+  @Test
+  void suppliedFilesDoNotKeepOutThoseOfACertifiedUpgrade() {
+    GenesisPair target = Pairs.successor(HELD, 5, 1000);
+    displaceSuppliedFiles();
+    certify(target);
+    assertThat(pin(target.delta().parameters())).isInstanceOf(CommandResult.Accepted.class);
+  }
+
+  @Test
+  void parametersFromWhichNoChainCanStartAreNotStored() {
+    assertThat(pin(Records.with(numberedFile(1), "deltaMinAlphaBlocks", Long.MAX_VALUE)))
+        .isInstanceOf(CommandResult.Refused.class);
+    assertThat(storedFiles()).isEmpty();
   }
 
   @Test

@@ -8,6 +8,8 @@ import static org.alphadelta.node.bootstrap.Generations.THIRD;
 import static org.alphadelta.node.bootstrap.Generations.TWO;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +20,8 @@ import org.alphadelta.Records;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Role;
+import org.alphadelta.core.log.Upkeep;
+import org.alphadelta.core.log.UpkeepTask;
 import org.alphadelta.node.runtime.NodeEnvironment;
 import org.alphadelta.node.runtime.Pairs;
 import org.alphadelta.protocol.genesis.ChangedUpgrade;
@@ -49,6 +53,7 @@ class HeldCertificatesTest {
   @TempDir private Path home;
   private final AtomicInteger checks = new AtomicInteger();
   private TrustStore trust;
+  private Upkeep upkeep;
   private HeldCertificates held;
 
   private static Pins governorsOf(GenesisPair pair) {
@@ -65,6 +70,7 @@ class HeldCertificatesTest {
     NodeEnvironment environment =
         new NodeEnvironment(new FileDisk(), new HomeLayout(home), counting, Optional.empty(), pins);
     trust = environment.trust();
+    upkeep = environment.upkeep();
     held = new HeldCertificates(environment);
   }
 
@@ -229,6 +235,18 @@ class HeldCertificatesTest {
 
     assertThat(held.describeContradiction()).isEmpty();
     assertThat(held.storedCertificates()).containsExactly(ONE);
+  }
+
+  @Test
+  void evidenceThatCannotBeSavedIsReportedUntilItIs() throws IOException {
+    upgraded();
+    Path obstacle = Files.createFile(new HomeLayout(home).quarantine());
+    offer(RIVAL);
+    assertThat(upkeep.failures()).map(Upkeep.Failure::task).containsExactly(UpkeepTask.EVIDENCE);
+
+    Files.delete(obstacle);
+    offer(RIVAL);
+    assertThat(upkeep.failures()).isEmpty();
   }
 
   @Test
