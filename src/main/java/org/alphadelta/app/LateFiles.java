@@ -17,6 +17,7 @@ import org.alphadelta.storage.disk.HomeVolumes;
 import org.alphadelta.storage.disk.ReadOnlyDisk;
 import org.alphadelta.storage.disk.Volumes;
 import org.alphadelta.storage.signing.SigningFolder;
+import org.alphadelta.storage.signing.SigningOrigin;
 
 /**
  * Recognizes a start that came too early: a volume or a secret is not mounted yet, or the previous
@@ -90,6 +91,17 @@ final class LateFiles {
                             && state.record().last().isPresent())) {
       throw Volumes.emptyFolderError(folder);
     }
+  }
+
+  /**
+   * Fails unless the home knows what its validator has signed. If all volumes are absent, only the
+   * empty mount point tells the home from a new one, which would need a recovery.
+   */
+  static void requireSigningState(SigningOrigin origin) {
+    if (Volumes.isEmptyFolder(origin.home().signing())) {
+      throw Volumes.emptyFolderError(origin.home().signing());
+    }
+    origin.requireAllSignaturesKnown();
   }
 
   /** Gives a previous process that still holds the home's lock some time to exit. */

@@ -156,7 +156,9 @@ final class NodeProcess {
     this.upgrades = upgrades;
     this.metrics = definition.metrics();
     this.watchdog = definition.watchdog();
-    this.disk = new TimedDisk(wiring.disk(), metrics.disk(), MonotonicClock.system());
+    this.disk =
+        new TimedDisk(
+            wiring.disk(), metrics.disk(), MonotonicClock.system(), shutdown::noteFailure);
     this.home = definition.config().home();
     this.verifier = new VerifiedSignatures(wiring.verifier());
     this.wiring = wiring;

@@ -22,8 +22,8 @@ import org.alphadelta.operator.access.RestartRule;
 
 /**
  * Shuts a node down in order and records why in the journal. The cause may be the node itself, a
- * signal, or an unexpected end of the actor system. Only the first cause is kept, unless a later
- * one forbids a restart.
+ * signal, or an unexpected end of the actor system. Only the first cause is kept, unless it allows
+ * a restart that another failure forbids.
  */
 final class NodeShutdown {
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
@@ -49,10 +49,18 @@ final class NodeShutdown {
   }
 
   void begin(Stop why) {
-    if (why.cause().filter(RestartRule::forbidsRestart).isPresent()) {
-      unsafe.complete(explain.apply(why));
-    }
+    why.cause().ifPresent(this::noteFailure);
     reason.complete(why);
+  }
+
+  /**
+   * Remembers a failure that forbids a restart, and begins no shutdown. The disk calls this itself,
+   * because an actor's report is lost if the node is already stopping for another reason.
+   */
+  void noteFailure(Throwable failure) {
+    if (RestartRule.forbidsRestart(failure)) {
+      unsafe.complete(explain.apply(Stop.of("disk", failure)));
+    }
   }
 
   boolean hasBegun() {
@@ -67,7 +75,11 @@ final class NodeShutdown {
   /** Blocks until a shutdown is requested, and returns its reason. */
   Stop await() {
     reason.join();
-    return unsafe.getNow(explained.get());
+    Stop first = explained.get();
+    return switch (first.exitCode()) {
+      case ExitCode.FAILURE, ExitCode.NO_ROOM, ExitCode.NOT_READY -> unsafe.getNow(first);
+      default -> first;
+    };
   }
 
   /**

@@ -49,7 +49,6 @@ import org.alphadelta.storage.disk.HomeLayout;
 import org.alphadelta.storage.disk.HomeLock;
 import org.alphadelta.storage.disk.ReadOnlyDisk;
 import org.alphadelta.storage.signing.SigningHold;
-import org.alphadelta.storage.signing.SigningOrigin;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -204,7 +203,7 @@ final class StartCommand extends AdnCommand {
     }
     if (config.role() == NodeRole.VALIDATOR) {
       HomeFiles.readValidatorId(config);
-      HomeFiles.findSigningOrigin(config).ifPresent(SigningOrigin::requireAllSignaturesKnown);
+      HomeFiles.findSigningOrigin(config).ifPresent(LateFiles::requireSigningState);
     }
     if (config.hasBuiltInSigner()) {
       KeySource.checkBuiltInSigner(config, shell());
@@ -259,7 +258,7 @@ final class StartCommand extends AdnCommand {
       PortCheck.requireFree(config, LogCode.NODE_WAITING::log);
       KeyPair nodeKey = HomeFiles.readNodeKey(config);
       try (KeySource source = KeySource.open(config, nodeKey, shell())) {
-        HomeFiles.findSigningOrigin(config).ifPresent(SigningOrigin::requireAllSignaturesKnown);
+        HomeFiles.findSigningOrigin(config).ifPresent(LateFiles::requireSigningState);
         Retention retention = StartSettings.retention(config.settings());
         long now = wiring.clock().millis();
         Pins pins =

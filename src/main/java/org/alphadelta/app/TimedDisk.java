@@ -3,16 +3,23 @@ package org.alphadelta.app;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.node.metrics.DiskMetrics;
 import org.alphadelta.node.metrics.DiskMetrics.Store;
 import org.alphadelta.storage.disk.Disk;
+import org.alphadelta.storage.disk.DiskFailure;
 import org.alphadelta.storage.disk.DiskFile;
 
-/** A disk that records the duration of each sync in the node's metrics. */
-record TimedDisk(Disk disk, DiskMetrics metrics, MonotonicClock clock) implements Disk {
+/**
+ * A disk that records the duration of each sync in the node's metrics.
+ *
+ * @param failed receives each failed write or sync, before the caller does
+ */
+record TimedDisk(Disk disk, DiskMetrics metrics, MonotonicClock clock, Consumer<DiskFailure> failed)
+    implements Disk {
   @Override
   public DiskFile open(Path file) {
     return new TimedFile(disk.open(file), storeKindOf(file), this);
@@ -33,8 +40,17 @@ record TimedDisk(Disk disk, DiskMetrics metrics, MonotonicClock clock) implement
 
   private void timeSync(Store store, Runnable sync) {
     long start = clock.nanos();
-    sync.run();
+    runAndReportFailure(sync);
     metrics.recordSync(store, clock.nanos() - start);
+  }
+
+  private void runAndReportFailure(Runnable call) {
+    try {
+      call.run();
+    } catch (DiskFailure failure) {
+      failed.accept(failure);
+      throw failure;
+    }
   }
 
   @Override
@@ -95,12 +111,12 @@ record TimedDisk(Disk disk, DiskMetrics metrics, MonotonicClock clock) implement
 
     @Override
     public void write(long position, Bytes content) {
-      file.write(position, content);
+      timer.runAndReportFailure(() -> file.write(position, content));
     }
 
     @Override
     public void append(Bytes content) {
-      file.append(content);
+      timer.runAndReportFailure(() -> file.append(content));
     }
 
     @Override

@@ -1,7 +1,10 @@
 package org.alphadelta.app;
 
+import com.google.common.util.concurrent.Uninterruptibles;
+import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.alphadelta.cli.Shell;
 import org.alphadelta.harness.InterceptedDisk;
 import org.alphadelta.storage.disk.Disk;
@@ -11,10 +14,13 @@ import org.alphadelta.storage.disk.FileDisk;
 /**
  * Runs {@code adn start} on a disk whose syncs can be made to fail. To fail the syncs of a file or
  * directory, create a file of the same name in the directory that the property {@link #TRIGGERS}
- * names.
+ * names. If {@link #HOLD} is there too, such a sync renames it to {@link #HELD}, and fails only
+ * once that is deleted.
  */
 public final class NodeOnAFailingDisk {
   public static final String TRIGGERS = "adn.test.failing";
+  public static final String HOLD = "hold";
+  public static final String HELD = "held";
 
   private NodeOnAFailingDisk() {}
 
@@ -32,6 +38,11 @@ public final class NodeOnAFailingDisk {
     }
     for (Path part : file) {
       if (Files.exists(triggers.resolve(part.toString()))) {
+        File held = triggers.resolve(HELD).toFile();
+        var unused = triggers.resolve(HOLD).toFile().renameTo(held);
+        while (held.exists()) {
+          Uninterruptibles.sleepUninterruptibly(Duration.ofMillis(50));
+        }
         throw new DiskFailure(operation, file, "Input/output error");
       }
     }

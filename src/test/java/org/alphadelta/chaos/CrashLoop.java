@@ -210,7 +210,11 @@ final class CrashLoop {
           .isEqualTo(
               switch (one.fault()) {
                 case KILL -> Optional.of(KILLED);
-                case FULL_DISK -> Optional.of(ExitCode.NO_ROOM);
+                case FULL_DISK ->
+                    Optional.of(
+                        one.point().matches("write .*\\.state")
+                            ? ExitCode.SAFETY_STOP
+                            : ExitCode.NO_ROOM);
                 case FAILED_SYNC -> Optional.of(ExitCode.SAFETY_STOP);
                 case NO_PERMISSION -> Optional.of(ExitCode.NOT_READY);
                 case PARAMETERS_GONE, PARAMETERS_DAMAGED -> Optional.empty();

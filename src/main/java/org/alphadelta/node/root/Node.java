@@ -13,6 +13,7 @@ import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.persistence.Persistence;
 import com.typesafe.config.ConfigFactory;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.alphadelta.core.ExitCode;
@@ -37,7 +38,9 @@ import org.alphadelta.node.runtime.ProcessorDemand;
 import org.alphadelta.node.runtime.Stop;
 import org.alphadelta.node.runtime.Watchdog;
 import org.alphadelta.signer.SignerChannels;
+import org.alphadelta.storage.disk.StoreDamage;
 import org.alphadelta.storage.disk.Underway;
+import org.alphadelta.storage.leveldb.LevelDatabase;
 
 /**
  * The root actor of a node. It starts all other actors, waits until they have replayed their
@@ -173,6 +176,17 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
     return Behaviors.unhandled();
   }
 
+  /** Akka does not say why it could not open the journal, so this tries once more. */
+  private RuntimeException findJournalFault() {
+    Path journal = setup.environment().home().journal();
+    try {
+      LevelDatabase.open(journal).close();
+      return new StoreDamage(journal, 0, "it could not be opened a moment ago");
+    } catch (RuntimeException fault) {
+      return fault;
+    }
+  }
+
   private Behavior<Command> stopOnFailure(Stop why) {
     LogCode.NODE_ACTOR_FAILED.log("stopping: {}", why.reason());
     failed = true;
@@ -235,7 +249,9 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
             .journal()
             .tell(new NodeJournal.Ending(conditions.stampWithCurrentTime(stop), replyTo));
       }
-      case JournalStopped stopped -> stopOnFailure(new Stop(ExitCode.NOT_READY, JOURNAL_STOPPED));
+      case JournalStopped stopped ->
+          stopOnFailure(
+              new Stop(ExitCode.SAFETY_STOP, JOURNAL_STOPPED, Optional.of(findJournalFault())));
       case FromPeers(PeerChange change) -> {
         new PeerLog(board.network(), board.names()).log(change);
         feed.peers().add(change);

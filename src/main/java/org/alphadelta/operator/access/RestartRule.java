@@ -25,7 +25,7 @@ import org.alphadelta.storage.disk.Volumes;
  * or running. The code says whether a restart is safe. The first of these lines that fits applies:
  *
  * <pre>
- * 10  a sync has failed, or a write of a signing state for another reason than a full volume
+ * 10  a sync or a write of a signing state has failed, or a call of LevelDB that may have synced
  * 12  a volume is full
  * 13  another call of the file system has failed, which leaves no more behind than a crash
  * 13  a file seems damaged or wrong, but a volume is absent or descriptors are lacking
@@ -39,11 +39,14 @@ public final class RestartRule {
   private static final int SPARE_DESCRIPTORS = 64;
 
   /**
-   * LevelDB reports only the system's message, and not the call. A sync cannot fail with these, so
-   * any other failed write of LevelDB remains a safety stop.
+   * LevelDB reports only the system's message, and not the call. These show that it could not open
+   * a file, or take its lock. Any other failure, except a full volume, counts as that of a sync.
    */
   private static final List<String> REFUSED_OPENINGS =
-      List.of("Too many open files", "No such file or directory", "Permission denied");
+      List.of("Too many open files", "No such file or directory", "Permission denied", "/LOCK");
+
+  /** The native LevelDB begins its message with this if a call of the file system has failed. */
+  private static final String LEVELDB_ERROR = "IO error: ";
 
   private RestartRule() {}
 
@@ -64,7 +67,7 @@ public final class RestartRule {
   public static Optional<OperatorError> decide(Throwable failure, HomeLayout home) {
     Optional<DiskFailure> call = findInnermost(failure, DiskFailure.class);
     Throwable root = Throwables.getRootCause(failure);
-    String what = call.map(one -> "cannot " + one.getMessage()).orElse(root.toString());
+    String what = describeFailedCall(failure);
     if (forbidsRestart(failure)) {
       return Optional.of(
           OperatorError.safetyStop(
@@ -91,9 +94,23 @@ public final class RestartRule {
 
   /** Returns whether the first line of the rule applies. */
   public static boolean forbidsRestart(Throwable failure) {
+    Optional<DiskFailure> call = findInnermost(failure, DiskFailure.class);
+    String what = describeFailedCall(failure);
+    boolean isOfLevelDb =
+        call.map(one -> one.operation().endsWith("LevelDB")).orElse(what.startsWith(LEVELDB_ERROR));
+    return isOfLevelDb
+        ? !(Throwables.getRootCause(failure) instanceof FileSystemException)
+            && !what.contains(FreeSpaceCheck.NO_SPACE)
+            && REFUSED_OPENINGS.stream().noneMatch(what::contains)
+        : call.filter(DiskFailure::mayHaveLostWrites).isPresent();
+  }
+
+  private static String describeFailedCall(Throwable failure) {
+    Throwable root = Throwables.getRootCause(failure);
+    String message = String.valueOf(root.getMessage());
     return findInnermost(failure, DiskFailure.class)
-        .filter(DiskFailure::mayHaveLostWrites)
-        .isPresent();
+        .map(call -> "cannot " + call.getMessage())
+        .orElse(message.startsWith(LEVELDB_ERROR) ? message : root.toString());
   }
 
   private static Optional<OperatorError> findLack(HomeLayout home) {

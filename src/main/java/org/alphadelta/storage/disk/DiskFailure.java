@@ -67,11 +67,11 @@ public final class DiskFailure extends UncheckedIOException implements Stopping 
         && (isSyncFailure() || isWriteOfSigningState());
   }
 
-  /** A write that finds no room was never accepted, so it means only a full disk. */
+  /** A full disk is harmless beside a state, as in the temporary file that is to replace it. */
   private boolean isWriteOfSigningState() {
     return operation.equals("write")
         && AtomicFile.parentOf(file.toAbsolutePath()).endsWith("signing")
-        && !reason.contains(FreeSpaceCheck.NO_SPACE);
+        && (file.toString().endsWith(".state") || !reason.contains(FreeSpaceCheck.NO_SPACE));
   }
 
   /** Returns whether the file could not even be opened, for a reason that says nothing about it. */

@@ -160,7 +160,7 @@ public final class FileDisk implements Disk {
       }
       try (FileChannel mounted = FileChannel.open(to, WRITE)) {
         mounted.truncate(Files.copy(from, Channels.newOutputStream(mounted)));
-        mounted.force(false);
+        sync(mounted, to);
       }
       delete(from);
     }
@@ -195,6 +195,16 @@ public final class FileDisk implements Disk {
       Files.deleteIfExists(file);
     } catch (IOException e) {
       throw new DiskFailure("delete", file, e);
+    }
+  }
+
+  /** Reports a failure as that of a sync, whatever the caller is doing, so that none restarts. */
+  static void sync(FileChannel channel, Path file) {
+    try (Underway call = Underway.beginDiskCall(file)) {
+      // force(false) is fdatasync, which also makes a changed file size durable.
+      channel.force(false);
+    } catch (IOException e) {
+      throw new DiskFailure("sync", file, e);
     }
   }
 
@@ -262,12 +272,7 @@ public final class FileDisk implements Disk {
 
     @Override
     public void sync() {
-      try (Underway call = Underway.beginDiskCall(file)) {
-        // force(false) is fdatasync, which also makes a changed file size durable.
-        channel.force(false);
-      } catch (IOException e) {
-        throw new DiskFailure("sync", file, e);
-      }
+      FileDisk.sync(channel, file);
     }
 
     @Override

@@ -172,6 +172,7 @@ public final class HomeLock implements AutoCloseable {
     try {
       if (channel.tryLock() != null) {
         writePid(channel, ProcessHandle.current().pid());
+        FileDisk.sync(channel, file);
         return Optional.of(channel);
       }
     } catch (IOException | RuntimeException failure) {
@@ -185,7 +186,6 @@ public final class HomeLock implements AutoCloseable {
   private static void writePid(FileChannel channel, long pid) throws IOException {
     channel.truncate(0);
     channel.write(ByteBuffer.wrap((pid + "\n").getBytes(StandardCharsets.US_ASCII)), 0);
-    channel.force(true);
   }
 
   private static OptionalLong readPid(Path file) throws IOException {

@@ -1,5 +1,6 @@
 package org.alphadelta.storage.disk;
 
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -35,7 +36,7 @@ public final class SlotFile implements AutoCloseable {
   private final DiskFile file;
   private final int slotBytes;
   private Slot current;
-  private boolean failed;
+  private Optional<RuntimeException> failure = Optional.empty();
 
   public record Slot(long sequence, Bytes content) {}
 
@@ -113,16 +114,21 @@ public final class SlotFile implements AutoCloseable {
    * on disk is unknown.
    */
   public void replace(Bytes content) {
-    if (failed) {
+    if (failure.isPresent()) {
       throw new DiskFailure(
-          "write", path, "an earlier write failed, so further writes are refused");
+          "write",
+          path,
+          new IOException("an earlier write failed, so further writes are refused", failure.get()));
     }
     Slot next = new Slot(current.sequence() + 1, content);
     Bytes form = encodeSlot(next, slotBytes);
-    failed = true;
-    file.write(offsetOf(next, slotBytes), form);
-    file.sync();
-    failed = false;
+    try {
+      file.write(offsetOf(next, slotBytes), form);
+      file.sync();
+    } catch (RuntimeException e) {
+      failure = Optional.of(e);
+      throw e;
+    }
     current = next;
   }
 

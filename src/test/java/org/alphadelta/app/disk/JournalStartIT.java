@@ -111,7 +111,7 @@ class JournalStartIT {
       Adn.Outcome outcome = Adn.process("start", "--home", network.home().toString());
       assertThat(outcome.exitCode()).isEqualTo(ExitCode.NOT_READY);
       assertThat(outcome.out() + outcome.err())
-          .contains(lock.toString(), "adn journal verify")
+          .contains("cannot open LevelDB", lock.toString())
           .doesNotContain("Replay timed out");
     }
   }

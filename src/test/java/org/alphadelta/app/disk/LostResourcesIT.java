@@ -1,12 +1,14 @@
 package org.alphadelta.app.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchException;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.ConnectException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +27,7 @@ import java.util.stream.Stream;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.TestVolumes;
 import org.alphadelta.app.Adn;
+import org.alphadelta.app.NodeOnAFailingDisk;
 import org.alphadelta.app.SoleValidator;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.harness.Directories;
@@ -36,6 +39,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Takes file descriptors, space and volumes from a real validator: first while it runs, and then
@@ -132,6 +137,63 @@ class LostResourcesIT {
     withoutDescriptors(signer);
     for (Volume volume : volumes.values()) {
       withoutVolume(signer, volume);
+    }
+  }
+
+  @Test
+  void aHomeWhoseVolumesWereNeverSeenWaitsForAllOfThem() throws IOException {
+    for (String name : List.of("signing", "chains", "journal")) {
+      Directories.delete(home.resolve(name));
+      Files.createDirectory(home.resolve(name));
+    }
+
+    awaitRefusedStart(node);
+    assertThat(home.resolve("signing")).isEmptyDirectory();
+  }
+
+  /** The first {@code fdatasync} is of the lock, and the first {@code msync} of the journal. */
+  @ParameterizedTest
+  @ValueSource(strings = {"fdatasync", "msync"})
+  void aFailedSyncKeepsAStartingNodeDown(String call) throws IOException {
+    assumeTrue(Files.isExecutable(Path.of("/usr/bin/strace")), "strace is installed");
+    assumeTrue(Adn.run(List.of("strace", "true")).exitCode() == 0, "strace may trace");
+    node.restartIfEnded(
+        "strace",
+        "-f",
+        "--seccomp-bpf",
+        "-o/dev/null",
+        "--trace=" + call,
+        "--inject=" + call + ":error=EIO");
+
+    awaitExit(node, ExitCode.SAFETY_STOP);
+  }
+
+  @Test
+  void aSyncThatFailsAfterAVolumeHasGoneKeepsTheNodeDown() throws IOException {
+    Path triggers = Files.createDirectory(directory.resolve("triggers"));
+    Path held = triggers.resolve(NodeOnAFailingDisk.HELD);
+    Path volume = Files.createDirectory(directory.resolve("volume"));
+    Files.createSymbolicLink(home.resolve("quarantine"), volume);
+    try (Adn.RunningNode failing =
+        Adn.RunningNode.start(
+            NodeOnAFailingDisk.class.getName(),
+            List.of("-D" + NodeOnAFailingDisk.TRIGGERS + "=" + triggers),
+            home,
+            directory.resolve("failing.log"))) {
+      Files.createFile(triggers.resolve(NodeOnAFailingDisk.HOLD));
+      Files.createFile(triggers.resolve("consensus.log"));
+      await().atMost(SoleValidator.PATIENCE).until(() -> Files.exists(held));
+      Files.delete(volume);
+      URI port = URI.create(failing.rest() + "/livez");
+      await()
+          .atMost(SoleValidator.PATIENCE)
+          .until(
+              () ->
+                  catchException(() -> port.toURL().openStream().close())
+                      instanceof ConnectException);
+      Files.delete(held);
+
+      assertThat(failing.awaitEnd()).as(failing.log()).isEqualTo(ExitCode.SAFETY_STOP);
     }
   }
 

@@ -8,12 +8,18 @@ import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.alphadelta.core.Bytes;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.UnsafeState;
+import org.alphadelta.harness.InterceptedDisk;
+import org.alphadelta.storage.disk.Disk;
 import org.alphadelta.storage.disk.DiskFailure;
 import org.alphadelta.storage.disk.FailureLatch;
+import org.alphadelta.storage.disk.FileDisk;
+import org.alphadelta.storage.disk.FreeSpaceCheck;
 import org.alphadelta.storage.disk.HomeLayout;
+import org.alphadelta.storage.disk.SlotFile;
 import org.alphadelta.storage.disk.StoreDamage;
 import org.alphadelta.storage.leveldb.LevelDatabase;
 import org.junit.jupiter.api.Test;
@@ -41,7 +47,11 @@ class RestartRuleTest {
     "sync, consensus.log, No space left on device, 10",
     "sync directory, signing, Input/output error, 10",
     "write, signing/a.state, Input/output error, 10",
-    "write, signing/a.state, No space left on device, 12",
+    "write, signing/a.state, No space left on device, 10",
+    "write, signing/a.state.new, No space left on device, 12",
+    "open LevelDB, blocks, IO error: MANIFEST-7: Input/output error, 10",
+    "open LevelDB, blocks, IO error: 7.sst: Too many open files, 13",
+    "open LevelDB, blocks, IO error: blocks/LOCK: Read-only file system, 13",
     "write, signing/validator.new, Input/output error, 10",
     "write, consensus.log, No space left on device, 12",
     "write, consensus.log, Input/output error, 13",
@@ -94,6 +104,26 @@ class RestartRuleTest {
                                   throw refusal("create", "a");
                                 }))))
             .isEqualTo(ExitCode.NOT_READY);
+      }
+    }
+  }
+
+  @Test
+  void aSlotFileThatRefusesLaterWritesRemembersWhy() {
+    Path anchor = new HomeLayout(home).journalAnchor();
+    SlotFile.overwrite(new FileDisk(), anchor, 512, Bytes.EMPTY);
+    Disk full =
+        InterceptedDisk.of(
+            new FileDisk(),
+            (call, file) -> {
+              if (call.equals("write")) {
+                throw new DiskFailure(call, file, FreeSpaceCheck.NO_SPACE);
+              }
+            });
+    try (SlotFile file = SlotFile.open(full, anchor, 512).orElseThrow()) {
+      for (int write = 0; write < 2; write++) {
+        assertThat(exitCode(catchException(() -> file.replace(Bytes.EMPTY))))
+            .isEqualTo(ExitCode.NO_ROOM);
       }
     }
   }
