@@ -493,6 +493,11 @@ public class MainnetHandoverIT {
     for (String name : new FileDisk().list(layout.certificates())) {
       Files.delete(layout.certificates().resolve(name));
     }
+    // An empty folder may be the mount point of a late volume.
+    assertThat(
+            OtherBuild.run(BuildInfo.Kind.MAINNET, "start", "--home", home.toString()).exitCode())
+        .isEqualTo(ExitCode.NOT_READY);
+    Files.delete(layout.certificates());
     Adn.Outcome refused =
         OtherBuild.run(BuildInfo.Kind.MAINNET, "start", "--home", home.toString());
     assertThat(refused.exitCode()).isEqualTo(SAFETY_STOP);
