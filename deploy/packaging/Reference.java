@@ -26,6 +26,7 @@ import org.alphadelta.cli.Shell;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.journal.NodeEvents;
 import org.alphadelta.node.runtime.RequestDeadline;
+import org.alphadelta.protocol.ledger.pool.Source;
 import org.alphadelta.toolbox.ToolboxMain;
 import picocli.CommandLine;
 
@@ -121,7 +122,7 @@ final class Reference {
             "",
             Bytes.EMPTY,
             Optional.empty(),
-            false,
+            Source.LOCAL,
             Optional.of(reader),
             RequestDeadline.NEVER,
             Turn.UNLIMITED);
