@@ -149,7 +149,8 @@ final class JournalChecks implements PageChecks {
       Locator marks = tab.main().locator("button[data-kind=missed]");
       Locator obstacles = tab.main().locator("button[data-kind=observed]");
       assertThat(marks).hasCount(2);
-      assertThat(obstacles).hasText(new String[] {"stopped", "signer-away", "unclean-restart"});
+      // The longest comes first, and an unclean stop reaches back to the last event before it.
+      assertThat(obstacles).hasText(new String[] {"unclean-restart", "stopped", "signer-away"});
       assertThat(tab.main().locator(".missed-track")).hasCount(3);
       tab.inspect("journal-missed");
 

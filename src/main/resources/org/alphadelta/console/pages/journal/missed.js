@@ -74,8 +74,8 @@ function page(period, { summary, journals, incidents, omitted }, members) {
       ${omitted ? notice('warning', `${format.count(omitted, 'older incident')} did not fit, so the
         lanes are incomplete. Choose a shorter period.`) : nothing}
       ${chart(period, rows)} ${legend(rows)} ${pager(period)}
-      <p class="muted small">An empty lane means that nothing is recorded. A node records a stretch
-        with a delay. It sees only long absences of others, and only while it takes part.</p>`,
+      <p class="muted small">What several nodes observed is drawn in only one lane. A node records
+        a stretch with a delay. It sees only long absences of others, and only while it takes part.</p>`,
     periods(period))}
     ${section('Incidents', 'missed', 'stalled', 'absent', 'interrupted')}
     ${section('What the journal cannot know', 'unrecorded')}`;
@@ -107,7 +107,11 @@ function lanes(journals, incidents, members) {
   const lane = ({ origin, validator }) => {
     const owner = validator ?? journals.find((one) => one.origin === origin)?.validator;
     const key = owner ? name(owner) : origin;
-    const title = owner ? id(owner) : foreign(origin || 'This node');
+    // The sentences say "on ORIGIN", so a lane also has the names of its validator's journals.
+    const origins = journals.filter((one) => one.validator && name(one.validator) === key)
+      .map((one) => one.origin).filter((text) => text && text !== key).join(', ');
+    const title = owner
+      ? html`${origins ? foreign(origins) : nothing} ${id(owner)}` : foreign(origin || 'This node');
     if (!all.has(key)) all.set(key, { title, marks: new Map() });
     return all.get(key);
   };
