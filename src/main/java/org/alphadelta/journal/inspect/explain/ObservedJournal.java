@@ -331,8 +331,35 @@ public final class ObservedJournal {
       stop.ifPresent(observations::add);
       lanes.forEach(ObservedJournal.this::addStretches);
       if (validator.isEmpty()) {
+        validator = findValidatorInOlderEvents(source, older);
+      }
+      if (validator.isEmpty()) {
         observations.replaceAll(Observation::ofObserver);
       }
+    }
+
+    /** A journal may name its validator only at its beginning. This keeps no events in memory. */
+    private Optional<Address> findValidatorInOlderEvents(RecordSource source, long older) {
+      return Timeline.backwardFrom(source, Map.of(Streams.NODE, older))
+          .records()
+          .map(codecs::decode)
+          .flatMap(
+              reading ->
+                  reading instanceof EventReading.Known known
+                          && known.event() instanceof NodeEvent event
+                      ? ownValidatorIn(event).stream()
+                      : Stream.empty())
+          .findFirst();
+    }
+
+    /** With a remote signer, a node journals the stubs of its signing states. */
+    private static Optional<Address> ownValidatorIn(NodeEvent event) {
+      if (event instanceof NodeEvent.SignStateCreated created) {
+        return Optional.of(new Address(created.chain().network(), created.key().firstKey()));
+      }
+      return event instanceof DutyEvent.HeightsMissed missed
+          ? Optional.of(new Address(missed.chain().network(), missed.validator().firstKey()))
+          : Optional.empty();
     }
 
     private void readItem(Timeline.Item item) {
@@ -348,6 +375,7 @@ public final class ObservedJournal {
         Entry entry = new Entry(item.at(), record, known.sentence(), codecs.occurredMillis(record));
         closeUnreadPeriodAsUnrecorded(entry.millis());
 
+        validator = ownValidatorIn(event).or(() -> validator);
         interpretEvent(event, entry);
         if (last.isEmpty()) {
           beginsMillis =
@@ -363,9 +391,7 @@ public final class ObservedJournal {
       switch (event) {
         case DutyEvent duty -> addMissedHeightRange(duty, entry);
         case HomeEvent home -> onHomeEvent(home, entry);
-        case NodeEvent.SignStateCreated created ->
-            validator =
-                Optional.of(new Address(created.chain().network(), created.key().firstKey()));
+        case NodeEvent.SignStateCreated created -> {}
         case NodeEvent.SignStateRaised raised -> onWatermarkRaised(raised, entry);
         case NodeEvent.JournalBegan began -> {
           if (!began.before().isEmpty()) {
@@ -397,7 +423,6 @@ public final class ObservedJournal {
       Lane lane = new Lane(Observation.ABSENT, absent.key().hex());
       Optional<String> guess = Optional.empty();
       if (duty instanceof DutyEvent.HeightsMissed own) {
-        validator = Optional.of(absent);
         lane = new Lane(Observation.MISSED, duty.isUnbroken() ? "" : SUM_OF_STRETCHES);
         guess = own.cause();
       }

@@ -12,6 +12,7 @@ import java.util.stream.IntStream;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.journal.DutyEvent;
+import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.NodeEvent;
 import org.alphadelta.journal.inspect.Histories;
@@ -185,6 +186,21 @@ class IncidentStoryTest {
           .flatExtracting(Incident::unexplained)
           .containsExactly(new TimeSpan(millis(100), millis(160)));
     }
+  }
+
+  /** The halt has cost it no height, and only an event before the window names it. */
+  @Test
+  void aKillExplainsAHaltEvenIfOnlyTheNewestEventsAreRead() {
+    EventCodecs codecs = Histories.CODECS.withNetworkOfPair(Histories.PAIR);
+    RecordSource witness = RecordSource.of(ofValidator(1).stall(100, 158, 2).records());
+    BadNight killed = ofValidator(2).condition("proposal-open", 10, 20).starts(157, "1");
+    ObservedJournal newest =
+        ObservedJournal.read("v2", RecordSource.of(killed.records()), codecs, 2);
+    IncidentStory story =
+        IncidentStory.of(List.of(ObservedJournal.read("v1", witness, codecs, 9), newest));
+
+    assertThat(newest.validator().map(Address::key)).contains(BadNight.validator(2).firstKey());
+    assertThat(outline(story)).contains("stalled [unclean-restart v2, chain-stalled v1]");
   }
 
   @Test
