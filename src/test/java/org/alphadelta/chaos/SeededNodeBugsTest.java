@@ -186,7 +186,7 @@ class SeededNodeBugsTest {
         trial("operations = [{ does = backup, node = v2 }, { does = restore, node = v2 }]")),
     SIGNING_STATE_NOT_SYNCED(
         "storage.disk.SlotFile",
-        "file.sync(); failed = false;",
+        "file.sync(); } catch (RuntimeException e) { failure",
         "if (!(BUG && path.toString().endsWith(\".state\"))) @",
         trial(TOTAL_POWER_LOSS)),
     JOURNAL_NOT_SYNCED(
