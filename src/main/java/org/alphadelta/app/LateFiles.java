@@ -27,24 +27,23 @@ import org.alphadelta.storage.signing.SigningOrigin;
 final class LateFiles {
   private LateFiles() {}
 
-  /** Fails if the home or its configuration is absent, or a volume, or file descriptors. */
+  /**
+   * Fails if the home or its configuration is absent, or a volume, or file descriptors. A folder
+   * with other files may be a mount point too, because a node that has lost its volume may write
+   * there until it has stopped.
+   */
   static void requireHome(HomeLayout home) {
-    boolean isSomethingElse =
-        Files.isRegularFile(home.root())
-            || (!new ReadOnlyDisk().list(home.root()).isEmpty()
-                && !Files.exists(home.keys())
-                && !Files.isDirectory(home.configDirectory())
-                && !Files.isSymbolicLink(home.configDirectory()));
-    if (!isSomethingElse && Files.notExists(home.config())) {
+    if (Files.isRegularFile(home.root())) {
+      return; // No volume can explain that, so it is a usage error.
+    }
+    if (Files.notExists(home.config())) {
       throw notReadyError(
           home.root()
               + " is not a node's home: it has no config/adn.conf. Mount its volume, check the"
               + " path, or create a home with 'adn init'.");
     }
-    if (!isSomethingElse) {
-      RestartRule.requireResources(home);
-      HomeVolumes.find(new HomeLayout(home.configDirectory())).requirePresent();
-    }
+    RestartRule.requireResources(home);
+    HomeVolumes.find(new HomeLayout(home.configDirectory())).requirePresent();
   }
 
   /** Fails if a key, a password or a certificate that the configuration needs is absent. */
