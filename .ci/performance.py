@@ -116,7 +116,7 @@ LOADS = {
 # The keys of the reports that docs/background/performance.json keeps.
 FIGURES = """tx_per_second p50_ms p99_ms cpu_us_per_tx cores_per_validator anonymous_mb received_bytes_per_tx received_kbit
              disk_mb_per_day written_bytes_per_tx others_busy validators_busy client_busy syncs_per_block resident_mb
-             balances_per_second collecting cpu_seconds""".split()
+             balances_per_second collecting cpu_seconds wall_seconds blocks_per_second transfers_per_second""".split()
 
 
 class Target(NamedTuple):
