@@ -25,8 +25,23 @@ import org.alphadelta.core.OperatorError;
  * not, so the file {@code volumes} lists those that were mounted when the home was last locked.
  */
 public final class HomeVolumes {
-  /** These hold no data of the running node, and may be tiny. An archive is a home of its own. */
-  private static final Set<String> WITHOUT_DATA = Set.of("config", "keys", "run", "archive");
+  /**
+   * The folders at the top of a home or a signer's directory in which a running process stores
+   * data. The others may be tiny, as {@code keys/}, or the operator's own, as a link to backups.
+   */
+  private static final Set<String> WITH_DATA =
+      Set.of(
+          "certificates",
+          "chains",
+          "genesis",
+          "journal",
+          "mempool",
+          "params",
+          "quarantine",
+          "reader",
+          "signer",
+          "signing",
+          "state");
 
   /** Ends the walk if a link leads into a large foreign tree. A chain pair has about 20. */
   private static final int MAX_FOLDERS = 10_000;
@@ -45,25 +60,25 @@ public final class HomeVolumes {
     this.home = home;
   }
 
-  /** Walks through the home, also along links, but not into hidden folders. It writes nothing. */
+  /** Walks through the home's data, along links but not into hidden folders. It writes nothing. */
   public static HomeVolumes find(HomeLayout home) {
     HomeVolumes found = new HomeVolumes(home);
     Set<Object> seen = new HashSet<>();
-    found.visit(home.root(), seen);
+    found.noteEntry(home.root(), seen);
     for (int next = 0; next < Math.min(found.folders.size(), MAX_FOLDERS); next++) {
-      found.enter(found.folders.get(next), seen);
+      found.scanFolder(found.folders.get(next), seen);
     }
     return found;
   }
 
-  private void enter(Path folder, Set<Object> seen) {
+  private void scanFolder(Path folder, Set<Object> seen) {
     try {
       if (folder.equals(home.root()) || Files.isWritable(folder)) {
         firstOnVolume.putIfAbsent(Volumes.volumeId(folder), folder);
       }
       new FileDisk()
           .list(folder, name -> !name.startsWith("."))
-          .forEach(name -> visit(folder.resolve(name), seen));
+          .forEach(name -> noteEntry(folder.resolve(name), seen));
     } catch (DiskFailure failure) {
       // A running node may have deleted the folder, or it is closed to this user.
       if (Files.isReadable(folder)) {
@@ -72,20 +87,27 @@ public final class HomeVolumes {
     }
   }
 
-  private void visit(Path path, Set<Object> seen) {
+  /** Notes a link that leads nowhere, or queues a folder that has not been seen. */
+  private void noteEntry(Path path, Set<Object> seen) {
     Optional<BasicFileAttributes> target = readAttributes(path);
     if (target.isEmpty() && Files.isSymbolicLink(path)) {
       deadLinks.add(path);
     }
     boolean isRoot = path.equals(home.root());
     if (target.filter(BasicFileAttributes::isDirectory).isPresent()
-        && (isRoot || !WITHOUT_DATA.contains(String.valueOf(path.getFileName())))
+        && (isRoot || mayHoldData(path))
         && seen.add(target.get().fileKey())) {
       folders.add(path);
       if (isRoot || Files.isSymbolicLink(path) || isMountPoint(path)) {
         entrances.put(path, target.get().fileKey());
       }
     }
+  }
+
+  private boolean mayHoldData(Path folder) {
+    Path parent = AtomicFile.parentOf(folder);
+    boolean isAtTop = parent.equals(home.root()) || parent.equals(home.builtInSigner());
+    return !isAtTop || WITH_DATA.contains(String.valueOf(folder.getFileName()));
   }
 
   /** Returns the home and its folders with data, parents first. */

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.alphadelta.TestVolumes;
@@ -128,7 +130,7 @@ class VolumesTest {
     Path mempool = volumes.mount(home.root().resolve("mempool"), "size=2g");
     Path other = volumes.mount(directory.resolve("other"), "size=100m");
     TestVolumes.link(home.journal(), other.resolve("journal"));
-    volumes.bind(volumes.mount(home.root().resolve("tls"), "size=1m"), "ro");
+    volumes.bind(volumes.mount(home.parameters(), "size=1m"), "ro");
     Path segments = volumes.mount(blocks.resolve("segments"), "size=2g");
     Files.createSymbolicLink(segments.resolve("circle"), home.root());
     FreeSpaceCheck check = FreeSpaceCheck.of(home, 1024);
@@ -141,6 +143,43 @@ class VolumesTest {
     assertThat(check.findShortage().orElseThrow())
         .contains(blocks + " ")
         .doesNotContain(home.journal() + " ");
+  }
+
+  @Test
+  void aVolumeThatTheOperatorKeepsInTheHomeMayFillUpOrGo() throws IOException {
+    HomeLayout home = new HomeLayout(volumes.mount(directory.resolve("home"), "size=2g"));
+    Path backups = volumes.mount(directory.resolve("backups"), "size=1m");
+    Files.createSymbolicLink(home.root().resolve("backups"), backups);
+    HomeLock.acquire(home).close();
+    HomeVolumes running = HomeVolumes.find(home);
+    assertThat(FreeSpaceCheck.of(home, 0).findShortage()).isEmpty();
+
+    volumes.unmount(backups);
+    assertThat(running.findDetached()).isEmpty();
+    HomeLock.acquire(home).close();
+  }
+
+  /** Fails for a new folder of {@link HomeLayout} that the walk does not enter. */
+  @Test
+  void theWalkEntersEveryFolderOfTheLayoutThatHoldsData() throws Exception {
+    HomeLayout home = new HomeLayout(directory);
+    Set<String> others =
+        Set.of(
+            ("config keys run archive lock format engine volumes signer.conf genesis.cache"
+                    + " admin-tokens.json upgrade-info.json")
+                .split(" ", -1));
+    List<Path> data = new ArrayList<>();
+    for (Method method : HomeLayout.class.getDeclaredMethods()) {
+      if (method.getParameterCount() == 0
+          && method.invoke(home) instanceof Path path
+          && directory.equals(path.getParent())
+          && !others.contains(String.valueOf(path.getFileName()))) {
+        data.add(Files.createDirectories(path));
+      }
+    }
+    data.add(Files.createDirectories(new HomeLayout(home.builtInSigner()).signing()));
+
+    assertThat(HomeVolumes.find(home).folders()).contains(home.chains()).containsAll(data);
   }
 
   @Test
