@@ -8,8 +8,8 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
@@ -42,8 +42,8 @@ public final class RestartRule {
    * LevelDB reports only the system's message, and not the call. These show that it could not open
    * a file, or take its lock. Any other failure, except a full volume, counts as that of a sync.
    */
-  private static final List<String> REFUSED_OPENINGS =
-      List.of("Too many open files", "No such file or directory", "Permission denied", "/LOCK");
+  private static final Pattern REFUSED_OPENING =
+      Pattern.compile("Too many open files|No such file or directory|Permission denied|/LOCK\\b");
 
   /** The native LevelDB begins its message with this if a call of the file system has failed. */
   private static final String LEVELDB_ERROR = "IO error: ";
@@ -81,7 +81,7 @@ public final class RestartRule {
     }
     if (call.isPresent()
         || root instanceof FileSystemException
-        || (root instanceof IOException && REFUSED_OPENINGS.stream().anyMatch(what::contains))) {
+        || (root instanceof IOException && REFUSED_OPENING.matcher(what).find())) {
       return Optional.of(
           notReadyError(what + ". A restart is safe; see docs/runbooks/resources.md."));
     }
@@ -101,7 +101,7 @@ public final class RestartRule {
     return isOfLevelDb
         ? !(Throwables.getRootCause(failure) instanceof FileSystemException)
             && !what.contains(FreeSpaceCheck.NO_SPACE)
-            && REFUSED_OPENINGS.stream().noneMatch(what::contains)
+            && !REFUSED_OPENING.matcher(what).find()
         : call.filter(DiskFailure::mayHaveLostWrites).isPresent();
   }
 
@@ -139,7 +139,8 @@ public final class RestartRule {
         .limit(damage.file().equals(home.journalAnchor()) ? 2 : 1)
         .filter(Volumes::isEmptyFolder)
         .findFirst()
-        .map(Volumes::emptyFolderError);
+        .map(folder -> Volumes.emptyFolderError(folder).getMessage())
+        .map(line -> notReadyError(line + " The check found: " + damage.getMessage()));
   }
 
   private static OperatorError notReadyError(String line) {

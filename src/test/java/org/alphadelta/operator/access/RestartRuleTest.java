@@ -52,6 +52,7 @@ class RestartRuleTest {
     "open LevelDB, blocks, IO error: MANIFEST-7: Input/output error, 10",
     "open LevelDB, blocks, IO error: 7.sst: Too many open files, 13",
     "open LevelDB, blocks, IO error: blocks/LOCK: Read-only file system, 13",
+    "open LevelDB, LOCKERS/blocks, IO error: MANIFEST-7: Input/output error, 10",
     "write, signing/validator.new, Input/output error, 10",
     "write, consensus.log, No space left on device, 12",
     "write, consensus.log, Input/output error, 13",
@@ -130,9 +131,11 @@ class RestartRuleTest {
 
   @Test
   void anAbsentVolumeExplainsDamageButNoOtherSafetyStop() throws IOException {
-    Path segments = Files.createDirectory(home.resolve("segments"));
+    Path segments = Files.createDirectories(home.resolve("chains/segments"));
     StoreDamage missing = new StoreDamage(segments.resolve("1.blocks"), 0, NO_DESCRIPTOR);
     assertThat(exitCode(missing)).isEqualTo(ExitCode.NOT_READY);
+    // The folder may be no mount point, and then the operator needs to know what is lost.
+    assertThat(RestartRule.applyTo(missing, new HomeLayout(home))).hasMessageContaining("1.blocks");
 
     Files.createFile(segments.resolve("2.blocks"));
     assertThat(exitCode(missing)).isEqualTo(ExitCode.SAFETY_STOP);
