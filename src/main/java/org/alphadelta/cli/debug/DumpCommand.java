@@ -53,6 +53,7 @@ import org.alphadelta.storage.disk.AtomicFile;
 import org.alphadelta.storage.disk.HomeLayout;
 import org.alphadelta.storage.disk.HomeLock;
 import org.alphadelta.storage.disk.ReadOnlyDisk;
+import org.alphadelta.storage.disk.Room;
 import org.alphadelta.storage.genesis.GenesisFiles;
 import org.alphadelta.storage.genesis.GenesisSummary;
 import picocli.CommandLine.Command;
@@ -145,7 +146,7 @@ final class DumpCommand extends AdnCommand {
     }
     Files.createFile(file, SyncedFiles.mode("rw-------"));
     try (ScratchFolder scratch = ScratchFolder.createOnDiskOf(file);
-        OutputStream bytes = Files.newOutputStream(file)) {
+        OutputStream bytes = Room.openChecked(file)) {
       collectPartsAndWriteReadme(scratch.path(), title, contents);
       zip(scratch.path(), bytes);
     } catch (IOException | RuntimeException e) {

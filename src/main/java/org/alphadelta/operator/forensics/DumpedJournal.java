@@ -6,9 +6,10 @@ import com.google.common.base.Suppliers;
 import com.google.common.collect.Iterables;
 import com.google.common.io.ByteStreams;
 import com.google.common.io.MoreFiles;
-import java.io.BufferedWriter;
+import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.FileSystems;
@@ -51,6 +52,7 @@ import org.alphadelta.operator.access.ScratchFolder;
 import org.alphadelta.operator.client.NodeHttpClient;
 import org.alphadelta.storage.disk.FileStatus;
 import org.alphadelta.storage.disk.HomeLayout;
+import org.alphadelta.storage.disk.Room;
 
 /**
  * The journal in an archive of {@code adn debug dump}. Its folder has an export, and one signed
@@ -300,13 +302,7 @@ public final class DumpedJournal implements RecordSource {
         throw OperatorError.no("a stream has an invalid name");
       }
       Files.createDirectories(folder);
-      Path export = folder.resolve(EVENTS + EXPORT);
-      try {
-        export(journal.source(), streams, export);
-      } catch (OperatorError cut) {
-        Files.delete(export); // half an export would pass for a whole one
-        throw cut;
-      }
+      export(journal.source(), streams, folder.resolve(EVENTS + EXPORT));
       isSound = !journal.isDamaged();
     }
 
@@ -324,25 +320,29 @@ public final class DumpedJournal implements RecordSource {
      */
     static void export(RecordSource source, Collection<String> streams, Path file)
         throws IOException {
-      try (BufferedWriter out = Files.newBufferedWriter(file)) {
+      try (OutputStream out = new BufferedOutputStream(Room.openChecked(file))) {
         for (String stream : streams) {
           long omitted =
               Streams.isAudit(stream) ? source.readLastSequence(stream) - MAX_AUDIT_EVENTS : 0;
           if (omitted <= 0) {
             write(Timeline.of(source, List.of(stream)), out);
           } else {
-            try (BufferedWriter beside =
-                Files.newBufferedWriter(file.resolveSibling(NEWEST_AUDIT + file.getFileName()))) {
+            Path newest = file.resolveSibling(NEWEST_AUDIT + file.getFileName());
+            try (OutputStream beside = new BufferedOutputStream(Room.openChecked(newest))) {
               write(Timeline.forwardFrom(source, Map.of(stream, omitted), Map.of()), beside);
             }
           }
         }
+      } catch (OperatorError cut) {
+        Files.delete(file); // half an export would pass for a whole one
+        throw cut;
       }
     }
 
-    private static void write(Timeline timeline, BufferedWriter out) throws IOException {
+    private static void write(Timeline timeline, OutputStream out) throws IOException {
       for (var records = timeline.records().iterator(); records.hasNext(); ) {
-        out.write(RecordJson.toExportJson(records.next()) + "\n");
+        out.write(
+            (RecordJson.toExportJson(records.next()) + "\n").getBytes(StandardCharsets.UTF_8));
       }
     }
 

@@ -2,6 +2,9 @@ package org.alphadelta.storage.disk;
 
 import static com.google.common.base.Strings.lenientFormat;
 
+import java.io.FilterOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -15,9 +18,34 @@ import org.alphadelta.core.OperatorError;
  * It leaves {@link FreeSpaceCheck#SPARE_MIB}, because a node may share the volume.
  */
 public final class Room {
+  /**
+   * A stream checks the room each time that it has written so much, which is far below the floor.
+   */
+  private static final long STEP_BYTES = 8 << 20;
+
   private record Need(Path folder, long bytes, long homeBytes) {}
 
   private final Map<Object, Need> volumes = new LinkedHashMap<>();
+
+  /**
+   * Opens a file whose size is not known in advance. A write fails with exit code 12 once the file
+   * has grown large and the room is used up.
+   */
+  public static OutputStream openChecked(Path file) throws IOException {
+    return new FilterOutputStream(Files.newOutputStream(file)) {
+      private long uncheckedBytes;
+
+      @Override
+      public void write(byte[] bytes, int from, int length) throws IOException {
+        uncheckedBytes += length;
+        if (uncheckedBytes >= STEP_BYTES) {
+          uncheckedBytes = 0;
+          new Room().addRequiredSpace(file, STEP_BYTES).requireFreeSpace();
+        }
+        out.write(bytes, from, length);
+      }
+    };
+  }
 
   /** Plans to write {@code bytes} at a path, which need not exist yet. */
   public Room addRequiredSpace(Path path, long bytes) {

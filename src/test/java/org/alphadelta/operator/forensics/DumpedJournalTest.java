@@ -14,10 +14,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import org.alphadelta.TestVolumes;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.crypto.KeyPair;
@@ -47,6 +49,24 @@ class DumpedJournalTest {
         .last()
         .asString()
         .contains(records.getLast().link().hex());
+  }
+
+  @Test
+  void aLargeJournalDoesNotFillAVolumeThatANodeMayShare(@TempDir Path directory)
+      throws IOException {
+    JournalRecord record = Histories.decisions(1).getFirst();
+    // Each time that the stream is named, it is exported again.
+    List<String> streams = Collections.nCopies(100_000, record.stream());
+    RecordSource source = RecordSource.of(List.of(record));
+    try (TestVolumes volumes = new TestVolumes()) {
+      Path file = volumes.mount(directory.resolve("small"), "size=100m").resolve("events.jsonl");
+
+      assertThatThrownBy(() -> DumpedJournal.Writer.export(source, streams, file))
+          .isInstanceOfSatisfying(
+              OperatorError.class,
+              error -> assertThat(error.exitCode()).isEqualTo(ExitCode.NO_ROOM));
+      assertThat(file).doesNotExist();
+    }
   }
 
   @Test
