@@ -88,6 +88,9 @@ public final class ObservedJournal {
   /** The subject of missed heights that are many short stretches, and no outage. */
   static final String SUM_OF_STRETCHES = "short stretches";
 
+  /** How many of the oldest events are searched for the journal's own validator. */
+  static final int FIRST_EVENTS = 2_000;
+
   private static final int MAX_CITED = 20;
 
   /** Missed heights of the journal's own validator, or an absence of another. */
@@ -331,16 +334,16 @@ public final class ObservedJournal {
       stop.ifPresent(observations::add);
       lanes.forEach(ObservedJournal.this::addStretches);
       if (validator.isEmpty()) {
-        validator = findValidatorInOlderEvents(source, older);
+        validator = findValidatorInFirstEvents(source, Math.min(older, FIRST_EVENTS));
       }
       if (validator.isEmpty()) {
         observations.replaceAll(Observation::ofObserver);
       }
     }
 
-    /** A journal may name its validator only at its beginning. This keeps no events in memory. */
-    private Optional<Address> findValidatorInOlderEvents(RecordSource source, long older) {
-      return Timeline.backwardFrom(source, Map.of(Streams.NODE, older))
+    /** A journal may name its validator only at its beginning, and that of an observer never. */
+    private Optional<Address> findValidatorInFirstEvents(RecordSource source, long count) {
+      return Timeline.forwardFrom(source, Map.of(Streams.NODE, 0L), Map.of(Streams.NODE, count))
           .records()
           .map(codecs::decode)
           .flatMap(

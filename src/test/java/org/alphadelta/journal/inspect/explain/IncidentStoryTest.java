@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.alphadelta.core.chain.Address;
@@ -15,6 +16,7 @@ import org.alphadelta.journal.DutyEvent;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.NodeEvent;
+import org.alphadelta.journal.Streams;
 import org.alphadelta.journal.inspect.Histories;
 import org.alphadelta.journal.inspect.explain.Incident.Kind;
 import org.alphadelta.journal.inspect.read.RecordSource;
@@ -201,6 +203,22 @@ class IncidentStoryTest {
 
     assertThat(newest.validator().map(Address::key)).contains(BadNight.validator(2).firstKey());
     assertThat(outline(story)).contains("stalled [unclean-restart v2, chain-stalled v1]");
+  }
+
+  @Test
+  void theSearchForAnObserversValidatorDoesNotGrowWithItsJournal() {
+    BadNight observer = ofObserver();
+    for (int second = 10; second < 3 * ObservedJournal.FIRST_EVENTS; second++) {
+      observer.starts(second, "1");
+    }
+    AtomicInteger read = new AtomicInteger();
+    RecordSource source =
+        RecordSource.of(observer.records()).withEntryCallback(read::incrementAndGet);
+    source.readLastSequence(Streams.NODE);
+    int toFindTheEnd = read.getAndSet(0);
+
+    assertThat(ObservedJournal.read("", source, Histories.CODECS, 2).validator()).isEmpty();
+    assertThat(read.get() - toFindTheEnd).isLessThan(2 * ObservedJournal.FIRST_EVENTS);
   }
 
   @Test
