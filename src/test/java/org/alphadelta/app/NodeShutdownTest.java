@@ -16,14 +16,18 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.alphadelta.NotInMainnetBuild;
+import org.alphadelta.Records;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.Typed;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.node.api.http.HttpPort;
 import org.alphadelta.node.config.NodeConfig;
 import org.alphadelta.node.runtime.Stop;
 import org.alphadelta.node.runtime.UpgradeProtocol;
@@ -122,6 +126,18 @@ class NodeShutdownTest {
     assertThat(run(node(home, failing))).isEqualTo(1);
   }
 
+  /** The wait for the actors fails like this if it is the first to notice that they have ended. */
+  @Test
+  void aFailedWaitEndsAStartLikeAnyOtherStop() throws Exception {
+    HttpPort.Binder<HttpPort> failing =
+        (host, port, gateway, slots, tls) -> {
+          throw new CompletionException(new TimeoutException());
+        };
+    NodeWiring wiring = Records.with(NodeWiring.standard(), "http", failing);
+
+    assertThat(run(node(home, (node, environment) -> Optional.empty(), wiring))).isEqualTo(1);
+  }
+
   /** Runs a node, and ends its actor system when the ports are open. */
   private static int exitCodeAfter(HomeLayout home, Consumer<ActorSystem<?>> end) throws Exception {
     CompletableFuture<ActorSystem<?>> system = new CompletableFuture<>();
@@ -149,12 +165,17 @@ class NodeShutdownTest {
 
   private static NodeProcess node(HomeLayout home, UpgradeProtocol.Upgrades upgrades)
       throws Exception {
+    return node(home, upgrades, NodeWiring.standard());
+  }
+
+  private static NodeProcess node(
+      HomeLayout home, UpgradeProtocol.Upgrades upgrades, NodeWiring wiring) throws Exception {
     CliContext context = Main.context(new Typed().shell());
     NodeConfig config = HomeFiles.loadConfig(home, context);
     return new NodeProcess(
         new NodeProcess.Definition(context, config, HomeFiles.readPins(config)),
         new NodeProcess.Keys(HomeFiles.readNodeKey(config), Optional.empty()),
-        NodeWiring.standard(),
+        wiring,
         journaling -> upgrades);
   }
 

@@ -188,6 +188,15 @@ class TrueJournalTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"DISK_FAULT, 10, VALID", "DISK_FAULT, 12, INVALID", "PLANNED, 10, INVALID"})
+  void onlyASyncThatFailsLaterChangesTheJournaledExitCode(
+      StopCause cause, int code, Verdict verdict) {
+    run.add(new Event.NodeStopped("v4", cause, "exit code " + code));
+    run.add(new Event.JournalRead("v4", List.of(FIRST, new Claim.Stopped(13, "a failed write"))));
+    expect(verdict);
+  }
+
+  @ParameterizedTest
   @CsvSource({
     "backup restore, restored, VALID",
     "backup restore, '', INVALID",
