@@ -37,6 +37,7 @@ import org.alphadelta.core.crypto.ValidatorKeys;
 import org.alphadelta.core.crypto.VerifiedSignatures;
 import org.alphadelta.core.log.LogAppender;
 import org.alphadelta.core.log.LogCode;
+import org.alphadelta.core.log.Upkeep;
 import org.alphadelta.node.api.RestSettings;
 import org.alphadelta.node.api.http.BindFailure;
 import org.alphadelta.node.api.http.HttpServer;
@@ -244,7 +245,7 @@ final class NodeProcess {
             Thread.ofPlatform().daemon().name("native-load")::start);
     NodeTls tls = NodeTls.of(nodeKey);
     PeerSettings peers = settings.peerSettings(reservePeerPort(), tls, wiring);
-    FreeSpaceMonitor space = new FreeSpaceMonitor(home, volumes, freeSpace);
+    VolumeMonitor space = new VolumeMonitor(home, volumes, freeSpace);
     // An archive has a copy of its machine's configuration, but is no machine itself.
     Optional<Siblings> siblings =
         config.hasSiblings() && !isArchive ? Optional.of(settings.siblings(tls)) : Optional.empty();
@@ -414,7 +415,7 @@ final class NodeProcess {
   private NodeSetup createSetup(
       PeerSettings peers,
       List<PublicText> recovered,
-      FreeSpaceMonitor space,
+      VolumeMonitor space,
       Optional<MachineReports> machines) {
     ProposalBudget budget =
         new ProposalBudget(
@@ -424,12 +425,11 @@ final class NodeProcess {
                     .findLowSpaceWarning()
                     .isPresent());
     NodeEnvironment environment =
-        new NodeEnvironment(disk, home, verifier, Optional.empty(), pins)
-            .withKeys(validator)
-            .with(budget)
-            .withDiskWarnMib(freeSpace.warnBelowMib())
-            .with(metrics)
-            .with(IpfsKeys.gateways(config.settings(), context.shell().environment()));
+        new NodeEnvironment(disk, home, verifier, validator, pins, metrics, new Upkeep())
+            .withSettings(
+                budget,
+                IpfsKeys.gateways(config.settings(), context.shell().environment()),
+                freeSpace.warnBelowMib());
     List<PublicKey> own = self.isPresent() ? home.validatorKeyFiles().readPublicKeys() : List.of();
     var names = new AtomicReference<>(ValidatorNames.NONE.withOwn(own));
     Journaling journaling =

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.alphadelta.Records;
 import org.alphadelta.chaos.engine.FaultyDisk;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainId;
@@ -96,7 +97,9 @@ final class ReplayedNode {
     pair = new ReplayedPair(keys, kind -> source.get(kind).head());
     NodeEnvironment environment =
         new NodeEnvironment(disk, HOME, TestChains.VERIFIER, Optional.empty(), Pairs.pins(SOURCE));
-    swap = new ReplayedSwap(environment.withKeys(Optional.of(keys)), journal, this::receive);
+    swap =
+        new ReplayedSwap(
+            Records.with(environment, "keys", Optional.of(keys)), journal, this::receive);
   }
 
   private void receive(UpgradeProtocol.Notification order) {

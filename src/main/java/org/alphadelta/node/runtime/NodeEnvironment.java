@@ -49,25 +49,34 @@ public record NodeEnvironment(
       SignatureVerifier verifier,
       Optional<Signer> validator,
       Pins pins) {
-    this(disk, home, verifier, validator, pins, new Upkeep());
+    this(
+        disk,
+        home,
+        verifier,
+        validator.map(ValidatorKeys::of),
+        pins,
+        new NodeMetrics(),
+        new Upkeep());
   }
 
-  private NodeEnvironment(
+  /** Creates an environment with the default {@linkplain #withSettings settings}. */
+  public NodeEnvironment(
       Disk disk,
       HomeLayout home,
       SignatureVerifier verifier,
-      Optional<Signer> validator,
+      Optional<ValidatorKeys> keys,
       Pins pins,
+      NodeMetrics metrics,
       Upkeep upkeep) {
     this(
         disk,
         home,
         verifier,
         new SignatureChecks(verifier, new ProcessorDemand(MonotonicClock.system())),
-        validator.map(ValidatorKeys::of),
+        keys,
         new TrustStore(disk, home, pins, verifier, upkeep),
         ProposalBudget.STANDARD,
-        new NodeMetrics(),
+        metrics,
         Gateways.NONE,
         new OpenStores(),
         upkeep,
@@ -103,60 +112,8 @@ public record NodeEnvironment(
     return keys.map(held -> held.addListener(listener)).orElse(() -> {});
   }
 
-  public NodeEnvironment withKeys(Optional<ValidatorKeys> other) {
-    return new NodeEnvironment(
-        disk,
-        home,
-        verifier,
-        checks,
-        other,
-        trust,
-        budget,
-        metrics,
-        gateways,
-        stores,
-        upkeep,
-        diskWarnMib);
-  }
-
-  public NodeEnvironment with(ProposalBudget other) {
-    return new NodeEnvironment(
-        disk,
-        home,
-        verifier,
-        checks,
-        keys,
-        trust,
-        other,
-        metrics,
-        gateways,
-        stores,
-        upkeep,
-        diskWarnMib);
-  }
-
-  public NodeEnvironment withDiskWarnMib(int mib) {
-    return new NodeEnvironment(
-        disk, home, verifier, checks, keys, trust, budget, metrics, gateways, stores, upkeep, mib);
-  }
-
-  public NodeEnvironment with(NodeMetrics other) {
-    return new NodeEnvironment(
-        disk,
-        home,
-        verifier,
-        checks,
-        keys,
-        trust,
-        budget,
-        other,
-        gateways,
-        stores,
-        upkeep,
-        diskWarnMib);
-  }
-
-  public NodeEnvironment with(Gateways other) {
+  /** Returns a copy with the parts that the configuration decides. */
+  public NodeEnvironment withSettings(ProposalBudget budget, Gateways gateways, int diskWarnMib) {
     return new NodeEnvironment(
         disk,
         home,
@@ -166,7 +123,7 @@ public record NodeEnvironment(
         trust,
         budget,
         metrics,
-        other,
+        gateways,
         stores,
         upkeep,
         diskWarnMib);

@@ -79,7 +79,8 @@ class ProposalFilesIT extends RestartedActorTest {
   @Override
   protected void live() {
     environment =
-        Pairs.observer(home, PAIR).with(gateways).with(new ProposalBudget(4, diskIsFull::get));
+        Pairs.observer(home, PAIR)
+            .withSettings(new ProposalBudget(4, diskIsFull::get), gateways, 0);
     actors = new ActorSystemRun(home);
     stored.clear();
     ActorRef<GenesisStore.Command> started =

@@ -476,7 +476,7 @@ class GovernorTest extends RestartedActorTest {
   void withARemoteSignerAJournaledYesIsNotSentAndBarsNoNo() {
     decideYes();
     ScriptedKey key = new ScriptedKey(Actors.v(SELF));
-    environment = environment.withKeys(Optional.of(ValidatorKeys.of(key)));
+    environment = Records.with(environment, "keys", Optional.of(ValidatorKeys.of(key)));
     restart();
     observe();
     RequestDeadline deadline = RequestDeadline.after(Duration.ofHours(1));
@@ -582,7 +582,7 @@ class GovernorTest extends RestartedActorTest {
     observe();
     assertThat(orders()).anyMatch(Submission.class::isInstance);
 
-    environment = environment.withKeys(Optional.of(ValidatorKeys.of(Actors.pair(3))));
+    environment = Records.with(environment, "keys", Optional.of(ValidatorKeys.of(Actors.pair(3))));
     restart();
     observe();
     assertThat(orders()).noneMatch(Submission.class::isInstance);

@@ -124,7 +124,7 @@ class PreflightTest {
     Path file = environment.home().parameters(WORLD.proposal.terms().deltaParams());
     try (FakeGateway gateway = FakeGateway.serving(Bytes.of(Files.readAllBytes(file)))) {
       Files.delete(file);
-      environment = environment.with(FakeGateway.client(gateway));
+      environment = Records.with(environment, "gateways", FakeGateway.client(gateway));
 
       List<Check> checks = genesis();
 

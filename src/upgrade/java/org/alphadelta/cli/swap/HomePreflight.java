@@ -24,6 +24,7 @@ import org.alphadelta.node.home.PreflightResult;
 import org.alphadelta.node.home.PreflightResult.Answer;
 import org.alphadelta.node.home.PreflightResult.Check;
 import org.alphadelta.node.runtime.NodeEnvironment;
+import org.alphadelta.node.runtime.ProposalBudget;
 import org.alphadelta.node.swap.Preflight;
 import org.alphadelta.operator.access.HomeFiles;
 import org.alphadelta.operator.proposal.SentryAdvice;
@@ -53,7 +54,10 @@ public final class HomePreflight {
                 Ed25519.verifier(),
                 Optional.empty(),
                 HomeFiles.readPins(config))
-            .with(IpfsKeys.gateways(config.settings(), context.shell().environment()));
+            .withSettings(
+                ProposalBudget.STANDARD,
+                IpfsKeys.gateways(config.settings(), context.shell().environment()),
+                0);
     pinFile = PinFile.read(home.pins());
     running =
         NodeOption.findRunningNode(home, context)

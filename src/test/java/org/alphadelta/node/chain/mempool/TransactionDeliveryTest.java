@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.stream.LongStream;
+import org.alphadelta.Records;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainKind;
@@ -72,7 +73,8 @@ class TransactionDeliveryTest extends ActorSystemTest {
   }
 
   private void start() {
-    NodeEnvironment node = Pairs.machine(home, Pairs.pins(SOURCE), Optional.empty()).withKeys(keys);
+    NodeEnvironment node =
+        Records.with(Pairs.machine(home, Pairs.pins(SOURCE), Optional.empty()), "keys", keys);
     ChainSettings settings =
         Pairs.settings(
             Actors.v(1), capacity, () -> Instant.EPOCH.plusNanos(nanos.get()), nanos::get);

@@ -17,7 +17,7 @@ import org.alphadelta.storage.disk.HomeVolumes;
  * Stops a running node when a volume has gone, and before one is full. The condition {@code
  * disk-low} warns long before.
  */
-final class FreeSpaceMonitor {
+final class VolumeMonitor {
   private static final long MIN_PAUSE_MILLIS = 50;
   private static final long MAX_PAUSE_MILLIS = 1_000;
 
@@ -32,7 +32,7 @@ final class FreeSpaceMonitor {
   /** Whether each poll schedules the next, because the regular one would come too late. */
   private volatile boolean isHurried;
 
-  FreeSpaceMonitor(HomeLayout home, HomeVolumes attached, FreeSpaceCheck freeSpace) {
+  VolumeMonitor(HomeLayout home, HomeVolumes attached, FreeSpaceCheck freeSpace) {
     this.attached = attached;
     this.home = home;
     this.freeSpace = freeSpace;
@@ -57,7 +57,7 @@ final class FreeSpaceMonitor {
             interval,
             () -> {
               if (!isHurried) {
-                poll(system, stop);
+                checkVolumes(system, stop);
               }
             },
             system.dispatchers().lookup(DispatcherSelector.blocking()));
@@ -75,14 +75,14 @@ final class FreeSpaceMonitor {
           .scheduler()
           .scheduleOnce(
               pause,
-              () -> poll(system, stop),
+              () -> checkVolumes(system, stop),
               system.dispatchers().lookup(DispatcherSelector.blocking()));
     } catch (IllegalStateException terminated) {
       // The node has stopped.
     }
   }
 
-  private void poll(ActorSystem<?> system, Consumer<Stop> stop) {
+  private void checkVolumes(ActorSystem<?> system, Consumer<Stop> stop) {
     attached.findDetached().ifPresent(line -> stop.accept(new Stop(ExitCode.NOT_READY, line)));
     volumes = MachineGauges.measureVolumes(home, freeSpace);
     long freeMib = volumes.stream().mapToLong(HealthSnapshot.Volume::freeMib).min().orElse(0);
