@@ -11,7 +11,7 @@ import org.alphadelta.core.MonotonicClock;
 /**
  * Halts the process when it spends nearly all its time on garbage collection. A nearly full heap
  * can run for a long time without a failed allocation, so {@code -XX:+ExitOnOutOfMemoryError} is
- * not enough. Its thread also polls {@link EarlyCollection}.
+ * not enough. Its thread also polls {@link HeapSizing}.
  */
 final class HeapWatchdog implements AutoCloseable {
   /**
@@ -61,10 +61,10 @@ final class HeapWatchdog implements AutoCloseable {
 
   private void haltWhenThrashing() {
     try {
-      Optional<EarlyCollection> early = EarlyCollection.ofThisProcess(clock);
+      Optional<HeapSizing> sizing = HeapSizing.ofThisProcess(clock);
       int samples = 0;
       while (samples < SAMPLES) {
-        early.ifPresent(EarlyCollection::runFullGcIfDue);
+        sizing.ifPresent(HeapSizing::collectIfDue);
         long begin = clock.millis();
         long collected = totalGcMillis();
         Thread.sleep(POLL_INTERVAL);
