@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.function.Function;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.storage.disk.DiskFailure;
@@ -109,13 +111,22 @@ public final class LevelEntries {
       Range range,
       LevelFindings faults,
       Visitor visitor) {
+    withLogs(directory, live, origin, range, faults).visitInOrder(visitor);
+  }
+
+  private static LevelEntries withLogs(
+      Path directory,
+      LevelManifest live,
+      LevelLog.Content origin,
+      Range range,
+      LevelFindings faults) {
     LevelEntries entries = new LevelEntries(directory, range, live, faults);
     entries.addRun(
         new Run(
             entries
                 .readLogEntries(LevelDirectory.listLiveLogs(directory, live), origin)
                 .iterator()));
-    entries.visitInOrder(visitor);
+    return entries;
   }
 
   /**
@@ -127,9 +138,8 @@ public final class LevelEntries {
    */
   public static Map<Bytes, byte[]> readValues(
       Path directory, LevelLog.Content origin, List<byte[]> keys) {
-    Map<Bytes, byte[]> values = new HashMap<>();
     if (keys.isEmpty()) {
-      return values;
+      return Map.of();
     }
     Range all =
         new Range(
@@ -137,10 +147,12 @@ public final class LevelEntries {
             successorKey(Collections.max(keys, Arrays::compareUnsigned)));
     for (int attempt = 0; attempt < LOOKUP_ATTEMPTS; attempt++) {
       Optional<LevelManifest> manifest = LevelDirectory.readLiveManifest(directory);
-      values.clear();
       try {
-        Function<byte[], Optional<byte[]>> reader = reader(directory, manifest, origin, all);
-        keys.forEach(key -> reader.apply(key).ifPresent(value -> values.put(Bytes.of(key), value)));
+        Map<Bytes, byte[]> values =
+            manifest
+                .map(live -> withLogs(directory, live, origin, all, new LevelFindings()))
+                .map(entries -> entries.lookUp(keys))
+                .orElse(Map.of());
         if (isManifestUnchanged(directory, manifest)) {
           return values;
         }
@@ -165,17 +177,13 @@ public final class LevelEntries {
    * memory.
    */
   public static Function<byte[], Optional<byte[]>> reader(Path directory, LevelLog.Content origin) {
-    return reader(directory, LevelDirectory.readLiveManifest(directory), origin, Range.ALL);
-  }
-
-  private static Function<byte[], Optional<byte[]>> reader(
-      Path directory, Optional<LevelManifest> manifest, LevelLog.Content origin, Range range) {
+    Optional<LevelManifest> manifest = LevelDirectory.readLiveManifest(directory);
     if (manifest.isEmpty()) {
       return key -> Optional.empty();
     }
     LevelManifest live = manifest.get();
     Map<Bytes, Entry> logged = new HashMap<>();
-    new LevelEntries(directory, range, live, new LevelFindings())
+    new LevelEntries(directory, Range.ALL, live, new LevelFindings())
         .readLogEntries(LevelDirectory.listLiveLogs(directory, live), origin)
         .forEach(entry -> logged.putIfAbsent(Bytes.of(entry.key()), entry));
     return key -> {
@@ -183,16 +191,9 @@ public final class LevelEntries {
       if (recent != null) {
         return recent.value(); // The logs are newer than all tables.
       }
-      LevelEntries entries =
-          new LevelEntries(directory, new Range(key, successorKey(key)), live, new LevelFindings());
-
-      List<byte[]> found = new ArrayList<>();
-      entries.visitInOrder(
-          newest -> {
-            newest.value().ifPresent(found::add);
-            return false;
-          });
-      return found.stream().findFirst();
+      return new LevelEntries(
+              directory, new Range(key, successorKey(key)), live, new LevelFindings())
+          .lookUp(List.of(key)).values().stream().findFirst();
     };
   }
 
@@ -204,6 +205,40 @@ public final class LevelEntries {
   private static int compare(Entry one, Entry other) {
     int order = Arrays.compareUnsigned(one.key(), other.key());
     return order != 0 ? order : Long.compare(other.change(), one.change());
+  }
+
+  /** Finds the keys in one pass, because opening a table reads its whole index. */
+  private Map<Bytes, byte[]> lookUp(List<byte[]> keys) {
+    SortedSet<Bytes> ascending = new TreeSet<>();
+    keys.forEach(key -> ascending.add(Bytes.of(key)));
+    Map<Bytes, byte[]> values = new HashMap<>();
+    try {
+      for (Bytes key : ascending) {
+        skipTo(key).flatMap(Entry::value).ifPresent(value -> values.put(key, value));
+      }
+      return values;
+    } finally {
+      open.forEach(Run::close);
+    }
+  }
+
+  /** Skips all smaller keys without reading their blocks, and returns the key's newest entry. */
+  private Optional<Entry> skipTo(Bytes wanted) {
+    byte[] key = wanted.toArray();
+    while (!open.isEmpty() && Arrays.compareUnsigned(open.element().next.key(), key) < 0) {
+      Run behind = open.remove();
+      behind.table.ifPresent(table -> table.skipBlocksBefore(key));
+      addRun(behind);
+    }
+    while (!waiting.isEmpty() && waiting.element().smallest().compareTo(wanted) <= 0) {
+      LevelManifest.Table table = waiting.remove();
+      if (table.largest().compareTo(wanted) >= 0) {
+        openTable(table, new Range(key, range.to()));
+      }
+    }
+    return Optional.ofNullable(open.peek())
+        .map(least -> least.next)
+        .filter(entry -> Arrays.equals(entry.key(), key));
   }
 
   private void visitInOrder(Visitor visitor) {
@@ -232,10 +267,14 @@ public final class LevelEntries {
             || Arrays.compareUnsigned(
                     waiting.element().smallest().toArray(), open.element().next.key())
                 <= 0)) {
-      Path path = waiting.remove().pathIn(directory);
-      if (FileStatus.isRegularFile(path)) {
-        addRun(new Run(path, range, faults));
-      }
+      openTable(waiting.remove(), range);
+    }
+  }
+
+  private void openTable(LevelManifest.Table table, Range wanted) {
+    Path path = table.pathIn(directory);
+    if (FileStatus.isRegularFile(path)) {
+      addRun(new Run(path, wanted, faults));
     }
   }
 
@@ -296,17 +335,21 @@ public final class LevelEntries {
   private static final class Run implements AutoCloseable {
     private final Iterator<Entry> entries;
     private final Optional<LevelInputFile> file;
+    private final Optional<LevelTable> table;
     private Entry next = new Entry(Path.of(""), 0, 0, new byte[0], Optional.empty());
 
     private Run(Iterator<Entry> entries) {
       this.entries = entries;
       this.file = Optional.empty();
+      this.table = Optional.empty();
     }
 
-    private Run(Path table, Range range, LevelFindings faults) {
-      LevelInputFile input = LevelInputFile.open(table);
+    private Run(Path path, Range range, LevelFindings faults) {
+      LevelInputFile input = LevelInputFile.open(path);
       this.file = Optional.of(input);
-      this.entries = new OfTable(new LevelTable(table, input, range.from(), faults), range);
+      LevelTable blocks = new LevelTable(path, input, range.from(), faults);
+      this.table = Optional.of(blocks);
+      this.entries = new OfTable(blocks, range);
     }
 
     /** Moves to the next entry, or closes the file and returns false at the end. */

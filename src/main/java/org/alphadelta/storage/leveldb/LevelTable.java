@@ -31,7 +31,7 @@ final class LevelTable {
   private final LevelInputFile file;
   private final long footer;
   private final LevelFindings found;
-  private final Deque<Handle> waiting = new ArrayDeque<>();
+  private final Deque<DataBlock> waiting = new ArrayDeque<>();
   private Optional<Handle> metaindex = Optional.empty();
   private long covered;
   private boolean faulty;
@@ -48,10 +48,11 @@ final class LevelTable {
     this.footer = file.size() - FOOTER;
     this.found = found;
     try {
-      readIndex(from);
+      readIndex();
     } catch (IllegalArgumentException e) {
       reportFirstFault(footer, String.valueOf(e.getMessage()));
     }
+    skipBlocksBefore(from);
   }
 
   private record Handle(long offset, long size) {
@@ -64,7 +65,15 @@ final class LevelTable {
     }
   }
 
-  private void readIndex(byte[] from) {
+  /** No key of the block is greater than {@code limit}, which has LevelDB's trailer. */
+  private record DataBlock(byte[] limit, Handle handle) {
+    boolean endsBefore(byte[] key) {
+      int length = limit.length - LevelManifest.KEY_TRAILER;
+      return length >= 0 && Arrays.compareUnsigned(limit, 0, length, key, 0, key.length) < 0;
+    }
+  }
+
+  private void readIndex() {
     if (footer < 0
         || littleEndian(file.readBytes(footer, FOOTER)).getLong(FOOTER - Long.BYTES) != MAGIC) {
       reportFirstFault(
@@ -84,16 +93,15 @@ final class LevelTable {
         "the table's footer is corrupt");
     forEachEntry(
         index,
-        (last, value) -> {
-          Handle data = Handle.of(new LevelInput(value, 0));
-          int length = last.length - LevelManifest.KEY_TRAILER;
-          if (length < 0 || Arrays.compareUnsigned(last, 0, length, from, 0, from.length) >= 0) {
-            waiting.add(data);
-          } else {
-            covered = data.end();
-          }
-        });
+        (limit, value) -> waiting.add(new DataBlock(limit, Handle.of(new LevelInput(value, 0)))));
     metaindex = Optional.of(meta);
+  }
+
+  /** Skips the next data blocks, as far as they hold only smaller keys. */
+  void skipBlocksBefore(byte[] key) {
+    while (!waiting.isEmpty() && waiting.element().endsBefore(key)) {
+      covered = waiting.remove().handle().end();
+    }
   }
 
   /**
@@ -102,18 +110,19 @@ final class LevelTable {
    * @return false if no block was left
    */
   boolean readNextBlock(Consumer<LevelEntries.Entry> entries) {
-    Handle data = waiting.poll();
+    DataBlock next = waiting.poll();
     try {
-      if (data == null) {
+      if (next == null) {
         metaindex.ifPresent(this::checkMetaBlocks);
       } else {
+        Handle data = next.handle();
         checkContiguous(data);
         forEachEntry(data, (key, value) -> entries.accept(decodeEntry(data, key, value)));
       }
     } catch (IllegalArgumentException e) {
       reportFirstFault(footer, String.valueOf(e.getMessage()));
     }
-    return data != null;
+    return next != null;
   }
 
   /** LevelDB appends a sequence number of 7 bytes and a type to each key. Type 0 is a deletion. */
