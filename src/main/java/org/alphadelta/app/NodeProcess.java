@@ -40,7 +40,6 @@ import org.alphadelta.core.log.LogCode;
 import org.alphadelta.core.log.Upkeep;
 import org.alphadelta.node.api.RestSettings;
 import org.alphadelta.node.api.http.BindFailure;
-import org.alphadelta.node.api.http.HttpServer;
 import org.alphadelta.node.chain.ChainSettings;
 import org.alphadelta.node.chain.monitor.MemberHeights;
 import org.alphadelta.node.cluster.Siblings;
@@ -232,7 +231,6 @@ final class NodeProcess {
         network,
         nodeKey.publicKey(),
         self.map(key -> new Address(network, key.firstKey())));
-    Thread.ofPlatform().daemon().name("http-preload").start(HttpServer::preload);
     // LevelDB would not sync the directory's name, so a power cut could take the whole journal.
     disk.mkdirs(home.journal());
     disk.syncDirectory(AtomicFile.parentOf(home.journal()));

@@ -23,6 +23,7 @@ import org.alphadelta.core.crypto.KeyPair;
 import org.alphadelta.core.log.LogAppender;
 import org.alphadelta.core.log.LogCode;
 import org.alphadelta.node.api.RestSettings;
+import org.alphadelta.node.api.http.HttpServer;
 import org.alphadelta.node.config.BuildInfo;
 import org.alphadelta.node.config.ClusterKeys;
 import org.alphadelta.node.config.ConfigException;
@@ -359,9 +360,16 @@ final class StartCommand extends AdnCommand {
   }
 
   private List<PublicText> checkAndRepairHome(HomeLayout layout) {
+    Thread.ofPlatform().daemon().name("preload").start(StartCommand::preloadLibraries);
     List<PublicText> recovered = StartCheck.run(disk, layout, context().codecs());
     recovered.forEach(line -> LogCode.STORAGE_RECOVERED.log(line.detailed()));
     return recovered;
+  }
+
+  /** Does meanwhile what a start needs next, whatever the home holds. */
+  private static void preloadLibraries() {
+    StartSettings.readLibraryDefaults();
+    HttpServer.preload();
   }
 
   private MainnetHandover mainnetHandover(HomeLayout layout) {

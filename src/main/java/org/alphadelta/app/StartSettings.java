@@ -142,20 +142,24 @@ record StartSettings(CliContext context, NodeConfig config, KeyPair nodeKey) {
     values.put("akka.persistence.journal.leveldb.dir", home.journal().toString());
     values.put(
         "akka.persistence.journal.leveldb.native", LevelEngine.current() == LevelEngine.NATIVE);
-    return ActorSystemSetup.create(
-        bootstrap(values, UsedLibraries.OF_NODE), AdnSerialization.ofEvents(context.codecs()));
+    return ActorSystemSetup.create(bootstrap(values), AdnSerialization.ofEvents(context.codecs()));
   }
 
   /**
    * Returns the setup for a node's actor system. The settings in {@code values} override those in
    * {@code adn-akka.conf}.
    */
-  private static BootstrapSetup bootstrap(Map<String, Object> values, ClassLoader libraries) {
+  private static BootstrapSetup bootstrap(Map<String, Object> values) {
     Config akka =
         ConfigFactory.parseMap(values)
             .withFallback(ConfigFactory.parseResources("adn-akka.conf"))
-            .withFallback(ConfigFactory.defaultReferenceUnresolved(libraries))
+            .withFallback(readLibraryDefaults())
             .resolve();
-    return BootstrapSetup.create(akka).withClassloader(libraries);
+    return BootstrapSetup.create(akka).withClassloader(UsedLibraries.OF_NODE);
+  }
+
+  /** Parses the defaults of Akka. The library keeps them for the next call. */
+  static Config readLibraryDefaults() {
+    return ConfigFactory.defaultReferenceUnresolved(UsedLibraries.OF_NODE);
   }
 }
