@@ -47,8 +47,8 @@ RATE, TRANSFER_BYTES = 1000, 256
 MEMBER = f"member --rate {RATE} --warm-up 40 --seconds 12 --committee"
 IDLE = "member --rate 0 --warm-up 1 --seconds 7 --committee"
 # These networks are written once for each build, and kept in the results folder. Each start uses a copy.
-NETWORKS = {"aged": "--accounts 4000 --history 1000000", "million": "--accounts 1000000 --before-collection"}
-SHORT_NETWORKS = {"aged": "--accounts 4000 --history 5000", "million": "--accounts 5000 --before-collection"}
+NETWORKS = {"young": "--accounts 4000", "aged": "--accounts 4000 --history 1000000", "million": "--accounts 1000000 --before-collection"}
+SHORT_NETWORKS = NETWORKS | {"aged": "--accounts 4000 --history 5000", "million": "--accounts 5000 --before-collection"}
 COMMANDS = ("tx transfer --help", "keys --help", "proposal set-parameters --help")
 COMPARED = [*NETWORKS, "commands"]
 ROUNDS = (3, 2)  # of the first start and of the second
@@ -78,13 +78,20 @@ class Load(NamedTuple):
 
 HEAVY = "window=1000,via=batch,await-answers"
 # A machine's speed drifts by a third within minutes. So the networks of both builds take short turns.
+FIFTY = Load("fifty", "window=50,via=batch,await-answers,senders=1000", 2000, 1, 4, ("", 8))
+ONE = Load("one", "window=1,await-answers,senders=1000", 200, 1, 3, ("", 8))
 TURNS = {
+    "young": [
+        Load("guard young", f"{HEAVY},senders=1000", 4000, 1, 8, ("", 45)),
+        FIFTY._replace(run="fifty young"),
+        ONE._replace(run="one young"),
+    ],
     "aged": [
         Load("first", f"{HEAVY},senders=1000", 2500, 0, 90, is_once=True),
         Load("guard", f"{HEAVY},senders=1000", 4000, 1, 8, ("", 15)),
         Load("remote", f"{HEAVY},senders=1000,remote", 4000, 2, 5, ("", 3)),
-        Load("fifty", "window=50,via=batch,await-answers,senders=1000", 2000, 1, 4, ("", 8)),
-        Load("one", "window=1,await-answers,senders=1000", 200, 1, 3, ("", 8)),
+        FIFTY,
+        ONE,
         Load("unpaced", f"rate={RATE},via=batch,senders=1000", RATE, 1, 3),
         # Without a pause between blocks, any build spends its spare time on more blocks, and no node is ever idle.
         Load("balances", "readers=8,remote", 0, 1, 2, ("slow-down", 4)),
@@ -143,12 +150,16 @@ class Target(NamedTuple):
 
 # No build may be clearly worse than the previous release. The margin is for the noise of a measurement.
 MIN_SPEED, MAX_COST = 0.9, 1.1
+# The three loads on which adn is compared with other systems have half of that margin.
+MAIN_MIN_SPEED, MAIN_MAX_COST = 0.95, 1.05
 TARGETS = [
     Target("remote", "remote client, 1,000 in flight: tx/s", "tx_per_second", MIN_SPEED),
     Target("remote", "as a share of a local client's (goal: 0.8)", "local_share"),
     Target("balances", "remote clients of an idle node: balances with proofs a second", "balances_per_second", MIN_SPEED),
-    Target("guard", "1,000 in flight: tx/s", "tx_per_second", MIN_SPEED),
-    Target("fifty", "50 in flight: tx/s", "tx_per_second", MIN_SPEED),
+    Target("guard", "1,000 in flight: tx/s", "tx_per_second", MAIN_MIN_SPEED),
+    Target("guard young", "the same with young stores", "tx_per_second", MAIN_MIN_SPEED),
+    Target("fifty", "50 in flight: tx/s", "tx_per_second", MAIN_MIN_SPEED),
+    Target("fifty young", "the same with young stores", "tx_per_second", MAIN_MIN_SPEED),
     Target("collecting", "a million accounts, while the collector runs: tx/s", "tx_per_second", MIN_SPEED),
     Target("collecting", "share of validators whose collector ran", "collecting"),
     Target("steady", "a steady 1,000 a second, default block interval: CPU of all four per transfer, µs", "cpu_us_per_tx", MAX_COST),
@@ -156,7 +167,8 @@ TARGETS = [
     Target("unpaced", "the same without a pause between blocks: CPU, µs", "cpu_us_per_tx"),
     Target("unpaced", "its tx/s", "tx_per_second"),
     Target("first", "the first 90 s of load: tx/s", "tx_per_second", MIN_SPEED),
-    Target("one", "one in flight: median latency, ms", "p50_ms", MAX_COST),
+    Target("one", "one in flight: median latency, ms", "p50_ms", MAIN_MAX_COST),
+    Target("one young", "the same with young stores", "p50_ms", MAIN_MAX_COST),
     *(Target(command, f"`adn {command}`: CPU, s", "cpu_seconds", MAX_COST) for command in COMMANDS),
     Target("guard", "resident MiB: 1,000 in flight", "resident_mb", MAX_COST),
     Target("guard", "the largest without mapped files", "anonymous_mb"),

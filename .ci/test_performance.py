@@ -102,7 +102,7 @@ class PerformanceTest(unittest.TestCase):
         self.assertEqual(1, self.run_script("compare --only aged --starts 1", "101", "202")[1].count("disturbed"))
 
     def test_writes_the_same_page_from_the_saved_figures_alone(self):
-        self.run_script("compare --starts 1", "100 " * 9, "300 " * 9)
+        self.run_script("compare --starts 1", "100 " * 10, "300 " * 10)
         self.run_script("measure", new="6000 " * 12)
         self.run_script("write")
         page = (self.folder / "performance.md").read_text()
