@@ -1,6 +1,7 @@
 package org.alphadelta.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assumptions.assumeThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -104,6 +105,25 @@ class LauncherIT {
           .content()
           .contains(Bytes.utf8("M\u00fcller 17").hex());
     }
+  }
+
+  /** Exit codes depend on these messages. Debian has German in the package "locales". */
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void theSystemsMessagesAreNotTranslated() throws Exception {
+    String script =
+        """
+        localedef -i de_DE -f UTF-8 ./de && export LOCPATH=$PWD LC_ALL=de || exit
+        cat "$1" 2>&1 | grep Dateiname && "$0" init --network devnet --home "$1"
+        """;
+    Path log = directory.resolve("log");
+    ProcessBuilder init =
+        new ProcessBuilder("sh", "-c", script, installed().toString(), "a".repeat(300));
+
+    start(init.directory(directory.toFile()), log, "-Xshare:auto").waitFor();
+
+    assumeThat(Files.readString(log)).contains("Dateiname");
+    assertThat(log).content().contains("File name too long");
   }
 
   private static Process start(Path launcher, Path log, String javaOption, String argument)
