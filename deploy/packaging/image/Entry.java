@@ -52,7 +52,9 @@ final class Entry {
     boolean signer = Collections.indexOfSubList(arguments, List.of("signer", "serve")) == 0;
     String kind = arguments.indexOf("backup") == 0 ? "command|bulk" : "command";
     command.addAll(options("all|" + (node || signer ? "node" : kind)));
-    if (node && !arguments.contains("--check") && !chosen.matches("(?s).*(-Xshare:|SharedArchiveFile=|-XX:AOT).*")) {
+    if (node
+        && !arguments.contains("--check")
+        && !chosen.matches("(?s).*(-Xshare:|SharedArchiveFile=|-XX:AOT).*")) {
       command.addAll(classData(build));
     }
     command.add("-Dadn.launcher=" + INSTALLATION + "/adn");
@@ -118,6 +120,11 @@ final class Entry {
     String when = "always|java24|java25|image";
     if (!variable("ADN_JAVA_OPTS").matches("(?s).*-XX:\\+Use\\w+GC\\b.*")) {
       when += "|default-gc";
+    }
+    if (!variable("ADN_JAVA_OPTS")
+        .matches(
+            "(?s).*(-Xm[sn]|-Xmx[12]?\\d?\\dm|NewSize|HeapFreeRatio|ExplicitGC|Use\\w+GC\\b).*")) {
+      when += "|elastic";
     }
     if (textOf(Path.of("/sys/kernel/mm/transparent_hugepage/enabled")).contains("[madvise]")) {
       when += "|madvise";

@@ -75,6 +75,7 @@ final class HeapSizing {
     if (used - liveBytes > Math.max(MIN_GROWTH_BYTES, liveBytes / 2) && begin >= restUntilMillis) {
       heap.collect();
       liveBytes = heap.oldGenerationUsedBytes();
+      shrunkBytes = 0;
       long end = clock.millis();
       restUntilMillis = end + REST_FACTOR * (end - begin);
     } else if (begin >= minuteEndMillis) {

@@ -62,13 +62,15 @@ class HeapSizingTest {
   }
 
   @Test
-  void doesNotPauseANodeAgainWhoseLiveDataFillsItsHeap() {
-    liveMib = 400;
-    usedAfterPolling(400);
-    assertThat(shrinksInMinutes(1, 1)).isEqualTo(1);
+  void shrinksAgainAfterASmallerLoad() {
+    liveMib = 200;
+    usedAfterPolling(200);
+    assertThat(shrinksInMinutes(10, 1)).isEqualTo(1);
 
-    assertThat(usedAfterPolling(601)).isEqualTo(400);
-    assertThat(shrinksInMinutes(10, 1)).isZero();
+    liveMib = 20;
+    usedAfterPolling(20);
+    assertThat(usedAfterPolling(61)).isEqualTo(20);
+    assertThat(shrinksInMinutes(10, 1)).isEqualTo(1);
   }
 
   private int shrinksInMinutes(int minutes, long mibPerSecond) {

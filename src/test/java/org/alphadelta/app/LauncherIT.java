@@ -15,6 +15,8 @@ import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Starts nodes through the installed launcher script. */
 class LauncherIT {
@@ -81,6 +83,24 @@ class LauncherIT {
         .content()
         .contains("SweeperThreshold=50", "MaxHeapSize=" + (256 << 20))
         .doesNotContain("UseSerialGC", "MaxNewSize", "TieredStopAtLevel");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "-Dnone, 8",
+    "-Xmx1g, 8",
+    "-Xmx146m, 80",
+    "-Xmn200m, 200",
+    "-XX:MaxHeapFreeRatio=70, 80",
+    "-XX:+DisableExplicitGC, 80"
+  })
+  void theYoungGenerationBeginsSmallOnlyIfItCanGrow(String own, int mib) throws Exception {
+    Path log = directory.resolve("log");
+    String show = own + " -Xshare:auto -XX:+PrintFlagsFinal -version";
+
+    assertThat(start(installed(), log, show, "--help").waitFor()).isZero();
+
+    assertThat(log).content().containsPattern(" NewSize += " + (mib << 20) + " ");
   }
 
   /** The shell makes the memo's bytes, so that they do not depend on this JVM's locale. */

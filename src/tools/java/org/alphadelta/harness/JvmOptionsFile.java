@@ -30,7 +30,7 @@ public final class JvmOptionsFile {
 
   private static boolean isConditionMet(String condition, int javaFeature) {
     return switch (condition) {
-      case "always", "default-gc" -> true;
+      case "always", "default-gc", "elastic" -> true;
       case "java24" -> javaFeature >= 24;
       case "java25" -> javaFeature >= 25;
       default -> false;

@@ -38,7 +38,7 @@ class DefaultHeapTest {
   }
 
   private static int youngMib() throws IOException {
-    return numbers("conf/jvm.options", "^node .*MaxNewSize=(\\d+)m").getFirst();
+    return numbers("conf/jvm.options", "^node .*-Xmn(\\d+)m").getFirst();
   }
 
   private static int defaultMib() throws IOException {
