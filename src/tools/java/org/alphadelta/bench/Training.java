@@ -57,6 +57,7 @@ final class Training {
           "-XX:TieredStopAtLevel=4",
           "-XX:CompileThresholdScaling=0.1",
           "-XX:Tier4InvocationThreshold=1500", // a tenth of a node's own gives too short profiles
+          "-XX:Tier0InvokeNotifyFreqLog=7",
           "-XX:Tier3DelayOn=100000",
           "-XX:Tier3LoadFeedback=100000",
           "-XX:Tier4LoadFeedback=100000");
@@ -117,6 +118,9 @@ final class Training {
       recordProfile(folder.path(), recording);
       try {
         runJvm(concat(ASSEMBLY, recording, "-XX:AOTCache=" + draft));
+        try (FileChannel written = FileChannel.open(draft, StandardOpenOption.WRITE)) {
+          written.force(true); // A start does not verify the cache's checksum.
+        }
         Files.move(draft, cache, StandardCopyOption.ATOMIC_MOVE);
       } finally {
         Files.deleteIfExists(draft);
