@@ -34,8 +34,8 @@ final class HeapSizing {
   interface Heap {
     long oldGenerationUsedBytes();
 
-    /** Returns the present size of all generations, used or not. */
-    long sizeBytes();
+    /** The young generation follows this size. */
+    long oldGenerationSizeBytes();
 
     /** Returns the sum of all objects that the process has ever created. */
     long allocatedBytes();
@@ -80,9 +80,9 @@ final class HeapSizing {
       restUntilMillis = end + REST_FACTOR * (end - begin);
     } else if (begin >= minuteEndMillis) {
       boolean wasQuiet = heap.allocatedBytes() - allocatedBeforeMinuteBytes < QUIET_BYTES;
-      if (wasQuiet && heap.sizeBytes() > shrunkBytes + shrunkBytes / 2) {
+      if (wasQuiet && heap.oldGenerationSizeBytes() > shrunkBytes + shrunkBytes / 2) {
         heap.collectAndShrink();
-        shrunkBytes = heap.sizeBytes();
+        shrunkBytes = heap.oldGenerationSizeBytes();
       }
       beginMinute();
     }
@@ -103,8 +103,8 @@ final class HeapSizing {
     }
 
     @Override
-    public long sizeBytes() {
-      return Runtime.getRuntime().totalMemory();
+    public long oldGenerationSizeBytes() {
+      return old.getUsage().getCommitted();
     }
 
     @Override

@@ -97,7 +97,7 @@ class HeapSizingTest {
     }
 
     @Override
-    public long sizeBytes() {
+    public long oldGenerationSizeBytes() {
       return sizeMib << 20;
     }
 
@@ -109,14 +109,14 @@ class HeapSizingTest {
     @Override
     public void collect() {
       usedMib = liveMib;
-      sizeMib = Math.min(768, 7 * liveMib + 80);
+      sizeMib = Math.min(688, 7 * liveMib);
       nowMillis += pauseMillis;
     }
 
     @Override
     public void collectAndShrink() {
       collect();
-      sizeMib = liveMib * 11 / 10 + Math.min(80, liveMib / 2);
+      sizeMib = liveMib * 11 / 10;
       shrinks++;
     }
   }
