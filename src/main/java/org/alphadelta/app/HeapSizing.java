@@ -117,14 +117,14 @@ final class HeapSizing {
       System.gc();
     }
 
-    /** Leaves a tenth of the old generation free. The JVM refuses a minimum above the maximum. */
+    /** Leaves a twentieth of the old generation free. The JVM refuses a minimum above the maximum. */
     @Override
     public void collectAndShrink() {
       var jvm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
       String min = jvm.getVMOption(MIN_FREE).getValue();
       String max = jvm.getVMOption(MAX_FREE).getValue();
       jvm.setVMOption(MIN_FREE, "0");
-      jvm.setVMOption(MAX_FREE, "10");
+      jvm.setVMOption(MAX_FREE, "5");
       collect();
       jvm.setVMOption(MAX_FREE, max);
       jvm.setVMOption(MIN_FREE, min);

@@ -109,14 +109,14 @@ class HeapSizingTest {
     @Override
     public void collect() {
       usedMib = liveMib;
-      sizeMib = Math.min(688, 7 * liveMib);
+      sizeMib = Math.min(688, 14 * liveMib);
       nowMillis += pauseMillis;
     }
 
     @Override
     public void collectAndShrink() {
       collect();
-      sizeMib = liveMib * 11 / 10;
+      sizeMib = liveMib * 21 / 20;
       shrinks++;
     }
   }

@@ -87,8 +87,8 @@ class LauncherIT {
 
   @ParameterizedTest
   @CsvSource({
-    "-Dnone, 8",
-    "-Xmx1g, 8",
+    "-Dnone, 6",
+    "-Xmx1g, 6",
     "-Xmx146m, 80",
     "-Xmn200m, 200",
     "-XX:MaxHeapFreeRatio=70, 80",
