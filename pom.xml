@@ -55,7 +55,8 @@
     <!--
       Test tiers, chosen by JUnit tags (see CONTRIBUTING.md). `mvn test` runs the *Test classes that are untagged or slow, in one JVM.
       `mvn verify` adds the process tests (*IT) tagged mission.
-      .ci/run adds those tagged heap or campaign and the other process tests, .ci/full those tagged full.
+      .ci/run adds those tagged heap or campaign and the other process tests, .ci/release those tagged full.
+      Those that are also tagged long run only in .ci/campaign.
     -->
     <adn.test.excluded>heap, campaign, full</adn.test.excluded>
     <adn.test.parallel>true</adn.test.parallel>
@@ -924,7 +925,7 @@
           <execution>
             <!--
               The command tests again, with Turkish letters, Arabic digits, the Buddhist calendar, the ASCII character set and
-              a time zone with an offset of 45 minutes. .ci/full calls this execution.
+              a time zone with an offset of 45 minutes. .ci/campaign calls this execution.
             -->
             <id>foreign-locale</id>
             <phase>none</phase>
@@ -1322,7 +1323,7 @@
     </profile>
 
     <profile>
-      <!-- Line and branch coverage of the test JVMs, in target/dev/site/jacoco: .ci/full coverage. -->
+      <!-- Line and branch coverage of the test JVMs, in target/dev/site/jacoco: .ci/measure coverage. -->
       <id>coverage</id>
       <build>
         <plugins>
@@ -1350,7 +1351,7 @@
     </profile>
 
     <profile>
-      <!-- Mutation tests of the pure packages, with a report in target/dev/pit-reports: .ci/full defences. -->
+      <!-- Mutation tests of the pure packages, with a report in target/dev/pit-reports: .ci/measure defences. -->
       <id>mutations</id>
       <properties>
         <adn.pure>~org.alphadelta.(core(?![.]crypto|[.]log)|protocol)[.].*</adn.pure>

@@ -18,8 +18,8 @@ import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
 
 /**
- * Draws mutants for {@code .ci/full mutants}, uniformly from what PIT's default operators do to the
- * executed lines. Each becomes a folder with one class file and {@code mutant.txt}.
+ * Draws mutants for {@code .ci/measure mutants}, uniformly from what PIT's default operators do to
+ * the executed lines. Each becomes a folder with one class file and {@code mutant.txt}.
  *
  * <p>The arguments are JaCoCo's XML report, the seed, the number of mutants and the output folder.
  * The node's jar must be on the class path.

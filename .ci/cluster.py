@@ -513,7 +513,9 @@ def main() -> int:
     parser.add_argument("--remote", action="store_true", help="use three remote signers in place of built-in ones (not for operations)")
     parser.add_argument("--repeats", type=int, default=3, help="how often to measure each fault")
     parser.add_argument("--minutes", type=float, default=60, help="the length of a soak")
+    parser.add_argument("--seed", type=int, help="chooses the faults of a soak (default: a new seed)")
     given = parser.parse_args()
+    random.seed(given.seed)
     if given.remote and given.job == "operations":
         parser.error("operations uses built-in signers")
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))

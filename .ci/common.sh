@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Shared by .ci/run and .ci/full: progress lines, and the installation of tools on a fresh Debian machine.
+# Shared by the scripts of this folder: progress lines, and the installation of tools on a fresh Debian machine.
 
 step() { printf '\n=== %s (after %d min %02d s) ===\n' "$1" $((SECONDS / 60)) $((SECONDS % 60)); }
 
@@ -152,15 +152,4 @@ install_tools() {
   command -v openssl >/dev/null || apt_install openssl || echo "No OpenSSL: RestTlsIT will be skipped."
   install_mkdocs
   mvn -v
-}
-
-# Installs the tools that .ci/full needs beside those.
-install_tools_of_full_run() {
-  local package
-  command -v ip >/dev/null || apt_install iproute2 || echo "No iproute2: tests cannot create network namespaces."
-  [ -d /usr/lib/postgresql ] || RUNLEVEL=1 apt_install postgresql || echo "No PostgreSQL: ClusterMigrationIT will be skipped."
-  [ -x /lib/systemd/systemd ] || apt_install systemd || echo "No systemd: the packages cannot be installed."
-  for package in umoci crun jq; do
-    command -v $package >/dev/null || apt_install $package || echo "No $package: the packages cannot be installed."
-  done
 }

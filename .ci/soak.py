@@ -2,7 +2,8 @@
 """Run a real network under load and faults, and fail if something grows that should not.
 
 'run' lets 'adn chaos' play and check a long scenario, samples its nodes, and then judges. 'judge' reads the folder of a run, even an
-unfinished one, and draws soak.png there. The exit code is 1 after a finding. Needs Linux, etcd, JAVA_HOME and matplotlib.
+unfinished one, and draws soak.png there. The exit code is 1 after a finding, and 4 if the checker could not judge the run.
+Needs Linux, etcd, JAVA_HOME and matplotlib.
 """
 
 from __future__ import annotations
@@ -289,8 +290,8 @@ def draw(samples: list[Json], file: Path) -> None:
     figure.savefig(file, dpi=90, bbox_inches="tight")
 
 
-def judge(folder: Path) -> bool:
-    """Draws the picture, prints each check, and returns whether all hold."""
+def judge(folder: Path) -> int:
+    """Draws the picture, prints each check, and returns the exit code."""
     samples = [*entries(folder / "samples.jsonl"), *latencies(folder / "run/history.jsonl")]
     draw(samples, folder / "soak.png")
     result = folder / "run/result.json"
@@ -306,7 +307,10 @@ def judge(folder: Path) -> bool:
     for holds, line in checks:
         print("ok    " if holds else "FAILED", line)
     print(f"The picture is {folder / 'soak.png'}, and heap/ beside it has class histograms.")
-    return all(holds for holds, _ in checks)
+    if verdict == "unknown":
+        print("The checker could not judge this run. Its report says why. If the machine was overloaded, repeat it on an idle one.")
+        return 4
+    return 0 if all(holds for holds, _ in checks) else 1
 
 
 def main() -> int:
@@ -324,7 +328,7 @@ def main() -> int:
         run(folder, options.minutes)
     if not all((folder / f"run/logs/{node}.log").exists() for node in NODES):
         parser.error(f"No network has started in {folder}. Use 'run' with a new folder.")
-    return 0 if judge(folder) else 1
+    return judge(folder)
 
 
 if __name__ == "__main__":

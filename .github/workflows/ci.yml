@@ -4,18 +4,20 @@ on:
   push:
     branches: [main]
   pull_request:
+  # A run that is started by hand is the release check.
+  workflow_dispatch:
 
 permissions:
   contents: read
 
 concurrency:
-  group: ${{ github.workflow }}-${{ github.ref }}
+  group: ${{ github.workflow }}-${{ github.ref }}-${{ github.event_name }}
   cancel-in-progress: true
 
 jobs:
   run:
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    timeout-minutes: ${{ github.event_name == 'workflow_dispatch' && 150 || 60 }}
     # .ci/run installs its tools from Debian. It needs privileges for the namespaces and mounts of its tests.
     container:
       image: node:22-bookworm
@@ -30,6 +32,11 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 25
+          java-version: |
+            21
+            25
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - run: .ci/run
+      - if: github.event_name != 'workflow_dispatch'
+        run: .ci/run
+      - if: github.event_name == 'workflow_dispatch'
+        run: TEST_JDK_21=$JAVA_HOME_21_X64 .ci/release

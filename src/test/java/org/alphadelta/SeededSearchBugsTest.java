@@ -30,6 +30,7 @@ import org.junit.platform.launcher.listeners.TestExecutionSummary;
  * by name.
  */
 @Tag("full")
+@Tag("long")
 @NotInMainnetBuild
 class SeededSearchBugsTest {
   private static final String SWAP = "spec.SwapSpecTest";

@@ -184,7 +184,7 @@ class RestExamplesIT {
   @EnabledIfEnvironmentVariable(
       named = "TEST_CLIENTS",
       matches = "built",
-      disabledReason = "'.ci/full clients' runs it")
+      disabledReason = "'.ci/campaign once breadth:clients' runs it")
   @ParameterizedTest
   @ValueSource(strings = {"okhttp-gson", "native", "go", "python"})
   void aGeneratedClientReadsEveryAnswerAndSendsTransfers(String name) throws IOException {

@@ -81,6 +81,7 @@ class RivalTransfersIT {
   @ParameterizedTest
   @EnumSource
   @Tag("full")
+  @Tag("long")
   void realProcessesServeAClientWithTheDefaultQuota(How how) throws IOException {
     assertServes(
         how, how == How.LASTING ? 1 : RivalSender.DEFAULT_QUEUE, 5_000, 2, Duration.ofSeconds(15));

@@ -16,7 +16,6 @@ import java.util.Random;
 import java.util.stream.Stream;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.Records;
-import org.alphadelta.ShortRun;
 import org.alphadelta.app.disk.Damage;
 import org.alphadelta.cli.JournalHome;
 import org.alphadelta.cli.Typed;
@@ -62,7 +61,7 @@ public class SecondVerifierIT {
    * The number of offsets per file at which each kind of damage is applied. The first is the middle
    * of the file.
    */
-  private static final int PLACES = ShortRun.size(2, 1);
+  private static final int PLACES = 2;
 
   /** The number of random events to generate of each kind. */
   private static final int SAMPLES = 10;

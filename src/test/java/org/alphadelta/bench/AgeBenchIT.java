@@ -15,6 +15,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 @NotInMainnetBuild
 @Isolated
 @Tag("full")
+@Tag("long")
 class AgeBenchIT {
   @Test
   void realNodesAndCommandsAcceptTheWrittenChains() {

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 @NotInMainnetBuild
 @Isolated
 @Tag("full")
+@Tag("long")
 class AgreementBenchIT {
   @Test
   void measuresAValidatorBesideItsFloor() throws IOException {

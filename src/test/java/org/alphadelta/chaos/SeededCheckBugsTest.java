@@ -38,6 +38,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  * unknown bugs.
  */
 @Tag("full")
+@Tag("long")
 @NotInMainnetBuild
 @ResourceLock(Simulated.SANDBOX)
 class SeededCheckBugsTest {

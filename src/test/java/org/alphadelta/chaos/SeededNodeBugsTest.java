@@ -39,6 +39,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * so they share one warm sandbox.
  */
 @Tag("full")
+@Tag("long")
 @NotInMainnetBuild
 class SeededNodeBugsTest {
   private static final String ALONE = "network.governors = 1\n";

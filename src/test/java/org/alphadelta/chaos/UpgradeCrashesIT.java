@@ -38,6 +38,7 @@ class UpgradeCrashesIT {
   }
 
   @Tag("full")
+  @Tag("long")
   @Timeout(value = 1, unit = TimeUnit.HOURS)
   @ParameterizedTest
   @EnumSource

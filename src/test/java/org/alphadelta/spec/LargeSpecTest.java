@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Checks the large models in {@code spec/}, and that TLC finds bugs seeded in the specification.
  */
 @Tag("full")
+@Tag("long")
 @Timeout(value = 30, unit = TimeUnit.MINUTES)
 class LargeSpecTest {
   private static final String NEVER_COMPLETES = "Error: Temporal properties were violated.";

@@ -80,11 +80,15 @@ final class Tlc {
     return states(passed(run("-lncheck", "final", "-continue"), PASSED));
   }
 
-  /** Returns random traces from a fixed seed, on which the invariants hold, one after the other. */
+  /**
+   * Returns random traces from {@code -Dadn.seed}, on which the invariants hold, one after the
+   * other.
+   */
   List<TlaValue> walks(int count, int steps) throws Exception {
     edit("Tracing = FALSE", "Tracing = TRUE");
+    String seed = System.getProperty("adn.seed", "1");
     String output =
-        run("-simulate", "file=walks/w,num=" + count, "-depth", "" + steps, "-seed", "1");
+        run("-simulate", "file=walks/w,num=" + count, "-depth", "" + steps, "-seed", seed);
     return states(passed(output, "Finished in"));
   }
 

@@ -12,7 +12,6 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.Records;
-import org.alphadelta.ShortRun;
 import org.alphadelta.app.Main;
 import org.alphadelta.app.SoleValidator;
 import org.alphadelta.cli.Typed;
@@ -47,7 +46,7 @@ class VerifiedHomeIT {
   private static final int WRONG = 3;
   private static final int UNKNOWN = 4;
   private static final long SEED = 5;
-  private static final int DAMAGES = ShortRun.size(120, 20);
+  private static final int DAMAGES = 120;
 
   @TempDir private Path directory;
 

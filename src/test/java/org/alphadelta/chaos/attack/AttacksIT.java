@@ -11,7 +11,6 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.alphadelta.NotInMainnetBuild;
-import org.alphadelta.ShortRun;
 import org.alphadelta.chaos.flood.FloodKind;
 import org.alphadelta.chaos.flood.FloodKind.Trait;
 import org.alphadelta.chaos.history.Event;
@@ -59,6 +58,7 @@ class AttacksIT {
   private Path directory;
 
   @Tag("full")
+  @Tag("long")
   @Test
   void aByzantineNodeMisleadsNeitherAJoinerNorAnUpgrade() throws IOException {
     Result result = assertWithstood(read("byzantine"), Mode.SIM);
@@ -70,6 +70,7 @@ class AttacksIT {
   }
 
   @Tag("full")
+  @Tag("long")
   @ParameterizedTest(name = "{index}")
   @MethodSource("others")
   void everyOtherAttackFiresAndIsWithstood(String scenario) {
@@ -77,8 +78,9 @@ class AttacksIT {
   }
 
   @Tag("full")
+  @Tag("long")
   @ParameterizedTest(name = "{index}")
-  @MethodSource("realFloods")
+  @MethodSource("allFloods")
   @Timeout(value = 20, unit = TimeUnit.MINUTES)
   void realProcessesWithstandEveryFlood(String scenario) {
     assertWithstood(scenario, Mode.REAL);
@@ -87,6 +89,7 @@ class AttacksIT {
   @ParameterizedTest
   @ValueSource(strings = {"turncoats", "key-thief"})
   @Tag("full")
+  @Tag("long")
   void attacksWithChangingKeysAreWithstood(String name) throws IOException {
     ChaosRun.text(read(name)).assertValid();
   }
@@ -175,12 +178,6 @@ class AttacksIT {
 
   static List<String> allFloods() {
     return List.of(floods("v4", true), floods("x", false));
-  }
-
-  static List<String> realFloods() {
-    return ShortRun.size(
-        allFloods(),
-        List.of("byzantine.x = [{ does = flood, kind = false-size, at.height = 4, for = 15s }]"));
   }
 
   private static String read(String name) throws IOException {

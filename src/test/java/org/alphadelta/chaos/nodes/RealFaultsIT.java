@@ -1,7 +1,6 @@
 package org.alphadelta.chaos.nodes;
 
 import java.util.stream.Stream;
-import org.alphadelta.ShortRun;
 import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.fault.HostFault.Trait;
 import org.alphadelta.chaos.fault.NetworkFault;
@@ -13,19 +12,18 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Every fault fires on real processes, and leaves the network valid. */
 @Tag("full")
+@Tag("long")
 class RealFaultsIT {
   static Stream<String> faults() {
     return Stream.concat(
-            Stream.of(NetworkFault.values())
-                .map(
-                    fault ->
-                        fault.label()
-                            + (fault == NetworkFault.PARTITION ? ", sides = [[v2]]" : "")),
-            Stream.of(HostFault.values())
-                .filter(fault -> fault.entry().runsOn().contains(Mode.REAL))
-                .filter(fault -> !fault.has(Trait.CLUSTER) && !fault.has(Trait.NEEDS_SIGNER))
-                .map(fault -> fault.label() + ", node = v2"))
-        .limit(ShortRun.size(Long.MAX_VALUE, 1L));
+        Stream.of(NetworkFault.values())
+            .map(
+                fault ->
+                    fault.label() + (fault == NetworkFault.PARTITION ? ", sides = [[v2]]" : "")),
+        Stream.of(HostFault.values())
+            .filter(fault -> fault.entry().runsOn().contains(Mode.REAL))
+            .filter(fault -> !fault.has(Trait.CLUSTER) && !fault.has(Trait.NEEDS_SIGNER))
+            .map(fault -> fault.label() + ", node = v2"));
   }
 
   @ParameterizedTest

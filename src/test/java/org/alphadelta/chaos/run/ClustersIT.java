@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
-/** A sample of {@code src/test/scenarios/clusters}. {@code .ci/full cluster} runs them all. */
+/** A sample of {@code src/test/scenarios/clusters}. {@code .ci/campaign} runs them all. */
 @Tag("simulated")
 @NotInMainnetBuild
 @ResourceLock(Simulated.SANDBOX)

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
  * A seed gives the same history in another JVM, whatever has run there before. {@code
- * -Dadn.seeds=N} sets the number of runs.
+ * -Dadn.seeds=N} sets the number of runs, and {@code -Dadn.seed=N} the first seed.
  */
 @Tag("simulated")
 @ResourceLock(Simulated.SANDBOX)
@@ -66,7 +66,8 @@ class DeterminismIT {
   void twoJvmsAgreeOnRunsInOppositeOrders(@TempDir Path directory) throws Exception {
     List<String> runs =
         IntStream.range(0, Integer.getInteger("adn.seeds", 1))
-            .mapToObj(i -> SCENARIOS.get(i % SCENARIOS.size()) + ":" + (i + 1))
+            .mapToObj(
+                i -> SCENARIOS.get(i % SCENARIOS.size()) + ":" + (Long.getLong("adn.seed", 1) + i))
             .toList();
     Path output = directory.resolve("other.txt");
     List<String> command =

@@ -379,6 +379,7 @@ class ScriptedFaultsIT {
   }
 
   @Tag("full")
+  @Tag("long")
   @ParameterizedTest(allowZeroInvocations = true)
   @MethodSource("otherRows")
   void everyOtherFaultLeavesItsTraces(Row row) {

@@ -18,11 +18,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class ShippedScenariosTest {
   /** Only the engine simulator cuts the power. */
-  static final List<String> SIMULATED_ONLY = List.of("rebuilt-node");
+  private static final List<String> SIMULATED_ONLY = List.of("rebuilt-node");
 
-  /**
-   * It has a part of its own in .ci/full, and its link delay needs the simulator of whole nodes.
-   */
+  /** Only .ci/campaign has time for it, and its link delay needs the simulator of whole nodes. */
   static final String FORTY = "forty";
 
   private static final ChaosCatalog CATALOG = ChaosCatalog.builtIn();

@@ -10,7 +10,6 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.alphadelta.ShortRun;
 import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.fault.HostFault.Trait;
 import org.alphadelta.chaos.history.Result;
@@ -43,8 +42,9 @@ class OperationsGeneratorTest {
 
   @Test
   @Tag("full")
+  @Tag("long")
   void soDoThousandsOfSeeds() {
-    check(ShortRun.size(4_000, 50));
+    check(4_000);
   }
 
   private static void check(int seeds) {

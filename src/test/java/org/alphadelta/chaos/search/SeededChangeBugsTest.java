@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Expects the scenario of {@link RivalProposals} to show each of the {@link SeededChangeBugs}. */
 @Tag("full")
+@Tag("long")
 @ResourceLock(Simulated.SANDBOX)
 class SeededChangeBugsTest {
   @TempDir private static Path classes;

@@ -27,7 +27,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 class JournalCheckpointTest {
   /**
-   * Go's {@code sumdb/note} has opened this note with this key: see {@code .ci/full signed-note}.
+   * Go's {@code sumdb/note} has opened this note with this key: see {@code .ci/campaign once
+   * breadth:signed-note}.
    */
   private static final String NOTE =
       """

@@ -5,7 +5,6 @@ import static org.bouncycastle.math.ec.rfc8032.Ed25519.validatePublicKeyPartial;
 
 import java.util.EnumSet;
 import java.util.Set;
-import org.alphadelta.ShortRun;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Signature;
 import org.alphadelta.core.SignatureVerifier;
@@ -42,8 +41,9 @@ class NativeEd25519Test {
 
   @Test
   @Tag("full")
+  @Tag("long")
   void bothPathsGiveEqualVerdictsOn100000CraftedCases() {
-    compareVerdicts(ShortRun.size(100_000, 2_000));
+    compareVerdicts(100_000);
   }
 
   /** The check needs no square root, so it passes encodings that are not on the curve. */

@@ -72,7 +72,7 @@ class RecoveryPhraseTest {
   @EnabledIfEnvironmentVariable(
       named = "TEST_CLIENTS",
       matches = "built",
-      disabledReason = "'.ci/full clients' runs it")
+      disabledReason = "'.ci/campaign once breadth:clients' runs it")
   void derivesTheKeysOfTheJavaScriptLibraries() {
     Path modules = Path.of("target/clients/node_modules").toAbsolutePath();
     NodeJs.Result result = NodeJs.run(List.of(".ci/drivers/phrases.mjs", modules.toString()));

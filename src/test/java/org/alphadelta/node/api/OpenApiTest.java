@@ -26,7 +26,7 @@ class OpenApiTest {
           "Number Pair Object String List Map Set File Date Optional Option Result Error Field Configuration ApiClient ApiResponse"
               .split(" "));
 
-  /** The cheap part of {@code .ci/full clients}. */
+  /** The cheap part of {@code .ci/campaign once breadth:clients}. */
   @ParameterizedTest
   @ValueSource(strings = {"/openapi.json", "/v1/admin/openapi.json"})
   void usesOnlyFormsThatGiveWorkingClients(String path) {

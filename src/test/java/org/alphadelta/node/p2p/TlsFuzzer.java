@@ -19,7 +19,7 @@ import org.alphadelta.core.crypto.NodeTls;
 import org.alphadelta.node.p2p.socket.TlsChannel;
 
 /**
- * Jazzer target for the TLS records that a peer sends; {@code .ci/full fuzz} runs it.
+ * Jazzer target for the TLS records that a peer sends; {@code .ci/campaign 1h fuzz} runs it.
  *
  * <p>The first byte of an input selects the side under attack and how far an honest handshake gets.
  * The remaining bytes are then written to the socket. {@link TlsChannel} must deliver no content

@@ -9,7 +9,6 @@ import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
-import org.alphadelta.ShortRun;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Sha256;
 import org.junit.jupiter.api.Tag;
@@ -29,8 +28,9 @@ class ChecksumsTest {
 
   @Test
   @Tag("full")
+  @Tag("long")
   void readsTheListOfAHomeOfTenTerabytes() throws IOException {
-    readsWhatItWrites(ShortRun.size(10_000_000_000_000L, 10_000_000_000L) / TABLE_BYTES);
+    readsWhatItWrites(10_000_000_000_000L / TABLE_BYTES);
   }
 
   private static void readsWhatItWrites(long tables) throws IOException {

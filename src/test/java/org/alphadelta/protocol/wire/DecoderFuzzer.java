@@ -12,7 +12,7 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.codec.Canonical;
 
 /**
- * Jazzer target for every decoder and for the frame reader; {@code .ci/full fuzz} runs it.
+ * Jazzer target for every decoder and for the frame reader; {@code .ci/campaign 1h fuzz} runs it.
  *
  * <p>The first two bytes of an input select the codec. A decoder must reject the remaining bytes or
  * return a value that encodes to exactly those bytes. It must never throw.

@@ -10,7 +10,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.alphadelta.ShortRun;
 import org.alphadelta.chaos.engine.FaultyDisk;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Sha256;
@@ -351,8 +350,9 @@ class FileConsensusLogTest {
 
   @Test
   @Tag("full")
+  @Tag("long")
   void aMillionHeightsLeaveASmallFile() throws IOException {
-    assertSmallFileAfter(ShortRun.size(1_000_000, 1_000));
+    assertSmallFileAfter(1_000_000);
   }
 
   private void assertSmallFileAfter(long heights) throws IOException {

@@ -13,7 +13,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.alphadelta.ShortRun;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.ChainId;
@@ -47,8 +46,9 @@ import org.junit.jupiter.api.io.TempDir;
  * heap. {@code -Dadn.halt.rounds} sets the number of failed rounds.
  */
 @Tag("full")
+@Tag("long")
 class LongHaltIT {
-  private static final int ROUNDS = Integer.getInteger("adn.halt.rounds", ShortRun.size(1_000, 20));
+  private static final int ROUNDS = Integer.getInteger("adn.halt.rounds", 1_000);
   private static final int HALT = 8;
   private static final int SENDERS = 200;
   private static final int TRANSFERS = BlockLimits.MAX_TRANSACTIONS / SENDERS;

@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * searches to detect them. {@code -Dseeded-bugs.only=REGEX} selects bugs by name.
  */
 @Tag("full")
+@Tag("long")
 class SeededBugsTest {
   private static final long HEIGHTS = 5_000;
   private static final long FEW_HEIGHTS = 2_000;
