@@ -40,45 +40,22 @@ nav:
       - monitoring/reading-the-journal.md
       - monitoring/investigate-an-incident.md
   - Runbooks:
-      - runbooks/what-did-you-lose.md
       - runbooks/README.md
-      - Loss and damage:
-          - runbooks/restore.md
-          - runbooks/lost-disk.md
-          - runbooks/signer-recover.md
-          - monitoring/damage.md
-          - runbooks/lost-key.md
-          - runbooks/stolen-key.md
-          - runbooks/lost-quorum.md
-      - A node in trouble:
-          - runbooks/not-signing.md
-          - runbooks/node-behind.md
-          - runbooks/joining.md
-          - runbooks/peers.md
-          - runbooks/slow-link.md
-          - runbooks/signer.md
-          - runbooks/full-disk.md
-          - runbooks/resources.md
-          - runbooks/limits.md
-          - runbooks/time.md
-      - A cluster in trouble:
-          - runbooks/lost-redundancy.md
-          - runbooks/etcd.md
-      - A network in trouble:
-          - runbooks/stalled-chain.md
-          - runbooks/lost-margin.md
-          - runbooks/double-signing.md
-          - runbooks/faulty-release.md
-          - runbooks/blocked-upgrade.md
-          - runbooks/left-behind.md
-          - runbooks/inherited-accounts.md
-      - Planned work:
-          - runbooks/new-binary.md
-          - runbooks/new-rules.md
-          - runbooks/move.md
-          - runbooks/add-a-validator.md
-          - runbooks/open-proposal.md
-          - runbooks/firewall.md
+      - runbooks/stalled-chain.md
+      - runbooks/not-signing.md
+      - runbooks/node-behind.md
+      - runbooks/peers.md
+      - runbooks/resources.md
+      - runbooks/cluster.md
+      - runbooks/open-proposal.md
+      - runbooks/blocked-upgrade.md
+      - runbooks/lost-disk.md
+      - monitoring/damage.md
+      - runbooks/keys.md
+      - runbooks/nodes-disagree.md
+      - runbooks/lost-quorum.md
+      - runbooks/restore.md
+      - runbooks/new-binary.md
   - Govern a network:
       - tasks/change-validators.md
       - tasks/change-parameters.md

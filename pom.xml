@@ -90,6 +90,7 @@
     <guava.version>33.8.0-jre</guava.version>
     <errorprone-annotations.version>2.54.0</errorprone-annotations.version>
     <pcollections.version>5.0.0</pcollections.version>
+    <commonmark.version>0.29.0</commonmark.version>
     <lit-html.version>3.3.2</lit-html.version>
 
     <junit.version>6.1.3</junit.version>
@@ -395,6 +396,17 @@
       <artifactId>error_prone_annotations</artifactId>
       <version>${errorprone-annotations.version}</version>
     </dependency>
+    <!-- Renders the runbooks that the console serves. -->
+    <dependency>
+      <groupId>org.commonmark</groupId>
+      <artifactId>commonmark</artifactId>
+      <version>${commonmark.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.commonmark</groupId>
+      <artifactId>commonmark-ext-gfm-tables</artifactId>
+      <version>${commonmark.version}</version>
+    </dependency>
     <!-- Renders the web console in the browser. The console's lit.js names this version too. -->
     <dependency>
       <groupId>org.webjars.npm</groupId>
@@ -589,6 +601,17 @@
           <include>jvm.options</include>
           <include>logback.xml</include>
         </includes>
+      </resource>
+      <resource>
+        <!-- The console serves the runbooks, and the pages to which they link. -->
+        <directory>docs</directory>
+        <targetPath>org/alphadelta/console/docs</targetPath>
+        <includes>
+          <include>**/*.md</include>
+        </includes>
+        <excludes>
+          <exclude>adr/**</exclude>
+        </excludes>
       </resource>
       <resource>
         <!-- adn-build.properties: which build this is, and its version. -->

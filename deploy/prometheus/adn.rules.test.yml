@@ -149,7 +149,7 @@ tests:
             exp_annotations:
               summary: a does not respond.
               next_step: Run 'systemctl status adn' on that machine, and read the last lines of the log.
-              runbook_url: docs/runbooks/README.md
+              runbook_url: file:///usr/share/doc/adn/docs/runbooks/README.md#the-node-is-down
 
   - name: a full disk still fires after it has stopped the node
     interval: 5s
@@ -182,8 +182,32 @@ tests:
         eval_time: 3m
         exp_samples: [{labels: '{alertname="AdnNodeRestarting"}', value: 1}]
 
-  - name: without any node, an alert says so and links to the published documents
-    external_labels: {adn_url: "https://wiki.example/adn/"}
+  - name: an alert links to the runbook on its node, or on another if that is down
+    interval: 5s
+    input_series:
+      - {series: 'up{job="adn", instance="a:4180"}', values: 0x20}
+      - {series: 'process_start_time_seconds{job="adn", instance="b:4180"}', values: 1x20}
+      - {series: 'adn_condition{job="adn", instance="c:4180", code="etcd-away", severity="critical"}', values: 1x20}
+    alert_rule_test:
+      - alertname: AdnNodeDown
+        eval_time: 60s
+        exp_alerts:
+          - exp_labels: {job: adn, instance: "a:4180", severity: critical}
+            exp_annotations:
+              summary: a:4180 does not respond.
+              next_step: Run 'systemctl status adn' on that machine, and read the last lines of the log.
+              runbook_url: http://b:4180/console/docs/runbooks/README.md#the-node-is-down
+      - alertname: AdnEtcdAway
+        eval_time: 60s
+        exp_alerts:
+          - exp_labels: {job: adn, instance: "c:4180", code: etcd-away, severity: critical}
+            exp_annotations:
+              summary: c:4180's signer gets no answer from etcd.
+              next_step: "Start the etcd members that are down. 'adn signer status' lists them."
+              runbook_url: http://c:4180/console/docs/runbooks/cluster.md#etcd-is-away
+
+  - name: without any node, an alert says so and links to the configured address
+    external_labels: {adn_url: "https://node.example/console/"}
     alert_rule_test:
       - alertname: AdnNoNodes
         eval_time: 30s
@@ -192,7 +216,7 @@ tests:
             exp_annotations:
               summary: Prometheus scrapes no adn node, so no other alert can fire.
               next_step: List the nodes in targets.yml, under the job 'adn'.
-              runbook_url: https://wiki.example/adn/docs/monitoring/monitoring.md
+              runbook_url: https://node.example/console/docs/monitoring/monitoring.md
 
   - name: validators that stop voting after a minute fire within 40 s, and only our own is a warning
     interval: 5s

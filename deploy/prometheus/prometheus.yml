@@ -4,8 +4,8 @@ global:
   scrape_interval: 5s
   evaluation_interval: 5s
   # external_labels:
-  #   # The address at which you publish adn's documents. It precedes the runbook link of each alert.
-  #   adn_url: https://wiki.example/adn/
+  #   # Alerts link to a runbook at the address that Prometheus scrapes. If your browser cannot reach that, name another node.
+  #   adn_url: https://node.example/console/
 
 rule_files:
   - adn.rules.yml

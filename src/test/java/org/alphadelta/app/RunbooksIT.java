@@ -24,8 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 @NotInMainnetBuild
 @Simulated
 class RunbooksIT {
-  private static final List<String> DIAGNOSES =
-      List.of("not-signing", "node-behind", "peers", "firewall", "time", "resources", "new-binary");
+  private static final List<String> DIAGNOSES = List.of("node-behind", "peers", "resources");
 
   /**
    * These need a stopped node, a cluster or a saved fork. LostDiskIT, LeftChainsIT, ClusterGuideIT
@@ -48,10 +47,14 @@ class RunbooksIT {
           StandardOpenOption.APPEND);
       sole.start();
       follow(ConditionCode.DISK_LOW);
+      type(Runbook.named("new-binary").section("before-you-begin"));
+      type(Runbook.named("new-binary").section("install-it"));
+      type(Runbook.named("not-signing").section("find-the-cause"));
       for (String page : DIAGNOSES) {
         type(Runbook.named(page));
       }
-      type(Runbook.named("double-signing"));
+      type(Runbook.named("keys").section("a-key-has-signed-twice"));
+      type(Runbook.named("nodes-disagree").section("two-certified-histories"));
 
       proposal = sole.propose(sole.draft("terms", SoleValidator.FAR)).path("proposal_id").asText();
       // Not even root can write into a folder that is a file.
@@ -72,7 +75,7 @@ class RunbooksIT {
   /** Waits for a condition, and follows the runbook to which it points. */
   private void follow(ConditionCode code) throws IOException {
     await(code, true);
-    type(new Runbook(Path.of(code.runbookPath())));
+    type(Runbook.at(code.runbookPath()));
   }
 
   private void await(ConditionCode code, boolean active) {

@@ -114,7 +114,10 @@ class StandstillIT {
     ProposedUpgrade upgrade = ProposedUpgrade.submit(network, TIMING);
     await("a needed vote", () -> condition(first, "vote-needed", upgrade.id()).isPresent());
     assertThat(OperatorCommands.status(first.home()))
-        .contains("disk-low", "docs/runbooks/full-disk.md", "adn proposal show " + upgrade.id());
+        .contains(
+            "disk-low",
+            "docs/runbooks/resources.md#the-disk-is-full",
+            "adn proposal show " + upgrade.id());
     upgrade.vote(first, "no");
     await("the vote", () -> condition(first, "proposal-open", upgrade.id()).isPresent());
     assertThat(condition(first, "vote-needed", upgrade.id())).isEmpty();

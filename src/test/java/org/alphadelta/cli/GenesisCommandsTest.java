@@ -360,7 +360,7 @@ class GenesisCommandsTest {
     Files.writeString(home.resolve("config/pins.json"), PinFile.format(Pins.of(newer)));
 
     imports(Files.write(directory.resolve("newer.pair"), newer.canonical().toArray()))
-        .isRefused(11, "new-rules.md");
+        .isRefused(11, "new-binary.md");
   }
 
   @Test

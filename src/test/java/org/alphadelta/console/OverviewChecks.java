@@ -3,9 +3,11 @@ package org.alphadelta.console;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 
 import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
 import java.util.Locale;
 import java.util.Map;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.condition.ConditionCode;
 import org.assertj.core.api.Assertions;
 
 /** The overview: both chains, the node's role, its conditions, and what happens next. */
@@ -46,6 +48,12 @@ final class OverviewChecks implements PageChecks {
             Assertions.assertThat(
                     (String) tab.page().evaluate(HEADLINE, changes.replace('\'', '"')))
                 .contains(part));
+
+    tab.open(ConsoleScene.url(scene.node()) + "console/" + ConditionCode.DISK_LOW.runbookPath());
+    assertThat(tab.main().locator(":target")).hasText("The disk is full");
+    tab.inspect("runbook");
+    tab.page().getByText("Console", new Page.GetByTextOptions().setExact(true)).click();
+    assertThat(next(tab)).containsText("No upgrade");
   }
 
   @Override
@@ -56,6 +64,8 @@ final class OverviewChecks implements PageChecks {
     assertThat(tab.main().locator("li", new Locator.LocatorOptions().setHasText("vote-needed")))
         .containsText("adn proposal");
     tab.inspect("overview");
+    tab.main().locator("li:has-text('vote-needed') a:text('Open the runbook')").click();
+    assertThat(tab.main().locator("h1")).hasText("A proposal is open");
   }
 
   @Override

@@ -35,6 +35,6 @@ public enum RulesVersion {
                     + version
                     + " of the rules is needed, and this build has only up to version "
                     + newest()
-                    + ". Install a newer release of adn; see docs/runbooks/new-rules.md."));
+                    + ". Install a newer release of adn; see docs/runbooks/new-binary.md#if-your-node-lacks-the-version."));
   }
 }

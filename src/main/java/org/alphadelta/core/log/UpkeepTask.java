@@ -4,7 +4,7 @@ import org.alphadelta.core.Labeled;
 
 /**
  * Work whose failure does not stop a node, but may last until its operator acts. A label is the
- * subject of a condition, and has a row in docs/runbooks/limits.md.
+ * subject of a condition, and has a row in docs/runbooks/resources.md#a-task-fails.
  */
 public enum UpkeepTask implements Labeled {
   PRUNING(LogCode.STORAGE_PRUNING_FAILED, "old blocks cannot be deleted"),

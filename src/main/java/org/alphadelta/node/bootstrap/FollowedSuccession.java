@@ -100,7 +100,7 @@ final class FollowedSuccession {
                 + target
                 + " through an upgrade that the pin file rules out: "
                 + why.get().sentence()
-                + " Check the pin file. If it is right, join again with a new home; see docs/runbooks/joining.md");
+                + " Check the pin file. If it is right, join again with a new home; see docs/runbooks/nodes-disagree.md#a-node-is-shown-two-histories");
       }
     }
     return Optional.empty();

@@ -41,7 +41,7 @@
  * next block needs one that is not, {@code ChainLedger} withholds its head from consensus, and the
  * node exits with code 11. Only the node's own chain decides that, never a peer's word. {@code
  * protocol/ledger/PastFault} lists the blocks that a faulty release ({@code
- * docs/runbooks/faulty-release.md}) has made final.
+ * docs/runbooks/nodes-disagree.md#a-release-is-faulty}) has made final.
  */
 @NullMarked
 package org.alphadelta.node.voting;

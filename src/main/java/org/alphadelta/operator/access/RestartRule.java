@@ -83,7 +83,9 @@ public final class RestartRule {
         || root instanceof FileSystemException
         || (root instanceof IOException && REFUSED_OPENING.matcher(what).find())) {
       return Optional.of(
-          notReadyError(what + ". A restart is safe; see docs/runbooks/resources.md."));
+          notReadyError(
+              what
+                  + ". A restart is safe; see docs/runbooks/README.md#the-node-exits-with-code-13."));
     }
     Optional<StoreDamage> damage = findInnermost(failure, StoreDamage.class);
     int own = OperatorErrors.of(failure).exitCode();
@@ -123,7 +125,7 @@ public final class RestartRule {
           notReadyError(
               "cannot open enough files ("
                   + e.getMessage()
-                  + "). Raise the limit of file descriptors; see docs/runbooks/resources.md."));
+                  + "). Raise the limit of file descriptors; see docs/runbooks/README.md#the-node-exits-with-code-13."));
     }
     try {
       return HomeVolumes.find(home).findAbsent().map(RestartRule::notReadyError);

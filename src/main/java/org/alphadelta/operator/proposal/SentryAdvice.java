@@ -31,7 +31,7 @@ public final class SentryAdvice {
         ? Optional.of(
             "warning: this validator's sentries must "
                 + (runs.test(target) ? "follow too" : "be replaced by sentries that run " + target)
-                + "; see docs/runbooks/left-behind.md.")
+                + "; see docs/runbooks/blocked-upgrade.md#the-node-was-left-behind.")
         : Optional.empty();
   }
 

@@ -74,7 +74,7 @@ public record ChainTip(
         needsKey
             ? "If the newest signing state still exists, use it instead."
             : "First check that the nodes are current, that this machine's clock is right, that no block is"
-                + " from the future (docs/runbooks/time.md), and that the other validators run. Then try again.";
+                + " from the future (docs/runbooks/resources.md#blocks-from-the-future), and that the other validators run. Then try again.";
     return new OperatorError(
         ExitCode.NO,
         List.of(

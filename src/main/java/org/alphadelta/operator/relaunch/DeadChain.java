@@ -316,7 +316,7 @@ public final class DeadChain {
   private OperatorError invalidBlockError(Rejection why) {
     return OperatorError.no(
         lenientFormat(
-            "A stop report certifies %s block %s, which is invalid (%s). See docs/runbooks/faulty-release.md.",
+            "A stop report certifies %s block %s, which is invalid (%s). See docs/runbooks/nodes-disagree.md#a-release-is-faulty.",
             head.kind(), head.nextHeight(), why.sentence()));
   }
 
@@ -426,7 +426,7 @@ public final class DeadChain {
   static OperatorError forkError(String source, ChainKind kind, long height) {
     return OperatorError.no(
         lenientFormat(
-            "%s certifies another %s block %s than yours. See docs/runbooks/double-signing.md#two-certified-histories.",
+            "%s certifies another %s block %s than yours. See docs/runbooks/nodes-disagree.md#two-certified-histories.",
             source, kind, height));
   }
 

@@ -110,7 +110,7 @@ public record SignerCreation(SignerHome home, OperatorShell shell) {
   public static String formatRevocationAdvice(String name) {
     return "The former "
         + name
-        + " still has the validator's key and access to etcd. Wipe it. If it may be in other hands, see docs/runbooks/stolen-key.md.";
+        + " still has the validator's key and access to etcd. Wipe it. If it may be in other hands, see docs/runbooks/keys.md#the-key-is-stolen.";
   }
 
   private void createDirectory() throws IOException, KeyFileException {

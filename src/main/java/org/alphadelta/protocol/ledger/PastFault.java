@@ -5,7 +5,8 @@ import org.alphadelta.core.Hash;
 /**
  * Blocks that a faulty release has made final. A final block is never undone, so every later build
  * keeps the faulty rule, and applies it where {@link #covers} says. See
- * docs/runbooks/faulty-release.md. Bitcoin Core's {@code script_flag_exceptions} are the model.
+ * docs/runbooks/nodes-disagree.md#a-release-is-faulty. Bitcoin Core's {@code
+ * script_flag_exceptions} are the model.
  *
  * <p>The list is code and not a setting, because all nodes must agree on it, and no operator should
  * be talked into accepting an invalid block.

@@ -103,7 +103,7 @@ public record SigningHold(Disk disk, HomeLayout home) {
     return describeIfSet(
         pendingMoveMarker(),
         "awaits a validator that is moving here. Restore the backup of that move first. If this"
-            + " is the validator's own home, delete signing/ticket; see docs/runbooks/move.md.");
+            + " is the validator's own home, delete signing/ticket; see docs/runbooks/restore.md#move-a-validator.");
   }
 
   private Optional<String> describeUnfinishedRestore() {
@@ -116,7 +116,7 @@ public record SigningHold(Disk disk, HomeLayout home) {
     return describeIfSet(
         retiredMarker(),
         "is retired, because its validator has moved to another home. Run the validator there;"
-            + " see docs/runbooks/move.md.");
+            + " see docs/runbooks/restore.md#move-a-validator.");
   }
 
   private Optional<String> describeIfSet(Marker marker, String what) {

@@ -159,7 +159,7 @@ function condition(cause, severity, effects) {
     <p>${named(sentence.replace(/^[a-z](?![a-z]*1)/, (first) => first.toUpperCase()))}.</p>
     ${effects.map((effect) => html`<p><b>Effect:</b> ${named(effect.sentence)}.</p>`)}
     <p><b>Next step:</b> ${withCommands(nextStep)}</p>
-    <p class="muted small">Runbook: <code>${runbook}</code></p>
+    <p><a href="console/${runbook}">Open the runbook</a></p>
   </li>`;
 }
 

@@ -15,6 +15,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.app.Adn;
+import org.alphadelta.app.Runbook;
 import org.alphadelta.app.SoleValidator;
 import org.alphadelta.cli.Typed;
 import org.alphadelta.core.ExitCode;
@@ -41,13 +42,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Types the commands of {@code docs/runbooks/restore.md} and {@code move.md} on real networks. A
- * passive peer records all signatures, to see from outside that nothing is signed twice.
+ * Types the commands of {@code docs/runbooks/restore.md} on real networks. A passive peer records
+ * all signatures, to see from outside that nothing is signed twice.
  */
 @NotInMainnetBuild
 @Simulated
 @Tag("full")
 class BackupRunbooksIT {
+  private static final Runbook RESTORE = Runbook.named("restore");
+  private static final Runbook MOVE = RESTORE.section("move-a-validator");
   private static final Duration PATIENCE = Duration.ofSeconds(150);
 
   @TempDir private Path directory;
@@ -72,15 +75,15 @@ class BackupRunbooksIT {
     open.push(load);
     load.start();
     await("transfers", () -> load.accepted() > 10);
-    type("restore", "cp -pR node1/keys", 0);
-    type("restore", "adn backup create", 0);
-    type("restore", "adn backup verify", 0);
-    type("restore", "adn backup restore", ExitCode.SAFETY_STOP);
+    type(RESTORE, "cp -pR node1/keys", 0);
+    type(RESTORE, "adn backup create", 0);
+    type(RESTORE, "adn backup verify", 0);
+    type(RESTORE, "adn backup restore", ExitCode.SAFETY_STOP);
     signs(own);
 
     network.kill(own);
     restores();
-    type("restore", "adn signer recover --home node1 --node", 0);
+    type(RESTORE, "adn signer recover --home node1 --node", 0);
     network.start(own);
     signs(own);
 
@@ -101,8 +104,8 @@ class BackupRunbooksIT {
     start(timing);
     ProposedUpgrade upgrade = ProposedUpgrade.submit(network, timing);
     upgrade.vote(own, "no");
-    type("restore", "cp -pR node1/keys", 0);
-    type("restore", "adn backup create", 0);
+    type(RESTORE, "cp -pR node1/keys", 0);
+    type(RESTORE, "adn backup create", 0);
     Path twin = directory.resolve("twin");
     adn(0, "backup restore %s --home %s", words.get("backups/monday"), twin);
     Directories.copy(own.home().resolve("keys"), twin.resolve("keys"));
@@ -123,7 +126,7 @@ class BackupRunbooksIT {
 
     network.kill(own);
     restores();
-    type("restore", "adn signer recover --home node1 --node", 0);
+    type(RESTORE, "adn signer recover --home node1 --node", 0);
     network.start(own);
     await("the repeated upgrade", () -> !network.isAlive(own) || own.hasUpgraded());
     signs(own);
@@ -139,13 +142,13 @@ class BackupRunbooksIT {
       words.put("backups/monday", directory.resolve("monday").toString());
       sole.start();
       sole.awaitAlphaBlocks(5);
-      type("restore", "adn backup create", 0);
+      type(RESTORE, "adn backup create", 0);
       sole.stop();
       Path keys = Files.move(sole.home().resolve("keys"), directory.resolve("keys"));
       Directories.delete(sole.home());
-      type("restore", "adn backup restore", 0);
+      type(RESTORE, "adn backup restore", 0);
       Files.move(keys, sole.home().resolve("keys"));
-      type("restore", "adn signer recover --home node1 --accept", 0);
+      type(RESTORE, "adn signer recover --home node1 --accept", 0);
       sole.start();
       sole.awaitBlocks(2);
     }
@@ -175,19 +178,19 @@ class BackupRunbooksIT {
 
   private void restores() throws IOException {
     Directories.delete(own.home());
-    type("restore", "adn backup restore", 0);
-    type("restore", "cp -pR saved-keys", 0);
-    type("restore", "adn start", ExitCode.SAFETY_STOP);
+    type(RESTORE, "adn backup restore", 0);
+    type(RESTORE, "cp -pR saved-keys", 0);
+    type(RESTORE, "adn start", ExitCode.SAFETY_STOP);
     assertThat(Adn.run("journal", "verify", "--home", own.home().toString()).exitCode()).isZero();
   }
 
   private LiveMember moves() throws IOException {
-    words.put("TICKET", type("move", "adn backup ticket", 0).strip());
-    type("move", "cp", 0);
-    type("move", "adn backup create", ExitCode.SAFETY_STOP);
+    words.put("TICKET", type(MOVE, "adn backup ticket", 0).strip());
+    type(MOVE, "cp", 0);
+    type(MOVE, "adn backup create", ExitCode.SAFETY_STOP);
     network.kill(own);
-    type("move", "adn backup create", 0);
-    type("move", "adn backup restore", 0);
+    type(MOVE, "adn backup create", 0);
+    type(MOVE, "adn backup restore", 0);
     adn(ExitCode.SAFETY_STOP, "start --home %s", own.home());
     Path home = directory.resolve("node2");
     assertThat(SignStates.readAll(new HomeLayout(home)))
@@ -213,9 +216,11 @@ class BackupRunbooksIT {
   }
 
   /** Runs the first command of a runbook that starts with this text, and returns its output. */
-  private String type(String runbook, String start, int exitCode) throws IOException {
+  private String type(Runbook runbook, String start, int exitCode) throws IOException {
     String line =
-        Files.readAllLines(Path.of("docs/runbooks", runbook + ".md")).stream()
+        runbook
+            .text()
+            .lines()
             .filter(text -> text.startsWith("    ") && text.strip().startsWith(start))
             .findFirst()
             .orElseThrow()

@@ -74,7 +74,7 @@ class LostDiskIT {
     assertThat(type(RECOVER, "--yes", ExitCode.NO).err()).contains("--accept-double-signing");
     assertThat(SignStates.readAll(new HomeLayout(lost.home()))).isEmpty();
     await("the stall", () -> isStalled(other));
-    List<String> stall = Runbook.named("stalled-chain").commands();
+    List<String> stall = Runbook.named("stalled-chain").section("find-out-who-must-act").commands();
     assertThat(typeOnTheOther(stall.getFirst())).contains(ConditionCode.CHAIN_STALLED.label());
     stall.forEach(this::typeOnTheOther);
     type(RECOVER_WITH_RISK, "--yes", ExitCode.DONE);

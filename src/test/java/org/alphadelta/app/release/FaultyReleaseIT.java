@@ -25,7 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
 @NotInMainnetBuild
 @Tag("full")
 class FaultyReleaseIT {
-  private static final Runbook RUNBOOK = Runbook.named("faulty-release");
+  private static final Runbook RUNBOOK =
+      Runbook.named("nodes-disagree").section("a-release-is-faulty");
   private static final long FEE = 1 + Mainnet.MEMO_BYTES;
   private static final String FORGETS_THE_FEE =
       """

@@ -31,7 +31,8 @@ import org.junit.jupiter.api.io.TempDir;
 @NotInMainnetBuild
 @Tag("full")
 class NewRulesIT {
-  private static final Runbook RUNBOOK = Runbook.named("new-rules");
+  private static final Runbook RUNBOOK =
+      Runbook.named("new-binary").section("start-a-new-version-of-the-rules");
   private static final int FREE_MEMO_BYTES = 16;
 
   @TempDir private Path directory;

@@ -29,9 +29,9 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Causes each trouble of docs/runbooks/etcd.md in three real members, and types the commands of its
- * section. The chain needs the machine's validator, so a new block shows that it signs. All tests
- * share one network, and leave it healthy.
+ * Causes each trouble of docs/runbooks/cluster.md#trouble-with-etcd in three real members, and
+ * types the commands of its section. The chain needs the machine's validator, so a new block shows
+ * that it signs. All tests share one network, and leave it healthy.
  */
 @Tag("full")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -166,7 +166,7 @@ class EtcdRunbookIT {
 
   /** Types the commands of a section, with the addresses and folders of this network. */
   private void follow(String heading) {
-    List<String> commands = commandsOf("## " + heading);
+    List<String> commands = commandsOf("### " + heading);
     assertThat(commands).isNotEmpty();
     for (String command : commands) {
       String line =
@@ -187,7 +187,7 @@ class EtcdRunbookIT {
   }
 
   private static List<String> commandsOf(String heading) {
-    return Runbook.named("etcd")
+    return Runbook.named("cluster")
         .text()
         .lines()
         .dropWhile(line -> !line.equals(heading))
@@ -205,7 +205,7 @@ class EtcdRunbookIT {
   /** Runs a line in the network's directory, after the runbook's variables for etcdctl. */
   private void shell(String line) {
     List<String> script = new ArrayList<>(List.of("cd " + directory));
-    commandsOf("# Trouble with etcd").stream()
+    commandsOf("## Trouble with etcd").stream()
         .filter(command -> command.startsWith("export "))
         .forEach(script::add);
     script.add(line);

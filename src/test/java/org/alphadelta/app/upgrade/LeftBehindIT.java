@@ -29,7 +29,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** One of four validators has not voted Yes, and follows docs/runbooks/left-behind.md. */
+/**
+ * One of four validators has not voted Yes, and follows
+ * docs/runbooks/blocked-upgrade.md#the-node-was-left-behind.
+ */
 @NotInMainnetBuild
 @Simulated
 class LeftBehindIT {

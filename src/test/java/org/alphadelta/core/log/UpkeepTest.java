@@ -2,11 +2,9 @@ package org.alphadelta.core.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import org.alphadelta.app.Runbook;
 import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.core.condition.Expiry;
 import org.junit.jupiter.api.Test;
@@ -49,8 +47,8 @@ class UpkeepTest {
   }
 
   @Test
-  void theRunbookNamesEachTaskAndItsLogCode() throws IOException {
-    String runbook = Files.readString(Path.of(ConditionCode.TASK_FAILED.runbookPath()));
+  void theRunbookNamesEachTaskAndItsLogCode() {
+    String runbook = Runbook.at(ConditionCode.TASK_FAILED.runbookPath()).text();
     for (UpkeepTask task : UpkeepTask.values()) {
       assertThat(runbook).contains(task.label(), task.logCode().code());
     }

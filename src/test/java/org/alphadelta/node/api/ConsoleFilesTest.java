@@ -9,10 +9,15 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.journal.NodeEvents;
 import org.alphadelta.node.api.http.ClientPolicy;
 import org.alphadelta.node.api.http.HttpServer;
@@ -28,7 +33,13 @@ class ConsoleFilesTest {
       Path.of(System.getProperty("adn.basedir", "."), "src/main/resources/org/alphadelta/console");
 
   @ParameterizedTest
-  @ValueSource(strings = {"/", "/?from=a-chat-program", "/console/icon.svg"})
+  @ValueSource(
+      strings = {
+        "/",
+        "/?from=a-chat-program",
+        "/console/icon.svg",
+        "/console/docs/runbooks/README.md"
+      })
   void aDocumentMayUseOnlyTheNodesOwnFiles(String target) {
     HttpResponse<String> answer = servers.get(target);
 
@@ -59,6 +70,7 @@ class ConsoleFilesTest {
         "/console/pages%2f..%2fapi.js",
         "/console/pages",
         "/console/missing.js",
+        "/console/docs/missing.md",
         "/console/index.html",
         "/console/webjars/lit-html/3.3.2/package.json"
       })
@@ -77,6 +89,32 @@ class ConsoleFilesTest {
       problem(servers.get("http://" + port + "/"), 404, "no-such-route");
       problem(servers.get("http://" + port + "/console/api.js"), 404, "no-such-route");
       assertThat(servers.get("http://" + port + "/livez").statusCode()).isEqualTo(200);
+    }
+  }
+
+  @Test
+  void servesTheRunbookOfEveryConditionAndAllThatThoseLinkTo() {
+    Pattern link = Pattern.compile("href=\"([^\":]*)\"");
+    Map<String, String> pages = new HashMap<>();
+    Deque<URI> targets = new ArrayDeque<>();
+    for (ConditionCode code : ConditionCode.values()) {
+      targets.add(URI.create("/console/" + code.runbookPath()));
+    }
+    while (!targets.isEmpty()) {
+      URI target = targets.remove();
+      if (!pages.containsKey(target.getPath())) {
+        HttpResponse<String> answer = servers.get(target.getPath());
+        assertThat(answer.statusCode()).as("%s", target).isEqualTo(200);
+        pages.put(target.getPath(), answer.body());
+        link.matcher(answer.body())
+            .results()
+            .forEach(one -> targets.add(target.resolve(one.group(1))));
+      }
+      if (target.getFragment() != null) {
+        assertThat(pages.get(target.getPath()))
+            .withFailMessage("%s has no such anchor", target)
+            .contains(" id=\"" + target.getFragment() + "\"");
+      }
     }
   }
 

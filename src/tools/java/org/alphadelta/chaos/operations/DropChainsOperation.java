@@ -13,7 +13,7 @@ import org.alphadelta.chaos.scenario.Stage;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.harness.Terminal;
 
-/** The operation {@code drop-chains}. It follows docs/runbooks/full-disk.md. */
+/** The operation {@code drop-chains}. It follows docs/runbooks/resources.md#the-disk-is-full. */
 final class DropChainsOperation extends OperationType implements Operation, Drawable {
   private static final int ATTEMPTS = 5;
 

@@ -13,7 +13,10 @@ import org.alphadelta.chaos.scenario.Request;
 import org.alphadelta.chaos.scenario.SafetyMargin;
 import org.alphadelta.chaos.scenario.Stage;
 
-/** The operation {@code follow}. It follows docs/runbooks/left-behind.md. */
+/**
+ * The operation {@code follow}. It follows
+ * docs/runbooks/blocked-upgrade.md#the-node-was-left-behind.
+ */
 final class FollowOperation extends OperationType implements Operation, Drawable {
   FollowOperation() {
     super(

@@ -15,7 +15,7 @@ import org.alphadelta.chaos.scenario.SafetyMargin;
 import org.alphadelta.chaos.scenario.Stage;
 import org.alphadelta.core.condition.ConditionCode;
 
-/** The operation {@code lose-etcd}. It follows docs/runbooks/etcd.md. */
+/** The operation {@code lose-etcd}. It follows docs/runbooks/cluster.md#trouble-with-etcd. */
 final class LoseEtcdOperation extends OperationType implements Operation, Drawable {
   LoseEtcdOperation() {
     super(

@@ -13,7 +13,7 @@ import org.alphadelta.chaos.scenario.SafetyMargin;
 import org.alphadelta.chaos.scenario.Stage;
 import org.alphadelta.harness.Terminal;
 
-/** The operation {@code move}. It follows docs/runbooks/move.md. */
+/** The operation {@code move}. It follows docs/runbooks/restore.md#move-a-validator. */
 final class MoveOperation extends OperationType implements Operation, Drawable {
   MoveOperation() {
     super("move", "Moves a node that still works to a new machine.", Parameter.node());

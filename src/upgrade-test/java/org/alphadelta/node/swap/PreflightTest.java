@@ -179,7 +179,7 @@ class PreflightTest {
             .get(2);
 
     assertThat(genesis.answer()).isEqualTo(Answer.FAILS);
-    assertThat(genesis.detail()).startsWith("other-build").contains("new-rules.md");
+    assertThat(genesis.detail()).startsWith("other-build").contains("new-binary.md");
   }
 
   @Test

@@ -340,7 +340,8 @@ final class FollowCommand extends AdnCommand {
     boolean isHandover = Progression.isNeverUpgraded(target.network());
     boolean mainnetRuns = isHandover && other.filter(url -> provesBlockOf(target, url)).isPresent();
     Deadline deadline = new Deadline(timeoutSeconds);
-    String advice = "Run the command again, or see docs/runbooks/left-behind.md.";
+    String advice =
+        "Run the command again, or see docs/runbooks/blocked-upgrade.md#the-node-was-left-behind.";
     progress().showActivity("Following the upgrade to " + target);
     int signerPolls = 0;
     int polls = 0;
@@ -364,7 +365,7 @@ final class FollowCommand extends AdnCommand {
       if (begun.isPresent()) {
         advice =
             begun.get().sentence()
-                + " The node goes on by itself; see docs/runbooks/left-behind.md.";
+                + " The node goes on by itself; see docs/runbooks/blocked-upgrade.md#the-node-was-left-behind.";
       }
       String obstacle = begun.flatMap(UpgradeJson::blockedCode).orElse("");
       if (obstacle.equals(Obstacle.Kind.RECOVERY_NEEDED.label())) {

@@ -351,7 +351,7 @@ public final class ProposalStory {
         && joined.isEmpty()
         && own.filter(vote -> vote.ballot() == Ballot.YES).isEmpty()) {
       draft.addSentence(
-          "To move to the new chains, run 'adn upgrade follow'; see docs/runbooks/left-behind.md.",
+          "To move to the new chains, run 'adn upgrade follow'; see docs/runbooks/blocked-upgrade.md#the-node-was-left-behind.",
           decidedAt.orElseThrow());
     }
   }

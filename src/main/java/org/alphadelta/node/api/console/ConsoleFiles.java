@@ -19,8 +19,9 @@ import org.alphadelta.node.api.http.Status;
 
 /**
  * The routes of the web console's files: the page at {@code /}, its own files under {@code
- * /console/}, and its libraries under {@code /console/webjars/NAME/VERSION/}. Each file is read
- * from the class path once. The routes are not part of the API, so the OpenAPI document omits them.
+ * /console/}, the documents under {@code /console/docs/}, and its libraries under {@code
+ * /console/webjars/NAME/VERSION/}. Each file is read from the class path once. The routes are not
+ * part of the API, so the OpenAPI document omits them.
  */
 public final class ConsoleFiles {
   /** Allows only this origin's files and requests, and no markup from strings. */
@@ -36,11 +37,12 @@ public final class ConsoleFiles {
   private static final int MAX_DEPTH = 6;
 
   /** A name that cannot leave its directory. */
-  private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9._-]{0,63}");
+  private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
 
   private static final Map<String, String> MEDIA_TYPES =
       Map.of(
           "html", "text/html; charset=utf-8",
+          "md", "text/html; charset=utf-8",
           "js", "text/javascript; charset=utf-8",
           "css", "text/css; charset=utf-8",
           "svg", "image/svg+xml");
@@ -101,7 +103,7 @@ public final class ConsoleFiles {
 
   private static Optional<Answer> loadResponse(String name) {
     String type = MEDIA_TYPES.get(name.substring(name.lastIndexOf('.') + 1));
-    if (type == null) {
+    if (type == null || (name.endsWith(".md") && !name.startsWith("docs/"))) {
       return Optional.empty();
     }
     if (name.equals(SAVED_VERIFIER)) {
@@ -110,9 +112,14 @@ public final class ConsoleFiles {
               .withHeader("Content-Disposition", "attachment; filename=" + SAVED_VERIFIER));
     }
     return read(name)
+        .map(content -> name.endsWith(".md") ? renderDocument(name, content) : content)
         .map(
             content ->
                 Answer.immutable(type, content).withHeader("Content-Security-Policy", POLICY));
+  }
+
+  private static Bytes renderDocument(String name, Bytes markdown) {
+    return Bytes.utf8(DocumentPage.render(name, markdown.utf8()));
   }
 
   private static Optional<Bytes> read(String name) {

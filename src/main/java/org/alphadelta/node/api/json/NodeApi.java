@@ -236,7 +236,8 @@ public interface NodeApi {
    * @param subject a chain ("alpha g0"), a folder on a volume, a proposal id, or "node"
    * @param severity "critical", "warning" or "info"
    * @param since when the cause began, in RFC 3339 and UTC
-   * @param page the path of the runbook among adn's documents
+   * @param page the path of the runbook, perhaps with an anchor. The console serves it under
+   *     /console/.
    * @param validators all validators that the condition is about, such as the missing ones
    * @param cause the code of another active condition, if this one is its effect
    */

@@ -325,7 +325,7 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
   private void warnMissingBlock(PeerConnection peer) {
     if (peer.peerClass() != PeerClass.UNTRUSTED) {
       LogCode.CHAIN_BLOCK_MISSING.log(
-          "{} does not keep block {} of {}; if no peer does, see docs/runbooks/node-behind.md",
+          "{} does not keep block {} of {}; if no peer does, see docs/runbooks/node-behind.md#too-far-behind",
           peer.address(),
           head.nextHeight(),
           head.chain());

@@ -524,7 +524,7 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
         height,
         "this build finds a certified block invalid ("
             + why.sentence()
-            + "). This release of adn or the validators' may be faulty; see docs/runbooks/faulty-release.md.",
+            + "). This release of adn or the validators' may be faulty; see docs/runbooks/nodes-disagree.md#a-release-is-faulty.",
         false);
   }
 

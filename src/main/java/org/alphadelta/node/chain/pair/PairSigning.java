@@ -154,7 +154,7 @@ final class PairSigning {
         .ifPresent(
             key ->
                 LogCode.CHAIN_SIGNING_REFUSED.log(
-                    "this validator has rotated to key {}, which this node lacks. Copy its file into keys/ and restart. If you did not rotate, see docs/runbooks/stolen-key.md",
+                    "this validator has rotated to key {}, which this node lacks. Copy its file into keys/ and restart. If you did not rotate, see docs/runbooks/keys.md#the-key-is-stolen",
                     key.brief()));
 
     if (isReady(ChainKind.DELTA)) {

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.alphadelta.app.Runbook;
 import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.node.metrics.Scrape;
 import org.junit.jupiter.api.Test;
@@ -35,9 +36,9 @@ class MonitoringFilesTest {
   void everyAlertSaysWhatToDoAndLinksToAPageThatExists() throws IOException {
     for (String alert : alerts()) {
       assertThat(alert).contains("summary: ", "next_step: ");
-      assertThat(found("runbook_url: .*}}(.*)\"", alert))
+      assertThat(found("runbook_url: .*}}(.*)[\"']", alert))
           .singleElement()
-          .satisfies(page -> assertThat(Path.of(page)).exists());
+          .satisfies(page -> assertThat(Runbook.at(page).text()).isNotBlank());
     }
   }
 
