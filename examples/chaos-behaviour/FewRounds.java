@@ -1,9 +1,9 @@
 import org.alphadelta.chaos.check.FinalBlock;
-import org.alphadelta.chaos.check.PropertyFindings;
 import org.alphadelta.chaos.check.Property;
+import org.alphadelta.chaos.check.PropertyFindings;
 import org.alphadelta.chaos.check.RunFacts;
 
-/** A property is checked in every run that is given its jar. */
+/** A property is checked in every run that is given its file. */
 public final class FewRounds implements Property {
   @Override
   public String name() {
@@ -22,7 +22,8 @@ public final class FewRounds implements Property {
     if (rounds > 5) {
       // The checker adds a block's proposer and signers as evidence if the sentence has its id.
       String id = block.copy().block().hash().brief();
-      findings.violation(block.chain(), block.height(), "Block " + id + " took " + rounds + " rounds.");
+      findings.violation(
+          block.chain(), block.height(), "Block " + id + " took " + rounds + " rounds.");
     }
   }
 }

@@ -3,16 +3,23 @@ package org.alphadelta.testnet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.alphadelta.chaos.history.Verdict;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class MissionVerdictTest {
-  @Test
-  void onlyAKeptNetworkPassesWithAnUnknownVerdict() {
-    assertThat(Verdict.values())
-        .filteredOn(one -> Mission.passes(one, false))
-        .containsOnly(Verdict.VALID);
-    assertThat(Verdict.values())
-        .filteredOn(one -> Mission.passes(one, true))
-        .containsOnly(Verdict.VALID, Verdict.UNKNOWN);
+  @ParameterizedTest
+  @CsvSource({
+    // the checker's verdict, finished, kept, the mission's verdict
+    "VALID,   true,  false, VALID",
+    "VALID,   false, false, UNKNOWN",
+    "UNKNOWN, true,  false, UNKNOWN",
+    "UNKNOWN, true,  true,  VALID",
+    "UNKNOWN, false, true,  UNKNOWN",
+    "INVALID, true,  true,  INVALID",
+    "INVALID, false, false, INVALID"
+  })
+  void onlyAViolationFailsAndOnlyAFinishedRunPasses(
+      Verdict ofChecker, boolean finished, boolean kept, Verdict expected) {
+    assertThat(Mission.judge(ofChecker, finished, kept)).isEqualTo(expected);
   }
 }

@@ -6,13 +6,17 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.alphadelta.chaos.history.Verdict;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.node.api.json.Json;
 import org.junit.jupiter.api.Test;
 
 class SummaryTest {
-  private static final Summary.Check HELD = new Summary.Check("agreement.alpha", true, "one hash");
-  private static final Summary.Check BROKEN = new Summary.Check("votes.tally", false, "found 2");
+  private static final Summary.Check HELD =
+      new Summary.Check("agreement.alpha", Verdict.VALID, "one hash");
+  private static final Summary.Check BROKEN =
+      new Summary.Check("votes.tally", Verdict.INVALID, "found 2");
+  private static final Summary.Check OPEN = new Summary.Check("join", Verdict.UNKNOWN, "gave up");
 
   @Test
   void passesOnlyWithChecksThatAllHold() {
@@ -22,10 +26,22 @@ class SummaryTest {
   }
 
   @Test
+  void anUnknownCheckNeitherFailsNorPassesAndHidesNoFailure() {
+    assertThat(summary(HELD).exitCode()).isZero();
+    assertThat(summary(HELD, OPEN).exitCode()).isEqualTo(4);
+    assertThat(summary(HELD, OPEN).passed()).isFalse();
+    assertThat(summary(HELD, OPEN).lines()).noneMatch(line -> line.contains("FAILED"));
+    assertThat(Json.toTree(summary(OPEN)).path("verdict").asText()).isEqualTo("unknown");
+    assertThat(summary(OPEN, BROKEN, OPEN).exitCode()).isEqualTo(3);
+  }
+
+  @Test
   void theDocumentHasTheVerdictAndEveryNode() {
     JsonNode json = Json.toTree(summary(HELD));
 
     assertThat(json.path("passed").asBoolean()).isTrue();
+    assertThat(json.at("/checks/0/ok").asBoolean()).isTrue();
+    assertThat(json.at("/checks/0/verdict").asText()).isEqualTo("valid");
     assertThat(json.at("/nodes/0/chains").isNull()).isTrue();
     assertThat(json.at("/nodes/1/chains/alpha").asLong()).isEqualTo(12);
   }

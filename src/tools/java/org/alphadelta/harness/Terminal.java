@@ -43,12 +43,22 @@ public final class Terminal {
   /** The launcher may first have to build the mainnet jar. */
   private static final Duration PATIENCE = Duration.ofMinutes(15);
 
+  /** Only a command that lists keys or accounts is longer. */
+  private static final int MAX_SHOWN_CHARACTERS = 1_000;
+
+  /** Returns a command line for a message. Of a very long line, that is only the command's name. */
+  public static String abbreviate(String line) {
+    return line.length() <= MAX_SHOWN_CHARACTERS
+        ? line
+        : line.replaceFirst("(?s)^((?:\\S+ ){0,3}).*", "$1... (see commands.sh)");
+  }
+
   /** A finished command, with its standard output and error. */
   public record Outcome(String line, int exitCode, String out, String err) {
 
     /** Returns a sentence with the command and its last line of error. */
     public String complaint() {
-      return "'" + line + "' exited with code " + exitCode + ": " + lastLine();
+      return "'" + abbreviate(line) + "' exited with code " + exitCode + ": " + lastLine();
     }
 
     public String lastLine() {

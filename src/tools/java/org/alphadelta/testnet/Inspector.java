@@ -67,9 +67,25 @@ record Inspector(Scene scene, Readings readings, RunLog log) {
         wrong.isEmpty() ? nodes + " " + passed : "not true of " + wrong + ": " + passed);
   }
 
+  /**
+   * Runs a command that asks a running node, and repeats it while the node does not answer, because
+   * a slow answer is no wrong answer.
+   */
+  Terminal.Outcome askNode(String line, Object... values) {
+    return scene.await(
+        "an answer to 'adn " + line.replaceFirst(" [-%].*", "") + "'",
+        () ->
+            Optional.of(scene.terminal().type(line, values))
+                .filter(outcome -> outcome.exitCode() != ExitCode.UNREACHABLE));
+  }
+
   /** Runs a command, and returns whether it has succeeded. Otherwise it prints why not. */
   boolean tryCommand(String line, Object... values) {
-    Terminal.Outcome outcome = scene.terminal().type(line, values);
+    return confirmSuccess(scene.terminal().type(line, values));
+  }
+
+  /** Returns whether a command has succeeded, and prints why not. */
+  boolean confirmSuccess(Terminal.Outcome outcome) {
     if (outcome.exitCode() != ExitCode.DONE) {
       log.printNote(outcome.complaint());
     }

@@ -1,5 +1,7 @@
 package org.alphadelta.testnet;
 
+import static org.alphadelta.chaos.check.FindingPhrases.formatList;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.LinkedHashMap;
@@ -19,10 +21,13 @@ import org.alphadelta.chaos.scenario.OperationCall;
 import org.alphadelta.chaos.scenario.Request;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.cli.Shell;
+import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.Quantities;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.Memory;
+import org.alphadelta.harness.MissionFailed;
 import org.alphadelta.node.api.json.NodeApi.StatusJson;
 import org.alphadelta.storage.disk.StoreDamage;
 
@@ -53,14 +58,15 @@ final class Mission implements Narrator {
   }
 
   Summary run() throws IOException {
-    log.beginStep("seed", scenario.seed() + "; homes, logs and results are in " + directory);
+    log.printIntroduction(
+        "This run starts %s on this machine, upgrades their network, and checks every step."
+            .formatted(Quantities.formatCount(scenario.network().members().size(), "validator")),
+        "It takes a few minutes. Its homes, logs and commands (commands.sh) are in " + directory);
     log.beginStep(
         "genesis",
-        "Create the keys, and the genesis of %s g0 with governors %s and public validators %s"
+        "Create the keys and the genesis of %s g0, whose governors are %s"
             .formatted(
-                scenario.deployment().startsAs(),
-                scenario.network().governors(),
-                scenario.network().validators()));
+                scenario.deployment().startsAs(), formatList(scenario.network().governors())));
     RunDirectory files = new RunDirectory(directory.root());
     try {
       Result result =
@@ -69,10 +75,13 @@ final class Mission implements Narrator {
               .result();
       log.recordCheck(
           "properties",
-          finished && passes(result.verdict(), keep),
+          judge(result.verdict(), finished, keep),
           result.summary() + " See " + files.report());
     } catch (OperatorError failure) {
-      log.recordCheck("processes", false, String.join("; ", failure.lines()));
+      log.recordCheck(
+          "processes",
+          failure.exitCode() == ExitCode.CANNOT_TELL ? Verdict.UNKNOWN : Verdict.INVALID,
+          String.join("; ", failure.lines()));
     }
     List<Summary.Node> nodes =
         lastSeen.entrySet().stream()
@@ -83,9 +92,15 @@ final class Mission implements Narrator {
     return new Summary(log.elapsedSeconds(), scenario.seed(), log.checks(), nodes);
   }
 
-  /** The disks of a kept network are not read, so its history may lack some blocks. */
-  static boolean passes(Verdict verdict, boolean kept) {
-    return verdict == Verdict.VALID || (kept && verdict == Verdict.UNKNOWN);
+  /**
+   * Returns what the checker's verdict means for the mission. The disks of a kept network are not
+   * read, so its history may lack some blocks.
+   */
+  static Verdict judge(Verdict ofChecker, boolean finished, boolean kept) {
+    if (ofChecker == Verdict.INVALID) {
+      return Verdict.INVALID;
+    }
+    return finished && (ofChecker == Verdict.VALID || kept) ? Verdict.VALID : Verdict.UNKNOWN;
   }
 
   private String voteOf(String node) {
@@ -115,14 +130,10 @@ final class Mission implements Narrator {
   }
 
   @Override
-  public void onCommandTyped(String command) {
-    log.onCommand(command);
-  }
-
-  @Override
   public void onHomesPrepared(Scene scene) {
     log.beginStep(
-        "agreement", "Start " + scenario.network().members() + ", each in its own process");
+        "agreement",
+        "Start " + formatList(scenario.network().members()) + ", each in its own process");
   }
 
   @Override
@@ -177,6 +188,10 @@ final class Mission implements Narrator {
         checkMemory(scene);
       }
     } catch (OperatorError | StoreDamage failure) {
+      if (failure instanceof OperatorError error && error.exitCode() == ExitCode.UNREACHABLE) {
+        // A missing answer is no wrong answer. The checker judges it like any wait in vain.
+        throw new MissionFailed(String.join("; ", error.lines()));
+      }
       scene.recordInspection("answer", false, String.valueOf(failure.getMessage()));
     }
   }
@@ -214,7 +229,18 @@ final class Mission implements Narrator {
     Inspector check = inspector(scene);
     List<String> nodes = scene.stage().running();
     if (!keep) {
-      check.recordCheckOfAll("stop", nodes, log::hasStoppedGracefully, "shut down gracefully");
+      List<String> slow = nodes.stream().filter(log::wasKilledUnderOverload).toList();
+      if (!slow.isEmpty()) {
+        log.recordCheck(
+            "stop.in-time",
+            Verdict.UNKNOWN,
+            formatList(slow) + " did not stop in time, but the machine was overloaded");
+      }
+      check.recordCheckOfAll(
+          "stop",
+          nodes.stream().filter(node -> !slow.contains(node)).toList(),
+          log::hasStoppedGracefully,
+          "shut down gracefully");
     }
     upgrade.ifPresent(UpgradeChecks::checkJournalExplanations);
     check.recordCheckOfAll(

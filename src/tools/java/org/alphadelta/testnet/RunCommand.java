@@ -4,20 +4,20 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Optional;
 import org.alphadelta.cli.AdnCommand;
-import org.alphadelta.core.ExitCode;
 import org.alphadelta.node.api.json.Json;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * {@code adn testnet run}: runs the whole scenario. Exits with code 0 if every check passes, and
- * with 3 otherwise.
+ * {@code adn testnet run}: runs the whole scenario. Exits with code 0 if every check passes, with 3
+ * if one fails, and with 4 if the run could not judge.
  */
 @Command(
     name = "run",
     description = {
       "Start a local network, take it through an upgrade, and check every step.",
+      "Exits with 3 if a check fails, or 4 if the run cannot tell, as on an overloaded machine.",
       "For other networks, give one of the scenarios mission-with-a-cluster, mission-with-a-signer and changing-validators to 'adn chaos run --on real'."
     },
     footer = {
@@ -56,6 +56,6 @@ final class RunCommand extends AdnCommand {
       shell()
           .printNote("The network is still running in " + directory + ". To stop it, run: " + stop);
     }
-    return summary.passed() ? ExitCode.DONE : ExitCode.NO;
+    return summary.exitCode();
   }
 }

@@ -1,10 +1,14 @@
 package org.alphadelta.testnet;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import org.alphadelta.chaos.history.Verdict;
 import org.alphadelta.cli.Table;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.Quantities;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.harness.Generation;
@@ -14,8 +18,29 @@ import org.alphadelta.node.api.json.NodeApi.StatusJson;
 
 /** The result of a run, as a table for users and as JSON for scripts. */
 record Summary(double seconds, long seed, List<Check> checks, List<Node> nodes) {
-  /** The result of one check: its stable name, whether it passed, and the values behind it. */
-  record Check(String name, boolean ok, String detail) {}
+  /** The result of one check: its stable name, its verdict, and the values behind it. */
+  record Check(String name, Verdict verdict, String detail) {
+    @JsonProperty("verdict")
+    String label() {
+      return verdict.label();
+    }
+
+    @JsonProperty
+    boolean ok() {
+      return verdict == Verdict.VALID;
+    }
+
+    /** Returns the check as a line that begins with "ok", "unknown" or "FAILED". */
+    String line() {
+      String word =
+          switch (verdict) {
+            case VALID -> "ok  ";
+            case UNKNOWN, NOT_CHECKED -> "unknown";
+            case INVALID -> "FAILED";
+          };
+      return word + " " + name + ": " + detail;
+    }
+  }
 
   /** A node at the end of the run. {@code chains} is empty if it did not respond. */
   record Node(String name, String vote, Optional<Chains> chains, String rest, String home) {
@@ -44,9 +69,30 @@ record Summary(double seconds, long seed, List<Check> checks, List<Node> nodes) 
     }
   }
 
+  /** Returns the worst verdict of the checks. */
+  Verdict verdict() {
+    return checks.stream()
+        .map(Check::verdict)
+        .max(Comparator.naturalOrder())
+        .orElse(Verdict.UNKNOWN);
+  }
+
+  @JsonProperty("verdict")
+  String label() {
+    return verdict().label();
+  }
+
   @JsonProperty
   boolean passed() {
-    return !checks.isEmpty() && checks.stream().allMatch(Check::ok);
+    return verdict() == Verdict.VALID;
+  }
+
+  int exitCode() {
+    return switch (verdict()) {
+      case VALID -> ExitCode.DONE;
+      case UNKNOWN, NOT_CHECKED -> ExitCode.CANNOT_TELL;
+      case INVALID -> ExitCode.NO;
+    };
   }
 
   /** Returns the address of the web console of the first node that has responded. */
@@ -59,7 +105,10 @@ record Summary(double seconds, long seed, List<Check> checks, List<Node> nodes) 
 
   /** Returns the table of nodes, followed by the verdict. */
   List<String> lines() {
-    Table table = new Table().row("node", "vote", "network", "alpha", "delta", "REST");
+    Table table = new Table();
+    if (!nodes.isEmpty()) {
+      table.row("node", "vote", "network", "alpha", "delta", "REST");
+    }
     for (Node node : nodes) {
       node.chains()
           .ifPresentOrElse(
@@ -74,14 +123,28 @@ record Summary(double seconds, long seed, List<Check> checks, List<Node> nodes) 
               () -> table.row(node.name(), node.vote(), "-", "-", "-", node.rest()));
     }
     table.row("");
-    List<Check> failed = checks.stream().filter(check -> !check.ok()).toList();
-    failed.forEach(check -> table.row("FAILED " + check.name() + ": " + check.detail()));
+    checks.stream().filter(check -> !check.ok()).map(Check::line).forEach(table::row);
+    long worst = checks.stream().filter(check -> check.verdict() == verdict()).count();
     String measured =
-        String.format(Locale.ROOT, "%d checks, %.1f s, seed %d", checks.size(), seconds, seed);
+        String.format(
+            Locale.ROOT,
+            "%s, %.1f s, seed %d",
+            Quantities.formatCount(checks.size(), "check"),
+            seconds,
+            seed);
     table.row(
-        passed()
-            ? "MISSION COMPLETE. All passed: " + measured
-            : "MISSION FAILED: " + failed.size() + " of " + measured);
+        switch (verdict()) {
+          case VALID -> "MISSION COMPLETE. All passed: " + measured;
+          case UNKNOWN, NOT_CHECKED ->
+              "MISSION UNKNOWN. No violation was found, but the run could not judge "
+                  + worst
+                  + " of "
+                  + measured;
+          case INVALID -> "MISSION FAILED: " + worst + " of " + measured;
+        });
+    if (verdict() == Verdict.UNKNOWN) {
+      table.row("If this machine was busy, run it again when it is idle, or with --validators 4.");
+    }
     return table.lines();
   }
 }

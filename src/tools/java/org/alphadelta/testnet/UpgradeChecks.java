@@ -1,5 +1,6 @@
 package org.alphadelta.testnet;
 
+import static org.alphadelta.chaos.check.FindingPhrases.formatList;
 import static org.alphadelta.chaos.scenario.ChainName.ALPHA;
 import static org.alphadelta.chaos.scenario.ChainName.DELTA;
 import static org.alphadelta.chaos.scenario.ChainName.NEW_DELTA;
@@ -81,7 +82,13 @@ record UpgradeChecks(
         yesVoters().subList(1, yesVoters().size()),
         this::verifyRebuiltGenesis,
         "fetched the parameter files from peers, and rebuilt the proposed genesis");
-    check.log().beginStep("votes", yesVoters() + " vote Yes; No votes: " + noVoters());
+    check
+        .log()
+        .beginStep(
+            "votes",
+            "Yes from "
+                + formatList(yesVoters())
+                + (noVoters().isEmpty() ? "" : "; No from " + formatList(noVoters())));
   }
 
   private boolean verifyRebuiltGenesis(String voter) {
@@ -89,8 +96,9 @@ record UpgradeChecks(
         "the parameter files on " + voter,
         () ->
             Optional.of(scene.node(voter)).filter(node -> node.has("governor", "genesis-rebuilt")));
-    return check.tryCommand(
-        "proposal show %s --verify --home %s", proposal.hex(), scene.node(voter).home());
+    return check.confirmSuccess(
+        check.askNode(
+            "proposal show %s --verify --home %s", proposal.hex(), scene.node(voter).home()));
   }
 
   /** Runs when blocks hold all votes and readiness reports. */
@@ -135,7 +143,9 @@ record UpgradeChecks(
     if (!noVoters().isEmpty()) {
       checkOldChainsContinue(files);
     }
-    check.log().beginStep("swap", yesVoters() + " have moved to " + check.generation(TARGET));
+    check
+        .log()
+        .beginStep("swap", formatList(yesVoters()) + " have moved to " + check.generation(TARGET));
     check.checkSameGenesisAndBlocks("swap");
     check.awaitAndRecordCheck(
         "swap.gate",
@@ -173,11 +183,9 @@ record UpgradeChecks(
         node -> storesExactly(home(node), SOURCE),
         "continued both chains of " + check.generation(SOURCE) + ", and have no others");
     Terminal.Outcome second =
-        scene
-            .terminal()
-            .type(
-                "upgrade propose --yes --params %s --home %s",
-                files, home(noVoters().getFirst()).root());
+        check.askNode(
+            "upgrade propose --yes --params %s --home %s",
+            files, home(noVoters().getFirst()).root());
     scene.recordInspection(
         "split.once",
         second.exitCode() == ExitCode.NO && second.err().contains("upgrade-approved"),

@@ -53,7 +53,7 @@ class UsersJarTest {
     assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments)).isZero();
   }
 
-  /** Builds the example as its README says, without a services file. */
+  /** Builds the example as a jar, without a services file. */
   static Path exampleJar(Path directory) {
     String classes = directory.resolve("classes").toString();
     compile(
@@ -78,7 +78,8 @@ class UsersJarTest {
   }
 
   private static ChaosRun example(Path directory) {
-    return ChaosRun.file(EXAMPLE.resolve("late-precommits.conf")).withJar(exampleJar(directory));
+    return ChaosRun.text("byzantine.v4 = [{ does = late-precommits, heights = \"3-12\" }]")
+        .withJar(exampleJar(directory));
   }
 
   @Test

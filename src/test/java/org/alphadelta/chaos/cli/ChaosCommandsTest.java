@@ -23,6 +23,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ChaosCommandsTest {
@@ -219,6 +221,51 @@ class ChaosCommandsTest {
     terminal.type("show", "partion").isRefused(2, "'partition'");
     terminal.type("show", scenario(directory, "sead = 1")).isRefused(2, ":2: ");
     terminal.type("show", directory).isRefused(2, "result.json");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          byzantine.v4 = [{ does = mute, heights = "3-12", chain = delta }] | v4 does;only on Delta;height 3 of Delta;height 12
+          faults = [{ does = partition, sides = [[v1], [v2, v3]], at.height = 8, for = 3s }] | between v1 and (v2, v3);height 8;for 3s
+          faults = [{ does = partition, sides = [[v2]], one-way = true }] | v2 sends to all other nodes;until the calm
+          faults = [{ does = delay, by = 70ms, kind = prevote, to = v2, rounds = "1-", chance = 0.25 }] | prevote messages to v2;rounds 1 and higher;25 %;70ms
+          faults = [{ does = kill, node = v3, at { signs = precommit, by = v1 }, for = 2s }] | strikes v3;Each time that v1 sends a precommit
+          operations = [{ does = rotate, node = v1 }, { does = upgrade }], faults = [{ does = drop, during = 1 }] | start of operation 1 (rotate v1);end of operation 1
+          operations = [{ does = upgrade }], faults = [{ does = total-power-loss, at.step = activated, for = 2s }] | all nodes;any node reaches the step activated
+          operations = [{ does = rotate, node = v1 }], faults = [{ does = pause, node = v2, at { change = 1, offset = -1 }, for = 1s }] | v2;1 block before;change 1
+          """)
+  void showSaysWhomARuleStrikesAndWhen(String text, String facts, @TempDir Path directory)
+      throws IOException {
+    Path file = Files.writeString(directory.resolve("rule.conf"), text);
+
+    assertThat(terminal.type("show", file).exitsWith(0).out())
+        .containsSubsequence(facts.split(";"));
+  }
+
+  @Test
+  @Tag("campaign")
+  void oneCommandRunsASourceFileAndItsReplayLineNamesTheFile(@TempDir Path directory) {
+    Path source = Path.of("examples/chaos-behaviour/LatePrecommits.java").toAbsolutePath();
+    Path out = directory.resolve("out");
+
+    JsonNode run =
+        terminal.json(0, "run", "late-precommits", "--on=engine", "--with", source, "--out", out);
+
+    assertThat(run.at("/fired/late-precommits").asLong()).isPositive();
+    assertThat(run.path("replay").asText()).endsWith("--with " + source);
+    assertThat(replay(run, 0, directory.resolve("again")).path("identical").asBoolean()).isTrue();
+  }
+
+  @Test
+  @Tag("slow")
+  void aCompileErrorHasItsFileAndLine(@TempDir Path directory) throws IOException {
+    Path source =
+        Files.writeString(directory.resolve("Wrong.java"), "class Wrong {\n int x = y; }");
+
+    assertThat(terminal.type("list", "--with", source).exitsWith(2).err()).contains(source + ":2:");
   }
 
   @Test

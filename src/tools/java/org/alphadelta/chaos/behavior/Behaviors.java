@@ -127,7 +127,7 @@ public final class Behaviors {
     Kind kind = kinds.get(name);
     if (kind == null) {
       throw OperatorError.usage(
-          "There is no behaviour named '" + name + "'. Pass the jar that contains it with --with.");
+          "There is no behaviour named '" + name + "'. Pass its source file or jar with --with.");
     }
     return kind.factory().get();
   }

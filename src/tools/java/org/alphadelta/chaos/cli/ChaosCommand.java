@@ -16,9 +16,9 @@ public abstract class ChaosCommand extends ToolCommand {
 
   @Option(
       names = "--with",
-      paramLabel = "JAR",
+      paramLabel = "FILE",
       description =
-          "Jar or class directory with your own behaviours, operations, workloads and properties. Repeatable.")
+          "Java source file, jar or class directory with your own behaviours, operations, workloads and properties. Repeatable.")
   private List<Path> jars = new ArrayList<>();
 
   protected final ChaosCatalog catalog() {

@@ -1,6 +1,8 @@
 package org.alphadelta.chaos.cli;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -32,6 +34,7 @@ import picocli.CommandLine.Parameters;
     footer = {
       "  adn chaos run one-equivocator",
       "  adn chaos run my-scenario.conf --on both",
+      "  adn chaos run late-precommits --with LatePrecommits.java",
       "  adn chaos run split-brain --runs 20 --out results -o json"
     })
 public final class ChaosRunCommand extends BatchCommand {
@@ -66,7 +69,8 @@ public final class ChaosRunCommand extends BatchCommand {
   @Parameters(
       paramLabel = "NAME|FILE",
       arity = "1..*",
-      description = "A shipped scenario (see 'adn chaos list scenarios') or a scenario file.")
+      description =
+          "A scenario file, or a name from 'adn chaos list'. A behaviour, fault or operation runs in the scenario that 'adn chaos show NAME' prints.")
   private List<String> names = new ArrayList<>();
 
   @Option(
@@ -108,7 +112,7 @@ public final class ChaosRunCommand extends BatchCommand {
     List<String> problems = new ArrayList<>();
     for (String name : names) {
       try {
-        ScenarioSource source = ScenarioSource.find(name);
+        ScenarioSource source = findScenario(name, catalog);
         List<Mode> modes =
             where.map(Where::modes).orElse(List.of(Optional.empty())).stream()
                 .map(mode -> catalog.chooseMode(source, mode))
@@ -129,6 +133,17 @@ public final class ChaosRunCommand extends BatchCommand {
       throw new OperatorError(ExitCode.USAGE, problems);
     }
     return jobs;
+  }
+
+  /** The name of a catalogue entry stands for its shortest scenario. */
+  private static ScenarioSource findScenario(String name, ChaosCatalog catalog) {
+    return catalog
+        .names()
+        .find(name)
+        .filter(
+            entry -> !ScenarioSource.SHIPPED.contains(name) && !Files.isRegularFile(Path.of(name)))
+        .map(entry -> new ScenarioSource(name, String.join("\n", Entries.exampleScenario(entry))))
+        .orElseGet(() -> ScenarioSource.find(name));
   }
 
   @Override
@@ -158,7 +173,7 @@ public final class ChaosRunCommand extends BatchCommand {
           "The search has stopped early. To go on: "
               + ShellLine.chaos(
                   List.of("shrink", smallest, "--on", run.mode().label()),
-                  runner.catalog().jars()));
+                  runner.catalog().given()));
     }
   }
 }

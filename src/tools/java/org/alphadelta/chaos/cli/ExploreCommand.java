@@ -52,7 +52,7 @@ import picocli.CommandLine.Parameters;
     footer = {
       "  adn chaos explore --for 10m",
       "  adn chaos explore --on engine --storms --runs 6",
-      "  adn chaos explore my-scenario.conf --for 2m --with my-behaviours.jar"
+      "  adn chaos explore my-scenario.conf --for 2m --with MyBehaviour.java"
     })
 public final class ExploreCommand extends SearchCommand {
   private static final Duration NOTE_EVERY = Duration.ofSeconds(10);

@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
         "List the behaviours, faults, operations and properties, and the shipped scenarios.",
     footer = {
       "  adn chaos list scenarios",
-      "  adn chaos list behaviours --with my-attacks.jar -o json"
+      "  adn chaos list behaviours --with MyAttack.java -o json"
     })
 public final class ListCommand extends ChaosCommand {
   private static final List<String> KINDS =

@@ -101,7 +101,7 @@ public final class ReplayCommand extends ChaosCommand {
             + ", so --until needs a simulated run of whole nodes. Try: "
             + ShellLine.chaos(
                 List.of("run", stored.directory().scenario().toString(), "--on", "sim"),
-                catalog.jars()));
+                catalog.given()));
     Scenario scenario = stored.readScenario(catalog, checkOnly ? Set.of() : Set.of(mode));
     if (stored.lacksExtensionJars(catalog)) {
       say("warning: " + stored.jarHint());
@@ -130,7 +130,7 @@ public final class ReplayCommand extends ChaosCommand {
                 mode,
                 result,
                 Optional.of(directory),
-                directory.replayCommand(catalog.jars()))
+                directory.replayCommand(catalog.given()))
             .toJson()
             .putNull(IDENTICAL);
     List<String> lines = new ArrayList<>(ResultText.lines(json, details.isOn()));
@@ -231,7 +231,7 @@ public final class ReplayCommand extends ChaosCommand {
           ExitCode.CANNOT_TELL,
           "The replay ended before "
               + Durations.formatExact(millis)
-              + ". It was interrupted, or the files, your jars or adn have changed. Replay without --until, and inspect that new run.");
+              + ". It was interrupted, or the files, your classes or adn have changed. Replay without --until, and inspect that new run.");
     }
     long mismatch = Files.mismatch(stored.history(), directory.history());
     boolean differs = mismatch >= 0 && mismatch < Files.size(directory.history());
@@ -258,7 +258,7 @@ public final class ReplayCommand extends ChaosCommand {
       return "Real processes repeat the scenario, but not its timing, so the history is another.";
     }
     return differs
-        ? "The history DIFFERS from the earlier one. The files, your jars or adn have changed."
+        ? "The history DIFFERS from the earlier one. The files, your classes or adn have changed."
         : "The history is identical to the earlier one, byte for byte.";
   }
 }

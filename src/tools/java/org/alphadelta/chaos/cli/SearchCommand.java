@@ -100,7 +100,7 @@ abstract class SearchCommand extends ChaosCommand {
                 mode,
                 smallest.result(),
                 Optional.of(directory),
-                ShellLine.chaos(List.of("run", file.toString(), "--on", "real"), catalog.jars()))
+                ShellLine.chaos(List.of("run", file.toString(), "--on", "real"), catalog.given()))
             : new ScenarioRunner(
                     catalog,
                     progress.startShowingRun(

@@ -12,13 +12,10 @@ import org.alphadelta.chaos.run.ChaosCatalog;
 import org.alphadelta.chaos.run.CheckSet;
 import org.alphadelta.chaos.run.ScenarioSource;
 import org.alphadelta.chaos.run.ShellLine;
-import org.alphadelta.chaos.scenario.Catalog;
 import org.alphadelta.chaos.scenario.CatalogEntry;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Parameter;
-import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
-import org.alphadelta.cli.Table;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import picocli.CommandLine.Command;
@@ -29,7 +26,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "show",
     description =
-        "Explain a behaviour, fault or property, print a shipped scenario, check a scenario file, "
+        "Explain a behaviour, fault or property, check a scenario and say what it does, "
             + "or print the result of a run.",
     footer = {
       "  adn chaos show equivocate-votes",
@@ -107,7 +104,7 @@ public final class ShowCommand extends ChaosCommand {
     return lines;
   }
 
-  /** Prints a shipped scenario as a file to copy, and says of any other what its parts do. */
+  /** Prints a shipped scenario as a file to copy, and says of any scenario what its parts do. */
   private void printScenario(ScenarioSource source, ChaosCatalog catalog, boolean isShipped) {
     Scenario scenario = catalog.read(source, Set.of());
     Set<Mode> modes = catalog.supportedModes(scenario);
@@ -124,19 +121,13 @@ public final class ShowCommand extends ChaosCommand {
             : List.of("--on", "real"));
     List<String> lines = new ArrayList<>();
     lines.add(source.name() + " has no errors. It runs " + Entries.describeModes(modes) + ".");
-    lines.add("");
-    lines.addAll(describeParts(scenario, catalog.names()));
-    lines.addAll(List.of("", "Next: " + ShellLine.chaos(run, catalog.jars())));
+    List<String> explanation = ScenarioExplanation.of(scenario, catalog.names());
+    lines.addAll(explanation);
+    lines.addAll(List.of("", "Next: " + ShellLine.chaos(run, catalog.given())));
     print(isShipped ? source.text().lines().toList() : lines, json);
-  }
-
-  private static List<String> describeParts(Scenario scenario, Catalog names) {
-    Table table = new Table();
-    scenario.operations().forEach(one -> table.row(one.describe(), one.type().description()));
-    for (Rule rule : scenario.rules()) {
-      table.row(rule.id(), names.entryOf(rule).description());
+    if (isShipped && !wantsJson()) {
+      explanation.forEach(this::say); // on stderr, so that a redirect copies only the file
     }
-    return table.lines();
   }
 
   private void printRun(StoredRun run) {

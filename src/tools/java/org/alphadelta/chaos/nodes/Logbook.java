@@ -57,7 +57,6 @@ public final class Logbook implements Terminal.Echo {
   private final Scenario scenario;
   private final Path directory;
   private final Scheduler clock;
-  private final Narrator narrator;
   private final Map<String, Answer> answers = new HashMap<>();
 
   /** Every machine that has run, with a phrase if it is down. */
@@ -72,11 +71,10 @@ public final class Logbook implements Terminal.Echo {
   private Optional<Typed> command = Optional.empty();
   private boolean haveOperatorsTyped;
 
-  public Logbook(Scenario scenario, Path directory, Scheduler clock, Narrator narrator) {
+  public Logbook(Scenario scenario, Path directory, Scheduler clock) {
     this.scenario = scenario;
     this.directory = directory;
     this.clock = clock;
-    this.narrator = narrator;
   }
 
   public synchronized void onEntry(Entry entry) {
@@ -126,7 +124,6 @@ public final class Logbook implements Terminal.Echo {
 
   @Override
   public void typed(String line) {
-    narrator.onCommandTyped(line);
     log("command.typed " + line);
     rememberCommand(line, RUNNING, List::of);
   }
@@ -168,7 +165,8 @@ public final class Logbook implements Terminal.Echo {
     boolean isOperator = Thread.currentThread().getName().equals(OPERATORS);
     haveOperatorsTyped |= isOperator;
     if (operation > 0 && (isOperator || !haveOperatorsTyped)) {
-      command = Optional.of(new Typed(clock.nowMillis(), relativizePaths(line), ending, output));
+      String shown = Terminal.abbreviate(relativizePaths(line));
+      command = Optional.of(new Typed(clock.nowMillis(), shown, ending, output));
     }
   }
 

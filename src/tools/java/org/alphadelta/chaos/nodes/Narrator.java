@@ -21,9 +21,6 @@ public interface Narrator {
     return false;
   }
 
-  /** Receives each command as it is typed. Any thread may call this. */
-  default void onCommandTyped(String command) {}
-
   /** Is called when the homes exist, and no node has started. It may only type commands. */
   default void onHomesPrepared(Scene scene) {}
 

@@ -245,7 +245,7 @@ public final class Batch {
   private String commandFor(Job job) {
     String seed = Long.toString(job.scenario().seed());
     return ShellLine.chaos(
-        List.of("run", job.source(), "--seed", seed, "--on", job.mode().label()), catalog.jars());
+        List.of("run", job.source(), "--seed", seed, "--on", job.mode().label()), catalog.given());
   }
 
   /** Returns the finished runs, in the order of their jobs. */

@@ -44,23 +44,27 @@ import org.alphadelta.core.crypto.Ed25519;
  * @param workloads creates the user's workloads
  * @param operations the user's operations
  * @param jars the absolute paths of the jars or class directories with the user's classes
+ * @param given the absolute paths for {@code --with} that repeat this catalogue. They name the
+ *     source files where {@code jars} has the directory into which those were compiled.
  */
 public record ChaosCatalog(
     Behaviors behaviors,
     List<Supplier<? extends Property>> properties,
     List<Supplier<Workload>> workloads,
     List<OperationType> operations,
-    List<Path> jars) {
+    List<Path> jars,
+    List<Path> given) {
   public ChaosCatalog {
     properties = List.copyOf(properties);
     workloads = List.copyOf(workloads);
     operations = List.copyOf(operations);
     jars = List.copyOf(jars);
+    given = List.copyOf(given);
   }
 
   public ChaosCatalog(
       Behaviors behaviors, List<Supplier<? extends Property>> properties, List<Path> jars) {
-    this(behaviors, properties, List.of(), List.of(), jars);
+    this(behaviors, properties, List.of(), List.of(), jars, jars);
   }
 
   public static ChaosCatalog builtIn() {
@@ -69,21 +73,21 @@ public record ChaosCatalog(
   }
 
   /**
-   * Adds the behaviours and properties in these jars or class directories.
+   * Adds the behaviours and properties in these source files, jars or class directories.
    *
-   * @throws OperatorError if one cannot be read, or if they contain neither
+   * @throws OperatorError if one cannot be read or compiled, or if they contain neither
    */
   public ChaosCatalog withJars(List<Path> more) {
     if (more.isEmpty()) {
       return this;
     }
-    ChaosCatalog found = loadFrom(more);
+    ChaosCatalog found = loadFrom(SourceFiles.compileAmong(more), more);
     if (found.behaviors.entries().isEmpty()
         && found.properties.isEmpty()
         && found.workloads.isEmpty()
         && found.operations.isEmpty()) {
       throw OperatorError.usage(
-          "No class in %s implements %s, %s, %s or %s. Check that it is the right jar."
+          "No class in %s implements %s, %s, %s or %s. Give --with a .java file, a jar or a directory of classes."
               .formatted(
                   String.join(" or ", more.stream().map(Path::toString).toList()),
                   Behavior.class.getName(),
@@ -96,6 +100,10 @@ public record ChaosCatalog(
 
   /** Returns the behaviours and properties in these jars, which may be none. */
   static ChaosCatalog loadFrom(List<Path> jars) {
+    return loadFrom(jars, jars);
+  }
+
+  private static ChaosCatalog loadFrom(List<Path> jars, List<Path> given) {
     Extensions extensions = Extensions.of(jars);
     return new ChaosCatalog(
         Behaviors.load(extensions),
@@ -105,7 +113,8 @@ public record ChaosCatalog(
             .map(Supplier::get)
             .map(UserOperation::of)
             .toList(),
-        jars);
+        jars,
+        given);
   }
 
   ChaosCatalog and(ChaosCatalog other) {
@@ -114,10 +123,15 @@ public record ChaosCatalog(
         Stream.concat(properties.stream(), other.properties.stream()).toList(),
         Stream.concat(workloads.stream(), other.workloads.stream()).toList(),
         Stream.concat(operations.stream(), other.operations.stream()).toList(),
-        Stream.concat(jars.stream(), other.jars.stream())
-            .map(jar -> jar.toAbsolutePath().normalize())
-            .distinct()
-            .toList());
+        joinPaths(jars, other.jars),
+        joinPaths(given, other.given));
+  }
+
+  private static List<Path> joinPaths(List<Path> first, List<Path> second) {
+    return Stream.concat(first.stream(), second.stream())
+        .map(path -> path.toAbsolutePath().normalize())
+        .distinct()
+        .toList();
   }
 
   /** Returns everything that a scenario can name. */

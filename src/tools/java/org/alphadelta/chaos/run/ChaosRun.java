@@ -101,10 +101,11 @@ public final class ChaosRun {
             List.of(),
             List.of(),
             List.of(UserOperation.of(sample)),
+            codeLocation(sample),
             codeLocation(sample)));
   }
 
-  /** Adds all behaviours and properties of a jar, as {@code --with} does. */
+  /** Adds all behaviours and properties of a source file or a jar, as {@code --with} does. */
   public ChaosRun withJar(Path jar) {
     return new ChaosRun(source, catalog.withJars(List.of(jar)), mode, seed);
   }

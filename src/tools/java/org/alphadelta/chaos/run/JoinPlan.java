@@ -138,7 +138,7 @@ public record JoinPlan(OwnValidator validator, Scenario scenario, ChaosCatalog c
             Mode.REAL,
             checker.result(),
             Optional.of(directory),
-            ShellLine.chaos(again, catalog.jars()));
+            ShellLine.chaos(again, catalog.given()));
     return new Joined(ScenarioRunner.of(catalog).writeReports(outcome), raised);
   }
 

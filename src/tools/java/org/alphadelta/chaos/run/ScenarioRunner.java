@@ -101,7 +101,7 @@ public record ScenarioRunner(
           checkHistory(scenario, directory.history()).withDiagnosisUnlessValid(result.diagnosis());
     }
     return new Outcome(
-        scenario, mode, result, Optional.of(directory), directory.replayCommand(catalog.jars()));
+        scenario, mode, result, Optional.of(directory), directory.replayCommand(catalog.given()));
   }
 
   /** Writes the report and the results of a recorded run. */

@@ -15,11 +15,11 @@ public final class ShellLine {
 
   private ShellLine() {}
 
-  /** Returns {@code adn chaos} with these arguments, and a {@code --with} for each jar. */
-  public static String chaos(List<String> arguments, List<Path> jars) {
+  /** Returns {@code adn chaos} with these arguments, and a {@code --with} for each path. */
+  public static String chaos(List<String> arguments, List<Path> paths) {
     List<String> words = new ArrayList<>(List.of("chaos"));
     words.addAll(arguments);
-    jars.forEach(jar -> words.addAll(List.of("--with", jar.toString())));
+    paths.forEach(path -> words.addAll(List.of("--with", path.toString())));
     return adn(words);
   }
 

@@ -46,7 +46,7 @@ public final class Extensions {
     List<String> names = new ArrayList<>();
     for (Path jar : jars) {
       if (!Files.exists(jar)) {
-        throw OperatorError.usage("The jar " + jar + " does not exist. Check the path.");
+        throw OperatorError.usage("The file " + jar + " does not exist. Check the path.");
       }
       try {
         urls.add(jar.toUri().toURL());
@@ -57,7 +57,7 @@ public final class Extensions {
             .forEach(names::add);
       } catch (IOException e) {
         throw OperatorError.usage(
-            "Cannot read %s as a jar (%s). Build it with: jar --create --file my.jar -C classes ."
+            "Cannot read %s as a jar (%s). Give --with a .java file, a jar or a directory of classes."
                 .formatted(jar, e.getMessage()));
       }
     }

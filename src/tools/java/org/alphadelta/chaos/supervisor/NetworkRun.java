@@ -234,7 +234,7 @@ public final class NetworkRun {
     history.setClock(loop);
     Files.createDirectories(directory.resolve("logs"));
     Computers computers = new Computers(scenario, directory, loop, history);
-    Logbook logbook = new Logbook(scenario, directory, loop, options.narrator());
+    Logbook logbook = new Logbook(scenario, directory, loop);
     Installations installations = new Installations(scenario, computers);
     Terminal terminal =
         Terminal.open(directory.resolve("commands.sh"), logbook)
