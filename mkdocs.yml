@@ -17,7 +17,7 @@ markdown_extensions:
   - pymdownx.highlight: {use_pygments: false}
   - toc: {permalink: true}
 
-# Every page of docs/ must be here, except the design decisions. project/ stands for the top of the repository.
+# Every page of docs/ must be here, except those for contributors (see hooks.py). project/ stands for the top of the repository.
 nav:
   - Start here: README.md
   - Tutorials:
@@ -113,11 +113,9 @@ nav:
       - background/security-model.md
       - background/performance.md
       - project/spec/README.md
-      - adr/README.md
   - The project:
       - project/README.md
       - project/CHANGELOG.md
-      - background/review-map.md
       - project/SECURITY.md
       - project/ARCHITECTURE.md
       - project/CONTRIBUTING.md

@@ -1,4 +1,4 @@
-"""The hooks of mkdocs.yml. They add the files outside docs/, let the search work without a server, and check the result.
+"""The hooks of mkdocs.yml. They add the files outside docs/, write the index of the search, and check the result.
 
 Every warning fails the build, because mkdocs.yml is strict.
 """
@@ -23,6 +23,7 @@ REFERENCE = SOURCES / "target/reference"
 COPIES = SOURCES / "target/site-sources"
 LINK = re.compile(r"(?<=\]\()(?!\w+:|/)[^)#\s]+")
 LIST_MARKER = re.compile(r"([-*]|\d+\.) +")
+FOR_CONTRIBUTORS = ("adr/", "background/review-map.")  # in neither the navigation nor the search
 log = logging.getLogger("mkdocs.adn")
 
 
@@ -137,8 +138,8 @@ def on_page_content(content, **_):
 
 
 def on_nav(nav, files, **_):
-    """A reader must be able to find every page of docs/. The design decisions have an index of their own."""
-    listed = {page.file.src_uri for page in nav.pages}
+    """A reader must be able to find every page of docs/. CONTRIBUTING.md leads to those for contributors."""
+    listed = {page.file.src_uri for page in nav.pages} | {"adr/README.md", "background/review-map.md"}
     listed |= {"adr/" + link for link in LINK.findall(read_as_page(DOCS / "adr/README.md"))}
     for name in (file.src_uri for file in files.documentation_pages()):
         if name not in listed and not name.startswith(("project/", "source/")):
@@ -158,15 +159,23 @@ def remove_unused_files(site):
         path.unlink()
 
 
-def write_search_scripts(site):
-    """Writes the index and the worker as scripts, for theme/assets/offline.js. Source files would crowd the results."""
+def write_search_index(site):
+    """Turns the index of MkDocs into the script that theme/assets/search.js loads."""
     file = site / "search/search_index.json"
     index = json.loads(file.read_bytes())
-    index["docs"] = [each for each in index["docs"] if not each["location"].startswith("source/")]
-    file.write_text(json.dumps(index, sort_keys=True))
-    file.with_suffix(".js").write_text(f"var __index = {file.read_text()};\n")
-    (worker,) = site.glob("assets/javascripts/workers/search*.js")
-    (site / "search/worker_source.js").write_text(f"var __workerSource = {json.dumps(worker.read_text(encoding='utf-8'))};\n")
+    sections = []
+    for each in index["docs"]:
+        if each["location"].startswith(("source/", *FOR_CONTRIBUTORS)):
+            continue
+        each |= {"title": html.unescape(each["title"]), "text": re.sub(r"\s+(?=[,.:;)](\s|$))", "", " ".join(each["text"].split()))}
+        if "#" not in each["location"]:
+            sections.append(each | {"text": None})  # MkDocs repeats the text of all sections here
+        elif sections[-1]["text"] is None:
+            sections[-1]["text"] = each["text"]  # the section of the page's title
+        else:
+            sections.append(each)
+    file.with_suffix(".js").write_text(f"var __index = {json.dumps(index | {'docs': sections}, sort_keys=True)};\n")
+    file.unlink()
 
 
 def find_bad_links(site):
@@ -191,6 +200,6 @@ def find_bad_links(site):
 def on_post_build(config):
     site = Path(config.site_dir)
     remove_unused_files(site)
-    write_search_scripts(site)
+    write_search_index(site)
     for fault in find_bad_links(site):
         log.warning(fault)
