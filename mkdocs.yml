@@ -72,7 +72,6 @@ nav:
       - project/examples/wallet/README.md
   - Test a network:
       - tasks/local-network.md
-      - tasks/compose.md
       - tasks/chaos-testing.md
       - tasks/write-a-behaviour.md
       - tasks/extend-chaos.md

@@ -1,4 +1,4 @@
-"""Runs containers from adn's image with crun, for the checks of deploy/kubernetes and deploy/compose.
+"""Runs containers from adn's image with crun, for the checks of deploy/kubernetes.
 
 Everything happens in new network, mount and process namespaces, so nothing is left behind. It needs root.
 """

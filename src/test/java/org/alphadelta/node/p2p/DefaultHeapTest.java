@@ -88,7 +88,6 @@ class DefaultHeapTest {
       strings = {
         "adn.service",
         "adn-archive.service",
-        "compose/compose.yaml",
         "kubernetes/single/statefulset.yaml",
         "kubernetes/clustered/statefulset.yaml"
       })
