@@ -24,7 +24,7 @@ const checkOrder = (holds) =>
  * - `transfers`: each {id, transaction, header, credit, debit}, oldest first
  * - `place`: plain JSON for the next call, on any node. Store it together with the transfers.
  * - `upgrade`: {inherits} if the place is on the next chain, or else null
- * - `doubts`: 'old-fees' or 'votes', as docs/tasks/run-an-exchange.md explains under "Limits"
+ * - `doubts`: 'old-fees' or 'votes', as docs/tasks/send-credits.md explains under "Limits of the feed"
  */
 export async function readFeed(node, trust, kind, owner, place) {
   const root = parseNode(node);

@@ -27,7 +27,7 @@ import org.alphadelta.harness.Terminal;
 import org.alphadelta.node.api.json.Json;
 import org.alphadelta.protocol.ledger.state.Mappings;
 
-/** Types the commands of docs/tasks/run-an-exchange.md, and records each payment. Thread-safe. */
+/** Types the commands of docs/tasks/send-credits.md, and records each payment. Thread-safe. */
 public final class Cashier {
   private static final String HISTORY = "account history %s --node %s --pins %s -o json";
   private static final String BALANCE = "account show %s --node %s --pins %s -o json";

@@ -13,7 +13,7 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainKind;
 
 /**
- * The database of the exchange in docs/tasks/run-an-exchange.md. It has no unique index on
+ * The database of the exchange in docs/tasks/send-credits.md. It has no unique index on
  * deposits, which would hide a feed that repeats itself. Not thread-safe.
  */
 final class ExchangeLedger {

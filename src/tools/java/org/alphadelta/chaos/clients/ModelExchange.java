@@ -26,7 +26,7 @@ import org.alphadelta.harness.Terminal;
 import org.alphadelta.node.api.json.Json;
 
 /**
- * An exchange that follows docs/tasks/run-an-exchange.md, with one method for each section. It also
+ * An exchange that follows docs/tasks/send-credits.md, with one method for each section. It also
  * loses its work as a crash would: in the middle of a page, and after each withdrawal. Thread-safe.
  */
 final class ModelExchange {

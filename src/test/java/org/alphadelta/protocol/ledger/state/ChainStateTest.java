@@ -149,7 +149,7 @@ class ChainStateTest {
   }
 
   /**
-   * {@code docs/tasks/state-proofs.md} offers these proofs as test vectors for verifiers in other
+   * {@code docs/tasks/write-a-wallet.md} offers these proofs as test vectors for verifiers in other
    * languages.
    */
   @Test
