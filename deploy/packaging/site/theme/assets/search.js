@@ -4,6 +4,7 @@
 {
   const [SETUP, READY, QUERY, RESULT] = [0, 1, 2, 3]; // the theme's messages
   const MAX_TERMS = 32;
+  const FILLERS = new Set(["a", "an", "do", "how", "i", "is", "my", "of", "the", "to", "what"]);
   const FOLDERS = [/^project\//, /^(reference|background)\//, /^/]; // pages that say what to do rank highest
 
   const escapeHtml = (text) => text.replace(/[&<>]/g, (character) => `&#${character.charCodeAt(0)};`);
@@ -18,7 +19,7 @@
       .map((term) => term.replace(/\.+$/, ""))
       .slice(0, MAX_TERMS)
       .flatMap((term) => (sections.some((section) => section.content.includes(term)) ? term : term.split(/\W+/)))
-      .filter((term) => /\w/.test(term));
+      .filter((term) => /\w/.test(term) && !FILLERS.has(term));
   }
 
   /** A term counts fully as a whole name, and half as a part of one, as in "votes" or while the user still types. */
@@ -29,11 +30,22 @@
     return found.map((section) => [section, whole.test(section.content) ? rarity : rarity / 2]);
   }
 
-  function rankSections(query, terms, sections) {
+  /** A term counts once for a section that has it, and again for all sections of its page, which then explains more of the query. */
+  function weighSections(terms, sections) {
     const weights = new Map();
-    for (const [section, weight] of terms.flatMap((term) => weighTerm(term, sections))) {
+    const found = terms.map((term) => weighTerm(term, sections));
+    for (const [section, weight] of found.flat()) {
       weights.set(section, (weights.get(section) ?? 0) + weight);
     }
+    for (const matches of found) {
+      const pages = new Map(matches.sort((a, b) => a[1] - b[1]).map(([section, weight]) => [section.page, weight]));
+      weights.forEach((weight, section) => weights.set(section, weight + (pages.get(section.page) ?? 0)));
+    }
+    return weights;
+  }
+
+  function rankSections(query, terms, sections) {
+    const weights = weighSections(terms, sections);
     const best = Math.max(...weights.values());
     const headingPatterns = terms.map((term) => new RegExp(`(?<![\\w-])${escapeRegex(term)}`, "i"));
     return [...weights]
@@ -43,7 +55,7 @@
         const inHeading = headingPatterns.every((pattern) => pattern.test(section.title));
         const folder = FOLDERS.findIndex((pattern) => pattern.test(section.location));
         const mentions = section.content.split(terms[0]).length;
-        return { section, rank: [weight, hasPhrase, inHeading, folder, inHeading ? -section.title.length : 0, mentions] };
+        return { section, rank: [weight, ...(inHeading ? [1, folder, -section.title.length] : [0, hasPhrase, folder]), mentions] };
       })
       .sort(compare)
       .map(({ section }) => section);
@@ -65,8 +77,7 @@
     const terms = splitQuery(query, sections);
     const pages = new Map();
     for (const section of rankSections(query, terms, sections)) {
-      const page = section.location.split("#")[0];
-      pages.set(page, (pages.get(page) ?? new Set()).add(section));
+      pages.set(section.page, (pages.get(section.page) ?? new Set()).add(section));
     }
     return [...pages].map(([page, found]) => {
       found.add(sections.find((section) => section.location === page));
@@ -84,7 +95,11 @@
 
     postMessage({ type, data }) {
       if (type === SETUP) {
-        this.#sections = data.docs.map((each) => ({ ...each, content: `${each.title} ${each.text}`.toLowerCase() }));
+        this.#sections = data.docs.map((each) => ({
+          ...each,
+          page: each.location.split("#")[0],
+          content: `${each.title} ${each.text}`.toLowerCase(),
+        }));
       }
       const reply = type === QUERY ? { type: RESULT, data: { items: search(data, this.#sections) } } : { type: READY };
       setTimeout(() => this.dispatchEvent(new MessageEvent("message", { data: reply })));
