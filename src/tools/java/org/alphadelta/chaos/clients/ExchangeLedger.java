@@ -13,8 +13,8 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainKind;
 
 /**
- * The database of the exchange in docs/tasks/send-credits.md. It has no unique index on
- * deposits, which would hide a feed that repeats itself. Not thread-safe.
+ * The database of the exchange in docs/tasks/send-credits.md. It has no unique index on deposits,
+ * which would hide a feed that repeats itself. Not thread-safe.
  */
 final class ExchangeLedger {
   /** The account's balance after one entry of the feed. */

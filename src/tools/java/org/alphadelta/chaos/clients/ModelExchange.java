@@ -26,8 +26,9 @@ import org.alphadelta.harness.Terminal;
 import org.alphadelta.node.api.json.Json;
 
 /**
- * An exchange that follows docs/tasks/send-credits.md, with one method for each section. It also
- * loses its work as a crash would: in the middle of a page, and after each withdrawal. Thread-safe.
+ * An exchange that follows "Run an exchange" in docs/tasks/send-credits.md, with one method for
+ * each section. It also loses its work as a crash would: in the middle of a page, and after each
+ * withdrawal. Thread-safe.
  */
 final class ModelExchange {
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
