@@ -95,14 +95,33 @@ class LocalNetworkIT {
   }
 
   @Test
-  void theCommandsOfTheReadmeWork() throws Exception {
-    List<String> readme = readmeCommands("## Start a network");
+  void theUpgradeOfTheReadmeWorks() throws Exception {
+    List<String> readme = readmeCommands("## Upgrade a network");
 
-    assertThat(type(readme.get(0))).contains(BOB, "genesis/pins.json");
-    String url = LiveMember.in(home()).node().toString();
-    type(readme.get(1).replace("http://127.0.0.1:4280", url));
-    assertThat(type(readme.get(2).replace("http://127.0.0.1:4280", url)))
-        .contains("1,000,000,100 credits");
+    type(readme.get(0));
+    String id = valueOf("proposal", type(readme.get(1) + " --yes"));
+    int exit = start(readme.get(2).replaceFirst("vote \\w+", "vote " + id) + " --yes").waitFor();
+
+    assertThat(output()).contains("both rebuilt genesis blocks match");
+    // The preflight stops a Yes in the dev build, which cannot run a testnet.
+    assertThat(exit).as(output()).isEqualTo(BUILD.equals("dev") ? 30 : 0);
+  }
+
+  private static String valueOf(String label, String output) {
+    return output
+        .lines()
+        .filter(line -> line.startsWith(label + "  "))
+        .map(line -> line.substring(label.length()).strip())
+        .findFirst()
+        .orElseThrow();
+  }
+
+  @Test
+  void aNetworkPaysContinuesAndIsRehearsed() throws Exception {
+    String started = type("./adn testnet up");
+    assertThat(started).contains(BOB, "genesis/pins.json");
+    type(valueOf("pay", started).replaceFirst("^\\S+", "./adn"));
+    assertThat(balance(home())).contains("1,000,000,100 credits");
 
     adn("testnet stop --dir %s", base());
     assertThat(nodes(base())).isEmpty();
@@ -111,11 +130,7 @@ class LocalNetworkIT {
     assertThat(balance(home())).contains("1,000,000,100");
 
     String id = propose("--transfer-fee 2");
-    String rehearse =
-        readme
-            .get(3)
-            .replaceFirst("rehearse \\w+", "rehearse " + id.substring(0, 8))
-            .replace("node1", home().toString());
+    String rehearse = "./adn upgrade rehearse " + id.substring(0, 8) + " --home " + home();
     anInterruptionLeavesNothing(rehearse);
     nothingRealIsTouched(rehearse);
   }
