@@ -463,7 +463,7 @@ groups:
         for: 15s
         annotations:
           summary: "{{ $labels.instance }} sees a Yes voter that computed a different genesis."
-          next_step: "Run 'adn proposal tally ID', and compare versions with the validators that differ. 'adn status' shows the ID."
+          next_step: "Run 'adn proposal show ID --votes', and compare versions with the validators that differ. 'adn status' shows the ID."
           runbook_url: "{{ with $externalLabels.adn_url }}{{ . }}{{ else }}http://{{ $labels.instance }}/console/{{ end }}docs/runbooks/open-proposal.md"
 
       - alert: AdnApprovalNeeded
@@ -559,5 +559,5 @@ groups:
         for: 15s
         annotations:
           summary: "{{ $labels.instance }} sees an open proposal."
-          next_step: "Follow it with 'adn proposal tally ID'. 'adn status' shows the ID."
+          next_step: "Follow it with 'adn proposal show ID --votes'. 'adn status' shows the ID."
           runbook_url: "{{ with $externalLabels.adn_url }}{{ . }}{{ else }}http://{{ $labels.instance }}/console/{{ end }}docs/runbooks/open-proposal.md"

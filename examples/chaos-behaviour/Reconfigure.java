@@ -21,7 +21,7 @@ public final class Reconfigure implements Operation {
         node,
         () -> {
           operator.terminal().configure(operator.node(node).home(), List.of(setting));
-          operator.insist(node, "config validate");
+          operator.insist(node, "config"); // fails on a setting that the node would refuse
         });
   }
 }

@@ -15,6 +15,7 @@ import org.alphadelta.cli.HomeOption;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicText;
+import org.alphadelta.core.Quantities;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.crypto.Ed25519;
@@ -61,7 +62,7 @@ import picocli.CommandLine.Option;
  */
 @Command(
     name = "start",
-    description = "Run a node until it is stopped.",
+    description = "Run a node until it is stopped, or check whether it can start.",
     footer = {
       "  adn start --home node1",
       "  adn start --check --home node1",
@@ -168,8 +169,14 @@ final class StartCommand extends AdnCommand {
     record Report(String version, String build, NetworkId network) {}
     print(
         lenientFormat(
-            "ok: adn %s (%s build) can start %s in %s",
-            build.version(), build.kind(), network, existing.root()),
+            "ok: adn %s (%s build) can start %s in %s; the pin file names %s of %s g%s",
+            build.version(),
+            build.kind(),
+            network,
+            existing.root(),
+            Quantities.formatCount(pinned.governors().size(), "governor"),
+            pinned.network(),
+            pinned.generation()),
         new Report(build.version(), build.kind().label(), network));
     return ExitCode.DONE;
   }

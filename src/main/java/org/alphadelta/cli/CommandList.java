@@ -4,12 +4,13 @@ import com.google.common.base.Splitter;
 import com.google.common.base.Strings;
 import com.google.common.collect.ImmutableMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** Writes the list of commands in {@code --help}: one sentence each, and long lists by job. */
-final class CommandList {
+public final class CommandList {
   /** The commands of the tools jar. The node's jar lists them, but cannot load them. */
   private static final Map<String, Map<String, String>> TOOLS =
       Map.of(
@@ -17,7 +18,8 @@ final class CommandList {
           ImmutableMap.of(
               "testnet", "Run a local network, to develop against or to try an upgrade.",
               "chaos", "Test a network against Byzantine peers and faults.",
-              "bench", "Measure adn's speed on this machine."),
+              "bench",
+                  "Measure what a validator needs on this machine, or make its nodes start sooner."),
           "adn upgrade",
           Map.of("rehearse", "Try a proposed upgrade on a copy of the live accounts."));
 
@@ -27,9 +29,9 @@ final class CommandList {
           "adn",
               ImmutableMap.of(
                   "Run a node",
-                  "init start status watch config debug",
+                  "init start status watch config debug bench",
                   "Develop and test",
-                  "testnet chaos bench",
+                  "testnet chaos",
                   "Hold and send credits",
                   "keys account tx block",
                   "Found and govern a network",
@@ -42,20 +44,15 @@ final class CommandList {
                   "version completion"),
           "adn journal",
               ImmutableMap.of(
-                  "Read",
-                  "explain show tail grep event streams serve",
-                  "Audit",
-                  "verify checkpoint diff replay export",
-                  "Maintain and repair",
-                  "prune anchor retire"),
+                  "Read", "explain show serve", "Audit", "verify checkpoint diff export"),
           "adn proposal",
               ImmutableMap.of(
                   "Review and vote",
-                  "list show verify vote tally",
+                  "list show vote",
                   "Propose a change of the validators or parameters",
                   "add-validator remove-validator replace-key set-role set-parameters",
                   "Propose an upgrade",
-                  "draft publish submit withdraw"),
+                  "publish submit withdraw"),
           "adn signer",
               ImmutableMap.of(
                   "Run a remote signer",
@@ -78,6 +75,14 @@ final class CommandList {
     return TOOLS.getOrDefault(group.qualifiedName(), Map.of());
   }
 
+  /** Returns the names of a group's commands, without those for developers. */
+  public static List<String> visibleNames(CommandSpec group) {
+    return group.subcommands().entrySet().stream()
+        .filter(one -> !one.getValue().getCommandSpec().usageMessage().hidden())
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+
   static String render(CommandLine.Help help) {
     CommandSpec group = help.commandSpec();
     Map<String, String> summaries = new LinkedHashMap<>();
@@ -98,6 +103,16 @@ final class CommandList {
             }
           }
         });
+    List<String> hidden =
+        group.subcommands().keySet().stream()
+            .filter(name -> !summaries.containsKey(name))
+            .sorted()
+            .toList();
+    if (!hidden.isEmpty()) {
+      text.append("\nFor developers, or if an error message asks for it: ")
+          .append(String.join(", ", hidden))
+          .append('\n');
+    }
     return summaries.isEmpty() ? "" : text.toString();
   }
 

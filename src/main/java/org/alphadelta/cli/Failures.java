@@ -34,7 +34,8 @@ public final class Failures implements IParameterExceptionHandler, IExecutionExc
   public int handleParseException(ParameterException mistake, String[] args) {
     return report(
         OperatorError.usage(
-            OldNames.findRemoval(List.of(args)).orElseGet(() -> UsageErrors.describe(mistake))),
+            OldNames.findRemoval(mistake.getCommandLine().getCommandSpec().root(), List.of(args))
+                .orElseGet(() -> UsageErrors.describe(mistake))),
         mistake.getCommandLine(),
         List.of(args));
   }

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import picocli.CommandLine.Model.CommandSpec;
 
 /**
  * The commands that only the previous release has. A renamed command keeps working for one release.
@@ -11,11 +12,19 @@ import java.util.stream.Stream;
  */
 public final class OldNames {
   private static final Map<String, String> RENAMED =
-      Map.of("proposal verify", "proposal show --verify");
+      Map.of("proposal verify", "proposal show --verify", "config show", "config");
 
   /** What to do in place of each removed command. */
   private static final Map<String, String> REMOVED =
       Map.of(
+          "config validate",
+          "Use 'adn start --check', which also checks the keys, and starts nothing.",
+          "journal event",
+          "Use 'adn journal show STREAM SEQUENCE'.",
+          "proposal tally",
+          "Use 'adn proposal show ID --votes', or --watch to follow the count.",
+          "bench failover",
+          "A cluster has no takeover to measure. 'adn chaos run failover' tests the loss of each machine.",
           "proposal draft",
           "Use 'adn upgrade propose', which takes --params DIR too, and writes files with --out DIR.",
           "cluster trust-records",
@@ -29,9 +38,16 @@ public final class OldNames {
 
   private OldNames() {}
 
-  /** Returns the error for a command line that begins with a removed command. */
-  static Optional<String> findRemoval(List<String> words) {
-    String old = commandName(words);
+  /**
+   * Returns the error for a command line that begins with a removed command.
+   *
+   * @param root the command that parses the arguments, which is {@code adn} or a tool
+   */
+  public static Optional<String> findRemoval(CommandSpec root, List<String> arguments) {
+    String old =
+        commandName(
+            Stream.concat(Stream.of(root.name().split(" ", -1)).skip(1), arguments.stream())
+                .toList());
     return Optional.ofNullable(REMOVED.get(old))
         .map(advice -> "'adn " + old + "' is gone. " + advice);
   }

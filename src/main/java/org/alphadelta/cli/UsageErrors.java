@@ -32,7 +32,7 @@ final class UsageErrors {
           "Too many arguments. A phrase belongs in --phrase-file, because other users can see arguments";
     } else if (mistake.getMessage() instanceof String message
         && message.startsWith("Missing required subcommand")) {
-      what = message + ": give one of " + String.join(", ", command.subcommands().keySet());
+      what = message + ": give one of " + String.join(", ", CommandList.visibleNames(command));
     } else {
       what =
           String.valueOf(mistake.getMessage())

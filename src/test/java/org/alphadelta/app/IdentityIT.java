@@ -59,7 +59,7 @@ class IdentityIT {
     type(sole, "proposal vote " + id + " yes --yes");
     sole.until(
         "/v1/proposals/" + id + "/tally", tally -> !tally.body().path("committed").isEmpty());
-    assertThat(type(sole, "proposal tally --votes " + id)).contains("v1 (", ", this node)");
+    assertThat(type(sole, "proposal show --votes " + id)).contains("v1 (", ", this node)");
     sole.runTo(activation);
     sole.until(
         "/network/delta/height/latest?generation=1",

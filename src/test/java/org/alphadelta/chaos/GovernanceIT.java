@@ -136,7 +136,7 @@ class GovernanceIT {
 
   private void theTallySaysWhatIsMissingWhoStaysAndWhatBothChainsWillTolerate() {
 
-    assertThat(adn(0, "proposal", "tally", id, "--home", node.home()))
+    assertThat(adn(0, "proposal", "show", "--votes", id, "--home", node.home()))
         .contains("needed 1, missing 1, can still pass", "tolerates none")
         .contains(
             "stays "
@@ -151,8 +151,9 @@ class GovernanceIT {
     vote("yes");
 
     adn(3, "proposal", "vote", id, "no", "--home", node.home(), "--yes");
-    assertThat(adn(0, "proposal", "tally", id, "--home", node.home()))
-        .contains("yes 1, no 0, abstain 0, not voted 0 of 1");
+    assertThat(adn(0, "proposal", "show", "--votes", id, "--home", node.home()))
+        .contains("yes 1, no 0, abstain 0, not voted 0 of 1")
+        .containsPattern("governor +yes +at height");
   }
 
   private void submittingAndVotingAreFree() throws IOException {

@@ -16,6 +16,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.alphadelta.app.Main;
+import org.alphadelta.app.NodeWiring;
 import org.alphadelta.app.Upgrades;
 import org.alphadelta.cli.root.Commands;
 import org.alphadelta.core.crypto.QuickKeys;
@@ -112,7 +114,11 @@ public final class Cli {
     // As in Main, because building all commands takes longer than most of them run.
     int exitCode =
         Commands.buildTreeFor(context, texts)
-            .orElseGet(() -> Commands.buildFullTree(context, Upgrades.commands()))
+            .orElseGet(
+                () ->
+                    texts.length > 0 && texts[0].equals("start")
+                        ? Main.node(context, NodeWiring.standard())
+                        : Commands.buildFullTree(context, Upgrades.commands()))
             .execute(texts);
     return new Outcome(exitCode, out.toString(), err.toString());
   }

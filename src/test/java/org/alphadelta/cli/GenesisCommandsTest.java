@@ -341,7 +341,7 @@ class GenesisCommandsTest {
     String line = "genesis import %s --pins %s --home %s";
 
     imports(pair).isRefused(2, "--pins");
-    cli.type("config validate --home %s", home).isRefused(2, "adn genesis import");
+    cli.type("start --check --home %s", home).isRefused(2, "adn genesis import");
     cli.type(line, pair, theirs, home).isRefused(3, "genesis-governors-differ");
     assertThat(own).doesNotExist();
 

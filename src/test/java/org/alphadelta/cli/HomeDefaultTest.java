@@ -18,9 +18,9 @@ class HomeDefaultTest {
     cli.type("init --network devnet --observer").exitsWith(ExitCode.DONE);
 
     assertThat(home.resolve("config/adn.conf")).exists();
-    cli.type("config show").exitsWith(ExitCode.DONE);
+    cli.type("config").exitsWith(ExitCode.DONE);
     assertThat(cli.type("status").out()).contains(home.toString());
-    cli.run("config", "show", "--home", directory).exitsWith(ExitCode.USAGE);
+    cli.run("config", "--home", directory).exitsWith(ExitCode.USAGE);
   }
 
   @Test
@@ -41,6 +41,6 @@ class HomeDefaultTest {
 
   @Test
   void anEmptyVariableIsNoHome() {
-    new Cli().with("ADN_HOME", "").type("config show").isRefused(ExitCode.USAGE, "--home");
+    new Cli().with("ADN_HOME", "").type("config").isRefused(ExitCode.USAGE, "--home");
   }
 }

@@ -14,7 +14,9 @@ import java.util.function.Function;
 import org.alphadelta.app.Main;
 import org.alphadelta.cli.root.Commands;
 import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.Hash;
 import org.alphadelta.core.Printable;
+import org.alphadelta.node.api.json.GovernanceApi.VotesJson;
 import org.alphadelta.node.api.json.Json;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -58,8 +60,8 @@ class HostileTextTest {
         "status",
         "proposal list",
         "proposal show ID",
-        "proposal tally ID --votes",
-        "proposal tally ID",
+        "proposal show ID --votes",
+        "journal show governor 1",
         "proposal show ID --verify --params .",
         "journal streams",
         "journal show governor",
@@ -75,7 +77,8 @@ class HostileTextTest {
   @Test
   void escapesControlCharactersInWellFormedResponses() throws IOException {
     compareWellFormed("status", 200, Responses::status, ExitCode.DONE);
-    compareWellFormed("proposal tally ID", 200, text -> Responses.tally(text, true), ExitCode.DONE);
+    compareWellFormed(
+        "proposal show ID --votes", 200, text -> Responses.tally(text, true), ExitCode.DONE);
     compareWellFormed(
         "status", 409, text -> Responses.problem(409, text, text, Optional.of(text)), ExitCode.NO);
   }
@@ -85,6 +88,8 @@ class HostileTextTest {
       throws IOException {
     for (String format : List.of("text", "json")) {
       try (StubServer node = new StubServer()) {
+        Hash id = Responses.tally("x", true).proposalId();
+        node.on("GET /v1/proposals/" + id + "/votes", new VotesJson(id, 7, List.of()));
         Cli.Outcome hostile =
             run(
                 node.otherwise(status, Json.write(response.apply(HOSTILE)).utf8()),
@@ -111,8 +116,7 @@ class HostileTextTest {
               "status",
               "proposal list",
               "proposal show ID",
-              "proposal tally ID --votes",
-              "proposal tally ID",
+              "proposal show ID --votes",
               "journal streams",
               "genesis export none")) {
         Cli.Outcome outcome = run(node, command, "text");
@@ -145,8 +149,7 @@ class HostileTextTest {
     requireVisible(made);
     assertThat(made.exitCode()).isZero();
     assertThat(made.out().lines()).hasSize(5);
-    for (String command :
-        List.of("status", "config show --origin", "keys list", "journal verify")) {
+    for (String command : List.of("status", "config --origin", "keys list", "journal verify")) {
       requireVisible(new Cli().type(command + " --home %s", home));
     }
     requireVisible(new Cli().run("genesis", "show", home.resolve("none")));
@@ -166,18 +169,18 @@ class HostileTextTest {
         List.of(
             escaped + " = 1", "adn.p2p.host = " + escaped, HOSTILE, "adn.role = \"" + HOSTILE)) {
       Files.writeString(conf, good + line + "\n");
-      requireVisible(new Cli().run("config", "show", "--home", home));
+      requireVisible(new Cli().run("config", "--home", home));
     }
     Files.writeString(conf, good);
-    requireVisible(new Cli().with("ADN_ROLE", HOSTILE).run("config", "show", "--home", home));
-    requireVisible(new Cli().with("ADN_" + HOSTILE, "").run("config", "show", "--home", home));
+    requireVisible(new Cli().with("ADN_ROLE", HOSTILE).run("config", "--home", home));
+    requireVisible(new Cli().with("ADN_" + HOSTILE, "").run("config", "--home", home));
     requireVisible(
         new Cli()
             .with("ADN_KEYS_PASSPHRASE_FILE", HOSTILE)
-            .run("config", "show", "--origin", "--home", home));
+            .run("config", "--origin", "--home", home));
     for (String pins : List.of(document(HOSTILE), "{\"network\":" + HOSTILE)) {
       Files.writeString(home.resolve("config/pins.json"), pins);
-      requireVisible(new Cli().run("config", "validate", "--home", home));
+      requireVisible(new Cli().run("start", "--check", "--home", home));
     }
   }
 

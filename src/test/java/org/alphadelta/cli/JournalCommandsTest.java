@@ -121,8 +121,10 @@ class JournalCommandsTest {
     "2, show --type vote-recoded, vote-recorded",
     "2, show --since 25:12, --since",
     "3, show --stream nothing, 'evidence-alpha, genesis'",
-    "3, event governor 99, governor 99",
-    "2, event governor, event id",
+    "3, show governor 99, governor 99",
+    "2, show governor node, event id",
+    "2, show governor 2 -f, without filters",
+    "2, show governor 2 --file other.jsonl, one journal",
     "3, explain upgrade ID, upgrade 0000",
     "2, explain height, height",
     "2, explain weather, weather",
@@ -207,11 +209,11 @@ class JournalCommandsTest {
 
   @Test
   void oneEventIsShownWithAllThatItHolds() throws IOException {
-    assertThat(journal(OK, "event", "governor", "2", "--home", home).out())
+    assertThat(journal(OK, "show", "governor", "2", "--home", home).out())
         .contains("governor.vote-recorded.1", "belongs to proposal " + Histories.PROPOSAL)
         .contains("\"ballot\" : \"yes\"");
     JsonNode json =
-        JSON.readTree(journal(OK, "event", "governor 2", "--home", home, "-o", "json").out());
+        JSON.readTree(journal(OK, "show", "governor 2", "--home", home, "-o", "json").out());
     assertThat(json.path("sequence").asText()).isEqualTo("2");
   }
 

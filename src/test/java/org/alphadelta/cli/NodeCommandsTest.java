@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.collect.Iterables;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -48,9 +49,12 @@ import org.alphadelta.node.api.json.GenesisApi.GenesisCertificateJson;
 import org.alphadelta.node.api.json.GenesisApi.GenesisPairJson;
 import org.alphadelta.node.api.json.GenesisApi.PairJson;
 import org.alphadelta.node.api.json.GenesisApi.UpgradeCertificateJson;
+import org.alphadelta.node.api.json.GovernanceApi.BallotJson;
 import org.alphadelta.node.api.json.GovernanceApi.ProposalJson;
 import org.alphadelta.node.api.json.GovernanceApi.ProposalsJson;
 import org.alphadelta.node.api.json.GovernanceApi.TallyJson;
+import org.alphadelta.node.api.json.GovernanceApi.VoteJson;
+import org.alphadelta.node.api.json.GovernanceApi.VotesJson;
 import org.alphadelta.node.api.json.JournalApi.RecordsJson;
 import org.alphadelta.node.api.json.Json;
 import org.alphadelta.node.api.json.NodeApi.StatusJson;
@@ -71,6 +75,7 @@ import org.alphadelta.operator.proposal.SentryAdvice;
 import org.alphadelta.protocol.genesis.GenesisEvent;
 import org.alphadelta.protocol.genesis.GenesisPair;
 import org.alphadelta.protocol.governance.Actors;
+import org.alphadelta.protocol.governance.Ballot;
 import org.alphadelta.protocol.governance.ChangeProposal;
 import org.alphadelta.protocol.governance.ChangeStatus;
 import org.alphadelta.protocol.governance.Proposal;
@@ -293,7 +298,8 @@ class NodeCommandsTest {
         "GET /v1/proposals/" + ID + "/tally?network=testnet&generation=0",
         Responses.tally("rule", true));
 
-    assertThat(run("proposal tally 5f5f5f5f --home HOME").exitsWith(0).out()).contains("needed 3");
+    assertThat(run("proposal show 5f5f5f5f --votes --home HOME").exitsWith(0).out())
+        .contains("needed 3");
   }
 
   @Test
@@ -303,7 +309,7 @@ class NodeCommandsTest {
     node.on(request, open);
     var watch =
         CompletableFuture.supplyAsync(
-            () -> run("proposal tally ID --watch --home HOME"), task -> new Thread(task).start());
+            () -> run("proposal show ID --watch --home HOME"), task -> new Thread(task).start());
 
     for (TallyJson next :
         List.of(
@@ -325,13 +331,13 @@ class NodeCommandsTest {
   void withoutTheOldChainTheCertificateEndsAWatch() throws IOException {
     serveUpgrades(ID);
 
-    JsonNode last = run("proposal tally ID --watch --home HOME -o json").json();
+    JsonNode last = run("proposal show ID --watch --home HOME -o json").json();
 
     assertThat(last.path("status").asText()).isEqualTo("approved");
     assertThat(last.fieldNames())
         .toIterable()
-        .containsExactlyElementsOf(Json.keys(TallyJson.class));
-    refused(run("proposal tally ID --votes --home HOME"), 4, "height 45");
+        .containsExactlyElementsOf(Iterables.concat(Json.keys(TallyJson.class), List.of("votes")));
+    refused(run("proposal show ID --votes --home HOME"), 4, "height 45");
   }
 
   @Test
@@ -342,10 +348,12 @@ class NodeCommandsTest {
         new NamesJson(List.of(new NameJson(carol, new DisplayName("carol"), false))));
     node.on("GET /v1/proposals/" + ID + "/tally", Responses.tally(address, true));
 
-    assertThat(run("proposal tally ID --node " + node.url()).out())
+    assertThat(run("proposal show ID --votes --node " + node.url()).out())
         .contains("divergent carol (" + carol.brief() + ")");
-    assertThat(run("proposal tally ID -o json --node " + node.url()).out()).doesNotContain("carol");
-    assertThat(run("proposal tally ID --home HOME").out()).contains(address + " (this node)");
+    assertThat(run("proposal show ID --votes -o json --node " + node.url()).out())
+        .doesNotContain("carol");
+    assertThat(run("proposal show ID --votes --home HOME").out())
+        .contains(address + " (this node)");
     assertThat(run("keys list --home HOME").out()).contains(address).doesNotContain("this node");
   }
 
@@ -390,7 +398,7 @@ class NodeCommandsTest {
           .on("GET /v1/proposals/" + one.proposalId() + "/tally", 200, tally.toString());
     }
 
-    assertThat(run("proposal tally " + ids.getLast() + " --home HOME").exitsWith(0).out())
+    assertThat(run("proposal show --votes " + ids.getLast() + " --home HOME").exitsWith(0).out())
         .contains("withdraw " + ids.getFirst().brief());
   }
 
@@ -402,7 +410,7 @@ class NodeCommandsTest {
             200,
             "{\"alpha\":{\"parameters\":{\"block_interval_millis\":600000}}}");
 
-    assertThat(run("proposal tally ID --home HOME").out())
+    assertThat(run("proposal show ID --votes --home HOME").out())
         .contains("30 (in about 4 h, at ", "40 (in about 6 h, at ");
   }
 
@@ -519,7 +527,7 @@ class NodeCommandsTest {
   void aTallySaysWhatIsNeeded() {
     node.on("GET /v1/proposals/" + ID + "/tally", Responses.tally("governors_yes", true));
 
-    Cli.Outcome tally = cli.run("proposal", "tally", ID, "--home", home);
+    Cli.Outcome tally = cli.run("proposal", "show", "--votes", ID, "--home", home);
 
     assertThat(tally.out())
         .contains(
@@ -530,13 +538,31 @@ class NodeCommandsTest {
             "source chain tolerates none",
             "stays " + Responses.address(1) + " governor, last signed height 7",
             "stays " + Responses.address(2) + " public, has not signed");
-    assertThat(cli.type("proposal tally %s --node %s -o json", ID, node.url()).out())
+    assertThat(cli.type("proposal show %s --votes --node %s -o json", ID, node.url()).out())
         .contains("\"can_still_pass\" : true");
   }
 
   @Test
+  void theCountComesWithEachVote() throws IOException {
+    TallyJson tally = Responses.tally("rule", true);
+    Hash id = tally.proposalId();
+    BallotJson cast = new BallotJson(Responses.address(4), Ballot.NO, 6, id, 0);
+    node.on("GET /v1/proposals/" + ID + "/tally", tally)
+        .on(
+            "GET /v1/proposals/" + id + "/votes",
+            new VotesJson(id, 7, List.of(new VoteJson(cast, Optional.empty(), Optional.empty()))));
+
+    assertThat(run("proposal show ID --votes --home HOME").exitsWith(0).out())
+        .containsSubsequence("needed 3", Responses.address(4).toString(), "no", "at height 6");
+    JsonNode json = run("proposal show ID --votes --home HOME -o json").json();
+    assertThat(json.at("/needed").asInt()).isEqualTo(3);
+    assertThat(json.at("/votes/0/ballot").asText()).isEqualTo("no");
+    refused(run("proposal show ID --votes --verify --home HOME"), 2, "--votes");
+  }
+
+  @Test
   void anUnknownProposalIsRefused() {
-    refused(cli.run("proposal", "tally", "--votes", ID, "--home", home), 3, "unknown-proposal");
+    refused(cli.run("proposal", "show", "--votes", ID, "--home", home), 3, "unknown-proposal");
   }
 
   @Test

@@ -19,6 +19,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.alphadelta.app.Main;
 import org.alphadelta.cli.Cli;
+import org.alphadelta.cli.CommandList;
 import org.alphadelta.cli.OutputFormat;
 import org.alphadelta.cli.ProgressLine;
 import org.alphadelta.cli.Shell;
@@ -80,11 +81,34 @@ class CommandHabitsTest {
   void aGroupListsEachOfItsCommandsWithOneShortSentence() {
     for (CommandSpec group : tree.all().filter(one -> !one.subcommands().isEmpty()).toList()) {
       String help = group.commandLine().getUsageMessage();
-      for (String name : group.subcommands().keySet()) {
+      for (String name : CommandList.visibleNames(group)) {
         assertThat(help)
             .as("'%s' has a job in CommandList, and a first sentence of at most two lines", name)
             .containsPattern("\n  " + name + "  +[A-Z](.*\n    )?.*[.]\n(?!   )");
       }
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "journal, 'anchor, replay, retire, streams'",
+    "bench, 'age, agreement, idle, state, store, upgrade'"
+  })
+  void commandsForDevelopersAreOnlyNamedAtTheEndOfTheHelp(String group, String names) {
+    String help = tree.type("adn " + group + " --help").out();
+    String offered = tree.type("adn " + group).err();
+    List<String> completed =
+        tree.type("adn completion bash")
+            .out()
+            .lines()
+            .filter(line -> line.contains("'adn " + group + "')"))
+            .toList();
+
+    assertThat(help).endsWith(": " + names + "\n");
+    for (String name : names.split(", ", -1)) {
+      assertThat(help).doesNotContain("\n  " + name + " ");
+      assertThat(offered).doesNotContain(name);
+      assertThat(completed).singleElement().asString().doesNotContain(name);
     }
   }
 

@@ -41,6 +41,7 @@ import picocli.CommandLine.Option;
  */
 @Command(
     name = "age",
+    hidden = true,
     description =
         "Measure what the age of a network costs. This writes a validator's home, and measures its restart, two backups, the proof of an old block, "
             + "a node that catches up, and a joiner with a recent pin. Writing a day of 40 validators takes a few minutes. Needs Linux.",

@@ -26,6 +26,7 @@ import picocli.CommandLine.Option;
  */
 @Command(
     name = "agreement",
+    hidden = true,
     description =
         "Measure the throughput and latency of real validators on this machine. A transfer counts once it is signed, verified and stored durably. "
             + "A baseline is measured first: a bare Tendermint round without a ledger or mempool. Between machines, compare only the ratios to that baseline.",

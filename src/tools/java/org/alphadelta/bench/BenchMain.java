@@ -14,8 +14,8 @@ import picocli.CommandLine.Command;
  */
 @Command(
     name = "bench",
-    description = "Run benchmarks of adn on this machine.",
-    footer = {"  adn bench agreement --window 50", "  adn bench age --days 0.1 -o json"},
+    description = "Measure what a validator needs on this machine, or make its nodes start sooner.",
+    footer = {"  adn bench member --committee 40 --rate 1000", "  adn bench train"},
     subcommands = {
       AgreementBench.class,
       MemberBench.class,

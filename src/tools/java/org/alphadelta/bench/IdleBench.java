@@ -28,6 +28,7 @@ import picocli.CommandLine.Mixin;
 /** The {@code adn bench idle} command. */
 @Command(
     name = "idle",
+    hidden = true,
     description =
         "Measure how often an idle validator wakes up. "
             + "It runs alone, with default timing. The CPU time of 'adn status' is measured too. It needs Linux.",

@@ -33,6 +33,7 @@ import picocli.CommandLine.Option;
  */
 @Command(
     name = "state",
+    hidden = true,
     description =
         "Measure block execution, state proofs, startup time and heap use for "
             + "different numbers of accounts.",

@@ -47,6 +47,7 @@ import picocli.CommandLine.Parameters;
 /** The {@code adn bench store} command. */
 @Command(
     name = "store",
+    hidden = true,
     description =
         "Measure what a node writes to its disk, and what it keeps. Most jobs fill a store directly, with random bytes for signatures and memos. Needs Linux.",
     footer = {

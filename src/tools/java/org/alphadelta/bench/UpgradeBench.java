@@ -32,6 +32,7 @@ import picocli.CommandLine.Option;
 /** The {@code adn bench upgrade} command. It measures the pause and the cost of one upgrade. */
 @Command(
     name = "upgrade",
+    hidden = true,
     description =
         "Measure how long Alpha and Delta pause during an upgrade of real validators, and the CPU time and disk space that it takes. "
             + "The new chains inherit their accounts, and have default timing. Needs Linux.",

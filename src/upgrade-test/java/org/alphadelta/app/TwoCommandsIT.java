@@ -40,7 +40,7 @@ class TwoCommandsIT {
     network.members().forEach(one -> json(one, "proposal vote %s yes --yes --wait", mistyped));
     await(
         "the readiness",
-        () -> json(careful, "proposal tally %s", mistyped).path("committed").size() == 2);
+        () -> json(careful, "proposal show %s --votes", mistyped).path("committed").size() == 2);
 
     Path draft = directory.resolve("draft");
     assertWins(mistyped, json(careful, propose + " --out %s", 2, draft));
@@ -55,14 +55,14 @@ class TwoCommandsIT {
     assertThat(type(careful, "proposal vote %s yes --yes --wait", corrected).err())
         .contains(mistyped.substring(0, 8));
     json(careless, "proposal vote %s yes --yes --wait", corrected);
-    for (String command : List.of("proposal tally", "proposal show", "upgrade preflight")) {
+    for (String command : List.of("proposal show --votes", "proposal show", "upgrade preflight")) {
       assertWins(mistyped, json(careful, command + " %s", corrected));
       assertThat(type(careful, command + " %s", corrected).out())
           .contains(mistyped.substring(0, 8));
     }
 
     json(careless, "proposal withdraw %s --yes --wait", mistyped);
-    assertThat(json(careless, "proposal tally %s", corrected).path("rivals")).isEmpty();
+    assertThat(json(careless, "proposal show %s --votes", corrected).path("rivals")).isEmpty();
   }
 
   @Test

@@ -171,7 +171,7 @@ class UpgradeIT {
     assertThat(sole.get("/network/alpha/block/" + height + "?generation=0").body().toString())
         .contains(id);
     assertThat(sole.get("/network/delta/block/1?generation=0").status()).isEqualTo(200);
-    for (String view : List.of("show", "tally --votes", "tally", "tally --watch")) {
+    for (String view : List.of("show", "show --votes", "show --watch")) {
       JsonNode shown =
           SoleValidator.command(
               Typed.words("proposal " + view + " %s --home %s", id.substring(0, 8), sole.home()));

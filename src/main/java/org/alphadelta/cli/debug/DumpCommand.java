@@ -244,8 +244,7 @@ final class DumpCommand extends AdnCommand {
     tryCollectPart(folder.resolve("version.txt"), commandOutputPart("version", "--verbose"));
     tryCollectPart(folder.resolve("settings.txt"), to -> copySettings(home, to));
     tryCollectPart(
-        folder.resolve("settings-configured.txt"),
-        commandOutputPart("config", "show", "--origin", at));
+        folder.resolve("settings-configured.txt"), commandOutputPart("config", "--origin", at));
     if (tryCollectPart(folder.resolve("status.txt"), commandOutputPart("status", at))) {
       tryCollectPart(
           folder.resolve("status.json"), commandOutputPart("status", "--output=json", at));

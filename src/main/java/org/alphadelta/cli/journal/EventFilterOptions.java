@@ -11,6 +11,7 @@ import java.util.function.Consumer;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.condition.Severity;
 import org.alphadelta.journal.EventCodecs;
+import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.inspect.explain.Question;
 import org.alphadelta.journal.inspect.read.EventFilter;
 import org.alphadelta.operator.access.HashPrefix;
@@ -22,10 +23,19 @@ import picocli.CommandLine.Parameters;
 /** A picocli mixin for the options that filter journal events. */
 final class EventFilterOptions {
   @Parameters(
+      index = "0",
       arity = "0..1",
       paramLabel = "STREAM",
-      description = "Stream name, as listed by 'adn journal streams' (default: all streams).")
+      description = "Stream name, such as node, governor or audit (default: all streams).")
   private Optional<String> stream = Optional.empty();
+
+  @Parameters(
+      index = "1",
+      arity = "0..1",
+      paramLabel = "SEQUENCE",
+      description =
+          "Show only the stream's event with this number, with all its fields and hashes.")
+  private Optional<String> sequence = Optional.empty();
 
   @Option(
       names = "--grep",
@@ -75,6 +85,14 @@ final class EventFilterOptions {
       description =
           "Show only events of this severity or a more urgent one, and the recoveries from them (default: info).")
   private Severity severity = Severity.INFO;
+
+  /** Returns the event that the arguments name, unless they name only a stream. */
+  Optional<EventId> findEventId() {
+    return stream
+        .map(name -> name + sequence.map(number -> " " + number).orElse(""))
+        .filter(text -> sequence.isPresent() || TypedIds.isEventId(text))
+        .map(text -> TypedIds.parseEventId("STREAM SEQUENCE", text));
+  }
 
   /**
    * Returns the filter. Fails with exit code 2 for an invalid time or type, or 3 for an unknown

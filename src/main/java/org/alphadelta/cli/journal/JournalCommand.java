@@ -9,7 +9,6 @@ import picocli.CommandLine.Command;
     subcommands = {
       JournalStreams.class,
       JournalShow.class,
-      JournalEvent.class,
       JournalExplain.class,
       JournalServe.class,
       JournalDiff.class,
@@ -21,7 +20,7 @@ import picocli.CommandLine.Command;
       JournalRepairCommands.Retire.class
     },
     description =
-        "Inspect, verify and repair a node's journal (the hash-linked log of its "
+        "Read and verify a node's journal (the hash-linked log of its "
             + "decisions and observations).",
     footer = {
       "  adn journal show --home node1 --since 2026-01-31T03:00Z",

@@ -44,6 +44,7 @@ final class JournalRepairCommands {
 
   @Command(
       name = "anchor",
+      hidden = true,
       description =
           "Show or reset the journal's anchor. The anchor is a file in signing/ with the "
               + "hash of the newest record of each event stream. The node uses it to detect "
@@ -101,6 +102,7 @@ final class JournalRepairCommands {
 
   @Command(
       name = "retire",
+      hidden = true,
       description =
           "Move a damaged journal to the quarantine directory. At its next start, the node "
               + "creates a new journal that refers to the last readable records of the old "

@@ -30,6 +30,7 @@ import picocli.CommandLine.Option;
  */
 @Command(
     name = "replay",
+    hidden = true,
     description =
         "Replay the journal to rebuild the state that the node's event-sourced actors had "
             + "at a given event or time. You can compare the result with the state hashes that "

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -27,6 +28,7 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.ValidatorNames;
 import org.alphadelta.core.condition.Severity;
+import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.inspect.explain.IncidentStory;
 import org.alphadelta.journal.inspect.read.EventFilter;
@@ -42,16 +44,19 @@ import org.alphadelta.operator.forensics.Journal;
 import org.alphadelta.operator.forensics.JournalSource;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** {@code adn journal show}: lists, filters and follows events, one per line, oldest first. */
 @Command(
     name = "show",
     description =
-        "List the journal's events, oldest first. Options filter them, select the newest, or follow new ones. "
+        "List the journal's events, oldest first, or show one in full. Options filter them, select the newest, or follow new ones. "
             + "Several journals are merged into one timeline.",
     footer = {
       "  adn journal show governor --home node1",
+      "  adn journal show governor 7 --home node1",
       "  adn journal show --home node1 --since 2026-01-31T03:00Z --until 2026-01-31T03:30Z",
       "  adn journal show --home node1 --grep started -n 3",
       "  adn journal show --home node1 --file node1.jsonl --severity warning",
@@ -68,6 +73,9 @@ final class JournalShow extends AdnCommand {
   private static final long LATE_MILLIS = 10_000;
 
   private static final int MAX_ORIGINS_WIDTH = 24;
+
+  private static final Set<String> OPTIONS_OF_ONE_EVENT =
+      Set.of("--home", "--node", "--file", "--output");
 
   @Mixin private final JournalSources sources = new JournalSources();
   @Mixin private final EventFilterOptions options = new EventFilterOptions();
@@ -96,6 +104,8 @@ final class JournalShow extends AdnCommand {
       description = "Keep printing new events until interrupted, even across restarts of the node.")
   private boolean follow;
 
+  @Spec private CommandSpec spec = CommandSpec.create();
+
   private final List<FollowedJournal> journals = new ArrayList<>();
 
   /** The newest matches, which wait until the existing events have been read. */
@@ -123,6 +133,14 @@ final class JournalShow extends AdnCommand {
   @Override
   protected int run() {
     List<JournalSource> given = sources.list(context());
+    Optional<EventId> event = options.findEventId();
+    if (event.isPresent()
+        && (given.size() > 1
+            || !spec.commandLine().getParseResult().matchedOptions().stream()
+                .allMatch(option -> OPTIONS_OF_ONE_EVENT.contains(option.longestName())))) {
+      throw OperatorError.usage(
+          "One event is read from one journal, without filters. Give only one of --home, --node and --file.");
+    }
     if (follow && sources.hasOnlyFiles()) {
       throw OperatorError.usage("-f cannot follow an export file. Use --home or --node.");
     }
@@ -138,6 +156,25 @@ final class JournalShow extends AdnCommand {
     if (!tryOpenJournals()) {
       return journals.stream().mapToInt(FollowedJournal::reportProblems).max().orElseThrow();
     }
+    return event.isPresent() ? showInFull(journals.getFirst(), event.get()) : listEvents();
+  }
+
+  private int showInFull(FollowedJournal journal, EventId id) {
+    FullEvent event;
+    int exitCode;
+    try {
+      event =
+          FullEvent.read(
+              journal.journalWithContinuityCheck(progress()), id, journal.networkAwareCodecs());
+      print(event.lines(), event.json());
+    } finally {
+      progress().erase();
+      exitCode = journal.reportProblems(); // damage may explain a missing event
+    }
+    return event.isLinked() ? exitCode : ExitCode.NO;
+  }
+
+  private int listEvents() {
     EventFilter filter;
     MergedTimeline merged;
     boolean goesOn;

@@ -22,6 +22,7 @@ import picocli.CommandLine.Command;
 /** {@code adn journal streams}: lists the streams with their sizes and newest record hashes. */
 @Command(
     name = "streams",
+    hidden = true,
     description =
         "List the journal's streams, with their size, time range and types of events. A stream is the sequence of events about one subject.",
     footer = {

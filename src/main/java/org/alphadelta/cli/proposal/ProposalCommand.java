@@ -35,7 +35,6 @@ public final class ProposalCommand extends CommandGroup {
                 ProposalPublish.class,
                 ProposalList.class,
                 ProposalShow.class,
-                ProposalTally.class,
                 ProposalSubmit.class,
                 ProposalVote.class,
                 ProposalWithdraw.class));

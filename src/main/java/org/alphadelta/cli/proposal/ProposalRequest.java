@@ -197,7 +197,7 @@ public abstract class ProposalRequest extends GovernanceCommand {
     } while (deadline.awaitNextPoll());
     throw deadline.timeoutError(
         "a block with the vote",
-        "It is recorded, and may still be counted. Check with 'adn proposal tally "
+        "It is recorded, and may still be counted. Check with 'adn proposal show --votes "
             + proposal.brief()
             + "'.");
   }

@@ -54,11 +54,13 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "show",
     description = {
-      "Show a proposal of any kind, or check a draft.",
+      "Show a proposal of any kind and its votes, or check a draft.",
       "An upgrade is compared with the chains that it would replace. A validator change is shown with its votes and the committee that it would leave. A draft that breaks a rule of the chain exits with 3."
     },
     footer = {
       "  adn proposal show 5f0c93ab --home node1",
+      "  adn proposal show 5f0c93ab --votes --home node1",
+      "  adn proposal show 5f0c93ab --watch --home node1",
       "  adn proposal show 5f0c93ab --node http://127.0.0.1:4180 --pins pins.json --out proposed",
       "  adn proposal show draft --home node1"
     })
@@ -67,6 +69,17 @@ final class ProposalShow extends AdnCommand {
       paramLabel = "ID|DIR",
       description = "Proposal id or its first digits, or a draft from 'adn upgrade propose --out'.")
   private Path subject = Path.of("");
+
+  @Option(
+      names = "--votes",
+      description =
+          "In place of an upgrade's terms, show the count, the rules of approval, how many faults each chain would tolerate, and each validator's vote.")
+  private boolean showsVotes;
+
+  @Option(
+      names = "--watch",
+      description = "Show an upgrade's votes whenever the count changes, until it is decided.")
+  private boolean watches;
 
   @Option(
       names = "--params",
@@ -118,7 +131,12 @@ final class ProposalShow extends AdnCommand {
         verifies
             || Stream.of("--pins", "--min-height", "--gateway", "--out")
                 .anyMatch(given::hasMatchedOption);
-    if (typed.isEmpty() || source.isPresent()) {
+    boolean isDraft = typed.isEmpty() || source.isPresent();
+    if ((showsVotes || watches) && (isDraft || proves)) {
+      throw OperatorError.usage(
+          "--votes and --watch take a proposal's id and a node, and verify nothing. Leave out the other options.");
+    }
+    if (isDraft) {
       if (proves) {
         throw OperatorError.usage(
             "Only a proposal on the chain can be verified. Give its id and a node.");
@@ -127,19 +145,35 @@ final class ProposalShow extends AdnCommand {
     } else if (proves) {
       verifyUpgrade(typed.get());
     } else {
-      ProposalLookup proposals = new ProposalLookup(node.publicClient(context()));
-      Hash id = proposals.resolveId(typed.get());
-      proposals
-          .changeLookup()
-          .find(id)
-          .ifPresentOrElse(
-              change ->
-                  print(
-                      ValidatorText.formatDetail(change, proposals.fetchForecast(change.height())),
-                      change),
-              () -> showUpgrade(proposals, id));
+      showProposal(typed.get());
     }
     return ExitCode.DONE;
+  }
+
+  private void showProposal(HashPrefix typed)
+      throws IOException, ConfigException, InterruptedException {
+    ProposalLookup proposals = new ProposalLookup(node.publicClient(context()));
+    Hash id = proposals.resolveId(typed);
+    VoteCount count = new VoteCount(proposals, this::validatorNames, this::print);
+    if (watches) {
+      count.watch(id);
+      return;
+    }
+    Optional<TallyJson> tally =
+        showsVotes ? proposals.findSubresource(id, "/tally", TallyJson.class) : Optional.empty();
+    if (tally.isPresent()) {
+      count.print(tally.get());
+      return;
+    }
+    proposals
+        .changeLookup()
+        .find(id)
+        .ifPresentOrElse(
+            change ->
+                print(
+                    ValidatorText.formatDetail(change, proposals.fetchForecast(change.height())),
+                    change),
+            () -> showUpgrade(proposals, id));
   }
 
   /** An id is never read as a file, so that no file can stand in for a proposal on the chain. */
@@ -189,6 +223,8 @@ final class ProposalShow extends AdnCommand {
             proposal,
             proposal.terms().successor(),
             tally.map(now -> proposals.fetchForecast(now.height())).orElse(HeightForecast.NONE)));
+    tally.ifPresent(
+        now -> lines.add("Yes votes: " + ProposalText.formatNeeded(now) + " (see --votes)"));
     printReview(review, lines, json);
   }
 

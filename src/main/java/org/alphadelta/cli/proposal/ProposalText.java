@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.alphadelta.cli.Table;
 import org.alphadelta.core.HeightForecast;
 import org.alphadelta.core.Quantities;
@@ -134,7 +135,10 @@ public final class ProposalText {
       table.row(
           names.format(cast.voter()), role, cast.ballot(), "at height " + cast.height() + ready);
     }
-    return json.votes().isEmpty() ? List.of("no votes at height " + json.height()) : table.lines();
+    return json.votes().isEmpty()
+        ? List.of("no votes at height " + json.height())
+        : Stream.concat(Stream.of("votes:"), table.lines().stream().map(line -> "  " + line))
+            .toList();
   }
 
   static List<String> formatTally(TallyJson t, List<RivalJson> rivals, HeightForecast now) {
@@ -147,7 +151,7 @@ public final class ProposalText {
     lines.add(formatVoteCounts("governors", t.governors()));
     lines.add(formatVoteCounts("public", t.publics()));
     lines.add(
-        format("needed %s, missing %s, %s", t.needed(), t.missing(), describeWhetherCanPass(t))
+        formatNeeded(t)
             + (rivals.stream().anyMatch(RivalJson::wouldWin) ? ", but a rival would win" : ""));
     lines.addAll(formatRivals(rivals));
     for (RuleJson rule : t.rules()) {
@@ -168,6 +172,10 @@ public final class ProposalText {
         .ifPresent(why -> lines.add("warning: " + why));
     t.stayers().forEach(validator -> lines.add(formatRemaining(validator)));
     return lines;
+  }
+
+  static String formatNeeded(TallyJson t) {
+    return format("needed %s, missing %s, %s", t.needed(), t.missing(), describeWhetherCanPass(t));
   }
 
   private static String describeWhetherCanPass(TallyJson tally) {

@@ -14,6 +14,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.alphadelta.cli.AdnCommand;
+import org.alphadelta.cli.CommandList;
 import org.alphadelta.core.ExitCode;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.ArgSpec;
@@ -82,7 +83,7 @@ final class CompletionCommand extends AdnCommand {
   }
 
   private static void addCompletions(CommandSpec command, Map<String, List<String>> table) {
-    List<String> words = new ArrayList<>(command.subcommands().keySet());
+    List<String> words = new ArrayList<>(CommandList.visibleNames(command));
     table.put(command.qualifiedName(), words);
     command.positionalParameters().forEach(parameter -> words.addAll(listCandidates(parameter)));
     for (OptionSpec option : command.options()) {

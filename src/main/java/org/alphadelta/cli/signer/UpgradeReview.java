@@ -66,7 +66,7 @@ final class UpgradeReview {
         .map(
             other ->
                 lenientFormat(
-                    "warning: you have also approved proposal %s, for height %s. If that is still open, it may win instead. Run 'adn proposal tally %s' on a node that you trust.",
+                    "warning: you have also approved proposal %s, for height %s. If that is still open, it may win instead. Run 'adn proposal show %s --votes' on a node that you trust.",
                     other.proposal().brief(),
                     other.terms().activationHeight(),
                     upgrade.proposal().brief()))

@@ -361,7 +361,7 @@ public enum ConditionCode implements Labeled {
       0,
       "open-proposal.md",
       "A Yes voter computed a genesis that differs from the one in an open proposal.",
-      "Run 'adn proposal tally ID', and compare versions with the validators that differ."),
+      "Run 'adn proposal show ID --votes', and compare versions with the validators that differ."),
   APPROVAL_NEEDED(
       WARNING,
       0,
@@ -446,7 +446,7 @@ public enum ConditionCode implements Labeled {
       0,
       "open-proposal.md",
       "A proposal is open, and needs no vote from this node.",
-      "Follow it with 'adn proposal tally ID'."),
+      "Follow it with 'adn proposal show ID --votes'."),
   NODE_PAUSED(
       WARNING,
       0,

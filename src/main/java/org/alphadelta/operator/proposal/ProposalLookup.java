@@ -172,7 +172,7 @@ public record ProposalLookup(NodeHttpClient node) {
     if (changeLookup().find(id).isPresent()) {
       return OperatorError.no(
           lenientFormat(
-              "Proposal %s is a validator change, and this command is for upgrades. Use 'adn proposal show'.",
+              "Proposal %s is a validator change, and this is only for upgrades. Use 'adn proposal show' with the id alone.",
               id.brief()));
     }
     return findUpgradeCertificate(id)

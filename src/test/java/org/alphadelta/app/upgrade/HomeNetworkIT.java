@@ -63,7 +63,7 @@ class HomeNetworkIT {
 
     for (LiveMember member : network.members()) {
       network.stop(List.of(member));
-      ProposedUpgrade.adn("config", "validate", "--home", member.home());
+      terminal().withBuildFor(NetworkId.MAINNET).adn("start --check --home %s", member.home());
     }
     assertThat(
             type("start --archive --check --home %s", early.home().resolve("archive")).exitCode())
@@ -129,7 +129,7 @@ class HomeNetworkIT {
 
     assertThat(awaitExit(network, node)).isEqualTo(ExitCode.USAGE);
     assertThat(HomeTree.of(node.home())).isEqualTo(before);
-    assertThat(type("config validate --home %s", node.home()).exitCode()).isEqualTo(ExitCode.USAGE);
+    assertThat(type("start --check --home %s", node.home()).exitCode()).isEqualTo(ExitCode.USAGE);
   }
 
   @Test

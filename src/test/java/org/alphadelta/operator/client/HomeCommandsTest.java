@@ -55,7 +55,7 @@ class HomeCommandsTest {
       assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(home.resolve(secret))))
           .isEqualTo("rw-------");
     }
-    Cli.Outcome shown = cli.run("config", "show", "--home", home, "--origin");
+    Cli.Outcome shown = cli.run("config", "--home", home, "--origin");
     assertThat(shown.out())
         .contains("adn.network = \"testnet\"")
         .containsPattern("adn.rest.port = \"7001\"  # .*adn.conf:\\d+")
@@ -148,18 +148,18 @@ class HomeCommandsTest {
 
     cli.type("init --home %s --network testnet --pins %s", directory.resolve("third"), pins)
         .exitsWith(0);
-    assertThat(cli.type("config validate --home %s", directory.resolve("third")).out())
-        .contains("testnet g0, 1 pinned governors");
+    assertThat(cli.type("start --check --home %s", directory.resolve("third")).out())
+        .contains("1 governor of testnet g0");
   }
 
   @Test
-  void validateReportsAllErrorsAtOnce() throws Exception {
+  void aCheckReportsAllErrorsAtOnce() throws Exception {
     Path home = home();
     Files.writeString(
         home.resolve("config/adn.conf"),
         "adn.network = testnet\nadn.rest.prot = 1\nadn.p2p.port = x\n");
 
-    Cli.Outcome outcome = cli.run("config", "validate", "--home", home).exitsWith(2);
+    Cli.Outcome outcome = cli.run("start", "--check", "--home", home).exitsWith(2);
     assertThat(outcome.errLines())
         .hasSize(2)
         .anyMatch(l -> l.startsWith("adn: adn.rest.prot") && l.endsWith("adn.conf:2)"))
@@ -170,9 +170,7 @@ class HomeCommandsTest {
   void anInvalidEnvironmentVariableIsAUsageError() throws Exception {
     Path home = home();
 
-    cli.with("ADN_REST_PORT", "x")
-        .run("config", "show", "--home", home)
-        .isRefused(2, "ADN_REST_PORT");
+    cli.with("ADN_REST_PORT", "x").run("config", "--home", home).isRefused(2, "ADN_REST_PORT");
   }
 
   @Test
@@ -211,7 +209,7 @@ class HomeCommandsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"config show", "config validate", "keys list", "status"})
+  @ValueSource(strings = {"config", "start --check", "keys list", "status"})
   void aDirectoryThatIsNotAHomeIsAUsageError(String command) {
     cli.type(command + " --home %s", directory).isRefused(2, "config/adn.conf");
   }

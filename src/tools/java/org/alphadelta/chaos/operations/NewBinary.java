@@ -112,7 +112,9 @@ public record NewBinary(Operator operator, Arguments given, Optional<String> rel
     }
     if (release.isPresent()) {
       install(machine.name());
-      terminal(machine).adn("config validate --home %s", machine.path());
+      // Another release may be 0.4.0, which has no 'start --check'.
+      String check = release.get().equals(Release.THIS) ? "start --check" : "config show";
+      terminal(machine).adn(check + " --home %s", machine.path());
       stop(machine);
     } else {
       stop(machine);

@@ -59,7 +59,7 @@ public record RehearsalReport(
   static List<String> describeNotRehearsed(RealUpgrade real, RehearsalPlan plan, long receipts) {
     List<String> lines = new ArrayList<>();
     lines.add(
-        "The vote. So far %s of %s voted Yes, and the rules of approval are %s. See 'adn proposal tally'."
+        "The vote. So far %s of %s voted Yes, and the rules of approval are %s. See 'adn proposal show --votes'."
             .formatted(
                 real.approval().yes().size(),
                 real.voters(),

@@ -142,7 +142,7 @@ final class UpgradeStatusCommand extends AdnCommand {
       throw OperatorError.no(
           "Proposal "
               + proposal.brief()
-              + " has ended without an upgrade. 'adn proposal tally "
+              + " has ended without an upgrade. 'adn proposal show --votes "
               + proposal.brief()
               + "' says why.");
     }

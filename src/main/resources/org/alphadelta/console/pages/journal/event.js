@@ -129,7 +129,7 @@ function items(list) {
       ${list.slice(0, MAX_LIST_ITEMS).map((item) => html`<li>${value(item)}</li>`)}
     </ol>
     ${rest > 0
-      ? html`<p class="muted"><code>adn journal event</code> prints
+      ? html`<p class="muted"><code>adn journal show STREAM SEQUENCE</code> prints
           ${format.number(rest)} more.</p>`
       : nothing}
   </details>`;
