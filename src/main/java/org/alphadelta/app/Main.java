@@ -26,7 +26,9 @@ public final class Main {
 
   public static void main(String[] decoded) {
     String[] args = ProcessText.repairArguments(decoded);
-    boolean isNode = args.length > 0 && args[0].equals("start");
+    // A check prints its errors like any other command, and not as log lines.
+    boolean isNode =
+        args.length > 0 && args[0].equals("start") && !List.of(args).contains("--check");
     if (isNode) {
       CapturedOutput.captureJdkLogging();
       Dial.disableNameCache();

@@ -6,10 +6,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.alphadelta.cli.AdnCommand;
+import org.alphadelta.cli.JsonShape;
 import org.alphadelta.cli.MinHeightOption;
 import org.alphadelta.cli.NodeOption;
 import org.alphadelta.cli.OutputFormat;
@@ -20,9 +23,13 @@ import org.alphadelta.core.HeightForecast;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.node.api.json.ChainApi.ChainIdJson;
+import org.alphadelta.node.api.json.GenesisApi.UpgradeCertificateJson;
 import org.alphadelta.node.api.json.GovernanceApi.ProposalJson;
 import org.alphadelta.node.api.json.GovernanceApi.TallyJson;
 import org.alphadelta.node.api.json.GovernanceApi.TermsJson;
+import org.alphadelta.node.api.json.GovernanceApi.VoteJson;
+import org.alphadelta.node.api.json.GovernanceApi.VotesJson;
+import org.alphadelta.node.api.json.Json;
 import org.alphadelta.node.config.ConfigException;
 import org.alphadelta.node.config.PinFile;
 import org.alphadelta.node.ipfs.Gateways;
@@ -31,6 +38,7 @@ import org.alphadelta.operator.access.HomeFiles;
 import org.alphadelta.operator.access.InputFile;
 import org.alphadelta.operator.client.LightClient;
 import org.alphadelta.operator.client.RemoteGenesis;
+import org.alphadelta.operator.client.Watch;
 import org.alphadelta.operator.founding.GenesisFolder;
 import org.alphadelta.operator.proposal.AccountCounts;
 import org.alphadelta.operator.proposal.ProposalLookup;
@@ -154,15 +162,14 @@ final class ProposalShow extends AdnCommand {
       throws IOException, ConfigException, InterruptedException {
     ProposalLookup proposals = new ProposalLookup(node.publicClient(context()));
     Hash id = proposals.resolveId(typed);
-    VoteCount count = new VoteCount(proposals, this::validatorNames, this::print);
     if (watches) {
-      count.watch(id);
+      watchVotes(proposals, id);
       return;
     }
     Optional<TallyJson> tally =
         showsVotes ? proposals.findSubresource(id, "/tally", TallyJson.class) : Optional.empty();
     if (tally.isPresent()) {
-      count.print(tally.get());
+      printVotes(proposals, tally.get());
       return;
     }
     proposals
@@ -174,6 +181,67 @@ final class ProposalShow extends AdnCommand {
                     ValidatorText.formatDetail(change, proposals.fetchForecast(change.height())),
                     change),
             () -> showUpgrade(proposals, id));
+  }
+
+  /** The key that the JSON has beside those of a tally. */
+  private record Votes(Optional<List<VoteJson>> votes) {}
+
+  private void printVotes(ProposalLookup proposals, TallyJson tally) {
+    Optional<VotesJson> votes =
+        proposals.findSubresource(tally.proposalId(), "/votes", VotesJson.class);
+    List<String> lines =
+        new ArrayList<>(
+            ProposalText.formatTally(
+                tally, proposals.fetchRivals(tally), proposals.fetchForecast(tally.height())));
+    votes.ifPresent(all -> lines.addAll(ProposalText.formatVotes(all, validatorNames())));
+    print(
+        lines,
+        JsonShape.mergeWithNullDefaults(
+            TallyJson.class, tally, new Votes(votes.map(VotesJson::votes))));
+  }
+
+  /** Prints the count whenever it changes, until the proposal is decided. */
+  private void watchVotes(ProposalLookup proposals, Hash proposal)
+      throws IOException, InterruptedException {
+    AtomicBoolean isStored = new AtomicBoolean();
+    Watch.pollAndPrintChanges(
+        tally -> tally.filter(json -> json.status() == ProposalStatus.OPEN).isEmpty(),
+        () -> proposals.findSubresource(proposal, "/tally", TallyJson.class),
+        tally -> tally.map(ProposalShow::watchedFields).orElse(List.of()),
+        tally -> {
+          tally.ifPresent(json -> printVotes(proposals, json));
+          isStored.set(tally.isPresent());
+        });
+    if (!isStored.get()) {
+      UpgradeCertificateJson done =
+          proposals
+              .findUpgradeCertificate(proposal)
+              .orElseThrow(() -> proposals.missingProposalError(proposal));
+      print(
+          List.of(ProposalLookup.describeActivation(done)),
+          JsonShape.mergeWithNullDefaults(
+              TallyJson.class,
+              Map.of(
+                  "proposal_id",
+                  proposal,
+                  "status",
+                  ProposalStatus.APPROVED,
+                  "activation_height",
+                  done.activationHeight()),
+              new Votes(Optional.empty())));
+    }
+  }
+
+  /** Returns the parts of a tally that do not change with every block. */
+  private static List<Object> watchedFields(TallyJson tally) {
+    return List.of(
+        tally.status(),
+        tally.governors(),
+        tally.publics(),
+        tally.committed(),
+        tally.divergent(),
+        Json.mapList(
+            tally.rivals().orElse(List.of()), one -> List.of(one.proposalId(), one.wouldWin())));
   }
 
   /** An id is never read as a file, so that no file can stand in for a proposal on the chain. */

@@ -209,9 +209,14 @@ class HomeCommandsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"config", "start --check", "keys list", "status"})
+  @ValueSource(strings = {"config", "keys list", "status"})
   void aDirectoryThatIsNotAHomeIsAUsageError(String command) {
     cli.type(command + " --home %s", directory).isRefused(2, "config/adn.conf");
+  }
+
+  @Test
+  void aCheckTakesAMissingHomeForAnAbsentVolumeAsTheStartDoes() {
+    cli.type("start --check --home %s", directory).isRefused(13, "config/adn.conf");
   }
 
   @Test
