@@ -34,7 +34,7 @@ SIDES = ("old", "new")
 BUILD = os.environ.get("ADN_BUILD", "network-upgrades")
 
 USAGE_ERROR = 2  # an exit code of adn
-TARGET_MISSED = 3  # the exit code of a measurement that .ci/full only reports
+TARGET_MISSED = 3  # the exit code of a measurement that has missed a target
 RUN_TIMEOUT_SECONDS = 1800
 MAX_OTHERS_BUSY = 0.1  # the share of the CPU that other processes may use before a run is flagged
 
