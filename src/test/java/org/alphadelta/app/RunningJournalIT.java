@@ -156,7 +156,7 @@ class RunningJournalIT {
             "streams",
             "show",
             "show --proposal " + proposal,
-            "event node 1",
+            "show node 1",
             "explain proposal " + proposal,
             "explain join",
             "export",

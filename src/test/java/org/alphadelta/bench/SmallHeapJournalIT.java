@@ -104,7 +104,7 @@ class SmallHeapJournalIT {
           List.of(
               "streams --home home",
               "show --grep rejected --home home",
-              "event governor 777 --home home",
+              "show governor 777 --home home",
               "explain proposal --home home",
               "replay --home home",
               "export --home home",

@@ -75,8 +75,8 @@ class JournalViewsTest {
 
     assertThat(run(show)).hasLineCount(1).startsWith(time + "  " + id);
     assertThat(query(show, "occurred")).containsExactly(time);
-    assertThat(run("event " + id)).contains("\n" + time);
-    assertThat(Json.parse(run("event -o json " + id)).path("occurred").asText()).isEqualTo(time);
+    assertThat(run("show " + id)).contains("\n" + time);
+    assertThat(Json.parse(run("show -o json " + id)).path("occurred").asText()).isEqualTo(time);
     assertThat(run("explain").lines().filter(line -> line.contains("[" + id)))
         .singleElement()
         .asString()
