@@ -55,8 +55,7 @@ final class Reference {
 
   private Reference() {
     PrintWriter out = new PrintWriter(output, true);
-    PrintWriter err = new PrintWriter(System.err, true);
-    Shell shell = new Shell(out, err, Map.of(), Optional.empty(), new SecureRandom());
+    Shell shell = new Shell(out, out, Map.of(), Optional.empty(), new SecureRandom());
     adn = ToolboxMain.commands(Main.context(shell));
   }
 
