@@ -33,6 +33,7 @@ import org.alphadelta.core.ExitCode;
 import org.alphadelta.harness.Directories;
 import org.alphadelta.harness.OperatorCommands;
 import org.alphadelta.harness.SignerSetup;
+import org.alphadelta.storage.disk.FileDisk;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -239,8 +240,11 @@ class LostResourcesIT {
   private void withoutDescriptors(ShippedUnit unit) throws Exception {
     run("prlimit", "--pid", "" + unit.pid(), "--nofile=3:");
     awaitExit(unit, ExitCode.NOT_READY);
-    // This sets the hard limit too, because the JVM raises the soft one to it.
-    awaitRefusedStart(unit, "prlimit", "--nofile=80");
+    // This sets the hard limit too, because the JVM raises the soft one to it. It keeps each jar
+    // open.
+    Path libraries = Path.of(System.getProperty("adn.jar")).resolveSibling("lib");
+    int jars = new FileDisk().list(libraries, name -> name.endsWith(".jar")).size();
+    awaitRefusedStart(unit, "prlimit", "--nofile=" + (jars + 8));
     awaitSigning();
   }
 
