@@ -117,7 +117,9 @@ final class HeapSizing {
       System.gc();
     }
 
-    /** Leaves a twentieth of the old generation free. The JVM refuses a minimum above the maximum. */
+    /**
+     * Leaves a twentieth of the old generation free. The JVM refuses a minimum above the maximum.
+     */
     @Override
     public void collectAndShrink() {
       var jvm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
