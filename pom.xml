@@ -90,7 +90,7 @@
     <guava.version>33.8.0-jre</guava.version>
     <errorprone-annotations.version>2.54.0</errorprone-annotations.version>
     <pcollections.version>5.0.0</pcollections.version>
-    <commonmark.version>0.29.0</commonmark.version>
+    <commonmark.version>0.33.0</commonmark.version>
     <lit-html.version>3.3.2</lit-html.version>
 
     <junit.version>6.1.3</junit.version>
