@@ -6,7 +6,7 @@
 
   <groupId>org.alphadelta</groupId>
   <artifactId>adn</artifactId>
-  <version>0.4.0</version>
+  <version>0.5.0</version>
   <packaging>jar</packaging>
   <name>adn</name>
   <description>Validator node for the Alpha and Delta chains.</description>

@@ -9,4 +9,4 @@ resources:
 images:
   # Add newName with the place in your registry to which you have copied the image.
   - name: adn
-    newTag: 0.4.0
+    newTag: 0.5.0

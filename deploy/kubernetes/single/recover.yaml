@@ -21,7 +21,7 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       containers:
         - name: adn
-          image: adn:0.4.0
+          image: adn:0.5.0
           args: [signer, recover, --home, /var/lib/adn, --node, "http://peer.example:4180", --yes]
           securityContext:
             allowPrivilegeEscalation: false

@@ -61,7 +61,7 @@ public record CliContext(
     return build.kind().canRun(network);
   }
 
-  /** Returns the version of adn, such as {@code 0.4.0}. */
+  /** Returns the version of adn, such as {@code 0.5.0}. */
   public String version() {
     return build.version();
   }
