@@ -70,7 +70,7 @@ if_changed() {
   ) 9>"target/.$(basename "$1").lock"
 }
 
-build_tests() { if_changed target/dev/tests-built 'pom.xml conf src' maven -q -DskipTests package; }
+build_tests() { if_changed target/dev/tests-built 'pom.xml conf docs src' maven -q -DskipTests package; }
 
 build_packages() {
   if_changed target/packages/SHA256SUMS '. :!.ci :!src/test :!src/upgrade-test' maven -q -Ppackages cyclonedx:makeBom exec:exec

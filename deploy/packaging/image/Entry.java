@@ -117,13 +117,12 @@ final class Entry {
 
   /** Returns the options of {@code conf/jvm.options} for kinds of process such as "all|node". */
   private static List<String> options(String kinds) throws IOException {
+    String table = Files.readString(INSTALLATION.resolve("conf/jvm.options"));
     String when = "always|java24|java25|image";
     if (!variable("ADN_JAVA_OPTS").matches("(?s).*-XX:\\+Use\\w+GC\\b.*")) {
       when += "|default-gc";
     }
-    if (!variable("ADN_JAVA_OPTS")
-        .matches(
-            "(?s).*(-Xm[sn]|-Xmx[12]?\\d?\\dm|NewSize|HeapFreeRatio|ExplicitGC|Use\\w+GC\\b).*")) {
+    if (isHeapElastic(table)) {
       when += "|elastic";
     }
     if (textOf(Path.of("/sys/kernel/mm/transparent_hugepage/enabled")).contains("[madvise]")) {
@@ -131,12 +130,24 @@ final class Entry {
     }
     Matcher line =
         Pattern.compile("(?m)^([a-z,-]*,)?(" + kinds + ")(,\\S*)? +(" + when + ") +(?<options>.*)")
-            .matcher(Files.readString(INSTALLATION.resolve("conf/jvm.options")));
+            .matcher(table);
     List<String> options = new ArrayList<>();
     while (line.find()) {
       add(options, line.group("options"));
     }
     return options;
+  }
+
+  private static boolean isHeapElastic(String table) {
+    Matcher rule = Pattern.compile("(?m)^not-elastic +(.*)").matcher(table);
+    while (rule.find()) {
+      for (String word : variable("ADN_JAVA_OPTS").split("\\s+")) {
+        if (word.matches(rule.group(1))) {
+          return false;
+        }
+      }
+    }
+    return true;
   }
 
   private String option(String name, String otherwise) {

@@ -89,7 +89,14 @@ class LauncherIT {
   @CsvSource({
     "-Dnone, 6",
     "-Xmx1g, 6",
+    "-Xmx300m, 6",
+    "-Xmx1048576k, 6",
     "-Xmx146m, 80",
+    "-Xmx146M, 80",
+    "-Xmx150000k, 80",
+    "-Xmx200000000, 80",
+    "-XX:MaxHeapSize=146m, 80",
+    "-XX:MinHeapSize=512m, 80",
     "-Xmn200m, 200",
     "-XX:MaxHeapFreeRatio=70, 80",
     "-XX:+DisableExplicitGC, 80"
@@ -101,6 +108,22 @@ class LauncherIT {
     assertThat(start(installed(), log, show, "--help").waitFor()).isZero();
 
     assertThat(log).content().containsPattern(" NewSize += " + (mib << 20) + " ");
+  }
+
+  /** The jar carries the pages that the console serves. */
+  @Test
+  void aCheckoutIsBuiltAgainAfterAPageHasChanged() throws Exception {
+    String script =
+        """
+        mkdir -p bin docs target/$ADN_BUILD && cp "$0" adn && touch -t 200001010000 target/$ADN_BUILD/adn.jar
+        printf '#!/bin/sh\\ntouch built; exit 1' >bin/mvn && chmod +x bin/mvn && PATH=$PWD/bin:$PATH sh adn version
+        """;
+    Path launcher = Path.of(System.getProperty("adn.basedir", "."), "adn").toAbsolutePath();
+    ProcessBuilder version = new ProcessBuilder("sh", "-c", script, launcher.toString());
+
+    start(version.directory(directory.toFile()), directory.resolve("log"), "").waitFor();
+
+    assertThat(directory.resolve("built")).exists();
   }
 
   /** The shell makes the memo's bytes, so that they do not depend on this JVM's locale. */
