@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.UnsafeState;
@@ -22,6 +23,10 @@ import org.alphadelta.storage.disk.FreeSpaceCheck;
 
 /** Translates exceptions into the message and the exit code that an operator gets. */
 public final class OperatorErrors {
+  /** The system's messages for a path that cannot name a file. */
+  private static final Pattern BAD_PATH =
+      Pattern.compile("File name too long|Too many levels of symbolic links|(Is|Not) a directory");
+
   private OperatorErrors() {}
 
   /** Returns the message and exit code for an exception. An unknown exception gets exit code 1. */
@@ -92,7 +97,9 @@ public final class OperatorErrors {
         return OperatorError.usage(parent + " is a file, not a directory. Check the path.");
       }
     }
-    return new OperatorError(
-        ExitCode.FAILURE, "Cannot access " + failure.getFile() + ": " + failure.getReason());
+    String line = "Cannot access " + failure.getFile() + ": " + failure.getReason();
+    return BAD_PATH.matcher(String.valueOf(failure.getReason())).lookingAt()
+        ? OperatorError.usage(line + ". Check the path.")
+        : new OperatorError(ExitCode.NOT_READY, line + ". Fix that, and try again.");
   }
 }

@@ -215,6 +215,14 @@ class HomeCommandsTest {
   }
 
   @Test
+  void aPathThatCannotNameAFileIsAUsageError() throws IOException {
+    Path loop = Files.createSymbolicLink(directory.resolve("loop"), Path.of("loop"));
+    for (Path impossible : List.of(directory.resolve("a".repeat(300)), loop.resolve("home"))) {
+      cli.type("init --network devnet --home %s", impossible).isRefused(2, "Check the path");
+    }
+  }
+
+  @Test
   void aCheckTakesAMissingHomeForAnAbsentVolumeAsTheStartDoes() {
     cli.type("start --check --home %s", directory).isRefused(13, "config/adn.conf");
   }
