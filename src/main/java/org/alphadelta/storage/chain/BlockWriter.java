@@ -84,10 +84,13 @@ record BlockWriter(BlockReader stored, Retention retention) {
               stored.readNumber(BlockKeys.DROPPED),
               height -> isPrunedOrNoNewerThan(height, oldMillis));
     }
-    return write(batch, records, window);
+    return writeRecords(batch, records, window);
   }
 
-  /** An old block that cannot be read must not stop the new one. Its certificate then stays. */
+  /**
+   * An old block that cannot be read must not stop the new one. A damaged block counts as old
+   * enough, because no later certificate would ever expire otherwise.
+   */
   private boolean isPrunedOrNoNewerThan(long height, long millis) {
     try {
       return height <= stored.readNumber(BlockKeys.PRUNED)
@@ -96,8 +99,10 @@ record BlockWriter(BlockReader stored, Retention retention) {
                   .orThrow()
                   .timeMillis()
               <= millis;
-    } catch (StoreDamage | DiskFailure unreadable) {
-      return false;
+    } catch (StoreDamage damage) {
+      return true;
+    } catch (DiskFailure failure) {
+      return !failure.isRefusedOpening();
     }
   }
 
@@ -114,10 +119,10 @@ record BlockWriter(BlockReader stored, Retention retention) {
             BlockRecords.encodeTransactions(snapshot.block().block()));
     batch.put(BlockKeys.PRUNED, BlockKeys.encodeNumber(header.height() - 1));
     batch.put(BlockKeys.PRUNED_HEADERS, BlockKeys.encodeNumber(header.height() - 1));
-    return write(batch, List.of(record), CertificateWindow.emptyAfter(header.height()));
+    return writeRecords(batch, List.of(record), CertificateWindow.emptyAfter(header.height()));
   }
 
-  private Segments.Tail write(
+  private Segments.Tail writeRecords(
       WriteBatch batch, List<SegmentRecord> records, CertificateWindow window) {
     Segments.Tail tail =
         stored.segments().writeOrDeferSmallBlock(records, retention.segmentBlocks());

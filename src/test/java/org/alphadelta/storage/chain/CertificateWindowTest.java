@@ -5,7 +5,10 @@ import static org.alphadelta.storage.chain.records.SampleStores.SPLIT;
 import static org.alphadelta.storage.chain.records.SampleStores.block;
 import static org.alphadelta.storage.chain.records.SampleStores.grow;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
@@ -13,6 +16,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.alphadelta.TestFiles;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.protocol.governance.Actors;
@@ -27,6 +32,7 @@ import org.alphadelta.protocol.ledger.transaction.SignedTransaction;
 import org.alphadelta.storage.chain.records.BlockKeys;
 import org.alphadelta.storage.chain.records.Retention;
 import org.alphadelta.storage.chain.records.SampleStores;
+import org.alphadelta.storage.disk.StoreDamage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -72,6 +78,32 @@ class CertificateWindowTest {
           .contains(2L);
       grow(store, HEIGHT, 1);
       assertThat(certifiedUpTo(store, 101)).containsExactly(1L, (long) SPLIT, 50L, 100L, 101L);
+    }
+  }
+
+  @Test
+  void aDamagedOldBlockDoesNotKeepLaterCertificatesForEver() throws IOException {
+    try (LevelBlockStore store =
+        LevelBlockStore.open(directory, FEW_STATES.withCertificatesFor(Duration.ofDays(2)))) {
+      grow(store, HEIGHT - 5, 1);
+    }
+    try (LevelBlockStore store = LevelBlockStore.open(directory, FEW_STATES)) {
+      damageHeader(100); // the last height of the first step of expiry
+      assertThatThrownBy(() -> store.header(100)).isInstanceOf(StoreDamage.class);
+      grow(store, HEIGHT, 1);
+      assertThat(store.certifiedBlock(149)).isEmpty();
+    }
+  }
+
+  private void damageHeader(int height) throws IOException {
+    byte[] header = block(height).block().header().canonical().toArray();
+    try (Stream<Path> files = Files.walk(directory)) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        int at = com.google.common.primitives.Bytes.indexOf(Files.readAllBytes(file), header);
+        if (at >= 0) {
+          TestFiles.flipBit(file, at);
+        }
+      }
     }
   }
 
