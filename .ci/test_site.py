@@ -41,9 +41,10 @@ class SiteTest(unittest.TestCase):
         self.assertEqual([each.message.split()[0] for each in logged.records], ["new.md", "adr/0000-new.md"])
 
     def test_the_notices_list_every_library_in_the_source_maps_of_the_theme(self):
-        maps = "".join(path.read_text(encoding="utf-8") for path in Path(get_theme_dir("material")).glob("assets/**/*.map"))
+        maps = "".join(path.read_text(encoding="utf-8") for path in Path(get_theme_dir("material")).glob("assets/*/*.map"))
         bundled = set(re.findall(r"node_modules/([\w-]+)/", maps))
-        self.assertIn("lunr", bundled)
+        self.assertIn("rxjs", bundled)
+        self.assertEqual(list(documents.SITE.glob("assets/javascripts/*/")), [], "no notice covers the libraries of these folders")
         self.assertEqual(bundled - {work["name"] for work in notices.describe_theme("1")["components"]}, set())
 
     def test_a_command_stays_code_inside_its_step(self):

@@ -154,7 +154,8 @@ def on_post_page(output, **_):
 
 def remove_unused_files(site):
     """The sitemap has the date of the build, and 404.html works only at the root of a server."""
-    shutil.rmtree(site / "assets/javascripts/lunr", ignore_errors=True)  # other languages
+    shutil.rmtree(site / "assets/javascripts/lunr", ignore_errors=True)  # theme/assets/search.js replaces lunr and its worker
+    shutil.rmtree(site / "assets/javascripts/workers")
     for path in [*site.glob("sitemap.xml*"), *site.glob("404.html"), *site.glob("assets/**/*.map")]:
         path.unlink()
 
