@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
  * The assertions about one page of the console. {@link ConsoleIT} lists the implementations, and
  * calls these methods in the order in which they are declared. Override those that the page needs.
  *
- * <p>The chains make a block only when a transaction is waiting, so they stand still during a call.
+ * <p>The chains make a block only when a transaction is waiting, so they make none during a call.
  * Their block interval is a day: do not assert a pace or a duration. The {@link ConsoleScene} has
  * the nodes, identifiers and pin file, and {@link ConsoleScene#open} returns a {@link Tab}:
  *

@@ -27,7 +27,7 @@ final class VerifyChecks implements PageChecks {
   private static final Pattern GENESIS = Pattern.compile("/network/genesis\\?");
   private static final Pattern ACCOUNT = Pattern.compile("/credits\\.alpha/mapping/account/");
 
-  /** The chains stand still, so their newest blocks may have any age. */
+  /** The chains are idle, so their newest blocks may have any age. */
   private static final Pattern SIGNED = Pattern.compile("^(ok|old-block)$");
 
   @Override

@@ -325,11 +325,12 @@ public final class DumpedJournal implements RecordSource {
           long omitted =
               Streams.isAudit(stream) ? source.readLastSequence(stream) - MAX_AUDIT_EVENTS : 0;
           if (omitted <= 0) {
-            write(Timeline.of(source, List.of(stream)), out);
+            writeTimeline(Timeline.of(source, List.of(stream)), out);
           } else {
             Path newest = file.resolveSibling(NEWEST_AUDIT + file.getFileName());
             try (OutputStream beside = new BufferedOutputStream(Room.openChecked(newest))) {
-              write(Timeline.forwardFrom(source, Map.of(stream, omitted), Map.of()), beside);
+              writeTimeline(
+                  Timeline.forwardFrom(source, Map.of(stream, omitted), Map.of()), beside);
             }
           }
         }
@@ -339,7 +340,7 @@ public final class DumpedJournal implements RecordSource {
       }
     }
 
-    private static void write(Timeline timeline, OutputStream out) throws IOException {
+    private static void writeTimeline(Timeline timeline, OutputStream out) throws IOException {
       for (var records = timeline.records().iterator(); records.hasNext(); ) {
         out.write(
             (RecordJson.toExportJson(records.next()) + "\n").getBytes(StandardCharsets.UTF_8));

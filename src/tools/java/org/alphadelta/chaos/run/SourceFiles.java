@@ -70,7 +70,7 @@ final class SourceFiles {
     try {
       Path classes = Files.createTempDirectory("adn-classes-");
       try {
-        compile(javac.get(), sources, jars, classes);
+        compileSources(javac.get(), sources, jars, classes);
       } finally {
         // This happens after the shutdown hooks, in which an interrupted run still loads classes.
         try (Stream<Path> files = Files.walk(classes)) {
@@ -83,7 +83,7 @@ final class SourceFiles {
     }
   }
 
-  private static void compile(Path javac, List<Path> sources, List<Path> jars, Path classes)
+  private static void compileSources(Path javac, List<Path> sources, List<Path> jars, Path classes)
       throws IOException {
     String classPath =
         Stream.concat(

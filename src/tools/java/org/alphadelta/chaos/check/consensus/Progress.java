@@ -50,7 +50,7 @@ public final class Progress extends NamedProperty {
     }
   }
 
-  /** Nodes wait for their peers, so the run has stalled only if all unfinished ones stand still. */
+  /** Nodes wait for their peers, so the run has stalled only if all unfinished nodes have. */
   @Override
   public List<Debt> listDebts(RunFacts run) {
     if (run.scenario().hasOperations()
