@@ -101,8 +101,8 @@ record BlockWriter(BlockReader stored, Retention retention) {
               <= millis;
     } catch (StoreDamage damage) {
       return true;
-    } catch (DiskFailure failure) {
-      return !failure.isRefusedOpening();
+    } catch (DiskFailure mayPass) {
+      return false;
     }
   }
 
