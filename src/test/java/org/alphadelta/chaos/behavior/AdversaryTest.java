@@ -7,11 +7,14 @@ import static org.alphadelta.chaos.behavior.FakeHost.vote;
 import static org.alphadelta.protocol.consensus.message.VoteType.PRECOMMIT;
 import static org.alphadelta.protocol.consensus.message.VoteType.PREVOTE;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.MessageKind;
@@ -180,6 +183,44 @@ class AdversaryTest {
     assertThatThrownBy(() -> host.says(vote("v4", PREVOTE, 1)))
         .isInstanceOf(OperatorError.class)
         .hasMessageContainingAll(Broken.class.getName(), "AdversaryTest.java:", "boom");
+  }
+
+  /** Runs a behaviour that does something with each outgoing message. */
+  private record Does(BiConsumer<Message, Context> action) implements Behavior {
+    @Override
+    public void sending(Message message, Context context) {
+      action.accept(message, context);
+    }
+
+    FakeHost start() {
+      return new FakeHost("v4", "byzantine.v4 = { does = does }", Behaviors.NONE.and(() -> this));
+    }
+  }
+
+  private static void sendTo(String peer) {
+    new Does((message, context) -> message.chain().send(peer, vote("v4", PRECOMMIT, 1)))
+        .start()
+        .says(vote("v4", PREVOTE, 1));
+  }
+
+  @Test
+  void refusesToSendToAnUnknownNodeButNotToOneThatIsNotConnected() {
+    sendTo("v4");
+    sendTo("0123abcd");
+    assertThatThrownBy(() -> sendTo("V1"))
+        .isInstanceOf(OperatorError.class)
+        .hasMessageContainingAll("'V1'", "v1, v2, v3, v4");
+  }
+
+  @Test
+  void refusesToChangeAMessageThatHasPassed() {
+    List<Message> kept = new ArrayList<>();
+    new Does((message, context) -> kept.add(message)).start().says(vote("v4", PREVOTE, 1));
+    Message late = kept.getFirst();
+
+    assertThatIllegalStateException().isThrownBy(late::drop);
+    assertThatIllegalStateException().isThrownBy(() -> late.delay(Duration.ofMillis(1)));
+    assertThatIllegalStateException().isThrownBy(() -> late.replace(vote("v4", PRECOMMIT, 1)));
   }
 
   @Test

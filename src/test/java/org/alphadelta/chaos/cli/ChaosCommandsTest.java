@@ -198,6 +198,68 @@ class ChaosCommandsTest {
   }
 
   @Test
+  void aForgottenClassLeadsToItsOptionAndToNoFarFetchedName(@TempDir Path directory)
+      throws IOException {
+    Path file = scenario(directory, "byzantine.v4 = [{ does = usurper }]");
+    for (String command : List.of("run", "show")) {
+      for (Object name : List.of("usurper", file)) {
+        assertThat(terminal.type(command, name).exitsWith(2).err())
+            .contains("--with")
+            .doesNotContain("Did you mean");
+      }
+    }
+  }
+
+  @Test
+  void aRunSaysWhichValuesItHasChosen() {
+    assertThat(terminal.type("run", "partition", "no-such-name").exitsWith(2).err())
+        .contains("sides = [[v1, v2], [v3, v4]]");
+  }
+
+  @Test
+  @Tag("slow")
+  void theDetailsSayWhatArrivedAndWhoDisconnectedTheLiar(@TempDir Path directory)
+      throws IOException {
+    Path source =
+        Files.writeString(
+            directory.resolve("Usurper.java"),
+            """
+            import org.alphadelta.chaos.behavior.*;
+
+            public final class Usurper implements Behavior {
+              private boolean done;
+
+              @Override
+              public void receiving(Message message, Context context) {
+                if (!done && message.block().isPresent()) {
+                  done = true;
+                  var lie = message.chain().forger().proposal(0, message.block().get());
+                  message.chain().send("v1", lie);
+                  message.chain().send("v2", lie);
+                }
+              }
+            }
+            """);
+    Path file =
+        scenario(
+            directory,
+            """
+            byzantine.v4 = [{ does = usurper }]
+            faults = [{ does = drop, kind = proposal, from = v4, to = v2, chance = 1 }]
+            """);
+    Path out = directory.resolve("out");
+
+    assertThat(
+            terminal
+                .type("run", "--on=engine", file, "--with", source, "--out", out, "--details")
+                .exitsWith(0)
+                .out())
+        .contains("2 messages, of which 1 arrived", "v1 disconnected v4 1 time")
+        .contains("not-the-proposer", "from v4")
+        .doesNotContain("v2 disconnected");
+  }
+
+  @Test
   void aNameOfThePreviousReleaseLeadsToItsSuccessor(@TempDir Path directory) throws IOException {
     terminal.type("show", "whole-life").isRefused(2, "'founding-to-mainnet'");
     terminal.type("run", "liar-during-an-upgrade").isRefused(2, "'byzantine-during-an-upgrade'");

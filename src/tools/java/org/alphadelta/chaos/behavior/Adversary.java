@@ -245,6 +245,7 @@ public final class Adversary implements Interceptor {
     } else {
       rule.runBehaviorCode("receiving()", () -> rule.behavior().receiving(message, rule));
     }
+    message.markPassed();
     Transmission after = message.transmission();
     if (message.isDropped()) {
       rule.fired((outgoing ? "withholds " : "ignores ") + Wording.describe(before), before);

@@ -93,6 +93,8 @@ public final class Chain {
   /**
    * Sends an additional message. It follows the message that the behaviour is handling, and no
    * other rule sees it. Nothing happens if the peer is not connected.
+   *
+   * @throws IllegalArgumentException if the run has no node with this name
    */
   public void send(String peer, ConsensusMessage message) {
     context.send(peer, name.pair(), new PeerMessage.ConsensusFrame(name.kind(), message));

@@ -104,6 +104,8 @@ public final class Context {
       Transmission added = new Transmission(self(), peer, pair, message);
       fired("adds " + Wording.describe(added), added);
       adversary.sendAdditional(added);
+    } else {
+      roster().requirePeerName(peer);
     }
   }
 

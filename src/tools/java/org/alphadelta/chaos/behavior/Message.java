@@ -15,8 +15,8 @@ import org.alphadelta.protocol.wire.PeerMessage;
 
 /**
  * A message between a Byzantine node and one peer, in either direction. It goes on unchanged unless
- * the behaviour calls {@link #drop}, {@link #replace} or {@link #delay}. These calls count only
- * until the behaviour's method returns.
+ * the behaviour calls {@link #drop}, {@link #replace} or {@link #delay}. These calls throw an
+ * {@code IllegalStateException} once the behaviour's method has returned.
  */
 public final class Message {
   private final Transmission original;
@@ -24,6 +24,7 @@ public final class Message {
   private final Optional<Chain> chain;
   private Transmission current;
   private boolean dropped;
+  private boolean passed;
   private long delayMillis;
 
   Message(Transmission transmission, String peer, Optional<Chain> chain) {
@@ -105,6 +106,7 @@ public final class Message {
 
   /** Discards the message. The node's own vote or proposal then stays out of its answers too. */
   public void drop() {
+    requireInHand();
     dropped = true;
   }
 
@@ -115,12 +117,25 @@ public final class Message {
 
   /** Passes on another message instead. */
   public void replace(PeerMessage other) {
+    requireInHand();
     current = current.withMessage(Objects.requireNonNull(other, "the replacement is null"));
   }
 
   /** Holds the message back. Later messages overtake it. */
   public void delay(Duration time) {
+    requireInHand();
     delayMillis += Math.max(0, time.toMillis());
+  }
+
+  private void requireInHand() {
+    if (passed) {
+      throw new IllegalStateException(
+          "the message has already passed; change it before sending() or receiving() returns");
+    }
+  }
+
+  void markPassed() {
+    passed = true;
   }
 
   boolean isDropped() {

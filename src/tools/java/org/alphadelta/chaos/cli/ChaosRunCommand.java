@@ -13,7 +13,9 @@ import org.alphadelta.chaos.run.Outcome;
 import org.alphadelta.chaos.run.ScenarioRunner;
 import org.alphadelta.chaos.run.ScenarioSource;
 import org.alphadelta.chaos.run.ShellLine;
+import org.alphadelta.chaos.scenario.CatalogEntry;
 import org.alphadelta.chaos.scenario.Mode;
+import org.alphadelta.chaos.scenario.Parameter;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.supervisor.NetworkRun;
 import org.alphadelta.core.ExitCode;
@@ -136,14 +138,23 @@ public final class ChaosRunCommand extends BatchCommand {
   }
 
   /** The name of a catalogue entry stands for its shortest scenario. */
-  private static ScenarioSource findScenario(String name, ChaosCatalog catalog) {
+  private ScenarioSource findScenario(String name, ChaosCatalog catalog) {
     return catalog
         .names()
         .find(name)
         .filter(
             entry -> !ScenarioSource.SHIPPED.contains(name) && !Files.isRegularFile(Path.of(name)))
-        .map(entry -> new ScenarioSource(name, String.join("\n", Entries.exampleScenario(entry))))
+        .map(this::announceExample)
         .orElseGet(() -> ScenarioSource.find(name));
+  }
+
+  private ScenarioSource announceExample(CatalogEntry entry) {
+    List<String> lines = Entries.exampleScenario(entry);
+    if (entry.parameters().stream().anyMatch(Parameter::required)) {
+      say(entry.name() + " runs with example values. To choose others, write a scenario file:");
+      lines.forEach(line -> say("  " + line));
+    }
+    return new ScenarioSource(entry.name(), String.join("\n", lines));
   }
 
   @Override

@@ -6,7 +6,8 @@ import picocli.CommandLine.Option;
 final class DetailsOption {
   @Option(
       names = "--details",
-      description = "Also print every finding, and the tables of operations, rules and properties.")
+      description =
+          "Also print every finding, what became of the lies, and the tables of operations, rules and properties.")
   private boolean isOn;
 
   boolean isOn() {

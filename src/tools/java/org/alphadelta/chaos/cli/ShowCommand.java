@@ -61,8 +61,8 @@ public final class ShowCommand extends ChaosCommand {
       List<String> known = new ArrayList<>(ScenarioSource.SHIPPED);
       known.addAll(catalog.names().names(CatalogEntry.Category.values()));
       throw OperatorError.usage(
-          "There is no entry, scenario, file or run '%s'. Did you mean '%s'? 'adn chaos list' shows all names."
-              .formatted(name, ScenarioSource.suggestName(name, known)));
+          "There is no entry, scenario, file or run '%s'. %s 'adn chaos list' shows all names."
+              .formatted(name, ScenarioSource.adviseOnName(name, known)));
     }
     return ExitCode.DONE;
   }

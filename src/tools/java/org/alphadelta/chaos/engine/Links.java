@@ -98,7 +98,8 @@ final class Links {
   /** Closes a connection because of something that the peer sent. */
   void disconnectAndRedial(End end, String reason) {
     if (end.open) {
-      world.record(new Event.PeerDisconnected(end.node.name(), end.peer.name(), reason));
+      String text = world.roster.replaceKeysWithNames(reason);
+      world.record(new Event.PeerDisconnected(end.node.name(), end.peer.name(), text));
       close(end);
       int check = latencyDraws(end.node, end.peer).of("redial").below(DIAL_EVERY_MILLIS);
       scheduleConnect(end.node, end.peer, REDIAL_MILLIS + check);

@@ -13,6 +13,7 @@ import org.alphadelta.chaos.scenario.OperationOutcome;
  *
  * @param summary the verdict and its main reason, in one sentence
  * @param rules one element for each rule of the scenario, in its order
+ * @param reception sentences on what became of the lies, and of the nodes that told them
  * @param operations one element for each operation of the scenario
  * @param diagnosis added by the runner, if a run of whole nodes is not valid
  */
@@ -21,6 +22,7 @@ public record Result(
     String summary,
     List<PropertyResult> properties,
     List<RuleCount> rules,
+    List<String> reception,
     List<OperationResult> operations,
     Transfers transfers,
     Costs costs,
@@ -141,6 +143,7 @@ public record Result(
         summary,
         properties,
         rules,
+        List.of(),
         operations,
         new Transfers(0, 0, 0),
         Costs.NONE,
@@ -151,6 +154,7 @@ public record Result(
     operations = List.copyOf(operations);
     properties = List.copyOf(properties);
     rules = List.copyOf(rules);
+    reception = List.copyOf(reception);
   }
 
   /** Returns this result with a diagnosis, unless it is valid. */
@@ -160,6 +164,7 @@ public record Result(
         summary,
         properties,
         rules,
+        reception,
         operations,
         transfers,
         costs,

@@ -120,6 +120,29 @@ public record Roster(List<Node> nodes) {
     return find(key).map(Node::name).orElseGet(key::brief);
   }
 
+  /** Returns a node's text with the name of a node in place of each of its keys. */
+  public String replaceKeysWithNames(String text) {
+    for (Node node : nodes) {
+      for (PublicKey key : node.keys()) {
+        text = text.replace(key.hex(), node.name());
+      }
+    }
+    return text;
+  }
+
+  /**
+   * Checks the name of a peer. One from outside the run is named after the start of its key.
+   *
+   * @throws IllegalArgumentException if no peer can have this name
+   */
+  public void requirePeerName(String name) {
+    if (find(name).isEmpty() && !name.matches("[0-9a-f]{8}")) {
+      throw new IllegalArgumentException(
+          "there is no node '%s'; the nodes are %s"
+              .formatted(name, String.join(", ", nodes.stream().map(Node::name).toList())));
+    }
+  }
+
   /** Returns whether the sender has signed this proposal or vote itself, rather than relayed it. */
   public boolean isSignedBySender(Transmission sent) {
     ConsensusMessage message = sent.consensus().orElseThrow();

@@ -133,6 +133,10 @@ public final class ResultText {
       table.row("").row("Attacks and faults");
       run.path("rules").forEach(rule -> addRuleRow(rule, run, table));
     }
+    if (!run.path("reception").isEmpty()) {
+      table.row("").row("Lies and reactions");
+      texts(run.path("reception")).forEach(sentence -> table.row("  " + sentence));
+    }
     JsonNode transfers = run.path("transfers");
     if (transfers.path("sent").asLong() > 0) {
       table

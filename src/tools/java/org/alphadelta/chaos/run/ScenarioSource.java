@@ -8,9 +8,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import org.alphadelta.chaos.scenario.Catalog;
 import org.alphadelta.chaos.scenario.ScenarioLimits;
 import org.alphadelta.core.OperatorError;
-import org.alphadelta.node.config.NearestKey;
 
 /**
  * The text of a scenario, from a file or from the scenarios that ship with adn.
@@ -81,13 +82,15 @@ public record ScenarioSource(String name, String text) {
     return isPath ? file(path) : shipped(nameOrFile);
   }
 
-  /** Returns the new name of a scenario of 0.4.0, or else the nearest of the known names. */
-  public static String suggestName(String typed, List<String> known) {
-    return switch (typed) {
-      case "whole-life" -> "founding-to-mainnet";
-      case "liar-during-an-upgrade" -> "byzantine-during-an-upgrade";
-      default -> NearestKey.of(typed, known).orElseThrow();
-    };
+  /** Returns advice for an unknown name. It knows the new names of the scenarios of 0.4.0. */
+  public static String adviseOnName(String typed, List<String> known) {
+    Optional<String> meant =
+        switch (typed) {
+          case "whole-life" -> Optional.of("founding-to-mainnet");
+          case "liar-during-an-upgrade" -> Optional.of("byzantine-during-an-upgrade");
+          default -> Catalog.findSimilarName(typed, known);
+        };
+    return meant.map(name -> "Did you mean '" + name + "'? ").orElse("") + Catalog.OWN_HINT;
   }
 
   /**
@@ -98,11 +101,8 @@ public record ScenarioSource(String name, String text) {
   public static ScenarioSource shipped(String name) {
     if (!SHIPPED.contains(name)) {
       throw OperatorError.usage(
-          "There is no file or shipped scenario '"
-              + name
-              + "'. Did you mean '"
-              + suggestName(name, SHIPPED)
-              + "'? 'adn chaos list scenarios' shows all of them.");
+          "There is no file or shipped scenario '%s'. %s 'adn chaos list' shows all names."
+              .formatted(name, adviseOnName(name, SHIPPED)));
     }
     try {
       return new ScenarioSource(

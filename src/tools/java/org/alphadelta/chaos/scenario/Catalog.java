@@ -1,7 +1,9 @@
 package org.alphadelta.chaos.scenario;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import org.alphadelta.node.config.NearestKey;
 
 /**
  * All behaviours, faults, operations and properties that scenarios can name.
@@ -10,6 +12,9 @@ import java.util.Optional;
  *     OperationList}.
  */
 public record Catalog(List<CatalogEntry> entries, List<OperationType> operations) {
+  /** The advice for an unknown name that may be the name of a user's class. */
+  public static final String OWN_HINT = "If it is your own, pass its class with --with.";
+
   public Catalog {
     entries = List.copyOf(entries);
     operations = List.copyOf(operations);
@@ -37,5 +42,15 @@ public record Catalog(List<CatalogEntry> entries, List<OperationType> operations
 
   public List<String> names(CatalogEntry.Category... categories) {
     return of(categories).stream().map(CatalogEntry::name).toList();
+  }
+
+  /**
+   * Returns the known name that is nearest to a mistyped one, unless most of its letters differ.
+   */
+  public static Optional<String> findSimilarName(String typed, Collection<String> known) {
+    return NearestKey.of(typed, known)
+        .filter(
+            name ->
+                2 * NearestKey.distance(typed, name) <= Math.max(typed.length(), name.length()));
   }
 }

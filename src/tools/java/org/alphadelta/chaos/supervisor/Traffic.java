@@ -132,9 +132,9 @@ final class Traffic implements Link.Listener {
     run.record(sent);
     if (message.message() instanceof PeerMessage.Goodbye goodbye
         && COMPLAINTS.contains(goodbye.reason())) {
+      String text = run.homes().roster().replaceKeysWithNames(goodbye.text());
       run.record(
-          new Event.PeerDisconnected(
-              message.from(), message.to(), goodbye.reason() + ": " + goodbye.text()));
+          new Event.PeerDisconnected(message.from(), message.to(), goodbye.reason() + ": " + text));
     }
     Route route = plan.applyNetworkFaults(message, keys.nextRandomnessKey(message));
     if (route.lostTo().isPresent()) {

@@ -98,6 +98,7 @@ public final class Checker implements Consumer<Entry> {
   private final HistoryIntact intact = new HistoryIntact();
 
   private final CostMeter costs = new CostMeter();
+  private final Reception reception = new Reception();
   private final List<Watch> watches = new ArrayList<>();
   private boolean violated;
   private boolean gapSeen;
@@ -236,6 +237,7 @@ public final class Checker implements Consumer<Entry> {
     run.evidence().onEntry(entry, news);
 
     costs.onEvent(entry.event());
+    reception.onEvent(entry.event(), run);
     boolean endsScenario = wasPlaying && run.stopCause().isPresent();
     if (wasPlaying) {
       stopMillis = entry.millis();
@@ -387,6 +389,7 @@ public final class Checker implements Consumer<Entry> {
         run.scenario().rules().stream()
             .map(rule -> new Result.RuleCount(rule.id(), rule.does(), run.countFirings(rule)))
             .toList(),
+        reception.summarize(),
         run.operations().operationResults(),
         run.transfers().counts(),
         costs.summarizePausesAndTraffic(run),

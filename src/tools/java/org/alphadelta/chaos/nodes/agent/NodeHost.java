@@ -247,6 +247,7 @@ final class NodeHost implements ProcessHost {
 
   @Override
   public void disconnect(String peer) {
+    roster.requirePeerName(peer);
     connections.disconnect(peer);
   }
 

@@ -6,9 +6,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.alphadelta.chaos.scenario.Catalog;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
-import org.alphadelta.node.config.NearestKey;
 
 /** Collects the errors in one scenario file, so that all are reported at once. */
 final class Problems {
@@ -58,14 +58,16 @@ final class Problems {
     String shown = typed.substring(0, Math.min(typed.length(), MAX_COMPARED_CHARACTERS));
     String nearest =
         Optional.ofNullable(SUCCESSORS.get(noun + " " + typed))
-            .or(() -> NearestKey.of(shown, known))
+            .or(() -> Catalog.findSimilarName(shown, known))
             .map(name -> " Did you mean '" + name + "'?")
             .orElse("");
     String all =
         known.size() > 1 && known.size() <= MAX_LISTED_NAMES
             ? " Known here: " + String.join(", ", known) + "."
             : "";
-    add(line, "Unknown " + noun + " '" + shown + "'." + nearest + all);
+    String own =
+        List.of("behaviour", "operation", "workload").contains(noun) ? " " + Catalog.OWN_HINT : "";
+    add(line, "Unknown " + noun + " '" + shown + "'." + nearest + all + own);
   }
 
   boolean isEmpty() {
