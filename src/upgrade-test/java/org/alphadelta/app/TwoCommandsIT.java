@@ -66,6 +66,25 @@ class TwoCommandsIT {
   }
 
   @Test
+  void nobodyIsAskedAboutARequestThatTheChainRefuses() throws IOException {
+    LiveNetwork network = start(2);
+    LiveMember proposer = network.members().getFirst();
+    LiveMember other = network.members().getLast();
+    String propose = "upgrade propose --activation-height 200000";
+    String id = json(proposer, propose + " --yes --wait").path("proposal_id").asText();
+    await("the proposal", () -> other.ask("/v1/proposals/" + id).isPresent());
+
+    assertRefusedAtOnce(type(proposer, propose), "open-proposal");
+    assertRefusedAtOnce(type(other, "proposal withdraw %s", id), "not-the-proposer");
+
+    json(proposer, "proposal withdraw %s --yes --wait", id);
+    assertRefusedAtOnce(type(proposer, "proposal withdraw %s", id), "proposal-not-open");
+    assertRefusedAtOnce(type(proposer, "proposal vote %s yes", id), "proposal-not-open");
+    assertThat(type(proposer, "proposal show %s", id).out()).contains("--verify");
+    assertThat(type(proposer, "proposal show %s --verify", id).out()).doesNotContain("--verify");
+  }
+
+  @Test
   void theReviewOfMainnetSaysWhatIsFinal() throws IOException {
     try (SoleValidator sole = SoleValidator.inheriting(directory, NetworkId.TESTNET)) {
       sole.start();
@@ -125,8 +144,13 @@ class TwoCommandsIT {
   @Test
   void aWatchDoesNotTakeAnEarlierUpgradeForARejectedOne() throws IOException {
     LiveMember node = start(1, SHORT_VOTE).members().getFirst();
-    json(node, "proposal vote %s yes --yes --wait", proposeSoon(node));
-    assertThat(type(node, "upgrade status --watch").exitCode()).isZero();
+    String id = proposeSoon(node);
+    json(node, "proposal vote %s yes --yes --wait", id);
+    await("the preflight", () -> !json(node, "upgrade status").path("upgrades").isEmpty());
+    Adn.Outcome completed = type(node, "upgrade status --watch");
+    assertThat(completed.exitCode()).isZero();
+    assertThat(completed.err()).doesNotContain("Yes");
+    assertThat(type(node, "proposal vote %s yes", id).exitCode()).as("a repeat").isZero();
 
     proposeSoon(node);
     Adn.Outcome watched = type(node, "upgrade status --watch");
@@ -154,6 +178,11 @@ class TwoCommandsIT {
             network.members().stream()
                 .allMatch(one -> one.newestHeight() > ChainTiming.DELTA_GATE));
     return network;
+  }
+
+  private static void assertRefusedAtOnce(Adn.Outcome outcome, String code) {
+    assertThat(outcome.exitCode()).as(outcome.toString()).isEqualTo(ExitCode.NO);
+    assertThat(outcome.err()).hasLineCount(1).contains(code);
   }
 
   private static void assertWins(String rival, JsonNode review) {

@@ -1,6 +1,7 @@
 package org.alphadelta.cli.proposal;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -11,6 +12,7 @@ import org.alphadelta.cli.validator.GovernanceCommand;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.node.api.json.ChainApi.DropJson;
 import org.alphadelta.node.api.json.ChainApi.TransactionStatus;
@@ -24,6 +26,7 @@ import org.alphadelta.node.api.json.RequestApi.RecordedVoteJson;
 import org.alphadelta.node.api.json.RequestApi.VoteRequestJson;
 import org.alphadelta.node.api.json.ValidatorApi.ChangeDetailJson;
 import org.alphadelta.node.config.ConfigException;
+import org.alphadelta.operator.access.AdminAccess;
 import org.alphadelta.operator.access.HashPrefix;
 import org.alphadelta.operator.access.OperatorErrors;
 import org.alphadelta.operator.client.Deadline;
@@ -31,6 +34,7 @@ import org.alphadelta.operator.client.NodeHttpClient;
 import org.alphadelta.operator.client.NodeLink;
 import org.alphadelta.operator.proposal.AccountCounts;
 import org.alphadelta.operator.proposal.ProposalLookup;
+import org.alphadelta.operator.proposal.ProvenProposal;
 import org.alphadelta.protocol.governance.Ballot;
 import org.alphadelta.protocol.governance.ProposalStatus;
 import org.alphadelta.protocol.ledger.pool.DropReasons;
@@ -74,6 +78,22 @@ public abstract class ProposalRequest extends GovernanceCommand {
 
   final ProposalLookup proposalLookup() throws IOException, ConfigException {
     return new ProposalLookup(publicClient());
+  }
+
+  final Optional<Path> readableHome() {
+    return Optional.of(home()).filter(path -> !AdminAccess.hasOnlyTokenAccess(path, shell()));
+  }
+
+  final ProvenProposal fetchProvenProposal(Hash id) throws IOException, ConfigException {
+    ProposalLookup lookup = proposalLookup();
+    return ProvenProposal.fetch(id, lookup, lookup.createLightClient(readableHome(), context()));
+  }
+
+  /** Fails with exit code 3, so that nobody is asked about a request that the chain refuses. */
+  final void throwIfRefused(Optional<Rejection> refusal) {
+    if (refusal.isPresent()) {
+      throw OperatorError.no(validatorNames().nameAddressesIn(refusal.get().sentence()));
+    }
   }
 
   /**

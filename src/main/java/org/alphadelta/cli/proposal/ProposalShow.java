@@ -269,7 +269,8 @@ final class ProposalShow extends AdnCommand {
         json,
         ProposalReview.of(
             json.terms(), OptionalLong.of(json.createdAtHeight()), proposals, files, counts),
-        List.of(),
+        List.of(
+            "not verified: add --verify to rebuild the genesis and compare it with the proposal"),
         json);
   }
 

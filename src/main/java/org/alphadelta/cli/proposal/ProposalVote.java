@@ -4,7 +4,6 @@ import static com.google.common.base.Strings.lenientFormat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,7 +32,6 @@ import org.alphadelta.node.config.NodeConfig;
 import org.alphadelta.node.home.PreflightResult;
 import org.alphadelta.node.home.PreflightResult.Answer;
 import org.alphadelta.node.home.PreflightResult.Check;
-import org.alphadelta.operator.access.AdminAccess;
 import org.alphadelta.operator.access.HashPrefix;
 import org.alphadelta.operator.access.HomeFiles;
 import org.alphadelta.operator.access.OperatorErrors;
@@ -48,8 +46,8 @@ import org.alphadelta.protocol.genesis.GenesisPair;
 import org.alphadelta.protocol.governance.Ballot;
 import org.alphadelta.protocol.governance.CastBallot;
 import org.alphadelta.protocol.governance.ChangeStatus;
+import org.alphadelta.protocol.governance.Governance;
 import org.alphadelta.protocol.governance.Proposal;
-import org.alphadelta.protocol.governance.ProposalStatus;
 import org.alphadelta.protocol.governance.ProposalTerms;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -161,8 +159,10 @@ final class ProposalVote extends ProposalRequest {
   private int confirmAndVoteOnUpgrade(NodeHttpClient admin, Hash proposal)
       throws IOException, ConfigException, InterruptedException {
     if (ballot == Ballot.YES) {
-      confirmation.warnAndConfirm(
-          shell(), "A Yes vote cannot be changed. " + checkAndReview(admin, proposal));
+      Optional<String> agreed = checkAndReview(admin, proposal);
+      if (agreed.isPresent()) {
+        confirmation.warnAndConfirm(shell(), "A Yes vote cannot be changed. " + agreed.get());
+      }
     } else {
       tryLoadConfig().flatMap(SentryAdvice::findStayBehindWarning).ifPresent(this::printNote);
     }
@@ -181,8 +181,12 @@ final class ProposalVote extends ProposalRequest {
     }
   }
 
-  /** Prints the checks and the review of an upgrade, and returns what a Yes agrees to. */
-  private String checkAndReview(NodeHttpClient admin, Hash id)
+  /**
+   * Prints the checks and the review of an upgrade, and returns what a Yes agrees to. Returns empty
+   * if voting is proven to be over, because the node then only refuses the vote or confirms a
+   * repeat.
+   */
+  private Optional<String> checkAndReview(NodeHttpClient admin, Hash id)
       throws IOException, InterruptedException {
     try {
       return verifyAndReview(id);
@@ -190,7 +194,7 @@ final class ProposalVote extends ProposalRequest {
       OperatorError error = OperatorErrors.of(failure);
       if (force || hasJournaledYes(admin, id)) {
         printNote("warning: " + error.lines().getFirst());
-        return reviewUnverified(id);
+        return Optional.of(reviewUnverified(id));
       }
       boolean isFinal = error.exitCode() == ExitCode.NO;
       throw new OperatorError(
@@ -218,30 +222,31 @@ final class ProposalVote extends ProposalRequest {
     }
   }
 
-  private String verifyAndReview(Hash id)
+  private Optional<String> verifyAndReview(Hash id)
       throws IOException, ConfigException, InterruptedException {
     ProposalLookup lookup = proposalLookup();
     progress().showActivity("Verifying");
-    ProvenProposal proven =
-        ProvenProposal.fetch(id, lookup, lookup.createLightClient(readableHome(), context()));
+    ProvenProposal proven = fetchProvenProposal(id);
     Proposal proposal = proven.proposal();
+    if (Governance.checkVotingOpen(proposal, proven.proof().height() + 1).isPresent()) {
+      progress().erase();
+      return Optional.empty();
+    }
     TermsJson terms = TermsJson.of(proposal.terms());
     ProposedFiles files = lookup.parameterFileSources(id, Optional.empty(), readableHome());
     GenesisPair rebuilt = awaitFilesAndRebuild(proven, files);
     progress().erase();
     ProposalReview.droppedBalancesWarning(terms).ifPresent(this::printNote);
     printNote(proven.describeVerification());
-    // After the voting, only the node can say what has become of this validator's vote.
-    if (!force
-        && proposal.status() == ProposalStatus.OPEN
-        && proven.proof().height() < proposal.votingEndsHeight()) {
+    if (!force) {
       runPreflight(proposal);
     }
-    return printReview(
-        lookup,
-        ProposalJson.of(proposal),
-        files,
-        counts -> ProposalReview.of(terms, proven.source(), rebuilt, counts));
+    return Optional.of(
+        printReview(
+            lookup,
+            ProposalJson.of(proposal),
+            files,
+            counts -> ProposalReview.of(terms, proven.source(), rebuilt, counts)));
   }
 
   /** A vote needs only the admin port, so {@code --force} works without the public one. */
@@ -262,10 +267,6 @@ final class ProposalVote extends ProposalRequest {
           + id
           + " cannot be shown, and may drop all balances. If it is approved, this validator leaves its current chains.";
     }
-  }
-
-  private Optional<Path> readableHome() {
-    return Optional.of(home()).filter(path -> !AdminAccess.hasOnlyTokenAccess(path, shell()));
   }
 
   private GenesisPair awaitFilesAndRebuild(ProvenProposal proven, ProposedFiles files)

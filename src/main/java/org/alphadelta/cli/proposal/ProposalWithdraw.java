@@ -2,12 +2,16 @@ package org.alphadelta.cli.proposal;
 
 import java.io.IOException;
 import java.util.Map;
+import java.util.Optional;
 import org.alphadelta.cli.ConfirmOption;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.Rejection;
 import org.alphadelta.node.config.ConfigException;
 import org.alphadelta.operator.access.HashPrefix;
 import org.alphadelta.operator.client.NodeHttpClient;
+import org.alphadelta.operator.proposal.ProvenProposal;
+import org.alphadelta.protocol.governance.Governance;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -33,9 +37,23 @@ final class ProposalWithdraw extends ProposalRequest {
               + proposal.brief()
               + " no'.");
     }
+    throwIfRefused(findRefusal(proposal));
     confirmation.warnAndConfirm(
         shell(), "Proposal " + proposal + " cannot be reopened once it is withdrawn.");
     return awaitIfAskedAndPrint(
         proposal, admin.postAndReturnId("/v1/admin/proposals/" + proposal + "/withdraw", Map.of()));
+  }
+
+  /** A withdrawal needs only the admin port, so a failure of the public port is ignored. */
+  private Optional<Rejection> findRefusal(Hash proposal) throws IOException {
+    try {
+      ProvenProposal proven = fetchProvenProposal(proposal);
+      long next = proven.proof().height() + 1;
+      return validatorNames()
+          .ownKey(proven.source().members())
+          .flatMap(own -> Governance.checkWithdrawal(proven.proposal(), own, next));
+    } catch (OperatorError | ConfigException unread) {
+      return Optional.empty();
+    }
   }
 }

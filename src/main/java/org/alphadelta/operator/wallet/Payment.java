@@ -1,5 +1,7 @@
 package org.alphadelta.operator.wallet;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.Optional;
@@ -56,6 +58,7 @@ public final class Payment {
   public TransactionReport pay() throws IOException, InterruptedException {
     Deadline deadline = delivery.prover().deadline();
     Optional<Lost> lost = Optional.empty();
+    boolean hasNotedSplit = false;
     PaymentChecks.Look look;
     do {
       look = preflight.proveChainAndReceipt(order.chain(), terms);
@@ -72,8 +75,17 @@ public final class Payment {
         break;
       }
       // On a chain that has split, the node may be about to open the new one.
-      Optional<Attempt> attempt =
-          preflight.isClosedByUpgrade(chain) ? Optional.empty() : trySend(chain, lost);
+      boolean isClosed = preflight.isClosedByUpgrade(chain);
+      if (isClosed && delivery.waits() && !hasNotedSplit) {
+        hasNotedSplit = true;
+        delivery
+            .shell()
+            .printNote(
+                lenientFormat(
+                    "note: %s was upgraded at block %s; waiting up to %s s for this node to open the new chain. If it stays behind, use another node.",
+                    chain.id(), chain.heightCappedAtSplit(), deadline.remainingSeconds()));
+      }
+      Optional<Attempt> attempt = isClosed ? Optional.empty() : trySend(chain, lost);
       if (attempt.isPresent()) {
         Transaction sent = attempt.get().transaction();
         Optional<TxOutcome> outcome = delivery.resendAndAwaitOutcome(sent, attempt.get().offer());

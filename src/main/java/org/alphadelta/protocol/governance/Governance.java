@@ -5,6 +5,7 @@ import java.util.Optional;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
+import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.protocol.governance.GovernanceOutcome.Accepted;
@@ -108,12 +109,10 @@ public final class Governance {
       return new Refused(refused.get());
     }
     Proposal proposal = state.proposal(id).orElseThrow();
-    if (context.height() > proposal.votingEndsHeight()) {
-      return new Refused(
-          GovernanceRejections.votingOver(context.height(), proposal.votingEndsHeight()));
-    }
     Optional<CastBallot> before = state.vote(id, voter);
-    Optional<Rejection> unchangeable = before.flatMap(cast -> checkBallotChange(cast, ballot));
+    Optional<Rejection> unchangeable =
+        checkVotingOpen(proposal, context.height())
+            .or(() -> before.flatMap(cast -> checkBallotChange(cast, ballot)));
     if (unchangeable.isPresent()) {
       return new Refused(unchangeable.get());
     }
@@ -125,6 +124,16 @@ public final class Governance {
                 new VoteKey(id, voter),
                 new CastBallot(ballot, context.height(), transaction, changes))
             .with(recount(proposal, role, before.map(CastBallot::ballot), ballot)));
+  }
+
+  /** Checks that a block at this height can hold a vote on a proposal. */
+  public static Optional<Rejection> checkVotingOpen(Proposal proposal, long height) {
+    if (proposal.status() != ProposalStatus.OPEN) {
+      return Optional.of(GovernanceRejections.notOpen(proposal.id(), proposal.status()));
+    }
+    return height > proposal.votingEndsHeight()
+        ? Optional.of(GovernanceRejections.votingOver(height, proposal.votingEndsHeight()))
+        : Optional.empty();
   }
 
   /** Checks that a voter may replace its vote {@code before} with {@code ballot}. */
@@ -180,14 +189,18 @@ public final class Governance {
       return new Refused(refused.get());
     }
     Proposal proposal = state.proposal(id).orElseThrow();
-    if (!proposal.proposer().equals(sender)) {
-      return new Refused(GovernanceRejections.notTheProposer(sender, proposal.proposer()));
-    }
-    if (context.height() > proposal.votingEndsHeight()) {
-      return new Refused(
-          GovernanceRejections.votingOver(context.height(), proposal.votingEndsHeight()));
-    }
-    return new Accepted(state.withClosure(proposal, ProposalStatus.WITHDRAWN, context.height()));
+    Optional<Rejection> barred = checkWithdrawal(proposal, sender, context.height());
+    return barred.isPresent()
+        ? new Refused(barred.get())
+        : new Accepted(state.withClosure(proposal, ProposalStatus.WITHDRAWN, context.height()));
+  }
+
+  /** Checks that a block at this height can hold a member's withdrawal of a proposal. */
+  public static Optional<Rejection> checkWithdrawal(
+      Proposal proposal, PublicKey sender, long height) {
+    return proposal.proposer().equals(sender)
+        ? checkVotingOpen(proposal, height)
+        : Optional.of(GovernanceRejections.notTheProposer(sender, proposal));
   }
 
   /**
@@ -243,7 +256,9 @@ public final class Governance {
     }
     Optional<Proposal> open = state.openProposalOf(proposer);
     if (open.isPresent()) {
-      return Optional.of(GovernanceRejections.proposerHasOpenProposal(proposer, open.get().id()));
+      return Optional.of(
+          GovernanceRejections.proposerHasOpenProposal(
+              new Address(context.chain().network(), proposer), open.get().id()));
     }
     long pause = context.parameters().resubmissionPause();
     return state

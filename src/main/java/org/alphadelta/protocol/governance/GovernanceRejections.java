@@ -88,7 +88,12 @@ public final class GovernanceRejections {
 
   static Rejection notOpen(Hash id, ProposalStatus status) {
     return Rejection.of(
-        NOT_OPEN, "Proposal " + id + " is no longer open; its status is " + status + ".");
+        NOT_OPEN,
+        "Proposal "
+            + id
+            + " is no longer open; its status is "
+            + status
+            + ". Run `adn proposal list` to see the open proposals.");
   }
 
   // Rejections of a new proposal.
@@ -177,12 +182,12 @@ public final class GovernanceRejections {
         "Proposal " + id + " has already been submitted; its status is " + status + ".");
   }
 
-  static Rejection proposerHasOpenProposal(PublicKey proposer, Hash open) {
+  public static Rejection proposerHasOpenProposal(Address proposer, Hash open) {
     return Rejection.of(
         OPEN_PROPOSAL,
         lenientFormat(
             "Proposer %s already has the open proposal %s. Withdraw it or wait until it closes.",
-            proposer.brief(), open));
+            proposer, open));
   }
 
   /** Rejects a proposal that comes too soon after the proposer's previous proposal closed. */
@@ -227,12 +232,13 @@ public final class GovernanceRejections {
             last.changes(), last.ballot()));
   }
 
-  static Rejection notTheProposer(PublicKey key, PublicKey proposer) {
+  static Rejection notTheProposer(PublicKey key, Proposal proposal) {
+    NetworkId network = proposal.terms().sourceNetwork();
     return Rejection.of(
         "not-the-proposer",
         lenientFormat(
             "Only the proposer %s can withdraw this proposal, but the sender is %s.",
-            proposer.hex(), key.hex()));
+            new Address(network, proposal.proposer()), new Address(network, key)));
   }
 
   static Rejection readinessWithoutYes(PublicKey key) {

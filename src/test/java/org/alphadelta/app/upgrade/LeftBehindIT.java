@@ -56,6 +56,8 @@ class LeftBehindIT {
       network.kill(dead);
       upgrade.activate();
       await("the notice", () -> has(stayed, ConditionCode.LEFT_BEHIND));
+      assertThat(Adn.run("upgrade", "status", "--home", stayed.home().toString()).err())
+          .contains("adn upgrade follow");
       await("the new Alpha", () -> moved.upgradeStep().equals("alpha-started"));
       // The journal has that step before the chain is open.
       await("its opening", () -> moved.ask("/network/alpha/height/latest").isPresent());

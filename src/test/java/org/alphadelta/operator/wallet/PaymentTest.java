@@ -473,6 +473,7 @@ class PaymentTest extends WalletFixture {
 
     assertThat(node.pay("key", options + ONE_POLL).exitsWith(3).out()).contains("after-split");
     node.pay("key", "--amount 1").isRefused(3, "upgraded");
+    assertThat(node.pay("key", PAY + ONE_POLL).exitsWith(3).err()).startsWith("note: ");
     assertThat(node.offeredNumbers()).containsExactly(0L);
     node.pay("key", "--amount 1 --after-split").exitsWith(0);
   }

@@ -74,8 +74,8 @@ final class UpgradeStatusCommand extends AdnCommand {
                 .map(found -> readUpgrades(found, context().codecs()))
                 .orElseGet(() -> node.orElseThrow().get("/v1/upgrades", UpgradesJson.class));
     if (!watches) {
-      UpgradesJson json = upgrades.get();
-      printUpgrades(json, node);
+      printUpgrades(upgrades.get(), node);
+      node.flatMap(UpgradeStatusCommand::describeIfLeftBehind).ifPresent(this::printNote);
       return ExitCode.DONE;
     }
     if (node.isEmpty()) {
@@ -89,13 +89,20 @@ final class UpgradeStatusCommand extends AdnCommand {
             printNote(
                 "note: waiting for the decision on proposal "
                     + open.brief()
-                    + ". It appears below once a block holds this validator's Yes."));
+                    + (upgrades.get().upgrades().stream()
+                            .anyMatch(one -> one.proposalId().equals(open))
+                        ? "."
+                        : ". It appears below once a block holds this validator's Yes.")));
     Watch.pollAndPrintChanges(
         json -> {
           boolean isDone = isDone(json, node.get());
           // This comes second, because a rejection makes an earlier upgrade count as done.
           awaited.ifPresent(proposal -> requireNotFailed(proposal, node.get()));
-          requireNotLeftBehind(node.get());
+          describeIfLeftBehind(node.get())
+              .ifPresent(
+                  behind -> {
+                    throw OperatorError.no(behind);
+                  });
           return isDone;
         },
         upgrades::get,
@@ -154,14 +161,15 @@ final class UpgradeStatusCommand extends AdnCommand {
         .anyMatch(status -> status == ProposalStatus.OPEN || status == ProposalStatus.APPROVED);
   }
 
-  /** Fails if the network has upgraded, and the node does not follow by itself. */
-  private static void requireNotLeftBehind(NodeHttpClient node) {
+  /** Says what to do if the network has upgraded, and the node does not follow by itself. */
+  private static Optional<String> describeIfLeftBehind(NodeHttpClient node) {
     for (ConditionJson condition : fetchConditions(node)) {
       if (condition.code().equals(ConditionCode.LEFT_BEHIND.label())
           || condition.code().equals(ConditionCode.STAYING_BEHIND.label())) {
-        throw OperatorError.no(condition.sentence() + ". " + condition.nextStep());
+        return Optional.of(condition.sentence() + ". " + condition.nextStep());
       }
     }
+    return Optional.empty();
   }
 
   private static List<ConditionJson> fetchConditions(NodeHttpClient node) {
@@ -224,7 +232,7 @@ final class UpgradeStatusCommand extends AdnCommand {
           .row("", upgrade.sentence());
     }
     return json.upgrades().isEmpty()
-        ? List.of("no upgrade so far")
+        ? List.of("this node has taken part in no upgrade")
         : table.lines().stream().skip(1).toList();
   }
 }
