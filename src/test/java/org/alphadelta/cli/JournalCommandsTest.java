@@ -63,7 +63,7 @@ class JournalCommandsTest {
     assertThat(first)
         .startsWith("{\"link\":\"")
         .contains(",\"sequence\":\"7\",\"stream\":\"governor\",\"time_millis\":\"1006\"}\n");
-    assertThat(journal(OK, "diff", file, home).out()).endsWith("0 of them differ\n");
+    assertThat(journal(OK, "diff", file, home).out()).endsWith("contradictions: 0\n");
   }
 
   @Test
@@ -125,6 +125,7 @@ class JournalCommandsTest {
     "2, show governor node, event id",
     "2, show governor 2 -f, without filters",
     "2, show governor 2 --file other.jsonl, one journal",
+    "2, explain height 7 --file other.jsonl, adn journal explain height 7 --",
     "3, explain upgrade ID, upgrade 0000",
     "2, explain height, height",
     "2, explain weather, weather",

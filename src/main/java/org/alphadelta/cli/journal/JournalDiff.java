@@ -98,7 +98,7 @@ final class JournalDiff extends AdnCommand {
     List<String> onlyB = collectUnmatchedFacts(other, second, first, lines);
     long common = first.keySet().stream().filter(second::containsKey).count();
 
-    lines.add(common + " facts in both, " + differences.size() + " of them differ");
+    lines.add("facts in both: " + common + "; contradictions: " + differences.size());
     print(
         lines,
         new Report(differences, Json.mapList(facts.votes(), OwnVotes::of), onlyA, onlyB, common));

@@ -1,6 +1,7 @@
 package org.alphadelta.cli.journal;
 
 import com.google.common.base.Suppliers;
+import com.google.common.collect.Iterables;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -103,7 +104,11 @@ final class JournalExplain extends AdnCommand {
     List<JournalSource> given = sources.list(context());
     if (topic.isPresent() && given.size() > 1) {
       throw OperatorError.usage(
-          "A topic is explained from one journal. Give exactly one of --home, --node and --file, without --cluster.");
+          "A topic is explained from one journal. Ask each in turn, beginning with 'adn journal explain "
+              + String.join(" ", Iterables.concat(List.of(topic.get().label()), words))
+              + " "
+              + sources.firstOption()
+              + "'.");
     }
     List<String> notes = new ArrayList<>();
     journals =

@@ -48,6 +48,14 @@ final class JournalSources {
     return homes.isEmpty() && nodes.isEmpty();
   }
 
+  /** Returns the option that selects only the first journal, as it is typed. */
+  String firstOption() {
+    if (!homes.isEmpty()) {
+      return "--home " + homes.getFirst();
+    }
+    return files.isEmpty() ? "--node " + nodes.getFirst() : "--file " + files.getFirst();
+  }
+
   /** Returns the sources, with short names where those are distinct. Fails if there is none. */
   List<JournalSource> list(CliContext context) {
     Map<String, JournalSource> byLocation = new LinkedHashMap<>();

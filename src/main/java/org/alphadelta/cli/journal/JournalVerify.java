@@ -95,10 +95,10 @@ final class JournalVerify extends AdnCommand {
         List<Location> findings,
         List<String> notChecked) {}
     List<String> limits =
-        reader.home().isPresent()
-            ? List.of()
-            : CompletenessCheck.describeLimitations(
-                checkpoint.isPresent(), journal.source() instanceof DumpedJournal);
+        CompletenessCheck.describeLimitations(
+            checkpoint.isPresent(),
+            reader.home().isPresent(),
+            journal.source() instanceof DumpedJournal);
     Report json =
         new Report(
             verdict,

@@ -51,8 +51,8 @@ class LargeJournalIT {
     assertThat(verified.out() + verified.err()).as("no terminal").doesNotContain("%", "\u001b");
     assertThat(verified.out())
         .as("nothing but the pins is missing")
-        .hasLineCount(2)
-        .contains("pins");
+        .hasLineCount(3)
+        .contains("pins", "--checkpoint");
   }
 
   /** Returns the journal records of a node that starts and stops repeatedly. */

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.alphadelta.core.Durations;
@@ -135,7 +136,7 @@ public record Incident(
     return having(Role.GAP).flatMap(one -> one.validators().stream()).distinct().toList();
   }
 
-  /** Says what the incident cost, and whose votes were lacking. */
+  /** Says what the incident cost, whose votes were lacking, and who signed twice. */
   public String headline() {
     if (kind() == Kind.UNRECORDED) {
       return lines().getFirst().sentence().text();
@@ -146,14 +147,32 @@ public record Incident(
       costs.add("no votes from " + validators);
     }
     if (hasStall()) {
-      costs.add("blocks stopped arriving" + (costs.isEmpty() ? "" : " meanwhile"));
+      costs.add(
+          "blocks stopped arriving on "
+              + nameStalledNodes(observations)
+              + (costs.isEmpty() ? "" : " meanwhile"));
     }
-    return span()
-        + ": "
-        + (costs.isEmpty()
-            ? joinDistinct(having(lead().role()), Observation::brief)
-            : String.join("; ", costs))
-        + ".";
+    if (costs.isEmpty()) {
+      costs.add(joinDistinct(having(lead().role()), Observation::brief));
+    }
+    nameOffenders(observations)
+        .ifPresent(names -> costs.add("evidence of double signing by " + names));
+    return span() + ": " + String.join("; ", costs) + ".";
+  }
+
+  /** A node that reports a stall may be the only one that received no block. */
+  static String nameStalledNodes(List<Observation> some) {
+    return joinDistinct(
+        some.stream().filter(one -> one.is(Observation.STALLED)),
+        one -> one.origin().isEmpty() ? "this node" : one.origin());
+  }
+
+  /** Returns empty if no evidence was found. An old record may name no validator. */
+  static Optional<String> nameOffenders(List<Observation> some) {
+    List<Observation> found = some.stream().filter(one -> one.is(Observation.EVIDENCE)).toList();
+    String names =
+        joinDistinct(found.stream().flatMap(one -> one.validators().stream()), Address::toString);
+    return found.stream().findAny().map(any -> names.isEmpty() ? "a validator" : names);
   }
 
   /** If there are too many lines, repetitions give way first, and then the less important. */
@@ -203,41 +222,33 @@ public record Incident(
               + joinDistinct(lasting.stream(), Observation::brief)
               + ".");
     }
-    describeUnexplained().ifPresent(remarks::add);
+    describeUnexplained(unexplained, span()).ifPresent(remarks::add);
     return remarks;
   }
 
-  /** Returns the part that overlaps one of its observations. */
-  Incident around(Observation centre) {
-    Range<Long> time = centre.span().range();
-    return new Incident(
-        observations.stream()
-            .filter(
-                one ->
-                    one.equals(centre)
-                        || (one.role().canPreventVoting() && one.affectedTimes().isConnected(time)))
-            .toList(),
-        lasting,
-        unexplained.stream().filter(part -> part.range().isConnected(time)).toList());
-  }
-
-  /** Returns the obstacles in one line, for a list that has their events too. */
-  String describeObstacles() {
-    String observed =
-        joinDistinct(
-            Stream.concat(observations.stream(), lasting.stream())
-                .filter(one -> one.role().canPreventVoting()),
-            Observation::brief);
-    return ((observed.isEmpty() ? "" : "Meanwhile: " + observed + ". ")
-            + describeUnexplained().orElse(""))
+  /** Returns the obstacles around one observation in a line, for a list that has their events. */
+  String describeObstaclesAround(Observation gap) {
+    Range<Long> time = gap.span().range();
+    List<Observation> near =
+        Stream.concat(observations.stream(), lasting.stream())
+            .filter(one -> one.role().canPreventVoting() && one.affectedTimes().isConnected(time))
+            .toList();
+    Predicate<Observation> hadEnded = one -> one.span().untilMillis() < gap.span().fromMillis();
+    String during = joinDistinct(near.stream().filter(hadEnded.negate()), Observation::brief);
+    String before = joinDistinct(near.stream().filter(hadEnded), Observation::brief);
+    List<TimeSpan> parts =
+        unexplained.stream().filter(part -> part.range().isConnected(time)).toList();
+    return ((during.isEmpty() ? "" : "Meanwhile: " + during + ". ")
+            + (before.isEmpty() ? "" : "Ended just before: " + before + ". ")
+            + describeUnexplained(parts, gap.span()).orElse(""))
         .strip();
   }
 
-  private Optional<String> describeUnexplained() {
+  private static Optional<String> describeUnexplained(List<TimeSpan> unexplained, TimeSpan whole) {
     if (unexplained.isEmpty()) {
       return Optional.empty();
     }
-    if (unexplained.contains(span())) {
+    if (unexplained.contains(whole)) {
       return Optional.of("No recorded observation explains this.");
     }
     String amount =

@@ -93,7 +93,7 @@ public record IncidentStory(List<ObservedJournal> journals, List<Incident> incid
     Map<Hash, Supplier<String>> index = new HashMap<>();
     for (Incident one : incidents) {
       for (Observation seen : one.observations()) {
-        seen.links().forEach(link -> index.put(link, () -> one.around(seen).describeObstacles()));
+        seen.links().forEach(link -> index.put(link, () -> one.describeObstaclesAround(seen)));
       }
     }
     return index;
@@ -113,6 +113,7 @@ public record IncidentStory(List<ObservedJournal> journals, List<Incident> incid
   public String summary() {
     int unrecorded = incidentsOf(Kind.UNRECORDED).size();
     int told = incidents.size() - unrecorded;
+    long stalls = incidents.stream().filter(Incident::hasStall).count();
     String misses =
         journals.stream()
             .flatMap(one -> summarizeMisses(one).stream())
@@ -125,10 +126,16 @@ public record IncidentStory(List<ObservedJournal> journals, List<Incident> incid
     }
     return (told == 0 ? "No incident" : formatCount(told, "incident"))
         + ". "
+        + Incident.nameOffenders(observations(Observation.EVIDENCE).toList())
+            .map(names -> "Double signing by " + names + "; see 'adn journal explain evidence'. ")
+            .orElse("")
         + misses
-        + formatIfNonZero(
-            " Blocks stopped arriving in %s.",
-            incidents.stream().filter(Incident::hasStall).count(), "incident")
+        + (stalls == 0
+            ? ""
+            : lenientFormat(
+                " In %s, blocks stopped arriving on %s.",
+                formatCount(stalls, "incident"),
+                Incident.nameStalledNodes(observations(Observation.STALLED).toList())))
         + formatIfNonZero(
             " The recorded observations do not fully explain %s.",
             incidents.stream().filter(one -> !one.unexplained().isEmpty()).count(), "incident")

@@ -3,6 +3,8 @@ package org.alphadelta.journal.inspect.explain;
 import static com.google.common.base.Strings.lenientFormat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Multiset;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,6 +22,7 @@ import org.alphadelta.journal.Streams;
 import org.alphadelta.journal.inspect.read.EventJson;
 import org.alphadelta.journal.inspect.read.RecordSource;
 import org.alphadelta.journal.inspect.read.Timeline;
+import org.alphadelta.protocol.consensus.message.Evidence;
 import org.alphadelta.protocol.consensus.message.Offence;
 import org.alphadelta.protocol.genesis.GenesisEvent;
 
@@ -77,6 +80,8 @@ public final class NodeStories {
     Story.Draft draft = new Story.Draft(codecs);
     Map<PublicKey, String> offenders = new LinkedHashMap<>();
     List<EventId> proofs = new ArrayList<>();
+    Multiset<List<Object>> pieces = HashMultiset.create();
+    List<Story.Sentence> limits = new ArrayList<>();
     Timeline.of(
             source,
             List.of(
@@ -87,9 +92,14 @@ public final class NodeStories {
             codecs,
             (record, event) -> {
               if (event instanceof Offence offence) {
-                offenders.computeIfAbsent(
-                    offence.evidence().offender(),
-                    key -> codecs.validatorName(offence.chain().genesis(), key));
+                PublicKey offender = offence.evidence().offender();
+                String name =
+                    offenders.computeIfAbsent(
+                        offender, key -> codecs.validatorName(offence.chain().genesis(), key));
+                ChainKind chain = offence.chain().kind();
+                if (pieces.add(List.of(chain, offender), 1) + 1 == Evidence.MAX_PER_OFFENDER) {
+                  limits.add(new Story.Sentence(describeLimit(name, chain), List.of(record.id())));
+                }
               } else if (event instanceof GenesisEvent.AttestedTwice twice) {
                 offenders.computeIfAbsent(
                     twice.evidence().first().attestation().governor(),
@@ -105,6 +115,7 @@ public final class NodeStories {
                       + codecs.describe(record),
                   record.id());
             });
+    limits.forEach(limit -> draft.addSentence(limit.text(), limit.events()));
     if (!proofs.isEmpty()) {
       draft.prependSentence(
           lenientFormat(
@@ -113,6 +124,12 @@ public final class NodeStories {
           proofs);
     }
     return draft.toStory();
+  }
+
+  private static String describeLimit(String offender, ChainKind chain) {
+    return lenientFormat(
+        "The limit of %s pieces against %s on %s is reached, so the offences may have gone on without a record.",
+        Evidence.MAX_PER_OFFENDER, offender, chain.label());
   }
 
   /** Lists every event that mentions this height, on any chain. */

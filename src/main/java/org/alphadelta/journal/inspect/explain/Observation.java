@@ -19,7 +19,8 @@ import org.alphadelta.journal.EventId;
  * @param span for an unclean stop, from the last event of its run to the next start
  * @param text what was observed, in whole sentences
  * @param links the hashes of the records that report it, which are the same in every copy
- * @param validators the validators whose votes were lacking, by their first keys
+ * @param validators the validators whose votes were lacking or who signed twice, by their first
+ *     keys
  */
 public record Observation(
     String origin,
@@ -35,6 +36,7 @@ public record Observation(
   static final String MISSED = "missed";
   static final String ABSENT = "absent";
   static final String STALLED = ConditionCode.CHAIN_STALLED.label();
+  static final String EVIDENCE = ConditionCode.EVIDENCE_FOUND.label();
   static final String STOPPED = "stopped";
   static final String UNCLEAN_STOP = "unclean-restart";
 
@@ -134,12 +136,16 @@ public record Observation(
   }
 
   Observation endingAt(long millis, String remark, EventId end) {
+    return lasting(new TimeSpan(span.fromMillis(), millis), remark, end);
+  }
+
+  Observation lasting(TimeSpan time, String remark, EventId end) {
     return new Observation(
         origin,
         label,
         subject,
         role,
-        new TimeSpan(span.fromMillis(), millis),
+        time,
         text + remark,
         List.of(events.getFirst(), end),
         links,

@@ -100,10 +100,10 @@ public final class ObservedJournal {
   private record Lane(String label, String subject) {}
 
   /** A condition that has not ended. Its measured length counts from {@code startedMillis}. */
-  private record OpenCondition(Observation observation, long startedMillis) {
+  private record OpenCondition(Observation observation, long startedMillis, boolean wasClockWrong) {
     /** Adds the validators that it names, and takes its newest sentence. */
     OpenCondition naming(List<Address> named, String sentence) {
-      return new OpenCondition(observation.naming(named, sentence), startedMillis);
+      return new OpenCondition(observation.naming(named, sentence), startedMillis, wasClockWrong);
     }
   }
 
@@ -411,6 +411,8 @@ public final class ObservedJournal {
         case NodeEvent.SeatLost lost -> openDowntimeObservation("seat-lost", entry);
         case NodeEvent.ConditionStarted started -> onConditionStarted(started, entry);
         case NodeEvent.ConditionEnded ended -> onConditionEnded(ended, entry);
+        case NodeEvent.ConditionChanged changed when changed.code().equals(Observation.EVIDENCE) ->
+            addEvidence(changed.validators(), entry);
         case NodeEvent.ConditionChanged changed ->
             conditions.computeIfPresent(
                 changed.key(),
@@ -539,9 +541,7 @@ public final class ObservedJournal {
     private void onConditionStarted(NodeEvent.ConditionStarted started, Entry entry) {
       Optional<ConditionCode> code = Labeled.of(ConditionCode.class, started.code());
       if (code.equals(Optional.of(ConditionCode.EVIDENCE_FOUND))) {
-        // The condition lasts for a day, but the offence does not.
-        observations.add(
-            newObservation(started.code(), Role.NOTABLE, entry, entry.millis(), entry.sentence()));
+        addEvidence(started.validators(), entry);
       } else if (code.filter(ROUTINE::contains).isEmpty()) {
         Observation open =
             observe(
@@ -556,11 +556,23 @@ public final class ObservedJournal {
                 entry.sentence(),
                 List.of(entry.id()),
                 List.of(entry.record().link()));
+        boolean isClockWrong =
+            Stream.concat(
+                    Stream.of(open), conditions.values().stream().map(OpenCondition::observation))
+                .anyMatch(one -> one.is(ConditionCode.CLOCK_WRONG.label()));
         conditions.put(
             started.key(),
-            new OpenCondition(open, entry.millis())
+            new OpenCondition(open, entry.millis(), isClockWrong)
                 .naming(toAddresses(started.validators()), entry.sentence()));
       }
+    }
+
+    /** The condition lasts for a day, but the offence does not. */
+    private void addEvidence(List<PublicKey> offenders, Entry entry) {
+      observations.add(
+          newObservation(
+                  Observation.EVIDENCE, Role.NOTABLE, entry, entry.millis(), entry.sentence())
+              .naming(toAddresses(offenders), entry.sentence()));
     }
 
     /** A chain that is stalled at the same height as before a restart had no block in between. */
@@ -582,11 +594,25 @@ public final class ObservedJournal {
           .toList();
     }
 
-    /** The length is the measured one, because the wall clock may have jumped since the start. */
+    /**
+     * The length is the measured one, because the wall clock may have jumped since the start. If
+     * the clock was wrong at the start, the length counts back from the end.
+     */
     private void onConditionEnded(NodeEvent.ConditionEnded ended, Entry entry) {
       OpenCondition open = conditions.remove(ended.key());
-      if (open != null) {
-        long until = LongMath.saturatedAdd(open.startedMillis(), ended.lastedMillis().orElse(0L));
+      if (open == null) {
+        return;
+      }
+      long lasted = ended.lastedMillis().orElse(0L);
+      if (open.wasClockWrong()) {
+        TimeSpan span = new TimeSpan(Math.max(0, entry.millis() - lasted), entry.millis());
+        String remark =
+            " Dated by its end, because it began at "
+                + Timeline.formatTime(open.startedMillis())
+                + " by a wrong clock.";
+        observations.add(open.observation().lasting(span, remark, entry.id()));
+      } else {
+        long until = LongMath.saturatedAdd(open.startedMillis(), lasted);
         observations.add(open.observation().endingAt(until, "", entry.id()));
       }
     }

@@ -36,20 +36,23 @@ public final class CompletenessCheck implements SemanticCheck {
     this.source = source;
   }
 
-  /** Returns what a verification without the home cannot show, in sentences for users. */
-  public static List<String> describeLimitations(boolean hasCheckpoint, boolean isDump) {
-    return List.of(
+  /** Returns what a verification cannot show, in sentences for users. */
+  public static List<String> describeLimitations(
+      boolean hasCheckpoint, boolean hasHome, boolean isDump) {
+    String rewrite =
         hasCheckpoint
             ? "whether events newer than the checkpoint were removed or rewritten"
             : "whether events or whole streams were removed or rewritten"
                 + (isDump
                     ? " before the dump, because there is no earlier"
                     : ", because there is no")
-                + " checkpoint to compare with (--checkpoint)",
+                + " checkpoint to compare with (--checkpoint)";
+    String files =
         "the anchor, the blocks and the signing state, which need --home"
             + (isDump
                 ? "; the validators' names and the dump's other files, which are not signed"
-                : ""));
+                : "");
+    return hasHome ? List.of(rewrite) : List.of(rewrite, files);
   }
 
   @Override

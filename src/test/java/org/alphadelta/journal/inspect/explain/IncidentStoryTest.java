@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.journal.DutyEvent;
@@ -429,6 +430,76 @@ class IncidentStoryTest {
             .missed(ChainKind.ALPHA, 5_001, 5_004);
 
     assertThat(outline(told(night.records()))).containsExactly("missed [stopped, missed]");
+  }
+
+  @Test
+  void theHeadlinesNameTheNodesThatSawAStall() {
+    IncidentStory story = joined(ofValidator(1), ofValidator(2).stall(100, 120));
+
+    assertThat(List.of(story.summary(), story.incidents().getFirst().headline()))
+        .allSatisfy(line -> assertThat(line).contains("on v2").doesNotContain("v1"));
+  }
+
+  @Test
+  void theHeadlinesNameEveryValidatorThatSignedTwice() {
+    List<PublicKey> keys =
+        List.of(BadNight.validator(3).firstKey(), BadNight.validator(4).firstKey());
+    BadNight night =
+        ofValidator(1)
+            .condition("disk-slow", 100, 120)
+            .at(
+                121,
+                new NodeEvent.ConditionStarted(
+                    "evidence-found",
+                    "node",
+                    millis(121),
+                    "why",
+                    keys.subList(0, 1),
+                    Optional.empty(),
+                    0))
+            .at(122, new NodeEvent.ConditionChanged("evidence-found", "node", "why", keys));
+    IncidentStory story = told(night.records());
+
+    for (PublicKey key : keys) {
+      String offender =
+          new Address(Histories.PAIR.chain(ChainKind.ALPHA).network(), key).toString();
+      assertThat(story.summary()).contains(offender);
+      assertThat(story.incidents().getFirst().headline()).contains(offender);
+    }
+  }
+
+  @Test
+  void anObstacleThatHadEndedIsNotSaidToHoldMeanwhile() {
+    BadNight back = ofValidator(1).condition("node-paused", 50, 98);
+    BadNight slow =
+        ofValidator(2).condition("disk-slow", 100, 120).missed(ChainKind.ALPHA, 100, 120);
+
+    assertThat(joined(back, slow).indexByRecord())
+        .hasEntrySatisfying(
+            slow.records().getLast().link(),
+            text ->
+                assertThat(text.get()).containsSubsequence("disk-slow", "before", "node-paused"));
+  }
+
+  @Test
+  void whatBeganByAWrongClockIsDatedByItsEnd() {
+    BadNight night = ofValidator(1);
+    for (String code : List.of("clock-wrong", "disk-slow")) {
+      night.at(
+          700,
+          new NodeEvent.ConditionStarted(
+              code, "node", millis(700), "why", List.of(), Optional.empty(), 0));
+    }
+    night
+        .at(110, new NodeEvent.ConditionEnded("disk-slow", "node", Optional.of(10_000L)))
+        .at(120, new NodeEvent.ConditionEnded("clock-wrong", "node", Optional.of(20_000L)))
+        .at(140, new NodeEvent.NodeStopped(0, "told to stop"));
+    IncidentStory story = told(night.records());
+
+    assertThat(outline(story))
+        .containsExactly("interrupted [disk-slow, clock-wrong]", "interrupted [stopped]");
+    assertThat(story.incidents().getFirst().span())
+        .isEqualTo(new TimeSpan(millis(100), millis(120)));
   }
 
   @Test

@@ -13,6 +13,7 @@ import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.NodeEvent;
 import org.alphadelta.journal.inspect.Histories;
 import org.alphadelta.journal.inspect.read.RecordSource;
+import org.alphadelta.protocol.consensus.message.Evidence;
 import org.alphadelta.protocol.governance.ProposalStatus;
 import org.alphadelta.protocol.governance.governor.GovernorEvent;
 import org.alphadelta.protocol.governance.governor.RatifierEvent;
@@ -118,6 +119,20 @@ class ProposalStoryTest {
     assertThat(told.getFirst().events())
         .hasSize(told.size() - 1)
         .contains(new EventId("evidence-alpha", 1));
+  }
+
+  @Test
+  void evidenceEndsWithASentenceIfItsLimitIsReached() {
+    int limit = Evidence.MAX_PER_OFFENDER;
+    for (int pieces : List.of(limit - 1, limit)) {
+      List<JournalRecord> records =
+          Histories.stream(
+              "evidence-alpha", Collections.nCopies(pieces, Histories.evidence().getFirst()));
+
+      assertThat(
+              NodeStories.explainEvidence(RecordSource.of(records), Histories.CODECS).sentences())
+          .hasSize(1 + pieces + (pieces == limit ? 1 : 0));
+    }
   }
 
   private static Story story(List<GovernorEvent> governor, List<RatifierEvent> ratifier) {
