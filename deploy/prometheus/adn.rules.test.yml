@@ -203,7 +203,7 @@ tests:
           - exp_labels: {job: adn, instance: "c:4180", code: etcd-away, severity: critical}
             exp_annotations:
               summary: c:4180's signer gets no answer from etcd.
-              next_step: "Start the etcd members that are down. 'adn signer status' lists them."
+              next_step: "Run 'adn cluster status'. If another machine is ready, check this host's path to etcd. Otherwise start the etcd members that are down."
               runbook_url: http://c:4180/console/docs/runbooks/cluster.md#etcd-is-away
 
   - name: without any node, an alert says so and links to the configured address

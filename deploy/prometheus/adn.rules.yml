@@ -85,7 +85,7 @@ groups:
         for: 15s
         annotations:
           summary: "{{ $labels.instance }}'s signer gets no answer from etcd."
-          next_step: "Start the etcd members that are down. 'adn signer status' lists them."
+          next_step: "Run 'adn cluster status'. If another machine is ready, check this host's path to etcd. Otherwise start the etcd members that are down."
           runbook_url: "{{ with $externalLabels.adn_url }}{{ . }}{{ else }}http://{{ $labels.instance }}/console/{{ end }}docs/runbooks/cluster.md#etcd-is-away"
 
       - alert: AdnEtcdRolledBack

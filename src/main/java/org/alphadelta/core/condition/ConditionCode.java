@@ -59,7 +59,7 @@ public enum ConditionCode implements Labeled {
       3,
       "cluster.md#etcd-is-away",
       "This machine's signer gets no answer from etcd, so it signs nothing.",
-      "Start a majority of etcd's members, and check the path to them. Never restore etcd from a snapshot."),
+      "Run 'adn cluster status'. If another machine is ready, the validator still signs, so check this host's path to etcd. Otherwise start a majority of etcd's members. Never restore etcd from a snapshot."),
   SIGNER_AWAY(
       CRITICAL,
       3,

@@ -4,6 +4,8 @@ import static org.alphadelta.harness.ProposedUpgrade.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -110,6 +112,24 @@ class BuiltInSignersIT {
     etcd.start(0);
     network.stop(List.of(second, others.getLast()));
     awaitBlocks();
+  }
+
+  @Test
+  void aMachineThatIsCutOffFromEtcdSpeaksOnlyForItself() throws IOException {
+    start(2);
+    network.stop(List.of(second));
+    URI nowhere = URI.create("https://127.0.0.1:1");
+    SimulatedEtcd unreachable = new SimulatedEtcd(1, (name, value) -> {});
+    ClusterCalls.serveEtcd(nowhere, unreachable);
+    unreachable.kill(0);
+    Files.writeString(second.home().resolve("signer/keys/etcd/endpoints"), nowhere + "\n");
+    network.start(second);
+
+    await("the condition", () -> has(second, ConditionCode.ETCD_AWAY));
+    await("the warning", () -> has(first, ConditionCode.REDUNDANCY_LOST));
+    awaitBlocks();
+    assertThat(has(second, ConditionCode.NOT_SIGNING)).isFalse();
+    assertExit(ExitCode.DONE, first, "status");
   }
 
   @Test
