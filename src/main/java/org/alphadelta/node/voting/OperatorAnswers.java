@@ -111,9 +111,11 @@ final class OperatorAnswers {
         || refused.code().equals(GovernanceRejections.YES_IS_FINAL)) {
       return BLOCK;
     }
+    // The vote stands, so the signer's advice to repeat the command does not apply.
+    String why = describe(refused).replace(" Then try again.", "");
     return refused.code().equals(LedgerRejections.MEMPOOL_FULL)
         ? "room in the mempool, which the next blocks make."
-        : "its signature (" + refused.code() + "): " + describe(refused);
+        : "its signature (" + refused.code() + "): " + why;
   }
 
   private static String describe(CommandResult.Refused refused) {

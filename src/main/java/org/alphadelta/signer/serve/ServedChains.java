@@ -109,7 +109,7 @@ final class ServedChains {
 
   /** One chain's proof counts for all, because their states and the approvals share a store. */
   private void suspendAllSigning(Rejection proof) {
-    state.put(state.validator().suspended(proof));
+    state.put(state.validator().suspendedAsOld(proof));
     state.afterCommit(() -> LogCode.SIGNER_SUSPENDED.log("{}", proof.message()));
     onRollback.run();
   }

@@ -167,7 +167,8 @@ final class SharedStateStore implements StateStore {
     ValidatorState state = old.validator().state();
     if (state.suspension().isEmpty()) {
       Writes suspension =
-          new Writes(Optional.of(state.suspended(SignerRejections.etcdRolledBack())), List.of());
+          new Writes(
+              Optional.of(state.suspendedAsOld(SignerRejections.etcdRolledBack())), List.of());
       var unused =
           call(
               () ->

@@ -129,6 +129,11 @@ public record ValidatorState(
         });
   }
 
+  /** Suspends a state that has proved to be old. Its unsigned Yes must not be said to stand. */
+  ValidatorState suspendedAsOld(Rejection proof) {
+    return suspended(proof).edit(VoteRules::forgetRevocableVotes);
+  }
+
   /** Returns whether one signer has taken this shared state into its own files. */
   public boolean hasMovedAway() {
     return suspension().filter(why -> why.code().equals(SignerRejections.MOVED)).isPresent();

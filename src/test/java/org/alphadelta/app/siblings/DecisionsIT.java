@@ -163,6 +163,32 @@ class DecisionsIT {
     await("the withdrawal", () -> first.has("validators", "change-closed"));
   }
 
+  @Test
+  void theRevokedYesInAnOldCopyOfTheSignerEndsWithItsSuspension() throws IOException {
+    start(NetworkId.DEVNET, 4, 2);
+    propose();
+    Path home = directory.resolve(first.name() + "-signer");
+    Path saved = directory.resolve("saved");
+    assertThat(vote(first, "yes").out()).contains("adn signer approve").doesNotContain("try again");
+    approveTheRequest();
+    Directories.copy(home, saved);
+    vote(second, "no");
+    approveTheRequest();
+    upgrade.vote(second, "no");
+    await("the counted No", () -> first.has("governor", "vote-recorded"));
+
+    network.kill(LiveMember.of(first.name() + "-signer", home, 1, 2, first.address()));
+    Directories.delete(home);
+    Directories.copy(saved, home);
+    cluster.startSigner();
+    await(
+        "the suspension",
+        () -> cli.type("signer log --home %s", home).out().contains("signer-state-behind"));
+
+    assertThat(vote(first, "yes").exitCode()).isEqualTo(ExitCode.NO);
+    assertThat(cluster.signer().run("approvals").findValuesAsText("id")).isEmpty();
+  }
+
   private static void pay(LiveMember machine, Map<String, Object> order) {
     machine.adminClient().post("/v1/admin/transfers", order);
   }
@@ -202,7 +228,9 @@ class DecisionsIT {
 
   private Terminal.Outcome vote(LiveMember machine, String ballot) {
     upgrade.awaitRebuild(machine);
-    return cli.type("proposal vote %s %s --yes --home %s", upgrade.id(), ballot, machine.home());
+    return cli.type(
+        "proposal vote %s %s --yes --home %s",
+        upgrade.id(), ballot.equals("yes") ? List.of(ballot, "--force") : ballot, machine.home());
   }
 
   private List<String> requests() {
