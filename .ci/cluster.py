@@ -429,7 +429,7 @@ def recover_from_lost_etcd(cluster: Cluster) -> None:
     net.kill("e1", "e2", "e3")
     for n in HOSTS:
         shutil.rmtree(net.folder / f"etcd/e{n}/data")
-    cluster.write_etcd()
+    cluster.write_etcd("--yes")
     net.start("e1", "e2", "e3")
     wait_until("etcd-rolled-back", lambda: "etcd-rolled-back" in json.dumps(net.get("m1", "/v1/node/conditions")))
     net.kill(*cluster.machines, how=signal.SIGTERM)

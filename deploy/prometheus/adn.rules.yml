@@ -415,7 +415,7 @@ groups:
         for: 15s
         annotations:
           summary: "The validator of {{ $labels.instance }} has only one machine that is known to be ready."
-          next_step: "Run 'adn cluster status', and start or repair the machine that it names. Until then, restart no other machine."
+          next_step: "Run 'adn cluster status' on each machine, and start or repair those that are not ready. Restart a ready machine only while another is ready."
           runbook_url: "{{ with $externalLabels.adn_url }}{{ . }}{{ else }}http://{{ $labels.instance }}/console/{{ end }}docs/runbooks/cluster.md#a-machine-is-not-ready"
 
       - alert: AdnEtcdSlow

@@ -6,11 +6,15 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.alphadelta.cli.Cli;
 import org.alphadelta.core.ExitCode;
+import org.alphadelta.harness.Directories;
 import org.alphadelta.harness.EtcdCluster;
 import org.alphadelta.harness.LiveMember;
+import org.alphadelta.harness.Terminal;
 import org.alphadelta.harness.Waiting;
 import org.alphadelta.toolbox.CommandTree;
 import org.junit.jupiter.api.AfterEach;
@@ -46,6 +50,33 @@ class LocalClusterIT {
     await("a healthy cluster", () -> isHealthy(m3));
     testnet("stop").exitsWith(0);
     assertThat(MissionDirectory.local(base).listLiveProcesses()).isEmpty();
+  }
+
+  @Test
+  void aLostHostIsNamed() throws IOException {
+    assumeTrue(EtcdCluster.isInstalled(), "etcd or etcdctl is missing");
+    MissionDirectory run = MissionDirectory.local(base);
+    try (LocalDirectory directory = LocalDirectory.createAndLock(run)) {
+      tree.type("adn init --network devnet --home " + run.home("v1")).exitsWith(0);
+      Directories.copy(run.home("v1"), run.home("m1"));
+      Directories.copy(run.home("v1"), run.home("m3"));
+      EtcdCluster.writeSettings(
+          Terminal.open(base.resolve("commands.sh"), command -> {}),
+          run.etcd(),
+          List.of("etcd-m1", "etcd-m2", "etcd-m3"),
+          base.hashCode());
+      Directories.delete(run.etcd().resolve("etcd-m2"));
+      var local =
+          new LocalNetwork(
+              2, Optional.empty(), List.of(), List.of(), Optional.of(new LocalCluster("v2")));
+
+      try {
+        assertThat(local.describeLostHomes(run)).singleElement().asString().contains("local/m2");
+        assertThat(LocalCluster.startEtcd(run)).singleElement().asString().contains("etcd-m2.log");
+      } finally {
+        directory.stopNodes();
+      }
+    }
   }
 
   private Cli.Outcome testnet(String arguments) {

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
+import java.util.function.IntSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -97,10 +98,16 @@ public final class EtcdCluster implements Etcd, AutoCloseable {
   /** Starts the members that do not run, and waits until all know a leader. */
   public void startAll() {
     IntStream.range(0, names.size()).forEach(this::start);
+    awaitHealthy(names::size);
+  }
+
+  /** Waits until at least {@code wanted} members know a leader, and returns whether all do. */
+  public boolean awaitHealthy(IntSupplier wanted) {
     try (Register etcd = EtcdRegister.connect(EtcdAccess.read(folder))) {
-      if (!Waiting.until(PATIENCE, POLL, () -> etcd.inspect().healthy() == names.size())) {
+      if (!Waiting.until(PATIENCE, POLL, () -> etcd.inspect().healthy() >= wanted.getAsInt())) {
         throw new MissionFailed("etcd has not started; see " + logs.apply(names.getFirst()));
       }
+      return etcd.inspect().healthy() == names.size();
     }
   }
 

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Supplier;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.harness.EtcdCluster;
 import org.alphadelta.harness.LiveMember;
@@ -23,6 +24,7 @@ record LocalCluster(String validator) {
   static final List<String> MACHINES = List.of("m1", "m2", "m3");
 
   private static final List<String> MEMBERS = Json.mapList(MACHINES, LocalCluster::etcdOf);
+  private static final int MAJORITY = 2;
 
   /** Fails with exit code 2 if etcd is not installed. */
   static void requireEtcd() {
@@ -73,8 +75,13 @@ record LocalCluster(String validator) {
     }
   }
 
-  /** Starts the etcd members that do not run. If none did, waits until they have a leader. */
-  static void startEtcd(MissionDirectory run) throws IOException {
+  /**
+   * Starts the etcd members that do not run, and waits until each has a leader or has exited. Fails
+   * without a majority.
+   *
+   * @return a warning for each member that could not start
+   */
+  static List<String> startEtcd(MissionDirectory run) throws IOException {
     requireEtcd();
     List<String> running = Json.mapList(run.listLiveProcesses(), StartedProcess::name);
     List<String> stopped = MEMBERS.stream().filter(name -> !running.contains(name)).toList();
@@ -85,18 +92,25 @@ record LocalCluster(String validator) {
             StartedProcess.read(run.processesFile()))) {
       EtcdCluster etcd =
           new EtcdCluster(
-              openTerminal(run),
-              processes,
-              run.etcd(),
-              MEMBERS,
-              name -> run.root().resolve(name + ".log"));
-      if (stopped.equals(MEMBERS)) {
-        etcd.startAll();
-      } else {
-        stopped.forEach(name -> etcd.start(MEMBERS.indexOf(name)));
-      }
+              openTerminal(run), processes, run.etcd(), MEMBERS, name -> logOf(run, name));
+      stopped.forEach(name -> etcd.start(MEMBERS.indexOf(name)));
+      Supplier<List<String>> exited =
+          () -> stopped.stream().filter(name -> processes.pid(name).isEmpty()).toList();
+      // A member that was started by hand works, although its second process exits.
+      boolean allWork =
+          etcd.awaitHealthy(() -> Math.max(MAJORITY, MEMBERS.size() - exited.get().size()));
+      List<String> failed = allWork ? List.of() : exited.get();
       processes.leaveRunning();
+      return Json.mapList(
+          failed,
+          name ->
+              "warning: %s could not start. See %s, and docs/runbooks/cluster.md#a-member-is-lost"
+                  .formatted(name, logOf(run, name)));
     }
+  }
+
+  private static Path logOf(MissionDirectory run, String member) {
+    return run.root().resolve(member + ".log");
   }
 
   private static Terminal openTerminal(MissionDirectory run) throws IOException {

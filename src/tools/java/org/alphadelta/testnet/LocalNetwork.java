@@ -7,6 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Quantities;
@@ -30,6 +32,7 @@ import org.alphadelta.node.api.json.Json;
 import org.alphadelta.protocol.genesis.GenesisAccount;
 import org.alphadelta.storage.disk.AtomicFile;
 import org.alphadelta.storage.disk.FileDisk;
+import org.alphadelta.storage.disk.HomeLayout;
 
 /**
  * What {@code adn testnet up} has created. Its file is written last, so a directory without it
@@ -58,6 +61,23 @@ record LocalNetwork(
     Path keyFile(MissionDirectory directory) {
       return directory.root().resolve(name + ".key");
     }
+  }
+
+  /** Returns a warning for each node whose home is gone. */
+  List<String> describeLostHomes(MissionDirectory directory) {
+    return IntStream.rangeClosed(1, validators)
+        .mapToObj(number -> "v" + number)
+        .flatMap(
+            name ->
+                cluster.equals(Optional.of(new LocalCluster(name)))
+                    ? LocalCluster.MACHINES.stream()
+                    : Stream.of(name))
+        .filter(name -> !new HomeLayout(directory.home(name)).exists())
+        .map(
+            name ->
+                "warning: %s is left out, because its home %s is gone. Replace it, or start anew with --reset."
+                    .formatted(name, directory.home(name)))
+        .toList();
   }
 
   static Optional<LocalNetwork> read(MissionDirectory directory) throws IOException {

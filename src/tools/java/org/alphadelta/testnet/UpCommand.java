@@ -102,8 +102,9 @@ final class UpCommand extends AdnCommand {
       Optional<LocalNetwork> existing = reset ? Optional.empty() : LocalNetwork.read(run);
       LocalNetwork local =
           existing.isPresent() ? existing.get() : deleteAndCreateNetwork(directory);
+      local.describeLostHomes(run).forEach(shell()::printNote);
       if (local.cluster().isPresent()) {
-        LocalCluster.startEtcd(run);
+        LocalCluster.startEtcd(run).forEach(shell()::printNote);
       }
       try (LiveNetwork network = LiveNetwork.open(run.root())) {
         requireOptionsMatchExisting(local, network);

@@ -133,7 +133,7 @@ final class AddCommand extends AdnCommand {
 
     List<String> lines = new ArrayList<>();
     lines.add("created " + added.home() + ", the home of machine " + machine);
-    lines.add("Move it to that machine, and run 'adn start' there.");
+    lines.add("Move it to that machine, and run 'adn start --home DIR' there.");
     if (!added.passphraseFile().startsWith(added.home().root())) {
       lines.add("It also needs " + added.passphraseFile() + ", which is kept outside the home.");
     }
@@ -153,12 +153,14 @@ final class AddCommand extends AdnCommand {
       if (!other.name().equals(machine)) {
         lines.add(
             lenientFormat(
-                "On %s, run: adn cluster add %s --listen %s --peer %s",
+                "On %s, run with its home as DIR: adn cluster add %s --home DIR --listen %s --peer %s",
                 other.name(), machine, address, asPeer));
       }
     }
     lines.add(
-        "Once " + machine + " is ready, restart the machines that were running, one at a time.");
+        lenientFormat(
+            "Machines that were running and %s show each other as unknown at first. Once %s shows itself as ready in 'adn cluster status', restart them one at a time.",
+            machine, machine));
     record Report(
         String machine, String home, Optional<String> signerNode, PublicKey nodeKey, String peer) {}
     print(lines, new Report(machine, added.home().toString(), signerNode, nodeKey, asPeer));

@@ -16,6 +16,7 @@ import org.alphadelta.node.config.ConfigException;
 import org.alphadelta.node.config.MachineAddress;
 import org.alphadelta.node.config.NodeConfig;
 import org.alphadelta.node.health.ClusterHealth;
+import org.alphadelta.node.health.MachineState;
 import org.alphadelta.operator.access.AdminAccess;
 import org.alphadelta.operator.access.HomeFiles;
 import picocli.CommandLine.Command;
@@ -80,6 +81,16 @@ final class ClusterStatusCommand extends AdnCommand {
     }
     List<String> lines = new ArrayList<>(List.of(health.sentence(), ""));
     lines.addAll(table.lines());
+    for (NodeApi.MachineHealthJson one : health.machines()) {
+      if (one.state().equals(MachineState.UNKNOWN.label())) {
+        lines.addAll(
+            List.of(
+                "",
+                "If "
+                    + one.name()
+                    + " is down, start it. If it is gone for good, replace or remove it. See docs/runbooks/cluster.md#a-machine-is-not-ready"));
+      }
+    }
     for (String part : health.singlePointsOfFailure()) {
       lines.addAll(
           List.of(

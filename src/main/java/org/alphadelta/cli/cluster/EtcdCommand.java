@@ -1,14 +1,17 @@
 package org.alphadelta.cli.cluster;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.alphadelta.cli.AdnCommand;
+import org.alphadelta.cli.ConfirmOption;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.operator.cluster.EtcdSetup;
 import org.alphadelta.signer.etcd.EtcdAccess;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -40,9 +43,17 @@ final class EtcdCommand extends AdnCommand {
           "Write the settings for a member that replaces a lost one in a running etcd. List all members.")
   private boolean joins;
 
+  @Mixin private final ConfirmOption confirmation = new ConfirmOption();
+
   @Override
   protected int run() throws IOException {
     List<EtcdSetup.Member> parsed = members.stream().map(EtcdSetup.Member::parse).toList();
+    if (!joins && Files.exists(out.resolve(EtcdAccess.ENDPOINTS))) {
+      confirmation.warnAndConfirm(
+          shell(),
+          out
+              + " has the settings of an etcd already. To replace a lost member, add --join instead. This overwrites them for a new, empty etcd, so signers that have used the old one need 'adn signer recover'.");
+    }
     new EtcdSetup(out, shell().random()).write(parsed, joins);
     List<String> folders = parsed.stream().map(one -> out.resolve(one.name()).toString()).toList();
     record Report(String folder, List<String> members) {}
@@ -56,7 +67,9 @@ final class EtcdCommand extends AdnCommand {
                 ? "If its address is new, copy "
                     + out.resolve(EtcdAccess.ENDPOINTS)
                     + " into keys/etcd of each signer, and restart one at a time."
-                : "Then give '--etcd " + out + "' to 'adn cluster init' or 'adn signer add'.",
+                : "For a new cluster, then give '--etcd "
+                    + out
+                    + "' to 'adn cluster init' or 'adn signer add'.",
             "Keep " + out + " in a safe place. You need it to replace a member."),
         new Report(out.toString(), folders));
     return ExitCode.DONE;

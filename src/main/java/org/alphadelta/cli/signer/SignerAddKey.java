@@ -56,7 +56,7 @@ public final class SignerAddKey extends AdnCommand {
       lines.add(
           "Copy "
               + home.root().resolve(KeyLoader.describe(key.source()))
-              + " into the same folder of each other signer, and run 'adn signer add-key --key FILE' there.");
+              + " into the same folder of each other signer, and run 'adn signer add-key --home DIR --key FILE' there.");
     }
     lines.add(
         (settings.sharedAs().isPresent() ? "Once every signer has it" : "Next")

@@ -347,7 +347,7 @@ public enum ConditionCode implements Labeled {
       3,
       "cluster.md#a-machine-is-not-ready",
       "Only one machine of this validator is known to be ready, so its loss may stop the signing.",
-      "Run 'adn cluster status', and start or repair the machine that it names. Until then, restart no other machine."),
+      "Run 'adn cluster status' on each machine, and start or repair those that are not ready. Restart a ready machine only while another is ready."),
   PREFLIGHT_FAILED(
       WARNING,
       0,

@@ -67,6 +67,8 @@ class ClusterLifeIT {
             Json.parse(assertExit(ExitCode.NO, second, "cluster status -o json").out())
                 .findValuesAsText("survives_loss"))
         .containsExactly("yes", "unknown");
+    assertThat(assertExit(ExitCode.NO, second, "cluster status").out())
+        .containsOnlyOnce("docs/runbooks/cluster.md");
     assertExit(ExitCode.UNREACHABLE, first, "cluster status");
     assertThat(assertExit(ExitCode.CANNOT_TELL, second, "journal show --cluster").err())
         .startsWith("v2: ");
@@ -100,6 +102,23 @@ class ClusterLifeIT {
     await("blocks", () -> peer.newestHeight() > 3);
     network.start(second);
     awaitStates(second, "unknown", "ready");
+  }
+
+  @Test
+  void thePrintedCommandListsAReplacedMachine() throws IOException {
+    form(NetworkId.DEVNET, 3);
+    Path out = directory.resolve("new");
+    String printed =
+        assertExit(
+                ExitCode.DONE, first, "cluster add v2c --replace --listen 10.0.0.4:1 --out %s", out)
+            .out();
+    String command =
+        printed.substring(printed.indexOf("cluster add")).lines().findFirst().orElseThrow();
+
+    assertThat(cli.type(command.replace("DIR", "%s"), second.home()).exitCode()).isZero();
+
+    assertThat(setting(second, ClusterKeys.ADDRESSES))
+        .isEqualTo(setting(first, ClusterKeys.ADDRESSES));
   }
 
   @Test

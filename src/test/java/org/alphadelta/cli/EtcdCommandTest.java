@@ -1,0 +1,26 @@
+package org.alphadelta.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class EtcdCommandTest {
+  private final Cli cli = new Cli();
+
+  @Test
+  void aWrittenFolderNeedsJoinOrAConfirmation(@TempDir Path folder) throws IOException {
+    String command = "cluster etcd --out %s m1=10.0.0.1";
+    cli.type(command, folder).exitsWith(0);
+    String key = Files.readString(folder.resolve("m1/member.key"));
+
+    assertThat(cli.type(command, folder).exitsWith(6).err()).contains("--join");
+
+    assertThat(folder.resolve("m1/member.key")).hasContent(key);
+    cli.type(command + " --join", folder).exitsWith(0);
+    cli.type(command + " --yes", folder).exitsWith(0);
+  }
+}
