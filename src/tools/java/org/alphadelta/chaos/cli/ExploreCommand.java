@@ -317,7 +317,7 @@ public final class ExploreCommand extends SearchCommand {
         .putNull("scenario")
         .put("mode", mode.label())
         .putNull("seed");
-    List.of("culprits", "properties", "operations", "rules").forEach(json::putArray);
+    List.of("culprits", "properties", "operations", "rules", "reception").forEach(json::putArray);
     json.put("directory", directory.path().toString()).putObject("fired");
     List.of("diagnosis", "costs", "transfers", "report", "smallest", "replay", "smallest_text")
         .forEach(json::putNull);
