@@ -103,7 +103,7 @@ final class Plan {
         "network.starts-as = " + from,
         "network { governors = %s, validators = %s }".formatted(governors, validators - governors),
         // Each validator needs a few blocks for its vote and its readiness report.
-        "network.parameters.voting-period = " + (30 + 4 * validators),
+        "network.parameters.voting-period = " + (10 + 4 * validators),
         "network.parameters.notice = " + (7 + validators),
         "operations = [",
         "{ does = transfer, node = v1 }",
