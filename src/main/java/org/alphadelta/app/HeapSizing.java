@@ -15,7 +15,8 @@ import org.alphadelta.core.MonotonicClock;
  * <ul>
  *   <li>Under load, garbage gathers in the old generation. Collecting it also gives the young
  *       generation the size that {@code conf/jvm.options} asks for.
- *   <li>After a quiet minute, one collection returns the room that the load has taken.
+ *   <li>After a quiet minute, one collection returns the room that the load has taken. It is
+ *       repeated when the old generation has grown by an eighth.
  * </ul>
  */
 final class HeapSizing {
@@ -80,7 +81,7 @@ final class HeapSizing {
       restUntilMillis = end + REST_FACTOR * (end - begin);
     } else if (begin >= minuteEndMillis) {
       boolean wasQuiet = heap.allocatedBytes() - allocatedBeforeMinuteBytes < QUIET_BYTES;
-      if (wasQuiet && heap.oldGenerationSizeBytes() > shrunkBytes + shrunkBytes / 2) {
+      if (wasQuiet && heap.oldGenerationSizeBytes() > shrunkBytes + shrunkBytes / 8) {
         heap.collectAndShrink();
         shrunkBytes = heap.oldGenerationSizeBytes();
       }

@@ -73,6 +73,16 @@ class HeapSizingTest {
     assertThat(shrinksInMinutes(10, 1)).isEqualTo(1);
   }
 
+  @Test
+  void returnsTheGarbageThatGathersWhileTheNodeIsIdle() {
+    liveMib = 20;
+    assertThat(shrinksInMinutes(1, 1)).isEqualTo(1);
+    sizeMib += 2;
+    assertThat(shrinksInMinutes(10, 1)).as("too little to be worth a pause").isZero();
+    sizeMib += 1;
+    assertThat(shrinksInMinutes(10, 1)).isEqualTo(1);
+  }
+
   private int shrinksInMinutes(int minutes, long mibPerSecond) {
     shrinks = 0;
     for (int second = 0; second < 60 * minutes; second++) {
