@@ -46,12 +46,12 @@ final class Reception {
       case Event.RuleFired e
           when e.subject().isPresent() && e.action().matches("(adds|forges) .*") -> {
         forgers.add(e.node());
-        remember(e.subject().orElseThrow(), forged);
+        addFingerprint(e.subject().orElseThrow(), forged);
       }
       case Event.MessageDelivered e -> {
         Transmission message = e.sent().transmission();
         if (!run.isHonest(message.from()) && run.roster().find(message.from()).isPresent()) {
-          remember(message, arrived);
+          addFingerprint(message, arrived);
         }
       }
       case Event.PeerDisconnected(String node, String peer, String reason)
@@ -68,7 +68,7 @@ final class Reception {
     }
   }
 
-  private void remember(Transmission message, Multiset<Fingerprint> among) {
+  private void addFingerprint(Transmission message, Multiset<Fingerprint> among) {
     if (!isFull()) {
       among.add(new Fingerprint(message.from(), message.hashCode()));
     }
