@@ -636,7 +636,7 @@ class NodeCommandsTest {
     try (HomeLock lock = ((HomeLock.Taken) HomeLock.tryAcquire(new HomeLayout(home))).lock()) {
       assertThat(lock).isNotNull();
       Cli.Outcome verified = cli.run("journal", "verify", "--home", home).exitsWith(0);
-      assertThat(verified.out()).contains("ok: 2 events in 1 streams", "--checkpoint");
+      assertThat(verified.out()).contains("ok: 2 events in 1 stream", "--checkpoint");
       assertThat(cli.run("journal", "streams", "--home", home).out())
           .contains("genesis", "2 events");
       assertThat(cli.run("journal", "show", "genesis", "--home", home).out().lines()).hasSize(2);

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.OutputFormat;
+import org.alphadelta.core.Quantities;
 import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.inspect.read.Finding;
 import org.alphadelta.journal.inspect.read.VerificationReport;
@@ -116,10 +117,9 @@ final class JournalVerify extends AdnCommand {
     lines.add(
         verdict
             + ": "
-            + report.events()
-            + " events in "
-            + report.streams()
-            + " streams"
+            + Quantities.formatCount(report.events(), "event")
+            + " in "
+            + Quantities.formatCount(report.streams(), "stream")
             + (isPartial ? "; those marked 'unchecked' cannot be confirmed here" : ""));
     limits.forEach(limit -> lines.add("not checked: " + limit));
     print(lines, json);

@@ -10,6 +10,7 @@ import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.app.Adn;
 import org.alphadelta.app.SoleValidator;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.Quantities;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.journal.HashChain;
@@ -47,7 +48,9 @@ class LargeJournalIT {
     Adn.Outcome seen = Adn.onTerminal("journal", "verify", "--home", at);
     assertThat(seen.out()).as("progress at a terminal").containsPattern("\\[#* *] \\d+ %, ");
     Adn.Outcome verified = Adn.process("journal", "verify", "--home", at);
-    assertThat(verified.out()).as(verified.err()).contains(EVENTS + " events in 1 streams");
+    assertThat(verified.out())
+        .as(verified.err())
+        .contains(Quantities.formatCount(EVENTS, "event") + " in 1 stream");
     assertThat(verified.out() + verified.err()).as("no terminal").doesNotContain("%", "\u001b");
     assertThat(verified.out())
         .as("nothing but the pins is missing")
