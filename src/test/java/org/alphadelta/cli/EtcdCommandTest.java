@@ -13,12 +13,14 @@ class EtcdCommandTest {
 
   @Test
   void aWrittenFolderNeedsJoinOrAConfirmation(@TempDir Path folder) throws IOException {
-    String command = "cluster etcd --out %s m1=10.0.0.1";
+    String command = "cluster etcd --out %s m1=10.0.0.1 m2=10.0.0.2 m3=10.0.0.3";
     cli.type(command, folder).exitsWith(0);
     String key = Files.readString(folder.resolve("m1/member.key"));
 
     assertThat(cli.type(command, folder).exitsWith(6).err()).contains("--join");
+    cli.type("cluster etcd --out %s --join m1=10.0.0.1", folder).exitsWith(2);
 
+    assertThat(Files.readAllLines(folder.resolve("endpoints"))).hasSize(3);
     assertThat(folder.resolve("m1/member.key")).hasContent(key);
     cli.type(command + " --join", folder).exitsWith(0);
     cli.type(command + " --yes", folder).exitsWith(0);

@@ -125,7 +125,7 @@ final class UpCommand extends AdnCommand {
     if (hasCluster) {
       if (validators.equals(Optional.of(1))) {
         throw OperatorError.usage(
-            "--cluster needs at least two validators. Leave out --validators.");
+            "--cluster needs at least two validators. Give --validators 2, or more.");
       }
       LocalCluster.requireEtcd();
     }

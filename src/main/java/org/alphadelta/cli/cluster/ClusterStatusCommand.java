@@ -88,7 +88,7 @@ final class ClusterStatusCommand extends AdnCommand {
                 "",
                 "If "
                     + one.name()
-                    + " is down, start it. If it is gone for good, replace or remove it. See docs/runbooks/cluster.md#a-machine-is-not-ready"));
+                    + " is down, start it. If it runs, ask it, and compare adn.cluster.addresses. If it is gone for good, replace or remove it. See docs/runbooks/cluster.md#a-machine-is-not-ready"));
       }
     }
     for (String part : health.singlePointsOfFailure()) {

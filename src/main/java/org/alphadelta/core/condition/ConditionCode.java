@@ -326,7 +326,7 @@ public enum ConditionCode implements Labeled {
       0,
       "cluster.md#a-member-is-lost",
       "A member of etcd does not answer, or knows no leader. The loss of another may stop the signing.",
-      "Start or replace that member. Until then, restart no other host."),
+      "Start or replace that member, and restart no other host until then. If it has moved, give the signers its new address."),
   ETCD_SLOW(
       WARNING,
       15,

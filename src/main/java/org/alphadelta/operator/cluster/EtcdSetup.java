@@ -111,7 +111,7 @@ public record EtcdSetup(Path folder, SecureRandom random) {
    * @param joins whether a member without data will join a running etcd, or else found a new one
    */
   public void write(List<Member> members, boolean joins) throws IOException {
-    requireUsable(members);
+    requireUsable(members, joins);
     boolean isNew = Files.notExists(folder.resolve(AUTHORITY_KEY));
     if (isNew && joins) {
       throw OperatorError.usage(
@@ -147,7 +147,11 @@ public record EtcdSetup(Path folder, SecureRandom random) {
         members.stream().map(one -> "https://" + one.address() + "\n").collect(joining()));
   }
 
-  private static void requireUsable(List<Member> members) {
+  private static void requireUsable(List<Member> members, boolean joins) {
+    if (joins && members.size() != 3) {
+      throw OperatorError.usage(
+          "With --join, name all three members: the two that run, and the new one.");
+    }
     if (members.size() != 1 && members.size() != 3) {
       throw OperatorError.usage(
           "Name one member or three. etcd needs a majority, so two members survive no more than one does.");
