@@ -45,14 +45,14 @@ final class ProposalWithdraw extends ProposalRequest {
   }
 
   /** A withdrawal needs only the admin port, so a failure of the public port is ignored. */
-  private Optional<Rejection> findRefusal(Hash proposal) throws IOException {
+  private Optional<Rejection> findRefusal(Hash proposal) {
     try {
       ProvenProposal proven = fetchProvenProposal(proposal);
       long next = proven.proof().height() + 1;
       return validatorNames()
           .ownKey(proven.source().members())
           .flatMap(own -> Governance.checkWithdrawal(proven.proposal(), own, next));
-    } catch (OperatorError | ConfigException unread) {
+    } catch (OperatorError | ConfigException | IOException unread) {
       return Optional.empty();
     }
   }
