@@ -85,6 +85,24 @@ class TwoCommandsIT {
   }
 
   @Test
+  void eachStepSaysWhatItMeansAndItsAdviceWorks() throws IOException {
+    LiveMember node = start(1).members().getFirst();
+    assertThat(type(node, "upgrade propose --yes --activate-in 1blocks").err())
+        .contains("impossible-heights", "'adn upgrade propose' none");
+
+    Adn.Outcome proposed = type(node, "upgrade propose --yes --wait");
+    assertThat(proposed.err()).contains("warning: this upgrade changes neither");
+
+    String id = proposed.out().lines().findFirst().orElseThrow().replaceFirst("proposal +", "");
+    assertThat(type(node, "proposal vote %s No --wait", id).err()).contains("vote is no", "stays");
+    assertThat(type(node, "proposal show %s --votes", id).out()).doesNotContain("meets all rules");
+    assertThat(type(node, "proposal vote %s Yes --yes --wait", id).err()).contains("vote is yes");
+    await(
+        "the readiness",
+        () -> type(node, "proposal show %s --votes", id).out().contains("meets all rules"));
+  }
+
+  @Test
   void theReviewOfMainnetSaysWhatIsFinal() throws IOException {
     try (SoleValidator sole = SoleValidator.inheriting(directory, NetworkId.TESTNET)) {
       sole.start();

@@ -52,10 +52,13 @@ public record UpgradeChanges(
   /** Like {@link #formatTable()}, but with only the lines that differ. */
   public List<String> formatShortTable() {
     List<String> lines = new ArrayList<>(formatDifferences());
+    boolean knowsParameters = target.alpha().parameters().isPresent();
     lines.add(
-        (lines.isEmpty() ? "All members" : "All other members")
-            + (target.alpha().parameters().isPresent() ? " and parameters" : "")
-            + " stay the same.");
+        lines.isEmpty() && knowsParameters
+            ? "warning: this upgrade changes neither the network, nor a member, nor a parameter. To reach the next network, propose it with --network."
+            : (lines.isEmpty() ? "All members" : "All other members")
+                + (knowsParameters ? " and parameters" : "")
+                + " stay the same.");
     return withGovernorBound(lines);
   }
 

@@ -144,7 +144,7 @@ public final class ProposalText {
   static List<String> formatTally(TallyJson t, List<RivalJson> rivals, HeightForecast now) {
     HeightForecast forecast = t.status() == ProposalStatus.OPEN ? now : HeightForecast.NONE;
     List<String> lines = new ArrayList<>();
-    lines.add(format("%s at height %s:", t.status(), t.height()));
+    lines.add(format("%s, as of height %s:", t.status(), t.height()));
     lines.add("  voting ends " + forecast.format(t.votingEndsHeight()));
     lines.add("  freeze      " + forecast.format(t.freezeHeight()));
     lines.add("  activation  " + forecast.format(t.activationHeight()));
@@ -182,7 +182,10 @@ public final class ProposalText {
     if (tally.status() == ProposalStatus.APPROVED) {
       return "approved";
     }
-    return tally.canStillPass() ? "can still pass" : "can no longer pass";
+    if (!tally.canStillPass()) {
+      return "can no longer pass";
+    }
+    return tally.rules().stream().allMatch(RuleJson::ok) ? "meets all rules" : "can still pass";
   }
 
   /**

@@ -166,7 +166,14 @@ final class ProposalVote extends ProposalRequest {
     } else {
       tryLoadConfig().flatMap(SentryAdvice::findStayBehindWarning).ifPresent(this::printNote);
     }
-    return sendAndPrintVote(admin, proposal, ballot);
+    int exitCode = sendAndPrintVote(admin, proposal, ballot);
+    printNote(
+        "Your vote is "
+            + ballot
+            + (ballot == Ballot.YES
+                ? ". If a block counts it and the proposal is approved, this validator leaves the old chains."
+                : ". If the proposal is approved, this validator stays on the old chains, unless it votes yes before voting ends."));
+    return exitCode;
   }
 
   /**

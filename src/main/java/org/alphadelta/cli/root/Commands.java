@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -323,7 +324,7 @@ public final class Commands {
   private static <T> T parseChoice(
       String text, Function<String, Optional<T>> reader, String expected) {
     return reader
-        .apply(text)
+        .apply(text.toLowerCase(Locale.ROOT))
         .orElseThrow(() -> new TypeConversionException("'" + text + "' is not one of " + expected));
   }
 

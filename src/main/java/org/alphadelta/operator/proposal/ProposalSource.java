@@ -86,11 +86,11 @@ public record ProposalSource(
           wrong.get().code()
               + ": the upgrade cannot activate at height "
               + forecast.format(terms.activationHeight())
-              + ". Choose a height from "
+              + ". The chain now accepts heights from "
               + forecast.format(window.earliest())
               + " to "
               + forecast.format(window.latest())
-              + ", and leave time to submit.");
+              + ", and both limits rise with every block. Choose a time well between them, or give 'adn upgrade propose' none: it then takes the earliest that leaves time to submit.");
     }
   }
 }

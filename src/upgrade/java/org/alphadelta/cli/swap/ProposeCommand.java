@@ -204,7 +204,10 @@ final class ProposeCommand extends SubmittingCommand {
     ProposalReview review = printReview(draft, source);
     draft.write(out.get(), progress());
     print(
-        List.of("wrote " + out.get() + ". To submit it, run: adn proposal submit " + out.get()),
+        List.of(
+            lenientFormat(
+                "wrote %s. To submit it, run: adn proposal submit %s --home %s",
+                out.get(), out.get(), home())),
         review.mergeIntoJson(ProposalText.toJson(TermsJson.of(terms)), validatorNames()::isOwn));
     return ExitCode.DONE;
   }
