@@ -85,6 +85,9 @@ public final class OperatorErrors {
           OperatorError.usage(
               existing.getFile() + " already exists. Remove it, or choose another name.");
       case FileSystemException file -> inaccessibleFileError(file);
+      // A directory can be opened, and the failure of its first read names no path.
+      case IOException read when isBadPath(String.valueOf(read.getMessage())) ->
+          OperatorError.usage("Cannot use a file: " + shown.getMessage() + ". Check the path.");
       default -> new OperatorError(ExitCode.FAILURE, "unexpected failure: " + shown.getMessage());
     };
   }
@@ -97,9 +100,15 @@ public final class OperatorErrors {
         return OperatorError.usage(parent + " is a file, not a directory. Check the path.");
       }
     }
-    String line = "Cannot access " + failure.getFile() + ": " + failure.getReason();
-    return BAD_PATH.matcher(String.valueOf(failure.getReason())).lookingAt()
+    String reason =
+        Objects.requireNonNullElse(failure.getReason(), failure.getClass().getSimpleName());
+    String line = "Cannot access " + failure.getFile() + ": " + reason;
+    return isBadPath(reason)
         ? OperatorError.usage(line + ". Check the path.")
         : new OperatorError(ExitCode.NOT_READY, line + ". Fix that, and try again.");
+  }
+
+  private static boolean isBadPath(String reason) {
+    return BAD_PATH.matcher(reason).lookingAt();
   }
 }

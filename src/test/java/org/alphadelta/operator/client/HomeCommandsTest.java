@@ -220,6 +220,7 @@ class HomeCommandsTest {
     for (Path impossible : List.of(directory.resolve("a".repeat(300)), loop.resolve("home"))) {
       cli.type("init --network devnet --home %s", impossible).isRefused(2, "Check the path");
     }
+    cli.type("journal verify --file %s", directory).isRefused(2, "Check the path");
   }
 
   @Test
