@@ -7,6 +7,7 @@ import static org.alphadelta.storage.chain.records.SampleStores.grow;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.reflect.Reflection;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +16,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.alphadelta.TestFiles;
@@ -32,6 +35,10 @@ import org.alphadelta.protocol.ledger.transaction.SignedTransaction;
 import org.alphadelta.storage.chain.records.BlockKeys;
 import org.alphadelta.storage.chain.records.Retention;
 import org.alphadelta.storage.chain.records.SampleStores;
+import org.alphadelta.storage.chain.segments.Segments;
+import org.alphadelta.storage.disk.Disk;
+import org.alphadelta.storage.disk.DiskFailure;
+import org.alphadelta.storage.disk.FileDisk;
 import org.alphadelta.storage.disk.StoreDamage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -93,6 +100,35 @@ class CertificateWindowTest {
       grow(store, HEIGHT, 1);
       assertThat(store.certifiedBlock(149)).isEmpty();
     }
+  }
+
+  @Test
+  void certificatesStayWhileTheDiskRefusesToReadTheirBlocks() {
+    Retention twoDays = FEW_STATES.withCertificatesFor(Duration.ofDays(2));
+    try (LevelBlockStore store = LevelBlockStore.open(directory, twoDays)) {
+      grow(store, HEIGHT - 5, 1);
+    }
+    Path second = new Segments(new FileDisk(), new StoreFiles(directory).segments()).path(65);
+    AtomicBoolean refuses = new AtomicBoolean();
+    Disk disk = diskThatRefuses(file -> refuses.get() && file.equals(second));
+    try (LevelBlockStore store = LevelBlockStore.open(disk, directory, twoDays, damage -> {})) {
+      refuses.set(true);
+      assertThatThrownBy(() -> store.header(100)).hasCauseInstanceOf(DiskFailure.class);
+      grow(store, HEIGHT, 1);
+      refuses.set(false);
+      assertThat(store.certifiedBlock(99)).contains(block(99));
+    }
+  }
+
+  private static Disk diskThatRefuses(Predicate<Path> isRefused) {
+    return Reflection.newProxy(
+        Disk.class,
+        (proxy, method, arguments) -> {
+          if (method.getName().equals("open") && isRefused.test((Path) arguments[0])) {
+            throw new DiskFailure("open", (Path) arguments[0], "Too many open files");
+          }
+          return method.invoke(new FileDisk(), arguments);
+        });
   }
 
   private void damageHeader(int height) throws IOException {
