@@ -199,6 +199,32 @@ class SharedSignersTest {
   }
 
   @Test
+  void aRestoredRegisterLosesTheYesThatWasRevokedSince() throws IOException {
+    second.approve(YES);
+    Runnable restore = register.takeSnapshot();
+    assertThat(first.answer(typed(NO))).isEqualTo(DONE);
+    restore.run();
+    assertThat(readShared().validator().state().approvals()).hasSize(1);
+
+    assertThat(prevote(first, TARGET)).isEqualTo(BUSY);
+
+    assertThat(second.answer(YES)).isEqualTo(ROLLED_BACK);
+    assertThat(second.approvals.listApproved()).isEmpty();
+  }
+
+  @Test
+  void aRestoredRegisterKeepsASignedYes() throws IOException {
+    second.vote(TARGET);
+    Runnable restore = register.takeSnapshot();
+    prevote(first, TARGET);
+    restore.run();
+
+    assertThat(prevote(first, RIVAL)).isEqualTo(BUSY);
+
+    assertThat(readShared().validator().state().signed()).hasSize(1);
+  }
+
+  @Test
   void anotherHistoryWithTheSameCounterSuspends() {
     Runnable restore = register.takeSnapshot();
     prevote(first, TARGET);
