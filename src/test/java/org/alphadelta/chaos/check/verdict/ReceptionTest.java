@@ -49,6 +49,17 @@ class ReceptionTest {
   }
 
   @Test
+  void doesNotCountOnlyThoseArrivalsThatCameBeforeItsLimit() {
+    deliver(0);
+    for (int number = 0; number < Reception.MAX_MESSAGES; number++) {
+      fire("adds a ping", number);
+    }
+    deliver(1);
+
+    assertThat(run.result().reception()).singleElement().asString().contains("unknown");
+  }
+
+  @Test
   void groupsTheDisconnectionsOfAByzantineNodeByTheirCodes() {
     run.add(new Event.PeerDisconnected("v1", "v4", "misbehaved: early: height 1"));
     run.add(new Event.PeerDisconnected("v1", "v4", "misbehaved: late: height 2"));

@@ -24,7 +24,7 @@ final class Reception {
   private static final Pattern CODES = Pattern.compile("(?s)((?:[a-z-]+: )*).*");
 
   /** Of more messages than this, the number of arrivals is unknown. */
-  private static final int MAX_MESSAGES = 200_000;
+  static final int MAX_MESSAGES = 200_000;
 
   private record Reaction(String deed, String reason) {}
 
