@@ -190,8 +190,8 @@ final class ProposalVote extends ProposalRequest {
 
   /**
    * Prints the checks and the review of an upgrade, and returns what a Yes agrees to. Returns empty
-   * if voting is proven to be over, because the node then only refuses the vote or confirms a
-   * repeat.
+   * if voting is proven to be over, because no block can count a new Yes then. The node refuses it
+   * or confirms a repeat. A node that lags behind the proof may still sign it, to no effect.
    */
   private Optional<String> checkAndReview(NodeHttpClient admin, Hash id)
       throws IOException, InterruptedException {
