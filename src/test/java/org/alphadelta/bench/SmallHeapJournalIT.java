@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.app.Main;
 import org.alphadelta.cli.Shell;
+import org.alphadelta.core.Quantities;
 import org.alphadelta.journal.HashChain;
 import org.alphadelta.journal.HashLinked;
 import org.alphadelta.journal.JournalRecord;
@@ -92,7 +93,7 @@ class SmallHeapJournalIT {
     assertThat(verbs.exitValue()).as(Files.readString(log)).isZero();
     assertThat(Files.readString(directory.resolve("show"))).contains("governor " + EVENTS);
     assertThat(Files.readString(directory.resolve("verify")))
-        .contains("ok: " + (EVENTS + others.size()));
+        .contains("ok: " + Quantities.formatNumber(EVENTS + others.size()));
   }
 
   /** Runs the subcommands, and writes each one's output to a file named after it. */

@@ -38,9 +38,9 @@ class DivergentReadinessIT {
     Path patched =
         PatchedBuild.compile(
             directory,
-            "protocol/governance/governor/GovernorState.java",
-            "own.alpha(), own.delta()",
-            "own.delta(), own.alpha()");
+            "node/voting/GovernorDuties.java",
+            "ready.alpha(), ready.delta()",
+            "ready.delta(), ready.alpha()");
     try (LiveNetwork network =
         LiveNetwork.found(directory.resolve("homes"), 4, ChainTiming.ON_DEMAND)) {
       LiveMember odd = network.members().getLast();

@@ -107,8 +107,10 @@ class NewRulesIT {
     assertThat(change(id).path("status").asText()).isEqualTo("open");
     assertThat(change(id).path("notice_ends_height").asLong())
         .isBetween(1L, v1.height(ChainKind.ALPHA));
-    System.out.println(Mainnet.adn(typed(command("adn status"), validators.getLast(), id)).out());
-    System.out.println(Mainnet.adn(typed(command("adn proposal show"), v1, id)).out());
+    assertThat(Mainnet.adn(typed("adn status --home node1", validators.getLast(), id)).out())
+        .contains(RULES_UNKNOWN.label());
+    assertThat(Mainnet.adn(typed(command("adn proposal show"), v1, id)).out())
+        .contains("unconfirmed");
     mainnet.start(validators.getLast(), second);
   }
 

@@ -46,6 +46,7 @@ import org.alphadelta.node.api.json.AccessApi;
 import org.alphadelta.node.bootstrap.ServedGenesis;
 import org.alphadelta.node.chain.ledger.LedgerView;
 import org.alphadelta.node.chain.mempool.TransactionWatch;
+import org.alphadelta.node.health.ClusterHealth;
 import org.alphadelta.node.metrics.NodeMetrics;
 import org.alphadelta.node.root.JournalView;
 import org.alphadelta.node.root.NodeFeed;
@@ -110,6 +111,7 @@ public final class FakeNode implements NodePort {
   volatile Optional<Exception> failure = Optional.empty();
   volatile List<Condition> conditions = List.of();
   volatile Draft lastDraft;
+  public volatile Optional<ClusterHealth> cluster = Optional.empty();
 
   /** The number of votes that follow the proposal in the stream {@code governor}. */
   public volatile int votes = 1;
@@ -197,6 +199,7 @@ public final class FakeNode implements NodePort {
     NodeStatus.ChainProgress alpha =
         Records.with(status.chains().getFirst(), "disabled", alphaDisabled);
     status = Records.with(status, "chains", List.of(alpha, status.chains().getLast()));
+    status = Records.with(status, "cluster", cluster);
     if (!conditions.isEmpty()) {
       status = Records.with(status, "conditions", conditions);
     }

@@ -2,10 +2,13 @@ package org.alphadelta.node.api.routes;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.node.api.FakeNode;
+import org.alphadelta.node.health.ClusterHealth;
+import org.alphadelta.node.health.MachineState;
 import org.alphadelta.node.metrics.NodeMetrics;
 import org.alphadelta.node.metrics.Scrape;
 import org.alphadelta.node.metrics.SignatureTally;
@@ -22,6 +25,8 @@ public final class SampleMetrics {
 
   public static FakeNode node() {
     FakeNode node = new FakeNode();
+    var machine = new ClusterHealth.Machine("m1", MachineState.READY, Optional.empty(), 1);
+    node.cluster = Optional.of(new ClusterHealth("m1", List.of(machine), List.of(), List.of()));
     NodeMetrics metrics = node.metrics();
     metrics.disk().setVolumes(Path.of("/"), List.of(Path.of("/")));
     metrics.mempool().registerMempool(ChainKind.ALPHA, 1).set(1);
