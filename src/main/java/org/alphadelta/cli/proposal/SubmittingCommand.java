@@ -84,7 +84,7 @@ public abstract class SubmittingCommand extends ProposalRequest {
             report.line(),
             "Proposing is not voting. Every validator, this one too, now runs: adn proposal vote "
                 + id.map(Hash::brief).orElse("ID")
-                + " yes|no --home HOME"),
+                + " yes|no"),
         review.mergeIntoJson(report, validatorNames()::isOwn));
     return ExitCode.DONE;
   }
