@@ -1,5 +1,7 @@
 package org.alphadelta.signer.serve;
 
+import static java.util.Objects.requireNonNull;
+
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
@@ -300,8 +302,11 @@ final class FileStateStore implements StateStore {
     if (directoryLock.isEmpty()) {
       throw new IllegalStateException("a chain's state needs the lock of the signer's directory");
     }
-    return chainFiles.computeIfAbsent(
-        chain, any -> new ChainFiles(home.disk(), home.layout(), chain, validator));
+    // computeIfAbsent would hold the map's monitor during a sync, which stops Java 21's simulator.
+    if (!chainFiles.containsKey(chain)) {
+      chainFiles.put(chain, new ChainFiles(home.disk(), home.layout(), chain, validator));
+    }
+    return requireNonNull(chainFiles.get(chain));
   }
 
   private Lock lockOf(ChainId chain) {
