@@ -28,6 +28,12 @@ class ClustersIT {
   }
 
   @Test
+  @Tag("full")
+  void aRecoveredClusterThatIsTheWholeCommitteeFollowsTheRunbookAtEachUpgrade() {
+    ChaosRun.file(Path.of("src/test/scenarios/clusters/sole-cluster-recovered.conf")).assertValid();
+  }
+
+  @Test
   void aBadMachineWinsNoPositionThatItSpoils() {
     ChaosRun.file(Path.of("src/test/scenarios/clusters/bad-machine.conf")).assertValid();
   }

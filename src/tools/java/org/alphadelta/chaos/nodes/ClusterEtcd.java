@@ -23,6 +23,7 @@ public final class ClusterEtcd {
   private final Path folder;
   private final Etcd members;
   private final SetMultimap<Integer, String> heldDownBy = HashMultimap.create();
+  private volatile boolean wasLost;
 
   /** Writes the settings, and starts all members. */
   ClusterEtcd(RunContext run, List<NodeHome> machines) {
@@ -89,10 +90,20 @@ public final class ClusterEtcd {
 
   /** Takes a snapshot, and returns how to restore it. */
   public Runnable takeSnapshot() {
-    return members.takeSnapshot();
+    Runnable restore = members.takeSnapshot();
+    return () -> {
+      wasLost = true;
+      restore.run();
+    };
   }
 
   public void wipe() {
+    wasLost = true;
     members.wipe();
+  }
+
+  /** Returns whether it was ever wiped or restored, after which its signers need a recovery. */
+  public boolean wasLost() {
+    return wasLost;
   }
 }

@@ -35,6 +35,7 @@ import org.alphadelta.harness.MissionFailed;
 import org.alphadelta.harness.Terminal;
 import org.alphadelta.harness.Waiting;
 import org.alphadelta.node.api.json.GenesisApi.PairJson;
+import org.alphadelta.node.api.json.Json;
 import org.alphadelta.node.api.json.NodeApi.StatusJson;
 import org.alphadelta.protocol.genesis.GenesisPair;
 import org.alphadelta.protocol.genesis.UpgradeCertificates;
@@ -502,43 +503,62 @@ record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
     GenesisPairId id = requireNonNull(run.homes().pairs().get(target)).id();
     Optional<SignerHome> directory = signer().map(SignerHost::directory);
     HomeLayout owner = directory.map(SignerHome::layout).orElse(node.layout());
-    // An etcd is only lost while no upgrade is under way.
-    if (driver.stage().usesEtcd(node.name())
-        || directory
-            .map(home -> home.readState().history())
-            .or(
-                () ->
-                    owner
-                        .validatorId()
-                        .map(own -> new SigningOrigin(new FileDisk(), owner, own).readHistory()))
-            .filter(
-                history ->
-                    (wasAlone && history.recoveryCutoffMillis() > 0)
-                        || driver
-                            .chains()
-                            .wasUpgradedBefore(source, history.recoveryCutoffMillis()))
-            .filter(
-                history ->
-                    !new SigningOrigin(new FileDisk(), owner, history.validator()).hasStates(id))
-            .isEmpty()) {
-      return;
-    }
-    if (directory.isPresent()) {
-      if (wasAlone) { // no node can run the new chains, so the signer must have seen their
-        // certificate
-        var shown = new CertificateStore(new FileDisk(), owner);
-        driver.await(
-            "the refusal of the signer of " + node.name(),
-            () ->
-                shown.readAll().stream()
-                    .anyMatch(one -> UpgradeCertificates.successor(one.terms()).equals(id)));
+    if (driver.stage().usesEtcd(node.name())) {
+      // An etcd is only lost while no upgrade is under way.
+      if (wasAlone && driver.services().etcd(node.name()).orElseThrow().wasLost()) {
+        awaitCertificateAndRecoverSigners(id, target);
       }
-      recoverSigners(() -> target);
       return;
     }
-    driver.stop(node);
-    recoverSigningState(() -> target);
-    driver.start(node);
+    if (directory
+        .map(home -> home.readState().history())
+        .or(
+            () ->
+                owner
+                    .validatorId()
+                    .map(own -> new SigningOrigin(new FileDisk(), owner, own).readHistory()))
+        .filter(
+            history ->
+                (wasAlone && history.recoveryCutoffMillis() > 0)
+                    || driver.chains().wasUpgradedBefore(source, history.recoveryCutoffMillis()))
+        .filter(
+            history -> !new SigningOrigin(new FileDisk(), owner, history.validator()).hasStates(id))
+        .isEmpty()) {
+      return;
+    }
+    if (directory.isEmpty()) {
+      driver.stop(node);
+      recoverSigningState(() -> target);
+      driver.start(node);
+    } else if (wasAlone) {
+      awaitCertificateAndRecoverSigners(id, target);
+    } else {
+      recoverSigners(() -> target);
+    }
+  }
+
+  /**
+   * No node can run the new chains of a sole validator, so a signer must have seen their
+   * certificate.
+   */
+  private void awaitCertificateAndRecoverSigners(GenesisPairId id, PairName target) {
+    List<Path> directories =
+        signer()
+            .map(SignerHost::listDirectories)
+            .orElseGet(
+                () ->
+                    Json.mapList(
+                        driver.machines(node.name()), one -> one.layout().builtInSigner()));
+    driver.await(
+        "the refusal of the signer of " + node.name(),
+        () ->
+            directories.stream()
+                .flatMap(
+                    one ->
+                        new CertificateStore(new FileDisk(), new HomeLayout(one))
+                            .readAll().stream())
+                .anyMatch(one -> UpgradeCertificates.successor(one.terms()).equals(id)));
+    recoverSigners(() -> target);
   }
 
   /**
