@@ -109,7 +109,10 @@ class RunningJournalIT {
         .isEqualTo(LongStream.rangeClosed(heights.getFirst(), heights.getLast()).boxed().toList());
     await().atMost(SoleValidator.PATIENCE).until(() -> events(watched, "vote").count() > 0);
     assertThat(events(watched, "vote")).hasSize(1);
-    assertThat(events(watched, "transaction")).hasSize(2);
+    // Before it proposes, a fast test has to drive the young chain on with transfers.
+    assertThat(events(watched, "transaction").map(one -> one.at("/payload/type").asText()))
+        .filteredOn(type -> !type.equals("transfer_public"))
+        .containsExactly("submit_proposal", "cast_vote");
     await()
         .atMost(SoleValidator.PATIENCE)
         .until(() -> events(watched, "condition").count() > 0); // the proposal is open
