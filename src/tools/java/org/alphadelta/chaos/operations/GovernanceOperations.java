@@ -450,7 +450,7 @@ final class GovernanceOperations {
                     .thenComparing(node -> !yes.contains(node)))
             .orElseThrow();
     Path folder = run.homes().genesis().findUnusedSuccessorFolder(pair);
-    NodeHome source = awaitMachineOnPair(proposer);
+    NodeHome source = awaitUpToDateMachine(proposer);
     driver.retryUntilSuccess(
         "the new genesis",
         () ->
@@ -494,19 +494,25 @@ final class GovernanceOperations {
     }
   }
 
-  /** A machine that has slept through the last upgrade would derive that upgrade again. */
-  private NodeHome awaitMachineOnPair(String node) {
-    Hash alpha = run.homes().id(ChainName.of(pair, ChainKind.ALPHA)).genesis();
+  /**
+   * A machine that has slept through the last upgrade would derive that upgrade again, and one that
+   * lacks the last change would derive the committee from before it.
+   */
+  private NodeHome awaitUpToDateMachine(String node) {
+    ChainName chain = ChainName.of(pair, ChainKind.ALPHA);
+    Hash alpha = run.homes().id(chain).genesis();
+    long changed = driver.chains().lastChangeHeight(chain);
     List<NodeHome> found = new ArrayList<>();
     driver.await(
         node,
-        "a machine on the present chains",
+        "a machine with the present chains and committee",
         () -> {
           NodeHome machine = driver.operatorMachine(node);
           return new ChainPointer(new ReadOnlyDisk(), machine.layout())
                   .readIfIntact()
                   .filter(current -> current.alpha().equals(alpha))
                   .isPresent()
+              && (changed == 0 || machine.member().newestHeight() >= changed)
               && found.add(machine);
         });
     return found.getFirst();
