@@ -20,6 +20,7 @@ import org.alphadelta.chaos.nodes.NodeHome;
 import org.alphadelta.chaos.nodes.OperatorDriver;
 import org.alphadelta.chaos.nodes.RunContext;
 import org.alphadelta.chaos.nodes.Trader;
+import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.OperationCall;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Span;
@@ -167,7 +168,7 @@ public final class Payroll implements AutoCloseable {
       Collections.rotate(machines, order.key().isPresent() ? 1 : 0);
       TransferRequestJson request;
       try {
-        request = toRequest(order, machines.getFirst().member().node());
+        request = toRequest(order, machines.getFirst());
       } catch (OperatorError down) {
         Waiting.until(PAUSE, PAUSE, () -> false);
         continue;
@@ -223,7 +224,7 @@ public final class Payroll implements AutoCloseable {
     NodeHttpClient admin;
     TransferRequestJson request;
     try {
-      request = toRequest(order, machine.member().node());
+      request = toRequest(order, machine);
       admin = machine.member().adminClient();
     } catch (UncheckedIOException | OperatorError down) {
       return;
@@ -244,12 +245,16 @@ public final class Payroll implements AutoCloseable {
     }
   }
 
-  /** An idempotent order leaves the sequence number and the fee to the node. */
-  private static TransferRequestJson toRequest(PaymentOrder order, NodeHttpClient node) {
+  /**
+   * An idempotent order leaves the sequence number and the fee to the node. No order takes its
+   * genesis from the machine, which may have slept through an upgrade.
+   */
+  private TransferRequestJson toRequest(PaymentOrder order, NodeHome machine) {
+    NodeHttpClient node = machine.member().node();
     boolean isExact = order.key().isEmpty();
     String account = "/network/" + order.chain() + "/mempool/account/" + order.sender().hex();
-    String genesis =
-        node.get("/network/genesis/hash?chain=" + order.chain()).path("genesis_hash").asText();
+    ChainName chain =
+        ChainName.of(driver.pairOf(run.scenario().nodeOf(machine.name())), order.chain());
     return new TransferRequestJson(
         order.chain(),
         order.recipient().hex(),
@@ -261,7 +266,7 @@ public final class Payroll implements AutoCloseable {
         Optional.of(order.key().isPresent()),
         isExact ? Optional.of(MAX_FEE) : Optional.empty(),
         isExact ? Optional.of(node.get(account).path("next_sequence").asLong()) : Optional.empty(),
-        Optional.of(Hash.ofHex(genesis)));
+        Optional.of(run.homes().id(chain).genesis()));
   }
 
   @Override
