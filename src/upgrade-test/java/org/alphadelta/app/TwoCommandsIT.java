@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Stream;
 import org.alphadelta.cli.Typed;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.chain.Address;
@@ -19,6 +20,7 @@ import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.Simulated;
 import org.alphadelta.node.api.json.Json;
+import org.alphadelta.storage.disk.HomeLayout;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -100,6 +102,26 @@ class TwoCommandsIT {
     await(
         "the readiness",
         () -> type(node, "proposal show %s --votes", id).out().contains("meets all rules"));
+  }
+
+  @Test
+  void aForcedYesAndAWithdrawalNeedNoGenesisFile() throws IOException {
+    LiveMember node = start(1).members().getFirst();
+    String id = json(node, "upgrade propose --yes --wait").path("proposal_id").asText();
+    Path genesis;
+    try (Stream<Path> pairs = Files.list(new HomeLayout(node.home()).chains())) {
+      genesis = pairs.filter(Files::isDirectory).findFirst().orElseThrow().resolve("genesis.pair");
+    }
+
+    Files.writeString(genesis, "damaged");
+    assertThat(type(node, "proposal vote %s yes --yes", id).err()).contains("Sent no vote");
+    json(node, "proposal vote %s yes --force --yes --wait", id);
+    assertThat(type(node, "proposal withdraw %s", id).exitCode()).isEqualTo(ExitCode.NOT_CONFIRMED);
+
+    Files.delete(genesis);
+    Files.createDirectory(genesis);
+    json(node, "proposal vote %s yes --yes", id);
+    json(node, "proposal withdraw %s --yes --wait", id);
   }
 
   @Test

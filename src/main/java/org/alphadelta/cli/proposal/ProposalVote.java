@@ -4,6 +4,7 @@ import static com.google.common.base.Strings.lenientFormat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,6 +50,7 @@ import org.alphadelta.protocol.governance.ChangeStatus;
 import org.alphadelta.protocol.governance.Governance;
 import org.alphadelta.protocol.governance.Proposal;
 import org.alphadelta.protocol.governance.ProposalTerms;
+import org.alphadelta.storage.disk.StoreDamage;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -197,7 +199,11 @@ final class ProposalVote extends ProposalRequest {
       throws IOException, InterruptedException {
     try {
       return verifyAndReview(id);
-    } catch (OperatorError | ConfigException failure) {
+    } catch (OperatorError
+        | ConfigException
+        | IOException
+        | UncheckedIOException
+        | StoreDamage failure) {
       OperatorError error = OperatorErrors.of(failure);
       if (force || hasJournaledYes(admin, id)) {
         printNote("warning: " + error.lines().getFirst());

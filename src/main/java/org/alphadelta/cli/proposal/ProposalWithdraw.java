@@ -1,6 +1,7 @@
 package org.alphadelta.cli.proposal;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.cli.ConfirmOption;
@@ -12,6 +13,7 @@ import org.alphadelta.operator.access.HashPrefix;
 import org.alphadelta.operator.client.NodeHttpClient;
 import org.alphadelta.operator.proposal.ProvenProposal;
 import org.alphadelta.protocol.governance.Governance;
+import org.alphadelta.storage.disk.StoreDamage;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -44,7 +46,9 @@ final class ProposalWithdraw extends ProposalRequest {
         proposal, admin.postAndReturnId("/v1/admin/proposals/" + proposal + "/withdraw", Map.of()));
   }
 
-  /** A withdrawal needs only the admin port, so a failure of the public port is ignored. */
+  /**
+   * A withdrawal needs only the admin port, so a failure of the public port or the home is ignored.
+   */
   private Optional<Rejection> findRefusal(Hash proposal) {
     try {
       ProvenProposal proven = fetchProvenProposal(proposal);
@@ -52,7 +56,11 @@ final class ProposalWithdraw extends ProposalRequest {
       return validatorNames()
           .ownKey(proven.source().members())
           .flatMap(own -> Governance.checkWithdrawal(proven.proposal(), own, next));
-    } catch (OperatorError | ConfigException | IOException unread) {
+    } catch (OperatorError
+        | ConfigException
+        | IOException
+        | UncheckedIOException
+        | StoreDamage unread) {
       return Optional.empty();
     }
   }
