@@ -96,6 +96,7 @@ class TwoCommandsIT {
     assertThat(proposed.err()).contains("warning: this upgrade changes neither");
 
     String id = proposed.out().lines().findFirst().orElseThrow().replaceFirst("proposal +", "");
+    assertThat(type(node, "proposal show %s", id).out()).contains("changes neither");
     assertThat(type(node, "proposal vote %s No --wait", id).err()).contains("vote is no", "stays");
     assertThat(type(node, "proposal show %s --votes", id).out()).doesNotContain("meets all rules");
     assertThat(type(node, "proposal vote %s Yes --yes --wait", id).err()).contains("vote is yes");

@@ -26,6 +26,8 @@ public record UpgradeChanges(
     @JsonProperty("old") PairSummary source,
     @JsonProperty("new") PairSummary target) {
   private static final String UNKNOWN = "unknown";
+  private static final String NO_CHANGE =
+      "warning: this upgrade changes neither the network, nor a member, nor a parameter. To reach the next network, propose it with --network.";
 
   /** One line of the table. {@code remark} follows the columns, so its width is free. */
   private record Row(String name, String before, String after, boolean differs, String remark) {
@@ -46,20 +48,31 @@ public record UpgradeChanges(
 
   /** Returns the whole comparison as a table, followed by the bound of the new governors. */
   public List<String> formatTable() {
-    return withGovernorBound(formatTable(row -> true));
+    List<String> lines = new ArrayList<>(formatTable(row -> true));
+    if (changesNothing()) {
+      lines.add(NO_CHANGE);
+    }
+    return withGovernorBound(lines);
   }
 
   /** Like {@link #formatTable()}, but with only the lines that differ. */
   public List<String> formatShortTable() {
     List<String> lines = new ArrayList<>(formatDifferences());
-    boolean knowsParameters = target.alpha().parameters().isPresent();
     lines.add(
-        lines.isEmpty() && knowsParameters
-            ? "warning: this upgrade changes neither the network, nor a member, nor a parameter. To reach the next network, propose it with --network."
+        changesNothing()
+            ? NO_CHANGE
             : (lines.isEmpty() ? "All members" : "All other members")
-                + (knowsParameters ? " and parameters" : "")
+                + (knowsParameters() ? " and parameters" : "")
                 + " stay the same.");
     return withGovernorBound(lines);
+  }
+
+  private boolean changesNothing() {
+    return knowsParameters() && differences().isEmpty();
+  }
+
+  private boolean knowsParameters() {
+    return target.alpha().parameters().isPresent();
   }
 
   private List<String> withGovernorBound(List<String> table) {
