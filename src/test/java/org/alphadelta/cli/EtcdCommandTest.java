@@ -25,4 +25,18 @@ class EtcdCommandTest {
     cli.type(command + " --join", folder).exitsWith(0);
     cli.type(command + " --yes", folder).exitsWith(0);
   }
+
+  @Test
+  void aJoinAsksIfMoreThanOneAddressIsNew(@TempDir Path folder) throws IOException {
+    cli.type("cluster etcd --out %s m1=10.0.0.1 m2=10.0.0.2 m3=10.0.0.3", folder).exitsWith(0);
+    cli.type("cluster etcd --out %s --join m1=10.0.0.1 m2=10.0.0.4 m3=10.0.0.3", folder)
+        .exitsWith(0);
+    String endpoints = Files.readString(folder.resolve("endpoints"));
+
+    String mistyped = "cluster etcd --out %s --join m1=10.0.1.1 m2=10.0.0.5 m3=10.0.0.3";
+    assertThat(cli.type(mistyped, folder).exitsWith(6).err()).contains("m1, m2");
+
+    assertThat(folder.resolve("endpoints")).hasContent(endpoints);
+    cli.type(mistyped + " --yes", folder).exitsWith(0);
+  }
 }

@@ -54,7 +54,19 @@ final class EtcdCommand extends AdnCommand {
           out
               + " has the settings of an etcd already. To replace a lost member, add --join instead. This overwrites them for a new, empty etcd, so signers that have used the old one need 'adn signer recover'.");
     }
-    new EtcdSetup(out, shell().random()).write(parsed, joins);
+    EtcdSetup setup = new EtcdSetup(out, shell().random());
+    List<EtcdSetup.Member> unlisted = joins ? setup.findUnlisted(parsed) : List.of();
+    // This only asks, because the folder may be a copy from before an earlier replacement.
+    if (unlisted.size() > 1) {
+      confirmation.warnAndConfirm(
+          shell(),
+          "Only the new member may have a new address, but "
+              + out.resolve(EtcdAccess.ENDPOINTS)
+              + " lacks those of "
+              + String.join(", ", unlisted.stream().map(EtcdSetup.Member::name).toList())
+              + ". Compare them with 'etcdctl member list'. This overwrites that file and every member's settings.");
+    }
+    setup.write(parsed, joins);
     List<String> folders = parsed.stream().map(one -> out.resolve(one.name()).toString()).toList();
     record Report(String folder, List<String> members) {}
     print(

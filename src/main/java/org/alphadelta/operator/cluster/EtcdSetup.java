@@ -90,6 +90,10 @@ public record EtcdSetup(Path folder, SecureRandom random) {
                       "NAME=HOST or NAME=HOST:PORT, as in m1=10.0.0.1"));
     }
 
+    private String endpoint() {
+      return "https://" + address;
+    }
+
     private ListenAddress peerAddress() {
       return new ListenAddress(address.host(), address.port() + 1);
     }
@@ -144,7 +148,17 @@ public record EtcdSetup(Path folder, SecureRandom random) {
     }
     writeFile(
         folder.resolve(EtcdAccess.ENDPOINTS),
-        members.stream().map(one -> "https://" + one.address() + "\n").collect(joining()));
+        members.stream().map(one -> one.endpoint() + "\n").collect(joining()));
+  }
+
+  /** Returns the members whose addresses the folder's list lacks, or none if it has no list. */
+  public List<Member> findUnlisted(List<Member> members) throws IOException {
+    Path file = folder.resolve(EtcdAccess.ENDPOINTS);
+    if (!Files.exists(file)) {
+      return List.of();
+    }
+    List<String> listed = Files.readAllLines(file).stream().map(String::strip).toList();
+    return members.stream().filter(one -> !listed.contains(one.endpoint())).toList();
   }
 
   private static void requireUsable(List<Member> members, boolean joins) {
