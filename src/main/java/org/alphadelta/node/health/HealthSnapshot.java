@@ -18,6 +18,7 @@ import org.alphadelta.node.chain.monitor.Liveness;
 import org.alphadelta.node.chain.monitor.MemberHeights;
 import org.alphadelta.node.runtime.Hang;
 import org.alphadelta.protocol.consensus.signing.DisabledReason;
+import org.alphadelta.protocol.genesis.ChainStanding;
 import org.alphadelta.protocol.genesis.Dispute;
 import org.alphadelta.protocol.genesis.Pins;
 import org.alphadelta.protocol.governance.GovernanceState;
@@ -214,17 +215,30 @@ public record HealthSnapshot(
    *
    * @param hasStayed whether this validator is a member of the chains that continue after the split
    * @param hasLeft whether this validator has voted Yes, and so carries the upgrade out
+   * @param hasDeclined whether the chain records this validator's No or Abstain on this upgrade
    * @param follows whether {@code adn.genesis.follow} allows the node to move by itself
    * @param isRunnable whether this build runs the new network
+   * @param isStuck whether the node has stalled before the activation block
    */
   public record MissedUpgrade(
       ProposalTerms terms,
       boolean hasStayed,
       boolean hasLeft,
+      boolean hasDeclined,
       boolean follows,
-      boolean isRunnable) {
-    boolean movesByItself() {
+      boolean isRunnable,
+      boolean isStuck) {
+    /** Returns whether the node goes to the new chains once it has the last old blocks. */
+    public boolean movesByItself() {
       return hasLeft || (!hasStayed && follows && isRunnable);
+    }
+
+    /** Returns the standing of the chains that this upgrade has split. */
+    public ChainStanding standing() {
+      if (movesByItself()) {
+        return isStuck ? ChainStanding.LEFT : ChainStanding.UPGRADING;
+      }
+      return hasDeclined || !follows ? ChainStanding.STAYING : ChainStanding.LEFT;
     }
   }
 

@@ -21,6 +21,7 @@ import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.node.chain.monitor.Liveness;
 import org.alphadelta.node.health.HealthSnapshot.MissedUpgrade;
 import org.alphadelta.node.health.HealthSnapshot.Proposal;
+import org.alphadelta.protocol.genesis.ChainStanding;
 import org.alphadelta.protocol.governance.Progression;
 import org.alphadelta.protocol.governance.ProposalTerms;
 
@@ -31,7 +32,9 @@ final class UpgradeRules {
 
   /** A home without chains has nothing to follow. Its pin file and its settings choose them. */
   static final String PIN_NEW_CHAINS =
-      "run 'adn genesis pin new-pins.json --node URL --pins config/pins.json' in the home, with a node that you trust. Move that file to config/pins.json, set adn.network to its network, and restart the node with the build for that network.";
+      "run 'adn genesis pin new-pins.json --node URL --pins config/pins.json' in the home, with a"
+          + " node that you trust. Move that file to config/pins.json, set adn.network to its"
+          + " network, and restart the node with the build for that network.";
 
   private UpgradeRules() {}
 
@@ -98,7 +101,8 @@ final class UpgradeRules {
               Optional.of(
                   few.map(some -> describeMissingAttestations(facts, some))
                       .orElse(
-                          "its certificate, which needs a peer that has it or the blocks with the Yes votes"));
+                          "its certificate, which needs a peer that has it or the blocks with the"
+                              + " Yes votes"));
           case GENESIS -> Optional.of("the genesis and the initial state of the new chains");
           case ALPHA -> whyNoBlocks(facts, ChainKind.ALPHA);
           case DELTA -> whyNoBlocks(facts, ChainKind.DELTA);
@@ -163,20 +167,19 @@ final class UpgradeRules {
                       facts,
                       ConditionCode.LEFT_BEHIND,
                       lenientFormat(
-                          "the network of this node's pin file has moved to %s g%s, which this build does not run",
+                          "the network of this node's pin file has moved to %s g%s, which this"
+                              + " build does not run",
                           terms.targetNetwork(), terms.targetGeneration()))
                   .withNextStep("To join it, " + PIN_NEW_CHAINS));
     }
-    boolean isStuck =
-        facts.upgrades().height() < terms.activationHeight()
-            && facts.chains().stream().anyMatch(chain -> chain.liveness().stalled());
-    if (missed.movesByItself() && !isStuck) {
+    if (missed.standing() == ChainStanding.UPGRADING) {
       return Optional.empty();
     }
-    boolean isChosen = !missed.follows() && !missed.hasLeft();
+    boolean isChosen = missed.standing() == ChainStanding.STAYING;
     String sentence =
         lenientFormat(
-            "the network moved to %s g%s at height %s, and this node is still on the old chains, because %s%s",
+            "the network moved to %s g%s at height %s, and this node is still on the old chains,"
+                + " because %s%s",
             terms.targetNetwork(),
             terms.targetGeneration(),
             terms.activationHeight(),
@@ -192,7 +195,7 @@ final class UpgradeRules {
             + (missed.isRunnable() || Progression.isNeverUpgraded(terms.targetNetwork())
                 ? ""
                 : "restart the node with ADN_BUILD=network-upgrades. If it then stays behind, ")
-            + (isStuck || facts.peers().connected() == 0
+            + (missed.isStuck() || facts.peers().connected() == 0
                 ? "run " + FOLLOW_NODE + " with one of their nodes."
                 : "run 'adn upgrade follow'.")
             + (isChosen || missed.hasLeft() ? "" : " To stay, set adn.genesis.follow to chain.");
@@ -210,6 +213,8 @@ final class UpgradeRules {
       return "no peer supplies their last blocks";
     } else if (!missed.follows()) {
       return "adn.genesis.follow is chain";
+    } else if (missed.hasDeclined()) {
+      return "this validator voted No or abstained";
     }
     return missed.hasStayed()
         ? "this validator did not vote Yes"

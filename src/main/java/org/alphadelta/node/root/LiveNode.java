@@ -40,6 +40,7 @@ import org.alphadelta.node.runtime.Replies;
 import org.alphadelta.node.runtime.RequestDeadline;
 import org.alphadelta.node.runtime.StreamStates;
 import org.alphadelta.protocol.consensus.message.Offence;
+import org.alphadelta.protocol.genesis.ChainStanding;
 import org.alphadelta.protocol.genesis.GenesisParameters;
 import org.alphadelta.protocol.genesis.UpgradeCertificate;
 import org.alphadelta.protocol.governance.Ballot;
@@ -145,6 +146,11 @@ public final class LiveNode implements NodePort {
         ? view.thenApplyAsync(
             found -> found.or(() -> archive.findView(pair, kind)), blockingExecutor())
         : view;
+  }
+
+  @Override
+  public ChainStanding standing(ChainKind kind) {
+    return services.standings().of(kind);
   }
 
   @Override

@@ -67,6 +67,7 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
       ActorRef<GenesisStore.Command> genesisStore,
       OpenRelays relays,
       Supplier<Optional<GenesisPairId>> current,
+      Standings standings,
       NodeMetrics metrics,
       ProcessorDemand demand,
       NodeFeed feed,
@@ -98,8 +99,8 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
 
   private static final PublicText JOURNAL_STOPPED =
       PublicText.of(
-          "the journal cannot be opened, for the reason logged above; check that this user may write"
-              + " its files and that the disk has room, then run 'adn journal verify'");
+          "the journal cannot be opened, for the reason logged above; check that this user may"
+              + " write its files and that the disk has room, then run 'adn journal verify'");
 
   private static final PublicText CONTRADICTED =
       PublicText.of("it has found a contradiction to the chains that it trusts");
@@ -141,8 +142,9 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
     context.watchWith(
         Adapter.toTyped(Persistence.get(context.getSystem()).journalFor("", ConfigFactory.empty())),
         new JournalStopped());
-    this.board = new StatusBoard(setup);
     this.children = NodeChildren.spawn(context, setup);
+    this.board =
+        new StatusBoard(setup, new Standings(setup, pairs::current, children.relays()::head));
     children
         .peers()
         .tell(new Peers.Report(context.messageAdapter(PeerChange.class, FromPeers::new)));
@@ -235,6 +237,7 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
                       children.genesisStore(),
                       children.relays(),
                       pairs::current,
+                      board.standings(),
                       setup.environment().metrics(),
                       setup.environment().processorDemand(),
                       feed,

@@ -24,6 +24,7 @@ import org.alphadelta.node.runtime.Hang;
 import org.alphadelta.node.runtime.ProcessorDemand;
 import org.alphadelta.node.runtime.RequestDeadline;
 import org.alphadelta.protocol.consensus.message.Evidence;
+import org.alphadelta.protocol.genesis.ChainStanding;
 import org.alphadelta.protocol.genesis.DoubleAttestation;
 import org.alphadelta.protocol.genesis.GenesisParameters;
 import org.alphadelta.protocol.genesis.UpgradeCertificate;
@@ -70,6 +71,12 @@ public interface NodePort {
    * have the chain or has not opened it yet.
    */
   CompletionStage<Optional<LedgerView>> view(PairSelector pair, ChainKind kind);
+
+  /**
+   * Returns whether the running Alpha or Delta still counts. It is never {@code CURRENT} while a
+   * {@link #view} of that chain shows the split, so take the view first.
+   */
+  ChainStanding standing(ChainKind kind);
 
   /** Returns the pairs that {@link #view} can find: the running one, and then ever earlier ones. */
   CompletionStage<List<GenesisPairId>> pairs();

@@ -43,13 +43,13 @@ import org.alphadelta.protocol.consensus.message.Evidence;
 import org.alphadelta.protocol.genesis.DoubleAttestations;
 import org.alphadelta.protocol.genesis.PairStatus;
 import org.alphadelta.protocol.genesis.Pins;
-import org.alphadelta.protocol.genesis.UpgradeCertificate;
 import org.alphadelta.protocol.governance.Approval;
 import org.alphadelta.protocol.ledger.ChainHead;
 
 /** Collects the actors' latest notifications. It builds the node's status and facts from them. */
 final class StatusBoard {
   private final NodeSetup setup;
+  private final Standings standings;
   private NetworkId network;
   private Pins sought;
   private final Map<ChainId, ChainPair.Advanced> chains = new LinkedHashMap<>();
@@ -75,8 +75,9 @@ final class StatusBoard {
   private final Map<ChainKind, List<Evidence>> evidence = new EnumMap<>(ChainKind.class);
   private DoubleAttestations contradictions = DoubleAttestations.NONE;
 
-  StatusBoard(NodeSetup setup) {
+  StatusBoard(NodeSetup setup, Standings standings) {
     this.setup = setup;
+    this.standings = standings;
     this.sought = setup.environment().pins();
     this.network = sought.network();
 
@@ -136,6 +137,13 @@ final class StatusBoard {
 
   void onChainAdvanced(ChainPair.Advanced advanced) {
     ChainPair.Advanced before = chains.put(advanced.pair().chain(advanced.kind()), advanced);
+    if (advanced.liveness().stalled() != (before != null && before.liveness().stalled())) {
+      standings.setStalled(
+          chains.values().stream()
+              .filter(chain -> chain.liveness().stalled())
+              .map(ChainPair.Advanced::pair)
+              .max(GenesisPairId.BY_SUCCESSION));
+    }
     ChainHead head = advanced.view().head();
     if (advanced.kind() == ChainKind.ALPHA
         && (before == null || !before.view().head().committee().equals(head.committee()))) {
@@ -181,6 +189,11 @@ final class StatusBoard {
                     new UpgradeProgress(
                         one.proposal(), one.step(), one.target(), one.blocked(), one.sentence()))
             .toList();
+    standings.setBegunTarget(
+        upgrades.stream()
+            .filter(one -> one.step().isActivated())
+            .flatMap(one -> one.target().stream())
+            .max(GenesisPairId.BY_SUCCESSION));
   }
 
   void setUpgradeObstacles(UpgradeProtocol.Foreseen now) {
@@ -205,6 +218,11 @@ final class StatusBoard {
 
   void clearUpgrades() {
     upgrades = List.of();
+    standings.setBegunTarget(Optional.empty());
+  }
+
+  Standings standings() {
+    return standings;
   }
 
   private Optional<UpgradeProgress> shownUpgrade() {
@@ -318,25 +336,11 @@ final class StatusBoard {
         findMissedUpgrade(current));
   }
 
-  /** An archive exists to serve replaced chains, so it has missed nothing. */
   private Optional<HealthSnapshot.MissedUpgrade> findMissedUpgrade(
       Optional<GenesisPairId> current) {
-    Optional<ChainHead> alpha = alphaHead(current);
-    List<UpgradeCertificate> proven =
-        setup.environment().trust().get().upgradesFromPinnedGeneration().certificates();
-    boolean hasBegun =
-        shownUpgrade()
-            .filter(one -> one.step().isActivated())
-            .flatMap(UpgradeProgress::target)
-            .filter(target -> current.filter(target::isLaterThan).isPresent())
-            .isPresent();
-    Optional<PublicKey> self = facts.currentValidatorKey();
-    if (hasBegun || setup.follow().isArchive()) {
-      return Optional.empty();
-    }
     return current.isEmpty() && searching
-        ? UpgradeFacts.findMissedUpgrade(sought::matchesGeneration, proven, self, setup.follow())
-        : alpha.flatMap(head -> UpgradeFacts.findMissedUpgrade(head, proven, self, setup.follow()));
+        ? standings.findMissedUpgrade(sought::matchesGeneration)
+        : current.flatMap(standings::findMissedUpgrade);
   }
 
   private Optional<HealthSnapshot.Pending> pendingStepOfApprovedUpgrade(

@@ -3,6 +3,8 @@ package org.alphadelta.protocol.genesis;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.crypto.ValidatorKeys;
@@ -196,14 +198,21 @@ public record FollowPolicy(
     return staysOnSource(UpgradeCertificates.source(upgrade), upgrade.stayers());
   }
 
-  /**
-   * A replaced validator shares its identity with its replacement, so the identity counts only
-   * where the keys are unknown, which is until a remote signer has named them.
-   */
   private boolean staysOnSource(GenesisPairId source, Committee remaining) {
+    return findOwnKey(source, remaining).isPresent();
+  }
+
+  /**
+   * Returns this node's key in a committee of a pair. A replaced validator shares its identity with
+   * its replacement, so the identity counts only where the keys are unknown, which is until a
+   * remote signer has named them.
+   */
+  public Optional<PublicKey> findOwnKey(GenesisPairId pair, Committee committee) {
     boolean areKeysUnknown =
-        keys.map(own -> own.mayBeIncomplete() && statusOf(source) != PairStatus.LEFT).orElse(true);
-    return holdsKeyIn(remaining) || (areKeysUnknown && rule.isValidatorIn(remaining));
+        keys.map(own -> own.mayBeIncomplete() && statusOf(pair) != PairStatus.LEFT).orElse(true);
+    return keys.flatMap(own -> own.findSignerIn(committee))
+        .map(Signer::publicKey)
+        .or(() -> areKeysUnknown ? rule.findValidatorKeyIn(committee) : Optional.empty());
   }
 
   private boolean holdsKeyIn(Committee committee) {

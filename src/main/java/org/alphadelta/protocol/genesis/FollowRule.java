@@ -2,8 +2,10 @@ package org.alphadelta.protocol.genesis;
 
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.Member;
 import org.alphadelta.core.chain.NetworkId;
 
 /**
@@ -23,9 +25,13 @@ public record FollowRule(
 
   /** Returns whether the committee has this node's validator, with whichever key. */
   public boolean isValidatorIn(Committee committee) {
+    return findValidatorKeyIn(committee).isPresent();
+  }
+
+  /** Returns the key with which this node's validator is in the committee, if it is. */
+  public Optional<PublicKey> findValidatorKeyIn(Committee committee) {
     // The first key of a home that replaces a lost one is not the identity that the chain knows.
-    return validator
-        .filter(id -> committee.key(id).isPresent() || committee.contains(id.firstKey()))
-        .isPresent();
+    return validator.flatMap(
+        id -> committee.key(id).or(() -> committee.member(id.firstKey()).map(Member::key)));
   }
 }

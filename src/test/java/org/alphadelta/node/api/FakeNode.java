@@ -11,6 +11,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import java.util.stream.LongStream;
@@ -66,6 +67,7 @@ import org.alphadelta.protocol.consensus.message.SignedVote;
 import org.alphadelta.protocol.consensus.message.Vote;
 import org.alphadelta.protocol.consensus.message.VoteType;
 import org.alphadelta.protocol.consensus.signing.DisabledReason;
+import org.alphadelta.protocol.genesis.ChainStanding;
 import org.alphadelta.protocol.genesis.DoubleAttestation;
 import org.alphadelta.protocol.genesis.Genesis;
 import org.alphadelta.protocol.genesis.GenesisParameters;
@@ -91,6 +93,7 @@ import org.alphadelta.protocol.ledger.transaction.SignedTransaction;
  * receives.
  */
 public final class FakeNode implements NodePort {
+  public final Map<ChainKind, ChainStanding> standings = new ConcurrentHashMap<>();
   volatile Function<List<AdminEvent>, CompletionStage<Boolean>> auditing =
       events -> CompletableFuture.completedFuture(true);
   final List<AdminEvent> audited = new CopyOnWriteArrayList<>();
@@ -216,6 +219,11 @@ public final class FakeNode implements NodePort {
         genesisAccepted && here
             ? ledger.or(() -> Optional.of(view(kind)))
             : Optional.<LedgerView>empty());
+  }
+
+  @Override
+  public ChainStanding standing(ChainKind kind) {
+    return standings.getOrDefault(kind, ChainStanding.CURRENT);
   }
 
   @Override

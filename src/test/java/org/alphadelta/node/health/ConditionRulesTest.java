@@ -243,9 +243,10 @@ class ConditionRulesTest {
   @Test
   void aNodeThatMovesByItselfIsLeftBehindOnlyIfItGetsNoBlocks() {
     ProposalTerms terms = with(new Samples(1).of(ProposalTerms.class), "activationHeight", 500L);
-    var missed = Optional.of(new HealthSnapshot.MissedUpgrade(terms, false, true, true, true));
-    assertThat(codes(SampleFacts.upgrades("missed", missed))).isEmpty();
+    var moving = new HealthSnapshot.MissedUpgrade(terms, false, true, false, true, true, false);
+    assertThat(codes(SampleFacts.upgrades("missed", Optional.of(moving)))).isEmpty();
 
+    var missed = Optional.of(with(moving, "isStuck", true));
     HealthSnapshot stalled = SampleFacts.causing(CHAIN_STALLED);
     assertThat(found(with(stalled, "upgrades", with(stalled.upgrades(), "missed", missed))))
         .filteredOn(one -> one.cause().isEmpty())

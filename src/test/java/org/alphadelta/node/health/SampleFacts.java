@@ -410,7 +410,9 @@ public final class SampleFacts {
   private static HealthSnapshot missed(boolean follows) {
     ProposalTerms terms = new Samples(1).of(ProposalTerms.class);
     return upgrades(
-        "missed", Optional.of(new HealthSnapshot.MissedUpgrade(terms, true, false, follows, true)));
+        "missed",
+        Optional.of(
+            new HealthSnapshot.MissedUpgrade(terms, true, false, false, follows, true, false)));
   }
 
   private static HealthSnapshot.Signer signerWith(

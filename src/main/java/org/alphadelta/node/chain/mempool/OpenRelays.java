@@ -9,7 +9,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.node.chain.ledger.HeadView;
 import org.alphadelta.node.chain.ledger.LedgerView;
+import org.alphadelta.protocol.ledger.ChainHead;
 import org.alphadelta.protocol.ledger.pool.TransactionFate;
 
 /**
@@ -24,6 +26,7 @@ public final class OpenRelays {
   private final Map<ChainKind, Retired> retired = new ConcurrentHashMap<>();
 
   private final Map<ChainId, LedgerView> views = new ConcurrentHashMap<>();
+  private final Map<ChainId, ChainHead> heads = new ConcurrentHashMap<>();
 
   private record Retired(ChainId chain, Map<Hash, TransactionFate> drops) {}
 
@@ -68,11 +71,17 @@ public final class OpenRelays {
     return Optional.ofNullable(views.get(chain));
   }
 
+  /** Returns a chain's newest head. No view that a client or an actor holds is newer. */
+  public Optional<ChainHead> head(ChainId chain) {
+    return Optional.ofNullable(heads.get(chain));
+  }
+
   /**
    * Publishes a view after {@code telling} the node's actors of it. Meanwhile there is none,
    * because a client must be neither ahead of an actor nor behind what an actor has announced.
    */
-  public void runThenPublishView(LedgerView view, Runnable telling) {
+  public void runThenPublishView(HeadView view, Runnable telling) {
+    heads.put(view.chain(), view.head());
     views.remove(view.chain());
     telling.run();
     views.put(view.chain(), view);
