@@ -32,9 +32,7 @@ final class UpgradeRules {
 
   /** A home without chains has nothing to follow. Its pin file and its settings choose them. */
   static final String PIN_NEW_CHAINS =
-      "run 'adn genesis pin new-pins.json --node URL --pins config/pins.json' in the home, with a"
-          + " node that you trust. Move that file to config/pins.json, set adn.network to its"
-          + " network, and restart the node with the build for that network.";
+      "run 'adn genesis pin new-pins.json --node URL --pins config/pins.json' in the home, with a node that you trust. Move that file to config/pins.json, set adn.network to its network, and restart the node with the build for that network.";
 
   private UpgradeRules() {}
 
@@ -101,8 +99,7 @@ final class UpgradeRules {
               Optional.of(
                   few.map(some -> describeMissingAttestations(facts, some))
                       .orElse(
-                          "its certificate, which needs a peer that has it or the blocks with the"
-                              + " Yes votes"));
+                          "its certificate, which needs a peer that has it or the blocks with the Yes votes"));
           case GENESIS -> Optional.of("the genesis and the initial state of the new chains");
           case ALPHA -> whyNoBlocks(facts, ChainKind.ALPHA);
           case DELTA -> whyNoBlocks(facts, ChainKind.DELTA);
@@ -167,8 +164,7 @@ final class UpgradeRules {
                       facts,
                       ConditionCode.LEFT_BEHIND,
                       lenientFormat(
-                          "the network of this node's pin file has moved to %s g%s, which this"
-                              + " build does not run",
+                          "the network of this node's pin file has moved to %s g%s, which this build does not run",
                           terms.targetNetwork(), terms.targetGeneration()))
                   .withNextStep("To join it, " + PIN_NEW_CHAINS));
     }
@@ -178,8 +174,7 @@ final class UpgradeRules {
     boolean isChosen = missed.standing() == ChainStanding.STAYING;
     String sentence =
         lenientFormat(
-            "the network moved to %s g%s at height %s, and this node is still on the old chains,"
-                + " because %s%s",
+            "the network moved to %s g%s at height %s, and this node is still on the old chains, because %s%s",
             terms.targetNetwork(),
             terms.targetGeneration(),
             terms.activationHeight(),

@@ -99,8 +99,8 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
 
   private static final PublicText JOURNAL_STOPPED =
       PublicText.of(
-          "the journal cannot be opened, for the reason logged above; check that this user may"
-              + " write its files and that the disk has room, then run 'adn journal verify'");
+          "the journal cannot be opened, for the reason logged above; check that this user may write"
+              + " its files and that the disk has room, then run 'adn journal verify'");
 
   private static final PublicText CONTRADICTED =
       PublicText.of("it has found a contradiction to the chains that it trusts");
