@@ -1,8 +1,11 @@
 package org.alphadelta.harness;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
@@ -15,6 +18,9 @@ import org.alphadelta.node.api.json.Json;
 
 /** Runs operator commands in this process, with the same environment as the nodes. */
 public final class OperatorCommands {
+  /** Names the directory below which a payment command notes its attempts. */
+  static final String STATE_VARIABLE = "XDG_STATE_HOME";
+
   private OperatorCommands() {}
 
   /** Runs a command, which must succeed, and returns the JSON that it prints. */
@@ -43,17 +49,29 @@ public final class OperatorCommands {
     return runForOutcome(Terminal.words(line, values)).exitCode() == 0;
   }
 
+  /** A command that belongs to no run finds no notes of earlier payments, and leaves none. */
   static Terminal.Outcome runForOutcome(List<String> arguments) {
-    return runForOutcome(arguments, new StringWriter());
+    try {
+      Path state = Files.createTempDirectory("adn-state");
+      try {
+        return runForOutcome(arguments, new StringWriter(), state);
+      } finally {
+        Directories.delete(state);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
-  static Terminal.Outcome runForOutcome(List<String> arguments, StringWriter err) {
+  static Terminal.Outcome runForOutcome(List<String> arguments, StringWriter err, Path state) {
+    Map<String, String> environment = withoutNodeVariables(System.getenv());
+    environment.put(STATE_VARIABLE, state.toString());
     StringWriter out = new StringWriter();
     Shell shell =
         new Shell(
             new PrintWriter(out, true),
             new PrintWriter(err, true),
-            withoutNodeVariables(System.getenv()),
+            environment,
             Optional.empty(),
             new SecureRandom());
     int exitCode = Main.run(shell, arguments.toArray(String[]::new));

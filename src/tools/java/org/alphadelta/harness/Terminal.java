@@ -24,6 +24,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.alphadelta.core.chain.NetworkId;
@@ -33,7 +34,8 @@ import org.alphadelta.storage.disk.HomeLayout;
 /**
  * Types the commands of a test network's operators, and appends each to a shell script. An adn
  * command runs inside this process, which saves a JVM start, unless it needs another build or
- * environment. Thread-safe.
+ * environment. The commands keep their state, such as notes of payments, beside the script, and not
+ * in the user's home. Thread-safe.
  *
  * <p>In a command line, each word {@code %s} stands for the next value. A collection becomes
  * several words.
@@ -42,6 +44,11 @@ public final class Terminal {
 
   /** The launcher may first have to build the mainnet jar. */
   private static final Duration PATIENCE = Duration.ofMinutes(15);
+
+  private static final Duration KILL_POLL = Duration.ofMillis(5);
+
+  /** The exit code of a process after SIGKILL. */
+  public static final int KILLED = 137;
 
   /** Only a command that lists keys or accounts is longer. */
   private static final int MAX_SHOWN_CHARACTERS = 1_000;
@@ -89,8 +96,8 @@ public final class Terminal {
     Outcome run(Terminal terminal, List<String> words, Function<List<String>, Outcome> command);
   }
 
-  /** Where an adn command runs, and with which release. */
-  private record Route(Host host, Function<List<String>, Optional<Path>> launchers) {}
+  /** Where an adn command runs, with which release, and where it keeps its state. */
+  private record Route(Host host, Function<List<String>, Optional<Path>> launchers, Path state) {}
 
   private final Path script;
   private final Echo echo;
@@ -114,7 +121,10 @@ public final class Terminal {
             echo,
             Launch.ofBuiltJar(),
             List.of(),
-            new Route((self, words, command) -> command.apply(words), words -> Optional.empty()));
+            new Route(
+                (self, words, command) -> command.apply(words),
+                words -> Optional.empty(),
+                stateBeside(script)));
     if (!Files.exists(script)) {
       Files.createFile(
           script,
@@ -123,10 +133,26 @@ public final class Terminal {
           "#!/bin/sh",
           "# The commands of this run, in order. Ids and addresses are specific to it.",
           "cd " + SystemCommand.quoted(Path.of("").toAbsolutePath().toString()) + " || exit 1",
+          "export " + terminal.stateAssignment(),
           "adn() { command " + SystemCommand.quoted(terminal.launch.launcher()) + " \"$@\"; }",
           "");
     }
     return terminal;
+  }
+
+  private static Path stateBeside(Path script) {
+    return Path.of(script.toAbsolutePath() + ".state");
+  }
+
+  private String stateAssignment() {
+    return OperatorCommands.STATE_VARIABLE + "=" + SystemCommand.quoted(route.state.toString());
+  }
+
+  /** Returns the terminal of another user, whose commands do not see this one's payments. */
+  public Terminal withUser(String name) {
+    Path state = stateBeside(script).resolve("users").resolve(name);
+    return new Terminal(
+        script, echo, launch, variables, new Route(route.host, route.launchers, state));
   }
 
   /** Returns a terminal whose commands also have this environment variable. */
@@ -141,7 +167,8 @@ public final class Terminal {
 
   /** Returns a terminal whose adn commands go through a host. */
   public Terminal withHost(Host next) {
-    return new Terminal(script, echo, launch, variables, new Route(next, route.launchers));
+    return new Terminal(
+        script, echo, launch, variables, new Route(next, route.launchers, route.state));
   }
 
   /**
@@ -149,7 +176,8 @@ public final class Terminal {
    * to the launcher of an installation, or to empty for this release.
    */
   public Terminal withLaunchers(Function<List<String>, Optional<Path>> launchers) {
-    return new Terminal(script, echo, launch, variables, new Route(route.host, launchers));
+    return new Terminal(
+        script, echo, launch, variables, new Route(route.host, launchers, route.state));
   }
 
   /** Returns a terminal with the build that runs this network. */
@@ -176,10 +204,26 @@ public final class Terminal {
             words,
             line ->
                 variables.isEmpty() && route.launchers.apply(line).isEmpty()
-                    ? OperatorCommands.runForOutcome(line, err)
-                    : execute(typed, toProcessCommand(line)));
+                    ? OperatorCommands.runForOutcome(line, err, route.state)
+                    : execute(typed, toProcessCommand(line), Optional.empty()));
     echo.ended(outcome);
     appendToScript((outcome.exitCode() == 0 ? "" : "! ") + typed);
+    return outcome;
+  }
+
+  /**
+   * Runs an adn command in a process of its own, and sends it SIGKILL as soon as {@code isDue}
+   * accepts its standard error so far. The command may end by itself before that.
+   */
+  public Outcome typeAndKill(List<String> words, Predicate<String> isDue) {
+    String typed = prefixVariables(formatCommand(words));
+    echo.typed(typed);
+    Outcome outcome = execute(typed, toProcessCommand(words), Optional.of(isDue));
+    echo.ended(outcome);
+    appendToScript(
+        (outcome.exitCode() == 0 ? "" : "! ")
+            + typed
+            + (outcome.exitCode() == KILLED ? " # killed" : ""));
     return outcome;
   }
 
@@ -218,7 +262,7 @@ public final class Terminal {
                     .toArray()));
     echo.typed(typed);
     appendToScript(typed);
-    Outcome outcome = execute(typed, List.of("sh", "-ec", typed));
+    Outcome outcome = execute(typed, List.of("sh", "-ec", typed), Optional.empty());
     echo.ended(outcome);
     if (outcome.exitCode() != 0) {
       throw new MissionFailed.InShell(outcome.complaint());
@@ -242,7 +286,8 @@ public final class Terminal {
   }
 
   private String prefixVariables(String command) {
-    return variables.stream()
+    return (route.state.equals(stateBeside(script)) ? "" : stateAssignment() + " ")
+        + variables.stream()
             .map(one -> one.split("=", 2))
             .map(one -> one[0] + "=" + SystemCommand.quoted(one[1]) + " ")
             .collect(Collectors.joining())
@@ -269,7 +314,8 @@ public final class Terminal {
                     variables.contains("ADN_BUILD=mainnet")
                         ? OtherBuilds.of(launch).mainnetCommand(words.toArray(String[]::new))
                         : launch.adn(words, false));
-    return Stream.of(List.of("env"), variables, adn).flatMap(List::stream).toList();
+    String state = OperatorCommands.STATE_VARIABLE + "=" + route.state;
+    return Stream.of(List.of("env", state), variables, adn).flatMap(List::stream).toList();
   }
 
   /** Returns the words of a command line, in which each {@code %s} stands for the next value. */
@@ -284,7 +330,8 @@ public final class Terminal {
     return words;
   }
 
-  private static Outcome execute(String typed, List<String> command) {
+  private static Outcome execute(
+      String typed, List<String> command, Optional<Predicate<String>> killWhen) {
     ProcessBuilder builder = new ProcessBuilder(command).redirectInput(new File("/dev/null"));
     builder
         .environment()
@@ -292,14 +339,24 @@ public final class Terminal {
         .retainAll(OperatorCommands.withoutNodeVariables(System.getenv()).keySet());
     try (ExecutorService readers = Executors.newVirtualThreadPerTaskExecutor()) {
       Process process = builder.start();
+      StringWriter said = new StringWriter();
       Future<String> out = readers.submit(() -> CharStreams.toString(process.inputReader()));
-      Future<String> err = readers.submit(() -> CharStreams.toString(process.errorReader()));
+      Future<Long> err = readers.submit(() -> process.errorReader().transferTo(said));
       try {
+        if (killWhen.isPresent()) {
+          Waiting.until(
+              PATIENCE,
+              KILL_POLL,
+              () -> !process.isAlive() || killWhen.get().test(said.toString()));
+          // Unlike the process's own method, this leaves the output readable.
+          process.toHandle().destroyForcibly();
+        }
         // Process.onExit needs a thread of the common pool, whose only one may be the caller.
         if (!process.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
           throw new TimeoutException();
         }
-        return new Outcome(typed, process.exitValue(), out.get(), err.get());
+        err.get();
+        return new Outcome(typed, process.exitValue(), out.get(), said.toString());
       } finally {
         process.destroyForcibly();
       }
