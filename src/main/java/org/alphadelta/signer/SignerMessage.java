@@ -101,6 +101,7 @@ public sealed interface SignerMessage extends Canonical
    * @param message the result of {@code Purpose.signingBytes}, which the signer parses
    * @param context for a vote: the canonical unsigned {@code Transaction} that submitted the
    *     proposal, from which the signer recomputes the proposal's id. A Yes on an upgrade needs it.
+   *     For a transfer that is signed again: its {@code Predecessor}.
    * @param commandEndsMillis if an operator's command has caused the request: when that command
    *     gives up, in milliseconds since 1970. Otherwise 0. Only a built-in signer believes it.
    * @param isAutomatic whether the node asks by itself. Such a vote may have been revoked since, so

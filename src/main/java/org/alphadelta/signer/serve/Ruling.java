@@ -16,6 +16,9 @@ sealed interface Ruling {
   /** A transaction that can do no harm. */
   record Unattended() implements Ruling {}
 
+  /** The successor of an idempotent transfer, which the approval of that transfer covers. */
+  record Successor() implements Ruling {}
+
   /** A transaction or application that the operator must approve. */
   record Attended(Permission permission) implements Ruling {}
 

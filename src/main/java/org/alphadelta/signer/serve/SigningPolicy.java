@@ -17,6 +17,7 @@ import org.alphadelta.core.chain.DisplayName;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.Parameter;
 import org.alphadelta.core.chain.Purpose;
+import org.alphadelta.core.crypto.Ed25519;
 import org.alphadelta.protocol.genesis.Attestation;
 import org.alphadelta.protocol.governance.Application;
 import org.alphadelta.protocol.governance.Ballot;
@@ -24,6 +25,7 @@ import org.alphadelta.protocol.governance.ProposalRules;
 import org.alphadelta.protocol.governance.ProposalTerms;
 import org.alphadelta.protocol.governance.ValidatorChange;
 import org.alphadelta.protocol.ledger.transaction.Payload;
+import org.alphadelta.protocol.ledger.transaction.Predecessor;
 import org.alphadelta.protocol.ledger.transaction.Transaction;
 import org.alphadelta.protocol.wire.Endpoint;
 import org.alphadelta.protocol.wire.Transcript;
@@ -174,7 +176,10 @@ record SigningPolicy(
         context.flatMap(bytes -> Transaction.CODEC.decode(bytes).toOptional());
 
     return switch (tx.payload()) {
-      case Payload.TransferPublic transfer -> approvalNeededForTransfer(tx, transfer);
+      case Payload.TransferPublic transfer ->
+          isSuccessor(tx, context)
+              ? new Ruling.Successor()
+              : approvalNeededForTransfer(tx, transfer);
       case Payload.SubmitProposal submit ->
           approvalNeededForExactBytes(tx, "Propose to " + Permission.describe(submit.terms()));
       case Payload.WithdrawProposal withdraw ->
@@ -204,34 +209,46 @@ record SigningPolicy(
     };
   }
 
+  private static boolean isSuccessor(Transaction tx, Optional<Bytes> context) {
+    return context
+        .flatMap(bytes -> Predecessor.CODEC.decode(bytes).toOptional())
+        .filter(earlier -> earlier.isSucceededBy(tx, Ed25519.verifier()))
+        .isPresent();
+  }
+
   /**
-   * The approval of a transfer holds for any random nonce, because the operator repeats the
-   * command, which draws a new one. All those transfers have one sequence number, so at most one is
-   * executed. The nonce of an idempotent transfer has an effect, and is part of the approval.
+   * An approval pays at most once, although the operator repeats the command. That of an idempotent
+   * transfer fixes the nonce, and holds for any sequence number. That of another transfer fixes the
+   * number, and holds for any random nonce.
    */
   private static Ruling approvalNeededForTransfer(Transaction tx, Payload.TransferPublic transfer) {
-    Bytes nonce = transfer.idempotent() ? transfer.nonce() : Bytes.EMPTY;
-    var approved =
-        new Payload.TransferPublic(
-            transfer.recipient(),
-            transfer.amount(),
-            transfer.memo(),
-            nonce,
-            transfer.lastValidHeight(),
-            transfer.idempotent(),
-            transfer.maxFee());
-    return approvalNeededForExactBytes(
-        new Transaction(tx.chain(), tx.sender(), tx.sequence(), approved),
+    String action =
         lenientFormat(
             "Transfer %s credits to %s%s%s, for a fee of at most %s credits, %s",
             transfer.amount(),
             new Address(tx.chain().network(), transfer.recipient()),
             transfer.memo().isEmpty() ? "" : " with " + describeMemo(transfer.memo()),
-            transfer.idempotent() ? ", with a receipt for the nonce " + nonce.hex() : "",
+            transfer.idempotent() ? ", with a receipt for the nonce " + transfer.nonce().hex() : "",
             transfer.maxFee(),
             transfer.lastValidHeight() == 0
                 ? "valid at any height"
-                : "valid up to height " + transfer.lastValidHeight()));
+                : "valid up to height " + transfer.lastValidHeight());
+    if (!transfer.idempotent()) {
+      return approvalNeededForExactBytes(
+          new Transaction(tx.chain(), tx.sender(), tx.sequence(), transfer.withNonce(Bytes.EMPTY)),
+          action);
+    }
+    return new Ruling.Attended(
+        Permission.forExactBytes(
+            new Transaction(tx.chain(), tx.sender(), 0, transfer).signingBytes(),
+            lenientFormat(
+                "%s, on %s%s, from %s with any sequence number. It pays at most once.",
+                action,
+                tx.chain(),
+                transfer.lastValidHeight() == 0
+                    ? " or a later chain of that network that inherits its accounts"
+                    : "",
+                new Address(tx.chain().network(), tx.sender()))));
   }
 
   /**

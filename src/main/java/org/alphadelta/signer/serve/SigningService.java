@@ -336,6 +336,7 @@ public final class SigningService implements AutoCloseable {
         case Ruling.Introduction introduction ->
             new SignerMessage.Signed(key.sign(request.message()));
         case Ruling.Unattended unattended -> new SignerMessage.Signed(key.sign(request.message()));
+        case Ruling.Successor successor -> signOnce(request, key);
         case Ruling.Attended(Permission permission) ->
             isCommand(request) && permission.vote().isEmpty()
                 ? signOnce(request, key)

@@ -325,6 +325,7 @@ class SigningPolicyTest {
     var plain = Records.with(once, "idempotent", false);
     Bytes other = Receipt.nonceOf("b");
     assertThat(permission(0, Records.with(plain, "nonce", other))).isEqualTo(permission(0, plain));
+    assertThat(permission(1, once)).isEqualTo(permission(0, once));
     assertThat(
             List.of(
                 permission(0, plain),

@@ -94,6 +94,11 @@ public sealed interface Payload extends Canonical {
           recipient, amount, memo, nonce, lastValidHeight, idempotent, credits);
     }
 
+    public TransferPublic withNonce(Bytes other) {
+      return new TransferPublic(
+          recipient, amount, memo, other, lastValidHeight, idempotent, maxFee);
+    }
+
     /** Returns whether a block at this height is too late to hold the transfer. */
     public boolean isExpiredAt(long height) {
       return lastValidHeight != 0 && height > lastValidHeight;
