@@ -61,7 +61,7 @@ function checkInherited({ upgrades, pair }) {
   check(upgrades.every((one) => one.inherits), "receipts-lost", `An upgrade has dropped the records of earlier payments. ${advice}`);
 }
 
-async function receiptOf(chain, sender, transfer) {
+export async function receiptOf(chain, sender, transfer) {
   if (!transfer.idempotent) return null;
   const { receipt } = await chain.state(sender, transfer.nonce);
   check(!receipt || receipt.terms === termsOf(transfer), "other-terms", "The idempotency key has paid another recipient, amount or memo.");

@@ -10,7 +10,7 @@ import { addressOf, keyOf, nameOf, parsePins } from "adn-verifier/pins.js";
 import { Trust } from "adn-verifier/trust.js";
 import { VerifiedChain } from "adn-verifier/verified-chain.js";
 import { KINDS, MAX_AGE_MILLIS } from "adn-verifier/verify.js";
-import { POLL_MILLIS, pay, publicKey } from "./payment.mjs";
+import { POLL_MILLIS, pay, publicKey, receiptOf } from "./payment.mjs";
 
 const USAGE = `Usage: node wallet.mjs COMMAND --pins FILE [--node URL] [--chain alpha|delta]
   new-key KEY_FILE
@@ -19,6 +19,7 @@ const USAGE = `Usage: node wallet.mjs COMMAND --pins FILE [--node URL] [--chain 
   transfer KEY_FILE ADDRESS CREDITS [--passphrase-file FILE] [--memo TEXT] [--idempotency-key TEXT]
            [--max-fee CREDITS] [--last-valid-height N] [--sequence N] [--timeout-seconds N]
   follow FIRST_HEIGHT [LAST_HEIGHT]`;
+const INVISIBLE = /(?! )[\p{Cc}\p{Cf}\p{Z}\p{Default_Ignorable_Code_Point}]|^ | $/u;
 const OPTIONS = ["pins", "node", "chain", "passphrase-file", "memo", "idempotency-key", "max-fee", "last-valid-height", "sequence", "timeout-seconds"];
 const RETRIES = 10;
 
@@ -79,7 +80,14 @@ async function transfer(options, file, to, credits) {
     idempotent: Boolean(name),
     maxFee: whole("--max-fee", options["max-fee"]),
   };
-  const block = await pay(chain, readKey(file, options), payment, {
+  const key = readKey(file, options);
+  // A key that has paid with such a character must still be found, so it is never trimmed.
+  const hidden = name?.match(INVISIBLE)?.[0].codePointAt(0);
+  if (hidden !== undefined) {
+    const character = "U+" + hidden.toString(16).toUpperCase().padStart(4, "0");
+    check(await receiptOf(chain, publicKey(key), payment), "usage", `The idempotency key has the invisible character ${character}. Remove it.`);
+  }
+  const block = await pay(chain, key, payment, {
     sequence: whole("--sequence", options.sequence),
     timeoutMillis: 1000 * Number(whole("--timeout-seconds", timeout)),
     onSigned: ({ id, sequence, maxFee }) => console.log(`sending ${id} with sequence ${sequence} and a fee of at most ${maxFee}`),
