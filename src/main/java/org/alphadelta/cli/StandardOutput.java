@@ -96,11 +96,16 @@ public final class StandardOutput {
    * pipe, such as {@code head}, wants no more output, so that is no error.
    */
   public static int exitCodeAfterOutputCheck(int exitCode, PrintWriter out, PrintWriter err) {
-    if (!out.checkError() || isPipe(out)) {
+    if (!isCut(out)) {
       return exitCode;
     }
     int failure = Failures.report(truncatedOutputError(out), err);
     return exitCode == ExitCode.DONE ? failure : exitCode;
+  }
+
+  /** Returns whether output has been lost that its reader wanted. */
+  public static boolean isCut(PrintWriter out) {
+    return out.checkError() && !isPipe(out);
   }
 
   /** Returns the error for a write to {@code out} that has failed. */

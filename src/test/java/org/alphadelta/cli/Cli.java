@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.alphadelta.app.Main;
 import org.alphadelta.app.NodeWiring;
@@ -30,6 +31,14 @@ import picocli.CommandLine;
 /** Runs commands in this process and captures their stdout, stderr and exit code. */
 public final class Cli {
   private final Map<String, String> environment = new LinkedHashMap<>();
+  private static final AtomicLong USERS = new AtomicLong(System.nanoTime());
+
+  {
+    // Each instance is a user of its own, who has no open payments yet.
+    Path target = Path.of(System.getProperty("adn.classes")).resolveSibling("state");
+    environment.put("XDG_STATE_HOME", target.resolve("user" + USERS.incrementAndGet()).toString());
+  }
+
   private Optional<String> answer = Optional.empty();
   private BuildInfo.Kind build = BuildInfo.Kind.NETWORK_UPGRADES;
   private EventCodecs codecs = NodeEvents.codecs();

@@ -10,8 +10,10 @@ import org.alphadelta.cli.Shell;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.node.config.ConfigException;
 import org.alphadelta.operator.access.OperatorErrors;
+import org.alphadelta.operator.client.Deadline;
 import org.alphadelta.operator.client.NodeLink;
 import org.alphadelta.operator.client.ProvenChains;
+import org.alphadelta.operator.wallet.AttemptNote;
 import org.alphadelta.operator.wallet.Delivery;
 import org.alphadelta.operator.wallet.OutcomeProver;
 import org.alphadelta.operator.wallet.Payer;
@@ -35,7 +37,7 @@ final class SendOptions {
       paramLabel = "GENERATION",
       description =
           "State that the idempotency key was not used before this generation. Needed if an upgrade did not inherit the accounts, and the node lacks the old chains.")
-  private int keySince;
+  private Optional<Integer> keySince = Optional.empty();
 
   @Option(
       names = "--after-split",
@@ -46,6 +48,14 @@ final class SendOptions {
   /** Returns whether the outcome must be proven. */
   boolean wantsProof() {
     return inclusion.shouldWait() || pins.isPresent();
+  }
+
+  Deadline startDeadline() {
+    return inclusion.startDeadline();
+  }
+
+  Optional<Integer> keySince() {
+    return keySince;
   }
 
   ProvenChains connect(NodeOption node, CliContext context) throws IOException, ConfigException {
@@ -68,14 +78,16 @@ final class SendOptions {
   }
 
   /** Starts the time limit. */
-  PaymentChecks createPaymentChecks(ProvenChains chains, Payer payer, Shell shell) {
+  PaymentChecks createPaymentChecks(
+      ProvenChains chains, Payer payer, AttemptNote note, Shell shell) {
     return PaymentChecks.of(
         new Delivery(
             new OutcomeProver(chains, inclusion.startDeadline()),
             payer,
             inclusion.shouldWait(),
-            shell),
-        keySince,
+            shell,
+            note),
+        keySince.orElse(0),
         afterSplit);
   }
 }

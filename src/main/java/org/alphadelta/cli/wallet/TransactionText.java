@@ -33,7 +33,8 @@ record TransactionText(TransactionReport report) {
       Optional<Long> fee,
       Optional<Long> newAccountFee,
       Optional<Boolean> feeIsExact,
-      Optional<Bytes> unsigned) {}
+      Optional<Bytes> unsigned,
+      Optional<Hash> successor) {}
 
   /**
    * {@code isPinned} says whether the proofs began at a pin file, and not at the node's genesis.
@@ -53,14 +54,16 @@ record TransactionText(TransactionReport report) {
         report.fee().map(Fee::credits),
         report.fee().map(Fee::forNewAccount),
         report.fee().map(Fee::isExact),
-        report.content().filter(one -> one.id().equals(report.id())).map(Transaction::canonical));
+        report.content().filter(one -> one.id().equals(report.id())).map(Transaction::canonical),
+        report.status().flatMap(Status::successor));
   }
 
   Table toTable(boolean isPinned) {
     Table table =
         new Table()
             .row("transaction", report.id())
-            .rowIfPresent("status", report.status().map(TransactionText::describeStatus));
+            .rowIfPresent("status", report.status().map(TransactionText::describeStatus))
+            .rowIfPresent("successor", report.status().flatMap(Status::successor));
     report.content().ifPresent(transaction -> addTransactionRows(transaction, table));
     String proof =
         isPinned

@@ -8,8 +8,8 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.operator.wallet.IdempotencyKey;
 import org.alphadelta.operator.wallet.PaymentOrder;
-import org.alphadelta.protocol.ledger.state.Receipt;
 import org.alphadelta.protocol.ledger.transaction.Payload;
 import picocli.CommandLine.Option;
 
@@ -53,7 +53,7 @@ final class TransferOptions {
       names = "--last-valid-height",
       paramLabel = "HEIGHT",
       description =
-          "Last block that may hold the transfer, or 0 for no limit (default: about an hour ahead, but no limit offline or with a remote signer).")
+          "Last block that may hold the transfer, or 0 for no limit (default: about an hour ahead, but no limit offline, with a remote signer, or for a validator's idempotent transfer).")
   private Optional<Long> lastValidHeight = Optional.empty();
 
   @Option(
@@ -78,13 +78,10 @@ final class TransferOptions {
               "--memo has %s bytes, but the limit is %s. Shorten it.",
               bytes.length(), Payload.TransferPublic.MAX_MEMO_BYTES));
     }
-    if (idempotencyKey.filter(String::isBlank).isPresent()) {
-      throw OperatorError.usage(
-          "--idempotency-key is empty. Give a name that only this payment has.");
-    }
     byte[] drawn = new byte[Payload.TransferPublic.NONCE_BYTES];
     random.nextBytes(drawn);
-    Bytes nonce = idempotencyKey.map(Receipt::nonceOf).orElse(Bytes.of(drawn));
+    Bytes nonce =
+        idempotencyKey.map(IdempotencyKey::new).map(IdempotencyKey::nonce).orElse(Bytes.of(drawn));
     return new Payload.TransferPublic(
         to.orElseThrow().key(),
         amount,
@@ -96,6 +93,7 @@ final class TransferOptions {
   }
 
   PaymentOrder toPaymentOrder() {
-    return new PaymentOrder(chain, to.orElseThrow(), lastValidHeight, maxFee);
+    return new PaymentOrder(
+        chain, to.orElseThrow(), lastValidHeight, maxFee, idempotencyKey.map(IdempotencyKey::new));
   }
 }

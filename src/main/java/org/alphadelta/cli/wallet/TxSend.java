@@ -8,6 +8,7 @@ import org.alphadelta.cli.ShowsAddresses;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.node.config.ConfigException;
 import org.alphadelta.operator.client.ProvenChains;
+import org.alphadelta.operator.wallet.AttemptNote;
 import org.alphadelta.operator.wallet.Payer;
 import org.alphadelta.operator.wallet.SignedFile;
 import org.alphadelta.operator.wallet.TransactionLookup;
@@ -64,6 +65,8 @@ final class TxSend extends AdnCommand {
       }
     }
     Payer payer = new Payer.Local(chains, transaction.sender(), same -> signed);
-    return sending.createPaymentChecks(chains, payer, shell()).sendUnlessOutcomeKnown(transaction);
+    return sending
+        .createPaymentChecks(chains, payer, AttemptNote.none(), shell())
+        .sendUnlessOutcomeKnown(transaction);
   }
 }

@@ -9,6 +9,7 @@ import java.util.function.Supplier;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.InclusionOption;
 import org.alphadelta.cli.NodeOption;
+import org.alphadelta.cli.StandardOutput;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
@@ -19,7 +20,9 @@ import org.alphadelta.operator.access.OperatorErrors;
 import org.alphadelta.operator.client.AdminFile;
 import org.alphadelta.operator.client.NodeLink;
 import org.alphadelta.operator.client.ProvenChains;
+import org.alphadelta.operator.wallet.AttemptNote;
 import org.alphadelta.operator.wallet.Delivery;
+import org.alphadelta.operator.wallet.NoteFolders;
 import org.alphadelta.operator.wallet.OutcomeProver;
 import org.alphadelta.operator.wallet.SignedFile;
 import org.alphadelta.operator.wallet.TransactionLookup;
@@ -118,9 +121,12 @@ final class TxShow extends AdnCommand {
     return typed.asFullHash().orElseGet(() -> lookup.resolvePrefix(typed));
   }
 
-  private int printReport(TransactionReport report) {
+  private int printReport(TransactionReport report) throws IOException {
     TransactionText shown = new TransactionText(report);
     print(shown.toTable(pins.isPresent()), shown.toJson(pins.isPresent()));
+    if (!StandardOutput.isCut(shell().out())) {
+      AttemptNote.finishProven(NoteFolders.of(shell().environment()), report);
+    }
     if (report.isProven() || !wantsProof()) {
       return report.exitCode();
     }
@@ -160,13 +166,21 @@ final class TxShow extends AdnCommand {
               .tryRequest(
                   () -> {
                     prover.chains().reconnectAndFollowUpgrade();
-                    return prover.proveOutcome(transaction);
+                    return prover
+                        .proveOutcome(transaction)
+                        .filter(end -> !isKeptByNode(transaction, end, prover.chains()));
                   });
       if (outcome.isPresent()) {
         return Verdicts.toReportAllowingKeyConflict(transaction, outcome.get());
       }
     } while (prover.deadline().awaitNextPoll());
     throw Delivery.outcomeUnknownError(prover, transaction);
+  }
+
+  /** An attempt of a kept order is lost, but the order is not. */
+  private static boolean isKeptByNode(Transaction attempt, TxOutcome end, ProvenChains chains) {
+    return (end instanceof TxOutcome.Replaced || end instanceof TxOutcome.Missed)
+        && new TransactionLookup(chains).isStillOrdered(attempt);
   }
 
   /** Without pins, the node's word on a block is enough. A drop is final only with proof. */
@@ -181,7 +195,15 @@ final class TxShow extends AdnCommand {
                   prover.chains().fetchProvenHead(found.chain()), height.get(), claim.id()))
           : claim;
     }
-    Supplier<Optional<TxOutcome>> outcome = () -> claim.content().flatMap(prover::proveOutcome);
+    Supplier<Optional<TxOutcome>> outcome =
+        () ->
+            claim
+                .content()
+                .flatMap(
+                    sent ->
+                        prover
+                            .proveOutcome(sent)
+                            .filter(end -> !isKeptByNode(sent, end, prover.chains())));
     return (wantsProof() ? outcome.get() : prover.deadline().tryRequest(outcome))
         .map(end -> Verdicts.toReportAllowingKeyConflict(claim.content().orElseThrow(), end))
         .orElse(claim);

@@ -6,6 +6,7 @@ import java.util.function.Function;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.NodeOption;
 import org.alphadelta.cli.ShowsAddresses;
+import org.alphadelta.cli.StandardOutput;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.crypto.KeyFileException;
 import org.alphadelta.core.crypto.KeyPair;
@@ -13,8 +14,11 @@ import org.alphadelta.node.config.ConfigException;
 import org.alphadelta.operator.access.OperatorErrors;
 import org.alphadelta.operator.client.NodeLink;
 import org.alphadelta.operator.client.ProvenChains;
+import org.alphadelta.operator.wallet.AttemptNote;
+import org.alphadelta.operator.wallet.NoteFolders;
 import org.alphadelta.operator.wallet.Payer;
 import org.alphadelta.operator.wallet.Payment;
+import org.alphadelta.operator.wallet.PaymentChecks;
 import org.alphadelta.operator.wallet.PaymentOrder;
 import org.alphadelta.operator.wallet.TransactionReport;
 import org.alphadelta.operator.wallet.ValidatorPayers;
@@ -31,7 +35,7 @@ import picocli.CommandLine.Option;
       "Transfer credits from the account of a key file, or from a validator's account.",
       "With --key, any node will do. Without it, the running node in --home signs with its "
           + "validator key. The sender also pays the chain's fee, which is printed. It signs a limit for that fee.",
-      "Each run is a new payment, unless it repeats an --idempotency-key."
+      "Each run is a new payment, unless it repeats an --idempotency-key, or an equal command has ended without a result. It then finishes that payment."
     },
     footer = {
       "  adn tx transfer --home node1" + Examples.TRANSFER + " --wait",
@@ -73,16 +77,20 @@ final class TxTransfer extends AdnCommand {
     ProvenChains chains = sending.connect(node, context());
     PaymentOrder order = transfer.toPaymentOrder();
     order.requireNetwork(chains.runningChain(order.chain()), chains.node());
-    Payment payment =
-        new Payment(
-            sending.createPaymentChecks(chains, payer.apply(chains), shell()),
-            order,
-            payload,
-            key::lock);
-    TransactionReport report = sequence.isPresent() ? payment.pay(sequence.get()) : payment.pay();
-    TransactionText shown = new TransactionText(report);
-    print(shown.toTable(chains.hasPinFile()), shown.toJson(chains.hasPinFile()));
-    return report.exitCode();
+    try (AttemptNote note =
+        payload.idempotent()
+            ? AttemptNote.none()
+            : AttemptNote.of(NoteFolders.of(shell().environment()), order, payload)) {
+      PaymentChecks checks =
+          sending.createPaymentChecks(chains, payer.apply(chains), note, shell());
+      TransactionReport report = new Payment(checks, order, payload, key::lock).pay(sequence);
+      TransactionText shown = new TransactionText(report);
+      print(shown.toTable(chains.hasPinFile()), shown.toJson(chains.hasPinFile()));
+      if (!StandardOutput.isCut(shell().out())) {
+        note.finish();
+      }
+      return report.exitCode();
+    }
   }
 
   private Function<ProvenChains, Payer> prepareKeyFilePayer() throws KeyFileException {
@@ -92,9 +100,15 @@ final class TxTransfer extends AdnCommand {
   }
 
   private Function<ProvenChains, Payer> prepareValidatorPayer(Payload.TransferPublic payload)
-      throws IOException, ConfigException, KeyFileException {
+      throws IOException, ConfigException, InterruptedException {
     NodeLink admin = new NodeLink(() -> node.adminOrPublicClient(shell()), OperatorErrors::of);
-    return ValidatorPayers.loadKeysForPayerFactory(
-        admin, node.home().orElseThrow(), from, payload, context());
+    Payer payer =
+        ValidatorPayers.fetchPayer(
+            admin,
+            from,
+            sending.keySince(),
+            payload.idempotent() && sequence.isEmpty(),
+            sending.startDeadline());
+    return chains -> payer;
   }
 }

@@ -31,6 +31,7 @@ import org.alphadelta.node.chain.ledger.LedgerView;
 import org.alphadelta.node.chain.mempool.Mempool;
 import org.alphadelta.node.chain.mempool.TransactionRelay;
 import org.alphadelta.node.chain.mempool.TransactionWatch;
+import org.alphadelta.node.chain.orders.OrderKeeper;
 import org.alphadelta.node.metrics.NodeMetrics;
 import org.alphadelta.node.runtime.AuditWriter;
 import org.alphadelta.node.runtime.CommandResult;
@@ -225,7 +226,12 @@ public final class LiveNode implements NodePort {
       found = found.thenCombine(next, (one, other) -> one.or(() -> other));
     }
     return found.thenApply(
-        fate -> fate.or(() -> services.relays().findDropByStoppedMempool(kind, transaction)));
+        fate ->
+            services
+                .orders()
+                .combineFates(
+                    transaction,
+                    fate.or(() -> services.relays().findDropByStoppedMempool(kind, transaction))));
   }
 
   @Override
@@ -247,7 +253,10 @@ public final class LiveNode implements NodePort {
   public CompletionStage<CommandResult> signAndSubmit(
       ChainKind kind, Draft draft, RequestDeadline deadline) {
     RequestDeadline due = deadline.atMost(ASK_TIMEOUT);
-    return ask(replyTo -> new NodeQueries.Submit(kind, draft, due, replyTo));
+    Optional<ActorRef<OrderKeeper.Command>> keeper = services.orders().keeper();
+    return draft.isIdempotent() && keeper.isPresent()
+        ? ask(keeper.get(), replyTo -> new OrderKeeper.Place(kind, draft, due, replyTo))
+        : ask(replyTo -> new NodeQueries.Submit(kind, draft, due, replyTo));
   }
 
   @Override

@@ -66,6 +66,7 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
       ActorRef<Peers.Command> peers,
       ActorRef<GenesisStore.Command> genesisStore,
       OpenRelays relays,
+      OrderDesk orders,
       Supplier<Optional<GenesisPairId>> current,
       Standings standings,
       NodeMetrics metrics,
@@ -110,6 +111,7 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
   private final StatusBoard board;
   private final OpenPairs pairs = new OpenPairs();
   private final NodeFeed feed = new NodeFeed();
+  private final OrderDesk orders;
   private final NodeQueries queries;
   private final PairLauncher launcher;
   private final ValidatorRouter validator;
@@ -148,6 +150,11 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
     children
         .peers()
         .tell(new Peers.Report(context.messageAdapter(PeerChange.class, FromPeers::new)));
+    this.orders =
+        OrderDesk.spawn(
+            context,
+            setup,
+            new OrderDesk.Chains(pairs, feed, children.relays(), board.standings()));
     this.conditions = new ConditionWatch(setup, children.journal(), children.audit(), feed);
     this.duties = conditions.duties();
     this.launcher = new PairLauncher(context, setup, children, pairs);
@@ -236,6 +243,7 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
                       children.peers(),
                       children.genesisStore(),
                       children.relays(),
+                      orders,
                       pairs::current,
                       board.standings(),
                       setup.environment().metrics(),

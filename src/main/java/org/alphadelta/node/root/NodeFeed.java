@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.condition.Condition;
 import org.alphadelta.node.chain.ledger.LedgerView;
@@ -65,6 +66,14 @@ public final class NodeFeed {
   /** Returns the newest view of a chain, or empty if the node has not opened it. */
   public Optional<LedgerView> view(ChainId chain) {
     return Optional.ofNullable(chains.get(chain)).map(Chain::view);
+  }
+
+  /** Returns the newest chain of a kind that has been a running chain of this process. */
+  public Optional<LedgerView> findLastRun(ChainKind kind) {
+    return chains().reversed().stream()
+        .filter(chain -> chain.wasCurrent() && chain.view().chain().kind() == kind)
+        .map(Chain::view)
+        .findFirst();
   }
 
   public RecentChanges<PeerChange> peers() {

@@ -17,7 +17,8 @@ import org.alphadelta.protocol.ledger.transaction.Payload.TransferPublic;
 import org.alphadelta.protocol.ledger.transaction.Transaction;
 
 /** Offers one transaction to a node until its outcome is proven. It never signs another. */
-public record Delivery(OutcomeProver prover, Payer payer, boolean waits, OperatorShell shell) {
+public record Delivery(
+    OutcomeProver prover, Payer payer, boolean waits, OperatorShell shell, AttemptNote note) {
   /**
    * The refusals of an honest node that is busy or behind, or that another command has reached
    * first.
@@ -51,8 +52,13 @@ public record Delivery(OutcomeProver prover, Payer payer, boolean waits, Operato
     UNSIGNED
   }
 
+  Delivery withPayer(Payer other) {
+    return new Delivery(prover, other, waits, shell, note);
+  }
+
   /** Offers a transaction for the first time. Fails if the refusal is not of a passing kind. */
   Offer sendFirstTime(Transaction transaction) {
+    note.record(transaction);
     try {
       payer.send(transaction);
       return Offer.ACCEPTED;
@@ -62,14 +68,16 @@ public record Delivery(OutcomeProver prover, Payer payer, boolean waits, Operato
       // From the own node, "not-ready" may mean a missing token, which its operator must hear of.
       boolean isOpening = !isBelieved && failure.hasCode("not-ready");
       if (isRefused && !isOpening && PASSING.stream().noneMatch(code -> failure.hasCode(code))) {
-        throw isBelieved
-            ? failure
-            : OperatorError.cannotTell(
-                lenientFormat(
-                    "%s The node may have kept transaction %s. %s",
-                    failure.lines().getFirst(),
-                    transaction.id(),
-                    describeNextStep(prover, transaction)));
+        if (isBelieved) {
+          note.finish();
+          throw failure;
+        }
+        throw OperatorError.cannotTell(
+            lenientFormat(
+                "%s The node may have kept transaction %s. %s",
+                failure.lines().getFirst(),
+                transaction.id(),
+                describeNextStep(prover, transaction, note.isKept())));
       }
       prover.deadline().recordFailure(failure);
       return isBelieved ? Offer.UNSIGNED : Offer.UNSURE;
@@ -85,6 +93,7 @@ public record Delivery(OutcomeProver prover, Payer payer, boolean waits, Operato
    */
   Optional<TxOutcome> resendAndAwaitOutcome(Transaction sent, Offer first)
       throws InterruptedException {
+    note.record(sent);
     if (!waits && first == Offer.ACCEPTED) {
       return Optional.empty();
     }
@@ -121,7 +130,11 @@ public record Delivery(OutcomeProver prover, Payer payer, boolean waits, Operato
         }
       }
     } while (prover.deadline().awaitNextPoll());
-    throw outcomeUnknownError(prover, sent);
+    throw outcomeUnknownError(sent);
+  }
+
+  OperatorError outcomeUnknownError(Transaction sent) {
+    return outcomeUnknownError(prover, sent, note.isKept());
   }
 
   /** Ends the wait once the proven prices exclude a transfer. A later vote can lower them again. */
@@ -187,18 +200,26 @@ public record Delivery(OutcomeProver prover, Payer payer, boolean waits, Operato
 
   /** Returns the error for a transaction whose outcome was not proven in time. */
   public static OperatorError outcomeUnknownError(OutcomeProver prover, Transaction sent) {
+    return outcomeUnknownError(prover, sent, false);
+  }
+
+  private static OperatorError outcomeUnknownError(
+      OutcomeProver prover, Transaction sent, boolean isNoted) {
     return prover
         .deadline()
-        .timeoutError("proof of transaction " + sent.id(), describeNextStep(prover, sent));
+        .timeoutError("proof of transaction " + sent.id(), describeNextStep(prover, sent, isNoted));
   }
 
   /** No node need remember the transaction, so the advice carries all of it. */
-  private static String describeNextStep(OutcomeProver prover, Transaction sent) {
+  private static String describeNextStep(OutcomeProver prover, Transaction sent, boolean isNoted) {
     return OutcomeProver.idempotencyNonce(sent).isPresent()
         ? "Repeat the command, through any node. Its idempotency key pays at most once from "
             + new Address(sent.chain().network(), sent.sender())
             + "."
-        : "It may be paid, now or later, so do not pay again. Find out with: adn tx show --wait --node URL "
+        : (isNoted
+                ? "It may be paid, now or later. Repeat the command as this user on this machine, and it resumes this attempt. Elsewhere, do not pay again, but find out with: "
+                : "It may be paid, now or later, so do not pay again. Find out with: ")
+            + "adn tx show --wait --node URL "
             + (prover.chains().hasPinFile() ? "--pins FILE " : "")
             + sent.canonical().hex();
   }

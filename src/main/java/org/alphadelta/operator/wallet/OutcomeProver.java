@@ -2,6 +2,7 @@ package org.alphadelta.operator.wallet;
 
 import static com.google.common.base.Strings.lenientFormat;
 
+import java.util.List;
 import java.util.Optional;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
@@ -29,7 +30,20 @@ public record OutcomeProver(ProvenChains chains, Deadline deadline) {
     // After a handover, or if it has skipped the last old blocks, a node has only the new chain.
     return deadline
         .tryRequest(() -> proveOutcomeOnOriginalChain(sent))
+        .map(old -> old instanceof TxOutcome.KeyUsed ? old : proveLaterReceipt(sent).orElse(old))
         .or(() -> Optional.of(proveOutcomeOnSuccessorChain(sent)));
+  }
+
+  /** An idempotent order that has missed the split may have been paid on the running chain. */
+  private Optional<TxOutcome> proveLaterReceipt(Transaction sent) {
+    return idempotencyNonce(sent)
+        .flatMap(
+            nonce ->
+                deadline.tryRequest(
+                    () ->
+                        new ReceiptSearch(chains, List.of(sent.sender()), nonce, 0)
+                            .findOnChain(
+                                chains.fetchProvenHead(chains.runningChain(sent.chain().kind())))));
   }
 
   private Optional<TxOutcome> proveOutcomeOnOriginalChain(Transaction sent) {
@@ -111,7 +125,7 @@ public record OutcomeProver(ProvenChains chains, Deadline deadline) {
                             height, id)));
   }
 
-  private static boolean isSamePayment(Transaction one, Transaction other) {
+  static boolean isSamePayment(Transaction one, Transaction other) {
     return one.equals(other)
         || (one.payload() instanceof TransferPublic first
             && other.payload() instanceof TransferPublic second

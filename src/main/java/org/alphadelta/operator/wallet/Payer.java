@@ -3,11 +3,13 @@ package org.alphadelta.operator.wallet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.node.api.json.RequestApi.SenderJson;
 import org.alphadelta.node.api.json.RequestApi.TransferRequestJson;
 import org.alphadelta.operator.client.NodeLink;
 import org.alphadelta.operator.client.ProvenChains;
-import org.alphadelta.protocol.ledger.transaction.Payload.TransferPublic;
 import org.alphadelta.protocol.ledger.transaction.SignedTransaction;
 import org.alphadelta.protocol.ledger.transaction.Transaction;
 
@@ -20,9 +22,24 @@ public sealed interface Payer {
     return false;
   }
 
-  /** Returns the keys under which an idempotency key may have paid. */
-  default List<PublicKey> keys() {
+  /** Returns whether the node keeps an idempotent order, and signs it again until it is paid. */
+  default boolean keepsOrders() {
+    return false;
+  }
+
+  /** Returns the keys under which an earlier run of the command may have paid. */
+  default List<PublicKey> fetchKeys() {
     return List.of(key());
+  }
+
+  /** Returns whether the command would have made an earlier attempt from this key. */
+  default boolean mayHaveUsed(PublicKey earlier) {
+    return key().equals(earlier);
+  }
+
+  /** Returns the payer for a key that it {@link #mayHaveUsed}. */
+  default Payer withKey(PublicKey earlier) {
+    return this;
   }
 
   /** Sends a transaction, which may be repeated. Fails with exit code 3 if the node refuses it. */
@@ -45,20 +62,50 @@ public sealed interface Payer {
   /**
    * Has the operator's own node sign. Its refusals are believed, because it could sign anyway.
    *
-   * @param namesKey false leaves the key to the node, which refuses if the validator has had
-   *     another
+   * @param isNamed whether the user has chosen the key. Otherwise an idempotent order is sent only
+   *     if the node's guard would take it without a sender.
+   * @param keySince the generation before which the order did not exist, if the user says so
    */
   record Validator(
-      NodeLink admin, PublicKey key, List<PublicKey> keys, boolean needsApproval, boolean namesKey)
+      NodeLink admin,
+      PublicKey key,
+      boolean isNamed,
+      Optional<Integer> keySince,
+      boolean needsApproval,
+      boolean keepsOrders)
       implements Payer {
+    static SenderJson fetchSender(NodeLink admin, Optional<Integer> keySince) {
+      String query = keySince.map(generation -> "?key_since=" + generation).orElse("");
+      return admin.sendRequest(
+          node -> node.get("/v1/admin/transfers/sender" + query, SenderJson.class));
+    }
+
+    @Override
+    public List<PublicKey> fetchKeys() {
+      return Stream.concat(Stream.of(key), fetchSender(admin, keySince).keys().stream())
+          .distinct()
+          .toList();
+    }
+
+    @Override
+    public boolean mayHaveUsed(PublicKey earlier) {
+      return key.equals(earlier) || (!isNamed && fetchKeys().contains(earlier));
+    }
+
+    @Override
+    public Payer withKey(PublicKey earlier) {
+      return new Validator(admin, earlier, true, keySince, needsApproval, keepsOrders);
+    }
+
     @Override
     public void send(Transaction transaction) {
-      var request =
-          TransferRequestJson.of(
-              transaction.chain(),
-              Optional.of(key).filter(any -> namesKey),
-              transaction.sequence(),
-              (TransferPublic) transaction.payload());
+      if (!isNamed && OutcomeProver.idempotencyNonce(transaction).isPresent()) {
+        Optional<String> doubt = fetchSender(admin, keySince).doubt();
+        if (doubt.isPresent()) {
+          throw OperatorError.no("Nothing was sent: unsafe-to-repeat: " + doubt.get());
+        }
+      }
+      var request = TransferRequestJson.of(transaction, keepsOrders);
       admin.sendRequest(node -> node.postAndReturnId("/v1/admin/transfers", request));
     }
   }

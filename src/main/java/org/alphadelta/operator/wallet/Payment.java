@@ -6,6 +6,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.node.api.json.StateApi.AccountJson;
 import org.alphadelta.operator.client.Deadline;
@@ -45,8 +46,65 @@ public final class Payment {
     this.lock = lock;
   }
 
-  /** Pays with this sequence number and no other. */
-  public TransactionReport pay(long sequence) throws InterruptedException {
+  /**
+   * Makes the payment, or finishes the one that an earlier run of the command has begun.
+   *
+   * @param sequence the only number to sign; empty for the first that the payment can get
+   */
+  public TransactionReport pay(Optional<Long> sequence) throws IOException, InterruptedException {
+    Resumption earlier = new Resumption(preflight, order, terms);
+    if (order.key().isPresent()) {
+      Optional<TransactionReport> paid = earlier.findPaymentOfUncleanKey(order.key().get());
+      if (paid.isPresent()) {
+        return paid.get();
+      }
+    }
+    Optional<Transaction> open = earlier.tryResumeAttempt(sequence);
+    if (open.isPresent()) {
+      return new Payment(
+              preflight.withPayer(delivery.payer().withKey(open.get().sender())),
+              order,
+              terms.withNonce(((TransferPublic) open.get().payload()).nonce()),
+              lock)
+          .resume(open.get(), sequence.isPresent());
+    }
+    return sequence.isPresent() ? payExactly(sequence.get()) : payUntilProven(Optional.empty());
+  }
+
+  /**
+   * A higher fee limit replaces the attempt. Both have one sequence number, so only one can pay.
+   */
+  private TransactionReport resume(Transaction open, boolean isExact)
+      throws IOException, InterruptedException {
+    var noted = (TransferPublic) open.payload();
+    Transaction attempt =
+        new Transaction(
+            open.chain(),
+            open.sender(),
+            open.sequence(),
+            noted.withMaxFee(Math.max(noted.maxFee(), order.maxFee().orElse(0L))));
+    OutcomeProver prover = delivery.prover();
+    Optional<TxOutcome> outcome = prover.deadline().tryRequest(() -> prover.proveOutcome(open));
+    if (outcome.isEmpty()) {
+      outcome = delivery.resendAndAwaitOutcome(attempt, Delivery.Offer.UNSURE);
+    }
+    if (outcome.isEmpty()) {
+      return TransactionReport.of(attempt, Optional.empty()).withPendingStatus();
+    }
+    if (outcome.get() instanceof TxOutcome.Included) {
+      return Verdicts.toReport(attempt, outcome.get());
+    }
+    Lost lost = new Lost(attempt, outcome.get());
+    if (!isExact) {
+      return payUntilProven(Optional.of(lost));
+    }
+    return outcome.get() instanceof TxOutcome.Replaced
+            || !canRetryOn(lost, chains.runningChain(order.chain()))
+        ? Verdicts.toReport(attempt, outcome.get())
+        : payExactly(attempt.sequence());
+  }
+
+  private TransactionReport payExactly(long sequence) throws InterruptedException {
     ProvenChain chain = preflight.readWithRetry(() -> preflight.proveRunningChain(order.chain()));
     order.requireNetwork(chain.id(), chains.node());
     Fee fee = preflight.readWithRetry(() -> Fee.estimate(chain, terms));
@@ -54,25 +112,23 @@ public final class Payment {
         buildTransaction(chain, sequence, order.maxFee().orElse(fee.credits())));
   }
 
-  /** Pays with the first sequence number that it can get. */
-  public TransactionReport pay() throws IOException, InterruptedException {
+  /** Signs one attempt after another. {@code earlier} is one that can never count. */
+  private TransactionReport payUntilProven(Optional<Lost> earlier)
+      throws IOException, InterruptedException {
     Deadline deadline = delivery.prover().deadline();
-    Optional<Lost> lost = Optional.empty();
+    Optional<Lost> lost = earlier;
     boolean hasNotedSplit = false;
     PaymentChecks.Look look;
     do {
       look = preflight.proveChainAndReceipt(order.chain(), terms);
       ProvenChain chain = look.chain();
       if (look.receipt().isPresent()) {
-        TransactionReport first =
-            Verdicts.toReport(buildTransaction(chain, 0, terms.maxFee()), look.receipt().get());
-        delivery
-            .shell()
-            .printNote("note: this idempotency key has already paid. This is that payment.");
-        return first;
+        return lost.isPresent()
+            ? Verdicts.toReport(lost.get().transaction(), look.receipt().get())
+            : new Resumption(preflight, order, terms).toReport(chain, terms, look.receipt().get());
       }
       if (lost.isPresent() && !canRetryOn(lost.get(), chain.id())) {
-        break;
+        return Verdicts.toReport(lost.get().transaction(), lost.get().outcome());
       }
       // On a chain that has split, the node may be about to open the new one.
       boolean isClosed = preflight.isClosedByUpgrade(chain);
@@ -101,6 +157,9 @@ public final class Payment {
     } while ((delivery.waits() || !preflight.isClosedByUpgrade(look.chain()))
         && deadline.awaitNextPoll());
     if (lost.isPresent()) {
+      if (delivery.payer().keepsOrders()) {
+        throw delivery.outcomeUnknownError(lost.get().transaction());
+      }
       return Verdicts.toReport(lost.get().transaction(), lost.get().outcome());
     }
     preflight.requireNotClosedByUpgrade(look.chain());
@@ -148,12 +207,24 @@ public final class Payment {
               && next > chain.fetchProvenAccount().nextSequence())) {
         return Optional.empty();
       }
-      preflight.requireAffordable(transaction, terms, sender.get(), fee);
-      Delivery.Offer offer = delivery.sendFirstTime(transaction);
+      Delivery.Offer offer = offer(transaction, sender.get(), fee, lost.isPresent());
       // A number that must be kept is followed, until a block shows who has used it.
-      return offer == Delivery.Offer.UNSIGNED && sequence == next
-          ? Optional.empty()
-          : Optional.of(new Attempt(transaction, fee, offer));
+      if (offer == Delivery.Offer.UNSIGNED && sequence == next) {
+        delivery.note().finish();
+        return Optional.empty();
+      }
+      return Optional.of(new Attempt(transaction, fee, offer));
+    }
+  }
+
+  /** A refusal of a later attempt says nothing about the order that the node already keeps. */
+  private Delivery.Offer offer(
+      Transaction transaction, AccountJson sender, Fee fee, boolean isRetry) {
+    try {
+      preflight.requireAffordable(transaction, terms, sender, fee);
+      return delivery.sendFirstTime(transaction);
+    } catch (OperatorError refusal) {
+      throw isRetry && delivery.payer().keepsOrders() ? refusal.toInconclusive() : refusal;
     }
   }
 
@@ -170,9 +241,10 @@ public final class Payment {
   }
 
   private Transaction buildTransaction(ProvenChain chain, long sequence, long maxFee) {
-    // An approval names the height, so a default that moves with the chain would never fit it.
+    // An approval names the height, so a default that moves with the chain would never fit it. And
+    // a height would keep a kept order from crossing an upgrade.
     long last =
-        delivery.payer().needsApproval()
+        delivery.payer().needsApproval() || delivery.payer().keepsOrders()
             ? terms.lastValidHeight()
             : order.chooseLastValidHeight(chain.head().height(), chain.nextBlockParameters());
     return new Transaction(

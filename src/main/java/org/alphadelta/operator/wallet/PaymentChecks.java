@@ -28,6 +28,10 @@ public record PaymentChecks(Delivery delivery, int keySince, boolean afterSplit)
   /** The running chain, and the receipt of a transfer's idempotency key. */
   record Look(ProvenChain chain, Optional<TxOutcome> receipt) {}
 
+  PaymentChecks withPayer(Payer other) {
+    return new PaymentChecks(delivery.withPayer(other), keySince, afterSplit);
+  }
+
   private ProvenChains chains() {
     return delivery.prover().chains();
   }
@@ -74,7 +78,11 @@ public record PaymentChecks(Delivery delivery, int keySince, boolean afterSplit)
     Optional<ReceiptSearch> search =
         payload instanceof TransferPublic transfer && transfer.idempotent()
             ? Optional.of(
-                new ReceiptSearch(chains(), delivery.payer().keys(), transfer.nonce(), keySince))
+                new ReceiptSearch(
+                    chains(),
+                    readWithRetry(delivery.payer()::fetchKeys),
+                    transfer.nonce(),
+                    keySince))
             : Optional.empty();
     Look here =
         readWithRetry(

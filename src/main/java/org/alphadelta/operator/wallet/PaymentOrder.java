@@ -23,7 +23,11 @@ import org.alphadelta.protocol.ledger.transaction.Transaction;
  * @param maxFee the highest fee in credits, or empty for the expected fee
  */
 public record PaymentOrder(
-    ChainKind chain, Address recipient, Optional<Long> lastValidHeight, Optional<Long> maxFee) {
+    ChainKind chain,
+    Address recipient,
+    Optional<Long> lastValidHeight,
+    Optional<Long> maxFee,
+    Optional<IdempotencyKey> key) {
   /**
    * The default validity lasts this long at the chain's block interval: twice a mempool's patience.
    */
@@ -59,6 +63,7 @@ public record PaymentOrder(
   /** Signs without a node. The default fee limit is that of the genesis for a new recipient. */
   public SignedTransaction signOffline(
       GenesisPair pair, Payload.TransferPublic terms, long sequence, KeyPair sender) {
+    key.ifPresent(IdempotencyKey::requireVisible);
     Fee fee = Fee.of(pair.of(chain).parameters().chain(), terms, true);
     Payload payload = terms.withMaxFee(maxFee.orElse(fee.credits()));
     return SignedTransaction.sign(

@@ -10,6 +10,8 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.node.api.json.ChainApi.TransactionJson;
+import org.alphadelta.node.api.json.ChainApi.TransactionStatus;
 import org.alphadelta.node.api.json.ChainApi.TransactionStatusJson;
 import org.alphadelta.node.api.json.HistoryApi;
 import org.alphadelta.operator.access.HashPrefix;
@@ -82,6 +84,28 @@ public record TransactionLookup(ProvenChains chains) {
                     lenientFormat(
                         "%s has no record of transaction %s. It may not have reached this node, or be older than its records. Ask the node that it was sent to.",
                         chains.node(), id)));
+  }
+
+  /** Returns whether the node says that it still works on the idempotent order of an attempt. */
+  public boolean isStillOrdered(Transaction attempt) {
+    if (OutcomeProver.idempotencyNonce(attempt).isEmpty()) {
+      return false;
+    }
+    ChainReader reader = chains.reader(attempt.chain());
+    Optional<TransactionStatusJson> status = reader.fetchStatusIfIndexed(attempt.id());
+    Optional<Hash> successor = status.flatMap(TransactionStatusJson::successor);
+    return (successor.isEmpty()
+            ? status
+            : chains
+                .reader(chains.runningChain(attempt.chain().kind()))
+                .fetchStatusIfIndexed(successor.get()))
+        .filter(
+            newest ->
+                newest.status() == TransactionStatus.PENDING
+                    ? successor.isPresent()
+                        || newest.transaction().flatMap(TransactionJson::afterSplit).isEmpty()
+                    : successor.isPresent() && newest.status() != TransactionStatus.DROPPED)
+        .isPresent();
   }
 
   /** Asks the node for the whole id. Fails with exit code 2 if several match, or 4 if none does. */

@@ -18,15 +18,30 @@ import org.alphadelta.protocol.ledger.transaction.Transaction;
  */
 public record TransactionReport(
     Hash id, Optional<Transaction> content, Optional<Status> status, Optional<Fee> fee) {
-  /** A status, which is the node's word unless {@code isProven}. */
+  /**
+   * A status, which is the node's word unless {@code isProven}.
+   *
+   * @param successor the attempt that the node has signed in its place, which is never proven
+   */
   public record Status(
       TransactionStatus kind,
       Optional<Long> height,
       Optional<Hash> block,
       Optional<DropJson> dropped,
-      boolean isProven) {
+      boolean isProven,
+      Optional<Hash> successor) {
+    Status(
+        TransactionStatus kind,
+        Optional<Long> height,
+        Optional<Hash> block,
+        Optional<DropJson> dropped,
+        boolean isProven) {
+      this(kind, height, block, dropped, isProven, Optional.empty());
+    }
+
     static Status claimed(TransactionStatusJson json) {
-      return new Status(json.status(), json.height(), json.block(), json.dropped(), false);
+      return new Status(
+          json.status(), json.height(), json.block(), json.dropped(), false, json.successor());
     }
   }
 

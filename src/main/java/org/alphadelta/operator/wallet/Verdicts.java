@@ -96,9 +96,15 @@ public final class Verdicts {
   }
 
   private static TransactionReport droppedReport(Transaction sent, String reason, String detail) {
-    DropJson drop =
-        new DropJson(
-            reason, detail, "every-node", "This transaction is not paid, and never will be.");
+    boolean mayHaveSuccessor =
+        OutcomeProver.idempotencyNonce(sent).isPresent()
+            && !reason.equals(LedgerRejections.NONCE_USED);
+    String note =
+        "This transaction is not paid, and never will be."
+            + (mayHaveSuccessor
+                ? " Another attempt with its idempotency key still may, so repeat the payment only with that key."
+                : "");
+    DropJson drop = new DropJson(reason, detail, "every-node", note);
     return TransactionReport.of(sent, Optional.empty())
         .with(
             new TransactionReport.Status(

@@ -24,8 +24,8 @@ import org.alphadelta.storage.disk.DiskFile;
 /**
  * A log of transactions and of what became of them. A mempool has one for the transactions that
  * clients submitted to this node, from which it is restored after a restart. A validator has a
- * second one for the transactions that it has signed. Every call blocks on the disk. Not
- * thread-safe.
+ * second one for the transactions that it has signed, and one more for the orders that it keeps.
+ * Every call blocks on the disk. Not thread-safe.
  *
  * <p>A record is the length and the CRC-32C of its body (4 bytes each, big endian), and the body.
  * The body is a letter, the transaction id, and then:
@@ -33,6 +33,7 @@ import org.alphadelta.storage.disk.DiskFile;
  * <ul>
  *   <li>for {@code p} (pending), the expiry in Unix milliseconds (8 bytes) and the transaction;
  *   <li>for {@code d} (dropped), the reason's code, a space and its message, in UTF-8;
+ *   <li>for {@code s} (signed again), the id of the successor;
  *   <li>for {@code i} (included), nothing.
  * </ul>
  */
@@ -188,6 +189,8 @@ public final class MempoolFile implements AutoCloseable {
       }
       case TransactionFate.Dropped(Hash id, Rejection reason) ->
           List.of(Bytes.utf8("d"), id.bytes(), Bytes.utf8(reason.code() + " " + reason.message()));
+      case TransactionFate.SignedAgain(Hash id, Hash successor) ->
+          List.of(Bytes.utf8("s"), id.bytes(), successor.bytes());
       case TransactionFate.Included(Hash id) -> List.of(Bytes.utf8("i"), id.bytes());
     };
   }
@@ -199,6 +202,10 @@ public final class MempoolFile implements AutoCloseable {
     return switch (body.slice(0, 1).toArray()[0]) {
       case 'p' -> decodePending(id, content);
       case 'd' -> decodeDropped(id, content.utf8());
+      case 's' ->
+          content.length() == Hash.LENGTH
+              ? Optional.of(new TransactionFate.SignedAgain(id, Hash.of(content.toArray())))
+              : Optional.empty();
       case 'i' -> Optional.of(new TransactionFate.Included(id));
       default -> Optional.empty();
     };

@@ -222,6 +222,11 @@ public record HomeLayout(Path root) {
     return signing().resolve(chain.genesis().hex() + ".outbox");
   }
 
+  /** Returns the log of the idempotent orders that the node keeps until they are paid. */
+  public Path orders() {
+    return signing().resolve("orders.outbox");
+  }
+
   /**
    * Returns the file that holds a governor's signature over the genesis hashes of one network and
    * generation. A key may sign only one such attestation.

@@ -11,7 +11,10 @@ import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.OperatorCommands;
 import org.alphadelta.harness.Ports;
 import org.alphadelta.harness.SignerSetup;
+import org.alphadelta.harness.SimulatedEtcd;
 import org.alphadelta.harness.Terminal;
+import org.alphadelta.harness.simulator.ClusterCalls;
+import org.alphadelta.signer.etcd.EtcdAccess;
 
 /**
  * One validator of a {@link LiveNetwork} that runs on several machines through a remote signer.
@@ -46,6 +49,20 @@ public record LiveCluster(
             network, machines, signer, signer.command("serve", "--node", String.join(",", nodes)));
     cluster.startSigner();
     return cluster;
+  }
+
+  /** Gives a stopped validator a simulated etcd and more machines, and returns all of them. */
+  public static List<LiveMember> formWithBuiltInSigners(LiveMember first, Path etcd, int size)
+      throws IOException {
+    OperatorCommands.json(Terminal.words("cluster etcd --out %s e1=127.0.0.1", etcd));
+    ClusterCalls.serveEtcd(
+        EtcdAccess.read(etcd).endpoints().getFirst(), new SimulatedEtcd(1, (name, value) -> {}));
+    run(first, "init --machine m1 --listen %s --etcd %s", freeAddress(first), etcd);
+    List<LiveMember> machines = new ArrayList<>(List.of(first));
+    while (machines.size() < size) {
+      add(machines, "m" + (machines.size() + 1));
+    }
+    return machines;
   }
 
   /**

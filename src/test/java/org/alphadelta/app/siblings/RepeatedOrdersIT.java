@@ -169,6 +169,8 @@ class RepeatedOrdersIT {
 
     assertThat(send(node, keyed)).contains(inherits ? "nonce-used" : "unsafe-to-repeat");
     keyed.put("genesis_hash", network.pair().delta());
+    assertThat(send(node, keyed)).contains(inherits ? "nonce-used" : "wrong-chain");
+    keyed.put("sequence", 1);
     assertThat(send(node, keyed)).contains("wrong-chain");
   }
 
@@ -221,6 +223,20 @@ class RepeatedOrdersIT {
     await("its chains", () -> next.newestHeight() > 0);
 
     assertThat(send(next, keyed)).contains("unsafe-to-repeat");
+    assertThat(payByCommand(cli, home).err()).contains("unsafe-to-repeat");
+
+    // Without the relaunched chains, the node cannot tell them from a founding.
+    network.stop(List.of(next));
+    cli.adn("block drop --yes --home %s", home);
+    network.start(next);
+    await("its chains", () -> next.newestHeight() > 0);
+    assertThat(send(next, keyed)).contains("unsafe-to-repeat");
+  }
+
+  private static Terminal.Outcome payByCommand(Terminal cli, Path home) {
+    return cli.type(
+        "tx transfer --chain alpha --amount 1 --idempotency-key rent --to %s --home %s",
+        new Address(NetworkId.DEVNET, PAYEE), home);
   }
 
   private void relaunch(Terminal cli, Path old, Path home) throws IOException {

@@ -20,6 +20,7 @@ import org.alphadelta.node.runtime.Pairs;
 import org.alphadelta.protocol.ledger.state.Receipt;
 import org.alphadelta.protocol.ledger.transaction.Draft;
 import org.alphadelta.protocol.ledger.transaction.Payload;
+import org.alphadelta.protocol.ledger.transaction.Transaction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -147,7 +148,9 @@ class AdminServerTest {
             0);
     isAccepted(
         "/v1/admin/transfers",
-        Json.write(RequestApi.TransferRequestJson.of(chain, Optional.of(key), 0, payload)).utf8());
+        Json.write(
+                RequestApi.TransferRequestJson.of(new Transaction(chain, key, 0, payload), false))
+            .utf8());
     assertThat(servers.node.lastDraft)
         .isEqualTo(
             new Draft(Optional.of(chain.genesis()), Optional.of(key), Optional.of(0L), payload));
@@ -175,10 +178,9 @@ class AdminServerTest {
     var key = world.key(6).publicKey();
     var whole =
         RequestApi.TransferRequestJson.of(
-            world.transfer.transaction().chain(),
-            Optional.of(key),
-            0,
-            new Payload.TransferPublic(key, 7));
+            new Transaction(
+                world.transfer.transaction().chain(), key, 0, new Payload.TransferPublic(key, 7)),
+            false);
     String order = Json.write(whole).utf8().replaceFirst(",\\s*\"" + field + "\"[^,}]*", "");
     rejectsAMalformedRequest("/v1/admin/transfers", order, "unsafe-to-repeat");
   }

@@ -381,10 +381,14 @@ public final class FakeNode implements NodePort {
 
   /** Returns the tokens of a machine m1 that has no named ones yet. */
   public static AccessRoutes access(String token) {
+    return access(token, false);
+  }
+
+  public static AccessRoutes access(String token, boolean hasRemoteSigner) {
     Path file = Path.of("target", "tokens", AdminTokens.generateToken()).toAbsolutePath();
     return new AccessRoutes(
         new AdminTokens(token, "m1", file),
-        new AccessApi.HomeFactsJson("http://127.0.0.1:1", Optional.empty(), false),
+        new AccessApi.HomeFactsJson("http://127.0.0.1:1", Optional.empty(), hasRemoteSigner),
         AccessRoutes.forDocumentation().process());
   }
 

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.StandardOpenOption;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -37,7 +35,6 @@ import org.alphadelta.protocol.ledger.state.Account;
 import org.alphadelta.protocol.ledger.transaction.Payload;
 import org.alphadelta.protocol.ledger.transaction.SignedTransaction;
 import org.alphadelta.protocol.ledger.transaction.Transaction;
-import org.alphadelta.storage.disk.HomeLayout;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -305,8 +302,9 @@ class PaymentTest extends WalletFixture {
     node.pay(signer, PAY + " --max-fee 300 " + same).exitsWith(0);
     node.voteFee(10);
 
+    // The replacement has the first attempt's nonce, so it is that payment.
     node.type("tx show --wait " + node.offered.getFirst().transaction().canonical().hex())
-        .exitsWith(same.contains("key") ? 0 : 3);
+        .exitsWith(0);
     assertThat(node.received()).isEqualTo(250);
   }
 
@@ -333,10 +331,8 @@ class PaymentTest extends WalletFixture {
 
   @Test
   void withARemoteSignerOnlyTheUserSetsALastValidHeight() throws IOException {
-    Files.writeString(
-        new HomeLayout(node.home).config(),
-        "adn.signer.link-key = \"" + ScriptedNode.KEY.publicKey().hex() + "\"",
-        StandardOpenOption.APPEND);
+    node.hasRemoteSigner = true;
+    node.restart();
 
     node.pay("home", PAY).exitsWith(0);
     node.pay("home", PAY + " --last-valid-height 90").exitsWith(0);

@@ -34,6 +34,7 @@ import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.crypto.KeyPair;
+import org.alphadelta.core.crypto.ValidatorKeys;
 import org.alphadelta.journal.NodeEvents;
 import org.alphadelta.node.api.AdminServer;
 import org.alphadelta.node.api.FakeNode;
@@ -126,6 +127,8 @@ final class ScriptedNode implements AutoCloseable {
   volatile Optional<Account> available = Optional.empty();
 
   final Path home;
+  final Path state;
+  volatile boolean hasRemoteSigner;
   private final Queue<Function<SignedTransaction, CommandResult>> script =
       new ConcurrentLinkedQueue<>();
   private final NodePort port =
@@ -141,6 +144,7 @@ final class ScriptedNode implements AutoCloseable {
   ScriptedNode(Path directory) throws IOException {
     key = directory.resolve("plain.key");
     home = directory.resolve("home");
+    state = directory.resolve("state");
     byte[] pkcs8 = Bytes.ofHex("302e020100300506032b657004220420" + SEED.hex()).toArray();
     String label = "PRIVATE KEY-----\n";
     HomeFiles.createFile(
@@ -183,7 +187,8 @@ final class ScriptedNode implements AutoCloseable {
     HttpServer open =
         new RestServer(port, NodeEvents.codecs(), List.of(), RestSettings.STANDARD)
             .bind("127.0.0.1", 0);
-    HttpServer admin = new AdminServer(port, FakeNode.access(token)).bind(HttpServer::listen, 0);
+    HttpServer admin =
+        new AdminServer(port, FakeNode.access(token, hasRemoteSigner)).bind(HttpServer::listen, 0);
     servers.addAll(List.of(open, admin));
     url = "http://" + open;
     AdminFile.write(
@@ -194,9 +199,17 @@ final class ScriptedNode implements AutoCloseable {
         Optional.empty());
   }
 
+  Cli user() {
+    return new Cli().with("XDG_STATE_HOME", state.toString());
+  }
+
+  String url() {
+    return url;
+  }
+
   /** Runs a command against the public port. */
   Cli.Outcome type(String line, Object... values) {
-    return new Cli().type(line + " --node " + url, values);
+    return user().type(line + " --node " + url, values);
   }
 
   /** Pays {@link #TO} on Alpha. {@code signer} is {@code key} or {@code home}. */
@@ -204,7 +217,7 @@ final class ScriptedNode implements AutoCloseable {
     String line = "tx transfer -o json --chain alpha --to " + TO + " " + options;
     return signer.equals("key")
         ? type(line + " --key %s", key)
-        : new Cli().type(line + " --home %s --from %s", home, KEY.publicKey().hex());
+        : user().type(line + " --home %s --from %s", home, KEY.publicKey().hex());
   }
 
   /** Accepts the next transaction, and does this in place of including it. */
@@ -317,6 +330,7 @@ final class ScriptedNode implements AutoCloseable {
         ((TransactionWatch) arguments[0]).endWait();
         yield null;
       }
+      case "keys" -> Optional.of(ValidatorKeys.of(KEY));
       case "accountAfterPending" -> CompletableFuture.completedFuture(available);
       case "broadcast" -> CompletableFuture.completedFuture(take((SignedTransaction) arguments[0]));
       case "signAndSubmit" -> CompletableFuture.completedFuture(sign((Draft) arguments[1]));

@@ -266,7 +266,8 @@ public final class Payroll implements AutoCloseable {
         Optional.of(order.key().isPresent()),
         isExact ? Optional.of(MAX_FEE) : Optional.empty(),
         isExact ? Optional.of(node.get(account).path("next_sequence").asLong()) : Optional.empty(),
-        Optional.of(run.homes().id(chain).genesis()));
+        Optional.of(run.homes().id(chain).genesis()),
+        /* firstSequence= */ Optional.empty());
   }
 
   @Override

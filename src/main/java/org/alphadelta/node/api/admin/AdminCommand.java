@@ -47,7 +47,8 @@ sealed interface AdminCommand {
       boolean hasMaxFee,
       Optional<PublicKey> sender,
       Optional<Long> sequence,
-      Optional<Hash> genesis)
+      Optional<Hash> genesis,
+      boolean isKept)
       implements AdminCommand {
     @Override
     public String detail() {

@@ -10,28 +10,27 @@ import java.util.Optional;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.core.chain.GenesisHeader;
-import org.alphadelta.core.crypto.ValidatorKeys;
 import org.alphadelta.node.api.http.Answer;
 import org.alphadelta.node.api.http.Call;
 import org.alphadelta.node.api.http.Problem;
 import org.alphadelta.node.api.http.ProblemException;
 import org.alphadelta.node.api.http.Refusals;
 import org.alphadelta.node.api.http.Status;
+import org.alphadelta.node.api.json.RequestApi.SenderJson;
 import org.alphadelta.node.api.json.RequestApi.TransferRequestJson;
 import org.alphadelta.node.api.routes.ChainRoutes;
-import org.alphadelta.node.bootstrap.ServedGenesis;
 import org.alphadelta.node.chain.ledger.LedgerView;
 import org.alphadelta.node.root.NodePort;
-import org.alphadelta.node.root.PairSelector;
 import org.alphadelta.node.runtime.CommandResult;
 import org.alphadelta.node.runtime.RequestDeadline;
-import org.alphadelta.protocol.genesis.AccountsRoot;
-import org.alphadelta.protocol.genesis.Succession;
-import org.alphadelta.protocol.genesis.UpgradeCertificate;
+import org.alphadelta.protocol.genesis.ChainStanding;
+import org.alphadelta.protocol.governance.Proposal;
 import org.alphadelta.protocol.ledger.IndexUnavailable;
+import org.alphadelta.protocol.ledger.LedgerRejections;
+import org.alphadelta.protocol.ledger.state.Receipt;
 import org.alphadelta.protocol.ledger.transaction.Draft;
 import org.alphadelta.protocol.ledger.transaction.Payload.TransferPublic;
 import org.alphadelta.protocol.ledger.transaction.Transaction;
@@ -43,9 +42,9 @@ import org.alphadelta.protocol.ledger.transaction.Transaction;
  *
  * <ul>
  *   <li>It names every field of its transaction, which the chain executes once.
- *   <li>It is idempotent, so the chain keeps a receipt. A receipt belongs to one sender, and ends
- *       with an upgrade that does not inherit the accounts. The node therefore fills in the sender
- *       and the genesis only where no earlier attempt can have meant others.
+ *   <li>It is idempotent, so the chain keeps a receipt. The {@link OrderGuard} decides whether it
+ *       may leave out the sender and the genesis. Unless it fixes its sequence number, the node
+ *       keeps it until it is paid.
  * </ul>
  */
 record AdminPayments(NodePort node) {
@@ -55,13 +54,28 @@ record AdminPayments(NodePort node) {
   private static final String EARLIER_ATTEMPT =
       "if this order was sent before, that attempt may still pay, so repeat it only unchanged";
 
+  private static final CommandResult.Refused KEYS_UNKNOWN =
+      new CommandResult.Refused(
+          Rejection.of(
+              CommandResult.NOT_READY,
+              "This node has no validator key, has not opened Alpha, or its signer has not connected yet."));
+
   AdminCommand.Transfer parseOrder(Call call) {
     TransferRequestJson transfer = call.parseBody(TransferRequestJson.class);
     Optional<PublicKey> sender =
         transfer.from().map(text -> Call.parseKey("from", node.network(), text));
     Optional<Long> sequence =
         transfer.sequence().map(number -> requireAtLeast(0, "sequence", number));
+    Optional<Long> firstSequence =
+        transfer.firstSequence().map(number -> requireAtLeast(0, "first_sequence", number));
     TransferPublic terms = parsePayload(transfer);
+    if (firstSequence.isPresent() && (sequence.isPresent() || !terms.idempotent())) {
+      throw Problem.malformed(
+              "first_sequence",
+              "an order that is signed once",
+              "an idempotent order without sequence")
+          .toException();
+    }
     if (!terms.idempotent()) {
       requireAllFields(transfer);
     }
@@ -71,8 +85,9 @@ record AdminPayments(NodePort node) {
         terms,
         transfer.maxFee().isPresent(),
         sender,
-        sequence,
-        transfer.genesisHash());
+        sequence.or(() -> firstSequence),
+        transfer.genesisHash(),
+        terms.idempotent() && sequence.isEmpty());
   }
 
   private static void requireAllFields(TransferRequestJson transfer) {
@@ -101,32 +116,66 @@ record AdminPayments(NodePort node) {
 
   Answer pay(AdminCommand.Transfer order, RequestDeadline deadline) {
     CommandResult result =
-        await(node.view(PairSelector.RUNNING, order.chain()))
+        OrderGuard.findNewestView(node, order.chain())
             .map(view -> submitUnlessPaid(order, view, deadline))
             .orElseGet(() -> CommandResult.notReady("The chain is not open on this node yet."));
     return result instanceof CommandResult.Refused refused
         ? Problem.of(Refusals.status(refused.code()), refused).withHint(EARLIER_ATTEMPT).toAnswer()
-        : ChainRoutes.toResponse(result, id -> isTransactionAfterSplit(order.chain(), id));
+        : ChainRoutes.toResponse(result, id -> isPaidAfterSplit(order, id));
+  }
+
+  /** Says from which key the validator pays, and whether an idempotent order must name it. */
+  Answer serveSender(Call call) {
+    Optional<Integer> since =
+        call.queryParam("key_since")
+            .map(text -> (int) Call.parseNumber("key_since", text, 0, Integer.MAX_VALUE));
+    if (node.keys().isEmpty()) {
+      throw Problem.of(
+              Status.CONFLICT,
+              new CommandResult.Refused(
+                  Rejection.of(
+                      "no-validator-key", "This node has no validator key. Pay with --key FILE.")))
+          .toException();
+    }
+    OrderGuard guard =
+        OrderGuard.of(node)
+            .orElseThrow(() -> Problem.of(Status.UNAVAILABLE, KEYS_UNKNOWN).toException());
+    return Answer.ok(
+        new SenderJson(guard.currentKey(), guard.listKeys(), guard.findDoubtAboutSender(since)));
   }
 
   private CommandResult submitUnlessPaid(
       AdminCommand.Transfer order, LedgerView view, RequestDeadline deadline) {
-    Optional<PublicKey> sender = order.sender().or(() -> findOnlySender(view));
-    if (sender.isEmpty()) {
-      return CommandResult.notReady(
-          "This node has no validator key, or its remote signer has not connected yet.");
+    Optional<OrderGuard> guard = OrderGuard.of(node);
+    if (order.terms().idempotent()) {
+      if (guard
+          .filter(known -> order.sender().isPresent() || !known.keys().mayBeIncomplete())
+          .isEmpty()) {
+        return KEYS_UNKNOWN;
+      }
+      Optional<Rejection> refusal = checkUnpaid(order, guard.get(), view);
+      if (refusal.isPresent()) {
+        return new CommandResult.Refused(refusal.get());
+      }
     }
-    Hash genesis = order.genesis().orElseGet(() -> requireAllReceipts(view, sender.get()));
+    PublicKey sender = order.sender().orElseGet(() -> guard.orElseThrow().currentKey());
+    Hash genesis = order.genesis().orElse(view.chain().genesis());
     TransferPublic terms =
         order.hasMaxFee() ? order.terms() : order.terms().withMaxFee(fee(order.terms(), view));
     if (order.sequence().isPresent() && genesis.equals(view.chain().genesis())) {
-      Hash id = new Transaction(view.chain(), sender.get(), order.sequence().get(), terms).id();
+      Hash id = new Transaction(view.chain(), sender, order.sequence().get(), terms).id();
       // A caller that is told of a wrong sequence number would pay again with the next one.
       if (isKnownToBeIncluded(id, view)) {
         return new CommandResult.Accepted(id);
       }
     }
-    Draft draft = new Draft(Optional.of(genesis), sender, order.sequence(), terms);
+    if (order.isKept() && isUpgrading(order.chain()) && !crossesUpgrade(order)) {
+      return CommandResult.notReady(
+          "The chain has split, and this order cannot be carried to the new one. Decide again when that runs.");
+    }
+    Draft draft =
+        new Draft(
+            Optional.of(genesis), Optional.of(sender), order.sequence(), terms, order.isKept());
     return await(node.signAndSubmit(order.chain(), draft, deadline));
   }
 
@@ -138,71 +187,50 @@ record AdminPayments(NodePort node) {
     }
   }
 
-  /** Returns the validator's key, if it is known. Refuses the order if there was an earlier key. */
-  private Optional<PublicKey> findOnlySender(LedgerView view) {
-    Optional<ValidatorKeys> keys = node.keys().filter(own -> !own.mayBeIncomplete());
-    if (keys.isEmpty()) {
-      return Optional.empty();
-    }
-    PublicKey current = keys.get().current().publicKey();
-    PublicKey first = view.nextCommittee().id(keys.get().all().getFirst().publicKey()).firstKey();
-    if (!first.equals(current)) {
-      throw unsafe(
-          "This validator has changed its key, and each key could pay this order once. Add \"from\" (in a command, --from): %s for a new order, or %s if any machine may have taken it before.",
-          new Address(node.network(), current), new Address(node.network(), first));
-    }
-    return Optional.of(current);
-  }
-
   /**
-   * Returns a chain's genesis hash. Refuses the order unless the sender's receipts go back to the
-   * founding of the network. A relaunch is no founding: it gives every validator a new key.
+   * Looks for a receipt of the keys that this node does not hold, which the mempool cannot know.
+   * Throws if the order lacks a field that the guard demands.
    */
-  private Hash requireAllReceipts(LedgerView view, PublicKey sender) {
-    GenesisHeader origin = findOriginOfReceipts(view, sender);
-    if (origin.predecessor().isPresent() || isKnownRelaunch(origin)) {
-      throw unsafe(
-          "The node cannot tell whether an earlier chain or key has paid this order. Add \"genesis_hash\": %s for a new order. If the order was sent before this chain began, first look for its receipt on the earlier chain.",
-          view.chain().genesis().hex());
+  private Optional<Rejection> checkUnpaid(
+      AdminCommand.Transfer order, OrderGuard guard, LedgerView view) {
+    Optional<Receipt> receipt =
+        guard.listKeys().stream()
+            .filter(key -> !guard.keys().holds(key))
+            .flatMap(key -> view.state().receipt(key, order.terms().nonce()).stream())
+            .findFirst();
+    if (receipt.isPresent()) {
+      return receipt.map(LedgerRejections::nonceUsed);
     }
-    return view.chain().genesis();
+    Optional<Integer> since =
+        order
+            .genesis()
+            .filter(view.chain().genesis()::equals)
+            .map(any -> view.chain().generation());
+    Optional<String> doubt =
+        order.genesis().isEmpty() ? guard.findDoubtAboutChain(view.chain()) : Optional.empty();
+    if (doubt.isEmpty() && order.sender().isEmpty()) {
+      doubt = guard.findDoubtAboutSender(since);
+    }
+    if (doubt.isPresent()) {
+      throw unsafe("%s", doubt.get());
+    }
+    return Optional.empty();
   }
 
-  /** Follows the known upgrades back for as long as they have kept the accounts and the sender. */
-  private GenesisHeader findOriginOfReceipts(LedgerView view, PublicKey sender) {
-    GenesisHeader origin = view.genesis().header();
-    if (!origin.inheritsAccounts()) {
-      return origin;
-    }
-    List<UpgradeCertificate> known =
-        await(node.genesis()).map(ServedGenesis::certificates).orElse(List.of());
-    for (UpgradeCertificate upgrade : Succession.oldestFirst(known).reversed()) {
-      if (origin.inheritsAccounts()
-          && origin.predecessor().equals(Optional.of(upgrade.source().hash()))
-          && !mayHideEarlierKey(upgrade, sender)) {
-        origin = upgrade.source();
-      }
-    }
-    return origin;
+  private boolean isUpgrading(ChainKind kind) {
+    return node.standing(kind) == ChainStanding.UPGRADING;
   }
 
-  /** A key that an upgrade brings in, or gives a new identity, may have replaced another. */
-  private static boolean mayHideEarlierKey(UpgradeCertificate upgrade, PublicKey key) {
-    return upgrade
-        .terms()
-        .successor()
-        .member(key)
-        .filter(member -> upgrade.committee().key(member.id()).isEmpty())
-        .isPresent();
-  }
-
-  /** Only its parameters show a relaunch, so the node must still have that chain. */
-  private boolean isKnownRelaunch(GenesisHeader genesis) {
-    var pair = new PairSelector(Optional.of(genesis.network()), Optional.of(genesis.generation()));
-    return await(node.view(pair, genesis.kind()))
-        .flatMap(view -> view.genesis().parameters().stored())
-        .flatMap(AccountsRoot::restart)
-        .isPresent();
+  /** Returns whether the approved upgrade of the newest Alpha lets an order be paid after it. */
+  private boolean crossesUpgrade(AdminCommand.Transfer order) {
+    return order.terms().lastValidHeight() == 0
+        && node.feed()
+            .findLastRun(ChainKind.ALPHA)
+            .flatMap(alpha -> alpha.state().governance().approvedProposal())
+            .map(Proposal::terms)
+            .filter(terms -> terms.targetNetwork() == node.network())
+            .filter(terms -> terms.alphaHeader().inheritsAccounts())
+            .isPresent();
   }
 
   private static ProblemException unsafe(String advice, Object... values) {
@@ -215,11 +243,14 @@ record AdminPayments(NodePort node) {
   }
 
   /** Asks no actor, because the answer to an accepted transfer must not fail. */
-  private boolean isTransactionAfterSplit(ChainKind kind, Hash id) {
-    return node.feed().chains().reversed().stream()
-        .filter(chain -> chain.wasCurrent() && chain.view().chain().kind() == kind)
-        .limit(1)
-        .anyMatch(chain -> chain.view().wasNotIncludedBySplit(id));
+  private boolean isPaidAfterSplit(AdminCommand.Transfer order, Hash id) {
+    boolean awaitsNewChain =
+        order.isKept() && node.standing(order.chain()) != ChainStanding.STAYING;
+    return !awaitsNewChain
+        && node.feed()
+            .findLastRun(order.chain())
+            .filter(view -> view.wasNotIncludedBySplit(id))
+            .isPresent();
   }
 
   private TransferPublic parsePayload(TransferRequestJson transfer) {

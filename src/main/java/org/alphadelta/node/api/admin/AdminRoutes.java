@@ -27,6 +27,7 @@ import org.alphadelta.node.api.json.NodeApi.StatusJson;
 import org.alphadelta.node.api.json.RequestApi.AcceptedJson;
 import org.alphadelta.node.api.json.RequestApi.ProposalRequestJson;
 import org.alphadelta.node.api.json.RequestApi.RecordedVoteJson;
+import org.alphadelta.node.api.json.RequestApi.SenderJson;
 import org.alphadelta.node.api.json.RequestApi.TransferRequestJson;
 import org.alphadelta.node.api.json.RequestApi.VoteRequestJson;
 import org.alphadelta.node.api.routes.ChainRoutes;
@@ -110,6 +111,13 @@ public record AdminRoutes(NodePort node, AccessRoutes access) {
                     .withRequestType(TransferRequestJson.class),
                 payments::parseOrder,
                 payments::pay),
+            readOnly(
+                HttpOperation.get(
+                        "/v1/admin/transfers/sender",
+                        "Get the key that pays, and whether an idempotent order must name it",
+                        payments::serveSender)
+                    .withQuery("key_since", "The generation before which the order did not exist.")
+                    .withOperationId("getSender", SenderJson.class)),
             change(
                 Scope.GOVERN,
                 post(

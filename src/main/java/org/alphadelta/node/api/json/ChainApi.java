@@ -295,6 +295,7 @@ public interface ChainApi {
    * @param expiresInMs the time until this node drops it, if it is pending
    * @param chain the chain of its block
    * @param proof present on request, if the node stores the block
+   * @param successor the newest attempt, if this node has signed an idempotent order again
    */
   record TransactionStatusJson(
       TransactionStatus status,
@@ -305,7 +306,13 @@ public interface ChainApi {
       @JsonInclude(NON_ABSENT) Optional<Long> expiresInMs,
       @JsonInclude(NON_ABSENT) Optional<DropJson> dropped,
       @JsonInclude(NON_ABSENT) Optional<ChainIdJson> chain,
-      @JsonInclude(NON_ABSENT) Optional<InclusionProofJson> proof) {
+      @JsonInclude(NON_ABSENT) Optional<InclusionProofJson> proof,
+      @JsonInclude(NON_ABSENT) Optional<Hash> successor) {
+
+    public TransactionStatusJson withSuccessor(Optional<Hash> newest) {
+      return new TransactionStatusJson(
+          status, height, block, index, transaction, expiresInMs, dropped, chain, proof, newest);
+    }
 
     /** Adds the chain that holds the transaction, and its proof. */
     public TransactionStatusJson withChainAndProof(
@@ -319,7 +326,8 @@ public interface ChainApi {
           expiresInMs,
           dropped,
           Optional.of(ChainIdJson.of(holder)),
-          inclusion);
+          inclusion,
+          successor);
     }
 
     /** Returns this status for a transaction that has, or has not, missed its chain's split. */
@@ -333,7 +341,8 @@ public interface ChainApi {
           expiresInMs,
           dropped,
           chain,
-          proof);
+          proof,
+          successor);
     }
 
     public static TransactionStatusJson included(
@@ -344,6 +353,7 @@ public interface ChainApi {
           Optional.of(block),
           Optional.of(index),
           Optional.of(transaction),
+          empty(),
           empty(),
           empty(),
           empty(),
@@ -360,6 +370,7 @@ public interface ChainApi {
           empty(),
           empty(),
           empty(),
+          empty(),
           empty());
     }
 
@@ -371,6 +382,7 @@ public interface ChainApi {
           empty(),
           Optional.of(transaction),
           Optional.of(expiresInMs),
+          empty(),
           empty(),
           empty(),
           empty());
@@ -397,6 +409,7 @@ public interface ChainApi {
           empty(),
           empty(),
           Optional.of(drop),
+          empty(),
           empty(),
           empty());
     }

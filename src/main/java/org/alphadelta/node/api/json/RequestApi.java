@@ -13,6 +13,7 @@ import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.protocol.governance.Ballot;
 import org.alphadelta.protocol.ledger.transaction.Payload;
+import org.alphadelta.protocol.ledger.transaction.Transaction;
 
 /** The bodies of POST requests, the response to an accepted request, and the error response. */
 public interface RequestApi {
@@ -67,8 +68,12 @@ public interface RequestApi {
    * {@code genesisHash}.
    *
    * @param maxFee the highest fee to accept, in credits; by default, the fee at the next height
-   * @param sequence by default, the number after the sender's pending transactions
-   * @param genesisHash if given, the node signs only for the chain with this genesis
+   * @param sequence the only number to sign. Without it, the node chooses a number, and signs again
+   *     with another until the order is paid.
+   * @param genesisHash the chain for which the order is meant. An order without {@code sequence}
+   *     and {@code lastValidHeight} also holds for later chains of that network that inherit its
+   *     accounts.
+   * @param firstSequence in place of {@code sequence}: the number to try first
    */
   record TransferRequestJson(
       ChainKind chain,
@@ -81,25 +86,39 @@ public interface RequestApi {
       Optional<Boolean> idempotent,
       Optional<Long> maxFee,
       Optional<Long> sequence,
-      Optional<Hash> genesisHash) {
-    /** Asks for exactly one transaction, however often it is sent. */
-    public static TransferRequestJson of(
-        ChainId chain, Optional<PublicKey> sender, long sequence, Payload.TransferPublic transfer) {
+      Optional<Hash> genesisHash,
+      @JsonInclude(NON_ABSENT) Optional<Long> firstSequence) {
+    /** Asks for this transaction. If it {@code isKept}, the node may sign successors too. */
+    public static TransferRequestJson of(Transaction transaction, boolean isKept) {
+      ChainId chain = transaction.chain();
+      var transfer = (Payload.TransferPublic) transaction.payload();
+      Optional<Long> sequence = Optional.of(transaction.sequence());
       var json = ChainApi.TransferJson.of(chain.network(), transfer);
       return new TransferRequestJson(
           chain.kind(),
           json.recipient().toString(),
           json.amount(),
-          sender.map(PublicKey::hex),
+          Optional.of(transaction.sender().hex()),
           json.memo(),
           json.nonce(),
           json.lastValidHeight(),
           json.idempotent(),
           Optional.of(transfer.maxFee()),
-          Optional.of(sequence),
-          Optional.of(chain.genesis()));
+          isKept ? Optional.empty() : sequence,
+          Optional.of(chain.genesis()),
+          isKept ? sequence : Optional.empty());
     }
   }
+
+  /**
+   * The keys from which a validator pays.
+   *
+   * @param key the key that pays an order without {@code from}
+   * @param keys all keys of the validator that the node knows of, also lost ones
+   * @param doubt present if an idempotent order must have {@code from}, and says why
+   */
+  record SenderJson(
+      PublicKey key, List<PublicKey> keys, @JsonInclude(NON_ABSENT) Optional<String> doubt) {}
 
   /**
    * The response to an accepted POST request. {@code id} identifies what was submitted, usually a

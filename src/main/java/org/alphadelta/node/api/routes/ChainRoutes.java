@@ -23,6 +23,7 @@ import org.alphadelta.node.api.json.ChainApi.CommitteeAtJson;
 import org.alphadelta.node.api.json.ChainApi.CommitteeJson;
 import org.alphadelta.node.api.json.ChainApi.HeadJson;
 import org.alphadelta.node.api.json.ChainApi.TransactionJson;
+import org.alphadelta.node.api.json.ChainApi.TransactionStatus;
 import org.alphadelta.node.api.json.ChainApi.TransactionStatusJson;
 import org.alphadelta.node.api.json.FeedApi.InclusionProofJson;
 import org.alphadelta.node.api.json.Json;
@@ -37,6 +38,7 @@ import org.alphadelta.node.runtime.CommandResult;
 import org.alphadelta.protocol.ledger.IndexUnavailable;
 import org.alphadelta.protocol.ledger.block.Block;
 import org.alphadelta.protocol.ledger.block.CommittedBlock;
+import org.alphadelta.protocol.ledger.pool.DropReasons;
 import org.alphadelta.protocol.ledger.pool.TransactionFate;
 import org.alphadelta.protocol.ledger.state.Account;
 import org.alphadelta.protocol.ledger.transaction.BlockLimits;
@@ -225,9 +227,9 @@ public record ChainRoutes(NodeClient client) {
     Hash id = call.pathHash("id");
     boolean withProof = call.queryFlag("proof");
     try {
-      Optional<Answer> found = findInChain(client.requireChain(call), id, withProof);
-      if (found.isPresent()) {
-        return found.get();
+      Optional<TransactionStatusJson> found = findInChain(client.requireChain(call), id, withProof);
+      if (found.filter(status -> status.status() != TransactionStatus.AFTER_SPLIT).isPresent()) {
+        return toAnswer(found.get());
       }
     } catch (IndexUnavailable unknown) {
       // The mempool or another chain may know it. If not, the second lookup fails likewise.
@@ -237,22 +239,36 @@ public record ChainRoutes(NodeClient client) {
             .await(client.node().findTransactionFate(call.chain(), id))
             .flatMap(this::toMempoolStatus);
     return unconfirmed
-        .filter(status -> status.dropped().isEmpty())
-        .map(Answer::ok)
+        .filter(status -> status.dropped().isEmpty() && !isAfterSplit(status))
         .or(() -> findInAnyChain(call, id, withProof))
-        .or(() -> unconfirmed.map(Answer::ok))
+        .or(() -> unconfirmed)
+        .map(
+            status ->
+                status.status() == TransactionStatus.AFTER_SPLIT
+                    ? status.withSuccessor(unconfirmed.flatMap(TransactionStatusJson::successor))
+                    : status)
+        .map(ChainRoutes::toAnswer)
         .orElseThrow(() -> unknownTransaction(id));
   }
 
-  private Optional<Answer> findInAnyChain(Call call, Hash id, boolean withProof) {
+  private static boolean isAfterSplit(TransactionStatusJson pending) {
+    return pending.transaction().flatMap(TransactionJson::afterSplit).isPresent();
+  }
+
+  private static Answer toAnswer(TransactionStatusJson status) {
+    return status.index().isPresent() ? Answer.immutable(status) : Answer.ok(status);
+  }
+
+  private Optional<TransactionStatusJson> findInAnyChain(Call call, Hash id, boolean withProof) {
     return IndexUnavailable.firstFoundOrRethrow(
         client.viewsNewestFirst(call).map(view -> () -> findInChain(view, id, withProof)));
   }
 
-  private static Optional<Answer> findInChain(LedgerView view, Hash id, boolean withProof) {
+  private static Optional<TransactionStatusJson> findInChain(
+      LedgerView view, Hash id, boolean withProof) {
     return view.heightOf(id)
         .filter(height -> height <= view.height())
-        .map(height -> readInclusionResponse(view, height, id, withProof));
+        .map(height -> readInclusion(view, height, id, withProof));
   }
 
   private Optional<TransactionStatusJson> toMempoolStatus(TransactionFate fate) {
@@ -264,6 +280,10 @@ public record ChainRoutes(NodeClient client) {
                   .withAfterSplit(client.isTransactionAfterSplit(pending.transaction())));
       case TransactionFate.Dropped dropped ->
           Optional.of(TransactionStatusJson.dropped(dropped.reason()));
+      case TransactionFate.SignedAgain again ->
+          Optional.of(
+              TransactionStatusJson.dropped(DropReasons.SIGNED_AGAIN)
+                  .withSuccessor(Optional.of(again.successor())));
       case TransactionFate.Included included -> Optional.empty();
     };
   }
@@ -279,7 +299,7 @@ public record ChainRoutes(NodeClient client) {
         .toException();
   }
 
-  private static Answer readInclusionResponse(
+  private static TransactionStatusJson readInclusion(
       LedgerView view, long height, Hash id, boolean withProof) {
     boolean afterSplit = view.isAfterSplit(height);
     Optional<CommittedBlock> committed = view.block(height);
@@ -292,8 +312,7 @@ public record ChainRoutes(NodeClient client) {
         committed
             .filter(one -> withProof)
             .map(one -> InclusionProofJson.of(one).apply(status.index().orElseThrow()));
-    TransactionStatusJson json = status.withChainAndProof(view.chain(), proof);
-    return committed.isPresent() ? Answer.immutable(json) : Answer.ok(json);
+    return status.withChainAndProof(view.chain(), proof);
   }
 
   private static TransactionStatusJson includedStatus(Block block, Hash id) {

@@ -93,6 +93,15 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
       Draft draft, RequestDeadline deadline, Optional<ActorRef<CommandResult>> replyTo)
       implements Command {}
 
+  /** Like {@link Submit}, for a caller that needs the signed transaction. */
+  public record Sign(OwnTransactions.Request request) implements Command {}
+
+  /** Asks which of these idempotent transfers have a nonce that is neither pending nor used. */
+  public record FindMissing(List<Transaction> transfers, ActorRef<Missing> replyTo)
+      implements Command {}
+
+  public record Missing(List<Transaction> transfers) implements LocalMessage {}
+
   /** Asks for the pending transactions that a compact block names. */
   public record Match(CompactBlock compact, ActorRef<Matched> replyTo) implements Command {}
 
@@ -269,7 +278,10 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
       case Screen(List<Batch> batches, ActorRef<Screened> replyTo) ->
           replyTo.tell(new Screened(batches.stream().map(this::runCheapChecks).toList()));
       case Add add -> addVerified(add);
-      case Submit submit -> submitDraft(submit);
+      case Submit submit -> signAndAdd(toRequest(submit));
+      case Sign(OwnTransactions.Request request) -> signAndAdd(request);
+      case FindMissing(List<Transaction> transfers, ActorRef<Missing> replyTo) ->
+          replyTo.tell(new Missing(transfers.stream().filter(this::isNonceFree).toList()));
       case SignerDue due -> signQueuedDrafts();
       case Gather gather -> sendProposalTransactionsWhenDue(gather);
       case GatherDue due -> sendProposalTransactionsIfRequested();
@@ -439,11 +451,28 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
     };
   }
 
-  private void submitDraft(Submit submit) {
+  private boolean isNonceFree(Transaction transaction) {
+    return transaction.payload() instanceof Payload.TransferPublic transfer
+        && pool.checkNonce(transaction.sender(), transfer.nonce()).isEmpty();
+  }
+
+  /** Only an operator awaits a reply. */
+  private static OwnTransactions.Request toRequest(Submit submit) {
+    return new OwnTransactions.Request(
+        submit.draft(),
+        submit.deadline(),
+        submit.replyTo().isPresent(),
+        Optional.empty(),
+        outcome -> submit.replyTo().ifPresent(to -> to.tell(outcome.result())));
+  }
+
+  private void signAndAdd(OwnTransactions.Request request) {
     if (keys.isEmpty()) {
       String why = "This node cannot sign, because it has no validator key.";
-      submit.replyTo().ifPresent(to -> to.tell(CommandResult.notReady(why)));
-    } else if (own.enqueueOrRefuse(keys.get(), submit)) {
+      request
+          .onEnd()
+          .accept(new OwnTransactions.Outcome(CommandResult.notReady(why), Optional.empty()));
+    } else if (own.enqueueOrRefuse(keys.get(), request)) {
       signQueuedDrafts();
     }
   }

@@ -3,6 +3,7 @@ package org.alphadelta.node.chain.mempool;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
@@ -13,8 +14,11 @@ import org.alphadelta.core.SignerUnavailable;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.crypto.ValidatorKeys;
 import org.alphadelta.node.runtime.CommandResult;
+import org.alphadelta.node.runtime.LocalMessage;
+import org.alphadelta.node.runtime.RequestDeadline;
 import org.alphadelta.protocol.ledger.transaction.Draft;
 import org.alphadelta.protocol.ledger.transaction.Payload;
+import org.alphadelta.protocol.ledger.transaction.Predecessor;
 import org.alphadelta.protocol.ledger.transaction.SignedTransaction;
 import org.alphadelta.protocol.ledger.transaction.Transaction;
 
@@ -26,7 +30,7 @@ import org.alphadelta.protocol.ledger.transaction.Transaction;
  * <p>A signature leaves this class only through {@link Pool#storeAndAdd}, which stores it in the
  * {@link Outbox} first.
  */
-final class OwnTransactions {
+public final class OwnTransactions {
   /** The most transactions that wait for a remote signer. */
   static final int MAX_WAITING = 64;
 
@@ -34,8 +38,26 @@ final class OwnTransactions {
       Rejection.of(
           "not-own-key", "The sender is not one of this validator's keys. See 'adn keys list'.");
 
+  /**
+   * Asks for a draft to be signed and stored.
+   *
+   * @param isCommand whether an operator asks. What the node does by itself approves nothing.
+   * @param predecessor the earlier attempt, if the draft is a transfer that is signed again
+   * @param onEnd runs inside the signing actor, and must do nothing but send a message
+   */
+  public record Request(
+      Draft draft,
+      RequestDeadline deadline,
+      boolean isCommand,
+      Optional<Predecessor> predecessor,
+      Consumer<Outcome> onEnd) {}
+
+  /** The result of a request. {@code signed} is also present if the pool has refused it. */
+  public record Outcome(CommandResult result, Optional<SignedTransaction> signed)
+      implements LocalMessage {}
+
   /** The mempool's side of a submission. */
-  interface Pool {
+  public interface Pool {
     ChainId chain();
 
     /** Returns a rejection if the sender has used the nonce of an idempotent transfer. */
@@ -54,7 +76,7 @@ final class OwnTransactions {
     CommandResult storeAndAdd(SignedTransaction signed);
   }
 
-  private record Waiting(Signer signer, Mempool.Submit submit) {}
+  private record Waiting(Signer signer, Request request) {}
 
   private record Sent(Transaction transaction, RemoteSigner.Request request) {}
 
@@ -62,32 +84,31 @@ final class OwnTransactions {
   private final Deque<Waiting> waiting = new ArrayDeque<>();
   private Optional<Sent> sent = Optional.empty();
 
-  OwnTransactions(Pool pool) {
+  public OwnTransactions(Pool pool) {
     this.pool = pool;
   }
 
   /**
    * Queues a draft, or replies with the reason against it. Returns false if the draft is invalid.
    */
-  boolean enqueueOrRefuse(ValidatorKeys keys, Mempool.Submit submit) {
-    Draft draft = submit.draft();
+  public boolean enqueueOrRefuse(ValidatorKeys keys, Request request) {
+    Draft draft = request.draft();
     Optional<Signer> signer = keys.get(draft.sender().orElse(keys.current().publicKey()));
     Optional<Rejection> refusal =
         signer.isEmpty()
             ? Optional.of(NOT_OWN_KEY)
             : checkGenesis(draft).or(() -> checkNonce(draft, signer.get(), keys));
     if (refusal.isPresent()) {
-      reply(submit, new CommandResult.Refused(refusal.get()));
+      reply(request, new CommandResult.Refused(refusal.get()));
     } else if (waiting.size() < MAX_WAITING) {
-      // Only an operator awaits a reply. What the node resends by itself approves nothing.
       waiting.add(
           new Waiting(
-              submit.replyTo().isPresent()
-                  ? signer.get().forCommand(submit.deadline().remaining())
+              request.isCommand()
+                  ? signer.get().forCommand(request.deadline().remaining())
                   : signer.get(),
-              submit));
+              request));
     } else {
-      reply(submit, CommandResult.notReady("The signer is too slow. Try again later."));
+      reply(request, CommandResult.notReady("The signer is too slow. Try again later."));
     }
     return refusal.isEmpty();
   }
@@ -119,7 +140,7 @@ final class OwnTransactions {
   }
 
   /** Signs what it can. Returns whether transactions still wait, and another call is needed. */
-  boolean signQueuedDrafts() {
+  public boolean signQueuedDrafts() {
     while (!waiting.isEmpty()) {
       if (!trySignAndSubmit(waiting.getFirst())) {
         return true;
@@ -132,20 +153,20 @@ final class OwnTransactions {
 
   /** Signs and submits the first draft, or refuses it. Returns false while the signer is busy. */
   private boolean trySignAndSubmit(Waiting first) {
-    Mempool.Submit submit = first.submit();
-    if (submit.deadline().hasPassed()) {
-      reply(submit, CommandResult.TOO_LATE);
+    Request request = first.request();
+    if (request.deadline().hasPassed()) {
+      reply(request, CommandResult.TOO_LATE);
       return true;
     }
     try {
-      Optional<SignedTransaction> signed = signOrPollSigner(first.signer(), submit.draft());
-      signed.ifPresent(one -> reply(submit, pool.storeAndAdd(one)));
+      Optional<SignedTransaction> signed = signOrPollSigner(first.signer(), request);
+      signed.ifPresent(one -> request.onEnd().accept(new Outcome(pool.storeAndAdd(one), signed)));
       return signed.isPresent();
     } catch (SignerUnavailable away) {
-      reply(submit, CommandResult.notReady(String.valueOf(away.getMessage())));
+      reply(request, CommandResult.notReady(String.valueOf(away.getMessage())));
     } catch (SignerRefused refused) {
       reply(
-          submit,
+          request,
           refused.isHardwareTokenAbsent()
               ? CommandResult.notReady(refused.rejection().message())
               : new CommandResult.Refused(refused.rejection()));
@@ -154,8 +175,9 @@ final class OwnTransactions {
   }
 
   /** Returns empty until a remote signer has answered. */
-  private Optional<SignedTransaction> signOrPollSigner(Signer signer, Draft draft) {
+  private Optional<SignedTransaction> signOrPollSigner(Signer signer, Request request) {
     if (sent.isEmpty()) {
+      Draft draft = request.draft();
       Optional<SignedTransaction> repeated = findPendingVote(signer, draft.payload());
       if (repeated.isPresent()) {
         return repeated;
@@ -164,7 +186,11 @@ final class OwnTransactions {
       if (!(signer instanceof RemoteSigner remote)) {
         return Optional.of(SignedTransaction.sign(transaction, signer));
       }
-      Optional<Bytes> context = pool.signerContext(draft.payload());
+      Optional<Bytes> context =
+          request
+              .predecessor()
+              .map(Predecessor::canonical)
+              .or(() -> pool.signerContext(draft.payload()));
       sent =
           Optional.of(new Sent(transaction, remote.request(transaction.signingBytes(), context)));
     }
@@ -180,7 +206,7 @@ final class OwnTransactions {
         : Optional.empty();
   }
 
-  private static void reply(Mempool.Submit submit, CommandResult result) {
-    submit.replyTo().ifPresent(to -> to.tell(result));
+  private static void reply(Request request, CommandResult result) {
+    request.onEnd().accept(new Outcome(result, Optional.empty()));
   }
 }

@@ -111,6 +111,7 @@ final class PendingTransactions implements AutoCloseable {
       switch (fate) {
         case TransactionFate.Pending pending -> restore(pending, state, own);
         case TransactionFate.Dropped dropped -> tracker.restore(dropped, clock.millis());
+        case TransactionFate.SignedAgain again -> {}
         case TransactionFate.Included included -> {}
       }
     }

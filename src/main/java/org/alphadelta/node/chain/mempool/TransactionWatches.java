@@ -30,6 +30,7 @@ final class TransactionWatches {
         case TransactionFate.Pending pending ->
             byId.computeIfAbsent(id, any -> new ArrayList<>(1)).add(watch);
         case TransactionFate.Dropped dropped -> watch.recordExit(id, exitOf(dropped));
+        case TransactionFate.SignedAgain again -> watch.recordExit(id, Exit.UNKNOWN);
         case TransactionFate.Included included -> watch.recordExit(id, Exit.UNKNOWN);
       }
     }

@@ -39,7 +39,12 @@ public final class DropReasons {
           "This node has left the transaction's chain in an upgrade, or that chain has ended. The"
               + " transaction is not valid on the new chain. Sign a new one only when the old chain has ended without it.");
 
-  static final Rejection NOT_COVERED =
+  public static final Rejection SIGNED_AGAIN =
+      Rejection.of(
+          "signed-again",
+          "The node has signed this idempotent order again. Look up its successor, and do not pay with another key.");
+
+  public static final Rejection NOT_COVERED =
       Rejection.of(
           LedgerRejections.INSUFFICIENT_BALANCE,
           "The sender's balance no longer covers the transfer. Fund the account and send it again.");

@@ -20,4 +20,7 @@ public sealed interface TransactionFate {
    * the reason {@link DropReasons#isFinal is final}. {@link DropReasons} creates most reasons.
    */
   record Dropped(Hash id, Rejection reason) implements TransactionFate {}
+
+  /** The validator has signed this idempotent transfer again, as {@code successor}. */
+  record SignedAgain(Hash id, Hash successor) implements TransactionFate {}
 }

@@ -13,11 +13,35 @@ import org.alphadelta.core.PublicKey;
  * @param genesis the genesis hash of the chain for which it is meant; empty for the running chain
  * @param sender one of the validator's keys; empty for the current key
  * @param sequence empty for the number after the sender's pending transactions
+ * @param isKept whether the node keeps this idempotent transfer until it is paid, and may sign it
+ *     again with another sequence number
  */
 public record Draft(
-    Optional<Hash> genesis, Optional<PublicKey> sender, Optional<Long> sequence, Payload payload) {
+    Optional<Hash> genesis,
+    Optional<PublicKey> sender,
+    Optional<Long> sequence,
+    Payload payload,
+    boolean isKept) {
   public Draft {
     checkArgument(sequence.orElse(0L) >= 0, "a sequence number must not be negative");
+    checkArgument(!isKept || isIdempotent(payload), "only an idempotent transfer may be kept");
+  }
+
+  /** Creates a draft that is signed once. */
+  public Draft(
+      Optional<Hash> genesis,
+      Optional<PublicKey> sender,
+      Optional<Long> sequence,
+      Payload payload) {
+    this(genesis, sender, sequence, payload, false);
+  }
+
+  public boolean isIdempotent() {
+    return isIdempotent(payload);
+  }
+
+  private static boolean isIdempotent(Payload payload) {
+    return payload instanceof Payload.TransferPublic transfer && transfer.idempotent();
   }
 
   /** Returns a draft for the next transaction of the current key. */

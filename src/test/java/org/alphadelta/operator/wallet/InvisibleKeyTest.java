@@ -1,0 +1,79 @@
+package org.alphadelta.operator.wallet;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import org.alphadelta.cli.Cli;
+import org.alphadelta.protocol.ledger.TestChains;
+import org.alphadelta.protocol.ledger.state.Receipt;
+import org.alphadelta.protocol.ledger.transaction.SignedTransaction;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Idempotency keys as they come out of spreadsheets and editors. */
+@Tag("slow")
+class InvisibleKeyTest extends WalletFixture {
+  @ParameterizedTest
+  @CsvSource({
+    "order-17%s, 000D",
+    "%sorder-17, FEFF",
+    "order%s17, 00A0",
+    "order%s17, 0009",
+    "order%s17, 200B",
+    "order%s17, 3164",
+    "order%s17, E0041",
+    "%sorder-17, 0020",
+    "order-17%s, 0020"
+  })
+  void aKeyWithAnInvisibleCharacterIsRefusedByName(String form, String hex) {
+    String key = form.formatted(Character.toString(Integer.parseInt(hex, 16)));
+    pay(key).isRefused(2, "U+" + hex);
+    assertThat(node.offered).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"order 17", "Bestellung-ü", "注文 17"})
+  void spacesAndLettersInsideAKeyStayValid(String key) throws IOException {
+    assertThat(pay(key).json().at("/payload/nonce").asText()).isEqualTo(Receipt.nonceOf(key).hex());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"order-17%s, 000D, true", "order-17%s, 000D, false", "%sorder-17, FEFF, false"})
+  void aKeyThatHasPaidWithSuchACharacterDoesNotPayAgain(String form, String hex, boolean keepsIt)
+      throws IOException {
+    String key = form.formatted(Character.toString(Integer.parseInt(hex, 16)));
+    SignedTransaction paid =
+        TestChains.sign(
+            node.chains().alpha,
+            ScriptedNode.KEY,
+            TestChains.payOnce(ScriptedNode.TO.key(), 250, key));
+    node.chains().alphaBlock(paid);
+
+    assertThat(pay(keepsIt ? key : "order-17").json().path("transaction").asText())
+        .isEqualTo(paid.id().hex());
+    assertThat(node.offered).isEmpty();
+  }
+
+  @Test
+  void anOfflineSignatureIsRefusedToo() throws IOException {
+    Path genesis = directory.resolve("genesis.pair");
+    Path file = directory.resolve("pay.tx");
+    node.type("genesis export %s", genesis).exitsWith(0);
+    node.user()
+        .type(
+            "tx sign %s --key %s --genesis %s --sequence 0 --chain alpha --to %s --amount 1 --idempotency-key %s",
+            file, node.key, genesis, ScriptedNode.TO, "order-17\r")
+        .isRefused(2, "U+000D");
+    assertThat(file).doesNotExist();
+  }
+
+  private Cli.Outcome pay(String key) {
+    return node.type(
+        "tx transfer -o json --wait --chain alpha --amount 250 --key %s --to %s --idempotency-key %s",
+        node.key, ScriptedNode.TO, key);
+  }
+}
