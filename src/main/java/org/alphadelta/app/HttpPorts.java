@@ -27,6 +27,7 @@ import org.alphadelta.operator.client.AdminFile;
 import org.alphadelta.protocol.wire.ListenAddress;
 import org.alphadelta.storage.disk.DiskFailure;
 import org.alphadelta.storage.disk.HomeLayout;
+import org.alphadelta.storage.disk.HomeLock;
 
 /**
  * Opens a node's public and admin HTTP ports, and writes the file from which the command line finds
@@ -68,6 +69,10 @@ record HttpPorts(
                 () -> ProcessReport.collect(context.build(), config)));
     HttpPort admin = routes.bind(binder, config.settings().get(ConfigKeys.ADMIN_PORT));
     shutdown.closeOnShutdown(system, admin);
+    HomeLock.announcePort(home, rest.port());
+    if (admin.port() != rest.port()) { // on two addresses, they may share a number
+      HomeLock.announcePort(home, admin.port());
+    }
     try {
       AdminFile.write(home.adminFile(), admin.port(), token, url, certificate);
     } catch (IOException e) {

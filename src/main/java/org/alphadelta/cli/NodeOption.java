@@ -62,7 +62,8 @@ public final class NodeOption implements KnownNames.Node {
    *
    * <p>A running node publishes its actual address in {@code run/admin.json}. That address takes
    * precedence over the configuration, because the node may have taken its port from an environment
-   * variable or from the operating system.
+   * variable or from the operating system. A user who cannot read that file gets the configured
+   * port, if the home's lock shows that the node has it.
    */
   public static NodeHttpClient publicClient(Path home, CliContext context)
       throws ConfigException, IOException {
@@ -71,24 +72,19 @@ public final class NodeOption implements KnownNames.Node {
     }
     HomeLayout existing = HomeFiles.requireHome(home);
     NodeConfig config = HomeFiles.loadConfig(existing, context);
+    if (!AdminAccess.isAdminFileHidden(existing)) {
+      return AdminFile.readIfRunning(existing)
+          .flatMap(admin -> admin.publicClient(existing))
+          .orElseThrow(() -> AdminFile.notRunningError(existing));
+    }
     int port = config.rest().port();
-    if (port == 0
-        || Files.isReadable(existing.adminFile())
-        || Files.notExists(existing.adminFile())) {
-      Optional<NodeHttpClient> running =
-          AdminFile.readIfRunning(existing).flatMap(AdminFile::publicClient);
-      if (running.isPresent()) {
-        return running.get();
-      }
-      if (AdminFile.readIfPresent(existing).isEmpty()) {
-        // Whatever answers on the configured port is another home's node.
-        throw AdminFile.notRunningError(existing);
-      }
+    if (port == 0 || !Files.isReadable(existing.lockFile())) {
+      throw OperatorError.usage(
+          "This user cannot find out which port the node in "
+              + existing
+              + " has. Give --node URL, or run the command as the node's user.");
     }
-    if (port < 1) {
-      throw AdminFile.notRunningError(existing);
-    }
-    return NodeHttpClient.at(config.rest().localUrl(port));
+    return AdminAccess.tieToHome(existing, NodeHttpClient.at(config.rest().localUrl(port)));
   }
 
   /**

@@ -89,7 +89,7 @@ public final class Cli {
     return Commands.buildFullTree(context(out, err), List.of());
   }
 
-  private CliContext context(PrintWriter out, PrintWriter err) {
+  public CliContext context(PrintWriter out, PrintWriter err) {
     Shell shell =
         new Shell(
             out,

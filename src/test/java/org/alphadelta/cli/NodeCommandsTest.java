@@ -118,6 +118,7 @@ class NodeCommandsTest {
 
   private final Cli cli = new Cli();
   private StubServer node;
+  private HomeLock lock;
   private Path home;
 
   @BeforeAll
@@ -136,6 +137,7 @@ class NodeCommandsTest {
         "adn.rest.port = " + node.port() + "\n",
         StandardOpenOption.APPEND);
     Files.createDirectories(home.resolve("run"));
+    lock = ((HomeLock.Taken) HomeLock.tryAcquire(new HomeLayout(home))).lock();
     AdminFile.write(
         home.resolve("run/admin.json"),
         node.port(),
@@ -147,6 +149,7 @@ class NodeCommandsTest {
   @AfterEach
   void stopsTheNode() {
     node.close();
+    lock.close();
   }
 
   @Test
@@ -633,15 +636,11 @@ class NodeCommandsTest {
   void theJournalOfARunningNodeIsVerifiedThroughItsAdminPort() throws Exception {
     serveJournal(journal(genesis()));
 
-    try (HomeLock lock = ((HomeLock.Taken) HomeLock.tryAcquire(new HomeLayout(home))).lock()) {
-      assertThat(lock).isNotNull();
-      Cli.Outcome verified = cli.run("journal", "verify", "--home", home).exitsWith(0);
-      assertThat(verified.out()).contains("ok: 2 events in 1 stream", "--checkpoint");
-      assertThat(cli.run("journal", "streams", "--home", home).out())
-          .contains("genesis", "2 events");
-      assertThat(cli.run("journal", "show", "genesis", "--home", home).out().lines()).hasSize(2);
-      refused(cli.run("journal", "show", "nothing", "--home", home), 3, "genesis");
-    }
+    Cli.Outcome verified = cli.run("journal", "verify", "--home", home).exitsWith(0);
+    assertThat(verified.out()).contains("ok: 2 events in 1 stream", "--checkpoint");
+    assertThat(cli.run("journal", "streams", "--home", home).out()).contains("genesis", "2 events");
+    assertThat(cli.run("journal", "show", "genesis", "--home", home).out().lines()).hasSize(2);
+    refused(cli.run("journal", "show", "nothing", "--home", home), 3, "genesis");
   }
 
   @Test
@@ -649,17 +648,14 @@ class NodeCommandsTest {
     List<String> records = journal(genesis());
     serveJournal(records.subList(1, 2));
 
-    try (HomeLock lock = ((HomeLock.Taken) HomeLock.tryAcquire(new HomeLayout(home))).lock()) {
-      assertThat(lock).isNotNull();
-      Cli.Outcome wrong = cli.run("journal", "verify", "--home", home, "-o", "json").exitsWith(3);
-      assertThat(JSON.readTree(wrong.out()).path("verdict").asText()).isEqualTo("wrong");
-      serveRecords(1, records);
+    Cli.Outcome wrong = cli.run("journal", "verify", "--home", home, "-o", "json").exitsWith(3);
+    assertThat(JSON.readTree(wrong.out()).path("verdict").asText()).isEqualTo("wrong");
+    serveRecords(1, records);
 
-      new Cli()
-          .codecs(org.alphadelta.journal.EventCodecs.of(List.of()))
-          .run("journal", "verify", "--home", home)
-          .exitsWith(4);
-    }
+    new Cli()
+        .codecs(org.alphadelta.journal.EventCodecs.of(List.of()))
+        .run("journal", "verify", "--home", home)
+        .exitsWith(4);
   }
 
   @Test

@@ -227,7 +227,8 @@ final class UpCommand extends AdnCommand {
               network.describeExit(node),
               "See " + network.log(node) + ", or start anew with --reset."));
     }
-    return Stream.of(ChainKind.values())
-        .allMatch(kind -> node.ask("/network/" + kind + "/height/latest").isPresent());
+    return HomeLock.isHolderOnPort(new HomeLayout(node.home()), node.restPort())
+        && Stream.of(ChainKind.values())
+            .allMatch(kind -> node.ask("/network/" + kind + "/height/latest").isPresent());
   }
 }

@@ -1,5 +1,7 @@
 package org.alphadelta.operator.access;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import com.google.common.primitives.Ints;
 import java.io.IOException;
 import java.io.InputStream;
@@ -10,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.crypto.KeyFileException;
 import org.alphadelta.core.crypto.SecretFile;
@@ -20,6 +23,7 @@ import org.alphadelta.node.api.json.AccessApi.Scope;
 import org.alphadelta.operator.client.AdminFile;
 import org.alphadelta.operator.client.NodeHttpClient;
 import org.alphadelta.storage.disk.HomeLayout;
+import org.alphadelta.storage.disk.HomeLock;
 
 /**
  * Chooses the port and the token with which a command reaches the admin port. A token in the
@@ -36,10 +40,35 @@ public final class AdminAccess {
 
   /** Returns whether this user has a token, but may not read the home's {@code run/admin.json}. */
   public static boolean hasOnlyTokenAccess(Path home, OperatorShell shell) {
-    Path admin = new HomeLayout(home).adminFile();
     return (shell.environment().containsKey(TOKEN) || shell.environment().containsKey(TOKEN_FILE))
-        && !Files.isReadable(admin)
-        && !Files.notExists(admin);
+        && isAdminFileHidden(new HomeLayout(home));
+  }
+
+  /** Returns whether {@code run/admin.json} may exist, but this user cannot read it. */
+  public static boolean isAdminFileHidden(HomeLayout home) {
+    return !Files.isReadable(home.adminFile()) && !Files.notExists(home.adminFile());
+  }
+
+  /**
+   * Ties a client to a home whose {@code run/admin.json} is hidden. Before each request, the home's
+   * lock must show that its node has the port.
+   */
+  public static NodeHttpClient tieToHome(HomeLayout home, NodeHttpClient client) {
+    int port = client.port();
+    Runnable check =
+        () -> {
+          if (HomeLock.findHolder(home).isEmpty() || Files.notExists(home.adminFile())) {
+            throw AdminFile.notRunningError(home);
+          }
+          if (!HomeLock.isHolderOnPort(home, port)) {
+            throw new OperatorError(
+                ExitCode.UNREACHABLE,
+                lenientFormat(
+                    "node unreachable: no node of %s listens on port %s. Check that it is running, and that the port is its own.",
+                    home, port));
+          }
+        };
+    return client.guardedBy(check);
   }
 
   /**
@@ -49,6 +78,7 @@ public final class AdminAccess {
     Optional<String> token = findToken(shell);
     if (hasOnlyTokenAccess(home, shell)) {
       return findClientInEnvironment(shell)
+          .map(client -> tieToHomeIfLockIsReadable(home, client))
           .orElseThrow(
               () ->
                   OperatorError.usage(
@@ -58,10 +88,7 @@ public final class AdminAccess {
                           + PORT
                           + " to the node's adn.admin.port."));
     }
-    HomeLayout existing = HomeFiles.requireHome(home);
-    AdminFile admin =
-        AdminFile.readIfRunning(existing).orElseThrow(() -> AdminFile.notRunningError(existing));
-    return NodeHttpClient.forAdminPort(admin.port(), token.orElse(admin.token()));
+    return AdminFile.adminClient(HomeFiles.requireHome(home), token);
   }
 
   /** Returns a client for the admin port if the environment gives both its number and a token. */
@@ -69,6 +96,12 @@ public final class AdminAccess {
     return Optional.ofNullable(shell.environment().get(PORT))
         .map(AdminAccess::parsePort)
         .flatMap(port -> findToken(shell).map(token -> NodeHttpClient.forAdminPort(port, token)));
+  }
+
+  /** A user who cannot read the lock has to take the port on trust. */
+  private static NodeHttpClient tieToHomeIfLockIsReadable(Path home, NodeHttpClient client) {
+    HomeLayout layout = new HomeLayout(home);
+    return Files.isReadable(layout.lockFile()) ? tieToHome(layout, client) : client;
   }
 
   private static int parsePort(String text) {
@@ -91,7 +124,7 @@ public final class AdminAccess {
       throws IOException {
     NodeHttpClient admin = adminClient(home, shell);
     try {
-      return discoverPublicClient(admin);
+      return tieToHomeIfLockIsReadable(home, discoverPublicClient(admin));
     } finally {
       admin.shutdown();
     }

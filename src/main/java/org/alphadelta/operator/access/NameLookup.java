@@ -45,9 +45,9 @@ public final class NameLookup {
   public static ValidatorNames askNodeOrReadHome(HomeLayout home) {
     try {
       Optional<NodeHttpClient> node =
-          AdminFile.readIfPresent(home)
+          AdminFile.readIfRunning(home)
               .filter(admin -> admin.certificate().isEmpty())
-              .flatMap(AdminFile::publicClient);
+              .flatMap(admin -> admin.publicClient(home));
       try {
         return node.map(
                 port ->

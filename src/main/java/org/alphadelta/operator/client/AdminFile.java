@@ -9,21 +9,24 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.node.api.json.Json;
 import org.alphadelta.storage.disk.AtomicFile;
+import org.alphadelta.storage.disk.DiskFailure;
 import org.alphadelta.storage.disk.HomeLayout;
+import org.alphadelta.storage.disk.HomeLock;
 
 /**
  * The content of {@code run/admin.json}, which tells commands how to reach a running node. The file
- * can remain after a crash.
+ * can remain after a crash, so it counts only while its writer holds the home's lock.
  *
  * @param port the admin port on loopback
  * @param token the bearer token for the admin port
- * @param pid the node's process id
+ * @param pid the node's process id, which may be that of a container
  * @param rest the URL of the public port
  * @param certificate the SHA-256 hash of the public port's certificate, if the port uses TLS
  * @param home the home in which the node runs
@@ -56,14 +59,20 @@ public record AdminFile(
 
   /**
    * Reads {@code run/admin.json}, in which a running node publishes its admin port and token.
-   * Returns empty if the file is missing or was copied from another home, or if the node's process
-   * has exited.
+   * Returns empty if the file is missing or was copied from another home, or if its node no longer
+   * holds the home's lock.
    */
   public static Optional<AdminFile> readIfRunning(HomeLayout home) throws IOException {
-    return readIfPresent(home).filter(admin -> ProcessHandle.of(admin.pid()).isPresent());
+    // The lock comes first: a holder that can be seen has already deleted its predecessor's file.
+    Optional<HomeLock.InUse> holder = HomeLock.findHolder(home);
+    if (holder.isEmpty()) {
+      return Optional.empty();
+    }
+    // A holder of release 0.5.0 deletes nothing, but it records its id.
+    return readIfPresent(home).filter(admin -> holder.get().pid().orElse(admin.pid) == admin.pid);
   }
 
-  /** Like {@link #readIfRunning}, but also for a process that has exited or is in a container. */
+  /** Like {@link #readIfRunning}, but also after a crash. Its ports may then be anybody's. */
   public static Optional<AdminFile> readIfPresent(HomeLayout home) throws IOException {
     try {
       AdminFile admin = read(home.adminFile());
@@ -79,21 +88,52 @@ public record AdminFile(
    * with exit code 5 if the node is not running.
    */
   public static NodeHttpClient adminClient(HomeLayout home) throws IOException {
+    return adminClient(home, Optional.empty());
+  }
+
+  /** Like {@link #adminClient(HomeLayout)}, with a token that replaces the owner's. */
+  public static NodeHttpClient adminClient(HomeLayout home, Optional<String> token)
+      throws IOException {
     AdminFile admin = readIfRunning(home).orElseThrow(() -> notRunningError(home));
-    return NodeHttpClient.forAdminPort(admin.port(), admin.token());
+    return NodeHttpClient.forAdminPort(admin.port, token.orElse(admin.token))
+        .guardedBy(() -> requireRunning(home, now -> now.port == admin.port));
   }
 
-  /** Returns a client for the public port, which accepts only the node's own certificate. */
-  public Optional<NodeHttpClient> publicClient() {
-    return rest.map(url -> NodeHttpClient.withPinnedCertificate(URI.create(url), certificate));
+  /**
+   * Returns a client for the public port of this file's node, which accepts only the node's own
+   * certificate.
+   */
+  public Optional<NodeHttpClient> publicClient(HomeLayout in) {
+    return rest.map(
+        url ->
+            NodeHttpClient.withPinnedCertificate(URI.create(url), certificate)
+                .guardedBy(() -> requireRunning(in, now -> now.rest.equals(rest))));
   }
 
+  /** A command can outlive its node, and any program can then take the port. */
+  private static void requireRunning(HomeLayout home, Predicate<AdminFile> hasSamePort) {
+    try {
+      if (!hasSamePort.test(readIfRunning(home).orElseThrow(() -> notRunningError(home)))) {
+        throw new OperatorError(
+            ExitCode.UNREACHABLE,
+            "node unreachable: the node in " + home + " has restarted on another port.");
+      }
+    } catch (IOException e) {
+      throw new DiskFailure("read", home.adminFile(), e);
+    }
+  }
+
+  /** Returns the error for a home without a node that answers commands. */
   public static OperatorError notRunningError(HomeLayout home) {
     return new OperatorError(
         ExitCode.UNREACHABLE,
         lenientFormat(
-            "node unreachable: no node is running in %s. Start it with 'adn start --home %s'.",
-            home, home));
+            "node unreachable: no node is running in %s. %s it with 'adn start --home %s'.",
+            home,
+            HomeLock.findHolder(home).isPresent()
+                ? "It is still starting, or a command works in its home. Wait, and if need be start"
+                : "Start",
+            home));
   }
 
   private static FolderId homeOf(Path file) throws IOException {

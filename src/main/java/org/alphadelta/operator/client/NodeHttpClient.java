@@ -64,6 +64,14 @@ public final class NodeHttpClient {
   private final URI base;
   private final Optional<String> token;
   private final HttpClient client;
+  private final Runnable guard;
+
+  private NodeHttpClient(NodeHttpClient unguarded, Runnable guard) {
+    this.base = unguarded.base;
+    this.token = unguarded.token;
+    this.client = unguarded.client;
+    this.guard = guard;
+  }
 
   private NodeHttpClient(URI base, Optional<String> token, Optional<SSLContext> tls) {
     this.base = base;
@@ -79,6 +87,7 @@ public final class NodeHttpClient {
       builder.sslContext(new NoTls()).sslParameters(new SSLParameters());
     }
     this.client = builder.build();
+    this.guard = () -> {};
   }
 
   /**
@@ -112,6 +121,16 @@ public final class NodeHttpClient {
   public static NodeHttpClient forAdminPort(int port, String token) {
     return new NodeHttpClient(
         URI.create("http://127.0.0.1:" + port), Optional.of(token), Optional.empty());
+  }
+
+  /** Returns the port of the node's URL, or -1 if it names none. */
+  public int port() {
+    return base.getPort();
+  }
+
+  /** Returns this client with a check before each request. If the check throws, nothing is sent. */
+  public NodeHttpClient guardedBy(Runnable check) {
+    return new NodeHttpClient(this, check);
   }
 
   /**
@@ -267,6 +286,7 @@ public final class NodeHttpClient {
   }
 
   private HttpResponse<InputStream> sendStreaming(HttpRequest request) {
+    guard.run();
     try {
       return client.send(request, BodyHandlers.ofInputStream());
     } catch (IOException e) {

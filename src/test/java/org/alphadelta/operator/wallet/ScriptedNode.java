@@ -78,6 +78,7 @@ import org.alphadelta.protocol.ledger.transaction.Draft;
 import org.alphadelta.protocol.ledger.transaction.Payload;
 import org.alphadelta.protocol.ledger.transaction.SignedTransaction;
 import org.alphadelta.storage.disk.HomeLayout;
+import org.alphadelta.storage.disk.HomeLock;
 
 /**
  * The real HTTP ports in front of in-memory Alpha chains. A test makes the node lag, prune, restart
@@ -136,6 +137,7 @@ final class ScriptedNode implements AutoCloseable {
               (self, method, arguments) -> answer(method, arguments));
   private final List<HttpServer> servers = new CopyOnWriteArrayList<>();
   private volatile String url;
+  private volatile Optional<HomeLock> lock = Optional.empty();
 
   /** Starts at height 4. The sender has 1,000 credits. */
   ScriptedNode(Path directory) throws IOException {
@@ -179,6 +181,7 @@ final class ScriptedNode implements AutoCloseable {
   /** Comes back on other ports, with another token. */
   void restart() throws IOException {
     close();
+    lock = Optional.of(((HomeLock.Taken) HomeLock.tryAcquire(new HomeLayout(home))).lock());
     String token = Sha256.plain(Bytes.utf8("after " + url)).hex();
     HttpServer open =
         new RestServer(port, NodeEvents.codecs(), List.of(), RestSettings.STANDARD)
@@ -505,5 +508,7 @@ final class ScriptedNode implements AutoCloseable {
   public void close() {
     servers.forEach(HttpServer::close);
     servers.clear();
+    lock.ifPresent(HomeLock::close);
+    lock = Optional.empty();
   }
 }

@@ -59,7 +59,7 @@ final class AttackerStatePoll implements AttackerState.Source {
   private void pollOnce(HomeLayout home, PublicKey key) {
     try {
       if (client.isEmpty()) {
-        client = AdminFile.readIfRunning(home).flatMap(AdminFile::publicClient);
+        client = AdminFile.readIfRunning(home).flatMap(admin -> admin.publicClient(home));
       }
       client.ifPresent(
           node -> {
