@@ -29,6 +29,13 @@ public final class Secrets {
   private static final Pattern FORMS =
       Pattern.compile("(?<=adn_)[0-9a-f]{8,}|(?<=://)[^\\s/@]+(?=@)");
 
+  /** All of a URL after its scheme, up to a space, a quotation mark or the next URL of a list. */
+  private static final Pattern URL =
+      Pattern.compile("(?<=://)[^\\s\"]+?(?=\\s|\\\\*\"|,\\w+://|\\z)");
+
+  /** A host and a port, the standard path of an IPFS gateway, and a sentence's punctuation. */
+  private static final Pattern PLAIN_URL = Pattern.compile("[^/@?#]*(/ipfs)?/?[.,:;)']*");
+
   private static final ProcessLocal<Set<String>> PARTS =
       new ProcessLocal<>(ConcurrentHashMap::newKeySet);
 
@@ -41,6 +48,15 @@ public final class Secrets {
       PARTS.get().add(secret.substring(at, at + length));
     }
     return secret;
+  }
+
+  /**
+   * Masks each URL in a text that has a user, a path or a query, because any of them may be a
+   * credential. The URL need not be valid.
+   */
+  public static String maskUrls(String text) {
+    return URL.matcher(text)
+        .replaceAll(url -> PLAIN_URL.matcher(url.group()).matches() ? "$0" : MASK);
   }
 
   /** Returns the text with {@link #MASK} in place of each secret, or part of one. */

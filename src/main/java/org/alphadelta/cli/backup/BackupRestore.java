@@ -14,6 +14,9 @@ import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.crypto.SyncedFiles;
 import org.alphadelta.node.config.ConfigException;
+import org.alphadelta.node.config.ConfigLoader;
+import org.alphadelta.node.config.ConfigSecrets;
+import org.alphadelta.node.config.IpfsKeys;
 import org.alphadelta.operator.access.HomeFiles;
 import org.alphadelta.operator.access.ScratchFolder;
 import org.alphadelta.operator.backup.Restore;
@@ -86,6 +89,21 @@ final class BackupRestore extends AdnCommand {
     if (configured) {
       printNote("note: " + layout.config() + " was already there, and is unchanged.");
     }
+    for (Path file : ConfigLoader.listIncludes(layout)) {
+      if (!FileStatus.exists(file)) {
+        printNote(
+            "note: the configuration includes "
+                + file
+                + ", which the backup does not hold. Copy it there before you start.");
+      }
+    }
+    ConfigSecrets.findRemoved(layout)
+        .forEach(
+            (file, gateways) ->
+                printNote(
+                    lenientFormat(
+                        "note: a backup holds no credentials. In %s, add the user, password, path or query of %s to %s again. Until then, the node runs, but may get parameter files only from its peers.",
+                        file, String.join(" and ", gateways), IpfsKeys.GATEWAYS.key())));
     if (!pinned && FileStatus.exists(layout.pins())) {
       printNote(
           "note: the home now trusts the backup's pin file. If somebody else could have written the backup, replace the files in config/ before you start.");

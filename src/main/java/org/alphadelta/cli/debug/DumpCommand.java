@@ -36,6 +36,7 @@ import org.alphadelta.cli.StandardOutput;
 import org.alphadelta.cli.Table;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.Secrets;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.crypto.SyncedFiles;
 import org.alphadelta.core.log.RecentLog;
@@ -119,7 +120,9 @@ final class DumpCommand extends AdnCommand {
           String.valueOf(home.root().getFileName()), folder -> collectFromHome(home, folder));
     }
     NodeHttpClient admin =
-        AdminAccess.findClientInEnvironment(shell())
+        (directory.isPresent()
+                ? Optional.of(AdminAccess.adminClient(directory.get(), shell()))
+                : AdminAccess.findClientInEnvironment(shell()))
             .orElseThrow(
                 () ->
                     OperatorError.usage(
@@ -291,8 +294,10 @@ final class DumpCommand extends AdnCommand {
       missing.add(
           new Missing(
               name,
-              String.join(
-                  " ", OperatorErrors.of(Objects.requireNonNullElse(e.getCause(), e)).lines())));
+              Secrets.maskUrls(
+                  String.join(
+                      " ",
+                      OperatorErrors.of(Objects.requireNonNullElse(e.getCause(), e)).lines()))));
     } catch (TimeoutException e) {
       missing.add(new Missing(name, "no result within " + timeout.toSeconds() + " s"));
     }
@@ -310,7 +315,8 @@ final class DumpCommand extends AdnCommand {
       var captured =
           new CliContext(shell, own.build(), own.settings(), own.journal(), own.preflight());
       parent.commands.apply(captured, arguments[0]).orElseThrow().execute(arguments);
-      Files.writeString(to, text.toString());
+      // An error about the configuration may quote a gateway's URL.
+      Files.writeString(to, Secrets.maskUrls(text.toString()));
     };
   }
 

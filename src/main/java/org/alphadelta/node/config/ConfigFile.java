@@ -69,6 +69,18 @@ final class ConfigFile {
         ConfigFactory.parseString(text, options(new Refusing()).setOriginDescription(origin)));
   }
 
+  /** Parses the values that a file's text sets by itself, without those that it includes. */
+  static Config parseWithoutIncludes(String text) {
+    ConfigIncluder skipping =
+        new Refusing() {
+          @Override
+          public ConfigObject includeFile(ConfigIncludeContext context, File what) {
+            return ConfigFactory.empty().root();
+          }
+        };
+    return requireNoSubstitutions(ConfigFactory.parseString(text, options(skipping)));
+  }
+
   private static ConfigParseOptions options(ConfigIncluder includer) {
     return ConfigParseOptions.defaults().setAllowMissing(false).setIncluder(includer);
   }

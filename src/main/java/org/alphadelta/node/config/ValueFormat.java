@@ -233,7 +233,7 @@ public record ValueFormat<T>(
     return parsed.size() == texts.size() ? Optional.of(parsed) : Optional.empty();
   }
 
-  private static List<String> splitElements(Object raw) {
+  static List<String> splitElements(Object raw) {
     List<String> texts = new ArrayList<>();
     if (raw instanceof List<?> list) {
       list.forEach(element -> texts.add(String.valueOf(element)));

@@ -12,7 +12,7 @@ import org.alphadelta.storage.disk.FileStatus;
 /**
  * The paths that a backup may hold. The same list chooses the files of a new backup and limits what
  * a restore writes. It names what is included, so no key, password or token can get into a backup,
- * wherever the configuration keeps it.
+ * wherever the configuration keeps it. The configuration itself is copied without its credentials.
  */
 final class Contents {
   static final String CONFIGURATION = "config/adn.conf";
@@ -59,6 +59,11 @@ final class Contents {
    */
   static boolean isImmutable(String path) {
     return IMMUTABLE.matcher(path).matches();
+  }
+
+  /** Returns whether a file holds settings of the node or of its archive. */
+  static boolean isConfiguration(String path) {
+    return path.matches("(archive/)?config/.*\\.conf");
   }
 
   /** Returns whether a backup may hold a file with this path, relative to the home. */

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.node.config.ConfigLoader;
+import org.alphadelta.node.config.ConfigSecrets;
 import org.alphadelta.protocol.consensus.signing.SignRecord;
 import org.alphadelta.storage.chain.StoreFiles;
 import org.alphadelta.storage.chain.StoredBlocks;
@@ -126,9 +127,10 @@ record OnlineCopy(HomeLayout from, HomeLayout to, BackupManifest.Origin origin, 
   /** A file that the node's configuration does not include may hold another program's secrets. */
   private boolean isUnusedConfigFile(String file) {
     Path path = from.root().resolve(file);
-    return file.matches("config/.*\\.conf")
-        && !file.equals(Contents.CONFIGURATION)
-        && !ConfigLoader.listIncludes(from).contains(path);
+    HomeLayout owner = file.startsWith("archive/") ? from.archive() : from;
+    return Contents.isConfiguration(file)
+        && !path.equals(owner.config())
+        && !ConfigLoader.listIncludes(owner).contains(path);
   }
 
   private void mirrorFile(Path source, Path target) throws IOException {
@@ -138,8 +140,11 @@ record OnlineCopy(HomeLayout from, HomeLayout to, BackupManifest.Origin origin, 
     }
     try {
       Files.createDirectories(target.resolveSibling(".").normalize());
-      if (Contents.isImmutable(to.root().relativize(target).toString())) {
+      String path = to.root().relativize(target).toString();
+      if (Contents.isImmutable(path)) {
         reuse.linkOrCopy(source, target);
+      } else if (Contents.isConfiguration(path)) {
+        Files.write(target, ConfigSecrets.removeFrom(Files.readAllBytes(source)));
       } else {
         FileCopy.copy(source, target);
       }
