@@ -15,6 +15,7 @@ tests:
       - {series: 'adn_condition{code="node-stuck", severity="critical"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="signer-away", severity="critical"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="signer-refuses", severity="critical"}', values: 0x11 1x5 0x5}
+      - {series: 'adn_condition{code="left-behind", severity="critical"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="other-network", severity="critical"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="other-governors", severity="critical"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="swap-blocked", severity="critical"}', values: 0x11 1x5 0x5}
@@ -41,7 +42,6 @@ tests:
       - {series: 'adn_condition{code="too-few-peers", severity="warning"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="no-committee-peers", severity="warning"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="margin-lost", severity="warning"}', values: 0x11 1x5 0x5}
-      - {series: 'adn_condition{code="left-behind", severity="warning"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="join-incomplete", severity="warning"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="histories-differ", severity="critical"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="attestations-missing", severity="warning"}', values: 0x11 1x5 0x5}
@@ -80,6 +80,7 @@ tests:
           - {labels: '{alertname="AdnNodeStuck", code="node-stuck"}', value: 1}
           - {labels: '{alertname="AdnSignerAway", code="signer-away"}', value: 1}
           - {labels: '{alertname="AdnSignerRefuses", code="signer-refuses"}', value: 1}
+          - {labels: '{alertname="AdnLeftBehind", code="left-behind"}', value: 1}
           - {labels: '{alertname="AdnOtherNetwork", code="other-network"}', value: 1}
           - {labels: '{alertname="AdnOtherGovernors", code="other-governors"}', value: 1}
           - {labels: '{alertname="AdnSwapBlocked", code="swap-blocked"}', value: 1}
@@ -106,7 +107,6 @@ tests:
           - {labels: '{alertname="AdnTooFewPeers", code="too-few-peers"}', value: 1}
           - {labels: '{alertname="AdnNoCommitteePeers", code="no-committee-peers"}', value: 1}
           - {labels: '{alertname="AdnMarginLost", code="margin-lost"}', value: 1}
-          - {labels: '{alertname="AdnLeftBehind", code="left-behind"}', value: 1}
           - {labels: '{alertname="AdnJoinIncomplete", code="join-incomplete"}', value: 1}
           - {labels: '{alertname="AdnHistoriesDiffer", code="histories-differ"}', value: 1}
           - {labels: '{alertname="AdnAttestationsMissing", code="attestations-missing"}', value: 1}

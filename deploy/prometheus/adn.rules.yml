@@ -144,6 +144,14 @@ groups:
           next_step: "Act on the signer's reason. 'adn signer log' on its host shows what it has refused."
           runbook_url: "{{ with $externalLabels.adn_url }}{{ . }}{{ else }}http://{{ $labels.instance }}/console/{{ end }}docs/runbooks/not-signing.md#the-signer-refuses"
 
+      - alert: AdnLeftBehind
+        expr: adn_condition{code="left-behind"} == 1
+        for: 15s
+        annotations:
+          summary: "{{ $labels.instance }} is still on chains that an upgrade has replaced."
+          next_step: "To move to the new chains, run 'adn upgrade follow'. To stay, set adn.genesis.follow to chain."
+          runbook_url: "{{ with $externalLabels.adn_url }}{{ . }}{{ else }}http://{{ $labels.instance }}/console/{{ end }}docs/runbooks/blocked-upgrade.md#the-node-was-left-behind"
+
       - alert: AdnOtherNetwork
         expr: adn_condition{code="other-network"} == 1
         for: 15s
@@ -337,14 +345,6 @@ groups:
           summary: "{{ $labels.instance }} is connected to too few validators."
           next_step: "Check that the other validators are running, and that firewalls allow the peer port."
           runbook_url: "{{ with $externalLabels.adn_url }}{{ . }}{{ else }}http://{{ $labels.instance }}/console/{{ end }}docs/runbooks/peers.md#a-validator-or-a-sentry-is-not-reached"
-
-      - alert: AdnLeftBehind
-        expr: adn_condition{code="left-behind"} == 1
-        for: 15s
-        annotations:
-          summary: "{{ $labels.instance }} is still on chains that an upgrade has replaced."
-          next_step: "To move to the new chains, run 'adn upgrade follow'. To stay, set adn.genesis.follow to chain."
-          runbook_url: "{{ with $externalLabels.adn_url }}{{ . }}{{ else }}http://{{ $labels.instance }}/console/{{ end }}docs/runbooks/blocked-upgrade.md#the-node-was-left-behind"
 
       - alert: AdnMarginLost
         expr: adn_condition{code="margin-lost"} == 1

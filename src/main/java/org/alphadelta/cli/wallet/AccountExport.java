@@ -17,9 +17,13 @@ import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.core.crypto.KeyFileException;
 import org.alphadelta.node.api.json.ChainApi.ChainIdJson;
 import org.alphadelta.node.api.json.Json;
+import org.alphadelta.node.config.ConfigException;
+import org.alphadelta.operator.access.HomeStanding;
 import org.alphadelta.operator.access.ScratchFolder;
+import org.alphadelta.protocol.genesis.ChainStanding;
 import org.alphadelta.protocol.genesis.Genesis;
 import org.alphadelta.protocol.genesis.GenesisPair;
 import org.alphadelta.protocol.ledger.state.Account;
@@ -82,7 +86,7 @@ final class AccountExport extends AdnCommand {
   private long supply;
 
   @Override
-  protected int run() throws IOException {
+  protected int run() throws IOException, ConfigException, KeyFileException {
     HomeView view = new HomeView(home.requireHome());
     GenesisPair pair = selectPair(view);
     if (view.isDropped(pair.id())) {
@@ -91,6 +95,14 @@ final class AccountExport extends AdnCommand {
     }
     if (!view.hasStore(pair.id(), chain)) {
       throw notStartedError();
+    }
+    if (height.isEmpty()
+        && generation.isEmpty()
+        && new HomeStanding(view, pair, context()).read(chain) == ChainStanding.LEFT) {
+      throw OperatorError.no(
+          lenientFormat(
+              "An upgrade has replaced the chains of %s, so it has no current balances. Run 'adn upgrade follow', or stay by setting adn.genesis.follow to chain. For the old balances, add --generation %s.",
+              home.path(), pair.id().generation()));
     }
     progress().showActivity("Reading the block store");
     // No other place is sure to be on the store's volume, where the copy consists of hard links.

@@ -45,7 +45,7 @@ import picocli.CommandLine.Parameters;
     description = {
       "Show the balance and the next sequence number of an address on Alpha and Delta.",
       "With --pins, each balance is proven against a block that the validators signed, and a "
-          + "false answer exits with 3. Exits with 4 if a chain has not started yet, or lacks a "
+          + "false answer exits with 3, as does a node that an upgrade has left behind. Exits with 4 if a chain has not started yet, or lacks a "
           + "validator change of the other chain."
     },
     footer = {
@@ -128,7 +128,8 @@ final class AccountShow extends AdnCommand {
     Optional<RemoteProofs> trusted =
         pins.isPresent()
             ? Optional.of(
-                new RemoteProofs(client, RemoteGenesis.verifyFromPins(client, pins.get())))
+                RemoteProofs.ofCurrentState(
+                    client, RemoteGenesis.verifyFromPins(client, pins.get())))
             : Optional.empty();
     PairJson pair =
         trusted

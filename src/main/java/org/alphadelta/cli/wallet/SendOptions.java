@@ -74,6 +74,7 @@ final class SendOptions {
             new OutcomeProver(chains, inclusion.startDeadline()),
             payer,
             inclusion.shouldWait(),
+            afterSplit,
             shell),
         keySince,
         afterSplit);

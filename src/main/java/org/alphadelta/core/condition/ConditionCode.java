@@ -74,6 +74,13 @@ public enum ConditionCode implements Labeled {
       "not-signing.md#the-signer-refuses",
       "This validator's signer is connected, but refuses to sign its votes.",
       "Act on the signer's reason. 'adn signer log' on its host shows what it has refused."),
+  LEFT_BEHIND(
+      CRITICAL,
+      0,
+      0,
+      "blocked-upgrade.md#the-node-was-left-behind",
+      "An upgrade has replaced this node's chains, and the node does not get to the new ones by itself. It refuses payments and reads of the current state.",
+      "To move to the new chains, run 'adn upgrade follow'. To stay, set adn.genesis.follow to chain."),
   OTHER_NETWORK(
       CRITICAL,
       3,
@@ -299,13 +306,6 @@ public enum ConditionCode implements Labeled {
       "The node lacks the newest blocks of a chain that is not stalled.",
       "Wait while the height in 'adn status' rises. If it does not, check this node's peers and"
           + " clock."),
-  LEFT_BEHIND(
-      WARNING,
-      0,
-      0,
-      "blocked-upgrade.md#the-node-was-left-behind",
-      "An upgrade has replaced this node's chains, and the node does not get to the new ones by itself.",
-      "To move to the new chains, run 'adn upgrade follow'. To stay, set adn.genesis.follow to chain."),
   MARGIN_LOST(
       WARNING,
       5,
@@ -438,7 +438,7 @@ public enum ConditionCode implements Labeled {
       0,
       0,
       "blocked-upgrade.md#the-node-was-left-behind",
-      "An upgrade has replaced this node's chains, and adn.genesis.follow keeps the node on them.",
+      "An upgrade has replaced this node's chains, and a No, an Abstain or adn.genesis.follow keeps the node on them.",
       "Nothing, if that is intended. To move to the new chains, run 'adn upgrade follow'."),
   PROPOSAL_OPEN(
       INFO,

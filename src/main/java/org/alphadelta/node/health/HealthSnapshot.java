@@ -18,9 +18,12 @@ import org.alphadelta.node.chain.monitor.Liveness;
 import org.alphadelta.node.chain.monitor.MemberHeights;
 import org.alphadelta.node.runtime.Hang;
 import org.alphadelta.protocol.consensus.signing.DisabledReason;
+import org.alphadelta.protocol.genesis.ApprovedUpgrade;
 import org.alphadelta.protocol.genesis.ChainStanding;
 import org.alphadelta.protocol.genesis.Dispute;
+import org.alphadelta.protocol.genesis.FollowPolicy;
 import org.alphadelta.protocol.genesis.Pins;
+import org.alphadelta.protocol.governance.Ballot;
 import org.alphadelta.protocol.governance.GovernanceState;
 import org.alphadelta.protocol.governance.ProposalTerms;
 import org.alphadelta.protocol.ledger.sync.BlockSync;
@@ -228,8 +231,26 @@ public record HealthSnapshot(
       boolean follows,
       boolean isRunnable,
       boolean isStuck) {
+    /** {@code governance} is that of the node's newest block of the source Alpha. */
+    public static MissedUpgrade of(
+        ApprovedUpgrade upgrade, GovernanceState governance, FollowPolicy policy, boolean isStuck) {
+      Optional<PublicKey> voter = policy.findOwnKey(upgrade.source(), upgrade.voters());
+      boolean hasStayed = policy.findOwnKey(upgrade.source(), upgrade.remaining()).isPresent();
+      return new MissedUpgrade(
+          upgrade.terms(),
+          hasStayed,
+          !hasStayed && voter.isPresent(),
+          voter
+              .flatMap(key -> governance.vote(upgrade.proposal(), key))
+              .filter(cast -> cast.ballot() != Ballot.YES)
+              .isPresent(),
+          policy.rule().follows(),
+          policy.rule().runs().test(upgrade.terms().targetNetwork()),
+          isStuck);
+    }
+
     /** Returns whether the node goes to the new chains once it has the last old blocks. */
-    public boolean movesByItself() {
+    boolean movesByItself() {
       return hasLeft || (!hasStayed && follows && isRunnable);
     }
 

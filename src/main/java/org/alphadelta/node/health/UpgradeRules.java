@@ -212,7 +212,7 @@ final class UpgradeRules {
       return "this validator voted No or abstained";
     }
     return missed.hasStayed()
-        ? "this validator did not vote Yes"
+        ? "the chain has no vote of this validator on that upgrade"
         : "this build does not run " + missed.terms().targetNetwork();
   }
 

@@ -5,19 +5,15 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import org.alphadelta.core.Hash;
-import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.node.health.HealthSnapshot.MissedUpgrade;
+import org.alphadelta.protocol.genesis.ApprovedUpgrade;
 import org.alphadelta.protocol.genesis.ChainStanding;
+import org.alphadelta.protocol.genesis.ChainStanding.Position;
 import org.alphadelta.protocol.genesis.Trust;
-import org.alphadelta.protocol.genesis.UpgradeCertificate;
-import org.alphadelta.protocol.genesis.UpgradeCertificates;
-import org.alphadelta.protocol.governance.Ballot;
-import org.alphadelta.protocol.governance.ProposalTerms;
+import org.alphadelta.protocol.governance.GovernanceState;
 import org.alphadelta.protocol.ledger.ChainHead;
 
 /**
@@ -35,15 +31,7 @@ public final class Standings {
   private volatile Optional<Proven> proven = Optional.empty();
 
   /** The upgrades that a {@link Trust} proves. Listing them is too slow for every request. */
-  private record Proven(Trust trust, List<UpgradeCertificate> upgrades) {}
-
-  /** An approved upgrade, with the committee before and after its activation block. */
-  private record Approved(
-      GenesisPairId source,
-      Hash proposal,
-      ProposalTerms terms,
-      Committee voters,
-      Committee remaining) {}
+  private record Proven(Trust trust, List<ApprovedUpgrade> upgrades) {}
 
   Standings(
       NodeSetup setup,
@@ -70,24 +58,22 @@ public final class Standings {
   }
 
   private ChainStanding of(GenesisPairId pair, ChainKind kind) {
-    boolean hasSplit = hasSplit(pair, kind);
-    boolean awaitsClosing = !hasSplit && kind == ChainKind.DELTA;
-    if (awaitsClosing && hasSplit(pair, ChainKind.ALPHA)) {
-      return ChainStanding.CURRENT;
-    }
-    ChainStanding standing =
+    // The positions come first, so that the upgrade is read from a head that is no older.
+    Position alpha = findPosition(pair.chain(ChainKind.ALPHA));
+    Position delta = findPosition(pair.chain(ChainKind.DELTA));
+    return ChainStanding.of(
+        kind,
+        one -> one == ChainKind.ALPHA ? alpha : delta,
         hasBegunUpgradeOf(pair)
             ? ChainStanding.UPGRADING
-            : findUpgradeOf(pair)
-                .map(MissedUpgrade::standing)
-                // After a start, Delta may show its split before Alpha has shown the upgrade.
-                .orElse(hasSplit ? ChainStanding.LEFT : ChainStanding.CURRENT);
-    // A certificate does not show whether Delta has closed. A node that moves on will soon see it.
-    return awaitsClosing && standing == ChainStanding.UPGRADING ? ChainStanding.CURRENT : standing;
+            : findUpgradeOf(pair).map(MissedUpgrade::standing).orElse(ChainStanding.CURRENT));
   }
 
-  private boolean hasSplit(GenesisPairId pair, ChainKind kind) {
-    return heads.apply(pair.chain(kind)).filter(head -> head.split().isPresent()).isPresent();
+  private Position findPosition(ChainId chain) {
+    return heads
+        .apply(chain)
+        .map(head -> Position.of(head.height(), head.split()))
+        .orElse(Position.BEFORE_SPLIT);
   }
 
   private boolean hasBegunUpgradeOf(GenesisPairId pair) {
@@ -96,10 +82,13 @@ public final class Standings {
 
   /**
    * Returns the upgrade that has replaced a running pair, unless the node has begun it. An archive
-   * exists to serve replaced chains, so it has missed nothing.
+   * exists to serve replaced chains, so it has missed nothing. Until Alpha is open, the node does
+   * not know its own vote.
    */
   Optional<MissedUpgrade> findMissedUpgrade(GenesisPairId pair) {
-    return hasBegunUpgradeOf(pair) || setup.follow().isArchive()
+    return hasBegunUpgradeOf(pair)
+            || setup.follow().isArchive()
+            || heads.apply(pair.chain(ChainKind.ALPHA)).isEmpty()
         ? Optional.empty()
         : findUpgradeOf(pair);
   }
@@ -120,63 +109,44 @@ public final class Standings {
         .map(one -> describeOwnPart(one, alpha));
   }
 
-  private static Optional<Approved> findApproved(GenesisPairId pair, ChainHead alpha) {
+  private static Optional<ApprovedUpgrade> findApproved(GenesisPairId pair, ChainHead alpha) {
     return alpha
         .state()
         .governance()
         .approvedProposal()
         .map(
             one ->
-                new Approved(
+                new ApprovedUpgrade(
                     pair, one.id(), one.terms(), alpha.committeeBeforeSplit(), alpha.committee()));
   }
 
-  private Optional<Approved> findCertified(Predicate<GenesisPairId> isSource) {
-    return provenUpgrades().stream()
-        .filter(one -> isSource.test(UpgradeCertificates.source(one)))
-        .findFirst()
-        .map(
-            one ->
-                new Approved(
-                    UpgradeCertificates.source(one),
-                    one.proposal(),
-                    one.terms(),
-                    one.committee(),
-                    one.stayers()));
+  private Optional<ApprovedUpgrade> findCertified(Predicate<GenesisPairId> isSource) {
+    return provenUpgrades().stream().filter(one -> isSource.test(one.source())).findFirst();
   }
 
   @SuppressWarnings("ReferenceEquality") // a Trust is immutable, and equals would read all of it
-  private List<UpgradeCertificate> provenUpgrades() {
+  private List<ApprovedUpgrade> provenUpgrades() {
     Trust trust = setup.environment().trust().get();
     Proven known =
         proven
             .filter(last -> last.trust() == trust)
             .orElseGet(
-                () -> new Proven(trust, trust.upgradesFromPinnedGeneration().certificates()));
+                () ->
+                    new Proven(
+                        trust,
+                        trust.upgradesFromPinnedGeneration().certificates().stream()
+                            .map(ApprovedUpgrade::of)
+                            .toList()));
     proven = Optional.of(known);
     return known.upgrades();
   }
 
-  private MissedUpgrade describeOwnPart(Approved upgrade, Optional<ChainHead> alpha) {
-    var policy = setup.environment().followPolicy(setup.follow(), current.get());
-    Optional<PublicKey> voter = policy.findOwnKey(upgrade.source(), upgrade.voters());
-    boolean hasStayed = policy.findOwnKey(upgrade.source(), upgrade.remaining()).isPresent();
-    boolean hasDeclined =
-        alpha
-            .map(head -> head.state().governance())
-            .flatMap(state -> voter.flatMap(key -> state.vote(upgrade.proposal(), key)))
-            .filter(cast -> cast.ballot() != Ballot.YES)
-            .isPresent();
-    boolean isStuck =
+  private MissedUpgrade describeOwnPart(ApprovedUpgrade upgrade, Optional<ChainHead> alpha) {
+    return MissedUpgrade.of(
+        upgrade,
+        alpha.map(head -> head.state().governance()).orElse(GovernanceState.EMPTY),
+        setup.environment().followPolicy(setup.follow(), current.get()),
         stalled.equals(Optional.of(upgrade.source()))
-            && alpha.filter(head -> head.split().isEmpty()).isPresent();
-    return new MissedUpgrade(
-        upgrade.terms(),
-        hasStayed,
-        !hasStayed && voter.isPresent(),
-        hasDeclined,
-        setup.follow().follows(),
-        setup.follow().runs().test(upgrade.terms().targetNetwork()),
-        isStuck);
+            && alpha.filter(head -> head.split().isEmpty()).isPresent());
   }
 }

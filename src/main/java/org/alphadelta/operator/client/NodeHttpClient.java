@@ -31,6 +31,7 @@ import org.alphadelta.node.api.json.AccessApi;
 import org.alphadelta.node.api.json.Json;
 import org.alphadelta.node.api.json.RequestApi.AcceptedJson;
 import org.alphadelta.node.api.json.RequestApi.ProblemJson;
+import org.alphadelta.node.api.routes.LeftBehind;
 import org.alphadelta.node.runtime.CommandResult;
 
 /**
@@ -299,8 +300,8 @@ public final class NodeHttpClient {
 
   private OperatorError toError(int status, Rejection problem) {
     String detail = problem.sentence();
-    // Unlike other 503s, "not-ready" is the node's verdict that it has done nothing.
-    if (problem.code().equals(CommandResult.NOT_READY)) {
+    // Unlike other 503s, these are the node's verdict that it has done nothing.
+    if (List.of(CommandResult.NOT_READY, LeftBehind.CODE).contains(problem.code())) {
       return OperatorError.no(REFUSED + detail);
     }
     return switch (status) {

@@ -18,6 +18,7 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.node.api.routes.LeftBehind;
 import org.alphadelta.node.config.ConfigException;
 import org.alphadelta.protocol.genesis.GenesisPair;
 import org.alphadelta.protocol.genesis.Trust;
@@ -40,21 +41,34 @@ public final class RemoteProofs {
   /** How long to wait for Delta to make a change that Alpha has made, in milliseconds. */
   private static final long CATCH_UP_MILLIS = 10_000;
 
+  /** The chains that requests ask about. */
+  private enum Scope {
+    /** The chains that the node runs, unless its network has left them. */
+    CURRENT,
+    RUNNING,
+    EARLIER
+  }
+
   private final NodeHttpClient node;
   private final LightClient client;
-  private final boolean isRunning;
+  private final Scope scope;
   private final Map<ChainKind, ChainTrust> followed = new EnumMap<>(ChainKind.class);
   private final Map<Hash, CommitteeChange> changes = new HashMap<>();
 
-  /** Asks about the chains that the node runs. */
+  /** Asks about the chains that the node runs, even if its network has left them. */
   public RemoteProofs(NodeHttpClient node, LightClient client) {
-    this(node, client, true);
+    this(node, client, Scope.RUNNING);
   }
 
-  private RemoteProofs(NodeHttpClient node, LightClient client, boolean isRunning) {
+  private RemoteProofs(NodeHttpClient node, LightClient client, Scope scope) {
     this.node = node;
     this.client = client;
-    this.isRunning = isRunning;
+    this.scope = scope;
+  }
+
+  /** Asks for current state, which a node refuses with exit code 3 if its network has left it. */
+  public static RemoteProofs ofCurrentState(NodeHttpClient node, LightClient client) {
+    return new RemoteProofs(node, client, Scope.CURRENT);
   }
 
   /**
@@ -74,7 +88,7 @@ public final class RemoteProofs {
   public RemoteProofs forPredecessor(GenesisPair predecessor) {
     LightClient earlier = client.forPredecessor(predecessor);
     earlier.addCertificates(RemoteGenesis.fetchUpgradeCertificates(node));
-    return new RemoteProofs(node, earlier, false);
+    return new RemoteProofs(node, earlier, Scope.EARLIER);
   }
 
   public NodeHttpClient node() {
@@ -201,9 +215,17 @@ public final class RemoteProofs {
   }
 
   private JsonNode get(String route) {
+    if (scope != Scope.EARLIER) {
+      try {
+        return node.get("/network/" + route);
+      } catch (OperatorError failure) {
+        if (scope == Scope.CURRENT || !failure.hasCode(LeftBehind.CODE)) {
+          throw failure;
+        }
+      }
+    }
     GenesisPairId id = client.pair().id();
     String generation = (route.contains("?") ? "&" : "?") + "generation=" + id.generation();
-    return node.get(
-        isRunning ? "/network/" + route : "/" + id.network() + "/" + route + generation);
+    return node.get("/" + id.network() + "/" + route + generation);
   }
 }

@@ -11,13 +11,15 @@ import org.alphadelta.core.chain.Address;
 import org.alphadelta.node.api.json.ChainApi.TransactionJson;
 import org.alphadelta.node.api.json.ChainApi.TransactionStatus;
 import org.alphadelta.node.api.json.ChainApi.TransactionStatusJson;
+import org.alphadelta.node.api.routes.LeftBehind;
 import org.alphadelta.operator.access.OperatorShell;
 import org.alphadelta.protocol.ledger.LedgerRejections;
 import org.alphadelta.protocol.ledger.transaction.Payload.TransferPublic;
 import org.alphadelta.protocol.ledger.transaction.Transaction;
 
 /** Offers one transaction to a node until its outcome is proven. It never signs another. */
-public record Delivery(OutcomeProver prover, Payer payer, boolean waits, OperatorShell shell) {
+public record Delivery(
+    OutcomeProver prover, Payer payer, boolean waits, boolean afterSplit, OperatorShell shell) {
   /**
    * The refusals of an honest node that is busy or behind, or that another command has reached
    * first.
@@ -51,10 +53,22 @@ public record Delivery(OutcomeProver prover, Payer payer, boolean waits, Operato
     UNSIGNED
   }
 
+  /** Only a node that needs the parameter gets it, because release 0.5.0 refuses it as unknown. */
+  private void send(Transaction transaction) {
+    try {
+      payer.send(transaction, "");
+    } catch (OperatorError failure) {
+      if (!afterSplit || !failure.hasCode(LeftBehind.CODE)) {
+        throw failure;
+      }
+      payer.send(transaction, "?" + LeftBehind.AFTER_SPLIT + "=true");
+    }
+  }
+
   /** Offers a transaction for the first time. Fails if the refusal is not of a passing kind. */
   Offer sendFirstTime(Transaction transaction) {
     try {
-      payer.send(transaction);
+      send(transaction);
       return Offer.ACCEPTED;
     } catch (OperatorError failure) {
       boolean isRefused = failure.exitCode() == ExitCode.NO;
@@ -106,7 +120,7 @@ public record Delivery(OutcomeProver prover, Payer payer, boolean waits, Operato
         boolean isHeld = isPending(sent);
         Optional<TxOutcome> outcome = isHeld ? Optional.empty() : prover.proveOutcome(sent);
         if (outcome.isEmpty() && !isHeld && polls++ % POLLS_PER_OFFER == 0) {
-          payer.send(sent);
+          send(sent);
           isHeld = true;
         }
         if (outcome.isPresent() || (isHeld && !waits)) {

@@ -25,18 +25,22 @@ public sealed interface Payer {
     return List.of(key());
   }
 
-  /** Sends a transaction, which may be repeated. Fails with exit code 3 if the node refuses it. */
-  void send(Transaction transaction);
+  /**
+   * Sends a transaction, which may be repeated. Fails with exit code 3 if the node refuses it.
+   *
+   * @param query ends the request's path
+   */
+  void send(Transaction transaction, String query);
 
   /** Signs in this process. The node can keep a transaction that it claims to refuse. */
   record Local(ProvenChains chains, PublicKey key, Function<Transaction, SignedTransaction> signer)
       implements Payer {
     @Override
-    public void send(Transaction transaction) {
+    public void send(Transaction transaction, String query) {
       chains
           .node()
           .post(
-              "/network/transaction/broadcast",
+              "/network/transaction/broadcast" + query,
               "application/octet-stream",
               signer.apply(transaction).canonical());
     }
@@ -52,14 +56,14 @@ public sealed interface Payer {
       NodeLink admin, PublicKey key, List<PublicKey> keys, boolean needsApproval, boolean namesKey)
       implements Payer {
     @Override
-    public void send(Transaction transaction) {
+    public void send(Transaction transaction, String query) {
       var request =
           TransferRequestJson.of(
               transaction.chain(),
               Optional.of(key).filter(any -> namesKey),
               transaction.sequence(),
               (TransferPublic) transaction.payload());
-      admin.sendRequest(node -> node.postAndReturnId("/v1/admin/transfers", request));
+      admin.sendRequest(node -> node.postAndReturnId("/v1/admin/transfers" + query, request));
     }
   }
 }

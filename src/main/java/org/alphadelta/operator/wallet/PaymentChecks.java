@@ -153,7 +153,7 @@ public record PaymentChecks(Delivery delivery, int keySince, boolean afterSplit)
     if (isClosedByUpgrade(chain)) {
       throw OperatorError.no(
           lenientFormat(
-              "Nothing was sent: %s was upgraded at block %s, and later transfers do not count. Use a node of the new chain.",
+              "Nothing was sent: %s was upgraded at block %s, and later transfers do not count. Use a node of the new chain. This node's operator can run 'adn upgrade follow', or stay by setting adn.genesis.follow to chain.",
               chain.id(), chain.heightCappedAtSplit()));
     }
   }

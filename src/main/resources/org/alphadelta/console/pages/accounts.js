@@ -5,7 +5,7 @@ import * as format from '../format.js';
 import { card, empty, facts, heading, href, id } from '../ui.js';
 import { accountHistory } from './chain/account-history.js';
 import {
-  KINDS, generations, ifOpen, liveList, selectPair, splitBadge, splitNotice, whole,
+  KINDS, generations, ifOpen, isCurrent, liveList, selectPair, splitBadge, splitNotice, whole,
 } from './chain/chains.js';
 
 /** Opens the page. */
@@ -18,8 +18,10 @@ export default function open(view) {
   const history = accountHistory(address, view.query);
   liveList(view, async () => {
     const pair = selectPair(view.query);
+    // A node that its network has left refuses a balance unless the request names the generation.
+    const isNamed = view.query.generation !== undefined || !isCurrent(pair);
     const [entries, alpha, delta] = await Promise.all(
-      [history(), ...KINDS.map((kind) => onChain(pair, kind, address))]);
+      [history(), ...KINDS.map((kind) => onChain(pair, kind, address, isNamed))]);
     return html`${heading(html`Account ${id(address)}`, whole(address.slice(0, 100)))}
       ${generations(pair, ['accounts', address])}
       <div class="columns">${alpha}${delta}</div>
@@ -31,11 +33,12 @@ export default function open(view) {
   });
 }
 
-async function onChain(pair, kind, address) {
+async function onChain(pair, kind, address, isNamed) {
   return card(format.label(kind), await ifOpen(pair, kind, async (chain) => {
     // With a proof, an address without an account is not an error.
     const path = route`/${chain.network}/program/credits.${kind}/mapping/account/${address}`;
-    return figures(await get(path, { proof: true, generation: chain.generation }));
+    const generation = isNamed ? chain.generation : undefined;
+    return figures(await get(path, { proof: true, generation }));
   }));
 }
 

@@ -55,7 +55,7 @@ class LeftBehindIT {
       upgrade.holdBeforeActivation(dead);
       network.kill(dead);
       upgrade.activate();
-      await("the notice", () -> has(stayed, ConditionCode.LEFT_BEHIND));
+      await("the notice", () -> has(stayed, ConditionCode.STAYING_BEHIND));
       assertThat(Adn.run("upgrade", "status", "--home", stayed.home().toString()).err())
           .contains("adn upgrade follow");
       await("the new Alpha", () -> moved.upgradeStep().equals("alpha-started"));
@@ -82,7 +82,7 @@ class LeftBehindIT {
       network.start(stayed);
       await("its votes", () -> moved.newestHeight() > stalled + 3);
       assertThat(follow(stayed)).isZero();
-      assertThat(has(stayed, ConditionCode.LEFT_BEHIND)).isFalse();
+      assertThat(has(stayed, ConditionCode.STAYING_BEHIND)).isFalse();
       assertThat(stayed.status().orElseThrow().chains())
           .filteredOn(chain -> chain.generation() == 0)
           .allMatch(chain -> chain.activity().equals("archived"));

@@ -113,7 +113,8 @@ class OffTheChainsIT {
     upgrade.approve(others);
     activate(upgrade, others);
 
-    followAdvice(stayed, ConditionCode.LEFT_BEHIND);
+    followAdvice(
+        stayed, ballot.equals("none") ? ConditionCode.LEFT_BEHIND : ConditionCode.STAYING_BEHIND);
   }
 
   @Test

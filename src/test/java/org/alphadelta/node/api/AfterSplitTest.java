@@ -12,11 +12,15 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.harness.AdminOrders;
 import org.alphadelta.node.api.json.Json;
 import org.alphadelta.node.api.json.RequestApi.BatchRequestJson;
+import org.alphadelta.protocol.genesis.ChainStanding;
 import org.alphadelta.protocol.governance.Actors;
+import org.alphadelta.protocol.governance.Ballot;
+import org.alphadelta.protocol.ledger.ChainHead;
 import org.alphadelta.protocol.ledger.SplitChains;
 import org.alphadelta.protocol.ledger.TestChains;
 import org.alphadelta.protocol.ledger.pool.DropReasons;
 import org.alphadelta.protocol.ledger.pool.TransactionFate;
+import org.alphadelta.protocol.ledger.transaction.Payload;
 import org.alphadelta.protocol.ledger.transaction.SignedTransaction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -122,5 +126,39 @@ class AfterSplitTest {
                 servers.postAdmin("/v1/admin/transfers", Json.write(transfer).utf8()),
                 servers.get("/network/alpha/transaction/" + signed.id().hex())))
         .allMatch(answer -> LoopbackServers.json(answer).findPath(MARK).asBoolean());
+  }
+
+  @Test
+  void aLeftNodeRefusesOnlyTransfersOnTheChainThatHasSplit() {
+    ChainHead alpha = new SplitView(ChainKind.ALPHA, false).head();
+    ChainHead delta = new SplitView(ChainKind.DELTA, false).head();
+    serve(ChainKind.ALPHA, false);
+    var transfer = TestChains.pay(Actors.v(1), 1);
+    var vote = new Payload.VoteOnChange(Sha256.plain(Bytes.utf8("a change")), Ballot.NO);
+    List<Bytes> batch =
+        List.of(
+            TestChains.sign(delta, Actors.pair(4), transfer).canonical(),
+            TestChains.sign(alpha, Actors.pair(4), transfer).canonical(),
+            TestChains.sign(alpha, Actors.pair(4), vote).canonical());
+    byte[] body = Json.write(new BatchRequestJson(batch)).toArray();
+    String path = "/network/transaction/batch";
+    String account = "/mempool/account/" + Actors.v(1).hex();
+    servers.node.standings.put(ChainKind.ALPHA, ChainStanding.LEFT);
+    try {
+      assertThat(LoopbackServers.json(servers.post(path, "application/json", body)).path("results"))
+          .map(result -> result.at("/problem/code").asText())
+          .containsExactly("", "left-behind", "");
+      assertThat(
+              LoopbackServers.json(
+                      servers.post(path + "?after_split=true", "application/json", body))
+                  .path("results"))
+          .hasSize(3)
+          .allMatch(result -> result.hasNonNull("id"));
+      assertThat(servers.get("/network/alpha" + account).statusCode()).isEqualTo(503);
+      assertThat(servers.get("/network/delta" + account).statusCode()).isEqualTo(200);
+      assertThat(servers.get("/readyz").statusCode()).isEqualTo(503);
+    } finally {
+      servers.node.standings.clear();
+    }
   }
 }

@@ -639,7 +639,9 @@ public final class OperatorDriver {
         node + " to reach the upgrade that it has missed",
         () ->
             readConditionCodes(respondingMachine(node))
-                .anyMatch(ConditionCode.LEFT_BEHIND.label()::equals));
+                .anyMatch(
+                    List.of(ConditionCode.LEFT_BEHIND.label(), ConditionCode.STAYING_BEHIND.label())
+                        ::contains));
   }
 
   /** The mainnet build opens no port before its signer has attested the genesis. */

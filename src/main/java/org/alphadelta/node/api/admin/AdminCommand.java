@@ -60,6 +60,23 @@ sealed interface AdminCommand {
     }
   }
 
+  /**
+   * An order as the port has received it.
+   *
+   * @param afterSplit whether the caller wants to pay even on a chain that the network has left
+   */
+  record Order(Transfer transfer, boolean afterSplit) implements AdminCommand {
+    @Override
+    public String detail() {
+      return transfer.detail() + (afterSplit ? ", after_split true" : "");
+    }
+
+    @Override
+    public String adviceIfUnknown() {
+      return transfer.adviceIfUnknown();
+    }
+  }
+
   record CastVote(Hash id, Ballot ballot) implements AdminCommand {
     @Override
     public String detail() {

@@ -31,9 +31,11 @@ import org.alphadelta.node.api.json.RequestApi.TransferRequestJson;
 import org.alphadelta.node.api.json.RequestApi.VoteRequestJson;
 import org.alphadelta.node.api.routes.ChainRoutes;
 import org.alphadelta.node.api.routes.JournalPage;
+import org.alphadelta.node.api.routes.LeftBehind;
 import org.alphadelta.node.api.routes.NodeClient;
 import org.alphadelta.node.api.routes.NodeResponses;
 import org.alphadelta.node.root.NodePort;
+import org.alphadelta.node.root.PairSelector;
 import org.alphadelta.node.runtime.CommandResult;
 import org.alphadelta.node.runtime.RequestDeadline;
 import org.alphadelta.protocol.genesis.GenesisParameters;
@@ -102,14 +104,20 @@ public record AdminRoutes(NodePort node, AccessRoutes access) {
                     signAndSubmit(new Payload.WithdrawProposal(withdrawal.id()), deadline)),
             change(
                 Scope.PAY,
-                post(
-                        "transfer",
-                        "/transfers",
-                        "Transfer credits, with an order that is idempotent or names from, sequence, max_fee and genesis_hash",
-                        SMALL)
+                LeftBehind.withAfterSplitQuery(
+                        post(
+                            "transfer",
+                            "/transfers",
+                            "Transfer credits, with an order that is idempotent or names from, sequence, max_fee and genesis_hash",
+                            SMALL))
                     .withRequestType(TransferRequestJson.class),
-                payments::parseOrder,
-                payments::pay),
+                call ->
+                    new AdminCommand.Order(
+                        payments.parseOrder(call), call.queryFlag(LeftBehind.AFTER_SPLIT)),
+                (order, deadline) ->
+                    isLeftBehind(order)
+                        ? LeftBehind.paymentProblem().toAnswer()
+                        : payments.pay(order.transfer(), deadline)),
             change(
                 Scope.GOVERN,
                 post(
@@ -198,6 +206,14 @@ public record AdminRoutes(NodePort node, AccessRoutes access) {
     return new AdminCommand.FollowUpgrade(
         ChainRoutes.requireDecoded(UpgradeCertificate.CODEC.decode(call.body())),
         call.queryFlag("skip_closing"));
+  }
+
+  /** Waits for the chain's view, because a node that starts knows its split only then. */
+  private boolean isLeftBehind(AdminCommand.Order order) {
+    ChainKind kind = order.transfer().chain();
+    return !order.afterSplit()
+        && await(node.view(PairSelector.RUNNING, kind)).isPresent()
+        && LeftBehind.isLeft(node, kind);
   }
 
   private Answer castVote(AdminCommand.CastVote vote, RequestDeadline deadline) {

@@ -32,12 +32,22 @@ final class BatchSubmission {
     client.requireNetwork(call);
     List<SignedTransaction> decoded = new ArrayList<>();
     for (Bytes item : splitBody(call)) {
+      SignedTransaction signed;
       try {
-        decoded.add(ChainRoutes.requireDecoded(SignedTransaction.CODEC.decode(item)));
+        signed = ChainRoutes.requireDecoded(SignedTransaction.CODEC.decode(item));
       } catch (ProblemException e) {
         submit(decoded, call);
         metrics.recordMalformed();
         results.add(refusal(e.problem()));
+        continue;
+      }
+      if (LeftBehind.refuses(client.node(), call, signed)) {
+        submit(decoded, call);
+        metrics.recordRejected(
+            signed.transaction().chain().kind(), MempoolMetrics.Origin.CLIENT, LeftBehind.CODE);
+        results.add(refusal(LeftBehind.paymentProblem()));
+      } else {
+        decoded.add(signed);
       }
     }
     submit(decoded, call);

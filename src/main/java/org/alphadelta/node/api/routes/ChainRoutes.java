@@ -95,18 +95,20 @@ public record ChainRoutes(NodeClient client) {
                 this::serveAvailableAccount)
             .withOperationId("getAvailableAccount", AvailableJson.class)
             .withGenerationQuery(),
-        HttpOperation.post(
-                "/{network}/transaction/broadcast",
-                "Submit a signed transaction to the mempool",
-                new HttpOperation.Body(List.of(BINARY, Answer.JSON), BROADCAST_BYTES),
-                this::broadcast)
+        LeftBehind.withAfterSplitQuery(
+                HttpOperation.post(
+                    "/{network}/transaction/broadcast",
+                    "Submit a signed transaction to the mempool",
+                    new HttpOperation.Body(List.of(BINARY, Answer.JSON), BROADCAST_BYTES),
+                    this::broadcast))
             .withOperationId("broadcastTransaction", AcceptedJson.class)
             .withRequestType(BroadcastRequestJson.class),
-        HttpOperation.post(
-                "/{network}/transaction/batch",
-                "Submit up to 100 signed transactions, and get a result for each",
-                new HttpOperation.Body(List.of(BINARY, Answer.JSON), BROADCAST_BYTES),
-                call -> new BatchSubmission(client).handle(call))
+        LeftBehind.withAfterSplitQuery(
+                HttpOperation.post(
+                    "/{network}/transaction/batch",
+                    "Submit up to 100 signed transactions, and get a result for each",
+                    new HttpOperation.Body(List.of(BINARY, Answer.JSON), BROADCAST_BYTES),
+                    call -> new BatchSubmission(client).handle(call)))
             .withOperationId("broadcastBatch", BatchJson.class)
             .withRequestType(BatchRequestJson.class));
   }
@@ -307,7 +309,7 @@ public record ChainRoutes(NodeClient client) {
   }
 
   private Answer serveAvailableAccount(Call call) {
-    LedgerView view = client.requireChain(call);
+    LedgerView view = client.requireState(call, call.chain());
     PublicKey owner = Call.parseKey("address", view.chain().network(), call.pathParam("address"));
     Account stored = view.state().account(owner);
     Account after =
@@ -327,6 +329,11 @@ public record ChainRoutes(NodeClient client) {
       throw e;
     }
     client.requireNetwork(call);
+    if (LeftBehind.refuses(client.node(), call, transaction)) {
+      metrics.recordRejected(
+          transaction.transaction().chain().kind(), MempoolMetrics.Origin.CLIENT, LeftBehind.CODE);
+      return LeftBehind.paymentProblem().toAnswer();
+    }
     CommandResult result =
         call.turn().submit(1, () -> client.node().broadcast(transaction, call.source()));
     if (result instanceof CommandResult.Refused refused) {

@@ -23,7 +23,8 @@ final class Health {
   private Health() {}
 
   /** Returns 200 if every check passes, and 503 otherwise. */
-  static Answer readinessResponse(NodeStatus status, boolean journalAnswered, boolean verbose) {
+  static Answer readinessResponse(
+      NodeStatus status, boolean isLeftBehind, boolean journalAnswered, boolean verbose) {
     List<CheckJson> checks =
         new ArrayList<>(
             List.of(
@@ -39,6 +40,9 @@ final class Health {
     status.conditions().stream()
         .filter(one -> one.code() == ConditionCode.NODE_STUCK)
         .forEach(one -> checks.add(new CheckJson("responsive", false, one.sentence())));
+    if (isLeftBehind) {
+      checks.add(new CheckJson("network", false, LeftBehind.SENTENCE));
+    }
     boolean ready = checks.stream().allMatch(CheckJson::ok);
     ReadyJson json =
         new ReadyJson(

@@ -87,7 +87,7 @@ public record MappingRoutes(NodeClient client) {
     Optional<Long> wanted =
         call.queryParam("height")
             .map(found -> Call.parseNumber("height", found, 1, Long.MAX_VALUE));
-    LedgerView view = client.requireChain(call, kind);
+    LedgerView view = client.requireState(call, kind);
     long height = wanted.orElse(view.height());
     try {
       return readEntryResponse(

@@ -112,6 +112,18 @@ public final class NodeClient {
                     .toException());
   }
 
+  /**
+   * Like {@link #requireChain(Call, ChainKind)}, for a route that shows state. A node that its
+   * network has left has no current state, so the request must then name the generation.
+   */
+  LedgerView requireState(Call call, ChainKind kind) {
+    LedgerView view = requireChain(call, kind);
+    if (parsePairSelector(call).equals(PairSelector.RUNNING) && LeftBehind.isLeft(node, kind)) {
+      throw LeftBehind.stateProblem().toException();
+    }
+    return view;
+  }
+
   /** Returns the node's current chain. Fails with an error response if it is not open yet. */
   LedgerView requireCurrentChain(ChainKind kind) {
     return findView(PairSelector.RUNNING, kind)

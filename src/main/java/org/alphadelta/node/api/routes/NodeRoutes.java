@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.node.api.http.Answer;
 import org.alphadelta.node.api.http.Call;
 import org.alphadelta.node.api.http.HttpOperation;
@@ -102,7 +104,10 @@ public record NodeRoutes(NodePort node) {
   private Answer serveReadiness(Call call) {
     boolean verbose = call.queryFlag("verbose");
     CompletionStage<Boolean> journal = node.isJournalResponsive();
-    return Health.readinessResponse(await(node.status()), await(journal), verbose);
+    NodeStatus status = await(node.status());
+    boolean isLeftBehind =
+        Stream.of(ChainKind.values()).anyMatch(kind -> LeftBehind.isLeft(node, kind));
+    return Health.readinessResponse(status, isLeftBehind, await(journal), verbose);
   }
 
   private Answer serveMetrics(Call call) {

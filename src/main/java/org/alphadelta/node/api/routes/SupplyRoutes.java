@@ -39,7 +39,7 @@ public final class SupplyRoutes {
   }
 
   private Answer serveSupply(Call call) {
-    LedgerView view = client.requireChain(call);
+    LedgerView view = client.requireState(call, call.chain());
     return chains
         .asMap()
         .computeIfAbsent(view.chain(), chain -> new ChainSupply(NODES_PER_REQUEST))

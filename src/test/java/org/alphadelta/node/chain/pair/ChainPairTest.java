@@ -18,6 +18,7 @@ import java.util.concurrent.Semaphore;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.harness.InterceptedDisk;
 import org.alphadelta.node.chain.ChainEnvironment;
+import org.alphadelta.node.chain.ledger.HeadView;
 import org.alphadelta.node.chain.ledger.LedgerView;
 import org.alphadelta.node.chain.mempool.OpenRelays;
 import org.alphadelta.node.p2p.mesh.Peers;
@@ -112,10 +113,12 @@ class ChainPairTest extends ActorSystemTest {
 
   @Test
   void publishesItsViewExceptWhileActorsAreToldOfTheNext() {
-    LedgerView view = look(ChainKind.ALPHA).orElseThrow();
+    HeadView view = (HeadView) look(ChainKind.ALPHA).orElseThrow();
     assertThat(relays.view(view.chain())).contains(view);
     assertThat(relays.view(PAIR.id().chain(ChainKind.DELTA))).isEmpty();
 
+    OpenRelays fresh = new OpenRelays();
+    fresh.runThenPublishView(view, () -> assertThat(fresh.head(view.chain())).isPresent());
     relays.runThenPublishView(view, () -> assertThat(relays.view(view.chain())).isEmpty());
     assertThat(relays.view(view.chain())).contains(view);
   }

@@ -25,7 +25,7 @@ public final class NoFalseAlarm extends NamedProperty {
     super(
         Kind.LIVENESS,
         "no-false-alarm",
-        "Once the operations and faults of a scenario are over, no honest node keeps a critical condition while its chains have an honest quorum. Evidence against a Byzantine node may stay.");
+        "Once the operations and faults of a scenario are over, no honest node keeps a critical condition while its chains have an honest quorum. Evidence against a Byzantine node may stay, and so may left-behind, which only an operator ends.");
   }
 
   /** Returns whether a condition with this code must end when the faults have ended. */
@@ -33,6 +33,7 @@ public final class NoFalseAlarm extends NamedProperty {
     return Labeled.of(ConditionCode.class, code)
         .filter(one -> one.severity() == Severity.CRITICAL)
         .filter(one -> one != ConditionCode.EVIDENCE_FOUND || scenario.byzantine().isEmpty())
+        .filter(one -> one != ConditionCode.LEFT_BEHIND)
         .isPresent();
   }
 
