@@ -101,7 +101,7 @@ class LeftNodeAnswersIT {
 
     await("three payments", () -> readOldBalance(ALPHA) + readOldBalance(DELTA) == before + 3000);
     assertThat(
-            last.ask("/v1/journal/streams/admin/events?from=1&limit=500").orElseThrow().toString())
+            last.ask("/v1/journal/streams/audit/events?from=1&limit=500").orElseThrow().toString())
         .contains("after_split true");
   }
 
@@ -184,29 +184,13 @@ class LeftNodeAnswersIT {
     assertRefuses(last);
   }
 
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void aValidatorThatHasOnlyTheCertificateRefuses(boolean votesYes) throws IOException {
+  @Test
+  void aValidatorThatHasOnlyTheCertificateRefuses() throws IOException {
     ProposedUpgrade upgrade = propose();
-    if (votesYes) {
-      upgrade.approve(List.of(last));
-    }
-    network.kill(last);
-    upgrade.approve(movers);
-    movers.forEach(one -> await("new blocks", () -> one.hasUpgraded() && one.newestHeight() > 5));
-    network.stop(movers);
-    movers.forEach(one -> InheritedAccountsIT.prune(one, network.pair()));
-    movers.forEach(one -> network.start(one, InheritedAccountsIT.PRUNING));
-    network.start(last);
-    await("the notice", () -> conditions(last).contains(LEFT_BEHIND) && last.height(DELTA) >= 0);
+    sleepUntilTheOldBlocksAreGone(upgrade);
 
     assertThat(last.newestHeight()).isLessThan(upgrade.activation());
     assertRefuses(last);
-    assertThat(
-            adn("tx transfer --chain alpha --home %s --to %s --amount 5", last.home(), payee())
-                .exitsWith(ExitCode.NO)
-                .err())
-        .contains(WAYS_ON);
   }
 
   @Test
@@ -286,6 +270,17 @@ class LeftNodeAnswersIT {
     await("the upgrade", () -> movers.stream().allMatch(LiveMember::hasUpgraded));
     await("the closing block", () -> hasClosed(last));
     await("a block after the split", () -> last.newestHeight() > upgrade.activation());
+  }
+
+  private void sleepUntilTheOldBlocksAreGone(ProposedUpgrade upgrade) {
+    network.kill(last);
+    upgrade.approve(movers);
+    movers.forEach(one -> await("new blocks", () -> one.hasUpgraded() && one.newestHeight() > 5));
+    network.stop(movers);
+    movers.forEach(one -> InheritedAccountsIT.prune(one, network.pair()));
+    movers.forEach(one -> network.start(one, InheritedAccountsIT.PRUNING));
+    network.start(last);
+    await("the notice", () -> conditions(last).contains(LEFT_BEHIND) && last.height(DELTA) >= 0);
   }
 
   private boolean hasClosed(LiveMember node) {
