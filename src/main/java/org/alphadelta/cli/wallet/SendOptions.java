@@ -54,6 +54,10 @@ final class SendOptions {
     return inclusion.startDeadline();
   }
 
+  boolean isAfterSplit() {
+    return afterSplit;
+  }
+
   Optional<Integer> keySince() {
     return keySince;
   }
@@ -85,6 +89,7 @@ final class SendOptions {
             new OutcomeProver(chains, inclusion.startDeadline()),
             payer,
             inclusion.shouldWait(),
+            afterSplit,
             shell,
             note),
         keySince.orElse(0),

@@ -107,7 +107,7 @@ final class TxTransfer extends AdnCommand {
             admin,
             from,
             sending.keySince(),
-            payload.idempotent() && sequence.isEmpty(),
+            payload.idempotent() && sequence.isEmpty() && !sending.isAfterSplit(),
             sending.startDeadline());
     return chains -> payer;
   }

@@ -11,6 +11,7 @@ import org.alphadelta.core.chain.Address;
 import org.alphadelta.node.api.json.ChainApi.TransactionJson;
 import org.alphadelta.node.api.json.ChainApi.TransactionStatus;
 import org.alphadelta.node.api.json.ChainApi.TransactionStatusJson;
+import org.alphadelta.node.api.routes.LeftBehind;
 import org.alphadelta.operator.access.OperatorShell;
 import org.alphadelta.protocol.ledger.LedgerRejections;
 import org.alphadelta.protocol.ledger.transaction.Payload.TransferPublic;
@@ -18,7 +19,12 @@ import org.alphadelta.protocol.ledger.transaction.Transaction;
 
 /** Offers one transaction to a node until its outcome is proven. It never signs another. */
 public record Delivery(
-    OutcomeProver prover, Payer payer, boolean waits, OperatorShell shell, AttemptNote note) {
+    OutcomeProver prover,
+    Payer payer,
+    boolean waits,
+    boolean afterSplit,
+    OperatorShell shell,
+    AttemptNote note) {
   /**
    * The refusals of an honest node that is busy or behind, or that another command has reached
    * first.
@@ -53,14 +59,26 @@ public record Delivery(
   }
 
   Delivery withPayer(Payer other) {
-    return new Delivery(prover, other, waits, shell, note);
+    return new Delivery(prover, other, waits, afterSplit, shell, note);
+  }
+
+  /** Only a node that needs the parameter gets it, because release 0.5.0 refuses it as unknown. */
+  private void send(Transaction transaction) {
+    try {
+      payer.send(transaction, "");
+    } catch (OperatorError failure) {
+      if (!afterSplit || !failure.hasCode(LeftBehind.CODE)) {
+        throw failure;
+      }
+      payer.send(transaction, "?" + LeftBehind.AFTER_SPLIT + "=true");
+    }
   }
 
   /** Offers a transaction for the first time. Fails if the refusal is not of a passing kind. */
   Offer sendFirstTime(Transaction transaction) {
     note.record(transaction);
     try {
-      payer.send(transaction);
+      send(transaction);
       return Offer.ACCEPTED;
     } catch (OperatorError failure) {
       boolean isRefused = failure.exitCode() == ExitCode.NO;
@@ -115,7 +133,7 @@ public record Delivery(
         boolean isHeld = isPending(sent);
         Optional<TxOutcome> outcome = isHeld ? Optional.empty() : prover.proveOutcome(sent);
         if (outcome.isEmpty() && !isHeld && polls++ % POLLS_PER_OFFER == 0) {
-          payer.send(sent);
+          send(sent);
           isHeld = true;
         }
         if (outcome.isPresent() || (isHeld && !waits)) {

@@ -42,18 +42,22 @@ public sealed interface Payer {
     return this;
   }
 
-  /** Sends a transaction, which may be repeated. Fails with exit code 3 if the node refuses it. */
-  void send(Transaction transaction);
+  /**
+   * Sends a transaction, which may be repeated. Fails with exit code 3 if the node refuses it.
+   *
+   * @param query ends the request's path
+   */
+  void send(Transaction transaction, String query);
 
   /** Signs in this process. The node can keep a transaction that it claims to refuse. */
   record Local(ProvenChains chains, PublicKey key, Function<Transaction, SignedTransaction> signer)
       implements Payer {
     @Override
-    public void send(Transaction transaction) {
+    public void send(Transaction transaction, String query) {
       chains
           .node()
           .post(
-              "/network/transaction/broadcast",
+              "/network/transaction/broadcast" + query,
               "application/octet-stream",
               signer.apply(transaction).canonical());
     }
@@ -98,7 +102,7 @@ public sealed interface Payer {
     }
 
     @Override
-    public void send(Transaction transaction) {
+    public void send(Transaction transaction, String query) {
       if (!isNamed && OutcomeProver.idempotencyNonce(transaction).isPresent()) {
         Optional<String> doubt = fetchSender(admin, keySince).doubt();
         if (doubt.isPresent()) {
@@ -106,7 +110,7 @@ public sealed interface Payer {
         }
       }
       var request = TransferRequestJson.of(transaction, keepsOrders);
-      admin.sendRequest(node -> node.postAndReturnId("/v1/admin/transfers", request));
+      admin.sendRequest(node -> node.postAndReturnId("/v1/admin/transfers" + query, request));
     }
   }
 }

@@ -40,6 +40,12 @@ sealed interface AdminCommand {
     return "Check the chain before you repeat it.";
   }
 
+  /**
+   * A payment order.
+   *
+   * @param isKept whether the node signs it again until it is paid
+   * @param afterSplit whether the caller wants to pay even on a chain that the network has left
+   */
   record Transfer(
       ChainKind chain,
       Address recipient,
@@ -48,11 +54,18 @@ sealed interface AdminCommand {
       Optional<PublicKey> sender,
       Optional<Long> sequence,
       Optional<Hash> genesis,
-      boolean isKept)
+      boolean isKept,
+      boolean afterSplit)
       implements AdminCommand {
     @Override
     public String detail() {
-      return "chain " + chain.label() + ", amount " + terms.amount() + ", to " + recipient;
+      return "chain "
+          + chain.label()
+          + ", amount "
+          + terms.amount()
+          + ", to "
+          + recipient
+          + (afterSplit ? ", after_split true" : "");
     }
 
     @Override

@@ -22,6 +22,7 @@ import org.alphadelta.node.api.http.Status;
 import org.alphadelta.node.api.json.RequestApi.SenderJson;
 import org.alphadelta.node.api.json.RequestApi.TransferRequestJson;
 import org.alphadelta.node.api.routes.ChainRoutes;
+import org.alphadelta.node.api.routes.LeftBehind;
 import org.alphadelta.node.chain.ledger.LedgerView;
 import org.alphadelta.node.root.NodePort;
 import org.alphadelta.node.runtime.CommandResult;
@@ -79,6 +80,8 @@ record AdminPayments(NodePort node) {
     if (!terms.idempotent()) {
       requireAllFields(transfer);
     }
+    // An order that is meant for the old chain must never be carried to the new one.
+    boolean afterSplit = call.queryFlag(LeftBehind.AFTER_SPLIT);
     return new AdminCommand.Transfer(
         transfer.chain(),
         new Address(node.network(), terms.recipient()),
@@ -87,7 +90,8 @@ record AdminPayments(NodePort node) {
         sender,
         sequence.or(() -> firstSequence),
         transfer.genesisHash(),
-        terms.idempotent() && sequence.isEmpty());
+        terms.idempotent() && sequence.isEmpty() && !afterSplit,
+        afterSplit);
   }
 
   private static void requireAllFields(TransferRequestJson transfer) {
@@ -115,8 +119,13 @@ record AdminPayments(NodePort node) {
   }
 
   Answer pay(AdminCommand.Transfer order, RequestDeadline deadline) {
+    // A node that starts knows its split only once it has a view.
+    Optional<LedgerView> newest = OrderGuard.findNewestView(node, order.chain());
+    if (newest.isPresent() && !order.afterSplit() && LeftBehind.isLeft(node, order.chain())) {
+      return LeftBehind.paymentProblem().toAnswer();
+    }
     CommandResult result =
-        OrderGuard.findNewestView(node, order.chain())
+        newest
             .map(view -> submitUnlessPaid(order, view, deadline))
             .orElseGet(() -> CommandResult.notReady("The chain is not open on this node yet."));
     return result instanceof CommandResult.Refused refused

@@ -32,6 +32,7 @@ import org.alphadelta.node.api.json.RequestApi.TransferRequestJson;
 import org.alphadelta.node.api.json.RequestApi.VoteRequestJson;
 import org.alphadelta.node.api.routes.ChainRoutes;
 import org.alphadelta.node.api.routes.JournalPage;
+import org.alphadelta.node.api.routes.LeftBehind;
 import org.alphadelta.node.api.routes.NodeClient;
 import org.alphadelta.node.api.routes.NodeResponses;
 import org.alphadelta.node.root.NodePort;
@@ -103,11 +104,12 @@ public record AdminRoutes(NodePort node, AccessRoutes access) {
                     signAndSubmit(new Payload.WithdrawProposal(withdrawal.id()), deadline)),
             change(
                 Scope.PAY,
-                post(
-                        "transfer",
-                        "/transfers",
-                        "Transfer credits, with an order that is idempotent or names from, sequence, max_fee and genesis_hash",
-                        SMALL)
+                LeftBehind.withAfterSplitQuery(
+                        post(
+                            "transfer",
+                            "/transfers",
+                            "Transfer credits, with an order that is idempotent or names from, sequence, max_fee and genesis_hash",
+                            SMALL))
                     .withRequestType(TransferRequestJson.class),
                 payments::parseOrder,
                 payments::pay),
