@@ -27,6 +27,11 @@ public sealed interface Payer {
     return false;
   }
 
+  /** Returns whether a kept order should wait for the chains to which the node is moving. */
+  default boolean awaitsUpgrade() {
+    return false;
+  }
+
   /** Returns the keys under which an earlier run of the command may have paid. */
   default List<PublicKey> fetchKeys() {
     return List.of(key());
@@ -89,6 +94,11 @@ public sealed interface Payer {
       return Stream.concat(Stream.of(key), fetchSender(admin, keySince).keys().stream())
           .distinct()
           .toList();
+    }
+
+    @Override
+    public boolean awaitsUpgrade() {
+      return keepsOrders && fetchSender(admin, keySince).upgrading();
     }
 
     @Override

@@ -118,6 +118,7 @@ public final class Payment {
     Deadline deadline = delivery.prover().deadline();
     Optional<Lost> lost = earlier;
     boolean hasNotedSplit = false;
+    boolean mayWait;
     PaymentChecks.Look look;
     do {
       look = preflight.proveChainAndReceipt(order.chain(), terms);
@@ -132,7 +133,8 @@ public final class Payment {
       }
       // On a chain that has split, the node may be about to open the new one.
       boolean isClosed = preflight.isClosedByUpgrade(chain);
-      if (isClosed && delivery.waits() && !hasNotedSplit) {
+      mayWait = !isClosed || delivery.waits() || awaitsNewChain(chain.id());
+      if (isClosed && mayWait && !hasNotedSplit) {
         hasNotedSplit = true;
         delivery
             .shell()
@@ -154,8 +156,7 @@ public final class Payment {
         }
         lost = Optional.of(new Lost(sent, outcome.get()));
       }
-    } while ((delivery.waits() || !preflight.isClosedByUpgrade(look.chain()))
-        && deadline.awaitNextPoll());
+    } while (mayWait && deadline.awaitNextPoll());
     if (lost.isPresent()) {
       if (delivery.payer().keepsOrders()) {
         throw delivery.outcomeUnknownError(lost.get().transaction());
@@ -164,6 +165,14 @@ public final class Payment {
     }
     preflight.requireNotClosedByUpgrade(look.chain());
     throw deadline.timeoutError("the node to take the transfer", PaymentChecks.UNPAID);
+  }
+
+  /**
+   * The node may have moved on since the command saw the split, and is then no longer upgrading.
+   */
+  private boolean awaitsNewChain(ChainId closed) throws InterruptedException {
+    return preflight.readWithRetry(delivery.payer()::awaitsUpgrade)
+        || preflight.readWithRetry(() -> !chains.isRunning(closed));
   }
 
   /**

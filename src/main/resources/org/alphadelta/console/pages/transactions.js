@@ -44,6 +44,8 @@ function openTransaction(view, kind, hash) {
       ${card('Details', facts([
         ['Status', html`${splitBadge(mark)} ${status(chain, found)}`],
         ['Id', whole(hash)],
+        found.successor && ['Signed again as',
+          html`<a href=${`#/transactions/${kind}/${found.successor}`}>${whole(found.successor)}</a>`],
         ...(found.transaction ? details(found.transaction) : []),
       ]))}`;
   });

@@ -14,9 +14,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.app.siblings.LiveCluster;
+import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.harness.ChainTiming;
@@ -24,6 +27,7 @@ import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.ProposedUpgrade;
 import org.alphadelta.harness.Simulated;
+import org.alphadelta.harness.Terminal;
 import org.alphadelta.harness.Waiting;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -73,6 +77,27 @@ class UpgradeOrdersIT {
     awaitReceived(payer, "delta", orders.get());
   }
 
+  @Test
+  void aCommandThatDoesNotWaitForItsBlockStillWaitsForTheNewChain() throws IOException {
+    found(2);
+    ProposedUpgrade upgrade = startAndPropose(TIMING.inheritingOptions());
+    upgrade.approve(network.members());
+    String split = "/devnet/alpha/block/" + upgrade.activation() + "?generation=0";
+    Waiting.until(Duration.ofMinutes(1), Duration.ofMillis(1), () -> payer.ask(split).isPresent());
+    network.simulated(network.members().getFirst()).pause(true);
+    CompletableFuture.delayedExecutor(5, TimeUnit.SECONDS)
+        .execute(() -> network.simulated(network.members().getFirst()).pause(false));
+
+    Terminal.Outcome paid =
+        Terminal.open(directory.resolve("commands.sh"), command -> {})
+            .type(
+                "tx transfer --chain alpha --amount 1 --idempotency-key rent --to %s --home %s",
+                new Address(NetworkId.DEVNET, Payouts.PAYEE), payer.home());
+
+    assertThat(paid.orThrow().err()).contains("waiting up to");
+    awaitReceived(payer, "alpha", 1);
+  }
+
   @ParameterizedTest(name = "inherited accounts: {0}")
   @ValueSource(booleans = {true, false})
   void anOrderOnAMachineThatHasSleptThroughTheUpgradeFollowsOnlyItsReceipts(boolean inherits)
@@ -115,6 +140,10 @@ class UpgradeOrdersIT {
     network.start(payer);
     await("the block after the split", () -> lookUp(payer, "alpha", id).has("height"));
     Waiting.until(Duration.ofSeconds(3), () -> false);
+
+    Map<String, Object> meantForOldChain = order("alpha", 10);
+    assertThat(tryPlace(payer, meantForOldChain)).isEqualTo("left-behind");
+    payer.adminClient().post("/v1/admin/transfers?after_split=true", meantForOldChain);
 
     ProposedUpgrade.adn("upgrade", "follow", "--yes", "--home", payer.home());
 

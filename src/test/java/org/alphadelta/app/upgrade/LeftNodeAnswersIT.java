@@ -341,14 +341,7 @@ class LeftNodeAnswersIT {
 
   /** The order names every field, and so also the genesis. */
   private static JsonNode order(LiveMember node, Transaction wanted) {
-    return node.adminClient()
-        .post(
-            "/v1/admin/transfers",
-            TransferRequestJson.of(
-                wanted.chain(),
-                Optional.of(wanted.sender()),
-                wanted.sequence(),
-                (TransferPublic) wanted.payload()));
+    return node.adminClient().post("/v1/admin/transfers", TransferRequestJson.of(wanted, false));
   }
 
   private static List<String> conditions(LiveMember node) {

@@ -150,7 +150,11 @@ record AdminPayments(NodePort node) {
         OrderGuard.of(node)
             .orElseThrow(() -> Problem.of(Status.UNAVAILABLE, KEYS_UNKNOWN).toException());
     return Answer.ok(
-        new SenderJson(guard.currentKey(), guard.listKeys(), guard.findDoubtAboutSender(since)));
+        new SenderJson(
+            guard.currentKey(),
+            guard.listKeys(),
+            guard.findDoubtAboutSender(since),
+            isUpgrading(ChainKind.ALPHA)));
   }
 
   private CommandResult submitUnlessPaid(

@@ -116,9 +116,13 @@ public interface RequestApi {
    * @param key the key that pays an order without {@code from}
    * @param keys all keys of the validator that the node knows of, also lost ones
    * @param doubt present if an idempotent order must have {@code from}, and says why
+   * @param upgrading whether the node is on its way from chains that have split to the new ones
    */
   record SenderJson(
-      PublicKey key, List<PublicKey> keys, @JsonInclude(NON_ABSENT) Optional<String> doubt) {}
+      PublicKey key,
+      List<PublicKey> keys,
+      @JsonInclude(NON_ABSENT) Optional<String> doubt,
+      boolean upgrading) {}
 
   /**
    * The response to an accepted POST request. {@code id} identifies what was submitted, usually a

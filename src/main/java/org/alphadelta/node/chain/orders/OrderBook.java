@@ -117,6 +117,11 @@ public final class OrderBook {
   }
 
   void closeUnpaid(KeptOrder order, Rejection reason) {
+    LogCode.CHAIN_ORDER_DROPPED.log(
+        "the order with transaction {} on {} ends unpaid: {}",
+        order.id(),
+        order.chain(),
+        reason.code());
     open.remove(order.name());
     write(new TransactionFate.Dropped(order.id(), reason));
   }
