@@ -660,6 +660,7 @@ class NodeCommandsTest {
 
   @Test
   void verifyExitsWithFourWithoutAJournal() {
+    lock.close();
     refused(cli.run("journal", "verify", "--home", home), 4, "journal-missing");
   }
 

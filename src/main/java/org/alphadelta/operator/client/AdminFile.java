@@ -64,12 +64,21 @@ public record AdminFile(
    */
   public static Optional<AdminFile> readIfRunning(HomeLayout home) throws IOException {
     // The lock comes first: a holder that can be seen has already deleted its predecessor's file.
-    Optional<HomeLock.InUse> holder = HomeLock.findHolder(home);
+    Optional<HomeLock.InUse> holder = findHolder(home);
     if (holder.isEmpty()) {
       return Optional.empty();
     }
     // A holder of release 0.5.0 deletes nothing, but it records its id.
     return readIfPresent(home).filter(admin -> holder.get().pid().orElse(admin.pid) == admin.pid);
+  }
+
+  /** Callers that can do without the node treat an unreadable lock like an unreadable file. */
+  private static Optional<HomeLock.InUse> findHolder(HomeLayout home) throws IOException {
+    try {
+      return HomeLock.findHolder(home);
+    } catch (DiskFailure unreadable) {
+      throw Objects.requireNonNull(unreadable.getCause());
+    }
   }
 
   /** Like {@link #readIfRunning}, but also after a crash. Its ports may then be anybody's. */
