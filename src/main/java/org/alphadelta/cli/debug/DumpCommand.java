@@ -36,7 +36,6 @@ import org.alphadelta.cli.StandardOutput;
 import org.alphadelta.cli.Table;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
-import org.alphadelta.core.Secrets;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.crypto.SyncedFiles;
 import org.alphadelta.core.log.RecentLog;
@@ -294,10 +293,8 @@ final class DumpCommand extends AdnCommand {
       missing.add(
           new Missing(
               name,
-              Secrets.maskUrls(
-                  String.join(
-                      " ",
-                      OperatorErrors.of(Objects.requireNonNullElse(e.getCause(), e)).lines()))));
+              String.join(
+                  " ", OperatorErrors.of(Objects.requireNonNullElse(e.getCause(), e)).lines())));
     } catch (TimeoutException e) {
       missing.add(new Missing(name, "no result within " + timeout.toSeconds() + " s"));
     }
@@ -315,8 +312,7 @@ final class DumpCommand extends AdnCommand {
       var captured =
           new CliContext(shell, own.build(), own.settings(), own.journal(), own.preflight());
       parent.commands.apply(captured, arguments[0]).orElseThrow().execute(arguments);
-      // An error about the configuration may quote a gateway's URL.
-      Files.writeString(to, Secrets.maskUrls(text.toString()));
+      Files.writeString(to, text.toString());
     };
   }
 
