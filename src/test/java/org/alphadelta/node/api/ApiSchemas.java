@@ -24,7 +24,7 @@ import org.alphadelta.node.runtime.RequestDeadline;
 import org.alphadelta.protocol.ledger.pool.Source;
 
 /** Validates responses against the OpenAPI document of one port. Unknown keys are errors too. */
-final class ApiSchemas {
+public final class ApiSchemas {
   private static final FakeNode NODE = new FakeNode();
   static final ApiSchemas PUBLIC =
       new ApiSchemas(RestServer.endpoints(NODE, NodeEvents.codecs(), List.of()));
@@ -48,6 +48,11 @@ final class ApiSchemas {
             .handle(call.withCaller(reader, RequestDeadline.NEVER))
             .body();
     this.document = Json.parse(body.utf8());
+  }
+
+  /** Returns the OpenAPI documents of both ports. */
+  public static List<JsonNode> documents() {
+    return List.of(PUBLIC.document, ADMIN.document);
   }
 
   static ApiSchemas of(String path) {

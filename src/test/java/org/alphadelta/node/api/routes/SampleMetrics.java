@@ -2,6 +2,7 @@ package org.alphadelta.node.api.routes;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -60,19 +61,27 @@ public final class SampleMetrics {
                     + "` | "
                     + one.group(3)
                     + " | "
-                    + labels(one.group(4))
+                    + String.join(", ", labels(one.group(4)))
                     + " | "
                     + one.group(2)
                     + ". |\n")
         .collect(Collectors.joining());
   }
 
-  private static String labels(String series) {
+  /** Returns the labels of each of adn's own metrics. */
+  public static Map<String, List<String>> labelsByName() {
+    return FAMILY
+        .matcher(scrape().text())
+        .results()
+        .collect(Collectors.toMap(one -> one.group(1), one -> labels(one.group(4))));
+  }
+
+  private static List<String> labels(String series) {
     return LABEL
         .matcher(series)
         .results()
         .map(label -> label.group(1))
         .filter(name -> !name.equals("le"))
-        .collect(Collectors.joining(", "));
+        .toList();
   }
 }
