@@ -1,6 +1,5 @@
 package org.alphadelta.chaos.operations;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -691,7 +690,7 @@ final class GovernanceOperations {
                 one -> run.homes().findDraftGenesis(one.terms().alphaExpectedHash()).isPresent())
             .mapToLong(one -> one.terms().activationHeight())
             .reduce(height() + periods.votingPeriod() + periods.notice(), Math::max);
-    // Another release starts a JVM for the draft, for a signer's approval, and for two submissions.
+    // Another release starts a JVM for a signer's approval, and for two submissions.
     long margin =
         ScenarioGenesisFiles.MARGIN_BLOCKS
             * (run.scenario().deployment().releases().isEmpty() ? 1 : 4);
@@ -706,26 +705,7 @@ final class GovernanceOperations {
             terms(upgrade).minGovernors(),
             "--min-public",
             terms(upgrade).minPublic());
-    List<String> home =
-        Terminal.words("upgrade --home %s", driver.operatorMachine(proposer).path());
-    Terminal.Outcome proposed = driver.type(proposer, "upgrade propose --yes %s", options);
-    return isWrongUsage(proposed) && run.installations().launcherFor(home).isPresent()
-        ? proposeWithOldCommands(proposer, folder, options)
-        : proposed;
-  }
-
-  /** Releases up to 0.4.0 have no {@code adn upgrade propose}. */
-  private Terminal.Outcome proposeWithOldCommands(
-      String proposer, Path folder, List<Object> options) {
-    Path terms = folder.resolve("upgrade.terms");
-    if (Files.exists(terms)) {
-      run.terminal().shell("rm %s %<s.json", terms);
-    }
-    Terminal.Outcome drafted =
-        driver.type(proposer, "proposal draft %s --readiness-required %s", terms, options);
-    return drafted.exitCode() == ExitCode.DONE
-        ? driver.type(proposer, "proposal submit %s --yes", terms)
-        : drafted;
+    return driver.type(proposer, "upgrade propose --yes %s", options);
   }
 
   /** Proposes an upgrade, and returns if the chain has approved it. */

@@ -112,9 +112,7 @@ public record NewBinary(Operator operator, Arguments given, Optional<String> rel
     }
     if (release.isPresent()) {
       install(machine.name());
-      // Another release may be 0.4.0, which has no 'start --check'.
-      String check = release.get().equals(Release.THIS) ? "start --check" : "config show";
-      terminal(machine).adn(check + " --home %s", machine.path());
+      terminal(machine).adn("start --check --home %s", machine.path());
       stop(machine);
     } else {
       stop(machine);
