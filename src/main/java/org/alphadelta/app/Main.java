@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.OldNames;
 import org.alphadelta.cli.Shell;
 import org.alphadelta.cli.node.VersionCommand;
 import org.alphadelta.cli.root.Commands;
@@ -53,8 +52,7 @@ public final class Main {
   }
 
   /** Runs one command and returns its exit code. */
-  public static int run(Shell shell, String... typed) {
-    String[] args = OldNames.toCurrentNameWithNote(List.of(typed), shell).toArray(new String[0]);
+  public static int run(Shell shell, String... args) {
     // Build only the named command, because building all of them takes longer than most commands
     // run.
     String name = args.length == 0 ? "" : args[0];

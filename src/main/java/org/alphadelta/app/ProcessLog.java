@@ -30,12 +30,8 @@ final class ProcessLog {
     return start.execute(args);
   }
 
-  /**
-   * Makes sure that this process has a log. Only a {@link StopSignal} stops it, and is logged with
-   * this code.
-   */
+  /** Lets only a {@link StopSignal} stop this process, and logs it with this code. */
   static void install(LogCode stopping) {
-    LogAppender.installIfNoneIsConfigured();
     StopSignal.installHandlers();
     Runnable hook = () -> StopSignal.received().ifPresent(signal -> logSignal(stopping, signal));
     Runtime.getRuntime().addShutdownHook(new Thread(hook, "log-signal"));

@@ -33,9 +33,7 @@ public final class Failures implements IParameterExceptionHandler, IExecutionExc
   @Override
   public int handleParseException(ParameterException mistake, String[] args) {
     return report(
-        OperatorError.usage(
-            OldNames.findRemoval(mistake.getCommandLine().getCommandSpec().root(), List.of(args))
-                .orElseGet(() -> UsageErrors.describe(mistake))),
+        OperatorError.usage(UsageErrors.describe(mistake)),
         mistake.getCommandLine(),
         List.of(args));
   }

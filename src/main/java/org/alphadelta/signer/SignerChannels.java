@@ -5,7 +5,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.MonotonicClock;
@@ -33,19 +32,11 @@ public final class SignerChannels {
      */
     CompletableFuture<SignerMessage> ask(SignerMessage request);
 
-    /** Returns false for a signer that is older than {@link SignerMessage#REVISION}. */
-    default boolean reportsDecisions() {
-      return true;
-    }
-
     /** Returns whether the signer has its state in etcd. */
     default boolean isShared() {
       return false;
     }
   }
-
-  /** A signer of 0.4.0 revokes nothing. With this code, it says that it has signed no Yes. */
-  private static final String YES_UNSIGNED = "signer-yes-open";
 
   private final Supplier<Optional<? extends Session>> session;
   private final MonotonicClock clock;
@@ -95,12 +86,12 @@ public final class SignerChannels {
    */
   public CompletableFuture<Optional<Rejection>> revokeYes(
       ChainId chain, Hash proposal, long createdAtHeight) {
-    return ask(open -> open.ask(new SignerMessage.RevokeYes(chain, proposal, createdAtHeight)))
+    return ask(new SignerMessage.RevokeYes(chain, proposal, createdAtHeight))
         .thenApply(SignerMessage.Refused.class::cast)
         .thenApply(
             answer ->
                 switch (answer.code()) {
-                  case SignerMessage.Refused.REVOKED, YES_UNSIGNED -> Optional.empty();
+                  case SignerMessage.Refused.REVOKED -> Optional.empty();
                   case SignerMessage.Refused.BUSY -> throw new SignerUnavailable(answer.text());
                   default ->
                       Optional.of(Rejection.of(answer.code(), Printable.escapeLine(answer.text())));
@@ -110,16 +101,8 @@ public final class SignerChannels {
   /** Asks what the validator has decided. The result fails if the signer is away or busy. */
   public CompletableFuture<SignerMessage.Decisions> fetchDecisions(
       ChainId chain, List<Hash> proposals) {
-    return ask(open ->
-            open.reportsDecisions()
-                ? open.ask(new SignerMessage.AskDecisions(chain, proposals))
-                : CompletableFuture.completedFuture(SignerMessage.Decisions.NONE))
+    return ask(new SignerMessage.AskDecisions(chain, proposals))
         .thenApply(SignerMessage.Decisions.class::cast);
-  }
-
-  /** Returns whether a signer is connected from which the node will learn of an approval. */
-  public boolean reportsDecisions() {
-    return session.get().filter(Session::reportsDecisions).isPresent();
   }
 
   /** Returns whether a signer is connected that has its state in etcd. */
@@ -127,13 +110,12 @@ public final class SignerChannels {
     return session.get().filter(Session::isShared).isPresent();
   }
 
-  private CompletableFuture<SignerMessage> ask(
-      Function<Session, CompletableFuture<SignerMessage>> request) {
+  private CompletableFuture<SignerMessage> ask(SignerMessage request) {
     try {
-      return request.apply(
-          session
-              .get()
-              .orElseThrow(() -> new SignerUnavailable("The remote signer is not connected.")));
+      return session
+          .get()
+          .orElseThrow(() -> new SignerUnavailable("The remote signer is not connected."))
+          .ask(request);
     } catch (SignerUnavailable notSent) {
       return CompletableFuture.failedFuture(notSent);
     }

@@ -44,11 +44,7 @@ public sealed interface SignerMessage extends Canonical
   /** The version of this protocol. A node closes a connection whose hello names another. */
   int VERSION = 2;
 
-  /**
-   * The frame id of a hello, which tells the node that the signer knows {@link AskDecisions},
-   * {@link FileMessage.Fetch} and {@link Ping#wantsEtcdReport}. A signer of 0.4.0 sends 0, and
-   * would close the connection on those. Its nodes ignore the id.
-   */
+  /** The frame id of a hello. A node closes a connection whose hello has a lower one. */
   long REVISION = 1;
 
   int MAX_KEYS = 256;
@@ -104,7 +100,7 @@ public sealed interface SignerMessage extends Canonical
    * @param commandEndsMillis if an operator's command has caused the request: when that command
    *     gives up, in milliseconds since 1970. Otherwise 0. Only a built-in signer believes it.
    * @param isAutomatic whether the node asks by itself. Such a vote may have been revoked since, so
-   *     the operator is not asked to approve it. A node of 0.4.0 sets neither field.
+   *     the operator is not asked to approve it.
    */
   @Encoded(name = "signer sign", maxBytes = SignerFrame.MAX_BYTES)
   record Sign(
@@ -228,7 +224,8 @@ public sealed interface SignerMessage extends Canonical
    * Shows that the node is alive. The answer is {@link Pong}. A node sends it about once a second;
    * see {@link SignerConnection#SILENCE}.
    *
-   * @param wantsEtcdReport false on a node of 0.4.0, which would reject the report
+   * @param wantsEtcdReport always true. This signer reports in any case, but that of the previous
+   *     release does not.
    */
   @Encoded(name = "signer ping")
   record Ping(@Field(1) boolean wantsEtcdReport) implements SignerMessage {}
@@ -283,7 +280,7 @@ public sealed interface SignerMessage extends Canonical
     /** The code of a request that succeeds once the signer's operator has approved it. */
     public static final String NEEDS_APPROVAL = SignerRefused.NEEDS_APPROVAL;
 
-    /** The code that confirms a {@link RevokeYes}. Nodes of 0.4.0 know it by this text. */
+    /** The code that confirms a {@link RevokeYes}. */
     public static final String REVOKED = "signer-dismissed";
 
     /** The code of a request that may succeed later: a queue is full, or etcd is away. */

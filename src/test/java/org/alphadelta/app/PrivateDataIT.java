@@ -208,14 +208,13 @@ class PrivateDataIT {
     return Json.parse(joined).path("signer_node").asText();
   }
 
-  /** The appender has the name that an operator's file from 0.4.0 has. */
   private Adn.RunningNode startWithEveryLoggerUp() throws IOException {
     Path logback =
         Files.writeString(
             directory.resolve("logback.xml"),
             """
             <configuration>
-              <appender name="stderr" class="org.alphadelta.log.LogAppender"/>
+              <appender name="stderr" class="org.alphadelta.core.log.LogAppender"/>
               <root level="TRACE"><appender-ref ref="stderr"/></root>
             </configuration>
             """);

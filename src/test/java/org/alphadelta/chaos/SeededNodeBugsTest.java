@@ -130,14 +130,14 @@ class SeededNodeBugsTest {
         "!BUG && @",
         diagnosis(
             ALONE
-                + "network.remote-signers = [v1]\nlife = [{ does = wait }]\nfaults = [{ does = signer-kill, node = v1, during = 1, for = 40s }]",
+                + "network.remote-signers = [v1]\noperations = [{ does = wait }]\nfaults = [{ does = signer-kill, node = v1, during = 1, for = 40s }]",
             "reports = { node = v1, condition = signer-away }")),
     WORKING_VALIDATORS_BLAMED(
         "node.health.ChainRules",
         "found.withValidators(blamableValidators(facts, chain))",
         "BUG ? found.withValidators(chain.committee().keys()) : @",
         diagnosis(
-            "network { governors = 2, block-interval = 2s }\nlife = [{ does = wait, blocks = 45 }, { does = wait, blocks = 2 }]\nfaults = [{ does = kill, node = v2, during = 2, for = 20s }]",
+            "network { governors = 2, block-interval = 2s }\noperations = [{ does = wait, blocks = 45 }, { does = wait, blocks = 2 }]\nfaults = [{ does = kill, node = v2, during = 2, for = 20s }]",
             "reports = { node = v1, condition = chain-stalled, names = [v2] }")),
     VOTE_NOT_RESENT(
         "node.voting.GovernorDuties",
@@ -174,7 +174,8 @@ class SeededNodeBugsTest {
         "readCachedPairId().filter(pair::equals).isEmpty()",
         "(BUG ? readCachedPairId().isEmpty() : @)",
         trial(
-            ALONE + "network.starts-as = testnet\nlife = [{ does = upgrade, target = mainnet }]")),
+            ALONE
+                + "network.starts-as = testnet\noperations = [{ does = upgrade, target = mainnet }]")),
     SIGNATURE_NOT_STORED(
         "storage.signing.FileSignState",
         "open.replace(content);",
@@ -211,7 +212,7 @@ class SeededNodeBugsTest {
         "disk.mkdirs(home.journal()); disk.syncDirectory(AtomicFile.parentOf(home.journal()));",
         "if (!BUG) { @ }",
         trial(
-            "network.starts-as = testnet\nlife = [{ does = upgrade, target = mainnet }, { does = wait }]\n"
+            "network.starts-as = testnet\noperations = [{ does = upgrade, target = mainnet }, { does = wait }]\n"
                 + "faults = [{ does = total-power-loss, during = 2, for = 1s }]")),
     RESTORE_NOT_SYNCED(
         "operator.backup.StoredBackup",
@@ -347,7 +348,7 @@ class SeededNodeBugsTest {
 
   private static String oneFault(String network, String fault) {
     return network
-        + "\nload.transfers-per-second = 0\nlife = [{ does = wait }]\nfaults = [{ during = 1, "
+        + "\nload.transfers-per-second = 0\noperations = [{ does = wait }]\nfaults = [{ during = 1, "
         + fault
         + " }]";
   }

@@ -129,10 +129,6 @@ class JournalCommandsTest {
     "3, explain upgrade ID, upgrade 0000",
     "2, explain height, height",
     "2, explain weather, weather",
-    "2, explain missed --since 12h, without a topic",
-    "2, explain stall, without a topic",
-    "2, explain stop node 7, without a topic",
-    "2, explain conditions disk-low, without a topic",
     "2, forecast, forecast",
   })
   void errorsNameTheOffendingArgument(int exitCode, String words, String said) {

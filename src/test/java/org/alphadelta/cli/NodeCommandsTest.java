@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.collect.Iterables;
 import java.io.IOException;
 import java.net.URI;
@@ -51,7 +50,6 @@ import org.alphadelta.node.api.json.GenesisApi.PairJson;
 import org.alphadelta.node.api.json.GenesisApi.UpgradeCertificateJson;
 import org.alphadelta.node.api.json.GovernanceApi.BallotJson;
 import org.alphadelta.node.api.json.GovernanceApi.ProposalJson;
-import org.alphadelta.node.api.json.GovernanceApi.ProposalsJson;
 import org.alphadelta.node.api.json.GovernanceApi.TallyJson;
 import org.alphadelta.node.api.json.GovernanceApi.VoteJson;
 import org.alphadelta.node.api.json.GovernanceApi.VotesJson;
@@ -183,7 +181,7 @@ class NodeCommandsTest {
 
   @Test
   void aVoteIsSentToTheNodeThatSigns() {
-    node.on("POST /v1/admin/votes", 202, "{\"id\":\"" + ID + "\"}");
+    node.on("POST /v1/admin/votes", 202, recordedVote());
 
     Cli.Outcome voted = cli.run("proposal", "vote", ID, "no", "--home", home).exitsWith(0);
     assertThat(voted.out().strip()).isEqualTo("transaction " + ID);
@@ -196,7 +194,7 @@ class NodeCommandsTest {
 
   @Test
   void aValidatorBehindSentriesIsToldWhereTheyDoNotFollow() throws IOException, ConfigException {
-    node.on("POST /v1/admin/votes", 202, "{\"id\":\"" + ID + "\"}");
+    node.on("POST /v1/admin/votes", 202, recordedVote());
     Path config = home.resolve("config/adn.conf");
     Files.writeString(
         config,
@@ -216,7 +214,7 @@ class NodeCommandsTest {
 
   @Test
   void aYesThatCannotBeVerifiedIsNotSent() {
-    node.on("POST /v1/admin/votes", 202, "{\"id\":\"" + ID + "\"}");
+    node.on("POST /v1/admin/votes", 202, recordedVote());
 
     assertThat(run("proposal vote ID yes --yes --home HOME").exitCode()).isNotZero();
     assertThat(node.asked()).noneMatch(request -> request.startsWith("POST"));
@@ -224,7 +222,7 @@ class NodeCommandsTest {
 
   @Test
   void aYesVoteNeedsConfirmation() {
-    node.on("POST /v1/admin/votes", 202, "{\"id\":\"" + ID + "\"}");
+    node.on("POST /v1/admin/votes", 202, recordedVote());
 
     Cli.Outcome alone = run("proposal vote ID yes --force --home HOME").exitsWith(6);
     assertThat(alone.err()).contains("cannot be changed").contains("--yes");
@@ -254,7 +252,7 @@ class NodeCommandsTest {
     Hash id = Pairs.propose(chains, 1, Pairs.terms(source, target, 40));
     Proposal open = chains.alpha.state().governance().proposal(id).orElseThrow();
     serveGenesis(source);
-    node.on("POST /v1/admin/votes", 202, "{\"id\":\"" + ID + "\"}")
+    node.on("POST /v1/admin/votes", 202, recordedVote())
         .on("GET /v1/proposals/" + ID, ProposalJson.of(open))
         .on(
             "GET /testnet/alpha/committee/latest?generation=0",
@@ -280,7 +278,7 @@ class NodeCommandsTest {
   void anAbbreviatedIdIsCompletedUnlessItIsAmbiguous() {
     String rival = "5f".repeat(4) + "00".repeat(28);
     serveUpgrades(ID, rival);
-    node.on("POST /v1/admin/votes", 202, "{\"id\":\"" + ID + "\"}");
+    node.on("POST /v1/admin/votes", 202, recordedVote());
 
     refused(run("proposal vote 5f5f5f5f yes --yes --home HOME"), 2, rival);
     refused(run("proposal vote abcd yes --yes --home HOME"), 3, "unknown-proposal");
@@ -381,28 +379,6 @@ class NodeCommandsTest {
   }
 
   @Test
-  void theRivalsOnANodeOfTheLastReleaseFollowFromItsTallies() {
-    GenesisPair source = Pairs.testnet(4);
-    TestChains chains = Pairs.chains(source);
-    ProposalTerms terms = Pairs.terms(source, Pairs.successor(source, 3, 7), 45);
-    List<Hash> ids = List.of(Pairs.propose(chains, 1, terms), Pairs.propose(chains, 2, terms));
-    List<ProposalJson> open =
-        Json.mapList(
-            ids,
-            id -> ProposalJson.of(chains.alpha.state().governance().proposal(id).orElseThrow()));
-    node.on("GET /v1/proposals?skip=0", new ProposalsJson(7, open, Optional.empty()));
-    for (ProposalJson one : open) {
-      ObjectNode tally = (ObjectNode) Json.toTree(Responses.tally("rule", true));
-      tally.put("proposal_id", one.proposalId().hex()).remove("rivals");
-      node.on("GET /v1/proposals/" + one.proposalId(), one)
-          .on("GET /v1/proposals/" + one.proposalId() + "/tally", 200, tally.toString());
-    }
-
-    assertThat(run("proposal show --votes " + ids.getLast() + " --home HOME").exitsWith(0).out())
-        .contains("withdraw " + ids.getFirst().brief());
-  }
-
-  @Test
   void aTallySaysHowFarItsHeightsAre() {
     node.on("GET /v1/proposals/" + ID + "/tally", Responses.tally("rule", true))
         .on(
@@ -490,7 +466,7 @@ class NodeCommandsTest {
   @ParameterizedTest
   @CsvSource({"expired, 4", "chain-left, 4", "sequence-used, 3"})
   void aDroppedVoteEndsTheWait(String reason, int exitCode) {
-    node.on("POST /v1/admin/votes", 202, "{\"id\":\"" + ID + "\"}")
+    node.on("POST /v1/admin/votes", 202, recordedVote())
         .on(
             "GET /network/alpha/transaction/" + ID,
             TransactionStatusJson.dropped(Rejection.of(reason, "Why.")));
@@ -500,7 +476,7 @@ class NodeCommandsTest {
 
   @Test
   void aVoteThatTimesOutExitsWithFour() {
-    node.on("POST /v1/admin/votes", 202, "{\"id\":\"" + ID + "\"}");
+    node.on("POST /v1/admin/votes", 202, recordedVote());
 
     refused(run("proposal vote ID no --home HOME --wait --timeout 0"), 4, ID);
   }
@@ -700,9 +676,7 @@ class NodeCommandsTest {
     return InputFile.read(directory.resolve("genesis/genesis.pair"), GenesisPair.CODEC);
   }
 
-  /**
-   * Serves the chains at height 1, and writes a file of terms apart from its genesis, as 0.4.0 did.
-   */
+  /** Serves the chains at height 1, and writes a file of terms apart from its genesis. */
   private Path draft(GenesisPair source) throws IOException {
     ChainIdJson alpha = ChainIdJson.of(source.id().chain(ChainKind.ALPHA));
     serveGenesis(source);
@@ -735,6 +709,10 @@ class NodeCommandsTest {
                         .replaceAll("^ID$", ID)
                         .replaceAll("^HOME$", home.toString()))
             .toArray());
+  }
+
+  private String recordedVote() {
+    return "{\"id\":\"%s\",\"voter\":\"%s\"}".formatted(ID, address);
   }
 
   private static void refused(Cli.Outcome outcome, int exitCode, String says) {

@@ -114,7 +114,7 @@ public final class Responses {
         List.of(address(3)),
         remaining,
         new ToleranceJson("none", 1, "1", 5, GovernorBound.of(4)),
-        Optional.of(List.of()));
+        List.of());
   }
 
   public static ProblemJson problem(int status, String code, String detail, Optional<String> hint) {

@@ -142,12 +142,6 @@ final class JournalExplain extends AdnCommand {
   }
 
   private static Topic parseTopic(String name) {
-    if (Topic.isToldAsIncidents(name)) {
-      throw OperatorError.usage(
-          "The topic '"
-              + name
-              + "' is gone. Run 'adn journal explain' without a topic, which tells all incidents.");
-    }
     String known = String.join(", ", Json.mapList(List.of(Topic.values()), Topic::label));
     return Labeled.of(Topic.class, name)
         .orElseThrow(

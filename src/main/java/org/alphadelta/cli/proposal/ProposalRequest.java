@@ -170,7 +170,7 @@ public abstract class ProposalRequest extends GovernanceCommand {
             Json.write(new VoteRequestJson(proposal, ballot)),
             RecordedVoteJson.class);
     // A Yes outlives a dropped transaction, so only the proposal shows what becomes of it.
-    if (vote.id().isPresent() && (ballot != Ballot.YES || vote.voter().isEmpty())) {
+    if (vote.id().isPresent() && ballot != Ballot.YES) {
       return awaitIfAskedAndPrint(proposal, vote.id().get());
     }
     Report report = new Report(Optional.of(proposal), vote.id(), Optional.empty(), vote.waitsFor());
@@ -178,7 +178,7 @@ public abstract class ProposalRequest extends GovernanceCommand {
       if (vote.waitsFor().isPresent()) {
         printNote(report.line());
       }
-      BallotJson counted = awaitCountedVote(proposal, vote.voter().orElseThrow(), ballot);
+      BallotJson counted = awaitCountedVote(proposal, vote.voter(), ballot);
       report =
           new Report(Optional.of(proposal), counted.transaction(), Optional.of(counted.height()));
     }

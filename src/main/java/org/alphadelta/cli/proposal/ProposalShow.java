@@ -192,7 +192,7 @@ final class ProposalShow extends AdnCommand {
     List<String> lines =
         new ArrayList<>(
             ProposalText.formatTally(
-                tally, proposals.fetchRivals(tally), proposals.fetchForecast(tally.height())));
+                tally, tally.rivals(), proposals.fetchForecast(tally.height())));
     votes.ifPresent(all -> lines.addAll(ProposalText.formatVotes(all, validatorNames())));
     print(
         lines,
@@ -240,8 +240,7 @@ final class ProposalShow extends AdnCommand {
         tally.publics(),
         tally.committed(),
         tally.divergent(),
-        Json.mapList(
-            tally.rivals().orElse(List.of()), one -> List.of(one.proposalId(), one.wouldWin())));
+        Json.mapList(tally.rivals(), one -> List.of(one.proposalId(), one.wouldWin())));
   }
 
   /** An id is never read as a file, so that no file can stand in for a proposal on the chain. */
@@ -284,8 +283,7 @@ final class ProposalShow extends AdnCommand {
         proposal.status() == ProposalStatus.OPEN
             ? proposals.findSubresource(proposal.proposalId(), "/tally", TallyJson.class)
             : Optional.empty();
-    ProposalReview review =
-        comparison.withRivals(tally.map(proposals::fetchRivals).orElse(List.of()));
+    ProposalReview review = comparison.withRivals(tally.map(TallyJson::rivals).orElse(List.of()));
     List<String> lines = new ArrayList<>(head);
     lines.addAll(
         ProposalText.formatFields(

@@ -336,7 +336,7 @@ final class ProposalVote extends ProposalRequest {
             .apply(
                 files.createAccountCounter(
                     Optional.of(lookup.node()), countingPatience(confirmation)))
-            .withRivals(tally.map(lookup::fetchRivals).orElse(List.of()));
+            .withRivals(tally.map(TallyJson::rivals).orElse(List.of()));
     progress().erase();
     TermsJson terms = proposal.terms();
     printNamedNotes(

@@ -17,7 +17,6 @@ import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.Failures;
 import org.alphadelta.cli.HelpSections;
 import org.alphadelta.cli.HomeDefault;
-import org.alphadelta.cli.OldNames;
 import org.alphadelta.cli.RootCommand;
 import org.alphadelta.cli.Shell;
 import org.alphadelta.cli.StandardOutput;
@@ -183,11 +182,6 @@ public final class Commands {
 
   /** Runs a parsed command. No number on the command line may be negative, except a seed. */
   private static int execute(ParseResult parsed) {
-    // With --help, picocli ignores a word that it does not know.
-    Optional<String> removal = OldNames.findRemoval(parsed.commandSpec(), parsed.originalArgs());
-    if (removal.isPresent()) {
-      throw new ParameterException(parsed.commandSpec().commandLine(), removal.get());
-    }
     for (ParseResult at = parsed; at != null; at = at.subcommand()) {
       for (OptionSpec option : at.matchedOptions()) {
         throwIfOutDashUnsupported(at.commandSpec(), option);

@@ -39,23 +39,6 @@ public final class LogAppender extends UnsynchronizedAppenderBase<ILoggingEvent>
   private volatile boolean isExiting;
   private volatile boolean isBlocked;
 
-  /**
-   * Installs this appender if the configuration has yielded none, so that a node is never silent.
-   * An operator's copy of {@code logback.xml} from 0.4.0 names this class in its former package.
-   */
-  public static void installIfNoneIsConfigured() {
-    if (LoggerFactory.getILoggerFactory() instanceof LoggerContext loggers) {
-      var root = loggers.getLogger(Logger.ROOT_LOGGER_NAME);
-      if (!root.iteratorForAppenders().hasNext()) {
-        LogAppender appender = new LogAppender();
-        appender.setContext(loggers);
-        appender.setName(NAME);
-        appender.start();
-        root.addAppender(appender);
-      }
-    }
-  }
-
   /** Sets the form of all further lines of this process. */
   public static void setFormat(LogFormat format) {
     findInstalled().ifPresent(appender -> appender.format = format);

@@ -39,8 +39,7 @@ public enum LinkChoice {
     boolean tunnelYields =
         older.isTunnel() && (older.isPastReplacementCooldown() || standing.roundTrip().isSlow());
     if (prompt && path == Path.CLAIMED && tunnelYields) {
-      // A listener of 0.4.0 that claims no address gives up a tunnel only for REPLACE.
-      return standing.advertisedAddress().isPresent() ? CONNECT : REPLACE;
+      return CONNECT;
     }
     return standing.silence().isSilentEnoughToReplace() ? CONNECT : KEEP;
   }

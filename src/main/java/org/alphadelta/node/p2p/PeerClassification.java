@@ -13,7 +13,6 @@ import org.alphadelta.node.p2p.budget.AddressRange;
 import org.alphadelta.node.p2p.socket.RoundTrip;
 import org.alphadelta.node.p2p.socket.Silence;
 import org.alphadelta.node.p2p.tunnel.Neighbor;
-import org.alphadelta.protocol.wire.Hello;
 import org.alphadelta.protocol.wire.ListenAddress;
 import org.alphadelta.protocol.wire.PeerClass;
 import org.alphadelta.protocol.wire.PeerMessage;
@@ -59,7 +58,6 @@ public final class PeerClassification {
   private volatile Optional<PublicKey> departedKey = Optional.empty();
   private volatile boolean configured;
   private volatile boolean wholeBlocks;
-  private volatile int protocol = Hello.NEWEST_PROTOCOL;
   private volatile SentryRole role = new SentryRole(false, false, List.of(), List.of());
   private volatile TunnelMessage.Routes routes = TunnelMessage.Routes.NONE;
   private volatile Optional<Neighbor> relay = Optional.empty();
@@ -122,15 +120,6 @@ public final class PeerClassification {
 
   public void setConfigured(boolean now) {
     configured = now;
-  }
-
-  /** Returns the newest version of the peer protocol that both sides support. */
-  public int protocol() {
-    return protocol;
-  }
-
-  public void setProtocol(int version) {
-    protocol = version;
   }
 
   /** Returns whether proposals on this connection must carry their whole block. */

@@ -110,7 +110,6 @@ final class RemotePeer {
                 : Optional.empty(),
             shaken.peer().listen());
     proven.standing().setAnnouncedActivationHeight(shaken.peer().activation());
-    proven.standing().setProtocol(shaken.protocol());
     connection = Optional.of(proven);
     return proven;
   }

@@ -127,8 +127,7 @@ final class SignerVotes<C> {
     }
     CommandResult waiting = CommandResult.waitingFor(OperatorAnswers.describeObstacle(refused));
     if (refused.code().equals(SignerMessage.Refused.NEEDS_APPROVAL)) {
-      return CompletableFuture.completedFuture(
-          vote.ballot() == Ballot.YES && signer.reportsDecisions() ? waiting : refused);
+      return CompletableFuture.completedFuture(vote.ballot() == Ballot.YES ? waiting : refused);
     }
     return fetchStandingBallot(vote)
         .thenCompose(

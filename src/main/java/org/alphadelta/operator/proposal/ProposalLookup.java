@@ -140,20 +140,6 @@ public record ProposalLookup(NodeHttpClient node) {
             .findFirst());
   }
 
-  /** Returns the rivals in a tally. For a node of 0.4.0, they follow from its other tallies. */
-  public List<RivalJson> fetchRivals(TallyJson tally) {
-    if (tally.status() != ProposalStatus.OPEN) {
-      return List.of();
-    }
-    return tally
-        .rivals()
-        .orElseGet(
-            () ->
-                fetchRivals(
-                    fetchSubresource(tally.proposalId(), "", ProposalJson.class).decisionOrder(),
-                    fetchForecast(tally.height())));
-  }
-
   List<RivalJson> fetchRivals(DecisionOrder own, HeightForecast forecast) {
     List<RivalJson.Contender> all = new ArrayList<>();
     for (ProposalJson one : fetchProposals("", 0, 0)) {

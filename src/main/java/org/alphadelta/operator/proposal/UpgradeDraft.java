@@ -27,8 +27,8 @@ public record UpgradeDraft(ProposalTerms terms, GenesisPair target, Optional<Pat
   public static final String TERMS = "upgrade.terms";
 
   /**
-   * Reads the directory that {@link #write} has created, or a file of terms as 0.4.0 wrote it.
-   * Fails with exit code 4 if a parameter file is missing, and 3 if they do not yield the terms.
+   * Reads the directory that {@link #write} has created, or a file of terms. Fails with exit code 4
+   * if a parameter file is missing, and 3 if they do not yield the terms.
    *
    * @param parameters the directory of the genesis, if it is not that of the terms
    */

@@ -180,8 +180,7 @@ public record Handshake(
 
   private HandshakeResult buildResult(
       Hello peer, List<PublicKey> keys, Wanted wanted, Scope scope) {
-    int protocol = Math.min(hello.protocolMax(), peer.protocolMax());
-    return new HandshakeResult(side, peer, keys, wanted, scope, protocol);
+    return new HandshakeResult(side, peer, keys, wanted, scope);
   }
 
   private Optional<HandshakeRejection.Fault> checkHello(Hello peer) {

@@ -9,15 +9,9 @@ import org.alphadelta.core.PublicKey;
  * @param peer the peer's hello, whose node key is now proven
  * @param validatorKeys the validator keys that the peer has proven so far
  * @param wanted the chains that the dialer asked for
- * @param protocol the newest protocol version that both sides support
  */
 public record HandshakeResult(
-    Side side,
-    Hello peer,
-    List<PublicKey> validatorKeys,
-    Wanted wanted,
-    Scope scope,
-    int protocol) {
+    Side side, Hello peer, List<PublicKey> validatorKeys, Wanted wanted, Scope scope) {
   public HandshakeResult {
     validatorKeys = List.copyOf(validatorKeys);
   }

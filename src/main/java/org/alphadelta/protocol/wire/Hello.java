@@ -32,7 +32,7 @@ public record Hello(
   public static final int NONCE_BYTES = 32;
 
   /** The oldest version of the peer protocol that this build supports. */
-  public static final int OLDEST_PROTOCOL = 2;
+  public static final int OLDEST_PROTOCOL = 3;
 
   public static final int NEWEST_PROTOCOL = 3;
 

@@ -190,10 +190,7 @@ public sealed interface PeerMessage extends WireMessage
    * @param position the sum of the {@link TransactionGossip#creditBytes} that the sender has
    *     gossiped for this chain on this connection
    */
-  record MoreRequest(@Field(1) ChainKind chain, @Field(2) long position) implements OfChain {
-    /** Older peers close the connection after a frame that they do not know. */
-    public static final int SINCE_PROTOCOL = 3;
-  }
+  record MoreRequest(@Field(1) ChainKind chain, @Field(2) long position) implements OfChain {}
 
   /**
    * Returns the credit up to the position of a {@link MoreRequest}. It does not say that the

@@ -26,8 +26,7 @@ public sealed interface TunnelMessage extends PeerMessage {
 
   /**
    * Returns the name of one machine of a validator, which routes and tunnels use like a validator
-   * key. It covers both keys, so that no validator can name another's machine as its own. To a node
-   * of 0.4.0, it is a member without a route.
+   * key. It covers both keys, so that no validator can name another's machine as its own.
    */
   static PublicKey machineName(PublicKey validator, PublicKey nodeKey) {
     return new PublicKey(

@@ -114,10 +114,8 @@ record RemoteKey(PublicKey publicKey, SignerLink link, long commandEndsMillis)
     long deadline = MonotonicClock.system().nanos() + wait.toNanos();
     CompletableFuture<SignerMessage> answer =
         session.ask(
-            session.reportsDecisions()
-                ? new SignerMessage.Sign(
-                    publicKey, message, context, commandEndsMillis, commandEndsMillis == 0)
-                : new SignerMessage.Sign(publicKey, message, context),
+            new SignerMessage.Sign(
+                publicKey, message, context, commandEndsMillis, commandEndsMillis == 0),
             limit);
     return () ->
         await(answer, deadline).map(found -> requireValidSignature(session, message, found));

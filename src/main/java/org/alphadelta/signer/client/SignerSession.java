@@ -2,6 +2,7 @@ package org.alphadelta.signer.client;
 
 import java.io.EOFException;
 import java.io.IOException;
+import java.net.ProtocolException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +40,6 @@ final class SignerSession implements SignerChannels.Session {
   private final Map<Long, Open> open = new ConcurrentHashMap<>();
   private final AtomicLong lastId = new AtomicLong();
   private final AtomicReference<@Nullable String> ended = new AtomicReference<>();
-  private volatile long revision;
   private volatile List<PublicKey> keys = List.of();
   private volatile long lastHeardNanos = MonotonicClock.system().nanos();
   private volatile SignerMessage.Pong lastPong = SignerMessage.Pong.EMPTY;
@@ -75,11 +75,6 @@ final class SignerSession implements SignerChannels.Session {
   }
 
   @Override
-  public boolean reportsDecisions() {
-    return revision >= SignerMessage.REVISION;
-  }
-
-  @Override
   public boolean isShared() {
     return lastPong.etcd().isPresent();
   }
@@ -94,7 +89,9 @@ final class SignerSession implements SignerChannels.Session {
           lastPong = pong;
         }
         if (frame.message() instanceof SignerMessage.Hello hello) {
-          revision = frame.id();
+          if (frame.id() < SignerMessage.REVISION) {
+            throw new ProtocolException("it is too old for this node, so update it");
+          }
           keys = hello.keys();
           hellos.accept(hello);
         } else {
@@ -112,7 +109,7 @@ final class SignerSession implements SignerChannels.Session {
 
   /** Sends a ping, whose answer becomes the {@link #lastPong}. */
   CompletableFuture<SignerMessage> ping() {
-    return ask(new SignerMessage.Ping(reportsDecisions()));
+    return ask(new SignerMessage.Ping(true));
   }
 
   SignerMessage.Pong lastPong() {

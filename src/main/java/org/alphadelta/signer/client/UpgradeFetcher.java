@@ -32,7 +32,7 @@ record UpgradeFetcher(SignerSession session, SignerChannels channels) {
         inventory.served().stream().filter(chain -> !inventory.lacking().contains(chain)).toList();
     channels.setMissedUpgrades(
         inventory.served().stream()
-            .filter(source -> source.kind() == ChainKind.ALPHA && session.reportsDecisions())
+            .filter(source -> source.kind() == ChainKind.ALPHA)
             .filter(
                 source ->
                     newest.stream()

@@ -150,7 +150,7 @@ final class NodeSession {
                 SigningPolicy.isIntroduction(sign) ? introductions : operations,
                 id,
                 () -> service.sign(sign));
-        case SignerMessage.Ping ping -> send(id, service.pong(ping));
+        case SignerMessage.Ping ping -> send(id, service.pong());
         case SignerMessage.SignConsensus sign ->
             enqueue(queueOf(sign.chain().kind()), id, () -> service.sign(sign));
         case SignerMessage.Recall recall ->

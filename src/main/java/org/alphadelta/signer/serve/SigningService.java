@@ -175,17 +175,17 @@ public final class SigningService implements AutoCloseable {
   }
 
   /** A pong only informs, so its read is not confirmed, and it never waits for etcd. */
-  SignerMessage.Pong pong(SignerMessage.Ping ping) {
+  SignerMessage.Pong pong() {
     try {
       ValidatorState state = store.readValidator();
-      return buildPong(ping, Optional.of(state), state.suspension());
+      return buildPong(Optional.of(state), state.suspension());
     } catch (StateStore.Busy busy) {
-      return buildPong(ping, Optional.empty(), Optional.of(busy.reason()));
+      return buildPong(Optional.empty(), Optional.of(busy.reason()));
     }
   }
 
   private SignerMessage.Pong buildPong(
-      SignerMessage.Ping ping, Optional<ValidatorState> state, Optional<Rejection> obstacle) {
+      Optional<ValidatorState> state, Optional<Rejection> obstacle) {
     return new SignerMessage.Pong(
         state.stream().flatMap(one -> one.requests().stream()).map(Permission::sentence).toList(),
         keys.stream()
@@ -196,7 +196,7 @@ public final class SigningService implements AutoCloseable {
                         .stream())
             .toList(),
         state.map(one -> one.history().recoveredMillis()).orElse(0L),
-        etcd.filter(any -> ping.wantsEtcdReport()).map(watch -> watch.report(state)));
+        etcd.map(watch -> watch.report(state)));
   }
 
   private Optional<Rejection> whyCannotSign(PublicKey key, Optional<Rejection> obstacle) {

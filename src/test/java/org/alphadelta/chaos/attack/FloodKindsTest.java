@@ -36,7 +36,6 @@ class FloodKindsTest {
         "x | flood, kind = slot-grab | needs a validator",
         "v4 | flood, kind = garbage | --on real",
         "v4 | flood, kind = slow-admin | adn chaos flood --kind",
-        "v4 | flood-slot-grab | does = flood, kind = slot-grab",
         "v4 | half-open | does = flood, kind = half-open"
       })
   void aMistakeGetsOneLineThatSaysWhatToDo(String node, String does, String advice) {

@@ -260,19 +260,6 @@ class ChaosCommandsTest {
   }
 
   @Test
-  void aNameOfThePreviousReleaseLeadsToItsSuccessor(@TempDir Path directory) throws IOException {
-    terminal.type("show", "whole-life").isRefused(2, "'founding-to-mainnet'");
-    terminal.type("run", "liar-during-an-upgrade").isRefused(2, "'byzantine-during-an-upgrade'");
-    terminal.type("show", scenario(directory, "life = []")).isRefused(2, "'operations'");
-    terminal
-        .type("show", scenario(directory, "byzantine.v4 = [{ does = time-liar }]"))
-        .isRefused(2, "'lying-clock'");
-    terminal
-        .type("show", scenario(directory, "byzantine.v4 = [{ does = size-liar }]"))
-        .isRefused(2, "kind = false-size");
-  }
-
-  @Test
   @Tag("slow")
   void showsAnEntryAShippedScenarioAndAFile(@TempDir Path directory) throws IOException {
     String shipped = terminal.type("show", "everything-at-once").exitsWith(0).out();

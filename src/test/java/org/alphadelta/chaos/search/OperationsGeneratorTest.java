@@ -153,9 +153,6 @@ class OperationsGeneratorTest {
           """
           faults = [{ does = signer-kill, node = v1b }] | node = v1
           faults = [{ does = wipe, node = v2 }] | network.clustered
-          faults = [{ does = kill, node = v1, machine = holder }] | node = v1b
-          faults = [{ does = seat-move, node = v1 }] | shutdown
-          network.active-clusters = [v2] | Did you mean 'clustered'
           operations = [{ does = fail-over, node = v2 }] | network.clustered
           """)
   void saysWhatDoesNotFitACluster(String line, String advice) {

@@ -172,9 +172,9 @@ class LinkChoiceTest {
   }
 
   @Test
-  void aDialerChoosesToReplaceItsTunnelToANodeWithoutAnAddress() {
+  void aClaimedAddressTakesThePlaceOfATunnelToANodeThatAdvertisesNone() {
     becomeTunnel(Optional.empty());
-    assertThat(choices(true)).containsExactly(REPLACE, KEEP, KEEP);
+    assertThat(choices(true)).containsExactly(CONNECT, KEEP, KEEP);
   }
 
   @Test

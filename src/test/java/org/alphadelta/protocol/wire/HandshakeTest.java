@@ -142,12 +142,7 @@ class HandshakeTest {
     assertThat(ending.dialerResult())
         .isEqualTo(
             new HandshakeResult(
-                Side.DIALER,
-                answer,
-                List.of(bob.validatorKey().publicKey()),
-                WANTED,
-                Scope.FULL,
-                1));
+                Side.DIALER, answer, List.of(bob.validatorKey().publicKey()), WANTED, Scope.FULL));
     assertThat(ending.listenerResult())
         .isEqualTo(
             new HandshakeResult(
@@ -155,8 +150,7 @@ class HandshakeTest {
                 ann.hello(),
                 List.of(ann.validatorKey().publicKey()),
                 WANTED,
-                Scope.FULL,
-                1));
+                Scope.FULL));
     assertThat(ending.dialerResult().nodeKey()).isEqualTo(bob.nodeKey().publicKey());
     assertThat(ending.listenerResult().validatorKeys()).contains(ann.validatorKey().publicKey());
     assertThat(ending.listenerResult().peer().listen())
@@ -188,22 +182,29 @@ class HandshakeTest {
 
   @ParameterizedTest
   @CsvSource({
-    "1, 1, 1, 1, 1",
-    "1, 5, 2, 3, 3",
-    "2, 3, 1, 5, 3",
-    "1, 2, 2, 9, 2",
-    "1, 1, 2, 3, 0",
-    "4, 9, 1, 3, 0"
+    "1, 1, 1, 1, true",
+    "1, 5, 2, 3, true",
+    "2, 3, 1, 5, true",
+    "1, 2, 2, 9, true",
+    "1, 1, 2, 3, false",
+    "4, 9, 1, 3, false"
   })
-  void theNewestSharedProtocolIsSpoken(int min, int max, int peerMin, int peerMax, int spoken) {
+  void peersNeedAProtocolInCommon(int min, int max, int peerMin, int peerMax, boolean connects) {
     Ending ending = connect(ann.speaking(min, max), bob.speaking(peerMin, peerMax));
-    if (spoken == 0) {
+    if (!connects) {
       assertThat(ending.listenerCode()).isEqualTo("wrong-protocol");
       assertThat(ending.dialerCode()).isEqualTo("refused-by-peer");
     } else {
-      assertThat(ending.dialerResult().protocol()).isEqualTo(spoken);
-      assertThat(ending.listenerResult().protocol()).isEqualTo(spoken);
+      assertThat(ending.dialerResult().scope()).isEqualTo(Scope.FULL);
+      assertThat(ending.listenerResult().scope()).isEqualTo(Scope.FULL);
     }
+  }
+
+  @Test
+  void aPeerWithoutCreditForGossipIsRefused() {
+    Ending ending =
+        connect(ann.speaking(1, 2), bob.speaking(Hello.OLDEST_PROTOCOL, Hello.NEWEST_PROTOCOL));
+    assertThat(ending.listenerCode()).isEqualTo("wrong-protocol");
   }
 
   @Test

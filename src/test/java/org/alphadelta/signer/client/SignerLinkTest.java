@@ -75,9 +75,14 @@ class SignerLinkTest {
   }
 
   private SignerConnection connect(PublicKey... keys) throws IOException {
+    return connect(SignerMessage.REVISION, keys);
+  }
+
+  private SignerConnection connect(long revision, PublicKey... keys) throws IOException {
     Socket plain = new Socket("127.0.0.1", port);
     SignerConnection signer = new SignerConnection(NodeTls.of(linkKey).clientSocket(plain), plain);
-    signer.write(new SignerFrame(0, new SignerMessage.Hello(SignerMessage.VERSION, List.of(keys))));
+    signer.write(
+        new SignerFrame(revision, new SignerMessage.Hello(SignerMessage.VERSION, List.of(keys))));
     return signer;
   }
 
@@ -110,6 +115,14 @@ class SignerLinkTest {
       assertThatThrownBy(signing::join)
           .hasCauseInstanceOf(SignerUnavailable.class)
           .hasMessageContaining("No token.");
+    }
+  }
+
+  @Test
+  void asksASignerOfAnEarlierRevisionNothing() throws IOException {
+    try (SignerConnection signer = connect(SignerMessage.REVISION - 1, validator.publicKey())) {
+      assertThatThrownBy(signer::read).isInstanceOf(IOException.class);
+      assertThat(remote.isConnected()).isFalse();
     }
   }
 

@@ -109,13 +109,7 @@ class SharedSignersTest {
   }
 
   private static List<String> problems(SignerStage signer) {
-    return signer
-        .service
-        .pong(new SignerMessage.Ping(true))
-        .etcd()
-        .orElseThrow()
-        .problems()
-        .stream()
+    return signer.service.pong().etcd().orElseThrow().problems().stream()
         .map(SignerMessage.Refused::code)
         .filter(code -> !code.equals(ConditionCode.ETCD_SLOW.label()))
         .toList();
@@ -173,18 +167,12 @@ class SharedSignersTest {
     register.isAway = true;
     assertThat(prevote(first, TARGET)).isEqualTo(BUSY);
     assertThat(problems(first)).containsExactly(ConditionCode.ETCD_AWAY.label());
-    assertThat(first.service.pong(new SignerMessage.Ping(true)).toString())
-        .doesNotContain("10.0.0.1");
+    assertThat(first.service.pong().toString()).doesNotContain("10.0.0.1");
 
     register.isAway = false;
     first.service.poll();
     assertThat(prevote(first, TARGET)).isEqualTo(DONE);
     assertThat(problems(first)).isEmpty();
-  }
-
-  @Test
-  void aNodeOfTheLastReleaseGetsNoReport() {
-    assertThat(first.service.pong(new SignerMessage.Ping(false)).etcd()).isEmpty();
   }
 
   @Test

@@ -89,7 +89,6 @@ class VoteRulesTest {
     assertThat(stage.answer(subject.vote(0, Ballot.YES))).isEqualTo(ASKS);
   }
 
-  /** A node of 0.4.0 asks for no revocation, unless its own journal has the Yes. */
   @ParameterizedTest
   @EnumSource
   void theSignatureOfANoRevokesAYesToo(Subject subject) throws IOException {

@@ -8,7 +8,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import org.alphadelta.chaos.scenario.Catalog;
 import org.alphadelta.chaos.scenario.ScenarioLimits;
 import org.alphadelta.core.OperatorError;
@@ -82,15 +81,12 @@ public record ScenarioSource(String name, String text) {
     return isPath ? file(path) : shipped(nameOrFile);
   }
 
-  /** Returns advice for an unknown name. It knows the new names of the scenarios of 0.4.0. */
+  /** Returns advice for an unknown name. */
   public static String adviseOnName(String typed, List<String> known) {
-    Optional<String> meant =
-        switch (typed) {
-          case "whole-life" -> Optional.of("founding-to-mainnet");
-          case "liar-during-an-upgrade" -> Optional.of("byzantine-during-an-upgrade");
-          default -> Catalog.findSimilarName(typed, known);
-        };
-    return meant.map(name -> "Did you mean '" + name + "'? ").orElse("") + Catalog.OWN_HINT;
+    return Catalog.findSimilarName(typed, known)
+            .map(name -> "Did you mean '" + name + "'? ")
+            .orElse("")
+        + Catalog.OWN_HINT;
   }
 
   /**

@@ -107,7 +107,7 @@ final class NodeChecks {
   }
 
   List<RivalJson> fetchRivals(Hash proposal) {
-    return fetchTally(proposal).map(new ProposalLookup(node)::fetchRivals).orElse(List.of());
+    return fetchTally(proposal).map(TallyJson::rivals).orElse(List.of());
   }
 
   private Optional<TallyJson> fetchTally(Hash proposal) {

@@ -40,11 +40,6 @@ public record Question(Topic topic, Optional<String> id) {
       this.form = form;
     }
 
-    /** Returns whether 0.4.0 had this topic, whose answer is now among the incidents. */
-    public static boolean isToldAsIncidents(String label) {
-      return List.of("missed", "stall", "stop", "conditions").contains(label);
-    }
-
     public String form() {
       return form;
     }

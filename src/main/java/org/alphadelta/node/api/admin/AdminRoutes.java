@@ -202,15 +202,18 @@ public record AdminRoutes(NodePort node, AccessRoutes access) {
 
   private Answer castVote(AdminCommand.CastVote vote, RequestDeadline deadline) {
     CommandResult result = await(node.castVote(vote.id(), vote.ballot(), deadline));
-    Optional<Address> voter =
-        node.keys().map(own -> new Address(node.network(), own.current().publicKey()));
     return switch (result) {
       case CommandResult.Accepted(Hash id) ->
-          Answer.accepted(new RecordedVoteJson(Optional.of(id), voter, Optional.empty()));
+          Answer.accepted(new RecordedVoteJson(Optional.of(id), ownAddress(), Optional.empty()));
       case CommandResult.Recorded(Optional<String> waitsFor) ->
-          Answer.accepted(new RecordedVoteJson(Optional.empty(), voter, waitsFor));
+          Answer.accepted(new RecordedVoteJson(Optional.empty(), ownAddress(), waitsFor));
       case CommandResult.Refused refused -> ChainRoutes.toResponse(refused, any -> false);
     };
+  }
+
+  /** Fails on a node without a validator key, which has refused every vote. */
+  private Address ownAddress() {
+    return new Address(node.network(), node.keys().orElseThrow().current().publicKey());
   }
 
   private Answer signAndSubmit(Payload payload, RequestDeadline deadline) {

@@ -128,9 +128,7 @@ final class Analyses {
                             Status.NOT_FOUND,
                             "unknown-topic",
                             Call.truncate(name),
-                            Topic.isToldAsIncidents(name)
-                                ? "the route /v1/journal/missed, which has replaced this topic"
-                                : "one of " + Json.mapList(TOPICS, Topic::label))
+                            "one of " + Json.mapList(TOPICS, Topic::label))
                         .toException());
     Question question = mapUsageErrorToBadRequest(topic, id, () -> new Question(topic, id));
     Map<String, Long> ends = journal.lastSequences();

@@ -199,7 +199,7 @@ public interface GovernanceApi {
    *
    * @param divergent the voters whose computed genesis hashes differ from those in the proposal
    * @param stayers the validators that would remain on the old (source) chain
-   * @param rivals the other open proposals that can still pass; a node of 0.4.0 does not list them
+   * @param rivals the other open proposals that can still pass
    */
   record TallyJson(
       Hash proposalId,
@@ -218,7 +218,7 @@ public interface GovernanceApi {
       List<Address> divergent,
       List<ValidatorJson> stayers,
       ToleranceJson tolerates,
-      Optional<List<RivalJson>> rivals) {
+      List<RivalJson> rivals) {
     /**
      * Converts a tally to JSON. {@code lastSeen} maps each validator to the last height that it
      * signed.
@@ -252,7 +252,7 @@ public interface GovernanceApi {
               ChainApi.formatTolerance(t.newChain().faults()),
               t.newChain().members(),
               t.newChain().governors()),
-          Optional.of(rivals));
+          rivals);
     }
   }
 

@@ -46,12 +46,10 @@ public interface RequestApi {
   /**
    * The response to a vote that the node has journaled. It has either the {@code id} of the vote's
    * transaction, or says what the vote waits for. The node resends a Yes until a block holds it.
-   *
-   * @param voter absent in releases up to 0.4.0
    */
   record RecordedVoteJson(
       @JsonInclude(NON_ABSENT) Optional<Hash> id,
-      Optional<Address> voter,
+      Address voter,
       @JsonInclude(NON_ABSENT) Optional<String> waitsFor) {}
 
   /**

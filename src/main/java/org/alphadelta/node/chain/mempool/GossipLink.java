@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
-import java.util.function.LongConsumer;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.node.p2p.PeerConnection;
 import org.alphadelta.node.p2p.socket.SharedFrame;
@@ -30,23 +29,15 @@ final class GossipLink {
   final PeerConnection peer;
   final LinkQueue queue = new LinkQueue();
   private final ChainKind chain;
-  private final LongConsumer onPong;
   private final AtomicBoolean isGovernanceUnwritten = new AtomicBoolean();
   private Optional<WaitingFrame> incoming = Optional.empty();
   private long sent;
   private long requested;
   private long answered;
 
-  /**
-   * Creates the link of a new connection.
-   *
-   * @param onPong gets the answers of an older peer on any thread, and must pass them to {@link
-   *     #onMore}
-   */
-  GossipLink(PeerConnection peer, ChainKind chain, LongConsumer onPong) {
+  GossipLink(PeerConnection peer, ChainKind chain) {
     this.peer = peer;
     this.chain = chain;
-    this.onPong = onPong;
   }
 
   boolean hasCredit() {
@@ -76,14 +67,8 @@ final class GossipLink {
   }
 
   void requestMore() {
-    long position = sent;
-    requested = position;
-    if (peer.standing().protocol() >= MoreRequest.SINCE_PROTOCOL) {
-      peer.send(new MoreRequest(chain, position));
-    } else {
-      // Release 0.4.0 lets nothing wait, so its pong says as much. A ping would overtake gossip.
-      peer.send(new TransactionGossip(List.of()), () -> peer.ping(() -> onPong.accept(position)));
-    }
+    requested = sent;
+    peer.send(new MoreRequest(chain, sent));
   }
 
   void onMore(long position) {

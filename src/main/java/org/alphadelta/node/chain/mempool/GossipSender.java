@@ -67,8 +67,7 @@ final class GossipSender {
   /** A new peer gets what is pending with the next repeats. */
   void onPeerConnected(PeerConnection peer) {
     if (findLink(peer).isEmpty()) {
-      var link =
-          new GossipLink(peer, chain, position -> mempool.tell(new Mempool.Credit(peer, position)));
+      var link = new GossipLink(peer, chain);
       Optional.ofNullable(links.put(peer.nodeKey(), link)).ifPresent(GossipLink::close);
     }
   }

@@ -99,7 +99,6 @@ class ExpectedObservationsTest {
           reports = [v2]                                    | SIM  | expected a block
           reports = { node = v2, condition = node-paused }  | SIM  | never-journals
           misses-heights = [v9]                             | SIM  | Unknown node
-          fails-over = { node = v2, within = 3s }           | SIM  | keeps-pace
           """)
   void saysWhatIsWrongWithAnExpectation(String expect, Mode mode, String advice) {
     assertThatThrownBy(() -> read(expect, mode))

@@ -587,32 +587,6 @@ class TransactionDeliveryTest extends ActorSystemTest {
     assertThat(got).isEqualTo(all);
   }
 
-  @Test
-  void aPeerOfTheOlderProtocolGetsNoUnknownFrameAndItsPongsPaceTheLink() {
-    List<SignedTransaction> all = postBeyondCredit();
-    FakePeer old = validator(1, "0.4.0");
-    old.connection.standing().setProtocol(2);
-    pass(PAUSE);
-
-    List<SignedTransaction> got = new ArrayList<>();
-    int pings = 0;
-    while (got.size() < all.size()) {
-      switch (old.next()) {
-        case Peer.Send send -> {
-          got.addAll(((TransactionGossip) send.frame().message()).transactions());
-          send.written().ifPresent(Runnable::run);
-        }
-        case Peer.Probe ping -> {
-          pings++;
-          ping.answered().run();
-        }
-        case Peer.Command other -> throw new AssertionError(other);
-      }
-    }
-    assertThat(got).isEqualTo(all);
-    assertThat(pings).isPositive();
-  }
-
   private FakePeer guardedValidator() {
     return connect(
         peer -> {

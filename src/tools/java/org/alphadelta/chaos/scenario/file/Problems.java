@@ -4,8 +4,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import org.alphadelta.chaos.scenario.Catalog;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
@@ -14,31 +12,6 @@ import org.alphadelta.core.OperatorError;
 final class Problems {
   private static final int MAX_LISTED_NAMES = 12;
   private static final int MAX_COMPARED_CHARACTERS = 60;
-
-  private static final String ROLLBACK = "operations = [{ does = lose-etcd, snapshot = true }]";
-
-  /** What to write in place of the names that earlier releases had, by noun and name. */
-  private static final Map<String, String> SUCCESSORS =
-      Map.ofEntries(
-          Map.entry("key life", "operations"),
-          Map.entry("behaviour time-liar", "lying-clock"),
-          Map.entry("behaviour size-liar", "flood, kind = false-size"),
-          Map.entry("fault restart", "shutdown"),
-          Map.entry("key active-clusters", "clustered"),
-          Map.entry("key fails-over", "keeps-pace"),
-          Map.entry("key machine", "node = v1b"),
-          Map.entry("fault move", "shutdown"),
-          Map.entry("fault seat-move", "shutdown"),
-          Map.entry("fault database-kill", "etcd-kill"),
-          Map.entry("fault database-restart", "etcd-kill"),
-          Map.entry("fault database-cut", "etcd-lost-answers"),
-          Map.entry("fault database-write-error", "etcd-late-writes"),
-          Map.entry("fault database-rollback", ROLLBACK),
-          Map.entry("fault database-restore", ROLLBACK),
-          Map.entry("fault database-failover", "host-kill"),
-          Map.entry("fault standby-power-loss", "power-loss, node = v1b"),
-          Map.entry("fault clock", "clock-jump"),
-          Map.entry("fault small-disk", "full-disk"));
 
   private record Problem(int line, String sentence) {}
 
@@ -57,8 +30,7 @@ final class Problems {
   void addUnknownName(int line, String noun, String typed, Collection<String> known) {
     String shown = typed.substring(0, Math.min(typed.length(), MAX_COMPARED_CHARACTERS));
     String nearest =
-        Optional.ofNullable(SUCCESSORS.get(noun + " " + typed))
-            .or(() -> Catalog.findSimilarName(shown, known))
+        Catalog.findSimilarName(shown, known)
             .map(name -> " Did you mean '" + name + "'?")
             .orElse("");
     String all =

@@ -96,8 +96,7 @@ final class RuleReader {
     }
     for (CatalogEntry entry : catalog.entries()) {
       for (CatalogEntry.Kind kind : entry.kinds()) {
-        if (!own.contains(kind.name())
-            && (does.is(kind.name()) || does.is(entry.name() + "-" + kind.name()))) {
+        if (!own.contains(kind.name()) && does.is(kind.name())) {
           does.reportProblem("Write 'does = %s, kind = %s'.".formatted(entry.name(), kind.name()));
           return Optional.empty();
         }
