@@ -70,7 +70,7 @@ class OffTheChainsIT {
     followAdvice(ranThrough, ConditionCode.LEFT_BEHIND);
     followAdvice(staying, ConditionCode.STAYING_BEHIND);
     network.start(slept);
-    followAdvice(slept, ConditionCode.OTHER_NETWORK);
+    followAdvice(slept, ConditionCode.LEFT_BEHIND);
     assertThat(Adn.run("upgrade", "follow", "--home", slept.home().toString()).exitCode()).isZero();
   }
 

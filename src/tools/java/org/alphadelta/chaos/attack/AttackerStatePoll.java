@@ -13,6 +13,7 @@ import org.alphadelta.chaos.behavior.ProcessHost;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.node.api.json.GenesisApi.PairJson;
 import org.alphadelta.node.api.json.GovernanceApi;
 import org.alphadelta.node.api.json.Json;
 import org.alphadelta.node.api.json.StateApi;
@@ -87,8 +88,15 @@ final class AttackerStatePoll implements AttackerState.Source {
                         p.terms().alphaExpectedHash(),
                         readBallot(node, p.proposalId(), key)))
             .toList();
+    // A node that an upgrade has left behind answers only for a named generation.
+    String query = "?generation=" + node.get("/network/genesis/hash", PairJson.class).generation();
     String account =
-        node.get("/network/program/credits.alpha/mapping/" + Mappings.ACCOUNT + "/" + key.hex())
+        node.get(
+                "/network/program/credits.alpha/mapping/"
+                    + Mappings.ACCOUNT
+                    + "/"
+                    + key.hex()
+                    + query)
             .toString();
     return new AttackerState(
         Json.readEntry(account, StateApi.AccountJson.class)
