@@ -102,6 +102,8 @@ class HistoryFileTest {
             new Event.DiskDamaged("v1"),
             new Event.PaymentStarted(
                 1, "v1", new PaymentOrder(ALPHA.kind(), key("v1"), key("j"), 7, Optional.of("k"))),
+            new Event.PaymentRepeated(1, "v2", 4),
+            new Event.OrderAccepted(1, "v1", ALPHA.pair(), A),
             new Event.PaymentEnded(1, 0, Optional.of(A)),
             new Event.DepositCredited("v1", A, 7),
             new Event.FeedRefused("v1", "behind"),

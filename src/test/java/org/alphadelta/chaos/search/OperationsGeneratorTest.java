@@ -99,6 +99,21 @@ class OperationsGeneratorTest {
         .isEqualTo(holds);
   }
 
+  @ParameterizedTest
+  @CsvSource({"false, 4", "true, 8"})
+  void oftenGivesOrdersThroughAnUpgradeThatCarriesThem(boolean hasCluster, int least) {
+    Stream<List<OperationCall>> drawn =
+        IntStream.range(0, 60)
+            .mapToObj(
+                seed -> OperationsGenerator.draw(CATALOG.names(), seed, hasCluster).operations());
+    assertThat(
+            drawn.filter(
+                all ->
+                    all.getFirst().arguments().flag("admin")
+                        && all.get(1).upgrade().filter(one -> one.inherits()).isPresent()))
+        .hasSizeGreaterThanOrEqualTo(least);
+  }
+
   @Test
   void drawsScenariosWithRivalTransfersThatReadBackEqual() {
     for (int seed = 0; seed < 5; seed++) {

@@ -79,6 +79,7 @@ public final class FindingEvidence {
       case Event.ClientInformed e -> events.add(entry);
       case Event.ClientAnswered e -> events.add(entry);
       case Event.PaymentStarted e -> events.add(entry);
+      case Event.PaymentRepeated e -> events.add(entry);
       case Event.PaymentEnded e -> events.add(entry);
       case Event.DepositCredited e -> events.add(entry);
       case Event.NodeStarted e -> events.add(entry);
@@ -452,6 +453,14 @@ public final class FindingEvidence {
                           order.chain().label(),
                           order.key().map(key -> ", with the key " + key).orElse("")));
             });
+    findEvents(Event.PaymentRepeated.class)
+        .filter(one -> one.value().id() == id)
+        .forEach(
+            one ->
+                lines.add(
+                    "  at %s, after exit code %s, it was typed again through %s"
+                        .formatted(
+                            one.formatMoment(), one.value().exitCode(), one.value().node())));
     findEvents(Event.PaymentEnded.class)
         .filter(one -> one.value().id() == id)
         .forEach(

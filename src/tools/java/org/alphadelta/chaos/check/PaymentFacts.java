@@ -1,5 +1,7 @@
 package org.alphadelta.chaos.check;
 
+import com.google.common.collect.HashMultimap;
+import com.google.common.collect.SetMultimap;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -7,6 +9,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -45,15 +48,34 @@ public final class PaymentFacts {
   }
 
   /**
-   * One run of {@code adn tx transfer --wait}.
+   * One run of {@code adn tx transfer --wait} with its repeats, or one order on admin ports.
    *
    * @param pair the newest chains of its node when it started
    * @param earlier the newest transfer with equal terms that was final by then
    */
   public record Command(
-      long id, String node, Terms terms, PairName pair, Optional<Transfer> earlier) {}
+      long id,
+      String node,
+      long startMillis,
+      Terms terms,
+      PairName pair,
+      Optional<Transfer> earlier) {}
 
-  private final List<Command> commands = new ArrayList<>();
+  /**
+   * An idempotent order that a machine has accepted as this transaction.
+   *
+   * @param pair the chains whose genesis the order names
+   * @param opened the newest chains that the machine had opened
+   */
+  public record Order(
+      Command command, String node, PairName pair, PairName opened, Hash transaction) {}
+
+  private final Map<Long, Command> commands = new LinkedHashMap<>();
+  private final List<Order> orders = new ArrayList<>();
+
+  /** The exit codes after which each command was typed again. */
+  private final SetMultimap<Long, Integer> repeats = HashMultimap.create();
+
   private final Map<Long, Event.PaymentEnded> ends = new HashMap<>();
   private final Map<Hash, Transfer> transfers = new LinkedHashMap<>();
   private final Map<Terms, Transfer> newest = new HashMap<>();
@@ -64,15 +86,26 @@ public final class PaymentFacts {
   void onEvent(Event event, RunFacts run) {
     switch (event) {
       case Event.PaymentStarted(long id, String node, PaymentOrder order) -> {
-        PairName pair =
-            run.chains().stream()
-                .filter(chain -> chain.wasOpenedBy(node))
-                .map(chain -> chain.name().pair())
-                .max(Comparator.naturalOrder())
-                .orElse(PairName.SOURCE);
         Terms terms = Terms.of(order);
-        commands.add(new Command(id, node, terms, pair, Optional.ofNullable(newest.get(terms))));
+        commands.put(
+            id,
+            new Command(
+                id,
+                node,
+                run.millis(),
+                terms,
+                newestPairOf(node, run),
+                Optional.ofNullable(newest.get(terms))));
       }
+      case Event.PaymentRepeated e -> repeats.put(e.id(), e.exitCode());
+      case Event.OrderAccepted(long id, String node, PairName pair, Hash transaction) ->
+          orders.add(
+              new Order(
+                  Objects.requireNonNull(commands.get(id)),
+                  node,
+                  pair,
+                  newestPairOf(node, run),
+                  transaction));
       case Event.PaymentEnded end -> ends.put(end.id(), end);
       case Event.NodeStopped stop
           when (stop.cause() == Event.StopCause.KILLED
@@ -86,6 +119,14 @@ public final class PaymentFacts {
       }
       default -> {}
     }
+  }
+
+  private static PairName newestPairOf(String node, RunFacts run) {
+    return run.chains().stream()
+        .filter(chain -> chain.wasOpenedBy(node))
+        .map(chain -> chain.name().pair())
+        .max(Comparator.naturalOrder())
+        .orElse(PairName.SOURCE);
   }
 
   private static boolean nodeLacksEarlierEqualTransfer(Command command, RunFacts run) {
@@ -140,7 +181,21 @@ public final class PaymentFacts {
   }
 
   public Stream<Command> commands() {
-    return commands.stream();
+    return commands.values().stream();
+  }
+
+  public Stream<Order> acceptedOrders() {
+    return orders.stream();
+  }
+
+  /** Returns the transfer that has paid an order. It may be a successor of the accepted one. */
+  public Optional<Transfer> findTransfer(Order order) {
+    return Optional.ofNullable(newest.get(order.command().terms()));
+  }
+
+  /** Returns whether the command was typed again after a run with this exit code. */
+  public boolean wasRepeatedAfter(Command command, int exitCode) {
+    return repeats.containsEntry(command.id(), exitCode);
   }
 
   public Stream<Transfer> transfers() {

@@ -95,6 +95,12 @@ public final class ExploreCommand extends SearchCommand {
   private boolean powerCuts;
 
   @Option(
+      names = "--payments",
+      description =
+          "Draw only scenarios with payers, and with orders on a validator's admin ports.")
+  private boolean payments;
+
+  @Option(
       names = "--handovers",
       description =
           "Draw only short scenarios in which a validator loses its disk or is restored around the handover to mainnet.")
@@ -157,6 +163,9 @@ public final class ExploreCommand extends SearchCommand {
         !handovers || (mode == Mode.SIM && name.isEmpty() && !powerCuts && clusters.isEmpty()),
         "--handovers needs --on sim, and neither a file, --power-cuts nor --clusters.");
     require(
+        !payments || (mode != Mode.ENGINE && name.isEmpty() && !handovers),
+        "--payments needs whole nodes, and neither a file nor --handovers.");
+    require(
         clusters.isEmpty() || (mode != Mode.ENGINE && name.isEmpty()),
         "--clusters needs whole nodes, and no file.");
 
@@ -212,7 +221,10 @@ public final class ExploreCommand extends SearchCommand {
           seed, one -> OperationsGenerator.drawAroundHandover(catalog.names(), one));
     }
     Predicate<Scenario> canRun =
-        scenario -> (!powerCuts || cutsPower(scenario)) && runner.accepts(scenario);
+        scenario ->
+            (!powerCuts || cutsPower(scenario))
+                && (!payments || givesOrders(scenario))
+                && runner.accepts(scenario);
 
     if (mode != Mode.ENGINE) {
       return new FeatureGuide(catalog.names(), canRun, seed, clusters());
@@ -221,6 +233,11 @@ public final class ExploreCommand extends SearchCommand {
     return storms
         ? Explorer.Guide.ofSeeds(seed, generator::burstScenario)
         : new ConsensusGuide(generator, seed);
+  }
+
+  private static boolean givesOrders(Scenario scenario) {
+    return scenario.operations().stream()
+        .anyMatch(one -> one.is("pay") && one.arguments().flag("admin"));
   }
 
   private static boolean cutsPower(Scenario scenario) {

@@ -40,7 +40,11 @@ public final class Cashier {
   static final long TOO_MUCH = 2 * ScenarioGenesisFiles.CREDITS;
 
   /** A payment to make, with its idempotency key. */
-  public record Bill(ChainKind chain, Trader from, Trader to, long credits, Optional<String> key) {}
+  public record Bill(ChainKind chain, Trader from, Trader to, long credits, Optional<String> key) {
+    PaymentOrder toOrder() {
+      return new PaymentOrder(chain, from.key(), to.key(), credits, key);
+    }
+  }
 
   private final RunContext run;
   private final OperatorDriver driver;
@@ -59,22 +63,38 @@ public final class Cashier {
 
   /**
    * Pays through a node, and returns the exit code. {@code err} receives the command's notes as
-   * they come. An idempotency key is not repeated on chains where the guide says that it would pay
-   * again.
+   * they come. Only commands of the same {@code user} can resume each other. An idempotency key is
+   * not repeated on chains where the guide says that it would pay again.
    */
-  int pay(Bill bill, String node, Duration timeout, StringWriter err) {
+  int pay(Bill bill, String node, Duration timeout, String user, StringWriter err) {
     PairName pair = driver.pairOf(node);
     PairName first =
         bill.key().map(key -> keysSince.computeIfAbsent(key, unused -> pair)).orElse(pair);
     return keepers.inheritsAccounts(pair, first)
             || keepers.pinFilePairFor(pair) == keepers.pinFilePairFor(first)
-        ? pay(bill, node, pair, keepers.pinFilePairFor(pair), timeout, err)
+        ? pay(
+            bill,
+            node,
+            toCommand(bill, node, pair, keepers.pinFilePairFor(pair), timeout),
+            run.terminal().withUser(user),
+            err)
         : ExitCode.CANNOT_TELL;
   }
 
   /** Pays on a pair with the pin file of {@code pinned}. The bill's key is no older than that. */
   public int pay(
       Bill bill, String node, PairName pair, PairName pinned, Duration timeout, StringWriter err) {
+    return pay(bill, node, toCommand(bill, node, pair, pinned, timeout), run.terminal(), err);
+  }
+
+  private int pay(Bill bill, String node, List<String> command, Terminal user, StringWriter err) {
+    long id = recordPaymentStarted(node, bill.toOrder());
+    Terminal.Outcome outcome = user.type(command, err);
+    recordOutcome(id, outcome);
+    return outcome.exitCode();
+  }
+
+  List<String> toCommand(Bill bill, String node, PairName pair, PairName pinned, Duration timeout) {
     NetworkId network = run.homes().pair(pair).network();
     List<String> words =
         Terminal.words(
@@ -91,12 +111,11 @@ public final class Cashier {
     if (since > 0 && run.homes().pair(pinned).network() == network) {
       words.addAll(Terminal.words("--key-since %s", since));
     }
-    long id =
-        recordPaymentStarted(
-            node,
-            new PaymentOrder(
-                bill.chain(), bill.from().key(), bill.to().key(), bill.credits(), bill.key()));
-    Terminal.Outcome outcome = run.terminal().type(words, err);
+    return words;
+  }
+
+  /** Records the end of a payment's last command. */
+  void recordOutcome(long id, Terminal.Outcome outcome) {
     Optional<Hash> transaction = Optional.empty();
     if (outcome.exitCode() == ExitCode.DONE) {
       JsonNode report = Json.parse(outcome.out());
@@ -107,7 +126,6 @@ public final class Cashier {
       run.terminal().comment("Payment " + id + ": " + outcome.complaint());
     }
     record(new Event.PaymentEnded(id, outcome.exitCode(), transaction));
-    return outcome.exitCode();
   }
 
   /**

@@ -140,7 +140,7 @@ final class ModelExchange {
   }
 
   private int pay(Bill bill, String node) {
-    return cashier.pay(bill, node, TIMEOUT, new StringWriter());
+    return cashier.pay(bill, node, TIMEOUT, "exchange", new StringWriter());
   }
 
   /**

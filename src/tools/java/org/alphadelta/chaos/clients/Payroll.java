@@ -29,30 +29,25 @@ import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.harness.SignerSetup;
 import org.alphadelta.harness.Waiting;
 import org.alphadelta.node.api.json.RequestApi.TransferRequestJson;
-import org.alphadelta.operator.client.NodeHttpClient;
-import org.alphadelta.protocol.ledger.state.Receipt;
 
 /**
- * Orders payments from a validator's account on the admin ports of all its machines, as a payout
- * script would. Every other order has an idempotency key, and is sent twice. The others name all
- * fields of their transaction.
+ * Orders exact transactions, which name all their fields, on the admin ports of a validator. {@link
+ * Payouts} gives the idempotent orders.
  *
- * <p>Unlike {@code adn tx transfer --wait}, it never sends an accepted order again. It relies on
- * the node's promise to pay what it has answered with status 202 (ADR 169), and records that answer
- * as exit code 0, so that {@code paid-once} judges it. The promise ends with the validator's
- * chains, fees and stored data. The orders therefore go on only through the operations that change
- * none of these, which are {@code wait} and {@code fail-over}.
+ * <p>It relies on a lone node's promise to pay what it has answered with status 202 (ADR 169), and
+ * records that answer as exit code 0, so that {@code paid-once} judges it. The promise ends with
+ * the validator's chains, fees and stored data. The orders therefore go on only through the
+ * operations that change none of these, which are {@code wait} and {@code fail-over}.
  */
 public final class Payroll implements AutoCloseable {
-  private static final Duration PAUSE = Duration.ofMillis(500);
-  private static final long MAX_FEE = 1_000_000;
+  private static final Duration PAUSE = Duration.ofMillis(700);
 
   private final RunContext run;
   private final OperatorDriver driver;
   private final Cashier cashier;
+  private final AdminOrders ports;
   private final List<Thread> clients = new ArrayList<>();
   private final AtomicLong orders = new AtomicLong();
 
@@ -67,6 +62,7 @@ public final class Payroll implements AutoCloseable {
     this.run = run;
     this.driver = driver;
     this.cashier = cashier;
+    this.ports = new AdminOrders(run, driver);
     run.subscribe(this::onEvent);
   }
 
@@ -77,7 +73,7 @@ public final class Payroll implements AutoCloseable {
   }
 
   /** Begins the orders of the operation with this number, if the node makes the promise. */
-  public void startPaymentsIfGuaranteed(String node, int number) {
+  void startPaymentsIfGuaranteed(String node, int number) {
     Stage now = driver.stage();
     if (!now.signing().contains(node)
         || !run.homes().roster().isHonest(node)
@@ -85,7 +81,7 @@ public final class Payroll implements AutoCloseable {
         || !now.hasQuorum()
         || !now.open().isEmpty()
         || (hasPaymentLosingRule(node, number) && !run.scenario().hasSiblings(node))) {
-      run.reportProgress(node + " cannot promise payments now, so its admin port gets no orders");
+      run.reportProgress(node + " cannot promise payments now, so it gets no exact orders");
       return;
     }
     isOrdering = true;
@@ -150,10 +146,12 @@ public final class Payroll implements AutoCloseable {
 
   /** Each order has its own amount, by which the checker finds its transfers. */
   private PaymentOrder createOrder(NodeHome machine) {
-    long number = orders.incrementAndGet();
-    Optional<String> key = number % 2 == 0 ? Optional.of("payroll-" + number) : Optional.empty();
     return new PaymentOrder(
-        ChainKind.ALPHA, machine.node().key(), Trader.STEADY.key(), number, key);
+        ChainKind.ALPHA,
+        machine.node().key(),
+        Trader.STEADY.key(),
+        orders.incrementAndGet(),
+        Optional.empty());
   }
 
   /**
@@ -165,7 +163,7 @@ public final class Payroll implements AutoCloseable {
     List<NodeHome> machines = new ArrayList<>(driver.machines(node));
     while (isOrdering) {
       PaymentOrder order = createOrder(machines.getFirst());
-      Collections.rotate(machines, order.key().isPresent() ? 1 : 0);
+      Collections.rotate(machines, 1);
       TransferRequestJson request;
       try {
         request = toRequest(order, machines.getFirst());
@@ -176,7 +174,7 @@ public final class Payroll implements AutoCloseable {
       long payment = cashier.recordPaymentStarted(machines.getFirst().name(), order);
       List<Hash> ids = new ArrayList<>();
       for (int round = 0; round < 2; round++) {
-        machines.forEach(machine -> postWithApproval(request, machine, true).ifPresent(ids::add));
+        machines.forEach(machine -> tryPost(request, machine).ifPresent(ids::add));
         Waiting.until(PAUSE, PAUSE, () -> false);
       }
       Optional<Hash> paid = ids.stream().filter(inBlocks::contains).findFirst();
@@ -186,87 +184,52 @@ public final class Payroll implements AutoCloseable {
     }
   }
 
-  private Optional<Hash> postWithApproval(
-      TransferRequestJson request, NodeHome machine, boolean mayApprove) {
+  private Optional<Hash> tryPost(TransferRequestJson request, NodeHome machine) {
     try {
-      NodeHttpClient admin = machine.member().adminClient();
-      try {
-        return Optional.of(admin.postAndReturnId("/v1/admin/transfers", request));
-      } finally {
-        admin.shutdown();
-      }
-    } catch (UncheckedIOException down) {
+      return Optional.of(ports.post(request, machine));
+    } catch (UncheckedIOException | OperatorError notAccepted) {
       return Optional.empty();
-    } catch (OperatorError refusal) {
-      Optional<String> asked = SignerSetup.findRequestId(String.join(" ", refusal.lines()));
-      if (asked.isEmpty() || !mayApprove) {
-        return Optional.empty();
-      }
-      driver
-          .services()
-          .signer(run.scenario().nodeOf(machine.name()))
-          .ifPresent(signer -> signer.approve(asked.get()));
-      return postWithApproval(request, machine, false);
     }
   }
 
   private void sendPaymentsUntilStopped(NodeHome machine) {
     while (isOrdering) {
-      PaymentOrder order = createOrder(machine);
-      for (int sent = 0; sent < (order.key().isPresent() ? 2 : 1) && isOrdering; sent++) {
-        send(order, machine);
-        Waiting.until(PAUSE, PAUSE, () -> false);
-      }
+      send(createOrder(machine), machine);
+      Waiting.until(PAUSE, PAUSE, () -> false);
     }
   }
 
   private void send(PaymentOrder order, NodeHome machine) {
-    NodeHttpClient admin;
     TransferRequestJson request;
     try {
       request = toRequest(order, machine);
-      admin = machine.member().adminClient();
-    } catch (UncheckedIOException | OperatorError down) {
+    } catch (OperatorError down) {
       return;
     }
     long payment = cashier.recordPaymentStarted(machine.name(), order);
     try {
-      Hash id = admin.postAndReturnId("/v1/admin/transfers", request);
+      Hash id = ports.post(request, machine);
       accepted.put(payment, id);
       cashier.record(new Event.PaymentEnded(payment, ExitCode.DONE, Optional.of(id)));
+    } catch (UncheckedIOException down) {
+      cashier.record(new Event.PaymentEnded(payment, ExitCode.UNREACHABLE, Optional.empty()));
     } catch (OperatorError failure) {
       // An interrupted request has no answer.
       if (!Thread.currentThread().isInterrupted()) {
         run.terminal().comment("Payment " + payment + ": " + failure.lines().getFirst());
         cashier.record(new Event.PaymentEnded(payment, failure.exitCode(), Optional.empty()));
       }
-    } finally {
-      admin.shutdown();
     }
   }
 
-  /**
-   * An idempotent order leaves the sequence number and the fee to the node. No order takes its
-   * genesis from the machine, which may have slept through an upgrade.
-   */
   private TransferRequestJson toRequest(PaymentOrder order, NodeHome machine) {
-    NodeHttpClient node = machine.member().node();
-    boolean isExact = order.key().isEmpty();
     String account = "/network/" + order.chain() + "/mempool/account/" + order.sender().hex();
     ChainName chain =
         ChainName.of(driver.pairOf(run.scenario().nodeOf(machine.name())), order.chain());
-    return new TransferRequestJson(
-        order.chain(),
-        order.recipient().hex(),
-        order.credits(),
-        Optional.of(order.sender().hex()),
-        /* memo= */ Optional.empty(),
-        order.key().map(Receipt::nonceOf),
-        /* lastValidHeight= */ Optional.empty(),
-        Optional.of(order.key().isPresent()),
-        isExact ? Optional.of(MAX_FEE) : Optional.empty(),
-        isExact ? Optional.of(node.get(account).path("next_sequence").asLong()) : Optional.empty(),
-        Optional.of(run.homes().id(chain).genesis()));
+    return AdminOrders.exact(
+        order,
+        run.homes().id(chain),
+        machine.member().node().get(account).path("next_sequence").asLong());
   }
 
   @Override

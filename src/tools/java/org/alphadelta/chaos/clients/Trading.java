@@ -1,11 +1,9 @@
 package org.alphadelta.chaos.clients;
 
-import com.google.common.collect.Iterables;
 import java.io.StringWriter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -56,6 +54,8 @@ public final class Trading implements AutoCloseable {
   private final Cashier cashier;
   private final ModelExchange exchange;
   private final Payroll payroll;
+  private final Payouts payouts;
+  private final SteadyPayer steady;
   private final Set<String> lagging = ConcurrentHashMap.newKeySet();
   private final List<Bill> keyed = new ArrayList<>();
   private final List<Job> jobs = new CopyOnWriteArrayList<>();
@@ -68,6 +68,14 @@ public final class Trading implements AutoCloseable {
     this.cashier = new Cashier(run, driver, keepers);
     this.exchange = new ModelExchange(driver, cashier, keepers);
     this.payroll = new Payroll(run, driver, cashier);
+    this.payouts = new Payouts(run, driver, cashier);
+    this.steady = new SteadyPayer(run, driver, cashier, keepers);
+  }
+
+  /** Begins the orders on a validator's admin ports. {@code number} is that of the operation. */
+  public void startOrders(String node, int number) {
+    payouts.start(node);
+    payroll.startPaymentsIfGuaranteed(node, number);
   }
 
   public Cashier cashier() {
@@ -112,8 +120,7 @@ public final class Trading implements AutoCloseable {
    * is that of the operation.
    */
   public void sendDepositsAndWait(String node, int number) {
-
-    startSteadyPayer();
+    startRepeating(Trader.STEADY, () -> steady.payNextBill(this::sleepAndCheckJobActive));
     PairName pair = driver.pairOf(node);
     boolean isPatient =
         pair == driver.stage().pair()
@@ -123,11 +130,14 @@ public final class Trading implements AutoCloseable {
     PairName first = isLagging(node) ? PairName.SOURCE : pair;
     BooleanSupplier isOwed =
         () -> !isLagging(node) && keepers.nodesWithBlocksSince(first).contains(node);
+    // These bills equal those of earlier operations, whose open attempts they must not resume.
+    String user = "operation-" + number;
     Map<Job, StringWriter> commands = new LinkedHashMap<>();
     for (Bill bill : createBills(number)) {
       StringWriter err = new StringWriter();
       commands.put(
-          startJob(() -> cashier.pay(bill, node, isPatient ? PATIENT : BRIEF, err), isOwed), err);
+          startJob(() -> cashier.pay(bill, node, isPatient ? PATIENT : BRIEF, user, err), isOwed),
+          err);
     }
     if (driver.stage().remaining().contains(node)
         && run.homes().roster().isHonest(node)
@@ -171,23 +181,6 @@ public final class Trading implements AutoCloseable {
     return new Bill(chain, from, Trader.EXCHANGE, credits, key);
   }
 
-  private void startSteadyPayer() {
-    Iterator<ChainKind> chains = Iterables.cycle(ChainKind.values()).iterator();
-    startRepeating(
-        Trader.STEADY,
-        () ->
-            keepers.honestNodesOfNewestChains().stream()
-                .filter(driver::isMember)
-                .findFirst()
-                .ifPresent(
-                    node ->
-                        cashier.pay(
-                            depositBill(chains.next(), Trader.STEADY, CREDITS, Optional.empty()),
-                            node,
-                            GRACE,
-                            new StringWriter())));
-  }
-
   /** Returns when the exchange has read its feed once, and has begun its withdrawals. */
   public void startExchange(String node, int number) {
     exchange.preferNode(node);
@@ -220,6 +213,7 @@ public final class Trading implements AutoCloseable {
   private boolean tryFinishAndReconcile() {
     lagging.stream().sorted().toList().forEach(this::reconnectIfLagging);
     repeating.clear();
+    payouts.stop();
     if (keepers.honestNodesOfNewestChains().isEmpty()) {
       interruptJobs();
       exchange.recordUnreconciled();
@@ -239,7 +233,7 @@ public final class Trading implements AutoCloseable {
   /** Interrupts the remaining commands, as a user would. Each may still pay, but only once. */
   private void interruptJobs() {
     List<Job> left = List.copyOf(jobs);
-    close();
+    interruptAllJobs();
     Waiting.until(GRACE, () -> left.stream().allMatch(Job::isOver));
   }
 
@@ -273,6 +267,11 @@ public final class Trading implements AutoCloseable {
   @Override
   public void close() {
     payroll.close();
+    payouts.close();
+    interruptAllJobs();
+  }
+
+  private void interruptAllJobs() {
     List<Job> left = List.copyOf(jobs);
     jobs.clear();
     left.forEach(job -> job.thread().interrupt());

@@ -406,6 +406,19 @@ public sealed interface Event {
    */
   record PaymentStarted(long id, String node, PaymentOrder order) implements Event {}
 
+  /**
+   * A payer types the command of a payment again, through this node. {@code exitCode} is that of
+   * the run before, which has not told the result.
+   */
+  record PaymentRepeated(long id, String node, int exitCode) implements Event {}
+
+  /**
+   * A machine has answered an idempotent order with status 202, and with this transaction.
+   *
+   * @param pair the chains whose genesis the order names
+   */
+  record OrderAccepted(long id, String node, PairName pair, Hash transaction) implements Event {}
+
   /** A payer's command has exited. With code 0, it names the transaction that has paid. */
   record PaymentEnded(long id, int exitCode, Optional<Hash> transaction) implements Event {}
 

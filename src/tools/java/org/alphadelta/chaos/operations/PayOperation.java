@@ -13,12 +13,12 @@ final class PayOperation extends OperationType implements Operation, Drawable {
   PayOperation() {
     super(
         "pay",
-        "Makes equal deposits on both chains through a node, without idempotency keys, with a new one and with all earlier ones. Some must be refused. One payer goes on until 'settle'.",
+        "Makes equal deposits on both chains through a node, without idempotency keys, with a new one and with all earlier ones. Some must be refused. One payer goes on until 'settle', and repeats commands that time out or are killed.",
         Parameter.node(),
         Parameter.optional(
             "admin",
             Parameter.Type.FLAG,
-            "Also orders payments on the validator's admin ports, now and during each 'wait' or 'fail-over' that follows directly."));
+            "Also orders payments on the admin ports of all the validator's machines, until 'settle'."));
   }
 
   @Override
@@ -39,7 +39,7 @@ final class PayOperation extends OperationType implements Operation, Drawable {
   @Override
   public void perform(Operator operator, Arguments given) {
     if (given.flag("admin")) {
-      operator.trading().payroll().startPaymentsIfGuaranteed(given.node(), operator.number());
+      operator.trading().startOrders(given.node(), operator.number());
     }
     operator.trading().sendDepositsAndWait(given.node(), operator.number());
   }

@@ -172,6 +172,8 @@ final class RunTimeline implements Consumer<Entry> {
       case Event.BalanceServed e -> {}
       case Event.SupplyServed e -> {}
       case Event.PaymentStarted e -> {}
+      case Event.PaymentRepeated e -> {}
+      case Event.OrderAccepted e -> {}
       case Event.PaymentEnded e -> {}
       case Event.DepositCredited e -> {}
       case Event.FeedRefused e -> {}

@@ -113,6 +113,7 @@ public final class OperationsGenerator {
   private final List<String> byzantine;
   private final boolean hasFaults;
   private final boolean hasCluster;
+  private final boolean beginsWithOrders;
   private final List<OperationCall> operations = new ArrayList<>();
 
   private OperationsGenerator(Catalog catalog, Dice dice, Kind kind) {
@@ -126,6 +127,7 @@ public final class OperationsGenerator {
             ? List.of(OUTSIDER)
             : dice.sample(dice.between(0, Tolerance.maxFaulty(founders.size())), founders);
     hasFaults = hasCluster || !dice.oneIn(3);
+    beginsWithOrders = kind != Kind.HANDOVER && dice.oneIn(hasCluster ? 2 : 4);
   }
 
   /**
@@ -246,7 +248,10 @@ public final class OperationsGenerator {
 
   /** Returns operations that build on the last one, and that chance would seldom put there. */
   private List<OperationCall> drawLikelySuccessors(Stage model) {
-    if (operations.isEmpty() || dice.oneIn(3)) {
+    if (operations.isEmpty()) {
+      return beginsWithOrders ? List.of(drawOrders(model)) : List.of();
+    }
+    if (dice.oneIn(3)) {
       return List.of();
     }
     OperationCall last = operations.getLast();
@@ -261,17 +266,19 @@ public final class OperationsGenerator {
       return drawOperations(named("join"), model, false).limit(2).toList();
     }
     if (last.arguments().flag("admin")) {
-      return drawOperations(named("fail-over", "wait"), model, false).limit(4).toList();
+      return dice.oneIn(hasCluster ? 2 : 4)
+          ? drawOperations(named("fail-over", "wait"), model, false).limit(4).toList()
+          : drawOperations(named("upgrade", "upgrade", "propose"), model, false)
+              .filter(one -> carriesOrders(one, model))
+              .limit(4)
+              .toList();
     }
     List<String> clustered = model.committee().clustered();
     if (!clustered.isEmpty()
         && model.forecast().proposals() == 0
         && !model.forecast().trades()
         && dice.oneIn(5)) {
-      return List.of(
-          OperationCall.of(
-              "pay",
-              Arguments.ofNode(dice.among(clustered)).with("admin", new Arguments.Flag(true))));
+      return List.of(drawOrders(model));
     }
     if (hasCluster && model.forecast().proposals() == 0 && dice.oneIn(4)) {
       return drawOperations(named("fail-over", "lose-etcd"), model, false).limit(2).toList();
@@ -290,6 +297,22 @@ public final class OperationsGenerator {
                 .limit(wasRejected ? 10 : 0)
                 .filter(one -> one.willSucceed(model)))
         .toList();
+  }
+
+  /** Prefers a cluster, whose machines compete for sequence numbers. */
+  private OperationCall drawOrders(Stage model) {
+    List<String> payers =
+        hasCluster
+            ? model.committee().clustered()
+            : founders.stream().filter(node -> !byzantine.contains(node)).toList();
+    return OperationCall.of(
+        "pay", Arguments.ofNode(dice.among(payers)).with("admin", new Arguments.Flag(true)));
+  }
+
+  private static boolean carriesOrders(OperationCall operation, Stage model) {
+    return operation.upgrade().orElseThrow().inherits()
+        && operation.target().orElse(model.network()) == model.network()
+        && operation.willSucceed(model);
   }
 
   private static boolean isAroundHandover(Stage model, OperationCall last) {

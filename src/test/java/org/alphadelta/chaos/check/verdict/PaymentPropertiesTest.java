@@ -18,6 +18,7 @@ import org.alphadelta.chaos.history.Verdict;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.OperationCall;
+import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainKind;
@@ -113,6 +114,97 @@ class PaymentPropertiesTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"4, repeated-after-timeout", "137, repeated-after-kill"})
+  void aCommandThatIsTypedAgainMayPayOnlyOnce(int firstExitCode, String situation) {
+    long payment = start("v1", Optional.empty());
+    run.add(new Event.PaymentRepeated(payment, "v2", firstExitCode));
+    run.add(new Event.PaymentEnded(payment, 0, Optional.of(transfer())));
+    assertThat(run.verdict(PAID)).isEqualTo(Verdict.VALID);
+    assertThat(reached()).containsExactly(situation);
+    transfer();
+    assertThat(run.violatedAt(PAID)).containsExactly(2L);
+  }
+
+  @Test
+  void theSurplusIsTheTransferThatNoCommandHasNamed() {
+    transfer();
+    succeed(transfer());
+    assertThat(run.violatedAt(PAID)).containsExactly(1L);
+  }
+
+  private static Payload ordered() {
+    return new Payload.TransferPublic(
+        key("v4"), 10, Bytes.EMPTY, Receipt.nonceOf("k"), 0, true, 1000);
+  }
+
+  private void acceptOrder(String node) {
+    run.add(
+        new Event.OrderAccepted(
+            start(node, Optional.of("k")), node, PairName.SOURCE, HandMadeRun.A));
+  }
+
+  private Verdict verdictOnOrdersAfterCalm() {
+    run.add(new Event.OperationEnded(1, Optional.empty()));
+    run.add(new Event.CalmStarted());
+    run.pass(61_000);
+    return run.verdict("orders-paid");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "nothing, INVALID",
+    "restart, INVALID",
+    "another disk, INVALID",
+    "successor, VALID",
+    "lost disk, VALID",
+    "damaged disk, VALID",
+    "move, VALID"
+  })
+  void anAcceptedOrderIsPaidUnlessItsMachineLosesItsDisk(String cause, Verdict verdict) {
+    acceptOrder("v1");
+    switch (cause) {
+      case "restart" -> run.add(new Event.NodeStarted("v1"));
+      case "another disk" -> run.add(new Event.NodeRebuilt("v2"));
+      case "successor" -> include(ordered());
+      case "lost disk" -> run.add(new Event.NodeRebuilt("v1"));
+      case "damaged disk" -> run.add(new Event.DiskDamaged("v1"));
+      case "move" -> run.add(new Event.CommandEnded("v1", "backup restore", 0, true));
+      default -> {}
+    }
+    assertThat(verdictOnOrdersAfterCalm()).isEqualTo(verdict);
+  }
+
+  @Test
+  void anEarlierLossOfTheDiskExcusesNoOrder() {
+    run.add(new Event.NodeRebuilt("v1"));
+    run.pass(1);
+    acceptOrder("v1");
+    assertThat(verdictOnOrdersAfterCalm()).isEqualTo(Verdict.INVALID);
+  }
+
+  @Test
+  void anOrderIsOwedOnChainsThatInheritItsAccount() {
+    run = OperationPropertiesTest.upgraded();
+    acceptOrder("v1");
+    assertThat(verdictOnOrdersAfterCalm()).isEqualTo(Verdict.INVALID);
+  }
+
+  @Test
+  void aMachineOnTheOldChainsOwesNoOrder() {
+    run = OperationPropertiesTest.upgraded();
+    acceptOrder("v4");
+    assertThat(verdictOnOrdersAfterCalm()).isEqualTo(Verdict.VALID);
+  }
+
+  @Test
+  void anOrderIsNeverPaidOnNewAccounts() {
+    acceptOrder("v1");
+    assertThat(run.verdict(PAID)).isEqualTo(Verdict.VALID);
+    run.decide(NEW_ALPHA, run.sketch(NEW_ALPHA, 1, 0, run.transaction("v1", 0, ordered())));
+    assertThat(run.violatedAt(PAID)).containsExactly(1L);
+  }
+
+  @ParameterizedTest
   @CsvSource({"1, 10, VALID", "2, 10, INVALID", "0, 10, INVALID", "1, 11, INVALID"})
   void aDepositIsCreditedOnceAndInFull(int times, long credits, Verdict verdict) {
     Hash deposit = transfer();
@@ -179,8 +271,6 @@ class PaymentPropertiesTest {
         run.result(Event.EndCause.FINISHED, PaymentSituations.all().toArray(Property[]::new));
     return PaymentSituations.all()
         .map(Property::name)
-        // The payer of all these histories is the validator v1.
-        .filter(name -> !name.equals("paid-by-validator"))
         .filter(name -> HandMadeRun.property(result, name).verdict() == Verdict.VALID)
         .toList();
   }

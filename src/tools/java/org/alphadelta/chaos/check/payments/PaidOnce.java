@@ -3,6 +3,7 @@ package org.alphadelta.chaos.check.payments;
 import com.google.common.collect.HashMultimap;
 import com.google.common.collect.SetMultimap;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -12,6 +13,7 @@ import org.alphadelta.chaos.check.FindingPhrases;
 import org.alphadelta.chaos.check.NamedProperty;
 import org.alphadelta.chaos.check.PaymentFacts;
 import org.alphadelta.chaos.check.PaymentFacts.Command;
+import org.alphadelta.chaos.check.PaymentFacts.Order;
 import org.alphadelta.chaos.check.PaymentFacts.Terms;
 import org.alphadelta.chaos.check.PaymentFacts.Transfer;
 import org.alphadelta.chaos.check.PropertyFindings;
@@ -32,12 +34,13 @@ public final class PaidOnce extends NamedProperty {
   public PaidOnce() {
     super(
         "paid-once",
-        "A payer's command has paid once if it exits with 0, never if it exits with 2, 3 or 5, and otherwise at most once. All commands with one idempotency key share one payment. An order on an admin port counts as a command, and status 202 as exit code 0.");
+        "A payer's command has paid once if it exits with 0, never if it exits with 2, 3 or 5, and otherwise at most once. A command that is typed again for want of a result is still one payment, and so are all commands with one idempotency key. An order on an admin port counts as a command. It is never paid on another network, or on new accounts.");
   }
 
   @Override
   public void atEnd(RunFacts run, PropertyFindings findings) {
     reportSurplusPayments(run.payments(), findings);
+    reportStrayOrders(run, findings);
     // A run that was cut short may lack the last blocks.
     if (run.hasFinishedNormally()) {
       reportLostPayments(run.payments(), findings);
@@ -55,6 +58,12 @@ public final class PaidOnce extends NamedProperty {
             .map(Command::terms)
             .collect(Collectors.toCollection(ArrayList::new));
     SetMultimap<PublicKey, Bytes> keys = HashMultimap.create();
+    // Among equal transfers, the surplus is one that no command has named.
+    Set<Transfer> named =
+        facts
+            .commands()
+            .flatMap(one -> facts.findPaidTransfer(one).stream())
+            .collect(Collectors.toSet());
     for (Transfer transfer :
         facts
             .transfers()
@@ -62,6 +71,7 @@ public final class PaidOnce extends NamedProperty {
                 one ->
                     one.counts()
                         && payees.containsEntry(one.terms().sender(), one.terms().recipient()))
+            .sorted(Comparator.comparing(one -> !named.contains(one)))
             .toList()) {
       Terms terms = transfer.terms();
       boolean again = terms.key().isPresent() && !keys.put(terms.sender(), terms.key().get());
@@ -78,6 +88,27 @@ public final class PaidOnce extends NamedProperty {
                         ? "its idempotency key had already paid"
                         : "every such command had already paid, or has denied paying"));
       }
+    }
+  }
+
+  private static void reportStrayOrders(RunFacts run, PropertyFindings findings) {
+    for (Order order : run.payments().acceptedOrders().toList()) {
+      run.payments()
+          .findTransfer(order)
+          // A machine that is behind may pay an order on the chains that it still runs.
+          .filter(paid -> paid.chain().pair().compareTo(order.pair()) > 0)
+          .filter(paid -> !OrdersPaid.carriesOrders(order.pair(), paid.chain().pair(), run))
+          .ifPresent(
+              paid ->
+                  findings.violation(
+                      paid.chain(),
+                      paid.height(),
+                      "Transfer %s at %s makes payment %s, which was ordered for another network or other accounts."
+                          .formatted(
+                              paid.id().brief(),
+                              FindingPhrases.describeHeight(paid.chain(), paid.height()),
+                              order.command().id()),
+                      order.node()));
     }
   }
 

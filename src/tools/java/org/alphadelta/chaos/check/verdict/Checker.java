@@ -53,6 +53,7 @@ import org.alphadelta.chaos.check.node.TrueJournal;
 import org.alphadelta.chaos.check.payments.CreditedOnce;
 import org.alphadelta.chaos.check.payments.CreditsConserved;
 import org.alphadelta.chaos.check.payments.MalformedRefused;
+import org.alphadelta.chaos.check.payments.OrdersPaid;
 import org.alphadelta.chaos.check.payments.PaidOnce;
 import org.alphadelta.chaos.check.payments.TransfersFinal;
 import org.alphadelta.chaos.check.payments.TrueAnswers;
@@ -188,6 +189,7 @@ public final class Checker implements Consumer<Entry> {
         OperationsSucceed.forRuleCompliance(),
         new TrueJournal(),
         new TransfersFinal(),
+        new OrdersPaid(),
         governance.turnoutProperty(),
         OperationsSucceed.forJoinOperations(),
         OperationsSucceed.forNonJoinOperations(),

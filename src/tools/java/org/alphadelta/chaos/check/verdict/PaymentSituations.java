@@ -1,15 +1,18 @@
 package org.alphadelta.chaos.check.verdict;
 
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.check.PaymentFacts;
 import org.alphadelta.chaos.check.PaymentFacts.Command;
+import org.alphadelta.chaos.check.PaymentFacts.Order;
 import org.alphadelta.chaos.check.PaymentFacts.Transfer;
 import org.alphadelta.chaos.check.Property;
 import org.alphadelta.chaos.check.PropertyFindings;
 import org.alphadelta.chaos.check.RunFacts;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.core.ExitCode;
+import org.alphadelta.harness.Terminal;
 
 /**
  * The situations which show that payments have really met trouble. They are counted at the end,
@@ -43,24 +46,27 @@ final class PaymentSituations {
             (command, paid, facts) ->
                 command.pair().compareTo(paid.chain().pair()) > 0
                     && command.terms().key().isPresent()),
-        new Situation(
-            "paid-by-validator", "A validator pays an order that its admin port has accepted.") {
-          @Override
-          public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
-            if (event instanceof Event.RunEnded) {
-              run.payments()
-                  .commands()
-                  .filter(
-                      one ->
-                          run.nameOf(one.terms().sender())
-                              .equals(run.scenario().nodeOf(one.node())))
-                  .forEach(
-                      one ->
-                          markReachedIf(
-                              run.payments().findPaidTransfer(one).isPresent(), findings));
-            }
-          }
-        },
+        ofPayment(
+            "repeated-after-timeout",
+            "A command without an idempotency key exits with 4, is typed again, and succeeds.",
+            (command, paid, facts) -> facts.wasRepeatedAfter(command, ExitCode.CANNOT_TELL)),
+        ofPayment(
+            "repeated-after-kill",
+            "A command without an idempotency key is killed, is typed again, and succeeds.",
+            (command, paid, facts) -> facts.wasRepeatedAfter(command, Terminal.KILLED)),
+        ofOrder(
+            "paid-by-validator",
+            "A validator pays an order that its admin port has accepted.",
+            (order, paid) -> true),
+        ofOrder(
+            "order-signed-again",
+            "An accepted order is paid on the same chain by another transaction than its machine has named.",
+            (order, paid) ->
+                order.opened() == paid.chain().pair() && !order.transaction().equals(paid.id())),
+        ofOrder(
+            "order-crosses-upgrade",
+            "A machine accepts an order before it opens the new chains, and the order is paid there.",
+            (order, paid) -> order.opened().compareTo(paid.chain().pair()) < 0),
         ofExitCode("payment-refused", ExitCode.NO),
         ofExitCode("payment-undecided", ExitCode.CANNOT_TELL),
         ofCases(
@@ -101,6 +107,19 @@ final class PaymentSituations {
                             .findPaidTransfer(one)
                             .filter(paid -> sign.matches(one, paid, facts))
                             .isPresent()));
+  }
+
+  private static Property ofOrder(
+      String name, String description, BiPredicate<Order, Transfer> sign) {
+    return ofCases(
+        name,
+        description,
+        facts ->
+            facts
+                .acceptedOrders()
+                .filter(
+                    one ->
+                        facts.findTransfer(one).filter(paid -> sign.test(one, paid)).isPresent()));
   }
 
   private static Property ofCases(
