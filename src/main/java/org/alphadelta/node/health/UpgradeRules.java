@@ -21,6 +21,7 @@ import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.node.chain.monitor.Liveness;
 import org.alphadelta.node.health.HealthSnapshot.MissedUpgrade;
 import org.alphadelta.node.health.HealthSnapshot.Proposal;
+import org.alphadelta.protocol.genesis.ChainStanding;
 import org.alphadelta.protocol.governance.Progression;
 import org.alphadelta.protocol.governance.ProposalTerms;
 
@@ -167,13 +168,10 @@ final class UpgradeRules {
                           terms.targetNetwork(), terms.targetGeneration()))
                   .withNextStep("To join it, " + PIN_NEW_CHAINS));
     }
-    boolean isStuck =
-        facts.upgrades().height() < terms.activationHeight()
-            && facts.chains().stream().anyMatch(chain -> chain.liveness().stalled());
-    if (missed.movesByItself() && !isStuck) {
+    if (missed.standing() == ChainStanding.UPGRADING) {
       return Optional.empty();
     }
-    boolean isChosen = !missed.follows() && !missed.hasLeft();
+    boolean isChosen = missed.standing() == ChainStanding.STAYING;
     String sentence =
         lenientFormat(
             "the network moved to %s g%s at height %s, and this node is still on the old chains, because %s%s",
@@ -192,7 +190,7 @@ final class UpgradeRules {
             + (missed.isRunnable() || Progression.isNeverUpgraded(terms.targetNetwork())
                 ? ""
                 : "restart the node with ADN_BUILD=network-upgrades. If it then stays behind, ")
-            + (isStuck || facts.peers().connected() == 0
+            + (missed.isStuck() || facts.peers().connected() == 0
                 ? "run " + FOLLOW_NODE + " with one of their nodes."
                 : "run 'adn upgrade follow'.")
             + (isChosen || missed.hasLeft() ? "" : " To stay, set adn.genesis.follow to chain.");
@@ -210,6 +208,8 @@ final class UpgradeRules {
       return "no peer supplies their last blocks";
     } else if (!missed.follows()) {
       return "adn.genesis.follow is chain";
+    } else if (missed.hasDeclined()) {
+      return "this validator voted No or abstained";
     }
     return missed.hasStayed()
         ? "this validator did not vote Yes"
