@@ -22,6 +22,9 @@ record AdminOrders(RunContext run, OperatorDriver driver) {
   /** Above every fee that a scenario votes in. */
   private static final long MAX_FEE = 1_000_000;
 
+  /** A sibling may take the sequence number for which an order was approved. */
+  private static final int MAX_APPROVALS = 3;
+
   /** Leaves the sequence number to the node. */
   static TransferRequestJson idempotent(PaymentOrder order, ChainId chain) {
     return toRequest(order, chain, Optional.empty());
@@ -50,7 +53,7 @@ record AdminOrders(RunContext run, OperatorDriver driver) {
 
   /**
    * Returns the id with which a machine has accepted an order. The operator of a remote signer
-   * approves it once.
+   * approves it.
    *
    * @throws java.io.UncheckedIOException if the machine has no admin port
    * @throws OperatorError if it refuses, or gives no answer
@@ -58,15 +61,19 @@ record AdminOrders(RunContext run, OperatorDriver driver) {
   Hash post(TransferRequestJson request, NodeHome machine) {
     NodeHttpClient admin = machine.member().adminClient();
     try {
-      return admin.postAndReturnId("/v1/admin/transfers", request);
-    } catch (OperatorError refusal) {
-      Optional<String> asked = SignerSetup.findRequestId(String.join(" ", refusal.lines()));
-      Optional<SignerHost> signer = driver.services().signer(run.scenario().nodeOf(machine.name()));
-      if (asked.isEmpty() || signer.isEmpty()) {
-        throw refusal;
+      for (int approvals = 0; ; approvals++) {
+        try {
+          return admin.postAndReturnId("/v1/admin/transfers", request);
+        } catch (OperatorError refusal) {
+          Optional<String> asked = SignerSetup.findRequestId(String.join(" ", refusal.lines()));
+          Optional<SignerHost> signer =
+              driver.services().signer(run.scenario().nodeOf(machine.name()));
+          if (asked.isEmpty() || signer.isEmpty() || approvals == MAX_APPROVALS) {
+            throw refusal;
+          }
+          signer.get().approve(asked.get());
+        }
       }
-      signer.get().approve(asked.get());
-      return admin.postAndReturnId("/v1/admin/transfers", request);
     } finally {
       admin.shutdown();
     }

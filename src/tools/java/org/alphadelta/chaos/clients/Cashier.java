@@ -12,6 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.PaymentOrder;
+import org.alphadelta.chaos.nodes.NodeHome;
 import org.alphadelta.chaos.nodes.OperatorDriver;
 import org.alphadelta.chaos.nodes.RunContext;
 import org.alphadelta.chaos.nodes.ScenarioGenesisFiles;
@@ -33,6 +34,8 @@ public final class Cashier {
   private static final String BALANCE = "account show %s --node %s --pins %s -o json";
   private static final String TRANSFER =
       "tx transfer --key %s --node %s --pins %s --chain %s --to %s --amount %s --wait --timeout %s -o json";
+  private static final String TRANSFER_FROM_HOME =
+      "tx transfer --home %s --from %s --chain %s --to %s --amount %s --wait --timeout %s -o json";
   private static final String CURSOR = "--cursor %s";
   private static final String KEY = "--idempotency-key %s";
 
@@ -111,6 +114,21 @@ public final class Cashier {
     if (since > 0 && run.homes().pair(pinned).network() == network) {
       words.addAll(Terminal.words("--key-since %s", since));
     }
+    return words;
+  }
+
+  /** Returns the command with which a validator pays an order from a machine's home. */
+  List<String> toCommand(PaymentOrder order, NodeHome machine, PairName pair, Duration timeout) {
+    List<String> words =
+        Terminal.words(
+            TRANSFER_FROM_HOME,
+            machine.path(),
+            order.sender().hex(),
+            order.chain().label(),
+            new Address(run.homes().pair(pair).network(), order.recipient()),
+            order.credits(),
+            timeout.toSeconds() + "s");
+    order.key().ifPresent(key -> words.addAll(Terminal.words(KEY, key)));
     return words;
   }
 

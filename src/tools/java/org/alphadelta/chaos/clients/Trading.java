@@ -75,6 +75,7 @@ public final class Trading implements AutoCloseable {
   /** Begins the orders on a validator's admin ports. {@code number} is that of the operation. */
   public void startOrders(String node, int number) {
     payouts.start(node);
+    steady.payAlsoFrom(node);
     payroll.startPaymentsIfGuaranteed(node, number);
   }
 

@@ -48,11 +48,11 @@ final class PaymentSituations {
                     && command.terms().key().isPresent()),
         ofPayment(
             "repeated-after-timeout",
-            "A command without an idempotency key exits with 4, is typed again, and succeeds.",
+            "A command exits with 4, is typed again, and succeeds.",
             (command, paid, facts) -> facts.wasRepeatedAfter(command, ExitCode.CANNOT_TELL)),
         ofPayment(
             "repeated-after-kill",
-            "A command without an idempotency key is killed, is typed again, and succeeds.",
+            "A command is killed, is typed again, and succeeds.",
             (command, paid, facts) -> facts.wasRepeatedAfter(command, Terminal.KILLED)),
         ofOrder(
             "paid-by-validator",
