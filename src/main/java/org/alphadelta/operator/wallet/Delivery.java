@@ -11,13 +11,20 @@ import org.alphadelta.core.chain.Address;
 import org.alphadelta.node.api.json.ChainApi.TransactionJson;
 import org.alphadelta.node.api.json.ChainApi.TransactionStatus;
 import org.alphadelta.node.api.json.ChainApi.TransactionStatusJson;
+import org.alphadelta.node.api.routes.LeftBehind;
 import org.alphadelta.operator.access.OperatorShell;
 import org.alphadelta.protocol.ledger.LedgerRejections;
 import org.alphadelta.protocol.ledger.transaction.Payload.TransferPublic;
 import org.alphadelta.protocol.ledger.transaction.Transaction;
 
 /** Offers one transaction to a node until its outcome is proven. It never signs another. */
-public record Delivery(OutcomeProver prover, Payer payer, boolean waits, OperatorShell shell) {
+public record Delivery(
+    OutcomeProver prover,
+    Payer payer,
+    boolean waits,
+    boolean afterSplit,
+    OperatorShell shell,
+    AttemptNote note) {
   /**
    * The refusals of an honest node that is busy or behind, or that another command has reached
    * first.
@@ -51,10 +58,27 @@ public record Delivery(OutcomeProver prover, Payer payer, boolean waits, Operato
     UNSIGNED
   }
 
+  Delivery withPayer(Payer other) {
+    return new Delivery(prover, other, waits, afterSplit, shell, note);
+  }
+
+  /** Only a node that needs the parameter gets it, because release 0.5.0 refuses it as unknown. */
+  private void send(Transaction transaction) {
+    try {
+      payer.send(transaction, "");
+    } catch (OperatorError failure) {
+      if (!afterSplit || !failure.hasCode(LeftBehind.CODE)) {
+        throw failure;
+      }
+      payer.send(transaction, "?" + LeftBehind.AFTER_SPLIT + "=true");
+    }
+  }
+
   /** Offers a transaction for the first time. Fails if the refusal is not of a passing kind. */
   Offer sendFirstTime(Transaction transaction) {
+    note.record(transaction);
     try {
-      payer.send(transaction);
+      send(transaction);
       return Offer.ACCEPTED;
     } catch (OperatorError failure) {
       boolean isRefused = failure.exitCode() == ExitCode.NO;
@@ -62,14 +86,16 @@ public record Delivery(OutcomeProver prover, Payer payer, boolean waits, Operato
       // From the own node, "not-ready" may mean a missing token, which its operator must hear of.
       boolean isOpening = !isBelieved && failure.hasCode("not-ready");
       if (isRefused && !isOpening && PASSING.stream().noneMatch(code -> failure.hasCode(code))) {
-        throw isBelieved
-            ? failure
-            : OperatorError.cannotTell(
-                lenientFormat(
-                    "%s The node may have kept transaction %s. %s",
-                    failure.lines().getFirst(),
-                    transaction.id(),
-                    describeNextStep(prover, transaction)));
+        if (isBelieved) {
+          note.finish();
+          throw failure;
+        }
+        throw OperatorError.cannotTell(
+            lenientFormat(
+                "%s The node may have kept transaction %s. %s",
+                failure.lines().getFirst(),
+                transaction.id(),
+                describeNextStep(prover, transaction, note.isKept())));
       }
       prover.deadline().recordFailure(failure);
       return isBelieved ? Offer.UNSIGNED : Offer.UNSURE;
@@ -85,6 +111,7 @@ public record Delivery(OutcomeProver prover, Payer payer, boolean waits, Operato
    */
   Optional<TxOutcome> resendAndAwaitOutcome(Transaction sent, Offer first)
       throws InterruptedException {
+    note.record(sent);
     if (!waits && first == Offer.ACCEPTED) {
       return Optional.empty();
     }
@@ -106,7 +133,7 @@ public record Delivery(OutcomeProver prover, Payer payer, boolean waits, Operato
         boolean isHeld = isPending(sent);
         Optional<TxOutcome> outcome = isHeld ? Optional.empty() : prover.proveOutcome(sent);
         if (outcome.isEmpty() && !isHeld && polls++ % POLLS_PER_OFFER == 0) {
-          payer.send(sent);
+          send(sent);
           isHeld = true;
         }
         if (outcome.isPresent() || (isHeld && !waits)) {
@@ -121,7 +148,11 @@ public record Delivery(OutcomeProver prover, Payer payer, boolean waits, Operato
         }
       }
     } while (prover.deadline().awaitNextPoll());
-    throw outcomeUnknownError(prover, sent);
+    throw outcomeUnknownError(sent);
+  }
+
+  OperatorError outcomeUnknownError(Transaction sent) {
+    return outcomeUnknownError(prover, sent, note.isKept());
   }
 
   /** Ends the wait once the proven prices exclude a transfer. A later vote can lower them again. */
@@ -187,18 +218,26 @@ public record Delivery(OutcomeProver prover, Payer payer, boolean waits, Operato
 
   /** Returns the error for a transaction whose outcome was not proven in time. */
   public static OperatorError outcomeUnknownError(OutcomeProver prover, Transaction sent) {
+    return outcomeUnknownError(prover, sent, false);
+  }
+
+  private static OperatorError outcomeUnknownError(
+      OutcomeProver prover, Transaction sent, boolean isNoted) {
     return prover
         .deadline()
-        .timeoutError("proof of transaction " + sent.id(), describeNextStep(prover, sent));
+        .timeoutError("proof of transaction " + sent.id(), describeNextStep(prover, sent, isNoted));
   }
 
   /** No node need remember the transaction, so the advice carries all of it. */
-  private static String describeNextStep(OutcomeProver prover, Transaction sent) {
+  private static String describeNextStep(OutcomeProver prover, Transaction sent, boolean isNoted) {
     return OutcomeProver.idempotencyNonce(sent).isPresent()
         ? "Repeat the command, through any node. Its idempotency key pays at most once from "
             + new Address(sent.chain().network(), sent.sender())
             + "."
-        : "It may be paid, now or later, so do not pay again. Find out with: adn tx show --wait --node URL "
+        : (isNoted
+                ? "It may be paid, now or later. Repeat the command as this user on this machine, and it resumes this attempt. Elsewhere, do not pay again, but find out with: "
+                : "It may be paid, now or later, so do not pay again. Find out with: ")
+            + "adn tx show --wait --node URL "
             + (prover.chains().hasPinFile() ? "--pins FILE " : "")
             + sent.canonical().hex();
   }

@@ -28,6 +28,10 @@ public record PaymentChecks(Delivery delivery, int keySince, boolean afterSplit)
   /** The running chain, and the receipt of a transfer's idempotency key. */
   record Look(ProvenChain chain, Optional<TxOutcome> receipt) {}
 
+  PaymentChecks withPayer(Payer other) {
+    return new PaymentChecks(delivery.withPayer(other), keySince, afterSplit);
+  }
+
   private ProvenChains chains() {
     return delivery.prover().chains();
   }
@@ -74,7 +78,11 @@ public record PaymentChecks(Delivery delivery, int keySince, boolean afterSplit)
     Optional<ReceiptSearch> search =
         payload instanceof TransferPublic transfer && transfer.idempotent()
             ? Optional.of(
-                new ReceiptSearch(chains(), delivery.payer().keys(), transfer.nonce(), keySince))
+                new ReceiptSearch(
+                    chains(),
+                    readWithRetry(delivery.payer()::fetchKeys),
+                    transfer.nonce(),
+                    keySince))
             : Optional.empty();
     Look here =
         readWithRetry(
@@ -153,7 +161,7 @@ public record PaymentChecks(Delivery delivery, int keySince, boolean afterSplit)
     if (isClosedByUpgrade(chain)) {
       throw OperatorError.no(
           lenientFormat(
-              "Nothing was sent: %s was upgraded at block %s, and later transfers do not count. Use a node of the new chain.",
+              "Nothing was sent: %s was upgraded at block %s, and later transfers do not count. Use a node of the new chain. This node's operator can run 'adn upgrade follow', or stay by setting adn.genesis.follow to chain.",
               chain.id(), chain.heightCappedAtSplit()));
     }
   }
