@@ -48,7 +48,8 @@ record AdminOrders(RunContext run, OperatorDriver driver) {
         Optional.of(order.key().isPresent()),
         Optional.of(MAX_FEE),
         sequence,
-        Optional.of(chain.genesis()));
+        Optional.of(chain.genesis()),
+        /* firstSequence= */ Optional.empty());
   }
 
   /**
