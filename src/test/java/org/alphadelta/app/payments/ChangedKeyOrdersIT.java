@@ -114,7 +114,7 @@ class ChangedKeyOrdersIT {
     cli.adn("validator apply --home %s --out %s", next.home(), application);
     String id =
         cli.adn(
-                "proposal replace-key %s %s --yes --wait --home %s",
+                "proposal replace-key %s %s --wait --home %s",
                 old.address(), application, governors.getFirst().home())
             .path("proposal_id")
             .asText();

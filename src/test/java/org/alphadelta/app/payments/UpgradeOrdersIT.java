@@ -14,8 +14,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.app.siblings.LiveCluster;
@@ -29,6 +27,7 @@ import org.alphadelta.harness.ProposedUpgrade;
 import org.alphadelta.harness.Simulated;
 import org.alphadelta.harness.Terminal;
 import org.alphadelta.harness.Waiting;
+import org.alphadelta.harness.simulator.SimulatedProcess;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -82,11 +81,18 @@ class UpgradeOrdersIT {
     found(2);
     ProposedUpgrade upgrade = startAndPropose(TIMING.inheritingOptions());
     upgrade.approve(network.members());
-    String split = "/devnet/alpha/block/" + upgrade.activation() + "?generation=0";
-    Waiting.until(Duration.ofMinutes(1), Duration.ofMillis(1), () -> payer.ask(split).isPresent());
-    network.simulated(network.members().getFirst()).pause(true);
-    CompletableFuture.delayedExecutor(5, TimeUnit.SECONDS)
-        .execute(() -> network.simulated(network.members().getFirst()).pause(false));
+    await("the last blocks", () -> payer.newestHeight() >= upgrade.activation() - 1);
+    // Delta cannot close without the peer, so the payer stays at Alpha's split.
+    SimulatedProcess peer = network.simulated(network.members().getFirst());
+    peer.setSyncsHanging(
+        file -> file.toString().matches(".*(/delta/|" + network.pair().delta().hex() + ").*"));
+    await("the split", () -> payer.newestHeight() >= upgrade.activation());
+    new Thread(
+            () -> {
+              Waiting.until(Duration.ofSeconds(5), () -> false);
+              peer.setSyncsHanging(false);
+            })
+        .start();
 
     Terminal.Outcome paid =
         Terminal.open(directory.resolve("commands.sh"), command -> {})
