@@ -19,7 +19,6 @@ import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.crypto.SyncedFiles;
 import org.alphadelta.journal.inspect.read.Finding;
-import org.alphadelta.node.api.json.Json;
 import org.alphadelta.storage.chain.StoredBlocks;
 import org.alphadelta.storage.disk.AtomicFile;
 import org.alphadelta.storage.disk.Disk;
@@ -114,7 +113,7 @@ public record Backup(Disk disk, HomeLayout home, BackupManifest.Origin origin, H
       long reused =
           totalBytes(
               copy, files.stream().filter(path -> reuse.isReused(copy.root().resolve(path))));
-      Bytes json = Json.write(manifest);
+      Bytes json = manifest.encode();
       try (Writer out = Files.newBufferedWriter(unfinished.resolve(Checksums.NAME))) {
         Checksums.Sink<Checksums.Entry> lines = Checksums.beginWriting(out, Sha256.plain(json));
         for (String path : files) {

@@ -2,12 +2,15 @@ package org.alphadelta.operator.backup;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.node.api.json.Json;
 
 /**
  * The file {@code manifest.json}, which describes a backup. It is written last.
@@ -22,6 +25,16 @@ public record BackupManifest(int format, Origin origin, List<Chain> chains, int 
   public BackupManifest {
     checkArgument(format > 0, "impossible format: %s", format);
     chains = List.copyOf(chains);
+  }
+
+  /**
+   * Returns the content of the file. A backup of an older home is the way back to its release,
+   * which refuses a manifest without the field {@code clustered}.
+   */
+  Bytes encode() {
+    JsonNode json = Json.toTree(this);
+    json.withObjectProperty("origin").put("clustered", false);
+    return Json.write(json);
   }
 
   /**
